@@ -1,5 +1,5 @@
 //! What is known of a partition's log without reading it: where each leader epoch begins, what each idempotent producer
-//! has written, and how large its segments are.
+//! has written, which transactions are open or aborted, and how large its segments are.
 //!
 //! Plain values without I/O. The log recovers them, and the state machines of the core go by them.
 
@@ -9,10 +9,12 @@
     warn(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic, clippy::unreachable)
 )]
 
+mod aborted;
 mod epoch;
 mod producer;
 mod segment;
 
+pub use aborted::AbortedTransaction;
 pub use epoch::EpochCache;
 pub use producer::{ActiveProducer, ProducerCheck, ProducerError, ProducerStates, SnapshotEntry, WINDOW};
 pub use segment::SegmentInfo;

@@ -1,8 +1,10 @@
 //! The log's state of each idempotent producer, which tells a retry from a new batch (KIP-98, KAFKA-5494).
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bellwether_wire::BatchHeader;
+
+use crate::AbortedTransaction;
 
 /// Batches remembered per producer: as many as a client may have in flight (KAFKA-5494).
 pub const WINDOW: usize = 5;
@@ -76,8 +78,7 @@ struct State {
     batches: VecDeque<Appended>,
     /// The largest timestamp of its last batch, in ms; -1 if it has none.
     timestamp: i64,
-    /// The epoch of the transaction coordinator that sent the last marker, -1 if there was none. It is in the marker's
-    /// body, which is not read here, so only a snapshot has it.
+    /// The epoch of the transaction coordinator that sent the last marker, -1 if there was none.
     coordinator_epoch: i32,
     /// Where its open transaction begins.
     txn_first_offset: Option<i64>,
@@ -86,6 +87,19 @@ struct State {
 impl Default for State {
     fn default() -> Self {
         State { epoch: -1, batches: VecDeque::new(), timestamp: -1, coordinator_epoch: -1, txn_first_offset: None }
+    }
+}
+
+impl State {
+    fn describe(&self, producer_id: i64) -> ActiveProducer {
+        ActiveProducer {
+            producer_id,
+            epoch: self.epoch,
+            last_sequence: self.batches.back().map_or(-1, |a| a.last_sequence),
+            last_timestamp: self.timestamp,
+            coordinator_epoch: self.coordinator_epoch,
+            txn_first_offset: self.txn_first_offset.unwrap_or(-1),
+        }
     }
 }
 
@@ -115,6 +129,8 @@ pub struct SnapshotEntry {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct ProducerStates {
     producers: BTreeMap<i64, State>,
+    /// The first offset and the producer id of each open transaction.
+    open: BTreeSet<(i64, i64)>,
 }
 
 impl ProducerStates {
@@ -162,11 +178,14 @@ impl ProducerStates {
         }
         state.timestamp = header.max_timestamp;
         if header.is_control() {
-            state.txn_first_offset = None;
+            if let Some(first) = state.txn_first_offset.take() {
+                self.open.remove(&(first, header.producer_id));
+            }
             return;
         }
-        if header.is_transactional() {
-            state.txn_first_offset.get_or_insert(header.base_offset);
+        if header.is_transactional() && state.txn_first_offset.is_none() {
+            state.txn_first_offset = Some(header.base_offset);
+            self.open.insert((header.base_offset, header.producer_id));
         }
         if state.batches.len() == WINDOW {
             state.batches.pop_front();
@@ -182,14 +201,33 @@ impl ProducerStates {
 
     /// All producers, by id.
     pub fn active(&self) -> impl Iterator<Item = ActiveProducer> + '_ {
-        self.snapshot().map(|r| ActiveProducer {
-            producer_id: r.producer_id,
-            epoch: r.epoch,
-            last_sequence: r.last_sequence,
-            last_timestamp: r.timestamp,
-            coordinator_epoch: r.coordinator_epoch,
-            txn_first_offset: r.txn_first_offset,
-        })
+        self.producers.iter().map(|(id, state)| state.describe(*id))
+    }
+
+    /// One producer, if it is remembered.
+    pub fn producer(&self, id: i64) -> Option<ActiveProducer> {
+        self.producers.get(&id).map(|state| state.describe(id))
+    }
+
+    /// Where the oldest open transaction begins. That may be below the start of the log.
+    pub fn first_open_offset(&self) -> Option<i64> {
+        self.open.first().map(|(offset, _)| *offset)
+    }
+
+    /// Records the coordinator epoch of a marker after [`Self::append`], which sees only its header.
+    pub fn set_coordinator_epoch(&mut self, id: i64, epoch: i32) {
+        if let Some(state) = self.producers.get_mut(&id) {
+            state.coordinator_epoch = epoch;
+        }
+    }
+
+    /// The transaction that an abort marker ends if it is appended next. `None` if its producer has no open one.
+    pub fn aborted_by(&self, marker: &BatchHeader) -> Option<AbortedTransaction> {
+        let producer_id = marker.producer_id;
+        let first_offset = self.producers.get(&producer_id)?.txn_first_offset?;
+        let oldest_other = self.open.iter().find(|(_, id)| *id != producer_id);
+        let last_stable_offset = oldest_other.map_or(marker.next_offset(), |(offset, _)| *offset);
+        Some(AbortedTransaction { producer_id, first_offset, last_offset: marker.last_offset(), last_stable_offset })
     }
 
     /// Rebuilds the state from all batches of a log, in order, after a restart or a truncation.
@@ -273,7 +311,9 @@ impl FromIterator<SnapshotEntry> for ProducerStates {
                 txn_first_offset: Some(r.txn_first_offset).filter(|o| *o >= 0),
             }
         };
-        ProducerStates { producers: remembered.into_iter().map(|r| (r.producer_id, state(&r))).collect() }
+        let producers: BTreeMap<_, _> = remembered.into_iter().map(|r| (r.producer_id, state(&r))).collect();
+        let open = producers.iter().filter_map(|(id, state)| Some((state.txn_first_offset?, *id))).collect();
+        ProducerStates { producers, open }
     }
 }
 
@@ -291,146 +331,4 @@ fn next_sequence(last: i32) -> i32 {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use proptest::prelude::*;
-
-    fn batch(producer_id: i64, producer_epoch: i16, base_sequence: i32, count: i32, base_offset: i64) -> BatchHeader {
-        BatchHeader {
-            producer_id,
-            producer_epoch,
-            base_sequence,
-            last_offset_delta: count - 1,
-            record_count: count,
-            base_offset,
-            ..Default::default()
-        }
-    }
-
-    fn states(batches: &[BatchHeader]) -> ProducerStates {
-        ProducerStates::rebuild(batches.iter().copied())
-    }
-
-    const OUT_OF_ORDER: ProducerCheck = ProducerCheck::Error(ProducerError::OutOfOrderSequence);
-
-    #[test]
-    fn a_retry_returns_its_original_offset() {
-        let s = states(&[batch(1, 0, 0, 3, 10), batch(1, 0, 3, 2, 20)]);
-        assert_eq!(
-            s.check(&batch(1, 0, 0, 3, 0)),
-            ProducerCheck::Duplicate { base_offset: 10, timestamp: 0, end: 13, newest: false }
-        );
-        assert_eq!(
-            s.check(&batch(1, 0, 3, 2, 0)),
-            ProducerCheck::Duplicate { base_offset: 20, timestamp: 0, end: 22, newest: true }
-        );
-        assert_eq!(s.check(&batch(1, 0, 5, 1, 0)), ProducerCheck::Append);
-    }
-
-    #[test]
-    fn a_retry_with_other_bounds_is_out_of_order() {
-        let s = states(&[batch(1, 0, 0, 3, 10)]);
-        assert_eq!(s.check(&batch(1, 0, 0, 2, 0)), OUT_OF_ORDER);
-        assert_eq!(s.check(&batch(1, 0, 1, 2, 0)), OUT_OF_ORDER);
-        assert_eq!(s.check(&batch(1, 0, 4, 1, 0)), OUT_OF_ORDER);
-    }
-
-    #[test]
-    fn a_duplicate_older_than_the_window_is_out_of_order() {
-        let s = states(&(0..6).map(|i| batch(1, 0, i, 1, i64::from(i))).collect::<Vec<_>>());
-        assert_eq!(s.check(&batch(1, 0, 0, 1, 0)), OUT_OF_ORDER);
-        assert_eq!(
-            s.check(&batch(1, 0, 1, 1, 0)),
-            ProducerCheck::Duplicate { base_offset: 1, timestamp: 0, end: 2, newest: false }
-        );
-    }
-
-    #[test]
-    fn a_new_epoch_begins_at_zero_and_an_old_one_is_fenced() {
-        let s = states(&[batch(1, 4, 7, 1, 10)]);
-        assert_eq!(s.check(&batch(1, 5, 0, 1, 0)), ProducerCheck::Append);
-        assert_eq!(s.check(&batch(1, 5, 8, 1, 0)), OUT_OF_ORDER);
-        assert_eq!(s.check(&batch(1, 3, 8, 1, 0)), ProducerCheck::Error(ProducerError::InvalidProducerEpoch));
-        let s = states(&[batch(1, 4, 7, 1, 10), batch(1, 5, 0, 1, 11)]);
-        assert_eq!(
-            s.check(&batch(1, 5, 0, 1, 0)),
-            ProducerCheck::Duplicate { base_offset: 11, timestamp: 0, end: 12, newest: true }
-        );
-    }
-
-    #[test]
-    fn a_producer_without_state_may_begin_anywhere() {
-        assert_eq!(ProducerStates::default().check(&batch(1, 4, 70, 1, 0)), ProducerCheck::Append);
-        assert_eq!(states(&[batch(-1, -1, -1, 1, 0)]).len(), 0);
-    }
-
-    #[test]
-    fn the_sequence_after_the_largest_is_zero() {
-        let s = states(&[batch(1, 0, i32::MAX, 1, 0)]);
-        assert_eq!(s.check(&batch(1, 0, 0, 1, 0)), ProducerCheck::Append);
-        let s = states(&[batch(1, 0, i32::MAX, 2, 0)]);
-        assert_eq!(s.check(&batch(1, 0, 1, 1, 0)), ProducerCheck::Append);
-        assert_eq!(
-            s.check(&batch(1, 0, i32::MAX, 2, 0)),
-            ProducerCheck::Duplicate { base_offset: 0, timestamp: 0, end: 2, newest: true }
-        );
-    }
-
-    #[test]
-    fn an_expired_producer_may_begin_anywhere() {
-        let at = |timestamp, b: BatchHeader| BatchHeader { max_timestamp: timestamp, ..b };
-        let mut s =
-            states(&[at(100, batch(1, 0, 0, 3, 0)), at(200, batch(2, 0, 0, 1, 3)), at(150, batch(1, 0, 3, 1, 4))]);
-        let shown: Vec<_> = s.active().map(|p| (p.producer_id, p.last_sequence, p.last_timestamp)).collect();
-        assert_eq!(shown, [(1, 3, 150), (2, 0, 200)]);
-        assert_eq!((s.expire(149), s.expire(150)), (vec![], vec![1]));
-        assert_eq!(s.active().map(|p| p.producer_id).collect::<Vec<_>>(), [2]);
-        assert_eq!(s.check(&batch(1, 0, 3, 1, 0)), ProducerCheck::Append, "forgotten: neither a duplicate nor a gap");
-        assert_eq!(
-            s.check(&batch(2, 0, 0, 1, 0)),
-            ProducerCheck::Duplicate { base_offset: 3, timestamp: 200, end: 4, newest: true }
-        );
-    }
-
-    proptest! {
-        /// The reference keeps every appended batch and looks at the last five of the current epoch.
-        #[test]
-        fn producer_states_match_a_list_of_all_batches(
-            sent in prop::collection::vec((1i64..3, 0i16..3, 0i32..9, 1i32..3), 0..80),
-        ) {
-            let mut all: Vec<BatchHeader> = Vec::new();
-            let mut states = ProducerStates::default();
-            for (pid, epoch, sequence, count) in sent {
-                let b = batch(pid, epoch, sequence, count, all.len() as i64 * 10);
-                let mine: Vec<_> = all.iter().filter(|a| a.producer_id == pid).collect();
-                let expected = match mine.iter().map(|a| a.producer_epoch).max() {
-                    None => ProducerCheck::Append,
-                    Some(latest) if epoch < latest => ProducerCheck::Error(ProducerError::InvalidProducerEpoch),
-                    Some(latest) if epoch > latest => {
-                        if sequence == 0 { ProducerCheck::Append } else { OUT_OF_ORDER }
-                    }
-                    Some(_) => {
-                        let current: Vec<_> = mine.iter().filter(|a| a.producer_epoch == epoch).collect();
-                        let window = &current[current.len().saturating_sub(WINDOW)..];
-                        match window.iter().find(|a| a.base_sequence == sequence && a.record_count == count) {
-                            Some(a) => ProducerCheck::Duplicate {
-                                base_offset: a.base_offset,
-                                timestamp: a.max_timestamp,
-                                end: a.next_offset(),
-                                newest: window.last() == Some(a),
-                            },
-                            None if window.last().is_some_and(|a| a.base_sequence + a.record_count == sequence) => ProducerCheck::Append,
-                            None => OUT_OF_ORDER,
-                        }
-                    }
-                };
-                prop_assert_eq!(states.check(&b), expected);
-                if expected == ProducerCheck::Append {
-                    states.append(&b);
-                    all.push(b);
-                }
-                prop_assert_eq!(&states, &ProducerStates::rebuild(all.iter().copied()));
-            }
-        }
-    }
-}
+mod tests;

@@ -7,13 +7,15 @@
 mod admit;
 mod filter;
 mod glance;
+mod marker;
 mod records;
 mod request;
 
 pub use admit::{Admission, NotAdmitted, admit, sent};
 pub use filter::{Filtered, Keyed, Opened, emptied};
-pub use records::{Record, build, first_at_or_after, latest_from, records};
-pub use request::{check_request, only};
+pub use marker::{Marker, build_marker, marker};
+pub use records::{Record, build, build_transactional, first_at_or_after, latest_from, records};
+pub use request::{check_request, check_transactional_request, only};
 
 use bytes::Bytes;
 

@@ -1,5 +1,6 @@
 //! The records that a group coordinator writes to `__consumer_offsets`: Kafka's own keys and values
-//! (`group-coordinator/src/main/resources/common/message`), each as a [`GroupRecord`].
+//! (`group-coordinator/src/main/resources/common/message`), each as a [`GroupRecord`]. Likewise, a [`TransactionRecord`]
+//! is what a transaction coordinator writes to `__transaction_state`.
 //!
 //! A key begins with the record's type, a value with its version. Like Kafka, we skip unknown types
 //! ([`GroupRecord::Other`]); the records of share and streams groups are among them.
@@ -11,6 +12,7 @@ mod reader;
 mod records;
 #[cfg(test)]
 mod tests;
+mod transaction;
 mod writer;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,13 +21,14 @@ use bytes::Bytes;
 use uuid::Uuid;
 
 pub use embedded::{ConsumerAssignment, Partitions, Subscription};
+pub use transaction::{TransactionRecord, TransactionTopic, TransactionValue};
 
 type Result<T> = std::result::Result<T, GroupRecordError>;
 
 /// Partitions by topic id.
 pub type Assignment = BTreeMap<Uuid, BTreeSet<i32>>;
 
-/// Why a record of `__consumer_offsets` cannot be read or written.
+/// Why a record of `__consumer_offsets` or `__transaction_state` cannot be read or written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum GroupRecordError {
     /// Truncated, or with a length that does not match the bytes.

@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use bytes::Bytes;
 
 use super::glance::RecordScanner;
-use super::{Batch, BatchError, HEADER_LEN, LOG_OVERHEAD, MAGIC};
+use super::{Batch, BatchError, HEADER_LEN, LOG_OVERHEAD, MAGIC, TRANSACTIONAL};
 use crate::compression::{MAX_DECOMPRESSED, decompress};
 use crate::varint::{put_i64, take_i32, take_i64};
 
@@ -27,8 +27,28 @@ pub struct Record {
 
 /// Builds an uncompressed batch of (key, value, timestamp in ms), with base offset 0 and leader epoch -1 as a producer
 /// sends it. `producer_id` -1 (with epoch -1 and sequence -1) for a producer that is not idempotent.
-#[allow(clippy::indexing_slicing, reason = "the header has been written above")]
 pub fn build(
+    records: &[(Option<Bytes>, Option<Bytes>, i64)],
+    producer_id: i64,
+    producer_epoch: i16,
+    base_sequence: i32,
+) -> Bytes {
+    build_with(0, records, producer_id, producer_epoch, base_sequence)
+}
+
+/// Like [`build`], for a batch that belongs to a transaction.
+pub fn build_transactional(
+    records: &[(Option<Bytes>, Option<Bytes>, i64)],
+    producer_id: i64,
+    producer_epoch: i16,
+    base_sequence: i32,
+) -> Bytes {
+    build_with(TRANSACTIONAL, records, producer_id, producer_epoch, base_sequence)
+}
+
+#[allow(clippy::indexing_slicing, reason = "the header has been written above")]
+pub(super) fn build_with(
+    attributes: i16,
     records: &[(Option<Bytes>, Option<Bytes>, i64)],
     producer_id: i64,
     producer_epoch: i16,
@@ -42,7 +62,7 @@ pub fn build(
     out.extend_from_slice(&(-1i32).to_be_bytes());
     out.push(MAGIC as u8);
     out.extend_from_slice(&[0; 4]);
-    out.extend_from_slice(&0i16.to_be_bytes());
+    out.extend_from_slice(&attributes.to_be_bytes());
     out.extend_from_slice(&(records.len() as i32 - 1).to_be_bytes());
     out.extend_from_slice(&base_timestamp.to_be_bytes());
     out.extend_from_slice(&max_timestamp.to_be_bytes());

@@ -53,15 +53,38 @@ fn front(data: &[u8]) -> Result<Option<Front>, ResponseError> {
     Ok(Some(Front { size, magic, attributes }))
 }
 
-/// Looks for errors that fail a whole produce request. `records` has those of all its partitions.
+/// Looks for errors that fail a whole produce request without a transactional id. `records` has those of all its
+/// partitions.
 ///
 /// Errors: CORRUPT_MESSAGE for a batch with an impossible length or magic, TRANSACTIONAL_ID_AUTHORIZATION_FAILED for
 /// one that belongs to a transaction, UNKNOWN_SERVER_ERROR for an unknown codec before Produce 7.
 pub fn check_request<'a>(version: i16, records: impl Iterator<Item = &'a Bytes>) -> Result<(), ResponseError> {
-    let mut unknown_codec = false;
+    check_batches(version, false, records)
+}
+
+/// Like [`check_request`], for a request with a transactional id: its batches may belong to a transaction.
+pub fn check_transactional_request<'a>(
+    version: i16,
+    records: impl Iterator<Item = &'a Bytes>,
+) -> Result<(), ResponseError> {
+    check_batches(version, true, records)
+}
+
+fn check_batches<'a>(
+    version: i16,
+    has_transactional_id: bool,
+    records: impl Iterator<Item = &'a Bytes>,
+) -> Result<(), ResponseError> {
+    let (mut transactional, mut unknown_codec) = (false, false);
     for batch in records {
-        if let Some(front) = front(batch)? {
-            if front.attributes & TRANSACTIONAL != 0 {
+        let front = match front(batch) {
+            // Kafka's first pass stops at a transactional batch. A corrupt one after it only fails its own partition.
+            Err(ResponseError::CorruptMessage) if transactional => None,
+            front => front?,
+        };
+        if let Some(front) = front {
+            transactional |= front.attributes & TRANSACTIONAL != 0;
+            if transactional && !has_transactional_id {
                 return Err(ResponseError::TransactionalIdAuthorizationFailed);
             }
             unknown_codec |= version < ZSTD_SINCE && front.codec().is_none();
@@ -131,6 +154,14 @@ mod tests {
         let zstd = with(22, &[4]);
         assert_eq!(only(Some(zstd.clone()), 6), Err(ResponseError::UnsupportedCompressionType));
         assert_eq!(only(Some(zstd.clone()), 7), Ok(zstd));
+    }
+
+    #[test]
+    fn a_corrupt_batch_fails_the_request_only_before_the_first_transactional_one() {
+        let (transactional, corrupt) = (with(22, &[0x10]), with(16, &[3]));
+        assert_eq!(check_transactional_request(9, [&transactional, &corrupt].into_iter()), Ok(()));
+        let refused = check_transactional_request(9, [&corrupt, &transactional].into_iter());
+        assert_eq!(refused, Err(ResponseError::CorruptMessage));
     }
 
     #[test]

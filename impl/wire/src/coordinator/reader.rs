@@ -8,6 +8,7 @@ use uuid::Uuid;
 use super::{Assignment, GroupRecordError, Partitions, Result};
 use crate::varint::take_u32;
 
+#[derive(Clone)]
 pub(super) struct Reader<'a> {
     bytes: &'a Bytes,
     rest: &'a [u8],
@@ -78,6 +79,14 @@ impl<'a> Reader<'a> {
             elements.add(read(self)?);
         }
         Ok(elements)
+    }
+
+    pub(super) fn nullable_array<T>(&mut self, read: impl Fn(&mut Reader<'a>) -> Result<T>) -> Result<Option<Vec<T>>> {
+        let null: &[u8] = if self.flexible { &[0] } else { &[0xff; 4] };
+        match self.rest.starts_with(null) {
+            true => self.take(null.len()).map(|_| None),
+            false => self.array(read).map(Some),
+        }
     }
 
     pub(super) fn bytes(&mut self) -> Result<Bytes> {

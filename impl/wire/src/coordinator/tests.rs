@@ -13,7 +13,7 @@ fn bytes(hex: &str) -> Bytes {
 }
 
 /// Kafka's key and value under this name.
-fn golden(name: &str) -> (Bytes, Bytes) {
+pub(super) fn golden(name: &str) -> (Bytes, Bytes) {
     let line = include_str!("golden.txt").lines().find(|l| l.split(' ').next() == Some(name)).expect(name);
     let mut words = line.split(' ').skip(1);
     (bytes(words.next().unwrap()), bytes(words.next().unwrap()))

@@ -63,6 +63,15 @@ impl Writer {
         }
     }
 
+    /// The same for an array that may be null.
+    pub(super) fn nullable_count(&mut self, count: Option<usize>) {
+        match count {
+            Some(count) => self.count(count),
+            None if self.flexible => put_u32(&mut self.out, 0),
+            None => self.i32(-1),
+        }
+    }
+
     pub(super) fn bytes(&mut self, v: &[u8]) {
         self.count(v.len());
         self.out.extend_from_slice(v);
@@ -102,6 +111,20 @@ impl Writer {
     pub(super) fn end(&mut self) {
         if self.flexible {
             put_u32(&mut self.out, 0);
+        }
+    }
+
+    /// Ends a struct with the encoded fields for the tags 0, 1, 2, … Those that are `None` are left out.
+    pub(super) fn tagged_fields(&mut self, fields: &[Option<&[u8]>]) {
+        if !self.flexible {
+            return;
+        }
+        put_u32(&mut self.out, fields.iter().flatten().count() as u32);
+        for (tag, field) in (0..).zip(fields) {
+            let Some(field) = field else { continue };
+            put_u32(&mut self.out, tag);
+            put_u32(&mut self.out, field.len() as u32);
+            self.out.extend_from_slice(field);
         }
     }
 

@@ -14,7 +14,7 @@ use crate::compression::{Codec, Levels, compress};
 /// uncompressed records.
 ///
 /// Errors: UNKNOWN_SERVER_ERROR for batches that Kafka stores unchanged but cannot write itself: from a producer
-/// without an epoch, or with timestamps before 1970.
+/// without an epoch, of a transaction without a producer, or with timestamps before 1970.
 pub(super) fn recompress(
     fresh: &BatchHeader,
     sent: &BatchHeader,
@@ -25,6 +25,9 @@ pub(super) fn recompress(
     let failed = |why| refuse(ResponseError::UnknownServerError, why);
     if sent.producer_id != NO_PRODUCER_ID && (sent.producer_epoch == -1 || sent.base_sequence < 0) {
         return failed("a batch of a producer without an epoch cannot be recompressed");
+    }
+    if sent.producer_id == NO_PRODUCER_ID && sent.is_transactional() {
+        return failed("a transactional batch without a producer id cannot be recompressed");
     }
     let mut first = None;
     let mut as_written = true;

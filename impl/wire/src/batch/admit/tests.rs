@@ -250,3 +250,15 @@ fn a_rejection_lists_a_limited_number_of_records() {
     let refused = error(admit(plain(&[0; 500]), &topic, NOW));
     assert_eq!((refused.0, refused.1.len()), (ResponseError::InvalidTimestamp, MAX_LISTED_RECORDS));
 }
+
+#[test]
+fn a_recompressed_batch_stays_in_its_transaction() {
+    let recompressed = |producer_id| {
+        let bytes = crate::batch::build_transactional(&[(None, None, 0)], producer_id, 3, 5);
+        let topic = Admission { codec: Some(Codec::Gzip), ..Admission::default() };
+        let header = admit(sent(Some(bytes), usize::MAX).unwrap(), &topic, 0).map_err(|why| why.error)?.header;
+        Ok((header.compression(), header.is_transactional(), header.producer_id, header.producer_epoch))
+    };
+    assert_eq!(recompressed(7), Ok((1, true, 7, 3)));
+    assert_eq!(recompressed(-1), Err(ResponseError::UnknownServerError));
+}
