@@ -3,11 +3,17 @@
 //! A field exists only if the oracle constrains it. Offsets count records from 0; an "end" is the offset after the last
 //! record. `metadata_offset` is an offset in the metadata log: that of the last record of the batch.
 
+mod about;
+
 use serde::{Deserialize, Serialize};
 
 use crate::group::{
     GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupName, GroupRemove, GroupReply,
     GroupStable, GroupSync, GroupUpgrade, OffsetCommit, OffsetDelete, OffsetFetch,
+};
+use crate::transaction::{
+    TxnAdd, TxnAppend, TxnAsk, TxnChange, TxnEnd, TxnForget, TxnInit, TxnLoad, TxnMarker, TxnName, TxnOffsetCommit,
+    TxnRead, TxnVerify,
 };
 use crate::{FetchAnswer, FetchEffect, FetchRequest, NodeId, ProducerBatch, TopicId, TopicPartition};
 
@@ -542,137 +548,46 @@ pub enum Event {
     OffsetFetch(OffsetFetch),
     /// Offsets are deleted.
     OffsetDelete(OffsetDelete),
-}
 
-impl Event {
-    /// The name in the trace: `high-watermark`, `propose-isr`, …
-    pub fn name(&self) -> &'static str {
-        match self {
-            Event::Start { .. } => "start",
-            Event::End { .. } => "end",
-            Event::Create { .. } => "create",
-            Event::Register { .. } => "register",
-            Event::Fence { .. } => "fence",
-            Event::Unfence { .. } => "unfence",
-            Event::ShutDown { .. } => "shut-down",
-            Event::Reassign { .. } => "reassign",
-            Event::Configure { .. } => "configure",
-            Event::DeleteTopic { .. } => "delete-topic",
-            Event::Elect { .. } => "elect",
-            Event::AlterPartition { .. } => "alter-partition",
-            Event::Apply { .. } => "apply",
-            Event::Produce { .. } => "produce",
-            Event::Reject { .. } => "reject",
-            Event::Duplicate { .. } => "duplicate",
-            Event::OutOfOrder { .. } => "out-of-order",
-            Event::ForgetProducers { .. } => "forget-producers",
-            Event::Ack { .. } => "ack",
-            Event::HighWatermark { .. } => "high-watermark",
-            Event::LogStart { .. } => "log-start",
-            Event::Read { .. } => "read",
-            Event::Fetch { .. } => "fetch",
-            Event::Receive { .. } => "receive",
-            Event::Respond { .. } => "respond",
-            Event::Fetched { .. } => "fetched",
-            Event::ProposeIsr { .. } => "propose-isr",
-            Event::LearnIsr { .. } => "learn-isr",
-            Event::GroupLoad(_) => "group-load",
-            Event::GroupUnload { .. } => "group-unload",
-            Event::GroupRefused { .. } => "group-refused",
-            Event::GroupNew(_) => "group-new",
-            Event::GroupHeartbeat(_) => "group-heartbeat",
-            Event::GroupJoin(_) => "group-join",
-            Event::GroupRebalance(_) => "group-rebalance",
-            Event::GroupGeneration(_) => "group-generation",
-            Event::GroupSync(_) => "group-sync",
-            Event::GroupStable(_) => "group-stable",
-            Event::GroupRemove(_) => "group-remove",
-            Event::GroupReply(_) => "group-reply",
-            Event::GroupDelete(_) => "group-delete",
-            Event::GroupUpgrade(_) => "group-upgrade",
-            Event::GroupDowngrade(_) => "group-downgrade",
-            Event::OffsetCommit(_) => "offset-commit",
-            Event::OffsetFetch(_) => "offset-fetch",
-            Event::OffsetDelete(_) => "offset-delete",
-        }
-    }
-
-    /// The partition that the event concerns. None if it concerns a node, and so all its partitions.
-    pub fn partition(&self) -> Option<TopicPartition> {
-        match self {
-            Event::Start { .. }
-            | Event::End { .. }
-            | Event::Register { .. }
-            | Event::Fence { .. }
-            | Event::Unfence { .. }
-            | Event::ShutDown { .. }
-            | Event::Configure { .. }
-            | Event::DeleteTopic { .. } => None,
-            Event::Elect { change, .. } | Event::Reassign { change, .. } => Some(change.tp),
-            Event::Create { tp, .. }
-            | Event::AlterPartition { tp, .. }
-            | Event::Apply { tp, .. }
-            | Event::Produce { tp, .. }
-            | Event::Reject { tp, .. }
-            | Event::Duplicate { tp, .. }
-            | Event::OutOfOrder { tp, .. }
-            | Event::ForgetProducers { tp, .. }
-            | Event::Ack { tp, .. }
-            | Event::HighWatermark { tp, .. }
-            | Event::LogStart { tp, .. }
-            | Event::Read { tp, .. }
-            | Event::Fetch { tp, .. }
-            | Event::Receive { tp, .. }
-            | Event::Respond { tp, .. }
-            | Event::Fetched { tp, .. }
-            | Event::ProposeIsr { tp, .. }
-            | Event::LearnIsr { tp, .. } => Some(*tp),
-            _ => self.coordinator(),
-        }
-    }
-
-    /// The partition of the offsets topic, for events of group coordinators.
-    pub fn coordinator(&self) -> Option<TopicPartition> {
-        match self {
-            Event::GroupUnload { tp } | Event::GroupRefused { tp } => Some(*tp),
-            Event::GroupLoad(e) => Some(e.tp),
-            Event::GroupNew(e) => Some(e.tp),
-            Event::GroupHeartbeat(e) => Some(e.tp),
-            Event::GroupJoin(e) => Some(e.tp),
-            Event::GroupRebalance(e) => Some(e.tp),
-            Event::GroupGeneration(e) => Some(e.tp),
-            Event::GroupSync(e) => Some(e.tp),
-            Event::GroupStable(e) => Some(e.tp),
-            Event::GroupRemove(e) => Some(e.tp),
-            Event::GroupReply(e) => Some(e.tp),
-            Event::GroupDelete(e) => Some(e.tp),
-            Event::GroupUpgrade(e) => Some(e.tp),
-            Event::GroupDowngrade(e) => Some(e.tp),
-            Event::OffsetCommit(e) => Some(e.tp),
-            Event::OffsetFetch(e) => Some(e.tp),
-            Event::OffsetDelete(e) => Some(e.tp),
-            _ => None,
-        }
-    }
-
-    /// The group, for events that concern one.
-    pub fn group(&self) -> Option<&str> {
-        match self {
-            Event::GroupNew(e) => Some(&e.group),
-            Event::GroupHeartbeat(e) => Some(&e.group),
-            Event::GroupJoin(e) => Some(&e.group),
-            Event::GroupRebalance(e) => Some(&e.group),
-            Event::GroupGeneration(e) => Some(&e.group),
-            Event::GroupSync(e) => Some(&e.group),
-            Event::GroupStable(e) => Some(&e.group),
-            Event::GroupRemove(e) => Some(&e.group),
-            Event::GroupDelete(e) => Some(&e.group),
-            Event::GroupUpgrade(e) => Some(&e.group),
-            Event::GroupDowngrade(e) => Some(&e.group),
-            Event::OffsetCommit(e) => Some(&e.group),
-            Event::OffsetFetch(e) => Some(&e.group),
-            Event::OffsetDelete(e) => Some(&e.group),
-            _ => None,
-        }
-    }
+    /// A transaction coordinator starts answering.
+    TxnLoad(TxnLoad),
+    /// A transaction coordinator has given up its partition.
+    TxnUnload {
+        /// Its partition of `__transaction_state`.
+        tp: TopicPartition,
+    },
+    /// What the previous step of a transaction coordinator had to store is not in the log, so that step did not happen.
+    TxnRefused {
+        /// Its partition of `__transaction_state`.
+        tp: TopicPartition,
+    },
+    /// A producer asks for an epoch.
+    TxnInit(TxnInit),
+    /// Partitions are added to a transaction.
+    TxnAdd(TxnAdd),
+    /// A coordinator confirms that partitions are in a transaction.
+    TxnVerify(TxnVerify),
+    /// A producer commits or aborts.
+    TxnEnd(TxnEnd),
+    /// A coordinator aborts a transaction that has been open for too long.
+    TxnTimeout(TxnChange),
+    /// All partitions of a transaction have their marker.
+    TxnComplete(TxnChange),
+    /// A coordinator deletes a transactional id that is not in use.
+    TxnExpire(TxnName),
+    /// The last change of a transactional id is committed: it takes effect, its request is answered, and the markers of
+    /// a decision are sent.
+    TxnStored(TxnName),
+    /// A leader asks the coordinator before the first record of a transaction.
+    TxnAsk(TxnAsk),
+    /// A leader accepts a batch of a transaction.
+    TxnAppend(TxnAppend),
+    /// A leader accepts or refuses a marker.
+    TxnMarker(TxnMarker),
+    /// A replica forgets transactional producers.
+    TxnForget(TxnForget),
+    /// A consumer reads only what is committed.
+    TxnRead(TxnRead),
+    /// A group coordinator handles offsets of a transaction.
+    TxnOffsetCommit(TxnOffsetCommit),
 }

@@ -9,6 +9,7 @@ mod group;
 mod ids;
 mod registry;
 mod request;
+mod transaction;
 
 pub use codec::{FORMAT, Header, Line, ParseError, parse_header, parse_line, write_header, write_line};
 pub use event::{Change, EpochStart, ErrorCode, Event, IsrMember, PartitionState, RecoveredLog};
@@ -20,3 +21,8 @@ pub use group::{
 pub use ids::{NodeId, TopicId, TopicPartition};
 pub use registry::{Invariant, Judge, Kind, Rule};
 pub use request::{FetchAnswer, FetchEffect, FetchRequest, ProducerBatch};
+pub use transaction::{
+    AbortedTxn, LoadedTxn, MarkerOutcome, Producer, TxnAdd, TxnAppend, TxnAsk, TxnChange, TxnEnd, TxnError, TxnForget,
+    TxnInit, TxnLoad, TxnMarker, TxnName, TxnOffsetCommit, TxnOutcome, TxnPartition, TxnPhase, TxnRead, TxnState,
+    TxnVerify,
+};

@@ -1,0 +1,171 @@
+//! The name of each event, and the partition or group that it concerns.
+
+use crate::{Event, TopicPartition};
+
+impl Event {
+    /// The name in the trace: `high-watermark`, `propose-isr`, …
+    pub fn name(&self) -> &'static str {
+        match self {
+            Event::Start { .. } => "start",
+            Event::End { .. } => "end",
+            Event::Create { .. } => "create",
+            Event::Register { .. } => "register",
+            Event::Fence { .. } => "fence",
+            Event::Unfence { .. } => "unfence",
+            Event::ShutDown { .. } => "shut-down",
+            Event::Reassign { .. } => "reassign",
+            Event::Configure { .. } => "configure",
+            Event::DeleteTopic { .. } => "delete-topic",
+            Event::Elect { .. } => "elect",
+            Event::AlterPartition { .. } => "alter-partition",
+            Event::Apply { .. } => "apply",
+            Event::Produce { .. } => "produce",
+            Event::Reject { .. } => "reject",
+            Event::Duplicate { .. } => "duplicate",
+            Event::OutOfOrder { .. } => "out-of-order",
+            Event::ForgetProducers { .. } => "forget-producers",
+            Event::Ack { .. } => "ack",
+            Event::HighWatermark { .. } => "high-watermark",
+            Event::LogStart { .. } => "log-start",
+            Event::Read { .. } => "read",
+            Event::Fetch { .. } => "fetch",
+            Event::Receive { .. } => "receive",
+            Event::Respond { .. } => "respond",
+            Event::Fetched { .. } => "fetched",
+            Event::ProposeIsr { .. } => "propose-isr",
+            Event::LearnIsr { .. } => "learn-isr",
+            Event::GroupLoad(_) => "group-load",
+            Event::GroupUnload { .. } => "group-unload",
+            Event::GroupRefused { .. } => "group-refused",
+            Event::GroupNew(_) => "group-new",
+            Event::GroupHeartbeat(_) => "group-heartbeat",
+            Event::GroupJoin(_) => "group-join",
+            Event::GroupRebalance(_) => "group-rebalance",
+            Event::GroupGeneration(_) => "group-generation",
+            Event::GroupSync(_) => "group-sync",
+            Event::GroupStable(_) => "group-stable",
+            Event::GroupRemove(_) => "group-remove",
+            Event::GroupReply(_) => "group-reply",
+            Event::GroupDelete(_) => "group-delete",
+            Event::GroupUpgrade(_) => "group-upgrade",
+            Event::GroupDowngrade(_) => "group-downgrade",
+            Event::OffsetCommit(_) => "offset-commit",
+            Event::OffsetFetch(_) => "offset-fetch",
+            Event::OffsetDelete(_) => "offset-delete",
+            Event::TxnLoad(_) => "txn-load",
+            Event::TxnUnload { .. } => "txn-unload",
+            Event::TxnRefused { .. } => "txn-refused",
+            Event::TxnInit(_) => "txn-init",
+            Event::TxnAdd(_) => "txn-add",
+            Event::TxnVerify(_) => "txn-verify",
+            Event::TxnEnd(_) => "txn-end",
+            Event::TxnTimeout(_) => "txn-timeout",
+            Event::TxnComplete(_) => "txn-complete",
+            Event::TxnExpire(_) => "txn-expire",
+            Event::TxnStored(_) => "txn-stored",
+            Event::TxnAsk(_) => "txn-ask",
+            Event::TxnAppend(_) => "txn-append",
+            Event::TxnMarker(_) => "txn-marker",
+            Event::TxnForget(_) => "txn-forget",
+            Event::TxnRead(_) => "txn-read",
+            Event::TxnOffsetCommit(_) => "txn-offset-commit",
+        }
+    }
+
+    /// The partition that the event concerns. None if it concerns a node, and so all its partitions.
+    pub fn partition(&self) -> Option<TopicPartition> {
+        match self {
+            Event::Start { .. }
+            | Event::End { .. }
+            | Event::Register { .. }
+            | Event::Fence { .. }
+            | Event::Unfence { .. }
+            | Event::ShutDown { .. }
+            | Event::Configure { .. }
+            | Event::DeleteTopic { .. } => None,
+            Event::Elect { change, .. } | Event::Reassign { change, .. } => Some(change.tp),
+            Event::Create { tp, .. }
+            | Event::AlterPartition { tp, .. }
+            | Event::Apply { tp, .. }
+            | Event::Produce { tp, .. }
+            | Event::Reject { tp, .. }
+            | Event::Duplicate { tp, .. }
+            | Event::OutOfOrder { tp, .. }
+            | Event::ForgetProducers { tp, .. }
+            | Event::Ack { tp, .. }
+            | Event::HighWatermark { tp, .. }
+            | Event::LogStart { tp, .. }
+            | Event::Read { tp, .. }
+            | Event::Fetch { tp, .. }
+            | Event::Receive { tp, .. }
+            | Event::Respond { tp, .. }
+            | Event::Fetched { tp, .. }
+            | Event::ProposeIsr { tp, .. }
+            | Event::LearnIsr { tp, .. } => Some(*tp),
+            Event::TxnLoad(e) => Some(e.tp),
+            Event::TxnUnload { tp } => Some(*tp),
+            Event::TxnRefused { tp } => Some(*tp),
+            Event::TxnInit(e) => Some(e.tp),
+            Event::TxnAdd(e) => Some(e.tp),
+            Event::TxnVerify(e) => Some(e.tp),
+            Event::TxnEnd(e) => Some(e.tp),
+            Event::TxnTimeout(e) => Some(e.tp),
+            Event::TxnComplete(e) => Some(e.tp),
+            Event::TxnExpire(e) => Some(e.tp),
+            Event::TxnStored(e) => Some(e.tp),
+            Event::TxnAsk(e) => Some(e.tp),
+            Event::TxnAppend(e) => Some(e.tp),
+            Event::TxnMarker(e) => Some(e.tp),
+            Event::TxnForget(e) => Some(e.tp),
+            Event::TxnRead(e) => Some(e.tp),
+            _ => self.coordinator(),
+        }
+    }
+
+    /// The partition of the offsets topic, for events of group coordinators.
+    pub fn coordinator(&self) -> Option<TopicPartition> {
+        match self {
+            Event::GroupUnload { tp } | Event::GroupRefused { tp } => Some(*tp),
+            Event::GroupLoad(e) => Some(e.tp),
+            Event::GroupNew(e) => Some(e.tp),
+            Event::GroupHeartbeat(e) => Some(e.tp),
+            Event::GroupJoin(e) => Some(e.tp),
+            Event::GroupRebalance(e) => Some(e.tp),
+            Event::GroupGeneration(e) => Some(e.tp),
+            Event::GroupSync(e) => Some(e.tp),
+            Event::GroupStable(e) => Some(e.tp),
+            Event::GroupRemove(e) => Some(e.tp),
+            Event::GroupReply(e) => Some(e.tp),
+            Event::GroupDelete(e) => Some(e.tp),
+            Event::GroupUpgrade(e) => Some(e.tp),
+            Event::GroupDowngrade(e) => Some(e.tp),
+            Event::OffsetCommit(e) => Some(e.tp),
+            Event::OffsetFetch(e) => Some(e.tp),
+            Event::OffsetDelete(e) => Some(e.tp),
+            Event::TxnOffsetCommit(e) => Some(e.commit.tp),
+            _ => None,
+        }
+    }
+
+    /// The group, for events that concern one.
+    pub fn group(&self) -> Option<&str> {
+        match self {
+            Event::GroupNew(e) => Some(&e.group),
+            Event::GroupHeartbeat(e) => Some(&e.group),
+            Event::GroupJoin(e) => Some(&e.group),
+            Event::GroupRebalance(e) => Some(&e.group),
+            Event::GroupGeneration(e) => Some(&e.group),
+            Event::GroupSync(e) => Some(&e.group),
+            Event::GroupStable(e) => Some(&e.group),
+            Event::GroupRemove(e) => Some(&e.group),
+            Event::GroupDelete(e) => Some(&e.group),
+            Event::GroupUpgrade(e) => Some(&e.group),
+            Event::GroupDowngrade(e) => Some(&e.group),
+            Event::OffsetCommit(e) => Some(&e.group),
+            Event::OffsetFetch(e) => Some(&e.group),
+            Event::OffsetDelete(e) => Some(&e.group),
+            Event::TxnOffsetCommit(e) => Some(&e.commit.group),
+            _ => None,
+        }
+    }
+}
