@@ -283,6 +283,9 @@ pub struct TxnRead {
     /// The aborted transactions in the response, in the order of their markers.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub aborted: Vec<AbortedTxn>,
+    /// The log is compacted, so aborted transactions may be gone from it, and with that from the list.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub compacted: bool,
 }
 
 /// TxnOffsetCommit: offsets are to be stored as part of a transaction, or are refused.
