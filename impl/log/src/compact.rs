@@ -9,10 +9,14 @@
 //! are known after a restart; the last batch of a segment, so that no offset is reused and no segment is empty; and the
 //! first batch of a leader epoch, so that every replica that copies the log still knows exactly where epochs begin and
 //! where logs diverge. (Kafka keeps the first kind, and of the second only the last of a run.)
+//!
+//! Aborted records are removed, and supersede nothing. A marker stays as long as any batch of its transaction does, and
+//! then expires like a tombstone.
 
 mod files;
 mod map;
 mod source;
+mod transactions;
 
 pub use files::Leftovers;
 pub(crate) use files::{finish, mark_deleted, swap};
@@ -24,16 +28,17 @@ use std::ops::Range;
 use std::path::PathBuf;
 
 use bellwether_env::chance;
-use bellwether_wire::batch::{Filtered, Opened, emptied};
+use bellwether_wire::batch::{Filtered, Keyed, Opened, emptied};
 use bellwether_wire::{Batch, BatchError, BatchHeader};
 use bytes::Bytes;
 
 use crate::error::LogError;
 use crate::log::LogConfig;
-use bellwether_state::ProducerStates;
+use bellwether_state::{AbortedTransaction, ProducerStates, SnapshotEntry};
 use files::Writer;
 use map::KeyMap;
-use source::Found;
+use source::{Chain, Found};
+use transactions::{Role, Transactions};
 
 /// Settings of a cleaner run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -77,8 +82,11 @@ pub struct CompactionRun {
     dir: Option<PathBuf>,
     /// The number of this run, unique in this process.
     run: u64,
-    /// The last offset of each producer.
-    producers: BTreeMap<i64, i64>,
+    /// The last batch and the epoch of each producer.
+    producers: BTreeMap<i64, SnapshotEntry>,
+    transactions: Transactions,
+    /// Why the aborted transactions could not be read. The run fails with it.
+    failure: Option<LogError>,
     generation: u64,
     keys: KeyMap,
     groups: VecDeque<Range<usize>>,
@@ -95,6 +103,9 @@ pub struct Cleaned {
     pub(crate) replaces: Vec<(i64, u64)>,
     pub(crate) generation: u64,
     pub(crate) output: Output,
+    /// The transaction index of the new segment.
+    pub(crate) aborted: Vec<AbortedTransaction>,
+    pub(crate) removes_markers: bool,
     dir: Option<PathBuf>,
     pub(crate) run: u64,
 }
@@ -135,7 +146,6 @@ impl CompactionRun {
         producers: &ProducerStates,
         generation: u64,
     ) -> Self {
-        let last = producers.snapshot().filter(|p| p.last_offset >= 0).map(|p| (p.producer_id, p.last_offset));
         CompactionRun {
             sources,
             from,
@@ -143,7 +153,9 @@ impl CompactionRun {
             config,
             dir,
             run: chance::uuid().as_u128() as u64,
-            producers: last.collect(),
+            producers: producers.snapshot().map(|p| (p.producer_id, p)).collect(),
+            transactions: Transactions::default(),
+            failure: None,
             generation,
             keys: KeyMap::new(how.key_bytes, from.saturating_sub(1)),
             groups: VecDeque::new(),
@@ -152,8 +164,17 @@ impl CompactionRun {
         }
     }
 
+    /// Adds the aborted transactions that overlap the run's segments.
+    pub(crate) fn with_aborted(self, aborted: Result<Vec<AbortedTransaction>, LogError>) -> Self {
+        match aborted {
+            Ok(aborted) => CompactionRun { transactions: Transactions::new(aborted), ..self },
+            Err(error) => CompactionRun { failure: Some(error), sources: Vec::new(), ..self },
+        }
+    }
+
     /// Reads the keys of the part that was never cleaned, until the memory for keys is full.
     pub fn read_keys(&mut self, step: Step<'_>) -> Result<(), CleanError> {
+        self.failure.take().map_or(Ok(()), Err)?;
         let keys = &mut self.keys;
         'all: for source in self.sources.iter().filter(|s| s.next > self.from) {
             for found in source.batches()? {
@@ -165,7 +186,8 @@ impl CompactionRun {
                 if header.last_offset() < self.from {
                     continue;
                 }
-                let opened = if header.is_control() { None } else { open(&batch) };
+                let opened =
+                    if header.is_control() || self.transactions.is_aborted(header) { None } else { open(&batch) };
                 for record in opened.iter().flat_map(Opened::records).filter(|r| r.offset >= self.from) {
                     if record.key.is_some_and(|key| !keys.put(key, record.offset)) {
                         if keys.latest < self.from {
@@ -219,7 +241,8 @@ impl CompactionRun {
     pub fn next(&mut self, step: Step<'_>) -> Result<Option<Cleaned>, CleanError> {
         while let Some(group) = self.groups.pop_front() {
             self.at = group.start;
-            if let Some(cleaned) = self.clean(group, step)? {
+            // An error ends the run: later markers may belong to batches that it has not seen.
+            if let Some(cleaned) = self.clean(group, step).inspect_err(|_| self.groups.clear())? {
                 return Ok(Some(cleaned));
             }
         }
@@ -233,6 +256,8 @@ impl CompactionRun {
             replaces: sources.iter().map(|s| (s.base, s.size)).collect(),
             generation: self.generation,
             output: Output::Files,
+            aborted: Vec::new(),
+            removes_markers: false,
             dir: self.dir.clone(),
             run: self.run,
         };
@@ -257,10 +282,13 @@ impl CompactionRun {
             }
             let header = &batch.header;
             let begins_epoch = epoch.replace(header.leader_epoch) != Some(header.leader_epoch);
-            let needed = begins_epoch
-                || next.is_none()
-                || (header.is_idempotent() && self.producers.get(&header.producer_id) == Some(&header.last_offset()));
-            let fate = self.fate(&batch, needed)?;
+            let needed = begins_epoch || next.is_none() || self.is_last_of_producer(header);
+            let role = self.transactions.observe(&batch);
+            if let Role::Control(aborted) = role {
+                cleaned.aborted.extend(aborted);
+            }
+            let fate = self.fate(&batch, role, needed)?;
+            cleaned.removes_markers |= header.is_control() && matches!(fate, Fate::Goes);
             changed |= !matches!(fate, Fate::Stays);
             match fate {
                 Fate::Stays => sink.put((batch, place), base)?,
@@ -275,31 +303,40 @@ impl CompactionRun {
         }
         match sink {
             Sink::Memory(batches) => cleaned.output = Output::Memory(batches),
-            Sink::Files(writer) => writer.finish().map_err(|e| failed(&self.dir, e))?,
+            Sink::Files(writer) => writer.finish(&cleaned.aborted).map_err(|e| failed(&self.dir, e))?,
         }
         Ok(Some(cleaned))
     }
 
+    /// Whether a batch has its producer's last sequence number, or is a marker with an epoch in which it wrote nothing.
+    fn is_last_of_producer(&self, header: &BatchHeader) -> bool {
+        self.producers.get(&header.producer_id).is_some_and(|producer| match producer.last_offset {
+            ..0 => header.is_control() && header.producer_epoch == producer.epoch,
+            last => header.last_offset() == last,
+        })
+    }
+
     /// `needed`: the batch stays even if it loses all its records.
-    fn fate(&self, batch: &Batch, needed: bool) -> Result<Fate, CleanError> {
+    fn fate(&self, batch: &Batch, role: Role, needed: bool) -> Result<Fate, CleanError> {
         let header = &batch.header;
         // Keys are read by whole batches. A batch that this run did not reach stays as it is.
-        if header.is_control() || header.base_offset > self.keys.latest {
+        if header.base_offset > self.keys.latest {
             return Ok(Fate::Stays);
         }
-        let Some(opened) = open(batch) else { return Ok(Fate::Stays) };
-        let tombstones_stay = header.delete_horizon().is_none_or(|horizon| self.how.now < horizon);
+        let expired = header.delete_horizon().is_some_and(|horizon| horizon <= self.how.now);
         let horizon = self.how.now.saturating_add(self.how.delete_retention_ms);
         let corrupt = |why| LogError::Corrupt { offset: header.base_offset, why };
-        let filtered = opened.filter(
-            |record| {
-                record.key.is_some_and(|key| {
-                    !self.keys.supersedes(key, record.offset) && (!record.is_tombstone || tombstones_stay)
-                })
-            },
-            horizon,
-        );
-        Ok(match filtered.map_err(corrupt)? {
+        let is_live = |record: &Keyed<'_>| {
+            record.key.is_some_and(|key| !self.keys.supersedes(key, record.offset)) && !(record.is_tombstone && expired)
+        };
+        let filtered = match role {
+            Role::Control(_) => None,
+            Role::Aborted => Some(Ok(Filtered::Nothing)),
+            // A marker's key is its type, which no record's key supersedes (KAFKA-14055).
+            Role::SpentMarker => open(batch).map(|opened| opened.filter(|_| !expired, horizon)),
+            Role::Visible => open(batch).map(|opened| opened.filter(is_live, horizon)),
+        };
+        Ok(match filtered.unwrap_or(Ok(Filtered::Whole)).map_err(corrupt)? {
             Filtered::Whole => Fate::Stays,
             Filtered::Rewritten(fresh) => Fate::Becomes(fresh),
             Filtered::Nothing if !needed => Fate::Goes,
@@ -317,23 +354,6 @@ fn open(batch: &Batch) -> Option<Opened<'_>> {
 
 fn failed(dir: &Option<PathBuf>, error: io::Error) -> LogError {
     LogError::io(dir.as_deref().unwrap_or(std::path::Path::new("")))(error)
-}
-
-/// The batches of a segment, or why it could not be opened.
-enum Chain<'a> {
-    Batches(source::Batches<'a>),
-    Failed(Option<LogError>),
-}
-
-impl Iterator for Chain<'_> {
-    type Item = Result<Found, LogError>;
-
-    fn next(&mut self) -> Option<Self::Item> {
-        match self {
-            Chain::Batches(batches) => batches.next(),
-            Chain::Failed(error) => error.take().map(Err),
-        }
-    }
 }
 
 impl Sink {

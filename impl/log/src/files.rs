@@ -1,16 +1,21 @@
 //! A log in Kafka's file format: a list of segments, of which the last one is active.
 
+mod producers;
+
+pub(crate) use producers::producers_after;
+
 use std::io;
 use std::path::{Path, PathBuf};
 
 use bellwether_env::chance;
 use bellwether_env::fs::{self, File};
-use bellwether_wire::batch::{HEADER_LEN, parse_header};
+use bellwether_wire::batch::{HEADER_LEN, marker, parse_header};
 use bellwether_wire::{Batch, BatchError, BatchHeader};
 use bytes::Bytes;
 
+use crate::aborted::{self, Search};
 use crate::checkpoint::{self, CleanMarker};
-use crate::compact::{self, Content, Leftovers, Source};
+use crate::compact::{self, Cleaned, Content, Leftovers, Source};
 use crate::error::LogError;
 use crate::flush::FlushJob;
 use crate::index::time_of;
@@ -97,14 +102,21 @@ impl Files {
         let rest = batch.bytes.get(stamp.len()..).unwrap_or_default();
         let Some(last) = self.segments.last_mut() else { return Err(LogError::Failed) };
         let position = last.size;
-        if let Err(source) = last.append(stamp, rest, header, config.index_interval_bytes) {
+        let marker = marker(batch);
+        let mut written = last.append(stamp, rest, header, config.index_interval_bytes);
+        if let Some(entry) = aborted::entry_for(&self.producers, header, marker) {
+            self.dir_changes += u64::from(last.aborted.is_none());
+            // If the entry cannot be written, the marker is taken back and the transaction stays open (KAFKA-7866).
+            written = written.and_then(|()| last.note_aborted(&self.dir, entry));
+        }
+        if let Err(source) = written {
             if last.truncate(header.base_offset, position).is_err() {
                 self.failed = true;
                 return Err(LogError::Failed);
             }
             return Err(LogError::Io { path: last.path.clone(), source });
         }
-        self.producers.append(header);
+        aborted::apply(&mut self.producers, header, marker);
         Ok(())
     }
 
@@ -146,6 +158,16 @@ impl Files {
             self.segments.pop();
             self.dir_changes += 1;
         }
+        // The cut flushes the last segment. If earlier ones were not flushed, a power failure could leave a hole.
+        for (segment, next) in self.segments.iter().zip(self.segments.iter().skip(1)) {
+            if next.base_offset > self.recovery_point {
+                segment.file().sync_data().map_err(LogError::io(&segment.path))?;
+            }
+        }
+        // Before the cut: a start trusts the indexes of a segment that others follow.
+        if changes != self.dir_changes {
+            self.sync_dir().map_err(LogError::io(&self.dir))?;
+        }
         if let Some(last) = self.segments.last_mut() {
             let path = last.path.clone();
             if let Some((position, header)) = last.find(to).map_err(LogError::io(&path))? {
@@ -154,9 +176,6 @@ impl Files {
                 last.file().sync_data().map_err(LogError::io(&path))?;
             }
             last.activate().map_err(LogError::io(&path))?;
-        }
-        if changes != self.dir_changes {
-            self.sync_dir().map_err(LogError::io(&self.dir))?;
         }
         let end = self.end()?;
         self.recovery_point = self.recovery_point.min(end);
@@ -174,44 +193,20 @@ impl Files {
         self.segments.last().map_or(Ok(0), |s| s.end().map_err(LogError::io(&s.path)))
     }
 
-    /// Loads the producer state at the end of the log, after it was opened or truncated. Deletes snapshots above the
-    /// end. Batches below the log start that are still in the files count too: a producer that has written nothing
-    /// since continues from there.
-    pub fn load_producers(&mut self, end: i64) -> Result<(), LogError> {
-        let start = self.start_offset();
-        let io = || LogError::io(&self.dir);
-        snapshot::delete_where(&self.dir, |offset| offset > end).map_err(io())?;
-        let found = snapshot::newest(&self.dir).map_err(io())?;
-        let (mut states, from) = found.unwrap_or((ProducerStates::default(), start));
-        if !states.is_empty() {
-            // A snapshot has only a producer's last batch. For recent writers, the log has more.
-            let before = self.headers(start.max(self.window_start(from)?)).take_while(|h| match h {
-                Ok(header) => header.base_offset < from,
-                Err(_) => true,
-            });
-            let window = before.collect::<Result<Vec<_>, _>>()?;
-            states.add_earlier_batches(&ProducerStates::rebuild(window));
-        }
-        for header in self.headers(from.max(start)) {
-            states.append(&header?);
-        }
-        self.producers = states;
-        Ok(())
+    /// Refuses all further writes.
+    pub fn fail(&mut self) {
+        self.failed = true;
     }
 
-    /// Where to start reading to get about [`snapshot::WINDOW_BYTES`] before `offset`, if the log has that much.
-    fn window_start(&self, offset: i64) -> Result<i64, LogError> {
-        let mut wanted = snapshot::WINDOW_BYTES;
-        let below = self.segments.partition_point(|s| s.base_offset < offset);
-        for segment in self.segments.iter().take(below).rev() {
-            let io = || LogError::io(&segment.path);
-            let position = segment.position_of(offset).map_err(io())?;
-            if position > wanted {
-                return segment.offset_before_position(position - wanted).map_err(io());
+    pub fn find_aborted(&self, search: &mut Search) -> Result<(), LogError> {
+        let segments = self.segments.iter().skip(self.segment_of(search.from).saturating_sub(1));
+        for index in segments.filter_map(|segment| segment.aborted.as_ref()) {
+            let scanned = index.scan(search.from, |aborted| search.visit(aborted));
+            if scanned.map_err(|e| LogError::io(index.path())(e))?.is_break() {
+                break;
             }
-            wanted -= position;
         }
-        Ok(self.start_offset())
+        Ok(())
     }
 
     /// Drops the segments that end at `to` or below, except the last one, and the snapshots that only they needed. The
@@ -221,6 +216,12 @@ impl Files {
             return Err(LogError::Failed);
         }
         let gone = self.segments.iter().skip(1).take_while(|next| next.base_offset <= to).count();
+        if let Some(kept) = self.segments.get(gone).filter(|_| gone > 0)
+            && self.producers.first_open_offset().is_some_and(|open| open < kept.base_offset)
+        {
+            // Only this snapshot will know where the transaction began.
+            snapshot::flush(&self.dir, kept.base_offset).map_err(LogError::io(&self.dir))?;
+        }
         // The oldest segment first: a crash in between only leaves a log that begins earlier.
         for _ in 0..gone {
             let Some(first) = self.segments.first() else { break };
@@ -234,7 +235,7 @@ impl Files {
 
     /// Renames the only segment, which is empty, to another base offset. No producer has written to this log.
     pub fn restart_at(&mut self, offset: i64) -> Result<(), LogError> {
-        snapshot::delete_where(&self.dir, |_| true).map_err(LogError::io(&self.dir))?;
+        snapshot::invalidate(&self.dir, ..).map_err(LogError::io(&self.dir))?;
         self.producers = ProducerStates::default();
         let [only] = &mut self.segments[..] else { return Ok(()) };
         only.rename(&self.dir, offset).map_err(LogError::io(&self.dir))?;
@@ -361,12 +362,13 @@ impl Files {
         pairs.map(source).take_while(|source| source.next <= below).collect()
     }
 
-    /// Replaces these segments with the one that this run has cleaned; `None` if they are gone. After an error, the log
+    /// Replaces the segments that a cleaned one was made of; `None` if they are gone. After an error, the log
     /// refuses all writes.
-    pub fn swap(&mut self, replaces: &[(i64, u64)], run: u64) -> Result<Option<Leftovers>, LogError> {
+    pub fn swap(&mut self, cleaned: &Cleaned) -> Result<Option<Leftovers>, LogError> {
         if self.failed {
             return Err(LogError::Failed);
         }
+        let replaces = &cleaned.replaces;
         let looks = |s: &Segment| (s.base_offset, s.size);
         let first = self.segments.iter().position(|s| Some(looks(s)) == replaces.first().copied());
         let range = first.map_or(0..0, |first| first..first + replaces.len());
@@ -376,7 +378,7 @@ impl Files {
             return Ok(None);
         }
         let bases: Vec<_> = replaces.iter().map(|(base, _)| *base).collect();
-        match compact::swap(&self.dir, &bases, run) {
+        match compact::swap(&self.dir, &bases, cleaned.run, cleaned.removes_markers) {
             Ok((segment, leftovers)) => {
                 self.segments.splice(range, [segment]);
                 Ok(Some(leftovers))

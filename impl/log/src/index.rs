@@ -5,6 +5,7 @@
 
 use std::io;
 use std::marker::PhantomData;
+use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 
 use bellwether_env::fs::{self, File, OpenOptions};
@@ -13,6 +14,9 @@ use bellwether_wire::BatchHeader;
 use crate::error::is_out_of_descriptors;
 use crate::segment::is_due;
 use crate::spare::with_spare_fd;
+
+/// Number of entries that a scan reads at a time.
+const SCAN_ENTRIES: usize = 128;
 
 /// A batch's timestamp for the time index. A batch without records has none, whatever its header says.
 pub(crate) fn time_of(header: &BatchHeader) -> i64 {
@@ -27,19 +31,21 @@ impl TimeEntry {
     }
 }
 
-/// An entry of an index file. Entries are big-endian, and their offsets are relative to the segment's base offset.
+/// An entry of an index file. Entries are big-endian, and may store offsets relative to the segment's base offset.
 pub(crate) trait IndexEntry: Copy {
     /// The file's extension.
     const SUFFIX: &'static str;
     /// Size of an entry in bytes.
     const SIZE: usize;
+    /// Room for an entry.
+    const ZEROS: Self::Encoded;
+    /// An array of [`Self::SIZE`] bytes.
+    type Encoded: AsRef<[u8]> + AsMut<[u8]> + IntoIterator<Item = u8>;
 
     /// The offset that the entry refers to.
     fn offset(&self) -> i64;
-    /// The encoded entry, in the first [`Self::SIZE`] bytes.
-    fn encode(&self, base: i64) -> [u8; 12];
-    /// Decodes the first [`Self::SIZE`] bytes.
-    fn decode(bytes: [u8; 12], base: i64) -> Self;
+    fn encode(&self, base: i64) -> Self::Encoded;
+    fn decode(bytes: Self::Encoded, base: i64) -> Self;
 }
 
 /// The last offset of a batch, and the batch's position in the segment's file.
@@ -59,19 +65,21 @@ pub(crate) struct TimeEntry {
 impl IndexEntry for OffsetEntry {
     const SUFFIX: &'static str = "index";
     const SIZE: usize = 8;
+    const ZEROS: [u8; 8] = [0; 8];
+    type Encoded = [u8; 8];
 
     fn offset(&self) -> i64 {
         self.offset
     }
 
-    fn encode(&self, base: i64) -> [u8; 12] {
-        let mut out = [0; 12];
+    fn encode(&self, base: i64) -> [u8; 8] {
+        let mut out = [0; 8];
         out[..4].copy_from_slice(&((self.offset - base) as i32).to_be_bytes());
         out[4..8].copy_from_slice(&self.position.to_be_bytes());
         out
     }
 
-    fn decode(b: [u8; 12], base: i64) -> Self {
+    fn decode(b: [u8; 8], base: i64) -> Self {
         let relative = i32::from_be_bytes([b[0], b[1], b[2], b[3]]);
         OffsetEntry {
             offset: base.saturating_add(i64::from(relative)),
@@ -83,6 +91,8 @@ impl IndexEntry for OffsetEntry {
 impl IndexEntry for TimeEntry {
     const SUFFIX: &'static str = "timeindex";
     const SIZE: usize = 12;
+    const ZEROS: [u8; 12] = [0; 12];
+    type Encoded = [u8; 12];
 
     fn offset(&self) -> i64 {
         self.offset
@@ -106,7 +116,7 @@ impl IndexEntry for TimeEntry {
 
 /// Encodes a whole index.
 pub(crate) fn encode<E: IndexEntry>(base: i64, entries: &[E]) -> Vec<u8> {
-    entries.iter().flat_map(|e| e.encode(base).into_iter().take(E::SIZE)).collect()
+    entries.iter().flat_map(|e| e.encode(base)).collect()
 }
 
 /// The entries of a segment's two indexes, collected batch by batch.
@@ -172,10 +182,20 @@ impl<E: IndexEntry> Index<E> {
 
     /// Writes an index with these entries. The file replaces an existing one atomically.
     pub fn replace(dir: &Path, base: i64, entries: &[E]) -> io::Result<Self> {
+        Self::replace_with(dir, base, entries, |_| Ok(()))
+    }
+
+    /// The same, and a power failure leaves either the old file or all of the new one.
+    pub fn replace_flushed(dir: &Path, base: i64, entries: &[E]) -> io::Result<Self> {
+        Self::replace_with(dir, base, entries, |fresh| File::open(fresh)?.sync_all())
+    }
+
+    fn replace_with(dir: &Path, base: i64, entries: &[E], written: fn(&Path) -> io::Result<()>) -> io::Result<Self> {
         let mut index = Self::none(dir, base);
         let bytes = encode(base, entries);
         let fresh = index.path.with_extension(format!("{}.tmp", E::SUFFIX));
         fs::write(&fresh, bytes)?;
+        written(&fresh)?;
         fs::rename(&fresh, &index.path)?;
         (index.entries, index.last) = (entries.len(), entries.last().copied());
         Ok(index)
@@ -213,7 +233,7 @@ impl<E: IndexEntry> Index<E> {
         self.dirty = true;
         let at = (self.entries * E::SIZE) as u64;
         let bytes = entry.encode(self.base);
-        let write = |file: &File| file.write_all_at(bytes.get(..E::SIZE).unwrap_or_default(), at);
+        let write = |file: &File| file.write_all_at(bytes.as_ref(), at);
         let open = || OpenOptions::new().read(true).write(true).open(&self.path);
         if self.file.is_none() {
             match open() {
@@ -241,8 +261,8 @@ impl<E: IndexEntry> Index<E> {
 
     /// Reads entry `n`, which must exist.
     fn entry(&self, file: &File, n: usize) -> io::Result<E> {
-        let mut bytes = [0; 12];
-        file.read_exact_at(bytes.get_mut(..E::SIZE).unwrap_or_default(), (n * E::SIZE) as u64)?;
+        let mut bytes = E::ZEROS;
+        file.read_exact_at(bytes.as_mut(), (n * E::SIZE) as u64)?;
         Ok(E::decode(bytes, self.base))
     }
 
@@ -268,6 +288,28 @@ impl<E: IndexEntry> Index<E> {
             }
             Ok((low, last))
         })
+    }
+
+    /// Visits the entries at `offset` and above, in order, until `visit` breaks.
+    pub fn scan(&self, offset: i64, mut visit: impl FnMut(E) -> ControlFlow<()>) -> io::Result<ControlFlow<()>> {
+        if self.last.is_none_or(|last| last.offset() < offset) {
+            return Ok(ControlFlow::Continue(()));
+        }
+        let first = if offset <= self.base { 0 } else { self.count_where(|e| e.offset() < offset)?.0 };
+        for from in (first..self.entries).step_by(SCAN_ENTRIES) {
+            let chunk = self.look(|file| {
+                let mut chunk = vec![0; SCAN_ENTRIES.min(self.entries - from) * E::SIZE];
+                file.read_exact_at(&mut chunk, (from * E::SIZE) as u64).map(|()| chunk)
+            })?;
+            for encoded in chunk.chunks_exact(E::SIZE) {
+                let mut bytes = E::ZEROS;
+                bytes.as_mut().copy_from_slice(encoded);
+                if visit(E::decode(bytes, self.base)).is_break() {
+                    return Ok(ControlFlow::Break(()));
+                }
+            }
+        }
+        Ok(ControlFlow::Continue(()))
     }
 
     /// Removes the entries at `offset` and above.

@@ -1,4 +1,4 @@
-//! A partition's log: segments, epoch cache, producer state, compaction, recovery.
+//! A partition's log: segments, epoch cache, producer state, aborted transactions, compaction, recovery.
 //!
 //! [`Log`] stores whole record batches in offset order, in memory or in Kafka's file format. It knows nothing about
 //! replication. What it recovers of epochs and producers are values of `bellwether-state`, which the core goes by.
@@ -9,6 +9,7 @@
     warn(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic, clippy::unreachable)
 )]
 
+mod aborted;
 mod checkpoint;
 mod compact;
 mod error;
@@ -25,7 +26,7 @@ mod spare;
 mod walk;
 
 pub use bellwether_state::{
-    ActiveProducer, EpochCache, ProducerCheck, ProducerError, ProducerStates, SegmentInfo, WINDOW,
+    AbortedTransaction, ActiveProducer, EpochCache, ProducerCheck, ProducerError, ProducerStates, SegmentInfo, WINDOW,
 };
 pub use compact::{CleanError, Cleaned, Compaction, CompactionRun, Leftovers, Step};
 pub use error::{LogError, TailError};

@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use bellwether_state::{ProducerStates, SegmentInfo};
-use bellwether_wire::batch::{self, HEADER_LEN, MAGIC, emptied, parse_header};
+use bellwether_state::{AbortedTransaction, ProducerStates, SegmentInfo};
+use bellwether_wire::batch::{self, HEADER_LEN, MAGIC, emptied};
 use bellwether_wire::{Batch, BatchError, BatchHeader};
 
 use bytes::Bytes;
 
+use crate::aborted::Search;
 use crate::compact::{Cleaned, Compaction, CompactionRun, Leftovers, Output};
 use crate::error::LogError;
 use crate::files::Files;
@@ -266,7 +267,8 @@ impl Log {
     }
 
     /// Truncates the log to end at `to` or below: a batch that holds `to` is removed whole, since batches are never
-    /// re-encoded. Returns the new end. An error midway leaves a readable log that is longer than requested.
+    /// re-encoded. Returns the new end. An error midway leaves a readable log that is longer than requested, and that
+    /// must be reopened for writing.
     pub fn truncate(&mut self, to: i64) -> Result<i64, LogError> {
         if to >= self.end {
             return Ok(self.end);
@@ -277,9 +279,13 @@ impl Log {
             Storage::Files(files) => {
                 let cut = files.truncate(to);
                 // Even after a partial truncation, the files say where the log ends.
-                self.end = files.end()?;
-                cut?;
-                files.load_producers(self.end)?;
+                let before = std::mem::replace(&mut self.end, files.end()?);
+                let done = cut.and_then(|_| files.load_producers(self.end));
+                if done.is_err() && self.end != before {
+                    // The producer state is that of the longer log, so a marker would get a wrong index entry.
+                    files.fail();
+                }
+                done?;
             }
         }
         if self.end < self.start {
@@ -394,9 +400,8 @@ impl Log {
             Storage::Memory(memory) => (Some(memory), None),
             Storage::Files(files) => (None, Some(files)),
         };
-        let parse =
-            move |head: [u8; HEADER_LEN]| parse_header(&head).map_err(|why| LogError::Corrupt { offset: from, why });
-        let memory = memory.into_iter().flat_map(move |m| m.heads(from)).map(parse);
+        let corrupt = move |why| LogError::Corrupt { offset: from, why };
+        let memory = memory.into_iter().flat_map(move |m| m.headers(from)).map(move |h| h.map_err(corrupt));
         memory.chain(files.into_iter().flat_map(move |f| f.headers(from)))
     }
 
@@ -463,25 +468,37 @@ impl Log {
         }
     }
 
-    /// The state of the idempotent producers at the end of the log.
-    pub fn producers(&mut self) -> Result<ProducerStates, LogError> {
-        if let Storage::Files(files) = &mut self.storage {
-            return Ok(files.producers().clone());
+    /// The aborted transactions that began below `below` and ended at `from` or above, in the order of their markers
+    /// (`LocalLog.collectAbortedTransactions`). Reads no batches, and of the index only what can overlap the range.
+    pub fn aborted(&self, from: i64, below: i64) -> Result<Vec<AbortedTransaction>, LogError> {
+        let mut search = Search { from, below, found: Vec::new() };
+        match &self.storage {
+            Storage::Memory(memory) => memory.find_aborted(&mut search),
+            Storage::Files(files) => files.find_aborted(&mut search)?,
         }
-        let headers: Result<Vec<_>, _> = self.headers(self.start).collect();
-        Ok(ProducerStates::rebuild(headers?))
+        Ok(search.found)
+    }
+
+    /// The state of the producers at the end of the log, with their open transactions.
+    pub fn producers(&mut self) -> Result<ProducerStates, LogError> {
+        Ok(match &mut self.storage {
+            Storage::Memory(memory) => memory.producers(),
+            Storage::Files(files) => files.producers().clone(),
+        })
     }
 
     /// Forgets producers whose last batch is older than `before` (ms), as [`ProducerStates::expire`] does, so that
     /// later snapshots do not have them.
     pub fn expire_producers(&mut self, before: i64) {
-        if let Storage::Files(files) = &mut self.storage {
-            files.producers().expire(before);
+        match &mut self.storage {
+            Storage::Memory(memory) => memory.expire_producers(before),
+            Storage::Files(files) => drop(files.producers().expire(before)),
         }
     }
 
     /// Prepares a cleaner run over the segments that end at or below `below`. Nothing from `from` on was cleaned
-    /// before. `producers` is the state of the idempotent producers. Returns `None` if there is nothing to clean.
+    /// before. `producers` is the state of the producers: the run stops before their first open transaction. Returns
+    /// `None` if there is nothing to clean.
     pub fn cleaning(
         &self,
         from: i64,
@@ -489,12 +506,14 @@ impl Log {
         how: Compaction,
         producers: &ProducerStates,
     ) -> Option<CompactionRun> {
+        let below = producers.first_open_offset().map_or(below, |open| open.min(below));
         let (sources, dir) = match &self.storage {
             Storage::Memory(memory) => (memory.sources(below), None),
             Storage::Files(files) => (files.sources(below), Some(files.dir().to_owned())),
         };
-        sources.last().filter(|last| last.next > from)?;
-        Some(CompactionRun::new(sources, from, how, self.config, dir, producers, self.generation))
+        let end = sources.last().filter(|last| last.next > from)?.next;
+        let run = CompactionRun::new(sources, from, how, self.config, dir, producers, self.generation);
+        Some(run.with_aborted(self.aborted(i64::MIN, end)))
     }
 
     /// Replaces the segments that a cleaned one was made of: the same offsets, with fewer records. The caller removes
@@ -505,9 +524,9 @@ impl Log {
             return Ok(None);
         }
         match (&mut self.storage, &cleaned.output) {
-            (Storage::Files(files), Output::Files) => files.swap(&cleaned.replaces, cleaned.run),
+            (Storage::Files(files), Output::Files) => files.swap(&cleaned),
             (Storage::Memory(memory), Output::Memory(batches)) => {
-                Ok(memory.swap(&cleaned.replaces, batches).then(Leftovers::default))
+                Ok(memory.swap(&cleaned, batches).then(Leftovers::default))
             }
             _ => Ok(None),
         }

@@ -1,11 +1,15 @@
 //! A log in memory: each batch as the stamp that the log gave it, and the rest as a slice of the frame that it came in.
 
+use std::io::Read;
 use std::ops::Range;
 
-use bellwether_wire::{Batch, BatchHeader};
+use bellwether_state::{AbortedTransaction, ProducerStates, SnapshotEntry};
+use bellwether_wire::batch::{HEADER_LEN, marker, parse_header};
+use bellwether_wire::{Batch, BatchError, BatchHeader};
 use bytes::{Bytes, BytesMut};
 
-use crate::compact::{Content, Source};
+use crate::aborted::{self, Search};
+use crate::compact::{Cleaned, Content, Source};
 use crate::index::{TimeEntry, time_of};
 use crate::log::{Extent, Limit};
 
@@ -33,6 +37,12 @@ pub(crate) struct Memory {
     stamps: BytesMut,
     /// At least one, each with the index of its first batch.
     segments: Vec<(usize, Extent)>,
+    /// The producer state before the first batch.
+    snapshot: ProducerStates,
+    /// The open transactions at the end of the log. Batches outside transactions do not update it.
+    transactions: ProducerStates,
+    /// In the order of their markers.
+    aborted: Vec<AbortedTransaction>,
 }
 
 impl Memory {
@@ -42,6 +52,9 @@ impl Memory {
             pieces: Vec::new(),
             stamps: BytesMut::new(),
             segments: vec![(0, Extent::empty(base_offset))],
+            snapshot: ProducerStates::default(),
+            transactions: ProducerStates::default(),
+            aborted: Vec::new(),
         }
     }
 
@@ -58,6 +71,10 @@ impl Memory {
             // As in a file, a batch without records counts too.
             active.first_timestamp.get_or_insert(header.max_timestamp);
             active.note(&entry);
+        }
+        if aborted::affects_transactions(header) {
+            self.aborted.extend(aborted::entry_for(&self.transactions, header, marker(batch)));
+            self.transactions.append(header);
         }
     }
 
@@ -87,6 +104,8 @@ impl Memory {
         let kept = self.find(to);
         self.entries.truncate(kept);
         self.pieces.truncate(kept);
+        self.aborted.truncate(self.aborted_below(to));
+        self.transactions = self.producers();
         while let [_, .., (first, _)] = &self.segments[..]
             && *first >= kept
         {
@@ -102,10 +121,11 @@ impl Memory {
     /// Drops the segments that end at `to` or below, except the last one.
     pub fn advance_start(&mut self, to: i64) {
         let gone = self.segments.iter().skip(1).take_while(|(_, next)| next.base_offset <= to).count();
-        let first = self.segments.get(gone).map_or(0, |(first, _)| *first);
+        let Some(&(first, kept)) = self.segments.get(gone) else { return };
+        self.aborted.drain(..self.aborted_below(kept.base_offset));
         self.segments.drain(..gone);
         self.entries.drain(..first);
-        self.pieces.drain(..first);
+        replay(&mut self.snapshot, self.pieces.drain(..first).as_slice());
         self.segments.iter_mut().for_each(|(n, _)| *n -= first);
     }
 
@@ -160,18 +180,26 @@ impl Memory {
         ends.map(source).collect()
     }
 
-    /// Replaces these segments with cleaned batches. False if they are gone.
-    pub fn swap(&mut self, replaces: &[(i64, u64)], batches: &[([Bytes; 2], BatchHeader)]) -> bool {
+    /// Replaces the segments that a cleaned one was made of with its batches. False if they are gone.
+    pub fn swap(&mut self, cleaned: &Cleaned, batches: &[([Bytes; 2], BatchHeader)]) -> bool {
+        let replaces = &cleaned.replaces;
         let looks = |(_, extent): &(usize, Extent)| (extent.base_offset, extent.size);
         let found = self.segments.iter().position(|s| Some(looks(s)) == replaces.first().copied());
         let range = found.map_or(0..0, |found| found..found + replaces.len());
         let there = self.segments.get(range.clone()).unwrap_or_default();
-        let (Some((first, old)), Some((after, _))) = (there.first().copied(), self.segments.get(range.end).copied())
+        let (Some((first, old)), Some((after, next))) = (there.first().copied(), self.segments.get(range.end).copied())
         else {
             return false;
         };
         if !there.iter().map(looks).eq(replaces.iter().copied()) {
             return false;
+        }
+        let listed = self.aborted_below(old.base_offset)..self.aborted_below(next.base_offset);
+        self.aborted.splice(listed, cleaned.aborted.iter().copied());
+        if cleaned.removes_markers {
+            // Without its marker, a transaction that is open in the snapshot would never end.
+            let closed = self.snapshot.snapshot().map(|entry| SnapshotEntry { txn_first_offset: -1, ..entry });
+            self.snapshot = closed.collect();
         }
         let mut fresh = Extent::empty(old.base_offset);
         let entry = |(pieces, header): &([Bytes; 2], BatchHeader)| Entry {
@@ -215,21 +243,51 @@ impl Memory {
         out
     }
 
-    /// The first `N` bytes of each batch, starting with the one that holds `from`.
-    pub fn heads<const N: usize>(&self, from: i64) -> impl Iterator<Item = [u8; N]> + '_ {
-        self.pieces.iter().skip(self.find(from)).map(|batch| {
-            let mut head = [0; N];
-            for (slot, byte) in head.iter_mut().zip(batch.iter().flat_map(|p| p.iter())) {
-                *slot = *byte;
-            }
-            head
-        })
+    /// The batch headers, starting with the batch that holds `from`.
+    pub fn headers(&self, from: i64) -> impl Iterator<Item = Result<BatchHeader, BatchError>> + '_ {
+        self.pieces.iter().skip(self.find(from)).map(header_of)
+    }
+
+    /// The producer state at the end of the log.
+    pub fn producers(&self) -> ProducerStates {
+        let mut producers = self.snapshot.clone();
+        replay(&mut producers, &self.pieces);
+        producers
+    }
+
+    pub fn expire_producers(&mut self, before: i64) {
+        self.snapshot.expire(before);
+        self.transactions.expire(before);
+    }
+
+    pub fn find_aborted(&self, search: &mut Search) {
+        let _ = self.aborted.iter().skip(self.aborted_below(search.from)).try_for_each(|a| search.visit(*a));
+    }
+
+    /// The number of aborted transactions whose marker is below `offset`.
+    fn aborted_below(&self, offset: i64) -> usize {
+        self.aborted.partition_point(|aborted| aborted.last_offset < offset)
     }
 
     /// The last offset of the first batch with this timestamp or a later one.
     pub fn offset_before(&self, timestamp: i64) -> Option<i64> {
         let batch = self.entries.iter().find(|e| e.max_timestamp >= timestamp)?;
         Some(batch.next_offset - 1)
+    }
+}
+
+fn header_of([stamp, rest]: &[Bytes; 2]) -> Result<BatchHeader, BatchError> {
+    let mut head = [0; HEADER_LEN];
+    Read::chain(&stamp[..], &rest[..]).read_exact(&mut head).map_err(|_| BatchError::Truncated)?;
+    parse_header(&head)
+}
+
+/// Updates the producer state with these batches.
+fn replay(producers: &mut ProducerStates, batches: &[[Bytes; 2]]) {
+    for pieces in batches {
+        let Ok(header) = header_of(pieces) else { continue };
+        let control = header.is_control().then(|| Batch { header, bytes: pieces.concat().into() });
+        aborted::apply(producers, &header, control.as_ref().and_then(marker));
     }
 }
 

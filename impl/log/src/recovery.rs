@@ -5,17 +5,17 @@ use std::path::Path;
 use bellwether_env::fs;
 use bellwether_wire::BatchError;
 
+use crate::aborted;
 use crate::checkpoint;
 use crate::compact;
 use crate::error::{LogError, TailError};
-use crate::files::Files;
-use crate::index::{Entries, IndexEntry, OffsetEntry, TimeEntry};
+use crate::files::{Files, producers_after};
+use crate::index::{Entries, Index, IndexEntry, OffsetEntry, TimeEntry};
 use crate::log::LogConfig;
 use crate::segment::{self, Segment};
 use crate::snapshot;
 use crate::walk::{self, Walk};
-use bellwether_state::EpochCache;
-use bellwether_state::ProducerStates;
+use bellwether_state::{AbortedTransaction, EpochCache, ProducerStates};
 
 /// What the checkpoints of the data directory say about a log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -66,6 +66,8 @@ struct Scan {
     reason: Option<TailError>,
     /// A batch's epoch differs from the checkpoint.
     epochs_differ: bool,
+    /// The open transactions where the scan is. Loaded at the first batch that needs them.
+    transactions: Option<ProducerStates>,
 }
 
 /// Opens the segments in a directory. If there are none, creates the directory and an empty segment.
@@ -88,6 +90,10 @@ pub(crate) fn open(dir: &Path, config: &LogConfig, checkpoints: Checkpoints) -> 
         }
     }
     let truncated_bytes = cut_tail(dir, &bases, &mut scan)?;
+    if scan.segments.len() < bases.len() {
+        // The deleted segments were never opened with their transaction indexes.
+        delete_orphans(dir, bases.get(..scan.segments.len()).unwrap_or_default()).map_err(io())?;
+    }
     let end = scan.end.unwrap_or(checkpoints.log_start);
     if scan.segments.is_empty() {
         scan.segments.push(Segment::create(dir, checkpoints.log_start).map_err(io())?);
@@ -152,8 +158,11 @@ fn read(
         let known = if trusted { Segment::trusting(dir, *base).map_err(LogError::io(dir))? } else { None };
         // If its end cannot be found, read the whole segment.
         let known = known.and_then(|segment| segment.end().ok().map(|end| (segment, end)));
-        let (segment, end) = match known {
-            Some(known) => known,
+        let (segment, end) = match known.filter(|(segment, end)| segment.aborted_fits(*end)) {
+            Some(known) => {
+                scan.transactions = None;
+                known
+            }
             None => scan.full(dir, *base, config, said)?,
         };
         // Nothing is appended after an empty segment, and a cleaned one has at least one batch. So this one was lost,
@@ -183,7 +192,8 @@ impl Scan {
     ) -> Result<(Segment, i64), LogError> {
         let io = || LogError::io(dir);
         self.scanned += 1;
-        let mut segment = Segment::with_entries(dir, base, &[], &[]).map_err(io())?;
+        let mut segment = Segment::with(dir, base, Index::none(dir, base), Index::none(dir, base)).map_err(io())?;
+        let mut aborted = Vec::new();
         let mut entries = Entries::new(base, config.index_interval_bytes);
         let mut walk = Walk::new(&segment, 0, walk::BYTES);
         let mut end = base;
@@ -204,18 +214,29 @@ impl Scan {
             self.epochs_differ |=
                 header.leader_epoch >= 0 && said.epoch_at(header.base_offset) != Some(header.leader_epoch);
             entries.note(position, &header);
+            if aborted::affects_transactions(&header) {
+                let producers = match &mut self.transactions {
+                    Some(producers) => producers,
+                    None => self.transactions.insert(producers_after(dir, &self.segments, base)?),
+                };
+                let marker = walk.marker(position, &header).map_err(|e| LogError::io(&segment.path)(e))?;
+                aborted.extend(aborted::entry_for(producers, &header, marker));
+                aborted::apply(producers, &header, marker);
+            }
         }
         entries.finish();
         let size = walk.at;
+        // This index first: once the others are there, the next start may trust the segment.
+        let aborted = aborted::rebuild(dir, base, &aborted).map_err(io())?;
         segment = Segment::with_entries(dir, base, &entries.offsets, &entries.times).map_err(io())?;
-        (segment.size, segment.max) = (size, entries.max);
+        (segment.size, segment.max, segment.aborted) = (size, entries.max, aborted);
         Ok((segment, end))
     }
 }
 
 /// Deletes indexes without a segment, and temporary index files.
 fn delete_orphans(dir: &Path, bases: &[i64]) -> std::io::Result<()> {
-    for suffix in [OffsetEntry::SUFFIX, TimeEntry::SUFFIX] {
+    for suffix in [OffsetEntry::SUFFIX, TimeEntry::SUFFIX, AbortedTransaction::SUFFIX] {
         for base in segment::list(dir, suffix)?.into_iter().filter(|base| bases.binary_search(base).is_err()) {
             fs::remove_file(dir.join(format!("{base:020}.{suffix}")))?;
         }

@@ -1,14 +1,16 @@
 //! A log segment (`LogSegment.java`): `<20 digits>.log` with the batches in the order of their arrival (Kafka's
-//! `FileRecords`), and two indexes.
+//! `FileRecords`), and its indexes.
 
 use std::io::{self, IoSlice, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use bellwether_env::fs::{self, File, OpenOptions};
+use bellwether_state::AbortedTransaction;
 use bellwether_wire::BatchHeader;
 use bellwether_wire::batch::HEADER_LEN;
 
+use crate::aborted;
 use crate::index::{Index, OffsetEntry, TimeEntry};
 use crate::spare::with_spare_fd;
 use crate::walk::{self, Walk};
@@ -34,6 +36,8 @@ pub(crate) struct Segment {
     file: Arc<File>,
     offsets: Index<OffsetEntry>,
     times: Index<TimeEntry>,
+    /// Created with the first aborted transaction.
+    pub aborted: Option<Index<AbortedTransaction>>,
     #[cfg(test)]
     pub faults: Faults,
 }
@@ -87,6 +91,7 @@ impl Segment {
             file: Arc::new(file),
             offsets,
             times,
+            aborted: None,
             #[cfg(test)]
             faults: Faults::default(),
         })
@@ -108,8 +113,12 @@ impl Segment {
         let (Some(offsets), Some(times)) = (Index::open(dir, base_offset)?, Index::open(dir, base_offset)?) else {
             return Ok(None);
         };
+        let aborted = Index::open(dir, base_offset)?;
+        if aborted.is_none() && aborted::exists(dir, base_offset)? {
+            return Ok(None);
+        }
         // Only flushed segments are trusted.
-        Ok(Some(Segment { dirty: false, ..Self::with(dir, base_offset, offsets, times)? }))
+        Ok(Some(Segment { dirty: false, aborted, ..Self::with(dir, base_offset, offsets, times)? }))
     }
 
     /// Opens a file of any name, only to read its batches.
@@ -138,6 +147,20 @@ impl Segment {
         Ok(())
     }
 
+    /// Lists the transaction whose marker was just appended.
+    pub fn note_aborted(&mut self, dir: &Path, entry: AbortedTransaction) -> io::Result<()> {
+        match &mut self.aborted {
+            Some(index) => index.append(entry),
+            None => self.aborted.insert(Index::create(dir, self.base_offset)?).append(entry),
+        }
+    }
+
+    /// Whether the last aborted transaction is plausible in a segment that ends at `end`.
+    pub fn aborted_fits(&self, end: i64) -> bool {
+        let last = self.aborted.as_ref().and_then(Index::last);
+        last.is_none_or(|last| last.first_offset < last.last_offset && last.last_offset < end)
+    }
+
     fn note_time(&mut self) -> io::Result<()> {
         if self.max.timestamp > self.times.last().map_or(-1, |e| e.timestamp) {
             self.times.append(self.max)?;
@@ -149,6 +172,7 @@ impl Segment {
     pub fn finish(&mut self) -> io::Result<()> {
         self.dirty = true;
         self.note_time()?;
+        self.aborted.iter_mut().try_for_each(Index::finish)?;
         self.offsets.finish()?;
         self.times.finish()
     }
@@ -219,10 +243,11 @@ impl Segment {
     /// Keeps only what is below `offset`, whose batch begins at `position`.
     pub fn truncate(&mut self, offset: i64, position: u64) -> io::Result<()> {
         self.dirty = true;
-        // The indexes first: they may always be incomplete.
+        // The sparse indexes first: they may always be incomplete. That of aborted transactions never may.
         self.offsets.truncate(offset)?;
         self.times.truncate(offset)?;
         self.cut(position)?;
+        self.aborted.iter_mut().try_for_each(|index| index.truncate(offset))?;
         self.max = self.times.last().unwrap_or(TimeEntry { timestamp: -1, offset: self.base_offset });
         let mut max = self.max;
         let mut walk = self.walk_from(max.offset)?;
@@ -312,6 +337,7 @@ impl Segment {
         self.file.sync_data()?;
         self.offsets.flush()?;
         self.times.flush()?;
+        self.aborted.iter_mut().try_for_each(Index::flush)?;
         self.dirty = false;
         Ok(())
     }
@@ -322,13 +348,15 @@ impl Segment {
     }
 
     /// The paths of all files, for a flush that does not hold up the log.
-    pub fn paths(&self) -> [PathBuf; 3] {
-        [self.path.clone(), self.offsets.path().to_owned(), self.times.path().to_owned()]
+    pub fn paths(&self) -> impl Iterator<Item = PathBuf> {
+        let always = [&self.path, self.offsets.path(), self.times.path()];
+        always.into_iter().chain(self.aborted.as_ref().map(Index::path)).map(Path::to_owned)
     }
 
     /// Renames the files, which are empty, to another base offset.
     pub fn rename(&mut self, dir: &Path, base_offset: i64) -> io::Result<()> {
         let path = path(dir, base_offset);
+        self.aborted.iter_mut().try_for_each(|index| index.rename(dir, base_offset))?;
         self.offsets.rename(dir, base_offset)?;
         self.times.rename(dir, base_offset)?;
         fs::rename(&self.path, &path)?;
@@ -341,6 +369,7 @@ impl Segment {
     /// Deletes the files, the one with the batches first: the next start removes indexes without it.
     pub fn delete(&self) -> io::Result<()> {
         fs::remove_file(&self.path)?;
+        self.aborted.iter().try_for_each(Index::delete)?;
         self.offsets.delete()?;
         self.times.delete()
     }

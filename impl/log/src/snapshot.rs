@@ -2,6 +2,7 @@
 //! `ProducerSnapshot.json`). The digits are the offset up to which the snapshot has the state.
 
 use std::io::{self, Write};
+use std::ops::RangeBounds;
 use std::path::{Path, PathBuf};
 
 use bellwether_env::fs::{self, File};
@@ -37,9 +38,9 @@ pub(crate) fn write(dir: &Path, offset: i64, states: &ProducerStates, sync: bool
     })
 }
 
-/// The newest intact snapshot, and its offset. Damaged ones that are newer are deleted.
-pub(crate) fn newest(dir: &Path) -> io::Result<Option<(ProducerStates, i64)>> {
-    for offset in segment::list(dir, SUFFIX)?.into_iter().rev() {
+/// The newest intact snapshot within these offsets, and its offset. Damaged ones that are newer are deleted.
+pub(crate) fn newest(dir: &Path, within: impl RangeBounds<i64>) -> io::Result<Option<(ProducerStates, i64)>> {
+    for offset in segment::list(dir, SUFFIX)?.into_iter().rev().filter(|offset| within.contains(offset)) {
         let path = path(dir, offset);
         if let Some(states) = decode(&with_spare_fd(|| fs::read(&path))?) {
             return Ok(Some((states, offset)));
@@ -55,6 +56,22 @@ pub(crate) fn delete_where(dir: &Path, gone: impl Fn(i64) -> bool) -> io::Result
         fs::remove_file(path(dir, offset))?;
     }
     Ok(())
+}
+
+/// Deletes snapshots that are about to contradict the log. A power failure does not bring them back.
+pub(crate) fn invalidate(dir: &Path, within: impl RangeBounds<i64>) -> io::Result<()> {
+    let mut offsets = segment::list(dir, SUFFIX)?;
+    offsets.retain(|offset| within.contains(offset));
+    offsets.iter().try_for_each(|offset| fs::remove_file(path(dir, *offset)))?;
+    if offsets.is_empty() { Ok(()) } else { with_spare_fd(|| File::open(dir)?.sync_all()) }
+}
+
+/// Flushes the snapshot for `offset`, if there is one.
+pub(crate) fn flush(dir: &Path, offset: i64) -> io::Result<()> {
+    match with_spare_fd(|| File::open(path(dir, offset))?.sync_all()) {
+        Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(()),
+        flushed => flushed,
+    }
 }
 
 /// Deletes snapshots without a segment, except the last one, which a clean shutdown left (`removeStraySnapshots`).
@@ -165,7 +182,7 @@ mod tests {
             flipped
         }] {
             fs::write(path(dir.path(), 6), bad).expect("written");
-            let (found, offset) = newest(dir.path()).expect("read").expect("one");
+            let (found, offset) = newest(dir.path(), ..).expect("read").expect("one");
             assert_eq!((found.len(), offset), (1, 3));
             assert!(!fs::exists(path(dir.path(), 6)).expect("known"));
         }

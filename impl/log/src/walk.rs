@@ -2,8 +2,9 @@
 
 use std::io;
 
-use bellwether_wire::batch::{HEADER_LEN, parse_header};
-use bellwether_wire::{BatchError, BatchHeader};
+use bellwether_wire::batch::{HEADER_LEN, Marker, marker, parse_header};
+use bellwether_wire::{Batch, BatchError, BatchHeader};
+use bytes::Bytes;
 
 use crate::error::TailError;
 use crate::segment::Segment;
@@ -60,6 +61,15 @@ impl<'a> Walk<'a> {
         self.expected = header.next_offset();
         self.at += header.size() as u64;
         Ok(Some(Ok((position, header))))
+    }
+
+    /// The marker in the batch at this position, if it has one. A marker is far smaller than a chunk.
+    pub fn marker(&mut self, position: u64, header: &BatchHeader) -> io::Result<Option<Marker>> {
+        if !header.is_control() {
+            return Ok(None);
+        }
+        let bytes = self.bytes(position, header.size())?.map(Bytes::copy_from_slice);
+        Ok(bytes.and_then(|bytes| marker(&Batch { header: *header, bytes })))
     }
 
     /// `size` bytes at `from` (at most a chunk), `None` if the file ends before.

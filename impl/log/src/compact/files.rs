@@ -10,8 +10,10 @@ use std::io::{self, BufWriter, Write};
 use std::path::{Path, PathBuf};
 
 use bellwether_env::fs::{self, File};
+use bellwether_state::AbortedTransaction;
 use bellwether_wire::BatchHeader;
 
+use crate::aborted;
 use crate::error::LogError;
 use crate::fault;
 use crate::index::{Entries, IndexEntry, OffsetEntry, TimeEntry};
@@ -85,7 +87,7 @@ impl Writer {
     }
 
     /// Flushes the segment, its indexes and its directory entries to disk.
-    pub fn finish(mut self) -> io::Result<()> {
+    pub fn finish(mut self, aborted: &[AbortedTransaction]) -> io::Result<()> {
         fault::point()?;
         self.out.flush()?;
         self.out.get_ref().sync_all()?;
@@ -93,6 +95,9 @@ impl Writer {
         let path = |suffix| cleaned(&self.dir, self.base, suffix, self.run);
         write_index(&path(OffsetEntry::SUFFIX), self.base, &self.entries.offsets)?;
         write_index(&path(TimeEntry::SUFFIX), self.base, &self.entries.times)?;
+        if !aborted.is_empty() {
+            write_index(&path(AbortedTransaction::SUFFIX), self.base, aborted)?;
+        }
         sync(&self.dir)
     }
 }
@@ -106,7 +111,7 @@ fn write_index<E: IndexEntry>(path: &Path, base: i64, entries: &[E]) -> io::Resu
 
 /// Removes the files of a new segment that is not needed.
 pub(crate) fn discard(dir: &Path, base: i64, run: u64) {
-    for suffix in [segment::SUFFIX, OffsetEntry::SUFFIX, TimeEntry::SUFFIX] {
+    for suffix in [segment::SUFFIX, OffsetEntry::SUFFIX, TimeEntry::SUFFIX, AbortedTransaction::SUFFIX] {
         // Files that cannot be removed are ignored, and the next start removes them.
         let _ = remove(&cleaned(dir, base, suffix, run));
     }
@@ -114,8 +119,12 @@ pub(crate) fn discard(dir: &Path, base: i64, run: u64) {
 
 /// Replaces the segments that begin at `bases` with the cleaned one, which begins at the first of them. After an error,
 /// only reopening the log can tell which files count.
-pub(crate) fn swap(dir: &Path, bases: &[i64], run: u64) -> io::Result<(Segment, Leftovers)> {
+pub(crate) fn swap(dir: &Path, bases: &[i64], run: u64, removes_markers: bool) -> io::Result<(Segment, Leftovers)> {
     let Some(&base) = bases.first() else { return Err(io::ErrorKind::InvalidInput.into()) };
+    if removes_markers {
+        // Without its marker, a transaction that is open in an earlier snapshot would never end.
+        snapshot::invalidate(dir, ..=base)?;
+    }
     let swap = name(dir, base, segment::SUFFIX, SWAP);
     rename(&cleaned(dir, base, segment::SUFFIX, run), &swap)?;
     sync(dir)?;
@@ -128,6 +137,12 @@ pub(crate) fn swap(dir: &Path, bases: &[i64], run: u64) -> io::Result<(Segment, 
     }
     for suffix in [OffsetEntry::SUFFIX, TimeEntry::SUFFIX] {
         rename(&cleaned(dir, base, suffix, run), &name(dir, base, suffix, ""))?;
+    }
+    let aborted = cleaned(dir, base, AbortedTransaction::SUFFIX, run);
+    if fs::exists(&aborted)? {
+        rename(&aborted, &name(dir, base, AbortedTransaction::SUFFIX, ""))?;
+        // A start would not notice that this index is missing.
+        sync(dir)?;
     }
     rename(&swap, &name(dir, base, segment::SUFFIX, ""))?;
     sync(dir)?;
@@ -156,7 +171,8 @@ impl Leftovers {
 
 /// Renames a segment's files to `.deleted`, the one with the batches first: indexes without it are ignored.
 pub(crate) fn mark_deleted(dir: &Path, base: i64, leftovers: &mut Leftovers) -> io::Result<()> {
-    for suffix in [segment::SUFFIX, OffsetEntry::SUFFIX, TimeEntry::SUFFIX] {
+    let aborted = aborted::exists(dir, base)?.then_some(AbortedTransaction::SUFFIX);
+    for suffix in [segment::SUFFIX, OffsetEntry::SUFFIX, TimeEntry::SUFFIX].into_iter().chain(aborted) {
         let gone = name(dir, base, suffix, DELETED);
         rename(&name(dir, base, suffix, ""), &gone)?;
         leftovers.0.push(gone);
@@ -185,7 +201,7 @@ pub(crate) fn finish(dir: &Path) -> io::Result<()> {
             }
             remove(&snapshot::path(dir, old))?;
         }
-        // The indexes are rebuilt later.
+        // Without these two, all of its indexes are rebuilt later.
         for suffix in [OffsetEntry::SUFFIX, TimeEntry::SUFFIX] {
             remove(&name(dir, *base, suffix, ""))?;
         }

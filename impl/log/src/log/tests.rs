@@ -1,7 +1,7 @@
 //! Tests of the log in memory and in files: the same behaviour in both, and failures that only files have.
 
 use bellwether_env::fs;
-use bellwether_wire::batch::{build, check, validate};
+use bellwether_wire::batch::{build, check, parse_header, validate};
 use proptest::prelude::*;
 use tempfile::TempDir;
 

@@ -66,12 +66,13 @@ impl<'a> Opened<'a> {
         self.sketches().map(|(record, _)| record)
     }
 
-    /// Keeps the records that `keep` accepts. If there are tombstones among them and the batch has no delete horizon,
-    /// it gets `horizon`.
+    /// Keeps the records that `keep` accepts. If there are tombstones or control records among them and the batch has
+    /// no delete horizon, it gets `horizon`.
     pub fn filter(&self, mut keep: impl FnMut(&Keyed<'_>) -> bool, horizon: i64) -> Result<Filtered, BatchError> {
         let header = &self.batch.header;
         let kept: Vec<_> = self.sketches().filter(|(record, _)| keep(record)).collect();
-        let marks = kept.iter().any(|(record, _)| record.is_tombstone) && header.delete_horizon().is_none();
+        let expires = header.is_control() || kept.iter().any(|(record, _)| record.is_tombstone);
+        let marks = expires && header.delete_horizon().is_none();
         if kept.is_empty() {
             return Ok(Filtered::Nothing);
         }

@@ -29,6 +29,7 @@ pub fn build_marker(producer_id: i64, producer_epoch: i16, marker: Marker, times
 }
 
 /// The marker in a batch. `None` for any other batch, and if compaction has removed the marker's record.
+#[inline]
 pub fn marker(batch: &Batch) -> Option<Marker> {
     if !batch.header.is_control() {
         return None;
