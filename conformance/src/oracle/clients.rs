@@ -5,6 +5,7 @@ use bellwether_model::replication::{BrokerId, Log, Offset, Rules, State};
 use bellwether_trace::{Event, ProducerBatch, Rule};
 
 use super::batches::{Batches, Standing};
+use super::ledger::{Content, History, View};
 use super::partition::Why;
 
 /// Whether the broker may treat its client as the event says. `state` is the one before the event, `log_start` the
@@ -14,6 +15,7 @@ pub fn check<L: Log>(
     broker: BrokerId,
     state: &State<L>,
     batches: &Batches,
+    transactions: &View,
     log_start: Offset,
     rules: Rules,
 ) -> Result<(), Why> {
@@ -23,12 +25,17 @@ pub fn check<L: Log>(
         false => Ok(()),
     };
     let standing = |batch| batches.standing(broker, log_start, batch);
+    let marked = |history: Option<History>| history.is_some_and(|h| matches!(h.last.1, Content::Marker { .. }));
     match event {
         Event::Produce { producer: Some(batch), base_offset, log_end, .. } => {
             if batch.base_sequence >= 0 && Some(records(batch)) != log_end.checked_sub(*base_offset) {
                 return Err(Why::new(format!("the batch has {} records", records(batch))));
             }
+            let new_epoch = batches.last(broker, batch.id).is_some_and(|last| last.epoch < batch.epoch);
             match standing(batch) {
+                _ if new_epoch && batch.base_sequence != 0 && marked(transactions.at_least(batch.id)) => {
+                    guard(Rule::IdempotenceSequence, "the first batch of an epoch must begin at sequence number 0")
+                }
                 (Standing::New, _) | (_, true) => Ok(()),
                 // From other leader epochs, it knows only what it has copied, or knew before it became leader.
                 (Standing::There((epoch, _)), _) if epoch == view.leader_epoch => {
@@ -52,6 +59,10 @@ pub fn check<L: Log>(
             }
         }
         Event::OutOfOrder { producer, .. } => match standing(producer).0 {
+            // A producer that is known only from its marker must begin at 0.
+            _ if standing(producer).1 && producer.base_sequence != 0 && marked(transactions.at_most(producer.id)) => {
+                Ok(())
+            }
             // After a restart, and in a compacted log, only the last batch is certain to be known.
             Standing::There((epoch, _)) if epoch == view.leader_epoch => {
                 guard(Rule::IdempotenceLastFive, "the batch is among the last five of its producer")

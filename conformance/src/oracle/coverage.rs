@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use bellwether_model::replication::Action;
-use bellwether_trace::{ErrorCode, Event, FetchAnswer, FetchEffect, NodeId};
+use bellwether_trace::{ErrorCode, Event, FetchAnswer, FetchEffect, MarkerOutcome, NodeId, TxnOutcome};
 
 /// All outcomes that are distinguished, as "action outcome". Outcomes that the full model cannot reach are left out,
 /// such as AlterPartition with INVALID_REQUEST (a leader's epoch is never the older one).
@@ -132,6 +132,48 @@ pub const OF_GROUPS: &[&str] = &[
     "offset-delete",
 ];
 
+/// Outcomes of the events of transactions.
+pub const OF_TRANSACTIONS: &[&str] = &[
+    "txn-load empty",
+    "txn-load found",
+    "txn-load resumes",
+    "txn-unload",
+    "txn-refused",
+    "txn-init empty",
+    "txn-init prepare-abort",
+    "txn-init PRODUCER_FENCED",
+    "txn-add ongoing",
+    "txn-add repeats",
+    "txn-add PRODUCER_FENCED",
+    "txn-add INVALID_PRODUCER_ID_MAPPING",
+    "txn-verify",
+    "txn-end prepare-commit",
+    "txn-end prepare-abort",
+    "txn-end repeats",
+    "txn-end PRODUCER_FENCED",
+    "txn-end INVALID_PRODUCER_ID_MAPPING",
+    "txn-end INVALID_TXN_STATE",
+    "txn-timeout",
+    "txn-complete",
+    "txn-expire",
+    "txn-stored",
+    "txn-ask add",
+    "txn-ask verify",
+    "txn-append opens",
+    "txn-append continues",
+    "txn-append unverified",
+    "txn-marker commit",
+    "txn-marker abort",
+    "txn-marker forced",
+    "txn-marker INVALID_PRODUCER_EPOCH",
+    "txn-marker TRANSACTION_COORDINATOR_FENCED",
+    "txn-forget",
+    "txn-read plain",
+    "txn-read aborted",
+    "txn-offset-commit accepted",
+    "txn-offset-commit refused",
+];
+
 /// Events that are not actions of the model.
 const NO_ACTIONS: &[&str] = &["create", "delete-topic", "log-start", "forget-producers"];
 
@@ -140,7 +182,7 @@ const NO_ACTIONS: &[&str] = &["create", "delete-topic", "log-start", "forget-pro
 pub struct Coverage {
     /// By the model's action names. A `start` of a node that ran before counts as a `crash` and a `restart`.
     pub actions: BTreeMap<&'static str, u64>,
-    /// By the names in [`OUTCOMES`], [`BESIDE`] and [`OF_GROUPS`].
+    /// By the names in [`OUTCOMES`], [`BESIDE`], [`OF_GROUPS`] and [`OF_TRANSACTIONS`].
     pub outcomes: BTreeMap<&'static str, u64>,
 }
 
@@ -167,7 +209,7 @@ impl Coverage {
         }
     }
 
-    /// Counts an accepted event of a group coordinator.
+    /// Counts an accepted event of a group coordinator, or of transactions.
     pub(super) fn coordinated(&mut self, event: &Event) {
         let what = match event {
             Event::GroupLoad(e) => if e.groups.is_empty() { "empty" } else { "found" }.to_owned(),
@@ -181,10 +223,10 @@ impl Coverage {
             Event::GroupGeneration(e) => if e.members.is_empty() { "empty" } else { "members" }.to_owned(),
             Event::GroupSync(e) => code(e.error),
             Event::OffsetCommit(e) => code(e.error),
-            _ => String::new(),
+            _ => of_transaction(event),
         };
         let outcome = format!("{} {what}", event.name());
-        let known = OF_GROUPS.iter().find(|name| **name == outcome.trim_end());
+        let known = OF_GROUPS.iter().chain(OF_TRANSACTIONS).find(|name| **name == outcome.trim_end());
         debug_assert!(known.is_some(), "the outcome {outcome} is not listed");
         if let Some(name) = known {
             *self.outcomes.entry(name).or_default() += 1;
@@ -329,6 +371,40 @@ pub(super) struct Seen {
     pub follows: bool,
     /// The size of the leader's ISR.
     pub isr: usize,
+}
+
+/// The outcome of an event of transactions; empty if it has only one.
+fn of_transaction(event: &Event) -> String {
+    let answer = |outcome: &TxnOutcome| match outcome {
+        TxnOutcome::Stores(state) => named(state.phase),
+        TxnOutcome::Repeats => "repeats".to_owned(),
+        TxnOutcome::Refuses(error) => named(error),
+    };
+    let word = match event {
+        Event::TxnInit(e) => return answer(&e.outcome),
+        Event::TxnAdd(e) => return answer(&e.outcome),
+        Event::TxnEnd(e) => return answer(&e.outcome),
+        Event::TxnLoad(e) if e.transactions.is_empty() => "empty",
+        Event::TxnLoad(e) if e.transactions.iter().any(|txn| txn.resumes) => "resumes",
+        Event::TxnLoad(_) => "found",
+        Event::TxnAsk(e) if e.older => "verify",
+        Event::TxnAsk(_) => "add",
+        Event::TxnAppend(e) if e.unverified => "unverified",
+        Event::TxnAppend(e) if e.guard.is_some() => "opens",
+        Event::TxnAppend(_) => "continues",
+        Event::TxnMarker(e) => match e.outcome {
+            MarkerOutcome::Refuses(error) => return named(error),
+            _ if e.forced => "forced",
+            _ if e.commit => "commit",
+            _ => "abort",
+        },
+        Event::TxnRead(e) if e.aborted.is_empty() => "plain",
+        Event::TxnRead(_) => "aborted",
+        Event::TxnOffsetCommit(e) if e.commit.error == ErrorCode::None => "accepted",
+        Event::TxnOffsetCommit(_) => "refused",
+        _ => "",
+    };
+    word.to_owned()
 }
 
 fn code(error: ErrorCode) -> String {

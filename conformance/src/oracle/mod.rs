@@ -11,11 +11,13 @@ mod events;
 mod explain;
 mod groups;
 mod late;
+mod ledger;
 mod lost;
 mod names;
 mod partition;
 mod registration;
 mod starts;
+mod transactions;
 mod untold;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,7 +31,7 @@ use crate::reader::{BadRun, ReadError, Run, read_runs};
 
 pub use batches::Batches;
 pub(crate) use clients::records;
-pub use coverage::{BESIDE, Coverage, OF_GROUPS, OUTCOMES};
+pub use coverage::{BESIDE, Coverage, OF_GROUPS, OF_TRANSACTIONS, OUTCOMES};
 pub(crate) use events::decided;
 pub use events::{action_of, event_of};
 pub use explain::Shown;
@@ -40,6 +42,7 @@ pub use untold::{UNTOLD, untold};
 
 use coverage::Seen;
 use groups::{Coordinators, OFFSETS_TOPIC};
+use transactions::Transactions;
 
 /// The result for a run.
 #[derive(Clone, PartialEq, Debug)]
@@ -184,6 +187,7 @@ pub struct Oracle {
     replicas: BTreeMap<NodeId, Vec<TopicPartition>>,
     /// The group coordinators of each partition of the offsets topic.
     groups: BTreeMap<TopicPartition, Coordinators>,
+    transactions: Transactions,
     coverage: Coverage,
 }
 
@@ -195,6 +199,7 @@ impl Default for Oracle {
             partitions: BTreeMap::new(),
             replicas: BTreeMap::new(),
             groups: BTreeMap::new(),
+            transactions: Transactions::default(),
             coverage: Coverage::default(),
         }
     }
@@ -206,6 +211,9 @@ impl Oracle {
         let (node, event) = (line.n, &line.event);
         if let Some(tp) = event.coordinator() {
             return self.coordinate(file, line, tp);
+        }
+        if let Some(tp) = event.partition().filter(|_| transactions::judges(event)) {
+            return self.transact(file, line, tp);
         }
         let whole = |why: String| Rejection { partition: None, id: None, why };
         let mut seen = Seen::default();
@@ -277,6 +285,7 @@ impl Oracle {
                 // Replicas that have not learned of the deletion continue for a while; their events are ignored.
                 self.partitions.retain(|tp, _| tp.topic != *topic);
                 self.groups.retain(|tp, _| tp.topic != *topic);
+                self.transactions.delete(*topic);
                 self.replicas.values_mut().for_each(|tps| tps.retain(|tp| tp.topic != *topic));
                 self.coverage.count(node, event, seen);
                 return Ok(());
@@ -310,6 +319,7 @@ impl Oracle {
                     self.replicas.entry(*r).or_default().push(*tp);
                 }
                 self.partitions.insert(*tp, created);
+                self.transactions.create(*tp, topic);
                 if topic == OFFSETS_TOPIC {
                     self.groups.insert(*tp, Coordinators::default());
                 }
@@ -336,11 +346,9 @@ impl Oracle {
             let before = ends(partition);
             seen.follows = here.is_some_and(|b| !partition.state.leads(b));
             seen.isr = here.and_then(|b| partition.state.broker(b)).map_or(0, |b| b.isr.len() as usize);
-            partition.step(&self.nodes, node, event).map_err(|why| Rejection {
-                partition: Some(*tp),
-                id: why.id,
-                why: why.why,
-            })?;
+            let rejection = |why: partition::Why| Rejection { partition: Some(*tp), id: why.id, why: why.why };
+            partition.step(&self.nodes, node, event).map_err(rejection)?;
+            let entry = self.transactions.replicated(partition, node, event).map_err(rejection)?;
             seen.shorter |= ends(partition) < before;
             if matches!(event, Event::Reassign { .. }) {
                 // Nodes whose place was given to another broker are no longer involved.
@@ -352,8 +360,7 @@ impl Oracle {
                 if matches!(event, Event::LogStart { .. }) {
                     coordinators.shortened();
                 }
-                let replicated = coordinators.replicated(partition, node, event);
-                replicated.map_err(|why| Rejection { partition: Some(*tp), id: why.id, why: why.why })?;
+                coordinators.replicated(partition, node, event, entry).map_err(rejection)?;
             }
         }
         if !about.is_empty() || event.partition().is_none() {
@@ -381,6 +388,18 @@ impl Oracle {
         Ok(())
     }
 
+    /// Checks the next event of transactions.
+    fn transact(&mut self, file: usize, line: &Line, tp: TopicPartition) -> Result<(), Rejection> {
+        if self.nodes.is_deleted(tp.topic) {
+            return Ok(());
+        }
+        let checked = self.transactions.step(&self.partitions, tp, line.n, &line.event);
+        checked.map_err(|why| Rejection { partition: Some(tp), id: why.id, why: why.why })?;
+        self.coverage.coordinated(&line.event);
+        self.remember(file, line, &[tp]);
+        Ok(())
+    }
+
     fn remember(&mut self, file: usize, line: &Line, about: &[TopicPartition]) {
         for tp in about {
             if let Some(partition) = self.partitions.get_mut(tp) {
@@ -395,10 +414,11 @@ impl Oracle {
         let oracle = partition.and_then(|tp| self.partitions.get(&tp));
         let shown = Shown { file, line: line.s + 2, node: line.n, event: line.event.clone() };
         let coordinators = line.event.coordinator().and_then(|tp| self.groups.get(&tp));
-        let id = match coordinators {
-            Some(_) => id,
-            None => id.or_else(|| oracle?.broken_rule(&self.nodes, line.n, &line.event)),
-        };
+        let replication = oracle.filter(|_| coordinators.is_none() && !transactions::judges(&line.event));
+        // If the event is explained with all rules, another oracle has rejected it.
+        let refused = replication.filter(|o| !o.explains(&self.nodes, line.n, &line.event));
+        let id = id.or_else(|| refused?.broken_rule(&self.nodes, line.n, &line.event));
+        let transaction = oracle.and_then(|o| self.transactions.describe(o, line.n, &line.event)).unwrap_or_default();
         let group = coordinators.map(|c| c.describe(line.n, &line.event)).unwrap_or_default();
         let recent = oracle.map(|o| &o.recent).into_iter().flatten();
         RejectedAt {
@@ -409,11 +429,8 @@ impl Oracle {
             id: id.map(String::from),
             why: sentence(&why),
             partition,
-            nearest: match coordinators {
-                Some(_) => Vec::new(),
-                None => oracle.map(|o| o.nearest(&self.nodes, line.n, &line.event)).unwrap_or_default(),
-            },
-            last_state: group + &oracle.map(PartitionOracle::describe).unwrap_or_default(),
+            nearest: replication.map(|o| o.nearest(&self.nodes, line.n, &line.event)).unwrap_or_default(),
+            last_state: group + &transaction + &oracle.map(PartitionOracle::describe).unwrap_or_default(),
             exchange: explain::exchange(recent.chain([&shown]), files, partition),
         }
     }
@@ -422,12 +439,14 @@ impl Oracle {
     pub fn explains_the_same(&self, other: &Oracle) -> bool {
         (&self.partitions, &self.nodes, &self.replicas, &self.groups)
             == (&other.partitions, &other.nodes, &other.replicas, &other.groups)
+            && self.transactions == other.transactions
     }
 
     /// Like [`Oracle::explains_the_same`], but ignores which of two records from different leaders was written first.
     pub fn explains_the_same_renumbered(&self, other: &Oracle) -> bool {
         let renumbered = |o: &Oracle| o.partitions.values().map(PartitionOracle::renumbered).collect::<Vec<_>>();
         (&self.nodes, &self.replicas, &self.groups) == (&other.nodes, &other.replicas, &other.groups)
+            && self.transactions == other.transactions
             && renumbered(self) == renumbered(other)
     }
 

@@ -18,6 +18,7 @@ use super::clients;
 use super::events::{action_of, difference, event_of, project, request_now, request_of};
 use super::explain::{self, Shown};
 use super::late::is_answered;
+use super::ledger::Ledger;
 use super::names::{Names, Nodes};
 use super::starts::Starts;
 
@@ -36,6 +37,10 @@ pub(crate) struct Why {
 impl Why {
     pub(super) fn new(why: impl Into<String>) -> Self {
         Why { id: None, why: why.into() }
+    }
+
+    pub(super) fn named(id: &'static str, why: impl Into<String>) -> Self {
+        Why { id: Some(id), why: why.into() }
     }
 }
 
@@ -64,6 +69,8 @@ pub struct PartitionOracle {
     pub(super) joined: Vec<u16>,
     /// Batch boundaries and producers.
     batches: Batches,
+    /// Transactions and their markers.
+    pub(super) ledger: Ledger,
     /// The log starts, which the model does not know.
     pub(super) starts: Starts,
     pub(super) recent: VecDeque<Shown>,
@@ -93,6 +100,7 @@ impl PartialEq for PartitionOracle {
             && self.applied == other.applied
             && self.joined == other.joined
             && self.batches == other.batches
+            && self.ledger == other.ledger
             && self.starts == other.starts
             && self.names == other.names
             && self.config == other.config
@@ -124,6 +132,7 @@ impl PartitionOracle {
             applied: vec![-1; starts.len()],
             joined: starts.iter().map(|s| s.incarnation).collect(),
             batches: Batches::new(starts.len()),
+            ledger: Ledger::default(),
             starts: Starts::new(starts.len()),
             recent: VecDeque::new(),
         })
@@ -166,7 +175,15 @@ impl PartitionOracle {
     /// Checks what an event says about clients, which the model does not include.
     fn check_clients(&self, node: NodeId, event: &Event) -> Result<(), Why> {
         let Some(here) = self.names.replica(node) else { return Ok(()) };
-        clients::check(event, here, &self.state, &self.batches, self.starts.of(here), self.config.rules)
+        clients::check(
+            event,
+            here,
+            &self.state,
+            &self.batches,
+            self.ledger.view(here),
+            self.starts.of(here),
+            self.config.rules,
+        )
     }
 
     /// Takes a step of the model, or one outside it.
@@ -481,6 +498,11 @@ impl PartitionOracle {
         Rule::ALL.iter().find(explains).map(|rule| rule.id())
     }
 
+    /// Whether the event is a step of the model of replication.
+    pub(super) fn explains(&self, nodes: &Nodes, node: NodeId, event: &Event) -> bool {
+        self.clone().take(nodes, node, &project(event, self.tp)).is_ok()
+    }
+
     fn explained_without(&self, rule: Rule, nodes: &Nodes, node: NodeId, event: &Event) -> bool {
         let mut other = self.clone();
         other.config.rules = other.config.rules.without(rule);
@@ -521,6 +543,12 @@ impl PartitionOracle {
         other.given_up.retain(|(_, flight)| !matches!(flight.phase, Phase::Answered(Answer::Error(_))));
         other.given_up.sort_by_key(|kept| format!("{kept:?}"));
         other
+    }
+
+    /// The leader epoch of a node that considers itself the leader.
+    pub(super) fn leads_in(&self, node: NodeId) -> Option<u32> {
+        let leader = self.names.replica(node).filter(|b| self.state.leads(*b))?;
+        Some(self.state.view(leader)?.leader_epoch)
     }
 
     /// The state as text.

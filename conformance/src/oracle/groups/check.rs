@@ -51,7 +51,8 @@ pub(super) fn check(group: Option<&Group>, event: &Event, rules: Rules) -> Check
         Event::GroupHeartbeat(e) if e.state.is_some() || group.is_some_and(|g| g.consumer) => {
             consumer_heartbeat(group, e, rules)
         }
-        Event::OffsetCommit(e) => commit(group, e, rules),
+        Event::OffsetCommit(e) => commit(group, e, accepts(group, e, rules)),
+        Event::TxnOffsetCommit(e) => commit_in_transaction(group, &e.commit, rules),
         _ => {
             let Some(group) = group else { return no("the group does not exist") };
             match event {
@@ -396,8 +397,21 @@ fn joins(group: &Group, e: &GroupJoin) -> Checked {
 
 // Offsets.
 
-fn commit(group: Option<&Group>, e: &OffsetCommit, rules: Rules) -> Checked {
-    same_error(accepts(group, e, rules), e.error)?;
+/// TxnOffsetCommit names its member only since KIP-447, and is accepted while a rebalance completes.
+fn commit_in_transaction(group: Option<&Group>, e: &OffsetCommit, rules: Rules) -> Checked {
+    let no_epoch = if group.is_some_and(|g| g.consumer) { e.epoch == -1 } else { e.epoch < 0 };
+    if no_epoch && e.member.is_empty() && e.instance.is_none() {
+        return commit(None, e, Ok(()));
+    }
+    let due = match accepts(group, e, rules.without(Rule::OffsetsCommitCompleting)) {
+        Err(ErrorCode::StaleMemberEpoch) => Err(ErrorCode::IllegalGeneration),
+        due => due,
+    };
+    commit(group, e, due)
+}
+
+fn commit(group: Option<&Group>, e: &OffsetCommit, due: Result<(), ErrorCode>) -> Checked {
+    same_error(due, e.error)?;
     let accepted = e.error == ErrorCode::None;
     need(accepted != e.offsets.is_empty(), || "offsets must be stored exactly if the commit is accepted".into())?;
     need(e.offsets.windows(2).all(|w| w[0].partition <= w[1].partition), || {

@@ -6,6 +6,7 @@
 //! is committed, and a new coordinator must find what is in its node's log, which [`PartitionOracle`] knows.
 
 mod check;
+mod pending;
 mod state;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -14,8 +15,10 @@ use bellwether_model::replication::Log;
 use bellwether_model::rules::Rules;
 use bellwether_trace::{
     ErrorCode, Event, GroupLoad, GroupOffset, Invariant, Joining, NodeId, OffsetFetch, Rule, TopicId, TopicPartition,
+    TxnOffsetCommit,
 };
 
+use super::ledger::{Content, Entry, Position};
 use super::partition::{PartitionOracle, Why};
 use check::{Admitted, admit, check};
 use state::{Change, Group, Groups, Phase, apply};
@@ -53,6 +56,8 @@ struct Coordinator {
     ends: VecDeque<(i64, Option<(String, i32)>)>,
     /// By group and partition: the offsets before each append, kept while a response may still show them.
     were: BTreeMap<(String, TopicPartition), VecDeque<(i64, i64)>>,
+    /// By producer id: the groups for which its open transaction has offsets.
+    open: BTreeMap<i64, BTreeSet<String>>,
 }
 
 /// All coordinators of one partition.
@@ -81,9 +86,7 @@ impl PartialEq for Coordinators {
 /// Whether a node's log has the batch with this end offset.
 fn has(partition: &PartitionOracle, node: NodeId, end: i64, leader_epoch: i32) -> bool {
     let log = partition.names.replica(node).and_then(|b| partition.state.broker(b)).map(|b| &b.log);
-    let at = end.checked_sub(1).and_then(|at| u32::try_from(at).ok());
-    let record = log.zip(at).and_then(|(log, at)| log.record(at));
-    record.is_some_and(|r| u32::try_from(leader_epoch) == Ok(r.epoch))
+    log.is_some_and(|log| Position { end, leader_epoch }.is_in(log))
 }
 
 impl Coordinators {
@@ -99,14 +102,21 @@ impl Coordinators {
         self.nodes.clear();
     }
 
-    /// Handles the partition's own events: what a coordinator has appended, and what is committed.
-    pub(super) fn replicated(&mut self, partition: &PartitionOracle, node: NodeId, event: &Event) -> Result<(), Why> {
+    /// Handles the partition's own events: what a coordinator has appended, and what is committed. `entry` is what
+    /// the event appends for a transaction.
+    pub(super) fn replicated(
+        &mut self,
+        partition: &PartitionOracle,
+        node: NodeId,
+        event: &Event,
+        entry: Option<Entry>,
+    ) -> Result<(), Why> {
         if self.lost {
             return Ok(());
         }
         match event {
             Event::Produce { base_offset, log_end, leader_epoch, .. } => {
-                self.appended(node, *base_offset, *log_end, *leader_epoch)
+                self.appended(node, *base_offset, *log_end, *leader_epoch, entry)
             }
             Event::Apply { state, .. } => {
                 if state.leader == Some(node) {
@@ -132,16 +142,16 @@ impl Coordinators {
         }
     }
 
-    fn appended(&mut self, node: NodeId, base: i64, end: i64, leader_epoch: i32) -> Result<(), Why> {
+    fn appended(
+        &mut self,
+        node: NodeId,
+        base: i64,
+        end: i64,
+        leader_epoch: i32,
+        entry: Option<Entry>,
+    ) -> Result<(), Why> {
         let Some(coordinator) = self.nodes.get_mut(&node) else { return Err(not_loaded()) };
-        let changes = std::mem::take(&mut coordinator.due);
-        if changes.is_empty() {
-            return Err(Why::new("no step of the coordinator explains these records"));
-        }
-        let records = changes.iter().try_fold(0i64, |sum, (_, change)| Some(sum.saturating_add(change.records()?)));
-        if records.is_some_and(|records| base.checked_add(records) != Some(end)) {
-            return Err(Why::new("the steps of the coordinator explain a different number of records"));
-        }
+        let changes = coordinator.changes_in(end - base, entry)?;
         coordinator.before = None;
         let answered = coordinator.ends.front().map_or(0, |(end, _)| *end);
         for (group, change) in changes.iter().filter(|(_, change)| !change.is_known_before()) {
@@ -226,10 +236,17 @@ impl Coordinators {
         for write in self.writes.iter().filter(|w| has(partition, node, w.end, w.leader_epoch)) {
             write.changes.iter().for_each(|(group, change)| apply(&mut groups, group, change));
         }
+        // Compaction leaves nothing of a group that had only aborted offsets.
+        let aborted = Group { implied: true, ..Group::default() };
+        groups.retain(|name, group| *group != aborted || load.groups.binary_search_by(|g| g.group.cmp(name)).is_ok());
         compare(&groups, load, deleted)?;
+        let mut open: BTreeMap<i64, BTreeSet<String>> = BTreeMap::new();
+        for (name, group) in &groups {
+            group.pending.all().for_each(|(_, producer)| _ = open.entry(producer).or_default().insert(name.clone()));
+        }
         let ends = VecDeque::from([(log_end, None)]);
         let high_watermark = i64::from(broker.high_watermark);
-        self.nodes.insert(node, Coordinator { groups, ends, high_watermark, ..Coordinator::default() });
+        self.nodes.insert(node, Coordinator { groups, ends, high_watermark, open, ..Coordinator::default() });
         Ok(())
     }
 
@@ -244,6 +261,12 @@ impl Coordinators {
 fn not_loaded() -> Why {
     let why = "no coordinator has loaded this partition here".into();
     Why { id: Some(Rule::CoordinatorLoadFirst.id()), why }
+}
+
+/// What a coordinator breaks if it has this offset instead of the committed one.
+fn broken_by(group: Option<&Group>, wrong: Option<&GroupOffset>) -> &'static str {
+    let early = group.zip(wrong).is_some_and(|(group, wrong)| group.pending.has(wrong.partition, wrong.offset));
+    if early { Rule::TxnOffsetsCommitted.id() } else { Invariant::OffsetsDurable.id() }
 }
 
 /// Checks that a new coordinator has loaded what is in its log.
@@ -265,7 +288,8 @@ fn compare(groups: &Groups, load: &GroupLoad, deleted: impl Fn(TopicId) -> bool)
         }
         if due.offsets != found.offsets {
             let why = format!("the offsets of {} in the log are {:?}", found.group, due.offsets);
-            return Err(Why { id: Some(Invariant::OffsetsDurable.id()), why });
+            let wrong = found.offsets.iter().find(|offset| !due.offsets.contains(offset));
+            return Err(Why::named(broken_by(Some(group), wrong), why));
         }
         if due != found {
             let why = format!("the log has {}", group.describe(&found.group).replace('\n', "; "));
@@ -276,6 +300,31 @@ fn compare(groups: &Groups, load: &GroupLoad, deleted: impl Fn(TopicId) -> bool)
 }
 
 impl Coordinator {
+    /// The changes that an appended batch of this many records makes.
+    fn changes_in(&mut self, count: i64, entry: Option<Entry>) -> Result<Vec<(String, Change)>, Why> {
+        let changes = std::mem::take(&mut self.due);
+        let (group, producer) = match (changes.last(), entry) {
+            (None, Some(Entry { producer, content: Content::Marker { commit, .. } })) => {
+                let groups = self.open.remove(&producer.id).into_iter().flatten();
+                return Ok(groups.map(|group| (group, Change::Ended { producer: producer.id, commit })).collect());
+            }
+            (None, _) => return Err(Why::new("no step of the coordinator explains these records")),
+            (Some((group, Change::Offsets { producer, .. })), _) => (group, *producer),
+            (Some((group, _)), _) => (group, None),
+        };
+        if entry.map(|entry| (entry.producer.id, entry.content)) != producer.map(|id| (id, Content::Transactional)) {
+            return Err(Why::new("the batch and the step of the coordinator differ in their transaction"));
+        }
+        let records = changes.iter().try_fold(0i64, |sum, (_, change)| Some(sum.saturating_add(change.records()?)));
+        if records.is_some_and(|records| records != count) {
+            return Err(Why::new("the steps of the coordinator explain a different number of records"));
+        }
+        if let Some(producer) = producer {
+            self.open.entry(producer).or_default().insert(group.clone());
+        }
+        Ok(changes)
+    }
+
     /// Whether this event may follow before the pending changes are appended: some steps have more than one event.
     fn goes_on(&self, event: &Event) -> bool {
         let Some((name, change)) = self.due.last() else { return true };
@@ -327,8 +376,9 @@ impl Coordinator {
             Event::OffsetDelete(e) => {
                 let mut rest = e.clone();
                 rest.partitions.retain(|p| !deleted(p.topic));
-                let offsets = group.map(|g| &g.offsets);
-                match rest.partitions.iter().find(|p| !offsets.is_some_and(|o| o.contains_key(p))) {
+                let known =
+                    |p: &TopicPartition| group.is_some_and(|g| g.offsets.contains_key(p) || g.pending.contains(*p));
+                match rest.partitions.iter().find(|p| !known(p)) {
                     Some(none) => Err(Why::new(format!("{none} has no committed offset"))),
                     None => check(group, &Event::OffsetDelete(rest), rules),
                 }
@@ -343,13 +393,13 @@ impl Coordinator {
             return Err(Why::new("no append ends at that offset"));
         }
         let offsets = self.groups.get(&e.group).map(|g| &g.offsets);
-        for GroupOffset { partition, offset } in e.offsets.iter().filter(|o| !deleted(o.partition.topic)) {
+        for shown @ GroupOffset { partition, offset } in e.offsets.iter().filter(|o| !deleted(o.partition.topic)) {
             let now = offsets.and_then(|o| o.get(partition)).map_or(-1, |c| c.offset);
             let were = self.were.get(&(e.group.clone(), *partition));
             let then = were.into_iter().flatten().find(|(end, _)| *end > e.end).map_or(now, |(_, offset)| *offset);
             if then != *offset {
                 let why = format!("the committed offset of {partition} is {then} at that point");
-                return Err(Why { id: Some(Invariant::OffsetsDurable.id()), why });
+                return Err(Why::named(broken_by(self.groups.get(&e.group), Some(shown)), why));
             }
         }
         Ok(())
@@ -361,6 +411,10 @@ impl Coordinator {
         let partitions: Vec<TopicPartition> = match change {
             Change::Offsets { offsets, .. } => offsets.iter().map(|o| o.partition).collect(),
             Change::Forgotten(partitions) => partitions.clone(),
+            Change::Ended { producer, .. } => {
+                let pending = self.groups.get(group).into_iter().flat_map(|g| g.pending.all());
+                pending.filter(|(_, of)| of == producer).map(|(partition, _)| partition).collect()
+            }
             Change::Deleted(_) => known.into_iter().flatten().map(|(p, _)| *p).collect(),
             _ => return,
         };
@@ -430,9 +484,12 @@ impl Coordinator {
                 self.due.extend(e.group_epoch.map(|epoch| (name.clone(), Change::Epoch(epoch))));
                 self.due.extend(e.target.clone().map(|target| (name, Change::Target(target))));
             }
-            Event::OffsetCommit(e) if e.error == ErrorCode::None => {
+            Event::OffsetCommit(e) | Event::TxnOffsetCommit(TxnOffsetCommit { commit: e, .. })
+                if e.error == ErrorCode::None =>
+            {
+                let producer = if let Event::TxnOffsetCommit(e) = event { Some(e.producer) } else { None };
                 let (by, epoch, offsets) = (e.member.clone(), e.epoch, e.offsets.clone());
-                self.due.push((name, Change::Offsets { by, epoch, offsets }));
+                self.due.push((name, Change::Offsets { by, epoch, offsets, producer }));
             }
             Event::OffsetFetch(e) => self.shown(e.end),
             Event::OffsetDelete(e) => self.due.push((name, Change::Forgotten(e.partitions.clone()))),

@@ -6,6 +6,8 @@ use std::fmt::Write as _;
 
 use bellwether_trace::{GroupMember, GroupOffset, LoadedGroup, LoadedMember, Status, Target, TopicId, TopicPartition};
 
+use super::pending::Pending;
+
 /// The groups of one partition of the offsets topic, by name.
 pub(super) type Groups = BTreeMap<String, Group>;
 
@@ -57,6 +59,9 @@ pub(super) struct Group {
     /// The topics that members subscribe to, as far as known.
     pub topics: BTreeSet<TopicId>,
     pub offsets: BTreeMap<TopicPartition, Committed>,
+    pub pending: Pending,
+    /// It has no record of its own: the offsets of a transaction have created it.
+    pub implied: bool,
 }
 
 /// A change made by log records.
@@ -93,6 +98,13 @@ pub(super) enum Change {
         by: String,
         epoch: i32,
         offsets: Vec<GroupOffset>,
+        /// The producer id, if they belong to a transaction.
+        producer: Option<i64>,
+    },
+    /// The marker of a transaction with offsets of this group.
+    Ended {
+        producer: i64,
+        commit: bool,
     },
     Forgotten(Vec<TopicPartition>),
     /// The group and its offsets are deleted, with this many records.
@@ -122,10 +134,15 @@ pub(super) fn apply(groups: &mut Groups, name: &str, change: &Change) {
         groups.remove(name);
         return;
     }
-    if matches!(change, Change::Removed(_) | Change::Forgotten(_) | Change::About) && !groups.contains_key(name) {
+    if matches!(change, Change::Removed(_) | Change::Forgotten(_) | Change::About | Change::Ended { .. })
+        && !groups.contains_key(name)
+    {
         return;
     }
-    let group = groups.entry(name.to_owned()).or_default();
+    let implied = matches!(change, Change::Offsets { producer: Some(_), .. });
+    let group = groups.entry(name.to_owned()).or_insert_with(|| Group { implied, ..Group::default() });
+    // They outlast a change of the protocol.
+    let mut pending = std::mem::take(&mut group.pending);
     match change {
         Change::New => *group = Group { offsets: std::mem::take(&mut group.offsets), ..Group::default() },
         Change::Classic { generation, members, topics, unsettled } => {
@@ -170,17 +187,25 @@ pub(super) fn apply(groups: &mut Groups, name: &str, change: &Change) {
             members.iter().for_each(|m| group.remove(m));
             group.topics = group.target.values().flatten().map(|p| p.topic).collect();
         }
-        Change::Offsets { by, epoch, offsets } => {
+        Change::Offsets { by, epoch, offsets, producer } => {
             for GroupOffset { partition, offset } in offsets {
                 let committed = Committed { offset: *offset, by: by.clone(), epoch: *epoch };
-                group.offsets.insert(*partition, committed);
+                if let Some(producer) = producer {
+                    pending.push(*producer, *partition, committed);
+                } else {
+                    pending.overtake(*partition);
+                    group.offsets.insert(*partition, committed);
+                }
             }
         }
         Change::Forgotten(partitions) => partitions.iter().for_each(|p| {
             group.offsets.remove(p);
+            pending.delete(*p);
         }),
+        Change::Ended { producer, commit } => pending.end(*producer, *commit, &mut group.offsets),
         Change::About | Change::Deleted(_) => {}
     }
+    group.pending = pending;
 }
 
 impl Group {

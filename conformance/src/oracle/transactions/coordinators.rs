@@ -1,0 +1,187 @@
+//! The coordinators of one partition of `__transaction_state`: what they have stored, and what is in effect.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use bellwether_model::replication::EpochRuns;
+use bellwether_model::rules::Rules;
+use bellwether_trace::{Event, Invariant, NodeId, Rule, TxnLoad, TxnOutcome, TxnState};
+
+use super::super::ledger::Position;
+use super::super::partition::{PartitionOracle, Why};
+use super::steps::{Before, decision, describe};
+use super::{Checked, need, rule, transactional_id};
+
+/// All coordinators of one partition.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(super) struct Coordinators {
+    /// The records that any leader has appended for each transactional id. None is a tombstone.
+    records: BTreeMap<String, Vec<(Position, Option<TxnState>)>>,
+    /// The last batch that a leader has committed.
+    committed: Position,
+    nodes: BTreeMap<NodeId, Coordinator>,
+    /// The high watermark of each leader, by node and leader epoch.
+    led: BTreeMap<(NodeId, i64), i64>,
+    /// Committed records were lost or deleted. With compaction a log may then lack any record, so what a coordinator
+    /// loads is taken as given.
+    lost: bool,
+}
+
+/// The coordinator on one node.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+struct Coordinator {
+    leader_epoch: i32,
+    states: BTreeMap<String, TxnState>,
+    retry_epochs: BTreeMap<String, i16>,
+    /// The step whose `produce` must follow.
+    due: Option<(String, Event)>,
+    /// Steps that are in the log, but not in effect.
+    pending: BTreeMap<String, (Position, Event)>,
+}
+
+/// The state that a step stores, unless it deletes the id.
+pub(super) fn stored_by(event: &Event) -> Option<&TxnState> {
+    let outcome = match event {
+        Event::TxnInit(e) => &e.outcome,
+        Event::TxnAdd(e) => &e.outcome,
+        Event::TxnEnd(e) => &e.outcome,
+        Event::TxnTimeout(e) | Event::TxnComplete(e) => return Some(&e.state),
+        _ => return None,
+    };
+    if let TxnOutcome::Stores(state) = outcome { Some(state) } else { None }
+}
+
+fn not_loaded() -> Why {
+    Why::named(Rule::TxnLoadFirst.id(), "no coordinator has loaded this partition here")
+}
+
+impl Coordinators {
+    /// The epoch of a node's coordinator, and its state of a transactional id.
+    pub(super) fn state(&self, node: NodeId, id: &str) -> Option<(i32, &TxnState)> {
+        let coordinator = self.nodes.get(&node)?;
+        Some((coordinator.leader_epoch, coordinator.states.get(id)?))
+    }
+
+    /// Handles the events of the partition's replicas.
+    pub(super) fn replicated(&mut self, partition: &PartitionOracle, node: NodeId, event: &Event) -> Checked {
+        match *event {
+            Event::Start { .. } => {
+                self.nodes.remove(&node);
+                self.led.retain(|(leader, _), _| *leader != node);
+            }
+            Event::LogStart { .. } => self.lost = true,
+            Event::Apply { high_watermark, .. } | Event::HighWatermark { high_watermark, .. } => {
+                self.led.extend(partition.leads_in(node).map(|epoch| ((node, epoch.into()), high_watermark)));
+            }
+            Event::Produce { leader_epoch, base_offset, log_end, .. } => {
+                let coordinator = self.nodes.get_mut(&node).filter(|c| c.leader_epoch == leader_epoch);
+                let coordinator = coordinator.ok_or_else(not_loaded)?;
+                let due = coordinator.due.take().filter(|_| log_end - base_offset == 1);
+                let (id, step) = due.ok_or_else(|| Why::new("no step of the coordinator explains these records"))?;
+                let position = Position { end: log_end, leader_epoch };
+                self.records.entry(id.clone()).or_default().push((position, stored_by(&step).cloned()));
+                coordinator.pending.insert(id, (position, step));
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Checks an event of a coordinator. For `txn-stored`, returns the step that takes effect. `own_id` is
+    /// [`Before::own_id`].
+    pub(super) fn step(
+        &mut self,
+        partition: &PartitionOracle,
+        node: NodeId,
+        event: &Event,
+        own_id: bool,
+    ) -> Result<Option<Event>, Why> {
+        if let Event::TxnLoad(load) = event {
+            return self.load(partition, node, load).map(|()| None);
+        }
+        let coordinator = self.nodes.get_mut(&node).ok_or_else(not_loaded)?;
+        match event {
+            Event::TxnUnload { .. } => _ = self.nodes.remove(&node),
+            Event::TxnRefused { .. } => need(coordinator.due.take().is_some(), "no append was pending")?,
+            _ if coordinator.due.is_some() => return Err(Why::new("the previous change is not in the log yet")),
+            Event::TxnStored(e) => {
+                let pending = coordinator.pending.remove(&e.id);
+                let (position, step) = pending.ok_or_else(|| Why::new("no change of this id is pending"))?;
+                let committed = self.led.get(&(node, position.leader_epoch.into())) >= Some(&position.end);
+                rule(Rule::TxnDecisionCommitted, committed, "the change is not below the high watermark")?;
+                self.committed = self.committed.max(position);
+                coordinator.apply(&e.id, &step);
+                return Ok(Some(step));
+            }
+            _ => {
+                let id = transactional_id(event).unwrap_or_default();
+                let (state, pending) = (coordinator.states.get(id), coordinator.pending.contains_key(id));
+                let retry_epoch = coordinator.retry_epochs.get(id).copied();
+                Before { state, pending, retry_epoch, own_id, rules: Rules::ALL }.judge(event)?;
+                if stored_by(event).is_some() || matches!(event, Event::TxnExpire(_)) {
+                    coordinator.due = Some((id.to_owned(), event.clone()));
+                }
+            }
+        }
+        Ok(None)
+    }
+
+    fn load(&mut self, partition: &PartitionOracle, node: NodeId, load: &TxnLoad) -> Checked {
+        let leader_epoch = load.leader_epoch;
+        need(!self.nodes.contains_key(&node), "the previous coordinator has not unloaded the partition")?;
+        let Some(high_watermark) = self.led.get(&(node, leader_epoch.into())) else {
+            return Err(Why::new(format!("the node is not the leader in epoch {leader_epoch}")));
+        };
+        rule(Rule::TxnDecisionCommitted, load.log_end <= *high_watermark, "what it has read is not all committed")?;
+        need(load.transactions.is_sorted_by(|a, b| a.id < b.id), "transactional ids must be sorted and unique")?;
+        let states = load.transactions.iter().map(|txn| (txn.id.clone(), txn.state.clone())).collect();
+        // If its leadership has ended meanwhile, the log is not the one that it has read.
+        if partition.leads_in(node).map(i64::from) == Some(leader_epoch.into())
+            && let Some(broker) = partition.names.replica(node).and_then(|b| partition.state.broker(b))
+        {
+            let last = Position::last_of(&broker.log);
+            rule(Rule::TxnLoadFirst, load.log_end == last.end, "it has not read the log to its end")?;
+            self.lost |= self.committed.leader_epoch < leader_epoch && !self.committed.is_in(&broker.log);
+            self.committed = self.committed.max(last);
+            if !self.lost {
+                self.compare(&broker.log, &states)?;
+            }
+        }
+        let resumed = load.transactions.iter().all(|txn| txn.resumes == decision(&txn.state).is_some());
+        rule(Rule::TxnResumeMarkers, resumed, "exactly the decided transactions must get their markers again")?;
+        self.nodes.insert(node, Coordinator { leader_epoch, states, ..Coordinator::default() });
+        Ok(())
+    }
+
+    /// Checks that a new coordinator has found what is in its log.
+    fn compare(&self, log: &EpochRuns, found: &BTreeMap<String, TxnState>) -> Checked {
+        for id in self.records.keys().chain(found.keys()).collect::<BTreeSet<_>>() {
+            let last = self.records.get(id).and_then(|records| records.iter().rfind(|(at, _)| at.is_in(log)));
+            let (due, found) = (last.and_then(|(_, state)| state.as_ref()), found.get(id));
+            // With transaction.version 0, records have no field for the next producer id.
+            if due != found && due.map(|due| TxnState { next_id: None, ..due.clone() }).as_ref() != found {
+                let why = format!("for {id}, the log has {}", due.map_or("nothing".into(), describe));
+                let decided = due.and_then(decision).is_some();
+                return Err(Why::named(
+                    if decided { Invariant::TxnOutcomeKept.id() } else { Rule::TxnLoadFirst.id() },
+                    why,
+                ));
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Coordinator {
+    /// A committed step takes effect.
+    fn apply(&mut self, id: &str, step: &Event) {
+        let (before, retry_epoch) = (self.states.remove(id), self.retry_epochs.remove(id));
+        let Some(state) = stored_by(step) else { return };
+        let retry_epoch = match (step, decision(state)) {
+            (Event::TxnInit(e), None) => e.producer.map(|claimed| claimed.epoch),
+            (_, Some(_)) => before.map(|b| b.producer.epoch).filter(|was| *was != state.producer.epoch).or(retry_epoch),
+            _ => retry_epoch,
+        };
+        self.retry_epochs.extend(retry_epoch.map(|epoch| (id.to_owned(), epoch)));
+        self.states.insert(id.to_owned(), state.clone());
+    }
+}

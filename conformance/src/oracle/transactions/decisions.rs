@@ -1,0 +1,64 @@
+//! The committed decisions of all coordinators, and the markers that partitions have appended for them.
+
+use std::collections::BTreeMap;
+
+use bellwether_trace::{Invariant, Producer, Rule, TxnMarker, TxnPartition, TxnState};
+
+use super::super::ledger::{Content, Entry, Position};
+use super::super::partition::Why;
+use super::steps::decision;
+use super::{Checked, invariant, need};
+
+/// The markers that were sent, by producer, coordinator epoch and whether they commit. None is ever dropped, because a
+/// marker may arrive at any later time.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(super) struct Decisions(BTreeMap<(Producer, i32, bool), Sent>);
+
+/// Before KIP-890, several transactions send the same marker.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+struct Sent {
+    /// Whether the marker may be one of KIP-890's protocol, and whether of the older one.
+    raised: bool,
+    older: bool,
+    /// Where each partition has appended it since it was last sent there.
+    appended: BTreeMap<TxnPartition, Vec<Position>>,
+}
+
+impl Decisions {
+    /// A state takes effect at a coordinator. `older` is the protocol of its markers, if a request determines it.
+    pub(super) fn send(&mut self, coordinator_epoch: i32, state: &TxnState, older: Option<bool>) {
+        let Some(commit) = decision(state) else { return };
+        let sent = self.0.entry((state.producer, coordinator_epoch, commit)).or_default();
+        sent.raised |= older != Some(true);
+        sent.older |= older != Some(false);
+        sent.appended.extend(state.partitions.iter().map(|partition| (partition.clone(), Vec::new())));
+    }
+
+    /// Checks that a coordinator has sent a marker to this partition.
+    pub(super) fn check(&self, partition: &TxnPartition, e: &TxnMarker) -> Checked {
+        let sent = |commit| {
+            self.0.get(&(e.producer, e.coordinator_epoch, commit)).filter(|sent| sent.appended.contains_key(partition))
+        };
+        if let Some(sent) = sent(e.commit) {
+            return need(if e.raised { sent.raised } else { sent.older }, "the decision is of the other protocol");
+        }
+        invariant(Invariant::TxnAllOrNothing, sent(!e.commit).is_none(), "the coordinator has decided the opposite")?;
+        Err(Why::named(Rule::TxnDecisionCommitted.id(), "no committed decision explains this marker"))
+    }
+
+    /// A leader has appended a batch.
+    pub(super) fn note(&mut self, partition: &TxnPartition, position: Position, entry: Entry) {
+        if let Content::Marker { commit, coordinator_epoch, .. } = entry.content
+            && let Some(sent) = self.0.get_mut(&(entry.producer, coordinator_epoch, commit))
+            && let Some(appended) = sent.appended.get_mut(partition)
+        {
+            appended.push(position);
+        }
+    }
+
+    /// Where a partition has appended the marker of a decided transaction.
+    pub(super) fn markers(&self, coordinator_epoch: i32, state: &TxnState, partition: &TxnPartition) -> &[Position] {
+        let sent = decision(state).and_then(|commit| self.0.get(&(state.producer, coordinator_epoch, commit)));
+        sent.and_then(|sent| sent.appended.get(partition)).map_or(&[], Vec::as_slice)
+    }
+}

@@ -1,0 +1,219 @@
+//! The oracle for transactions. Unlike the others it spans partitions.
+//!
+//! The guards of the model `transactions` are implemented again for any number of ids, producers and partitions: those
+//! of the coordinator in [`steps`], of a partition in [`leader`], and of a consumer in [`reads`]. This module joins them.
+//! A transaction's first record needs a coordinator's answer, a marker needs a committed decision, and a completion
+//! needs committed markers. What is stored and committed comes from the logs that [`PartitionOracle`] follows.
+
+mod coordinators;
+mod decisions;
+mod leader;
+mod reads;
+mod replicas;
+mod steps;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use bellwether_trace::{
+    Event, Invariant, NodeId, Producer, Rule, TopicId, TopicPartition, TxnOutcome, TxnPartition, TxnState,
+};
+
+use super::ledger::Entry;
+use super::partition::{PartitionOracle, Why};
+use coordinators::{Coordinators, stored_by};
+use decisions::Decisions;
+use replicas::Replicas;
+
+/// The topic that stores the states of transactional ids.
+const STATE_TOPIC: &str = "__transaction_state";
+
+type Checked = Result<(), Why>;
+type Partitions = BTreeMap<TopicPartition, PartitionOracle>;
+
+/// The transactions of a run.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(super) struct Transactions {
+    replicas: BTreeMap<TopicPartition, Replicas>,
+    coordinators: BTreeMap<TopicPartition, Coordinators>,
+    decisions: Decisions,
+    /// The id of each topic name: coordinators know only names.
+    topics: BTreeMap<String, TopicId>,
+    /// The names of deleted topics. A coordinator may miss such a topic even after it was created again.
+    deleted: BTreeSet<String>,
+    /// The transactional id that each producer id was given to.
+    owners: BTreeMap<i64, String>,
+}
+
+/// Whether this oracle judges the event. Offsets in transactions belong to the oracle of groups.
+pub(super) fn judges(event: &Event) -> bool {
+    is_of_replica(event)
+        || transactional_id(event).is_some()
+        || matches!(event, Event::TxnLoad(_) | Event::TxnUnload { .. } | Event::TxnRefused { .. })
+}
+
+fn is_of_replica(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::TxnAsk(_) | Event::TxnAppend(_) | Event::TxnMarker(_) | Event::TxnForget(_) | Event::TxnRead(_)
+    )
+}
+
+/// The transactional id of a coordinator's event.
+fn transactional_id(event: &Event) -> Option<&str> {
+    match event {
+        Event::TxnInit(e) => Some(&e.id),
+        Event::TxnAdd(e) => Some(&e.id),
+        Event::TxnVerify(e) => Some(&e.id),
+        Event::TxnEnd(e) => Some(&e.id),
+        Event::TxnTimeout(e) | Event::TxnComplete(e) => Some(&e.id),
+        Event::TxnExpire(e) | Event::TxnStored(e) => Some(&e.id),
+        _ => None,
+    }
+}
+
+/// The producer that an event names.
+fn producer_of(event: &Event) -> Option<Producer> {
+    match event {
+        Event::TxnInit(e) => e.producer,
+        Event::TxnEnd(e) => Some(e.producer),
+        Event::TxnAsk(e) => Some(e.producer),
+        Event::TxnAppend(e) => Some(e.producer),
+        Event::TxnMarker(e) => Some(e.producer),
+        _ => None,
+    }
+}
+
+fn need(condition: bool, why: &str) -> Checked {
+    if condition { Ok(()) } else { Err(Why::new(why)) }
+}
+
+fn rule(rule: Rule, holds: bool, why: &str) -> Checked {
+    if holds { Ok(()) } else { Err(Why::named(rule.id(), why)) }
+}
+
+fn invariant(invariant: Invariant, holds: bool, why: &str) -> Checked {
+    if holds { Ok(()) } else { Err(Why::named(invariant.id(), why)) }
+}
+
+impl Transactions {
+    pub(super) fn create(&mut self, tp: TopicPartition, topic: &str) {
+        self.topics.insert(topic.to_owned(), tp.topic);
+        self.replicas.insert(tp, Replicas::new(TxnPartition { topic: topic.to_owned(), partition: tp.partition }));
+        if topic == STATE_TOPIC {
+            self.coordinators.insert(tp, Coordinators::default());
+        }
+    }
+
+    pub(super) fn delete(&mut self, topic: TopicId) {
+        self.deleted.extend(self.topics.iter().filter(|(_, id)| **id == topic).map(|(name, _)| name.clone()));
+        self.topics.retain(|_, id| *id != topic);
+        self.replicas.retain(|tp, _| tp.topic != topic);
+        self.coordinators.retain(|tp, _| tp.topic != topic);
+    }
+
+    /// Handles an event that a partition's oracle has accepted. Returns what it appends for a transactional producer.
+    pub(super) fn replicated(
+        &mut self,
+        partition: &mut PartitionOracle,
+        node: NodeId,
+        event: &Event,
+    ) -> Result<Option<Entry>, Why> {
+        // The controller may share its node with a replica.
+        let of_replica = match event {
+            Event::Start { .. } => true,
+            Event::Elect { .. } | Event::Reassign { .. } | Event::AlterPartition { .. } => false,
+            _ => event.partition().is_some(),
+        };
+        let Some(replicas) = self.replicas.get_mut(&partition.tp).filter(|_| of_replica) else { return Ok(None) };
+        if let Some(coordinators) = self.coordinators.get_mut(&partition.tp) {
+            coordinators.replicated(partition, node, event)?;
+        }
+        let Some((position, entry)) = replicas.replicated(partition, node, event)? else { return Ok(None) };
+        self.decisions.note(&replicas.name, position, entry);
+        Ok(Some(entry))
+    }
+
+    /// Checks an event that this oracle [`judges`].
+    pub(super) fn step(&mut self, partitions: &Partitions, tp: TopicPartition, node: NodeId, event: &Event) -> Checked {
+        let (Some(partition), Some(replicas)) = (partitions.get(&tp), self.replicas.get_mut(&tp)) else {
+            return Err(Why::new("the partition was never created"));
+        };
+        if !is_of_replica(event) {
+            return self.coordinate(partitions, partition, node, event);
+        }
+        // The coordinators of a deleted topic go on for a while, and their events are ignored.
+        let unseen = self.deleted.contains(STATE_TOPIC);
+        match event {
+            Event::TxnMarker(e) if !e.forced && !unseen => self.decisions.check(&replicas.name, e)?,
+            Event::TxnAppend(e) if unseen => replicas.agree(e.producer),
+            _ => {}
+        }
+        replicas.step(partition, node, event)
+    }
+
+    fn coordinate(&mut self, partitions: &Partitions, log: &PartitionOracle, node: NodeId, event: &Event) -> Checked {
+        let id = transactional_id(event).unwrap_or_default();
+        let own_id = producer_of(event).and_then(|p| self.owners.get(&p.id)).is_some_and(|owner| owner == id);
+        let coordinators = self.coordinators.get_mut(&log.tp);
+        let coordinators = coordinators.ok_or_else(|| Why::new(format!("{STATE_TOPIC} has no such partition")))?;
+        let stored = coordinators.step(log, node, event, own_id)?;
+        if let Some(state) = stored_by(event) {
+            let owner = self.owners.entry(state.next_id.unwrap_or(state.producer.id)).or_insert_with(|| id.to_owned());
+            need(owner == id, "another transactional id has this producer id")?;
+        }
+        let current = self.coordinators.get(&log.tp).and_then(|coordinators| coordinators.state(node, id));
+        match (event, &stored, current) {
+            (Event::TxnLoad(e), ..) => {
+                e.transactions.iter().for_each(|txn| self.decisions.send(e.leader_epoch, &txn.state, None));
+            }
+            (Event::TxnVerify(e), ..) => self.agree(e.producer, &e.partitions),
+            (Event::TxnAdd(e), ..) if e.outcome == TxnOutcome::Repeats => self.agree(e.producer, &e.partitions),
+            (Event::TxnComplete(_), _, Some((epoch, state))) => self.check_marked(partitions, epoch, state)?,
+            (_, Some(Event::TxnAdd(e)), _) => self.agree(e.producer, &e.partitions),
+            (_, Some(Event::TxnEnd(e)), Some((epoch, state))) => self.decisions.send(epoch, state, Some(e.older)),
+            (_, Some(_), Some((epoch, state))) => self.decisions.send(epoch, state, None),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn find(&self, name: &TxnPartition) -> Option<TopicPartition> {
+        Some(TopicPartition { topic: *self.topics.get(&name.topic)?, partition: name.partition })
+    }
+
+    /// A coordinator answers that these partitions are in the producer's transaction.
+    fn agree(&mut self, producer: Producer, partitions: &[TxnPartition]) {
+        for name in partitions {
+            if let Some(replicas) = self.find(name).and_then(|tp| self.replicas.get_mut(&tp)) {
+                replicas.agree(producer);
+            }
+        }
+    }
+
+    /// Checks that each partition of a decided transaction has committed its marker, or does not exist.
+    fn check_marked(&self, partitions: &Partitions, coordinator_epoch: i32, state: &TxnState) -> Checked {
+        for name in state.partitions.iter().filter(|name| !self.deleted.contains(&name.topic)) {
+            let found = self.find(name).and_then(|tp| self.replicas.get(&tp).zip(partitions.get(&tp)));
+            let Some((replicas, partition)) = found else { continue };
+            let markers = self.decisions.markers(coordinator_epoch, state, name);
+            if !markers.iter().any(|marker| replicas.has_committed(partition, *marker)) {
+                let why = format!("{}-{} has not committed its marker", name.topic, name.partition);
+                return Err(Why::named(Rule::TxnCompleteMarked.id(), why));
+            }
+        }
+        Ok(())
+    }
+
+    /// The event's transactional id or producer as text, as its node knows it.
+    pub(super) fn describe(&self, partition: &PartitionOracle, node: NodeId, event: &Event) -> Option<String> {
+        if let Some(id) = transactional_id(event) {
+            let (_, state) = self.coordinators.get(&partition.tp)?.state(node, id)?;
+            return Some(format!("transactional id {id}: {}\n", steps::describe(state)));
+        }
+        let id = producer_of(event)?.id;
+        let history = partition.ledger.view(partition.names.replica(node)?).at_most(id)?;
+        let open = history.open.map(|span| format!(", open since offset {}", span.first)).unwrap_or_default();
+        let marker = history.marker.map(|(at, epoch)| format!(", last marker at {at} from coordinator epoch {epoch}"));
+        Some(format!("producer {id}: epoch {}{open}{}\n", history.epoch, marker.unwrap_or_default()))
+    }
+}

@@ -1,0 +1,85 @@
+//! Checks what a consumer with `read_committed` gets: the bound of its records, and the list of aborted transactions.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use bellwether_trace::{AbortedTxn, Invariant, Rule, TxnRead};
+
+use super::super::ledger::{Span, View};
+use super::super::partition::Why;
+use super::{Checked, need, rule};
+
+/// A `read`, with the state of its replica.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct Read {
+    pub from: i64,
+    pub end: i64,
+    pub high_watermark: i64,
+    pub log_start: i64,
+    pub leads: bool,
+}
+
+impl Read {
+    /// `compacted`: aborted transactions may have been removed from the log.
+    pub(super) fn check(&self, view: &View, e: &TxnRead, compacted: bool) -> Checked {
+        let (lowest, mut highest) = self.last_stable(view);
+        if compacted && !self.leads {
+            // It may have copied a part of the log from which a transaction is gone, but not yet the marker.
+            highest = self.high_watermark;
+        }
+        if self.end > highest.max(self.from) {
+            // The arrival of a fetch has no event. One that finds nothing stable waits, and so looks twice.
+            let broken = if self.from == highest { Rule::TxnReadOneBound } else { Rule::TxnReadStable };
+            return Err(Why::named(
+                broken.id(),
+                format!("the transaction at offset {highest} has no committed marker"),
+            ));
+        }
+        if !(lowest..=highest).contains(&e.last_stable) {
+            let id = (e.last_stable > highest).then_some(Invariant::TxnNoDirtyRead.id());
+            return Err(Why { id, why: format!("the last stable offset is {lowest}") });
+        }
+        rule(Rule::TxnReadStable, self.end <= e.last_stable.max(self.from), "the records pass the last stable offset")?;
+        self.check_aborted(view, &e.aborted, compacted)
+    }
+
+    /// The last stable offset by all that the replica can know, and by what it must know.
+    fn last_stable(&self, view: &View) -> (i64, i64) {
+        let ending = view.ended.overlapping(self.high_watermark, self.high_watermark);
+        let possible = ending.iter().map(|(span, _)| span.first).chain(view.open.keys().next().copied());
+        let remains = |span: &Span| span.remains_at(view.deleted);
+        let certain = ending.iter().filter(|(_, marker)| *marker >= view.settled).filter_map(|(span, _)| remains(span));
+        let open = view.open.range(..view.deleted).chain(view.open.range(view.deleted..).take(1));
+        let certain = certain.chain(open.filter_map(|(_, span)| remains(span)));
+        let bound = |first: Option<i64>| first.unwrap_or(i64::MAX).max(self.log_start).min(self.high_watermark);
+        (bound(possible.min()), bound(certain.min()))
+    }
+
+    /// As in Kafka, the list may go on with transactions that begin after the records.
+    fn check_aborted(&self, view: &View, listed: &[AbortedTxn], compacted: bool) -> Checked {
+        let below = listed.iter().map(|txn| txn.first_offset.saturating_add(1)).fold(self.end, i64::max);
+        let aborted = view.aborted.overlapping(self.from, below).into_iter();
+        let aborted: BTreeMap<_, _> = aborted.map(|(span, marker)| ((span.producer, marker), span)).collect();
+        let mut markers = BTreeSet::new();
+        for &AbortedTxn { producer, first_offset } in listed {
+            let begins = |span: &Span| match compacted || span.first < view.deleted {
+                true => (span.first..=span.last).contains(&first_offset),
+                false => span.first == first_offset,
+            };
+            let next = aborted.range((producer, first_offset)..=(producer, i64::MAX)).next();
+            let Some(((_, marker), _)) = next.filter(|(_, span)| begins(span)) else {
+                let why = format!("no aborted transaction of producer {producer} reaches here from {first_offset}");
+                return Err(Why::named(Rule::TxnReadAbortedList.id(), why));
+            };
+            need(markers.last() < Some(marker), "aborted transactions must be in the order of their markers")?;
+            markers.insert(*marker);
+        }
+        let sent = |span: &Span| self.from < self.end && span.remains_at(view.deleted).is_some_and(|at| at < self.end);
+        match aborted.iter().find(|((_, marker), span)| !compacted && sent(span) && !markers.contains(marker)) {
+            Some((_, Span { producer, first, .. })) => {
+                let why = format!("the transaction of producer {producer} from offset {first} is aborted");
+                Err(Why::named(Rule::TxnReadAbortedList.id(), why))
+            }
+            None => Ok(()),
+        }
+    }
+}

@@ -1,0 +1,183 @@
+//! The replicas of a partition that transactions may write to. Joins the events that belong to one step.
+
+use std::collections::BTreeMap;
+
+use bellwether_trace::{Event, Invariant, MarkerOutcome, NodeId, Producer, ProducerBatch, Rule, TxnPartition};
+
+use super::super::groups::OFFSETS_TOPIC;
+use super::super::ledger::{Content, Entry, Position, View};
+use super::super::partition::{PartitionOracle, Why};
+use super::leader::{Questions, check_epoch};
+use super::reads::Read;
+use super::{Checked, invariant, need, rule};
+
+const UNFINISHED: &str = "the previous event of this replica announces another one";
+
+/// What the replicas of a partition have in memory, besides what follows from their logs.
+#[derive(Clone, Debug)]
+pub(super) struct Replicas {
+    pub name: TxnPartition,
+    /// The questions of each leader, with its leader epoch.
+    questions: BTreeMap<NodeId, (u32, Questions)>,
+    announced: BTreeMap<NodeId, Announced>,
+    /// The replicas whose last event is a `read`.
+    reads: BTreeMap<NodeId, Read>,
+    /// The highest high watermark of each leader epoch since the first transaction.
+    committed: BTreeMap<i64, i64>,
+    /// A replica has said that the log is compacted.
+    compacted: bool,
+}
+
+/// Ignores the last reads until a transaction has written here, so that they commute with other events.
+impl PartialEq for Replicas {
+    fn eq(&self, other: &Self) -> bool {
+        (&self.name, &self.questions, &self.announced, &self.committed, self.compacted)
+            == (&other.name, &other.questions, &other.announced, &other.committed, other.compacted)
+            && (self.committed.is_empty() || self.reads == other.reads)
+    }
+}
+
+/// The first half of a step.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Announced {
+    Batch(Entry),
+    Forget { since: i64 },
+}
+
+impl Replicas {
+    pub(super) fn new(name: TxnPartition) -> Replicas {
+        let (questions, announced, reads, committed) = Default::default();
+        Replicas { name, questions, announced, reads, committed, compacted: false }
+    }
+
+    /// A coordinator says that this partition is in the producer's transaction.
+    pub(super) fn agree(&mut self, producer: Producer) {
+        self.questions.values_mut().for_each(|(_, questions)| questions.agree(producer));
+    }
+
+    /// Whether a batch is committed, or was before the replicas lost it.
+    pub(super) fn has_committed(&self, partition: &PartitionOracle, batch: Position) -> bool {
+        self.committed.get(&batch.leader_epoch.into()).is_some_and(|end| *end >= batch.end)
+            || partition.state.brokers.iter().any(|b| i64::from(b.high_watermark) >= batch.end && batch.is_in(&b.log))
+    }
+
+    /// Checks a replica's event of transactions.
+    pub(super) fn step(&mut self, partition: &PartitionOracle, node: NodeId, event: &Event) -> Checked {
+        let here = partition.names.replica(node).ok_or_else(|| Why::new("the node has no replica of the partition"))?;
+        need(!self.announced.contains_key(&node), UNFINISHED)?;
+        let (view, read) = (partition.ledger.view(here), self.reads.remove(&node));
+        let next = match event {
+            Event::TxnRead(e) => {
+                self.compacted |= e.compacted;
+                let read = read.ok_or_else(|| Why::new("the previous event of this replica is not a `read`"))?;
+                return read.check(view, e, self.compacted);
+            }
+            Event::TxnAsk(e) => return self.leader(partition, node)?.ask(view, e),
+            Event::TxnAppend(e) => {
+                self.leader(partition, node)?.append(view, e)?;
+                Announced::Batch(Entry { producer: e.producer, content: Content::Transactional })
+            }
+            Event::TxnMarker(e) => {
+                self.leader(partition, node)?.mark(view, e)?;
+                let MarkerOutcome::Appends { timestamp, .. } = e.outcome else { return Ok(()) };
+                let content = Content::Marker { commit: e.commit, coordinator_epoch: e.coordinator_epoch, timestamp };
+                Announced::Batch(Entry { producer: e.producer, content })
+            }
+            Event::TxnForget(e) => Announced::Forget { since: e.since },
+            _ => return Err(Why::new("it is not a step of a replica")),
+        };
+        self.announced.insert(node, next);
+        Ok(())
+    }
+
+    fn leader(&mut self, partition: &PartitionOracle, node: NodeId) -> Result<&mut Questions, Why> {
+        let follows = || Why::named(Rule::ProduceLeader.id(), "the broker does not consider itself the leader");
+        let epoch = partition.leads_in(node).ok_or_else(follows)?;
+        let known = self.questions.entry(node).or_default();
+        if known.0 != epoch {
+            *known = (epoch, Questions::default());
+        }
+        Ok(&mut known.1)
+    }
+
+    /// Handles an event of a replica that the oracle of replication has accepted. Returns what it appends for a
+    /// transactional producer.
+    pub(super) fn replicated(
+        &mut self,
+        partition: &mut PartitionOracle,
+        node: NodeId,
+        event: &Event,
+    ) -> Result<Option<(Position, Entry)>, Why> {
+        let Some(here) = partition.names.replica(node) else { return Ok(None) };
+        let (view, log_start) = (partition.ledger.view(here), partition.starts.of(here).into());
+        self.reads.remove(&node);
+        let mut appended = None;
+        match (self.announced.remove(&node), event) {
+            (_, Event::Start { .. }) => _ = self.questions.remove(&node),
+            (announced, &Event::Produce { leader_epoch, base_offset, log_end, producer, .. }) => {
+                if let Some(entry) = self.entry(view, announced, producer, log_end - base_offset)? {
+                    let position = Position { end: log_end, leader_epoch };
+                    partition.ledger.insert(position, base_offset, entry);
+                    self.committed.entry(leader_epoch.into()).or_default();
+                    appended = Some((position, entry));
+                }
+            }
+            (None, Event::ForgetProducers { producers, .. }) => check_forgotten(view, producers, None)?,
+            (Some(Announced::Forget { since }), Event::ForgetProducers { producers, .. }) => {
+                check_forgotten(view, producers, Some(since))?;
+            }
+            (Some(_), _) => return Err(Why::new(UNFINISHED)),
+            (None, &Event::Read { fetch_offset: from, end, high_watermark, .. }) => {
+                self.reads
+                    .insert(node, Read { from, end, high_watermark, log_start, leads: partition.state.leads(here) });
+            }
+            (None, Event::HighWatermark { high_watermark, .. }) if !partition.ledger.is_empty() => {
+                self.committed.extend(partition.leads_in(node).map(|epoch| (epoch.into(), *high_watermark)));
+            }
+            (None, _) => {}
+        }
+        partition.ledger.follow(&partition.state, here, log_start, event);
+        Ok(appended)
+    }
+
+    /// Checks a `produce` against the event before it.
+    fn entry(
+        &self,
+        view: &View,
+        announced: Option<Announced>,
+        batch: Option<ProducerBatch>,
+        records: i64,
+    ) -> Result<Option<Entry>, Why> {
+        let named = batch.map(|batch| Producer { id: batch.id, epoch: batch.epoch });
+        match announced {
+            Some(Announced::Batch(entry)) => {
+                let fits = match entry.content {
+                    Content::Marker { .. } => named.is_none() && records == 1,
+                    _ => named == (self.name.topic != OFFSETS_TOPIC).then_some(entry.producer),
+                };
+                need(fits, "this is not the batch that the leader has accepted").map(|()| Some(entry))
+            }
+            Some(Announced::Forget { .. }) => Err(Why::new(UNFINISHED)),
+            None => {
+                let Some(producer) = named.filter(|named| view.at_most(named.id).is_some()) else { return Ok(None) };
+                check_epoch(view, producer)?;
+                let open = view.at_least(producer.id).is_some_and(|history| history.open.is_some());
+                need(!open, "the producer has an open transaction, to which this batch does not belong")?;
+                Ok(Some(Entry { producer, content: Content::Plain }))
+            }
+        }
+    }
+}
+
+/// Corresponds to `forget` in the model. `since` is from the `txn-forget`, if there is one.
+fn check_forgotten(view: &View, producers: &[i64], since: Option<i64>) -> Checked {
+    for history in producers.iter().filter_map(|id| view.at_least(*id)) {
+        invariant(Invariant::TxnOpenIsKnown, history.open.is_none(), "a producer has an open transaction")?;
+        if let (_, Content::Marker { timestamp, coordinator_epoch, .. }) = history.last {
+            // An administrator's marker may have no coordinator epoch, and then leaves no sign in the producer's state.
+            let silent = since.map_or(coordinator_epoch < 0, |since| timestamp <= since);
+            rule(Rule::TxnExpireSilent, silent, "the last marker of a producer is too recent")?;
+        }
+    }
+    Ok(())
+}
