@@ -5,8 +5,8 @@ use std::process::ExitCode;
 
 use anyhow::{Context as _, bail};
 use bellwether_answers::{
-    Answer, Cluster, DECIDES, NEWEST, OURS, Recording, Script, Shape, System, check, folder, generate, play, recording,
-    scripts, store, summary, write,
+    Answer, DECIDES, NEWEST, OURS, Recording, Script, System, check, folder, generate, play_fresh, recording, scripts,
+    store, summary, write,
 };
 use bellwether_kafka::Kafka;
 use clap::Parser;
@@ -59,19 +59,13 @@ fn main() -> anyhow::Result<ExitCode> {
     Ok(if verdict.wrong.is_empty() { ExitCode::SUCCESS } else { ExitCode::from(1) })
 }
 
-/// Plays a script to a fresh cluster.
-fn played(system: &System, script: &Script) -> anyhow::Result<Vec<Answer>> {
-    let shape = Shape::of(&script.name).with_context(|| format!("{} is not in a known directory", script.name))?;
-    play(script, &mut Cluster::start(system, shape)?)
-}
-
 /// Records each script twice, because answers that differ between runs cannot be compared.
 fn record_all([decides, newest]: &[Kafka; 2], scripts: &[Script]) -> anyhow::Result<ExitCode> {
     let mut shaky = 0;
     for script in scripts {
         let system = System::Kafka(decides.clone());
-        let answers = played(&system, script)?;
-        let again = played(&system, script)?;
+        let answers = play_fresh(&system, script)?;
+        let again = play_fresh(&system, script)?;
         for (first, second) in answers.iter().zip(&again).filter(|(first, second)| first != second) {
             println!("{}: '{}' in version {} differs between runs:", script.name, first.sentence, first.version);
             println!("  {}\n  {}", first.said, second.said);
@@ -81,7 +75,7 @@ fn record_all([decides, newest]: &[Kafka; 2], scripts: &[Script]) -> anyhow::Res
         let text = write(&head(DECIDES), &answers);
         store(DECIDES, &script.name, Some(&text))?;
         let recorded = Recording::parse(&text).map_err(anyhow::Error::msg)?;
-        let later = played(&System::Kafka(newest.clone()), script)?;
+        let later = play_fresh(&System::Kafka(newest.clone()), script)?;
         let differ: Vec<_> = later.into_iter().filter(|answer| recorded.get(answer) != Some(&answer.said)).collect();
         let text = (!differ.is_empty()).then(|| write(&head(NEWEST), &differ));
         store(NEWEST, &script.name, text.as_deref())?;
@@ -101,7 +95,7 @@ fn declare(program: &std::path::Path, scripts: &[Script]) -> anyhow::Result<Exit
         }
         let kafka = recording(DECIDES, &script.name)?;
         let differs = |answer: &Answer| declared(answer) && kafka.get(answer) != Some(&answer.said);
-        let answers: Vec<_> = played(&system, script)?.into_iter().filter(differs).collect();
+        let answers: Vec<_> = play_fresh(&system, script)?.into_iter().filter(differs).collect();
         let text =
             write("Our answers where a deviation is declared, kept by `cargo xtask answers --declare`.", &answers);
         store(OURS, &script.name, Some(&text))?;

@@ -86,6 +86,11 @@ pub struct Cluster {
 impl Cluster {
     /// Starts a cluster, and returns when each broker knows all others.
     pub fn start(system: &System, shape: Shape) -> anyhow::Result<Cluster> {
+        Cluster::start_with(system, shape, "")
+    }
+
+    /// Like [`Cluster::start`], with more lines at the end of each node's configuration file.
+    pub(crate) fn start_with(system: &System, shape: Shape, properties: &str) -> anyhow::Result<Cluster> {
         let nodes = match shape {
             Shape::One => &[1][..],
             Shape::Three => &[100, 1, 2, 3],
@@ -114,7 +119,7 @@ impl Cluster {
             let special = if shape == Shape::One { ONE.to_owned() } else { format!("{THREE}broker.rack=r{node}\n") };
             let text = format!(
                 "node.id={node}\nprocess.roles={roles}\ncontroller.quorum.voters={controller}\nlisteners={listeners}\n\
-                 controller.listener.names=CONTROLLER\nlog.dirs={}\n{COMMON}{special}",
+                 controller.listener.names=CONTROLLER\nlog.dirs={}\n{COMMON}{special}{properties}",
                 logs.display()
             );
             fs::write(cluster.properties(*node), text)?;

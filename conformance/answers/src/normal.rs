@@ -36,7 +36,9 @@ pub fn normal(fields: &[Field], value: &Value, kept: &Kept) -> Value {
                     kind => items.iter().map(|item| plain(name, kind, item, kept)).collect(),
                 };
                 // The order of replicas matters, because the first is preferred; that of other node lists does not.
-                if matches!(**element, Kind::Struct(_)) || name.starts_with("isr") || name.contains("eligibleLeader") {
+                let nodes = name.starts_with("isr") || name.contains("eligibleLeader");
+                let in_transaction = name == "partitions" && fields.iter().any(|field| field.name == "topic");
+                if matches!(**element, Kind::Struct(_)) || nodes || in_transaction {
                     items.sort_by_cached_key(Value::to_string);
                 }
                 Value::List(items)

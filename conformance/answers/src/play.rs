@@ -101,11 +101,11 @@ pub fn play(script: &Script, cluster: &mut Cluster) -> anyhow::Result<Vec<Answer
     Ok(answers)
 }
 
-/// Compares two values, ignoring the order of plain lists: the order of an ISR means nothing.
+/// Compares two values, ignoring the order of plain lists: the order of an ISR means nothing. A missing value is null.
 fn same(answered: Option<&Value>, wanted: &Value) -> bool {
     match (answered, wanted) {
         (Some(Value::List(a)), Value::List(b)) => a.len() == b.len() && b.iter().all(|item| a.contains(item)),
-        (answered, wanted) => answered == Some(wanted),
+        (answered, wanted) => answered.unwrap_or(&Value::Null) == wanted,
     }
 }
 

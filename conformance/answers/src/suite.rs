@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use anyhow::{Context as _, anyhow};
 
 use crate::nodes::{Cluster, Shape, System};
-use crate::play::play;
+use crate::play::{Answer, play};
 use crate::recording::{Recording, Verdict, judge};
 use crate::script::Script;
 
@@ -30,19 +30,38 @@ pub fn folder() -> &'static Path {
 /// All scripts, or those whose names contain one of these texts.
 pub fn scripts(only: &[String]) -> anyhow::Result<Vec<Script>> {
     let mut scripts = Vec::new();
-    for shape in ["one", "three"] {
-        let mut paths: Vec<_> = fs::read_dir(folder().join("scripts").join(shape))?
-            .map(|e| Ok(e?.path()))
-            .collect::<std::io::Result<_>>()?;
-        paths.sort();
-        for path in paths {
-            let name = format!("{shape}/{}", path.file_stem().unwrap_or_default().to_string_lossy());
-            if only.is_empty() || only.iter().any(|word| name.contains(word)) {
-                scripts.push(Script::parse(&name, &fs::read_to_string(&path)?).map_err(|why| anyhow!("{why}"))?);
-            }
+    for (name, path) in files("yaml")? {
+        if only.is_empty() || only.iter().any(|word| name.contains(word)) {
+            scripts.push(Script::parse(&name, &fs::read_to_string(&path)?).map_err(|why| anyhow!("{why}"))?);
         }
     }
     Ok(scripts)
+}
+
+/// The files in `scripts/` with this extension, by names such as `one/fetch`.
+fn files(extension: &str) -> anyhow::Result<BTreeMap<String, PathBuf>> {
+    let mut files = BTreeMap::new();
+    for shape in ["one", "three"] {
+        for entry in fs::read_dir(folder().join("scripts").join(shape))? {
+            let path = entry?.path();
+            if path.extension().is_some_and(|found| found == extension) {
+                files.insert(format!("{shape}/{}", path.file_stem().unwrap_or_default().to_string_lossy()), path);
+            }
+        }
+    }
+    Ok(files)
+}
+
+/// Plays a script to a fresh cluster, configured by each `.properties` file whose name begins the script's name.
+pub fn play_fresh(system: &System, script: &Script) -> anyhow::Result<Vec<Answer>> {
+    let shape = Shape::of(&script.name).with_context(|| format!("{} is not in a known directory", script.name))?;
+    let mut properties = Vec::new();
+    for (name, path) in files("properties")? {
+        if script.name.starts_with(&name) {
+            properties.push(fs::read_to_string(path)?);
+        }
+    }
+    play(script, &mut Cluster::start_with(system, shape, &properties.join("\n"))?)
 }
 
 fn path(of: &str, script: &str) -> PathBuf {
@@ -93,8 +112,7 @@ pub fn check(program: &Path, scripts: &[Script]) -> Verdict {
 }
 
 fn check_one(system: &System, script: &Script) -> anyhow::Result<Verdict> {
-    let shape = Shape::of(&script.name).with_context(|| format!("{} is not in a known directory", script.name))?;
-    let answers = play(script, &mut Cluster::start(system, shape)?)?;
+    let answers = play_fresh(system, script)?;
     Ok(judge(script, &answers, &recording(DECIDES, &script.name)?, &recording(OURS, &script.name)?))
 }
 
