@@ -23,17 +23,20 @@ const fn fixed(name: &'static str, levels: (i16, i16)) -> Feature {
 pub(crate) const ELR: &str = "eligible.leader.replicas.version";
 /// The level that allows groups of the consumer protocol (KIP-848).
 const GROUP: &str = "group.version";
+/// Level 1 adds tagged fields to the coordinators' records, and level 2 lets clients use KIP-890's protocol.
+pub(crate) const TRANSACTION: Feature =
+    Feature { name: "transaction.version", levels: (0, 2), initial: 2, changeable: true };
 
-/// All features of Kafka 4.1. A feature of level 0 is off: there are no transactions of the second version (KIP-890),
-/// no share groups and no dynamic quorum, so clients may not use them. The highest `metadata.version` is that of Kafka
-/// 4.1 (`MetadataVersion.IBP_4_1_IV1`); our metadata log has its own format, and clients do not use the number.
+/// All features of Kafka 4.1. A feature of level 0 is off: there are no share groups and no dynamic quorum, so clients
+/// may not use them. The highest `metadata.version` is that of Kafka 4.1 (`MetadataVersion.IBP_4_1_IV1`); our metadata
+/// log has its own format, and clients do not use the number.
 pub const FEATURES: &[Feature] = &[
     fixed(ELR, (0, 1)),
     Feature { name: GROUP, levels: (0, 1), initial: 1, changeable: true },
     fixed("kraft.version", (0, 0)),
     fixed("metadata.version", (7, 27)),
     fixed("share.version", (0, 0)),
-    fixed("transaction.version", (0, 0)),
+    TRANSACTION,
 ];
 
 impl Feature {

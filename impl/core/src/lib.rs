@@ -32,6 +32,7 @@ mod rules;
 mod telemetry;
 mod throttle;
 mod topic_pattern;
+mod transaction;
 
 pub use client_metrics::{CLIENT_METRICS_CONFIGS, ClientMetricsTable, is_pattern};
 pub use compaction::{CompactionPolicy, Dirty};
@@ -59,10 +60,15 @@ pub use metadata::{
 };
 pub use observers::{Observer, Observers};
 pub use partition::{
-    ConsumerAnswer, ConsumerFetch, FetchIn, FetchOut, FetchedIn, Partition, Produced, Recovered, Refusal, Responded,
+    ConsumerAnswer, ConsumerFetch, FetchIn, FetchOut, FetchedIn, Partition, Permit, Produced, ReadCommitted, Recovered,
+    Refusal, Responded, Verification,
 };
 pub use quotas::{QuotaEntity, QuotaTable, is_mixed, is_quota_kind};
 pub use retention::{Expired, Retention};
 pub use rules::Rules;
 pub use telemetry::{Push, TELEMETRY_INTERVAL_MS, TELEMETRY_MAX_BYTES, TelemetryClients, subscription_of};
 pub use throttle::ByteRate;
+pub use transaction::{
+    MarkerSource, Markers, TransactionConfig, TransactionCoordinator, TransactionFilter, TransactionMarker, TxnEffect,
+    TxnReply, TxnRequest, TxnResponse, by_topic,
+};

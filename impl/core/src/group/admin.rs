@@ -119,7 +119,7 @@ impl GroupCoordinator {
                 continue;
             }
             let before = records.len();
-            records.append(&mut self.offsets.tombstones(id));
+            records.append(&mut self.offset_tombstones(id));
             records.append(&mut tombstones);
             self.group_deleted(id, records.len() - before, fx);
             results.push(deleted(id, None));

@@ -6,9 +6,10 @@ use bellwether_wire::{LONGEST_STRING, ResponseError, StrBytes};
 use bytes::Bytes;
 
 use super::classic::{ClassicGroup, ClassicMember, ClassicState, Waiter, not_joined};
-use super::messages::{Caller, GroupEffect, GroupResponse, Moment, coordinator_error};
+use super::messages::{Caller, GroupEffect, GroupResponse, Moment};
 use super::timers::{Detail, Timer};
 use super::{Group, GroupCoordinator, Then, millis};
+use crate::host::coordinator_error;
 use crate::{Millis, Token};
 
 /// A member that joins for the first time is dropped if the rebalance takes longer than this (KAFKA-7610).

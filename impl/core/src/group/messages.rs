@@ -17,6 +17,8 @@ use bellwether_wire::messages::{
 use bellwether_wire::{ResponseError, StrBytes, Uuid};
 
 use super::classic::not_joined;
+use crate::features::TRANSACTION;
+use crate::host::coordinator_error;
 use crate::{ConfigResource, HostEffect, MetadataImage, Millis};
 
 /// A coordinator's configuration: times in ms, with Kafka's names, without `group.` where that is clear.
@@ -118,6 +120,10 @@ pub trait Topics {
     fn group_config(&self, _group: &str, _name: &str) -> Option<i32> {
         None
     }
+    /// The level of the feature transaction.version.
+    fn transaction_version(&self) -> i16 {
+        TRANSACTION.levels.1
+    }
 }
 
 impl Topics for MetadataImage {
@@ -139,6 +145,10 @@ impl Topics for MetadataImage {
 
     fn group_config(&self, group: &str, name: &str) -> Option<i32> {
         self.configs(&ConfigResource::Group(group.to_owned()))?.get(name)?.parse().ok()
+    }
+
+    fn transaction_version(&self) -> i16 {
+        self.level_of(&TRANSACTION)
     }
 }
 
@@ -326,21 +336,6 @@ pub(super) fn deleted(id: &str, error: Option<ResponseError>) -> DeletableGroupR
     result.group_id = StrBytes::from(id.to_string()).into();
     result.error_code = error.map_or(0, |e| e.code());
     result
-}
-
-/// The error that clients get when the coordinator's own append fails. It is retriable, and NOT_COORDINATOR makes
-/// clients look up the coordinator again (`CoordinatorOperationExceptionHelper`,
-/// `appendGroupMetadataErrorToResponseError`).
-pub(super) fn coordinator_error(error: ResponseError) -> ResponseError {
-    use ResponseError::*;
-    match error {
-        UnknownTopicOrPartition | NotEnoughReplicas | NotEnoughReplicasAfterAppend | RequestTimedOut => {
-            CoordinatorNotAvailable
-        }
-        NotLeaderOrFollower | KafkaStorageError => NotCoordinator,
-        MessageTooLarge | RecordListTooLarge | InvalidFetchSize => UnknownServerError,
-        error => error,
-    }
 }
 
 /// Filter values in lower case: ListGroups ignores case.

@@ -31,6 +31,7 @@ mod replay;
 mod sync;
 mod timers;
 mod trace;
+mod transactions;
 
 pub use messages::{Caller, GroupConfig, GroupEffect, GroupRequest, GroupResponse, MigrationPolicy, Moment, Topics};
 
@@ -42,6 +43,7 @@ use bellwether_wire::ResponseError;
 use bellwether_wire::coordinator::GroupRecord;
 use bytes::Bytes;
 
+use crate::host::TRY_AGAIN;
 use crate::{Commits, Machine, Millis, Rules, Token};
 use classic::{ClassicGroup, Waiter};
 use consumer::ConsumerGroup;
@@ -49,17 +51,15 @@ use heartbeat::{Refusal, Written};
 use join::StaticRejoin;
 use offsets::Offsets;
 use timers::{Timer, Timers};
+use transactions::PendingOffsets;
 
-/// Kafka's partition for a group: the absolute value of Java's `String.hashCode` (`Utils.abs`), modulo `partitions`.
+/// Kafka's partition for a group or a transactional id: the absolute value of Java's `String.hashCode` (`Utils.abs`),
+/// modulo `partitions`.
 pub fn partition_for(group: &str, partitions: i32) -> i32 {
     let hash = group.encode_utf16().fold(0i32, |h, c| h.wrapping_mul(31).wrapping_add(i32::from(c)));
     let positive = if hash == i32::MIN { 0 } else { hash.abs() };
     positive % partitions.max(1)
 }
-
-/// How soon the removal of a timed-out member is retried, in case its records cannot be appended
-/// (`CoordinatorTimerImpl`). A timer that finds no member does nothing.
-const TRY_AGAIN: Millis = 500;
 
 /// A group, of one protocol or the other.
 #[derive(Clone, Debug)]
@@ -101,11 +101,12 @@ pub struct GroupCoordinator {
     loaded: bool,
     groups: BTreeMap<String, Group>,
     offsets: Offsets,
+    pending: PendingOffsets,
     timers: Timers,
     /// By consumer group: the metadata offset at which its topics were last found unchanged.
     checked: BTreeMap<String, i64>,
-    /// Appended records, and what waits for them.
-    commits: Commits<GroupRecord, Then>,
+    /// Appended records, each with the producer id of its transaction, and what waits for them.
+    commits: Commits<(Option<i64>, GroupRecord), Then>,
 }
 
 impl GroupCoordinator {
@@ -119,6 +120,7 @@ impl GroupCoordinator {
             loaded: false,
             groups: BTreeMap::new(),
             offsets: Offsets::default(),
+            pending: PendingOffsets::default(),
             timers: Timers::default(),
             checked: BTreeMap::new(),
             commits: Commits::default(),
@@ -174,9 +176,8 @@ impl GroupCoordinator {
         request: GroupRequest,
         fx: &mut Vec<GroupEffect>,
     ) {
-        if !self.rules.holds(Rule::CoordinatorLoadFirst, self.loaded) {
-            let response = request.refuse(ResponseError::CoordinatorLoadInProgress);
-            return fx.push(GroupEffect::Reply { token, response });
+        if let Err(error) = self.check_loaded() {
+            return fx.push(GroupEffect::Reply { token, response: request.refuse(error) });
         }
         let outcome = match request {
             GroupRequest::Join(request) => return self.join(at, token, caller, &request, fx),
@@ -188,11 +189,11 @@ impl GroupCoordinator {
                 Ok((records, response))
             }
             GroupRequest::Commit(request) => {
-                let committed = self.commit(at, caller, &request, fx);
+                let committed = self.commit(at, caller, &request, None, fx);
                 committed.map_err(|error| GroupRequest::Commit(request).refuse(error))
             }
             GroupRequest::Fetch(group) => {
-                let then = self.fetch(at, caller, token, group);
+                let then = self.fetch(at, caller, token, group, false);
                 return self.write(at, Vec::new(), false, then, fx);
             }
             GroupRequest::DeleteOffsets(request) => {
@@ -208,6 +209,13 @@ impl GroupCoordinator {
             GroupRequest::ConsumerDescribe(groups) => Ok((Vec::new(), self.consumer_describe(at, &groups))),
         };
         self.reply(at, token, outcome, fx);
+    }
+
+    fn check_loaded(&self) -> Result<(), ResponseError> {
+        match self.rules.holds(Rule::CoordinatorLoadFirst, self.loaded) {
+            true => Ok(()),
+            false => Err(ResponseError::CoordinatorLoadInProgress),
+        }
     }
 
     /// Answers a request when the state that it writes or shows is committed, or immediately if it is refused.
@@ -238,6 +246,19 @@ impl GroupCoordinator {
         then: Then,
         fx: &mut Vec<GroupEffect>,
     ) {
+        self.write_for(at, None, records, replay, then, fx);
+    }
+
+    /// [`GroupCoordinator::write`] for records that may belong to a producer's transaction.
+    fn write_for(
+        &mut self,
+        at: &Moment<'_>,
+        producer: Option<i64>,
+        records: Vec<GroupRecord>,
+        replay: bool,
+        then: Then,
+        fx: &mut Vec<GroupEffect>,
+    ) {
         let Ok(encoded) = records.iter().map(GroupRecord::encode).collect::<Result<Vec<_>, _>>() else {
             return self.failed(at, then, ResponseError::UnknownServerError, fx);
         };
@@ -248,7 +269,7 @@ impl GroupCoordinator {
             return;
         }
         fx.push(GroupEffect::Append { records: encoded });
-        let replay = if replay { records } else { Vec::new() };
+        let replay = if replay { records.into_iter().map(|record| (producer, record)).collect() } else { Vec::new() };
         self.commits.append(replay, then);
     }
 
@@ -257,8 +278,8 @@ impl GroupCoordinator {
         let Some((replay, then)) = self.commits.appended(outcome.ok()) else { return };
         match outcome {
             Ok(_) => {
-                let turned = replay.iter().find_map(|record| self.turned_classic(at, record));
-                replay.into_iter().for_each(|record| self.load(record));
+                let turned = replay.iter().find_map(|(_, record)| self.turned_classic(at, record));
+                replay.into_iter().for_each(|(producer, record)| self.load_from(producer, record));
                 if let Some((id, group)) = turned {
                     self.finish_downgrade(at, &id, group, fx);
                 }
@@ -420,6 +441,15 @@ impl Machine for GroupCoordinator {
     fn replay(&mut self, key: &Bytes, value: Option<&Bytes>) -> Result<(), String> {
         self.load(GroupRecord::decode(key, value).map_err(|error| error.to_string())?);
         Ok(())
+    }
+
+    fn replay_in_transaction(&mut self, producer_id: i64, key: &Bytes, value: Option<&Bytes>) -> Result<(), String> {
+        self.load_from(Some(producer_id), GroupRecord::decode(key, value).map_err(|error| error.to_string())?);
+        Ok(())
+    }
+
+    fn replay_marker(&mut self, producer_id: i64, commit: bool) {
+        self.load_marker(producer_id, commit);
     }
 
     fn loaded(&mut self, at: &Moment<'_>, log_end: i64, high_watermark: i64, fx: &mut Vec<GroupEffect>) {

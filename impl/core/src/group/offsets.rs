@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::{ErrorCode, Event, GroupDelete, GroupOffset, OffsetCommit, OffsetDelete, Rule, TopicPartition};
+use bellwether_trace::{
+    ErrorCode, Event, GroupDelete, GroupOffset, OffsetCommit, OffsetDelete, Rule, TopicPartition, TxnOffsetCommit,
+};
 use bellwether_wire::coordinator::{GroupRecord, OffsetValue};
 use bellwether_wire::messages::offset_commit_response::{OffsetCommitResponsePartition, OffsetCommitResponseTopic};
 use bellwether_wire::messages::offset_delete_response::{OffsetDeleteResponsePartition, OffsetDeleteResponseTopic};
@@ -68,11 +70,6 @@ impl Offsets {
             partitions.values_mut().filter(|value| value.topic_id.is_nil()).for_each(|value| value.topic_id = id);
         }
     }
-
-    /// Tombstones for all offsets of a group.
-    pub(super) fn tombstones(&self, group: &str) -> Vec<GroupRecord> {
-        self.of(group).map(|(topic, partition, _)| tombstone(group, topic, partition)).collect()
-    }
 }
 
 fn tombstone(group: &str, topic: &str, partition: i32) -> GroupRecord {
@@ -80,12 +77,21 @@ fn tombstone(group: &str, topic: &str, partition: i32) -> GroupRecord {
 }
 
 impl GroupCoordinator {
-    /// OffsetCommit: the records and the answer, or why the whole request is refused.
+    /// Tombstones for all offsets of a group, including pending ones.
+    pub(super) fn offset_tombstones(&self, group: &str) -> Vec<GroupRecord> {
+        let stored = self.offsets.of(group).map(|(topic, partition, _)| (topic, partition));
+        let all: BTreeSet<_> = stored.chain(self.pending.of(group)).collect();
+        all.into_iter().map(|(topic, partition)| tombstone(group, topic, partition)).collect()
+    }
+
+    /// OffsetCommit, or with a `producer` TxnOffsetCommit: the records and the answer, or why the whole request is
+    /// refused.
     pub(super) fn commit(
         &mut self,
         at: &Moment<'_>,
         caller: &Caller,
         request: &OffsetCommitRequest,
+        producer: Option<i64>,
         fx: &mut Vec<GroupEffect>,
     ) -> Result<(Vec<GroupRecord>, GroupResponse), ResponseError> {
         let mut event = OffsetCommit {
@@ -97,14 +103,19 @@ impl GroupCoordinator {
             error: ErrorCode::None,
             offsets: Vec::new(),
         };
-        self.check_commit(caller, request).inspect_err(|error| {
+        let traced = |commit| match producer {
+            Some(producer) => Event::TxnOffsetCommit(TxnOffsetCommit { producer, commit }),
+            None => Event::OffsetCommit(commit),
+        };
+        self.check_commit(caller, request, producer.is_some()).inspect_err(|error| {
             if let Some(error) = refusal(*error).filter(|_| self.groups.contains_key(&event.group)) {
-                fx.push(GroupEffect::Trace(Event::OffsetCommit(OffsetCommit { error, ..event.clone() })));
+                fx.push(GroupEffect::Trace(traced(OffsetCommit { error, ..event.clone() })));
             }
         })?;
         let group = request.group_id.to_string();
         // A member's commit keeps its session alive.
-        if let Some(classic) = self.classic(&group)
+        if producer.is_none()
+            && let Some(classic) = self.classic(&group)
             && matches!(classic.state, ClassicState::Stable | ClassicState::PreparingRebalance)
             && let Some(member) = classic.members.get(&*request.member_id)
         {
@@ -160,24 +171,35 @@ impl GroupCoordinator {
         if !records.is_empty() {
             // If a partition is named twice, the last offset counts, as in the log.
             event.offsets.sort_by_key(|o| o.partition);
-            self.trace(Event::OffsetCommit(event), fx);
+            self.trace(traced(event), fx);
         }
         Ok((records, GroupResponse::Commit(response)))
     }
 
     /// Whether this member may commit for the group with its generation or epoch.
-    fn check_commit(&self, caller: &Caller, request: &OffsetCommitRequest) -> Result<(), ResponseError> {
+    fn check_commit(
+        &self,
+        caller: &Caller,
+        request: &OffsetCommitRequest,
+        transactional: bool,
+    ) -> Result<(), ResponseError> {
         let epoch = request.generation_id_or_member_epoch;
         let member = request.member_id.as_str();
+        let instance = request.group_instance_id.as_deref();
+        // Before KIP-447, a transaction does not say which member it commits for.
+        let anonymous = transactional && member.is_empty() && instance.is_none();
         match self.groups.get(request.group_id.as_str()) {
             // A consumer that only stores offsets needs no group: the first commit creates it.
             None if epoch < 0 => Ok(()),
-            None if caller.version >= KNOWS_MEMBER_EPOCHS => Err(ResponseError::GroupIdNotFound),
+            None if !transactional && caller.version >= KNOWS_MEMBER_EPOCHS => Err(ResponseError::GroupIdNotFound),
             None => Err(ResponseError::IllegalGeneration),
-            Some(Group::Classic(group)) => {
-                let instance = request.group_instance_id.as_deref();
-                check_classic_commit(group, member, instance, epoch, self.rules)
-            }
+            Some(Group::Classic(_)) if anonymous && epoch < 0 => Ok(()),
+            Some(Group::Classic(group)) => match check_classic_commit(group, member, instance, epoch, self.rules) {
+                // The next owner of a partition waits for pending offsets.
+                Err(ResponseError::RebalanceInProgress) if transactional => Ok(()),
+                checked => checked,
+            },
+            Some(Group::Consumer(_)) if anonymous && epoch == -1 => Ok(()),
             Some(Group::Consumer(group)) => {
                 if epoch < 0 && group.members.is_empty() {
                     return Ok(());
@@ -187,19 +209,27 @@ impl GroupCoordinator {
                     return Err(ResponseError::UnknownMemberId);
                 }
                 let Some(known) = known else { return Ok(()) };
-                if caller.version < KNOWS_MEMBER_EPOCHS && known.about.classic.is_none() {
+                if !transactional && caller.version < KNOWS_MEMBER_EPOCHS && known.about.classic.is_none() {
                     return Err(ResponseError::UnsupportedVersion);
                 }
                 match self.rules.holds(Rule::OffsetsCommitEpoch, known.epoch == epoch) {
                     true => Ok(()),
+                    false if transactional => Err(ResponseError::IllegalGeneration),
                     false => Err(known.epoch_error()),
                 }
             }
         }
     }
 
-    /// OffsetFetch for one group: the answer to send.
-    pub(super) fn fetch(&self, at: &Moment<'_>, caller: &Caller, token: Token, asked: OffsetFetchRequestGroup) -> Then {
+    /// OffsetFetch for one group: the answer to send. With `stable`, partitions with pending offsets are refused.
+    pub(super) fn fetch(
+        &self,
+        at: &Moment<'_>,
+        caller: &Caller,
+        token: Token,
+        asked: OffsetFetchRequestGroup,
+        stable: bool,
+    ) -> Then {
         let mut response = OffsetFetchResponseGroup::default();
         response.group_id = asked.group_id.clone();
         let group = asked.group_id.as_str();
@@ -216,8 +246,12 @@ impl GroupCoordinator {
             let offset = value.map_or(-1, |v| v.offset);
             shown.push(GroupOffset { partition: topic_partition(topic, partition), offset });
         };
-        let answer = |partition: i32, value: Option<&OffsetValue>| {
+        let unstable = |topic: &str, partition: i32| stable && self.pending.get(group, topic, partition).is_some();
+        let answer = |topic: &str, partition: i32, mut value: Option<&OffsetValue>| {
             let mut answer = OffsetFetchResponsePartitions::default();
+            if unstable(topic, partition) {
+                (answer.error_code, value) = (ResponseError::UnstableOffsetCommit.code(), None);
+            }
             answer.partition_index = partition;
             answer.committed_offset = value.map_or(-1, |v| v.offset);
             answer.committed_leader_epoch = value.map_or(-1, |v| v.leader_epoch);
@@ -234,9 +268,9 @@ impl GroupCoordinator {
                     // Each partition once, however often it is named: each answer may take 4 KiB.
                     let indexes: BTreeSet<i32> = asked.partition_indexes.iter().copied().collect();
                     if let Some((topic, _)) = at.topics.topic(&asked.name) {
-                        indexes.iter().for_each(|p| show(topic, *p, value(*p)));
+                        indexes.iter().filter(|p| !unstable(&asked.name, **p)).for_each(|p| show(topic, *p, value(*p)));
                     }
-                    topic.partitions = indexes.into_iter().map(|p| answer(p, value(p))).collect();
+                    topic.partitions = indexes.into_iter().map(|p| answer(&asked.name, p, value(p))).collect();
                     (topic.name, topic.topic_id) = (asked.name, asked.topic_id);
                     response.topics.push(topic);
                 }
@@ -250,9 +284,11 @@ impl GroupCoordinator {
                         topic.name = StrBytes::from(name.to_string()).into();
                         response.topics.push(topic);
                     }
-                    show(value.topic_id, partition, Some(value));
+                    if !unstable(name, partition) {
+                        show(value.topic_id, partition, Some(value));
+                    }
                     if let Some(topic) = response.topics.last_mut() {
-                        topic.partitions.push(answer(partition, Some(value)));
+                        topic.partitions.push(answer(name, partition, Some(value)));
                     }
                 }
             }
@@ -295,11 +331,12 @@ impl GroupCoordinator {
                 let mut answer = OffsetDeleteResponsePartition::default();
                 let index = partition.partition_index;
                 answer.partition_index = index;
+                let stored = self.offsets.get(&request.group_id, &asked.name, index);
                 if !(0..partitions).contains(&index) {
                     answer.error_code = ResponseError::UnknownTopicOrPartition.code();
                 } else if subscribed {
                     answer.error_code = ResponseError::GroupSubscribedToTopic.code();
-                } else if let Some(value) = self.offsets.get(&request.group_id, &asked.name, index)
+                } else if let Some(value) = stored.or_else(|| self.pending.get(&request.group_id, &asked.name, index))
                     && gone.insert(topic_partition(value.topic_id, index))
                 {
                     records.push(tombstone(&request.group_id, &asked.name, index));
@@ -345,14 +382,14 @@ impl GroupCoordinator {
                 Some(_) if value.expire_timestamp >= 0 => at.wall >= value.expire_timestamp,
                 Some(since) => at.wall.saturating_sub(since) >= self.config.offsets_retention_ms,
             };
-            let mut none_left = true;
+            let mut none_left = self.pending.of(id).next().is_none();
             let mut gone = BTreeSet::new();
             for (topic, partition, value) in self.offsets.of(id) {
                 if bytes >= EXPIRED_BYTES {
                     self.offsets_gone(id, gone, fx);
                     return (records, true);
                 }
-                match is_over(topic, value) {
+                match is_over(topic, value) && self.pending.get(id, topic, partition).is_none() {
                     true => {
                         gone.insert(topic_partition(value.topic_id, partition));
                         records.push(tombstone(id, topic, partition));

@@ -11,14 +11,13 @@ impl GroupCoordinator {
     pub fn load(&mut self, record: GroupRecord) {
         match record {
             GroupRecord::OffsetCommit { group, topic, partition, value: Some(value) } => {
-                // A group that consists only of its offsets.
-                self.groups
-                    .entry(group.clone())
-                    .or_insert_with(|| Group::Classic(ClassicGroup::new(value.commit_timestamp)));
+                self.ensure_group(&group, value.commit_timestamp);
+                self.pending.supersede(&group, &topic, partition);
                 self.offsets.put(group, topic, partition, value);
             }
             GroupRecord::OffsetCommit { group, topic, partition, value: None } => {
                 self.offsets.remove(&group, &topic, partition);
+                self.pending.remove(&group, &topic, partition);
             }
             GroupRecord::GroupMetadata { group, value: Some(value) } => {
                 self.groups.insert(group, Group::Classic(ClassicGroup::from_record(value)));
@@ -87,6 +86,11 @@ impl GroupCoordinator {
             }
             GroupRecord::Other(_) => {}
         }
+    }
+
+    /// Creates a group that consists only of its offsets, unless the group exists.
+    pub(super) fn ensure_group(&mut self, id: &str, wall: i64) {
+        self.groups.entry(id.to_owned()).or_insert_with(|| Group::Classic(ClassicGroup::new(wall)));
     }
 
     /// Changes the consumer group of this name. It replaces a classic group, whose tombstone may have been compacted

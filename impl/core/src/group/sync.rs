@@ -8,11 +8,12 @@ use bellwether_wire::messages::{HeartbeatRequest, HeartbeatResponse, SyncGroupRe
 use bytes::Bytes;
 
 use super::classic::{ClassicGroup, ClassicState, Waiter};
-use super::messages::{Caller, GroupEffect, GroupRequest, GroupResponse, Moment, coordinator_error};
+use super::messages::{Caller, GroupEffect, GroupRequest, GroupResponse, Moment};
 use super::timers::{Detail, Timer};
 use super::trace::refusal;
 use super::{Group, GroupCoordinator, Then, millis};
 use crate::Token;
+use crate::host::coordinator_error;
 
 /// The first version in which clients must name the protocol (KIP-559).
 const NAMES_ITS_PROTOCOL: i16 = 5;

@@ -41,6 +41,11 @@ impl<R, T> Commits<R, T> {
         self.end
     }
 
+    /// The host has appended something that the machine did not request, up to `end`.
+    pub fn extend_to(&mut self, end: i64) {
+        self.end = end;
+    }
+
     /// Whether the whole log is committed.
     pub fn is_committed(&self) -> bool {
         self.high_watermark >= self.end

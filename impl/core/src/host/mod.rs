@@ -15,6 +15,9 @@ use bytes::Bytes;
 
 use crate::{Millis, Moment, Token};
 
+/// How soon the work of a timer is retried, in case its records cannot be appended (`CoordinatorTimerImpl`).
+pub(crate) const TRY_AGAIN: Millis = 500;
+
 /// The effects of a machine's step, in the order in which they must be carried out.
 #[derive(Clone, PartialEq, Debug)]
 #[allow(clippy::large_enum_variant, reason = "a step has few effects, and they live for that step")]
@@ -52,6 +55,14 @@ pub trait Machine: Sized {
     /// Applies a record of the log. The last one for each key counts; without a key, the key is empty.
     fn replay(&mut self, key: &Bytes, value: Option<&Bytes>) -> Result<(), String>;
 
+    /// Applies a record that belongs to a producer's transaction. By default it counts like any other.
+    fn replay_in_transaction(&mut self, _producer_id: i64, key: &Bytes, value: Option<&Bytes>) -> Result<(), String> {
+        self.replay(key, value)
+    }
+
+    /// Applies the marker that ends a producer's transaction.
+    fn replay_marker(&mut self, _producer_id: i64, _commit: bool) {}
+
     /// The log has been read up to its end.
     fn loaded(&mut self, at: &Moment<'_>, log_end: i64, high_watermark: i64, fx: &mut Vec<HostEffect<Self::Response>>);
 
@@ -84,4 +95,19 @@ pub trait Machine: Sized {
 
     /// The partition has another leader: answers everything that waits.
     fn resign(self, fx: &mut Vec<HostEffect<Self::Response>>);
+}
+
+/// The error that clients get when the coordinator's own append fails. It is retriable, and NOT_COORDINATOR makes
+/// clients look up the coordinator again (`CoordinatorOperationExceptionHelper`,
+/// `appendGroupMetadataErrorToResponseError`).
+pub(crate) fn coordinator_error(error: ResponseError) -> ResponseError {
+    use ResponseError::*;
+    match error {
+        UnknownTopicOrPartition | NotEnoughReplicas | NotEnoughReplicasAfterAppend | RequestTimedOut => {
+            CoordinatorNotAvailable
+        }
+        NotLeaderOrFollower | KafkaStorageError => NotCoordinator,
+        MessageTooLarge | RecordListTooLarge | InvalidFetchSize => UnknownServerError,
+        error => error,
+    }
 }

@@ -1,7 +1,7 @@
 //! A follower's side of replication: its fetches, and how it handles the responses.
 
 use bellwether_state::ProducerStates;
-use bellwether_trace::{ErrorCode, Event, FetchEffect, FetchRequest, NodeId, Rule};
+use bellwether_trace::{ErrorCode, Event, FetchEffect, FetchRequest, NodeId, Rule, TxnForget};
 
 use bellwether_wire::batch::BatchHeader;
 
@@ -94,7 +94,7 @@ impl Partition {
             for batch in answer.batches {
                 let at = batch.base_offset.saturating_add(shift);
                 epochs_changed |= self.epochs.assign(batch.leader_epoch, at.max(self.log_start));
-                self.producers.append(&BatchHeader { base_offset: at, ..*batch });
+                self.note_batch(&BatchHeader { base_offset: at, ..*batch });
             }
             self.log_end = end;
             // Taken as it is, as in Kafka: a follower's high watermark may go back (UnifiedLog.updateHighWatermark).
@@ -155,6 +155,7 @@ impl Partition {
         fx.push(Effect::Reset { to: at });
         (self.log_start, self.log_end, self.high_watermark) = (at, at, at);
         self.producers = ProducerStates::default();
+        self.ending.clear();
         let changed = !self.epochs.entries().is_empty();
         self.epochs.clear();
         changed
@@ -173,9 +174,16 @@ impl Partition {
     }
 
     /// Forgets producers that have written nothing since `before` (ms since 1970; producer.id.expiration.ms ago): event
-    /// `forget-producers`. Their next batch may begin with any sequence number, and is not a duplicate.
+    /// `forget-producers`, after `txn-forget` if any had a marker. Their next batch may begin with any sequence number,
+    /// and is not a duplicate.
     pub fn expire_producers(&mut self, before: i64, fx: &mut Effects) {
+        self.guards.expire(before);
+        let marked = |states: &ProducerStates| states.active().filter(|known| known.coordinator_epoch >= 0).count();
+        let marked_before = marked(&self.producers);
         let producers = self.producers.expire(before);
+        if marked(&self.producers) < marked_before {
+            fx.trace(Event::TxnForget(TxnForget { tp: self.tp, since: before }));
+        }
         if !producers.is_empty() {
             fx.trace(Event::ForgetProducers { tp: self.tp, producers });
         }

@@ -6,7 +6,7 @@ use bellwether_wire::ResponseError;
 use bellwether_wire::batch::BatchHeader;
 
 use super::role::Remote;
-use super::{Partition, Produced};
+use super::{Partition, Permit, Produced};
 use crate::{Effect, Effects, Millis, Token};
 
 /// A produce request with acks=all that waits for the high watermark.
@@ -27,8 +27,9 @@ impl Partition {
     ///
     /// Errors, in Kafka's order (ReplicaManager.appendRecords, Partition.appendRecordsToLeader, UnifiedLog.append):
     /// INVALID_REQUIRED_ACKS; NOT_LEADER_OR_FOLLOWER; NOT_ENOUGH_REPLICAS with acks=-1 and fewer in-sync replicas than
-    /// min.insync.replicas; INVALID_RECORD for control batches; INVALID_TXN_STATE for transactional ones, since no
-    /// transaction was begun; INVALID_PRODUCER_EPOCH and OUT_OF_ORDER_SEQUENCE_NUMBER (KIP-98).
+    /// min.insync.replicas; INVALID_RECORD for control batches; INVALID_TXN_STATE for transactional ones, which need
+    /// [`Partition::on_produce_with`]; INVALID_PRODUCER_EPOCH and OUT_OF_ORDER_SEQUENCE_NUMBER (KIP-98);
+    /// INVALID_TXN_STATE if the producer has an open transaction here.
     pub fn produce(
         &mut self,
         now: Millis,
@@ -37,6 +38,66 @@ impl Partition {
         batch: &BatchHeader,
         fx: &mut Effects,
     ) -> Result<Produced, ResponseError> {
+        self.produce_with(now, token, acks, batch, None, fx)
+    }
+
+    /// [`Partition::produce`] for a batch that may belong to a transaction.
+    pub(super) fn produce_with(
+        &mut self,
+        now: Millis,
+        token: Token,
+        acks: i16,
+        batch: &BatchHeader,
+        permit: Option<&Permit>,
+        fx: &mut Effects,
+    ) -> Result<Produced, ResponseError> {
+        if permit.is_some_and(|permit| permit.leader_epoch != self.leader_epoch) {
+            return Err(ResponseError::NotLeaderOrFollower);
+        }
+        let end = self.check_append(now, acks, batch, fx)?;
+        if batch.is_control() {
+            return Err(ResponseError::InvalidRecord);
+        }
+        let sequenced = batch.is_idempotent() && permit.is_none_or(|permit| permit.sequenced);
+        let check = if sequenced { self.producers.check(batch) } else { ProducerCheck::Append };
+        if let ProducerCheck::Duplicate { base_offset, timestamp, end, newest } = check {
+            if !newest && !self.rules.on(Rule::IdempotenceLastFive) {
+                return Err(self.out_of_order(batch, fx));
+            }
+            if self.rules.on(Rule::IdempotenceWindow) {
+                let produced = Produced { base_offset, end, duplicate: true, timestamp, waiting: false };
+                return Ok(self.duplicate(token, acks, batch, produced, fx));
+            }
+        }
+        let transactional = batch.is_transactional() && batch.is_idempotent();
+        let joins = transactional.then(|| self.check_permit(batch, permit)).transpose()?;
+        match check {
+            ProducerCheck::Error(ProducerError::InvalidProducerEpoch)
+                if !transactional || self.rules.on(Rule::TxnRecordEpoch) =>
+            {
+                return Err(ResponseError::InvalidProducerEpoch);
+            }
+            ProducerCheck::Error(ProducerError::OutOfOrderSequence) if self.rules.on(Rule::IdempotenceSequence) => {
+                return Err(self.out_of_order(batch, fx));
+            }
+            _ => {}
+        }
+        match joins {
+            Some(event) => self.join_transaction(event, fx),
+            None if self.open_since(batch.producer_id).is_some() => return Err(ResponseError::InvalidTxnState),
+            None => {}
+        }
+        Ok(self.append(token, acks, batch, end, sequenced.then(|| named(batch)), fx))
+    }
+
+    /// Whether this replica takes a batch with these acks, whoever has written it. Returns the offset after the batch.
+    pub(super) fn check_append(
+        &mut self,
+        now: Millis,
+        acks: i16,
+        batch: &BatchHeader,
+        fx: &mut Effects,
+    ) -> Result<i64, ResponseError> {
         if !(-1..=1).contains(&acks) {
             return Err(ResponseError::InvalidRequiredAcks);
         }
@@ -48,39 +109,22 @@ impl Partition {
             fx.trace(Event::Reject { tp: self.tp, isr_size: i32::try_from(self.isr.len()).unwrap_or(i32::MAX) });
             return Err(ResponseError::NotEnoughReplicas);
         }
-        if batch.is_control() {
-            return Err(ResponseError::InvalidRecord);
-        }
-        if batch.is_transactional() {
-            return Err(ResponseError::InvalidTxnState);
-        }
-        let base_offset = self.log_end;
-        let end = end_of(batch, base_offset).ok_or(ResponseError::InvalidRecord)?;
-        match self.producers.check(batch) {
-            ProducerCheck::Append => {}
-            ProducerCheck::Duplicate { base_offset, timestamp, end, newest } => {
-                if !newest && !self.rules.on(Rule::IdempotenceLastFive) {
-                    return Err(self.out_of_order(batch, fx));
-                }
-                if self.rules.on(Rule::IdempotenceWindow) {
-                    let produced = Produced { base_offset, end, duplicate: true, timestamp, waiting: false };
-                    return Ok(self.duplicate(token, acks, batch, produced, fx));
-                }
-            }
-            ProducerCheck::Error(ProducerError::InvalidProducerEpoch) => {
-                return Err(ResponseError::InvalidProducerEpoch);
-            }
-            ProducerCheck::Error(ProducerError::OutOfOrderSequence) => {
-                if self.rules.on(Rule::IdempotenceSequence) {
-                    return Err(self.out_of_order(batch, fx));
-                }
-            }
-        }
+        end_of(batch, self.log_end).ok_or(ResponseError::InvalidRecord)
+    }
 
-        let leader_epoch = self.leader_epoch;
-        self.producers.append(&BatchHeader { base_offset, leader_epoch, ..*batch });
+    /// Appends a batch that has passed all checks: event `produce`.
+    pub(super) fn append(
+        &mut self,
+        token: Token,
+        acks: i16,
+        batch: &BatchHeader,
+        end: i64,
+        producer: Option<ProducerBatch>,
+        fx: &mut Effects,
+    ) -> Produced {
+        let (base_offset, leader_epoch) = (self.log_end, self.leader_epoch);
+        self.note_batch(&BatchHeader { base_offset, leader_epoch, ..*batch });
         self.log_end = end;
-        let producer = batch.is_idempotent().then(|| named(batch));
         fx.trace(Event::Produce { tp: self.tp, leader_epoch, base_offset, log_end: end, acks, producer });
         fx.push(Effect::Append { index: 0, base_offset, leader_epoch });
         // A leader's epoch already has its entry. That of a follower that accepts records (produce.leader off) may not.
@@ -92,7 +136,7 @@ impl Partition {
         if waiting {
             self.waiting.push_back(Waiting { end, base_offset, token });
         }
-        Ok(Produced { base_offset, end, duplicate: false, timestamp: batch.max_timestamp, waiting })
+        Produced { base_offset, end, duplicate: false, timestamp: batch.max_timestamp, waiting }
     }
 
     /// Whether enough replicas are in sync to accept a batch with these acks.

@@ -15,7 +15,9 @@ mod follower;
 mod isr;
 mod leader;
 mod role;
+mod stable;
 mod start;
+mod transactions;
 mod types;
 
 #[cfg(test)]
@@ -23,6 +25,8 @@ mod tests;
 
 pub use consumer::{ConsumerAnswer, ConsumerFetch};
 pub use isr::Refusal;
+pub use stable::ReadCommitted;
+pub use transactions::{Permit, Verification};
 pub use types::{FetchIn, FetchOut, FetchedIn, Produced, Recovered, Responded};
 
 use std::collections::{BTreeMap, VecDeque};
@@ -37,6 +41,8 @@ use crate::{AcceptedIsr, BrokerStatus, Effects, Millis, PartitionDelta, Rules, T
 use isr::Alter;
 use leader::Waiting;
 use role::Leading;
+use stable::Ending;
+use transactions::Guards;
 
 /// A replica of a partition. It has no role until it receives metadata.
 #[derive(Clone, Debug)]
@@ -50,6 +56,8 @@ pub struct Partition {
     high_watermark: i64,
     epochs: EpochCache,
     producers: ProducerStates,
+    /// The latest transactions with a marker, in the order of their markers.
+    ending: VecDeque<Ending>,
 
     /// The last applied metadata offset; none after a start.
     applied: Option<i64>,
@@ -66,6 +74,8 @@ pub struct Partition {
 
     /// State that only a leader has.
     leading: Option<Leading>,
+    /// The questions to transaction coordinators in this leader epoch.
+    guards: Guards,
     /// Unanswered produce requests with acks=all, by end offset.
     waiting: VecDeque<Waiting>,
     /// The AlterPartition request in flight. It may outlive the leadership that sent it.
@@ -95,6 +105,7 @@ impl Partition {
             high_watermark: high_watermark.clamp(log_start, log_end),
             epochs,
             producers,
+            ending: VecDeque::new(),
             applied: None,
             leader: None,
             leader_epoch: -1,
@@ -105,6 +116,7 @@ impl Partition {
             min_isr: 1,
             brokers: Arc::new(BTreeMap::new()),
             leading: None,
+            guards: Guards::default(),
             waiting: VecDeque::new(),
             alter: None,
             pending: None,
@@ -226,9 +238,7 @@ impl Partition {
         batch: &BatchHeader,
         fx: &mut Effects,
     ) -> Result<Produced, ResponseError> {
-        let produced = self.produce(now, token, acks, batch, fx)?;
-        self.settle(fx);
-        Ok(produced)
+        self.on_produce_with(now, token, acks, batch, None, fx)
     }
 
     /// [`Partition::receive`] and the consequences of a valid fetch: the follower may join the ISR, the high watermark

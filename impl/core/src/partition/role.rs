@@ -4,7 +4,7 @@ use bellwether_state::{EpochCache, ProducerStates};
 use bellwether_trace::{Event, NodeId, PartitionState, Rule};
 use bellwether_wire::ResponseError;
 
-use super::Partition;
+use super::{Guards, Partition};
 use crate::{Effect, Effects, Millis, PartitionDelta};
 
 /// A leader's state.
@@ -160,6 +160,7 @@ impl Partition {
         self.leader = state.leader;
         self.leader_epoch = state.leader_epoch;
         let before = self.leading.take();
+        self.guards = Guards::default();
         self.in_step &= !new_epoch || compared;
         if self.leader == Some(self.node) {
             let kept = before.filter(|_| !self.rules.on(Rule::LeaderForgetsFollowers));
@@ -208,6 +209,7 @@ impl Partition {
             fx.push(Effect::Truncate { to });
             self.log_end = to;
             self.log_start = self.log_start.min(to);
+            self.ending.retain(|ending| ending.marker_offset < to);
         }
         self.high_watermark = self.high_watermark.min(to);
         // Needed even if nothing is cut: the last epoch may have no records (LeaderEpochFileCache.truncateFromEnd).

@@ -5,6 +5,7 @@ mod consumer;
 mod failures;
 mod migrate;
 mod offsets;
+mod transactions;
 
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};

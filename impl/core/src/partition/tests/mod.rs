@@ -9,6 +9,7 @@ mod replication;
 mod rules;
 mod service;
 mod start;
+mod transactions;
 mod world;
 
 use std::collections::BTreeMap;

@@ -1,0 +1,92 @@
+//! The last stable offset, and what consumers with `read_committed` see (KIP-98).
+
+use bellwether_state::AbortedTransaction;
+use bellwether_trace::{AbortedTxn, Event, Rule, TxnRead};
+use bellwether_wire::ResponseError;
+use bellwether_wire::batch::BatchHeader;
+
+use super::{ConsumerFetch, Partition};
+use crate::Effects;
+
+/// A transaction whose marker is in the log, but may not be committed.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Ending {
+    first_offset: i64,
+    pub marker_offset: i64,
+}
+
+/// A fetch with `read_committed`, and what it found when it arrived. It may wait before it is answered, and the rules
+/// say that the answer must not depend on that first look.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ReadCommitted {
+    found_open: bool,
+    log_end: i64,
+}
+
+impl Partition {
+    /// Every transaction with records below this offset has a committed marker. It lies between the log start and the
+    /// high watermark.
+    pub fn last_stable_offset(&self) -> i64 {
+        let ending = self.ending.iter().rev().take_while(|ending| ending.marker_offset >= self.high_watermark);
+        let unstable = ending.map(|ending| ending.first_offset).chain(self.producers.first_open_offset());
+        unstable.map(|first| first.max(self.log_start)).fold(self.high_watermark, i64::min)
+    }
+
+    /// Where a producer's open transaction begins.
+    pub(super) fn open_since(&self, producer_id: i64) -> Option<i64> {
+        self.producers.first_open_offset()?;
+        self.producers.producer(producer_id).map(|known| known.txn_first_offset).filter(|first| *first >= 0)
+    }
+
+    /// Updates the producers' state with an appended batch. `batch` has its offset in the log.
+    pub(super) fn note_batch(&mut self, batch: &BatchHeader) {
+        if batch.is_control()
+            && let Some(first_offset) = self.open_since(batch.producer_id)
+        {
+            let committed = self.ending.partition_point(|ending| ending.marker_offset < self.high_watermark);
+            self.ending.drain(..committed);
+            self.ending.push_back(Ending { first_offset, marker_offset: batch.base_offset });
+        }
+        self.producers.append(batch);
+    }
+
+    /// A fetch with `read_committed` arrives.
+    pub fn look(&self) -> ReadCommitted {
+        ReadCommitted { found_open: self.last_stable_offset() < self.high_watermark, log_end: self.log_end }
+    }
+
+    /// The end of what a consumer with `read_committed` may see.
+    pub fn stable_bound(&self, look: &ReadCommitted) -> i64 {
+        let bounded = self.rules.on(Rule::TxnReadStable) && (look.found_open || self.rules.on(Rule::TxnReadOneBound));
+        if bounded { self.last_stable_offset() } else { self.read_bound() }
+    }
+
+    /// [`Partition::read`] up to [`Partition::stable_bound`]: events `read` and `txn-read`. `aborted` are the aborted
+    /// transactions that the log has for these records; a `compacted` log may lack those that have no records left.
+    /// Returns the list for the consumer.
+    pub fn read_committed(
+        &mut self,
+        fetch: &ConsumerFetch,
+        look: &ReadCommitted,
+        end: i64,
+        aborted: &[AbortedTransaction],
+        compacted: bool,
+        fx: &mut Effects,
+    ) -> Result<Vec<AbortedTxn>, ResponseError> {
+        if end > self.stable_bound(look) {
+            return Err(ResponseError::OffsetOutOfRange);
+        }
+        self.read(fetch, end, fx)?;
+        let listed =
+            aborted.iter().filter(|txn| self.rules.on(Rule::TxnReadAbortedList) || txn.last_offset < look.log_end);
+        let aborted: Vec<_> =
+            listed.map(|txn| AbortedTxn { producer: txn.producer_id, first_offset: txn.first_offset }).collect();
+        fx.trace(Event::TxnRead(TxnRead {
+            tp: self.tp,
+            last_stable: self.last_stable_offset(),
+            aborted: aborted.clone(),
+            compacted,
+        }));
+        Ok(aborted)
+    }
+}

@@ -1,0 +1,156 @@
+//! What a request does to a transactional id: the guards of the protocol, in Kafka's order (`TransactionCoordinator`).
+
+use std::collections::BTreeSet;
+
+use bellwether_trace::{Producer, Rule, TxnError, TxnPartition, TxnPhase};
+
+use super::state::{LAST_EPOCH, Transaction};
+use crate::Rules;
+
+/// The outcome of a request.
+pub(super) enum Verdict {
+    /// Store this state, then report success.
+    Store(Transaction),
+    /// Store this abort. The request must be repeated when it is complete.
+    Fence(Transaction),
+    /// What is asked has been done already.
+    Repeat(Producer),
+    Refuse(TxnError),
+    /// CONCURRENT_TRANSACTIONS.
+    Busy,
+    NeedsProducerId,
+}
+
+/// Everything that a verdict depends on, besides the request.
+pub(super) struct Situation<'a> {
+    pub rules: Rules,
+    /// The state in effect.
+    pub txn: Option<&'a Transaction>,
+    /// A change is not committed yet.
+    pub pending: bool,
+    pub unused_id: Option<i64>,
+    /// The cluster's transaction.version is below KIP-890's.
+    pub older_cluster: bool,
+    pub wall: i64,
+}
+
+impl Transaction {
+    /// Whether a producer with this epoch is the current one.
+    fn has_epoch(&self, epoch: i16) -> bool {
+        epoch == self.producer.epoch && epoch <= LAST_EPOCH
+    }
+
+    /// Whether this producer's id was replaced by the last change, because it had no epochs left.
+    fn has_replaced(&self, producer: Producer) -> bool {
+        self.previous_id == Some(producer.id) && producer.epoch >= LAST_EPOCH
+    }
+}
+
+impl Situation<'_> {
+    /// Whether a request must wait: for a pending change or, by this rule, for the markers of a decision.
+    fn is_busy(&self, rule: Rule) -> bool {
+        self.pending || !self.rules.holds(rule, !self.txn.is_some_and(Transaction::is_prepared))
+    }
+
+    /// InitProducerId.
+    pub fn init(&self, timeout_ms: i32, claimed: Option<Producer>) -> Verdict {
+        if self.is_busy(Rule::TxnInitWaits) {
+            return Verdict::Busy;
+        }
+        let empty = |id, epoch| Transaction::empty(Producer { id, epoch }, timeout_ms, self.wall);
+        let Some(txn) = self.txn else {
+            return self.unused_id.map_or(Verdict::NeedsProducerId, |id| Verdict::Store(empty(id, 0)));
+        };
+        let Producer { id, epoch } = txn.producer;
+        if claimed.is_some_and(|claimed| claimed.id != id && !txn.has_replaced(claimed)) {
+            return Verdict::Refuse(TxnError::ProducerFenced);
+        }
+        if !self.rules.holds(Rule::TxnInitAborts, txn.phase != TxnPhase::Ongoing) {
+            return Verdict::Fence(txn.decided(
+                false,
+                self.rules.on(Rule::TxnFenceEpoch),
+                self.older_cluster,
+                self.wall,
+            ));
+        }
+        let previous_epoch = claimed.map(|claimed| claimed.epoch);
+        let repeated = previous_epoch.is_some_and(|claimed| claimed != epoch);
+        if repeated && previous_epoch != txn.previous_epoch {
+            return Verdict::Refuse(TxnError::ProducerFenced);
+        }
+        let raises = !repeated && self.rules.on(Rule::TxnInitEpoch);
+        let (next, previous_id) = match (epoch.saturating_add(i16::from(raises)), self.unused_id) {
+            (epoch @ ..=LAST_EPOCH, _) => (empty(id, epoch), txn.previous_id.filter(|_| repeated)),
+            (_, Some(unused)) => (empty(unused, 0), Some(id)),
+            (_, None) => return Verdict::NeedsProducerId,
+        };
+        Verdict::Store(Transaction { previous_id, previous_epoch, older: txn.older, ..next })
+    }
+
+    /// AddPartitionsToTxn.
+    pub fn add(&self, producer: Producer, partitions: &BTreeSet<TxnPartition>, older: bool) -> Verdict {
+        if self.is_busy(Rule::TxnAddWaits) {
+            return Verdict::Busy;
+        }
+        let Some(txn) = self.txn.filter(|txn| txn.producer.id == producer.id) else {
+            return Verdict::Refuse(TxnError::InvalidProducerIdMapping);
+        };
+        if !self.rules.holds(Rule::TxnAddEpoch, txn.has_epoch(producer.epoch)) {
+            return Verdict::Refuse(TxnError::ProducerFenced);
+        }
+        if txn.phase == TxnPhase::Ongoing && partitions.is_subset(&txn.partitions) {
+            return Verdict::Repeat(txn.producer);
+        }
+        // A decided transaction gets here only without txn.add-waits, and keeps its outcome.
+        let mut next = if txn.is_prepared() { txn.clone() } else { txn.in_phase(TxnPhase::Ongoing, older, self.wall) };
+        next.partitions.extend(partitions.iter().cloned());
+        Verdict::Store(next)
+    }
+
+    /// The transaction, if this is its current producer.
+    pub fn owned_by(&self, producer: Producer) -> Result<&Transaction, TxnError> {
+        let txn = self.txn.filter(|txn| txn.producer.id == producer.id).ok_or(TxnError::InvalidProducerIdMapping)?;
+        if txn.has_epoch(producer.epoch) { Ok(txn) } else { Err(TxnError::ProducerFenced) }
+    }
+
+    /// EndTxn.
+    pub fn end(&self, producer: Producer, commit: bool, older: bool) -> Verdict {
+        let Some(txn) = self.txn else { return Verdict::Refuse(TxnError::InvalidProducerIdMapping) };
+        let raises = !older && self.rules.on(Rule::TxnNewEpoch);
+        let agrees = self.rules.holds(Rule::TxnOneOutcome, txn.outcome() == Some(commit));
+        let overturns = agrees && txn.outcome() != Some(commit);
+        let busy = self.pending || (txn.is_prepared() && !overturns);
+        // The producer may already have the id and epoch that the completion is about to store (KAFKA-18464).
+        if raises && busy {
+            return Verdict::Busy;
+        }
+        let replaced = raises && txn.has_replaced(producer);
+        if txn.producer.id != producer.id && !replaced {
+            return Verdict::Refuse(TxnError::InvalidProducerIdMapping);
+        }
+        let previous = replaced || txn.has_epoch(producer.epoch.saturating_add(1));
+        let repeated = raises && previous && txn.outcome().is_some() && self.rules.on(Rule::TxnEndRetry);
+        if !self.rules.holds(Rule::TxnEndEpoch, repeated || txn.has_epoch(producer.epoch)) {
+            return Verdict::Refuse(TxnError::ProducerFenced);
+        }
+        if busy {
+            return Verdict::Busy;
+        }
+        if txn.is_prepared() {
+            return Verdict::Store(txn.decided(commit, false, older, self.wall));
+        }
+        // With KIP-890 a producer cannot know whether a partition was added, so it may abort in any case.
+        if txn.phase == TxnPhase::Ongoing || (raises && !commit && !repeated) {
+            let next = txn.decided(commit, raises, older, self.wall);
+            return match (next.producer.epoch, self.unused_id) {
+                (..=LAST_EPOCH, _) => Verdict::Store(next),
+                (_, None) => Verdict::NeedsProducerId,
+                (_, next_id) => Verdict::Store(Transaction { next_id, ..next }),
+            };
+        }
+        match txn.outcome().is_some() && agrees && (repeated || !raises) {
+            true => Verdict::Repeat(txn.producer),
+            false => Verdict::Refuse(TxnError::InvalidTxnState),
+        }
+    }
+}

@@ -1,0 +1,78 @@
+//! From a decision to its completion: which partitions still need their marker (`TransactionMarkerChannelManager`).
+
+use bellwether_trace::{Event, Rule, TxnChange, TxnPartition};
+
+use super::{MarkerSource, Markers, Pending, TransactionCoordinator, TransactionMarker, TxnEffect, TxnReply};
+use crate::{Moment, Token};
+
+impl TransactionCoordinator {
+    /// Hands the markers of a committed decision to the host.
+    pub(super) fn send_markers(&mut self, at: &Moment<'_>, id: String, fx: &mut Vec<TxnEffect>) {
+        let Some(txn) = self.transactions.get(&id) else { return };
+        self.decisions += 1;
+        self.unmarked.insert(id.clone(), (self.decisions, txn.partitions.clone()));
+        if self.is_marked(&id) {
+            // This step may have appended already.
+            return self.timers.set(at.now, id);
+        }
+        let marker = TransactionMarker {
+            producer: txn.producer,
+            coordinator_epoch: self.leader_epoch,
+            commit: txn.outcome() == Some(true),
+            source: if txn.older { MarkerSource::OlderProtocol } else { MarkerSource::Coordinator },
+        };
+        self.outbox.push(Markers { id, decision: self.decisions, marker, partitions: txn.partitions.clone() });
+        self.answer_courier(fx);
+    }
+
+    /// Answers this request as soon as there are markers. It replaces an earlier one.
+    pub(super) fn await_markers(&mut self, token: Token, fx: &mut Vec<TxnEffect>) {
+        self.answer_courier(fx);
+        self.courier = Some(token);
+        if !self.outbox.is_empty() {
+            self.answer_courier(fx);
+        }
+    }
+
+    fn answer_courier(&mut self, fx: &mut Vec<TxnEffect>) {
+        if let Some(token) = self.courier.take() {
+            fx.push(TxnEffect::Reply { token, response: Ok(TxnReply::Markers(std::mem::take(&mut self.outbox))) });
+        }
+    }
+
+    /// Notes partitions that have their marker, and completes the transaction after the last one.
+    pub(super) fn marked(
+        &mut self,
+        at: &Moment<'_>,
+        id: &str,
+        decision: u64,
+        partitions: &[TxnPartition],
+        fx: &mut Vec<TxnEffect>,
+    ) {
+        let done = match self.unmarked.get_mut(id).filter(|(current, _)| *current == decision) {
+            Some((_, unmarked)) => {
+                partitions.iter().for_each(|partition| _ = unmarked.remove(partition));
+                self.is_marked(id)
+            }
+            // The report is about an earlier transaction.
+            None => !self.rules.on(Rule::TxnCompleteOnce),
+        };
+        if done && !self.pending.contains_key(id) {
+            self.complete(at, id, fx);
+        }
+    }
+
+    /// Whether the transaction is decided, and all its partitions have their marker.
+    pub(super) fn is_marked(&self, id: &str) -> bool {
+        self.unmarked
+            .get(id)
+            .is_some_and(|(_, unmarked)| self.rules.holds(Rule::TxnCompleteMarked, unmarked.is_empty()))
+    }
+
+    /// Stores the completion: event `txn-complete`.
+    pub(super) fn complete(&mut self, at: &Moment<'_>, id: &str, fx: &mut Vec<TxnEffect>) {
+        let Some(next) = self.transactions.get(id).map(|txn| txn.completed(at.wall)) else { return };
+        let event = Event::TxnComplete(TxnChange { tp: self.tp, id: id.to_owned(), state: next.traced() });
+        self.store(at, id, Pending { next: Some(next), waiter: None }, event, fx);
+    }
+}

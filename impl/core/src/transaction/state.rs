@@ -1,0 +1,157 @@
+//! The state of one transactional id, and its record in the log (`TransactionMetadata`, `TransactionLog`).
+
+use std::collections::BTreeSet;
+
+use bellwether_trace::{Producer, TxnPartition, TxnPhase, TxnState};
+use bellwether_wire::coordinator::{TransactionTopic, TransactionValue};
+
+use super::by_topic;
+
+/// The last epoch that a producer gets. The one above it is left for the markers that fence that producer.
+pub(super) const LAST_EPOCH: i16 = i16::MAX - 1;
+/// The level of transaction.version that stands for KIP-890's protocol.
+pub(super) const KIP_890: i16 = 2;
+
+/// The phases with their names in responses. A phase's place is its number in records.
+pub(super) const PHASES: [(TxnPhase, &str); 6] = [
+    (TxnPhase::Empty, "Empty"),
+    (TxnPhase::Ongoing, "Ongoing"),
+    (TxnPhase::PrepareCommit, "PrepareCommit"),
+    (TxnPhase::PrepareAbort, "PrepareAbort"),
+    (TxnPhase::CompleteCommit, "CompleteCommit"),
+    (TxnPhase::CompleteAbort, "CompleteAbort"),
+];
+
+/// A transactional id's producer and its latest transaction.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct Transaction {
+    pub producer: Producer,
+    /// The producer id that the last change has replaced. A repeated request still has it.
+    pub previous_id: Option<i64>,
+    /// The producer id that takes over when this transaction is complete.
+    pub next_id: Option<i64>,
+    /// The epoch that a repeated InitProducerId has (KIP-360). It is not in the record.
+    pub previous_epoch: Option<i16>,
+    pub timeout_ms: i32,
+    pub phase: TxnPhase,
+    pub partitions: BTreeSet<TxnPartition>,
+    /// When the transaction began, in ms since 1970; -1 before the first.
+    pub started_ms: i64,
+    pub updated_ms: i64,
+    /// The transaction uses the protocol before KIP-890.
+    pub older: bool,
+}
+
+impl Transaction {
+    /// A producer that has begun no transaction.
+    pub fn empty(producer: Producer, timeout_ms: i32, wall: i64) -> Transaction {
+        Transaction {
+            producer,
+            previous_id: None,
+            next_id: None,
+            previous_epoch: None,
+            timeout_ms,
+            phase: TxnPhase::Empty,
+            partitions: BTreeSet::new(),
+            started_ms: -1,
+            updated_ms: wall,
+            older: true,
+        }
+    }
+
+    /// Whether the outcome is decided, and markers are being written.
+    pub fn is_prepared(&self) -> bool {
+        matches!(self.phase, TxnPhase::PrepareCommit | TxnPhase::PrepareAbort)
+    }
+
+    /// Whether the transaction commits. None if that is not decided.
+    pub fn outcome(&self) -> Option<bool> {
+        match self.phase {
+            TxnPhase::PrepareCommit | TxnPhase::CompleteCommit => Some(true),
+            TxnPhase::PrepareAbort | TxnPhase::CompleteAbort => Some(false),
+            TxnPhase::Empty | TxnPhase::Ongoing => None,
+        }
+    }
+
+    /// The id and epoch of the producer once the transaction is complete.
+    pub fn next_producer(&self) -> Producer {
+        self.next_id.map_or(self.producer, |id| Producer { id, epoch: 0 })
+    }
+
+    /// The transaction in another phase. One that was not open begins at this time.
+    pub fn in_phase(&self, phase: TxnPhase, older: bool, wall: i64) -> Transaction {
+        let started_ms = if self.phase == TxnPhase::Ongoing { self.started_ms } else { wall };
+        Transaction { phase, older, started_ms, updated_ms: wall, previous_id: None, ..self.clone() }
+    }
+
+    /// The transaction with its outcome, and with the next epoch if the decision `raises` it.
+    pub fn decided(&self, commit: bool, raises: bool, older: bool, wall: i64) -> Transaction {
+        let phase = if commit { TxnPhase::PrepareCommit } else { TxnPhase::PrepareAbort };
+        let mut next = self.in_phase(phase, older || !raises, wall);
+        if raises {
+            next.producer.epoch = self.producer.epoch.saturating_add(1);
+            next.previous_epoch = (!older).then_some(self.producer.epoch);
+        }
+        next
+    }
+
+    /// The transaction after its markers.
+    pub fn completed(&self, wall: i64) -> Transaction {
+        Transaction {
+            producer: self.next_producer(),
+            previous_id: self.next_id.map(|_| self.producer.id),
+            next_id: None,
+            phase: if self.outcome() == Some(true) { TxnPhase::CompleteCommit } else { TxnPhase::CompleteAbort },
+            partitions: BTreeSet::new(),
+            updated_ms: wall,
+            ..*self
+        }
+    }
+
+    pub fn phase_name(&self) -> &'static str {
+        PHASES.iter().find(|(phase, _)| *phase == self.phase).map_or("", |(_, name)| name)
+    }
+
+    pub fn traced(&self) -> TxnState {
+        let partitions = self.partitions.iter().cloned().collect();
+        TxnState { producer: self.producer, phase: self.phase, partitions, next_id: self.next_id }
+    }
+
+    pub fn to_record(&self) -> TransactionValue {
+        let topics =
+            by_topic(&self.partitions).into_iter().map(|(topic, partitions)| TransactionTopic { topic, partitions });
+        TransactionValue {
+            producer_id: self.producer.id,
+            previous_producer_id: self.previous_id.unwrap_or(-1),
+            next_producer_id: self.next_id.unwrap_or(-1),
+            producer_epoch: self.producer.epoch,
+            timeout_ms: self.timeout_ms,
+            status: PHASES.iter().position(|(phase, _)| *phase == self.phase).unwrap_or(0) as i8,
+            partitions: (self.phase != TxnPhase::Empty).then(|| topics.collect()),
+            updated_ms: self.updated_ms,
+            started_ms: self.started_ms,
+            client_version: if self.older { 0 } else { KIP_890 },
+            ..TransactionValue::default()
+        }
+    }
+
+    pub fn from_record(value: TransactionValue) -> Result<Transaction, String> {
+        let phase = usize::try_from(value.status).ok().and_then(|place| PHASES.get(place));
+        let (phase, _) = *phase.ok_or_else(|| format!("unknown transaction status {}", value.status))?;
+        let each = |TransactionTopic { topic, partitions }| {
+            partitions.into_iter().map(move |partition| TxnPartition { topic: topic.clone(), partition })
+        };
+        Ok(Transaction {
+            producer: Producer { id: value.producer_id, epoch: value.producer_epoch },
+            previous_id: Some(value.previous_producer_id).filter(|id| *id >= 0),
+            next_id: Some(value.next_producer_id).filter(|id| *id >= 0),
+            previous_epoch: None,
+            timeout_ms: value.timeout_ms,
+            phase,
+            partitions: value.partitions.into_iter().flatten().flat_map(each).collect(),
+            started_ms: value.started_ms,
+            updated_ms: value.updated_ms,
+            older: value.client_version < KIP_890,
+        })
+    }
+}
