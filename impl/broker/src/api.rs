@@ -5,6 +5,7 @@ mod alter_configs;
 mod auto_create;
 mod describe_configs;
 mod fetch;
+mod find_coordinator;
 mod groups;
 mod log_dirs;
 mod loggers;
@@ -33,7 +34,7 @@ use bellwether_wire::messages::TopicName;
 use bellwether_wire::{RequestKind, ResponseKind, SUPPORTED};
 use parking_lot::Mutex;
 
-use crate::host::Groups;
+use crate::host::{Groups, Transactions};
 use crate::metadata::{Metadata, api_versions_response};
 use crate::net::{Answer, RequestContext, Service};
 use crate::replica::Replicas;
@@ -49,6 +50,7 @@ pub(crate) struct Api {
     pub(crate) metadata: Arc<Metadata>,
     replication: Arc<Replication>,
     groups: Arc<Groups>,
+    transactions: Arc<Transactions>,
     fetch_sessions: Mutex<FetchSessions>,
     /// Memory for records in responses that consumers have not read yet: bellwether.answers.max.bytes without the
     /// followers' share.
@@ -84,7 +86,12 @@ macro_rules! later {
 }
 
 impl Api {
-    pub(crate) fn new(metadata: Arc<Metadata>, replication: Arc<Replication>, groups: Arc<Groups>) -> Arc<Api> {
+    pub(crate) fn new(
+        metadata: Arc<Metadata>,
+        replication: Arc<Replication>,
+        groups: Arc<Groups>,
+        transactions: Arc<Transactions>,
+    ) -> Arc<Api> {
         let (runtime, replicas) = (metadata.runtime.clone(), metadata.replicas.clone());
         let answers = runtime.config.answers_max_bytes;
         Arc::new(Api {
@@ -97,6 +104,7 @@ impl Api {
             metadata,
             replication,
             groups,
+            transactions,
         })
     }
 }
@@ -125,7 +133,7 @@ impl Service for Api {
             }
             // These wait for the controller, or for replicas.
             RequestKind::FindCoordinator(request) => {
-                later!(api, context, groups::find_coordinator(&api, &context, &request).await)
+                later!(api, context, find_coordinator::find_coordinator(&api, &context, &request).await)
             }
             RequestKind::CreateTopics(request) => {
                 later!(api, context, api.metadata.create_topics(&request).await)
@@ -140,7 +148,20 @@ impl Service for Api {
                 later!(api, context, logs::delete_records(&api.metadata, &request).await)
             }
             RequestKind::InitProducerId(request) => {
-                later!(api, context, producers::init_producer_id(&api.metadata, &request).await)
+                later!(api, context, producers::init_producer_id(&api, version, &request).await)
+            }
+            RequestKind::AddPartitionsToTxn(request) => {
+                later!(api, context, transactions::add_partitions(&api, version, request).await)
+            }
+            RequestKind::AddOffsetsToTxn(request) => {
+                later!(api, context, transactions::add_offsets(&api, version, &request).await)
+            }
+            RequestKind::EndTxn(request) => later!(api, context, transactions::end(&api, version, &request).await),
+            RequestKind::WriteTxnMarkers(request) => {
+                later!(api, context, api.transactions.write_markers(&request).await)
+            }
+            RequestKind::TxnOffsetCommit(request) => {
+                later!(api, context, groups::commit_in_transaction(&api, &context, &request).await?)
             }
             body => match self.answer_now(&context, &body) {
                 Some(Outcome::Answered(body)) => context.answer(body),
@@ -178,8 +199,8 @@ impl Api {
             RequestKind::ExpireDelegationToken(_) => tokens::expire().into(),
             RequestKind::DescribeDelegationToken(_) => tokens::describe().into(),
             RequestKind::DescribeClientQuotas(request) => quotas::describe(known, request).into(),
-            RequestKind::ListTransactions(request) => transactions::list(request).into(),
-            RequestKind::DescribeTransactions(request) => transactions::describe(request).into(),
+            RequestKind::ListTransactions(request) => transactions::list(self, request).into(),
+            RequestKind::DescribeTransactions(request) => transactions::describe(self, request).into(),
             RequestKind::ListConfigResources(request) => resources::list(known, context, request).into(),
             RequestKind::AlterReplicaLogDirs(request) => log_dirs::alter(known, request).into(),
             RequestKind::AddRaftVoter(request) => quorum::add_voter(known, request).into(),

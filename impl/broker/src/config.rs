@@ -290,6 +290,11 @@ impl Config {
         number.unwrap_or(0)
     }
 
+    /// [`Config::number`] for a time in ms. Negative values count as 0.
+    pub(crate) fn duration(&self, name: &str) -> std::time::Duration {
+        std::time::Duration::from_millis(u64::try_from(self.number(name)).unwrap_or(0))
+    }
+
     /// The value of a configuration without a field: as set for this broker, or the default, or empty.
     pub(crate) fn text(&self, name: &str) -> &str {
         let row = BrokerConfig::named(name);

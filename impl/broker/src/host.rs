@@ -9,13 +9,13 @@ mod shard;
 #[cfg(test)]
 mod tests;
 mod topic;
+mod transactions;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bellwether_core::Machine;
 use bellwether_trace::TopicPartition;
-use bellwether_wire::ResponseError;
 use parking_lot::RwLock;
 use tokio::sync::mpsc::UnboundedReceiver;
 
@@ -25,6 +25,24 @@ pub(crate) use groups::Groups;
 use log::Led;
 pub(crate) use log::MachineLog;
 pub(crate) use shard::{Reply, Shard};
+pub(crate) use topic::CoordinatorTopic;
+pub(crate) use transactions::{Dialect, Transactions, fenced_as};
+
+/// Runs the coordinators and adds replicas to their topics, until the broker stops.
+pub(crate) fn run(
+    groups: Arc<Groups>,
+    transactions: Arc<Transactions>,
+    mut leadership: UnboundedReceiver<Arc<Replica>>,
+) {
+    let metadata = groups.host.metadata.clone();
+    metadata.runtime.spawn(async move {
+        while let Some(replica) = leadership.recv().await {
+            groups.host.update_leadership(&replica);
+            transactions.update_leadership(&replica);
+        }
+    });
+    metadata.runtime.spawn(topic::grow(metadata.clone()));
+}
 
 /// Creates a partition's machine for a leader epoch.
 type New<M> = Box<dyn Fn(TopicPartition, i32) -> M + Send + Sync>;
@@ -32,7 +50,7 @@ type New<M> = Box<dyn Fn(TopicPartition, i32) -> M + Send + Sync>;
 /// The machines of one topic.
 struct Host<M: Machine> {
     metadata: Arc<Metadata>,
-    topic: &'static str,
+    topic: CoordinatorTopic,
     machine: New<M>,
     /// By partition.
     shards: RwLock<BTreeMap<i32, Arc<Shard<M, Led>>>>,
@@ -44,23 +62,16 @@ where
 {
     fn new(
         metadata: Arc<Metadata>,
-        topic: &'static str,
+        topic: CoordinatorTopic,
         machine: impl Fn(TopicPartition, i32) -> M + Send + Sync + 'static,
     ) -> Host<M> {
         Host { metadata, topic, machine: Box::new(machine), shards: RwLock::new(BTreeMap::new()) }
     }
 
-    /// Follows the leadership of the topic's partitions until the broker stops.
-    async fn follow(self: Arc<Self>, mut leadership: UnboundedReceiver<Arc<Replica>>) {
-        while let Some(replica) = leadership.recv().await {
-            self.update_leadership(&replica);
-        }
-    }
-
-    /// Starts or stops a partition's machine if its leadership has changed.
-    fn update_leadership(&self, replica: &Arc<Replica>) {
-        if *replica.topic != *self.topic {
-            return;
+    /// Starts or stops a partition's machine if its leadership has changed. Returns the one that it has started.
+    fn update_leadership(&self, replica: &Arc<Replica>) -> Option<Arc<Shard<M, Led>>> {
+        if *replica.topic != *self.topic.name() {
+            return None;
         }
         let leading = replica.leading();
         let partition = replica.tp.partition;
@@ -69,31 +80,32 @@ where
             .get(&partition)
             .is_some_and(|shard| leading == Some(shard.epoch) && Arc::ptr_eq(&shard.log.replica, replica))
         {
-            return;
+            return None;
         }
         if let Some(shard) = shards.remove(&partition) {
             shard.resign();
         }
-        if let Some(epoch) = leading {
-            let machine = (self.machine)(replica.tp, epoch);
-            let log = Led { metadata: self.metadata.clone(), replica: replica.clone() };
-            let shard = Arc::new(Shard::new(self.metadata.runtime.clone(), log, epoch, machine));
-            shards.insert(partition, shard.clone());
-            self.metadata.runtime.spawn(shard.run());
-        }
+        let epoch = leading?;
+        let machine = (self.machine)(replica.tp, epoch);
+        let log = Led { metadata: self.metadata.clone(), replica: replica.clone(), topic: self.topic };
+        let shard = Arc::new(Shard::new(self.metadata.runtime.clone(), log, epoch, machine));
+        shards.insert(partition, shard.clone());
+        self.metadata.runtime.spawn(shard.clone().run());
+        Some(shard)
     }
 
-    /// The partitions whose machine runs on this broker.
-    fn partitions(&self) -> Vec<i32> {
-        self.shards.read().keys().copied().collect()
+    /// The machines that run on this broker.
+    fn shards(&self) -> Vec<Arc<Shard<M, Led>>> {
+        self.shards.read().values().cloned().collect()
     }
 
-    /// Sends a request to a partition's machine. NOT_COORDINATOR if it does not run here.
-    fn ask(&self, partition: i32, caller: &M::Caller, request: M::Request) -> Reply<M::Response> {
-        let shard = self.shards.read().get(&partition).cloned();
-        match shard {
-            Some(shard) => shard.ask(caller, request),
-            None => Reply::Now(M::refuse(&request, ResponseError::NotCoordinator)),
-        }
+    /// The machine of a partition, if it runs here.
+    fn shard(&self, partition: i32) -> Option<Arc<Shard<M, Led>>> {
+        self.shards.read().get(&partition).cloned()
+    }
+
+    /// The machine for a group or a transactional id, if it runs here.
+    fn shard_for(&self, key: &str) -> Option<Arc<Shard<M, Led>>> {
+        self.shard(self.topic.partition_for(&self.metadata, key))
     }
 }

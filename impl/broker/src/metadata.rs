@@ -1,5 +1,6 @@
 //! A broker's view of the cluster: registers with the controller, follows the metadata log, and requests changes.
 
+mod brokers;
 mod controller_link;
 mod follow;
 mod forward;
@@ -23,6 +24,7 @@ use tokio::sync::watch;
 use crate::replica::{Replica, Replicas, Store};
 use crate::runtime::Runtime;
 
+pub(crate) use brokers::BrokerLinks;
 pub(crate) use controller_link::{ControllerLink, MAX_RESPONSE};
 pub(crate) use forward::for_controller;
 pub(crate) use leaders::Leaders;

@@ -14,7 +14,7 @@ use crate::clock::Clock;
 use crate::config::{Config, ConfigError, HostPort, Voter};
 use crate::controller::ControllerNode;
 use crate::error::StartError;
-use crate::host::Groups;
+use crate::host::{self, Groups, Transactions};
 use crate::metadata::{ControllerLink, Metadata, Registration, Signals};
 use crate::net::{BoundListener, Limits, OpenListener, OpenListeners, follow_limits, serve};
 use crate::replica::{Inboxes, Outbox, Replicas, Store};
@@ -181,6 +181,7 @@ pub(crate) struct Broker {
     pub(crate) api: Arc<Api>,
     pub(crate) replication: Arc<Replication>,
     pub(crate) groups: Arc<Groups>,
+    transactions: Arc<Transactions>,
     pub(crate) inboxes: Inboxes,
     signals: Signals,
 }
@@ -208,16 +209,17 @@ impl Broker {
         let metadata = Metadata::new(replicas, store.clone(), link, registration);
         let replication = Arc::new(Replication::new(metadata.clone()));
         let groups = Groups::new(metadata.clone());
-        let api = Api::new(metadata, replication.clone(), groups.clone());
-        Ok(Broker { api, replication, groups, inboxes, signals })
+        let transactions = Transactions::new(metadata.clone(), groups.clone());
+        let api = Api::new(metadata, replication.clone(), groups.clone(), transactions.clone());
+        Ok(Broker { api, replication, groups, transactions, inboxes, signals })
     }
 
     /// Starts the broker's tasks.
     fn run(self) -> Arc<Api> {
-        let Broker { api, replication, groups, inboxes, signals } = self;
+        let Broker { api, replication, groups, transactions, inboxes, signals } = self;
         api.metadata.run(signals);
         replication.run(inboxes.replication);
-        groups.run(inboxes.leadership);
+        host::run(groups, transactions, inboxes.leadership);
         api.replicas.run(inboxes.upkeep);
         api
     }

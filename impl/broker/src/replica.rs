@@ -15,6 +15,7 @@ mod store;
 #[cfg(test)]
 mod tests;
 mod throttle;
+mod transactions;
 mod upkeep;
 
 use std::collections::BTreeMap;
@@ -23,14 +24,14 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
 use bellwether_core::{
-    AcceptedIsr, CompactionPolicy, Effects, FetchOut, FetchedIn, Millis, Partition, PartitionDelta, Produced,
+    AcceptedIsr, CompactionPolicy, Effects, FetchOut, FetchedIn, Millis, Partition, PartitionDelta, Permit, Produced,
     Retention, Token,
 };
 use bellwether_env::{chance, task};
 use bellwether_log::Log;
 use bellwether_sync::Bells;
 use bellwether_trace::{EpochStart, ErrorCode, FetchEffect, NodeId, RecoveredLog, TopicPartition};
-use bellwether_wire::{Batch, ResponseError};
+use bellwether_wire::{Batch, ResponseError, batch};
 use parking_lot::{Mutex, MutexGuard};
 
 use crate::runtime::Runtime;
@@ -47,8 +48,10 @@ pub(crate) use throttle::{Throttle, Throttles};
 
 /// The topic that stores groups and offsets.
 pub(crate) const OFFSETS_TOPIC: &str = "__consumer_offsets";
+/// The topic that stores transactions.
+pub(crate) const TRANSACTIONS_TOPIC: &str = "__transaction_state";
 /// Kafka's internal topics (`Topic.INTERNAL_TOPICS`): only coordinators write to them.
-pub(crate) const INTERNAL_TOPICS: [&str; 3] = [OFFSETS_TOPIC, "__share_group_state", "__transaction_state"];
+pub(crate) const INTERNAL_TOPICS: [&str; 3] = [OFFSETS_TOPIC, "__share_group_state", TRANSACTIONS_TOPIC];
 
 pub(crate) struct Replica {
     pub(crate) tp: TopicPartition,
@@ -205,6 +208,7 @@ impl Replica {
         now: Millis,
         acks: i16,
         batch: Batch,
+        permit: Option<&Permit>,
         call: &Arc<ProduceCall>,
         slot: usize,
     ) -> Option<Result<Placed, ResponseError>> {
@@ -213,7 +217,7 @@ impl Replica {
             return Some(Err(error));
         }
         let token = token();
-        let produced = inner.partition.on_produce(now, token, acks, &batch.header, &mut inner.fx);
+        let produced = inner.partition.on_produce_with(now, token, acks, &batch.header, permit, &mut inner.fx);
         let log_start = inner.partition.log_start();
         let placed = |p: &Produced| {
             // Like Kafka, answers a duplicate with its timestamp whatever the timestamp type (UnifiedLog.append).
@@ -267,6 +271,11 @@ impl Replica {
         }
         let effect = inner.partition.on_fetched(sent, from, response, &mut inner.fx);
         self.carry_out(inner, batches).ok()?;
+        for batch in batches.iter().filter(|_| effect == FetchEffect::Appended) {
+            if let Some(marker) = batch::marker(batch) {
+                inner.partition.note_coordinator(batch.header.producer_id, marker.coordinator_epoch);
+            }
+        }
         inner.caught_up = response.error == 0 && response.high_watermark <= inner.partition.log_end();
         Some(effect)
     }

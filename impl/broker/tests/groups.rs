@@ -441,7 +441,7 @@ async fn metadata_requests_create_the_offsets_topic_with_its_configuration() {
     let client = node(&cluster).await;
     let request = FindCoordinatorRequest::default().with_key_type(1).with_coordinator_keys(vec![text("transaction")]);
     let ResponseKind::FindCoordinator(response) = client.call(6, request).await else { panic!("wrong response") };
-    assert_eq!(response.coordinators[0].error_code, ResponseError::ClusterAuthorizationFailed.code());
+    assert_eq!(response.coordinators[0].error_code, 0);
     let made = client.metadata("__consumer_offsets", false).await;
     assert_eq!(made.topics[0].error_code, ResponseError::UnknownTopicOrPartition.code());
     let made = until("the topic", async || {

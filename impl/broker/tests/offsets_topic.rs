@@ -9,9 +9,7 @@ use bellwether_broker::{Config, Node, TraceSink};
 use bellwether_wire::messages::find_coordinator_response::FindCoordinatorResponse;
 use bellwether_wire::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
 use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
-use bellwether_wire::messages::{
-    FindCoordinatorRequest, InitProducerIdRequest, OffsetCommitRequest, OffsetFetchRequest,
-};
+use bellwether_wire::messages::{FindCoordinatorRequest, OffsetCommitRequest, OffsetFetchRequest};
 use bellwether_wire::{ResponseError, ResponseKind, StrBytes};
 use common::{Client, alter, config, name, start, until};
 
@@ -152,21 +150,5 @@ async fn the_topics_message_limit_applies_to_coordinators() {
     until("the new limit", async || (commit(&client, 2, 1000).await == 0).then_some(())).await;
     assert_eq!(commit(&client, 3, 3000).await, too_large);
     assert_eq!(committed(&client).await, Some(2));
-    cluster.shutdown().await;
-}
-
-/// Clients do not retry after this error, and show its message.
-#[tokio::test(flavor = "multi_thread")]
-async fn transactional_producers_are_rejected() {
-    let cluster = start(1, &config()).await;
-    let client = Client::connect(cluster.nodes()[0].address()).await;
-    let refused = ResponseError::ClusterAuthorizationFailed.code();
-    let found = find(&client, 1).await.coordinators.remove(0);
-    assert_eq!((found.error_code, found.node_id.0), (refused, -1));
-    assert_eq!(found.error_message.as_deref(), Some("Transactions are not supported."));
-    let request = InitProducerIdRequest::default().with_transactional_id(Some(text("t").into()));
-    let request = request.with_producer_id((-1).into()).with_producer_epoch(-1);
-    let ResponseKind::InitProducerId(response) = client.call(4, request).await else { panic!("wrong response") };
-    assert_eq!((response.error_code, response.producer_id.0), (refused, -1));
     cluster.shutdown().await;
 }

@@ -175,7 +175,7 @@ fn errors(response: &ResponseKind) -> Vec<i16> {
     }
 }
 
-/// APIs with tests of their own (`groups.rs`, `logs.rs`, `tools.rs`).
+/// APIs with tests of their own (`groups.rs`, `logs.rs`, `tools.rs`, and the recorded answers for transactions).
 const ELSEWHERE: &[ApiKey] = &[
     ApiKey::FindCoordinator,
     ApiKey::JoinGroup,
@@ -210,6 +210,11 @@ const ELSEWHERE: &[ApiKey] = &[
     ApiKey::DescribeQuorum,
     ApiKey::UpdateFeatures,
     ApiKey::UnregisterBroker,
+    ApiKey::AddPartitionsToTxn,
+    ApiKey::AddOffsetsToTxn,
+    ApiKey::EndTxn,
+    ApiKey::WriteTxnMarkers,
+    ApiKey::TxnOffsetCommit,
     ApiKey::DescribeTransactions,
     ApiKey::ListTransactions,
     ApiKey::ListConfigResources,
@@ -259,8 +264,7 @@ async fn features_are_listed_from_version_3_on_and_level_0_from_version_4_on() {
         assert_eq!(supported.iter().any(|(_, min)| *min == 0), version >= 4, "{supported:?}");
         assert_eq!(supported.iter().any(|(name, _)| *name == "metadata.version"), version >= 3);
         assert_eq!(finalized.contains(&"metadata.version"), version >= 3);
-        // Clients must not assume support for transactions version 2.
-        assert!(!finalized.contains(&"transaction.version"));
+        assert_eq!(finalized.contains(&"transaction.version"), version >= 3);
         assert_eq!(response.finalized_features_epoch >= 0, version >= 3);
     }
     cluster.shutdown().await;

@@ -8,7 +8,7 @@ use bellwether_wire::messages::create_topics_request::CreatableTopic;
 use bellwether_wire::messages::{CreateTopicsRequest, TopicName};
 
 use super::Api;
-use crate::replica::OFFSETS_TOPIC;
+use crate::host::CoordinatorTopic;
 
 /// Timeout for the controller.
 const TIMEOUT_MS: i32 = 1_000;
@@ -34,11 +34,13 @@ pub(super) fn auto_create(api: &Arc<Api>, names: BTreeSet<TopicName>) {
             topic
         };
         let mut request = CreateTopicsRequest::default();
-        request.topics = names.iter().filter(|name| ***name != *OFFSETS_TOPIC).map(topic).collect();
+        request.topics = names.iter().filter(|name| CoordinatorTopic::named(name).is_none()).map(topic).collect();
         request.timeout_ms = TIMEOUT_MS;
-        if request.topics.len() < names.len() {
-            // This topic needs its own configuration: offsets must not expire with their records.
-            creator.groups.create_topic().await;
+        for name in &names {
+            // These need their own configuration: a coordinator's state must not expire with its records.
+            if let Some(topic) = CoordinatorTopic::named(name) {
+                topic.create(&creator.metadata).await;
+            }
         }
         if !request.topics.is_empty() {
             creator.metadata.create_topics(&request).await;

@@ -1,10 +1,10 @@
-//! Fetch. Consumers read up to the high watermark, and wait until there is enough data or another reason to respond.
-//! [`crate::replication`] answers followers.
+//! Fetch. Consumers read up to the high watermark or the last stable offset, and wait until there is enough data or
+//! another reason to respond. [`crate::replication`] answers followers.
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::{ConsumerFetch, SessionFetch, SessionPartition, SessionRequest, SessionTopic};
+use bellwether_core::{ConsumerFetch, ReadCommitted, SessionFetch, SessionPartition, SessionRequest, SessionTopic};
 use bellwether_env::chance;
 use bellwether_env::time::{self, Instant};
 use bellwether_sync::Bell;
@@ -30,6 +30,8 @@ const CONSUMER: i32 = -1;
 struct Asked {
     replica: Result<Arc<Replica>, ResponseError>,
     fetch: ConsumerFetch,
+    /// Set if the consumer reads only committed records.
+    committed: Option<ReadCommitted>,
     max_bytes: i32,
     /// A follower in the consumer's rack that it should read from instead (KIP-392).
     preferred: Option<NodeId>,
@@ -41,15 +43,6 @@ impl Asked {
     fn is_missing(&self) -> bool {
         matches!(self.replica, Err(ResponseError::UnknownTopicId | ResponseError::UnknownTopicOrPartition))
     }
-}
-
-/// Limits and options of a fetch response.
-#[derive(Clone, Copy)]
-struct Wanted {
-    /// May be negative: like Kafka, uses the consumer's value unchanged.
-    max_bytes: i32,
-    /// Whether to list aborted transactions, of which there are none.
-    committed: bool,
 }
 
 /// Fetch.
@@ -70,7 +63,7 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
     }
     let max_bytes = request.max_bytes.min(i32::try_from(api.runtime.config.fetch_max_bytes).unwrap_or(i32::MAX));
     let min_bytes = usize::try_from(request.min_bytes.min(max_bytes)).unwrap_or(0);
-    let wanted = Wanted { max_bytes, committed: replica == CONSUMER && request.isolation_level == 1 };
+    let read_committed = replica == CONSUMER && request.isolation_level == 1;
     // From version 11 on, consumers send their rack, and any replica may serve them (KIP-392). The same goes for
     // debugging tools.
     let any_replica = version >= 11 || replica != CONSUMER;
@@ -108,7 +101,8 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
             any_replica,
         };
         let preferred = replica.as_ref().ok().and_then(|r| r.preferred_read_replica(&fetch, &in_rack));
-        asked.push(Asked { replica, fetch, max_bytes: partition.max_bytes, preferred });
+        let committed = replica.as_ref().ok().filter(|_| read_committed).map(|r| r.look());
+        asked.push(Asked { replica, fetch, committed, max_bytes: partition.max_bytes, preferred });
     }
     if asked.iter().any(Asked::is_missing) {
         // As in Kafka, missing partitions come last.
@@ -130,7 +124,7 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
     let mut waiting = WaitingConsumer { asked, bell: Arc::new(Bell::new()), hung: 0 };
     if min_bytes == 0 || time::now() >= deadline || waiting.enough(min_bytes, true) {
         waiting.remove();
-        read(api, &mut answer, &session, &waiting.asked, wanted);
+        read(api, &mut answer, &session, &waiting.asked, max_bytes);
         return answer.answer();
     }
     let held = waiting.asked.len() * HELD_WAITING;
@@ -143,7 +137,7 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
             }
         }
         waiting.remove();
-        read(&api, &mut answer, &session, &waiting.asked, wanted);
+        read(&api, &mut answer, &session, &waiting.asked, max_bytes);
         answer.encode()
     };
     Answer::Later(Box::pin(later), held)
@@ -244,7 +238,7 @@ impl WaitingConsumer {
             }
             self.hung = self.hung.max(at + 1);
             let (max_bytes, whole) = (usize::try_from(one.max_bytes).ok(), at_first && sum == 0);
-            match replica.consumable(&one.fetch, max_bytes, whole, min_bytes > 1, &self.bell) {
+            match replica.consumable(&one.fetch, one.committed.as_ref(), max_bytes, whole, min_bytes > 1, &self.bell) {
                 Some(bytes) => sum += bytes,
                 None => return true,
             }
@@ -258,10 +252,10 @@ impl WaitingConsumer {
 }
 
 /// Reads all partitions, within the node's memory for unread responses. The first batch of the first partition with
-/// data is sent whole, whatever its size; after that the limits apply (KIP-74).
-fn read(api: &Api, answer: &mut FetchResponse, session: &SessionFetch, asked: &[Asked], wanted: Wanted) {
-    let mut held = api.answers.grant(usize::try_from(wanted.max_bytes).unwrap_or(0));
-    let mut left = wanted.max_bytes.min(i32::try_from(held.bytes()).unwrap_or(i32::MAX));
+/// data is sent whole, whatever its size; after that the limits apply (KIP-74). As in Kafka, `max_bytes` may be negative.
+fn read(api: &Api, answer: &mut FetchResponse, session: &SessionFetch, asked: &[Asked], max_bytes: i32) {
+    let mut held = api.answers.grant(usize::try_from(max_bytes).unwrap_or(0));
+    let mut left = max_bytes.min(i32::try_from(held.bytes()).unwrap_or(i32::MAX));
     let (mut none_yet, mut read) = (true, 0);
     let mut leaders = Leaders::default();
     let (metadata, version) = (&*api.metadata, answer.context.version);
@@ -282,26 +276,27 @@ fn read(api: &Api, answer: &mut FetchResponse, session: &SessionFetch, asked: &[
         };
         if one.preferred.is_some() {
             // No records: the consumer must go to its preferred replica (ReplicaManager.readFromLog).
-            let (high_watermark, log_start) = replica.bounds();
             place.preferred_read_replica = one.preferred;
-            (place.high_watermark, place.last_stable_offset) = (high_watermark, high_watermark);
-            place.log_start_offset = log_start;
+            replica.bounds().report(place);
             continue;
         }
-        let consumed = replica.consume(&one.fetch, usize::try_from(one.max_bytes.min(left)).ok(), none_yet);
+        let consumed = replica.consume(
+            &one.fetch,
+            one.committed.as_ref(),
+            usize::try_from(one.max_bytes.min(left)).ok(),
+            none_yet,
+        );
         left = left.saturating_sub(i32::try_from(consumed.bytes).unwrap_or(i32::MAX)).max(0);
         read += consumed.bytes;
         none_yet &= consumed.bytes == 0;
         let told_all = consumed.error.is_none() && consumed.diverging.is_none();
-        place.aborted = (wanted.committed && told_all).then(Vec::new);
+        place.aborted = (one.committed.is_some() && told_all).then_some(consumed.aborted);
         if let Some(error) = consumed.error {
             place.error_code = error_for_version(version, error).code();
             place.current_leader = leaders.of(metadata, hints, error, name, Uuid::from_u128(id), place.index);
         }
         place.diverging = consumed.diverging;
-        place.high_watermark = consumed.high_watermark;
-        place.last_stable_offset = consumed.high_watermark;
-        place.log_start_offset = consumed.log_start;
+        consumed.bounds.report(place);
         place.records = consumed.records;
     }
     answer.reply.node_endpoints = leaders.endpoints(metadata, answer.context.listener());

@@ -1,6 +1,6 @@
 //! Requests about groups: sends them to the right coordinators, and formats the response for the request's version.
 
-mod find;
+mod transactional;
 mod unknown;
 mod unsupported;
 
@@ -23,7 +23,7 @@ use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
 use super::Api;
 use crate::host::{Groups, Reply};
 use crate::net::RequestContext;
-pub(super) use find::find_coordinator;
+pub(super) use transactional::commit_in_transaction;
 pub(super) use unsupported::{no_description, no_heartbeat};
 
 /// From this version on, OffsetFetch requests several groups at once (KIP-709).
@@ -63,10 +63,11 @@ pub(super) fn answer(
         RequestKind::ConsumerGroupHeartbeat(r) => asking.one(&r.group_id.clone(), GroupRequest::ConsumerHeartbeat(r)),
         RequestKind::OffsetFetch(r) => {
             let asked = if version < FETCH_ERROR { r.topics.clone().unwrap_or_default() } else { Vec::new() };
-            let mut seen = BTreeSet::new();
-            for group in groups_of(version, r) {
-                if seen.insert(group.group_id.clone()) {
-                    asking.ask(&group.group_id.clone(), GroupRequest::Fetch(group));
+            let (stable, mut seen) = (r.require_stable, BTreeSet::new());
+            for group in groups_of(version, r).into_iter().filter(|group| seen.insert(group.group_id.clone())) {
+                match stable {
+                    true => asking.replies.push(api.groups.fetch_stable(&caller_of(context), group)),
+                    false => asking.ask(&group.group_id.clone(), GroupRequest::Fetch(group)),
                 }
             }
             Kind::Fetch(asked)
@@ -87,7 +88,7 @@ pub(super) fn answer(
             let strings = |filter: &[StrBytes]| filter.iter().map(|s| s.to_string()).collect::<Vec<_>>();
             let (states, types) = (strings(&r.states_filter), strings(&r.types_filter));
             let request = || GroupRequest::List { states: states.clone(), types: types.clone() };
-            asking.replies = api.groups.ask_all(|| asking.caller(), request);
+            asking.replies = api.groups.ask_all(|| caller_of(context), request);
             Kind::List
         }
         body => return Err(Box::new(body)),
@@ -96,11 +97,7 @@ pub(super) fn answer(
     Ok(async move {
         let mut responses = Vec::with_capacity(replies.len());
         for reply in replies {
-            match reply {
-                Reply::Now(response) => responses.push(response),
-                // A coordinator that ends answers its pending requests; one that is dropped with its broker does not.
-                Reply::Later(receiver) => responses.extend(receiver.await.ok()),
-            }
+            responses.extend(reply.get().await);
         }
         combine(version, &kind, responses)
     })
@@ -132,19 +129,19 @@ enum Kind {
     Delete,
 }
 
-impl Asking<'_> {
-    fn caller(&self) -> Caller {
-        Caller {
-            client_id: self.context.client_id.clone(),
-            // Java's format for an address.
-            client_host: format!("/{}", self.context.session.peer),
-            version: self.context.version,
-            fresh: chance::uuid(),
-        }
+fn caller_of(context: &RequestContext) -> Caller {
+    Caller {
+        client_id: context.client_id.clone(),
+        // Java's format for an address.
+        client_host: format!("/{}", context.session.peer),
+        version: context.version,
+        fresh: chance::uuid(),
     }
+}
 
+impl Asking<'_> {
     fn ask(&mut self, group: &str, request: GroupRequest) {
-        let reply = self.groups.ask(group, &self.caller(), request);
+        let reply = self.groups.ask(group, &caller_of(self.context), request);
         self.replies.push(reply);
     }
 

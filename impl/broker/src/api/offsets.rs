@@ -22,6 +22,9 @@ const LATEST_TIERED: i64 = -5;
 const CONSUMER: i32 = -1;
 const DEBUGGING: i32 = -2;
 
+/// The isolation level of consumers that see nothing beyond the last stable offset.
+const READ_COMMITTED: i8 = 1;
+
 /// Whether a ListOffsets request searches records by time. All others are answered from memory.
 pub(crate) fn searches_by_time(request: &ListOffsetsRequest) -> bool {
     let mut asked = request.topics.iter().flat_map(|t| &t.partitions);
@@ -98,9 +101,10 @@ fn find_offset(
     let consumer = request.replica_id.0 == CONSUMER;
     replica.ask(partition.current_leader_epoch, request.replica_id.0 != DEBUGGING, |p, log| {
         let epoch_at = |offset| p.epochs().epoch_at(offset).unwrap_or(-1);
+        let stable = if request.isolation_level == READ_COMMITTED { p.last_stable_offset() } else { i64::MAX };
         let lookup = match partition.timestamp {
             LATEST => {
-                let latest = if consumer { p.latest_offset()? } else { p.log_end() };
+                let latest = if consumer { p.latest_offset()?.min(stable) } else { p.log_end() };
                 return Ok(Some((latest, -1, p.leader_epoch())));
             }
             EARLIEST | EARLIEST_LOCAL => return Ok(Some((p.log_start(), -1, epoch_at(p.log_start())))),
@@ -109,7 +113,7 @@ fn find_offset(
             timestamp => log.offset_for_timestamp(timestamp),
         };
         let found = lookup.map_err(|_| ResponseError::KafkaStorageError)?;
-        let visible = !consumer || p.is_visible(found.map(|f| f.offset))?;
+        let visible = !consumer || p.is_visible(found.map(|f| f.offset).filter(|offset| *offset < stable))?;
         Ok(found.filter(|_| visible).map(|f| (f.offset, f.timestamp, f.leader_epoch)))
     })
 }

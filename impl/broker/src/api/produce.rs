@@ -1,5 +1,7 @@
 //! Produce: appends each partition's batch to its leader replica, and responds when all partitions are done.
 
+mod permits;
+
 use std::collections::hash_map::Entry;
 use std::hash::Hash;
 use std::sync::Arc;
@@ -24,6 +26,7 @@ use crate::net::{Answer, RequestContext, kept};
 use crate::replica::{
     INTERNAL_TOPICS, NOWHERE, Placed, ProduceCall, Refused, Replica, TopicSettings, WaitingProduce, plain,
 };
+use permits::{Permits, permits};
 
 /// Batches with more uncompressed data are decompressed on another thread, since other connections wait for this one.
 const MAX_PLAIN: usize = 1 << 20;
@@ -39,14 +42,19 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
     let waiting = WaitingProduce(Arc::new(ProduceCall::default()));
     let call = &waiting.0;
     let mut outline: Outline = Vec::with_capacity(request.topic_data.len());
-    let (now, wall, acks) = (api.runtime.clock.now(), wall_ms(), request.acks);
     let mut turn = time::now();
     // The timeout starts immediately, not when earlier responses are written.
     let deadline = turn + Duration::from_millis(u64::try_from(request.timeout_ms).unwrap_or(0));
     let topics = if repeats(&request.topic_data) { merged(request.topic_data) } else { request.topic_data };
     let records = || topics.iter().flat_map(|t| &t.partition_data).filter_map(|p| p.records.as_ref());
     let all = records().map(Bytes::len).sum();
-    let spoiled = batch::check_request(version, records()).err();
+    // The next request of this connection waits too, since its batches must not overtake these.
+    let checked = match &request.transactional_id {
+        Some(id) => Box::pin(permits(api, version, id, &topics)).await,
+        None => batch::check_request(version, records()).map(|()| Permits::new()),
+    };
+    let (spoiled, mut permits) = (checked.as_ref().err().copied(), checked.unwrap_or_default());
+    let (now, wall, acks) = (api.runtime.clock.now(), wall_ms(), request.acks);
     let in_memory = api.runtime.config.log_dir.is_none();
     let mut slot = 0;
     for topic in topics {
@@ -56,17 +64,23 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
                 Some(error) => Err(error),
                 None => api.metadata.replica_of(version >= 13, &topic.name, topic.topic_id, partition.index),
             };
-            let outcome = match one_batch(found, &topic.name, version, acks, partition.records) {
-                Ok((replica, records)) => {
+            let permit = permits.remove(&slot).transpose();
+            let outcome = match (one_batch(found, &topic.name, version, acks, partition.records), permit) {
+                (_, Err(refused)) => Some(Err(refused)),
+                (Ok((replica, records)), Ok(permit)) => {
                     let records = if in_memory { kept(records, all) } else { records };
                     let outcome = match admitted(api, wall, replica.settings(), records).await {
-                        Ok(batch) => replica.produce(now, acks, batch, call, slot).map(|placed| placed.map_err(plain)),
+                        Ok(batch) => replica
+                            .produce(now, acks, batch, permit.as_ref(), call, slot)
+                            .map(|placed| placed.map_err(plain)),
                         Err(refused) => Some(Err(refused)),
                     };
                     outcome.map(|outcome| outcome.map_err(|why| refused(&replica, acks, why)))
                 }
-                Err(error) if spoiled == Some(ResponseError::CorruptMessage) => Some(Err(unreadable_request(error))),
-                Err(error) => Some(Err(error.into())),
+                (Err(error), _) if spoiled == Some(ResponseError::CorruptMessage) => {
+                    Some(Err(unreadable_request(error)))
+                }
+                (Err(error), _) => Some(Err(error.into())),
             };
             if let Some(outcome) = outcome {
                 call.set(slot, outcome);

@@ -1,38 +1,52 @@
-//! Idempotent producers: InitProducerId and DescribeProducers.
+//! Producer ids: InitProducerId and DescribeProducers.
 
 use std::collections::BTreeSet;
 
-use bellwether_core::check_topic_name;
+use bellwether_core::{TxnReply, TxnRequest, check_topic_name};
 use bellwether_log::ActiveProducer;
+use bellwether_trace::Producer;
 use bellwether_wire::messages::describe_producers_response::{PartitionResponse, ProducerState, TopicResponse};
 use bellwether_wire::messages::{
     DescribeProducersRequest, DescribeProducersResponse, InitProducerIdRequest, InitProducerIdResponse, TopicName,
 };
 use bellwether_wire::{ResponseError, StrBytes};
 
-use super::transactions::NOT_SUPPORTED;
+use super::Api;
+use crate::host::fenced_as;
 use crate::metadata::Metadata;
 
-/// InitProducerId for producers without transactions. INVALID_REQUEST for an empty transactional id, and for a producer
-/// id without an epoch or the reverse.
-pub(crate) async fn init_producer_id(metadata: &Metadata, request: &InitProducerIdRequest) -> InitProducerIdResponse {
-    let mut response = InitProducerIdResponse::default();
-    let half = (request.producer_id.0 == -1) != (request.producer_epoch == -1);
-    let id = match &request.transactional_id {
-        Some(id) if id.is_empty() => Err(ResponseError::InvalidRequest),
-        _ if half => Err(ResponseError::InvalidRequest),
-        Some(_) => Err(NOT_SUPPORTED),
-        // Always a new id, even if the producer has one (`TransactionCoordinator.handleInitProducerId`).
-        None => metadata.next_producer_id().await,
+/// InitProducerId.
+pub(super) async fn init_producer_id(
+    api: &Api,
+    version: i16,
+    request: &InitProducerIdRequest,
+) -> InitProducerIdResponse {
+    let (producer, code) = match next_producer(api, request).await {
+        Ok(producer) => (producer, 0),
+        Err(error) => (Producer { id: -1, epoch: -1 }, fenced_as(version >= 4, error).code()),
     };
-    match id {
-        Ok(id) => (response.producer_id, response.producer_epoch) = (id.into(), 0),
-        Err(error) => {
-            response.error_code = error.code();
-            (response.producer_id, response.producer_epoch) = ((-1).into(), -1);
-        }
+    InitProducerIdResponse::default()
+        .with_error_code(code)
+        .with_producer_id(producer.id.into())
+        .with_producer_epoch(producer.epoch)
+}
+
+/// INVALID_REQUEST for a producer id without an epoch, or the reverse.
+async fn next_producer(api: &Api, request: &InitProducerIdRequest) -> Result<Producer, ResponseError> {
+    let producer = match (request.producer_id.0, request.producer_epoch) {
+        (-1, -1) => None,
+        (-1, _) | (_, -1) => return Err(ResponseError::InvalidRequest),
+        (id, epoch) => Some(Producer { id, epoch }),
+    };
+    let Some(id) = &request.transactional_id else {
+        // Always a new id, even if the producer has one (`TransactionCoordinator.handleInitProducerId`).
+        return Ok(Producer { id: api.metadata.next_producer_id().await?, epoch: 0 });
+    };
+    let init = TxnRequest::Init { id: id.to_string(), timeout_ms: request.transaction_timeout_ms, producer };
+    match api.transactions.ask(&init).await? {
+        TxnReply::Done(producer) => Ok(producer),
+        _ => Err(ResponseError::UnknownServerError),
     }
-    response
 }
 
 /// The error for a topic as a whole: INVALID_TOPIC_EXCEPTION or UNKNOWN_TOPIC_OR_PARTITION.

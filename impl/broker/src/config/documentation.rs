@@ -2,6 +2,14 @@
 
 /// One sentence for each configuration that does not share its meaning and unit with a topic configuration.
 pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
+    (
+        "add.partitions.to.txn.retry.backoff.max.ms",
+        "How long a leader tries to add a partition while the previous transaction completes, in milliseconds.",
+    ),
+    (
+        "add.partitions.to.txn.retry.backoff.ms",
+        "The longest pause between attempts to add a partition to a transaction, in milliseconds.",
+    ),
     ("advertised.listeners", "The addresses that clients are given, if they differ from `listeners`."),
     ("auto.create.topics.enable", "Whether a Metadata request may create a missing topic."),
     ("auto.leader.rebalance.enable", "Whether leadership regularly returns to the preferred leaders."),
@@ -97,6 +105,7 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
         "offsets.retention.minutes",
         "How long offsets are kept once their group is empty or not subscribed to their topic, in minutes.",
     ),
+    ("offsets.load.buffer.size", "How many bytes a group coordinator reads at a time while it loads."),
     ("offsets.topic.num.partitions", "How many partitions `__consumer_offsets` is created with."),
     (
         "offsets.topic.replication.factor",
@@ -121,5 +130,37 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
         "How long a follower may lag behind its leader before it leaves the ISR, in milliseconds.",
     ),
     ("replica.selector.class", "How the replica that a consumer reads from is chosen (KIP-392)."),
+    (
+        "request.timeout.ms",
+        "How long a broker waits for markers and for other brokers' answers about transactions, in milliseconds.",
+    ),
     ("socket.request.max.bytes", "The largest request that the broker accepts, in bytes."),
+    (
+        "transaction.abort.timed.out.transaction.cleanup.interval.ms",
+        "How often coordinators look for transactions that have timed out, in milliseconds.",
+    ),
+    ("transaction.max.timeout.ms", "The longest transaction timeout that a producer may ask for, in milliseconds."),
+    (
+        "transaction.partition.verification.enable",
+        "Whether a leader checks that a producer has added the partition to its transaction.",
+    ),
+    (
+        "transaction.remove.expired.transaction.cleanup.interval.ms",
+        "How often coordinators look for expired transactional ids, in milliseconds.",
+    ),
+    (
+        "transaction.state.log.load.buffer.size",
+        "How many bytes a transaction coordinator reads at a time while it loads.",
+    ),
+    ("transaction.state.log.min.isr", "The min.insync.replicas that `__transaction_state` is created with."),
+    ("transaction.state.log.num.partitions", "How many partitions `__transaction_state` is created with."),
+    (
+        "transaction.state.log.replication.factor",
+        "How many replicas `__transaction_state` is created with; if not set, no more than there are brokers.",
+    ),
+    ("transaction.state.log.segment.bytes", "The segment size of `__transaction_state`, in bytes."),
+    (
+        "transactional.id.expiration.ms",
+        "How long a transactional id is kept after its last transaction, in milliseconds.",
+    ),
 ];

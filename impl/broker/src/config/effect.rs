@@ -18,6 +18,8 @@ pub(super) const WITHOUT_EFFECT: &[&str] = &[
 
 /// Broker configurations that are read by name where they are used.
 const BY_NAME: &[&str] = &[
+    "add.partitions.to.txn.retry.backoff.max.ms",
+    "add.partitions.to.txn.retry.backoff.ms",
     "group.consumer.heartbeat.interval.ms",
     "group.consumer.max.size",
     "group.consumer.migration.policy",
@@ -33,11 +35,23 @@ const BY_NAME: &[&str] = &[
     "log.cleaner.threads",
     "offset.metadata.max.bytes",
     "offsets.commit.timeout.ms",
+    "offsets.load.buffer.size",
     "offsets.retention.check.interval.ms",
     "offsets.retention.minutes",
     "offsets.topic.num.partitions",
     "offsets.topic.replication.factor",
     "offsets.topic.segment.bytes",
+    "request.timeout.ms",
+    "transaction.abort.timed.out.transaction.cleanup.interval.ms",
+    "transaction.max.timeout.ms",
+    "transaction.partition.verification.enable",
+    "transaction.remove.expired.transaction.cleanup.interval.ms",
+    "transaction.state.log.load.buffer.size",
+    "transaction.state.log.min.isr",
+    "transaction.state.log.num.partitions",
+    "transaction.state.log.replication.factor",
+    "transaction.state.log.segment.bytes",
+    "transactional.id.expiration.ms",
 ];
 
 /// Warns about topic, broker or group configurations without an effect.

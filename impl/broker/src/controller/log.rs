@@ -5,7 +5,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::{CONTROLLER_EPOCH, MetadataAnswer, MetadataFetch, MetadataImage, MetadataLog, Millis};
+use bellwether_core::{CONTROLLER_EPOCH, MetadataAnswer, MetadataFetch, MetadataImage, MetadataLog, Millis, Permit};
 use bellwether_env::{task, time};
 use bellwether_log::{EpochCache, Log, LogConfig, LogError};
 use bellwether_sync::{Bell, Bells};
@@ -23,6 +23,8 @@ use crate::replica::METADATA_NAME;
 /// Disk space reserved for the metadata log: when logs have filled the disk, leaders can still change, and topics can
 /// be deleted.
 const RESERVE: u64 = 1 << 20;
+/// Read size while loading.
+const LOAD: usize = 1 << 20;
 
 pub(super) struct ControllerLog {
     node: NodeId,
@@ -187,8 +189,8 @@ impl MachineLog for ControllerLog {
         Some((inner.log.start_offset(), inner.log.end_offset(), inner.log.recovery_point()))
     }
 
-    fn read(&self, from: i64, end: i64, max: usize) -> Result<Option<Vec<Batch>>, String> {
-        match self.inner.lock().log.read(from, end, max, true) {
+    fn read(&self, from: i64, end: i64) -> Result<Option<Vec<Batch>>, String> {
+        match self.inner.lock().log.read(from, end, LOAD, true) {
             Ok(slice) => {
                 let bytes = Bytes::from(slice.bytes.concat());
                 batch::split_fetched(&bytes).map(Some).map_err(|e| e.to_string())
@@ -200,7 +202,7 @@ impl MachineLog for ControllerLog {
 
     /// A batch that cannot be written leaves the log as it was: the controller takes its decision back, and by the next
     /// request the disk may have room.
-    fn append(&self, _now: Millis, epoch: i32, batch: Batch) -> Result<(i64, i64), ResponseError> {
+    fn append(&self, _now: Millis, epoch: i32, batch: Batch, _: Option<&Permit>) -> Result<(i64, i64), ResponseError> {
         let inner = &mut *self.inner.lock();
         if inner.closed {
             return Err(ResponseError::KafkaStorageError);

@@ -2,19 +2,18 @@
 
 use std::sync::Arc;
 
-use bellwether_core::{
-    Caller, GroupConfig, GroupCoordinator, GroupRequest, GroupResponse, MigrationPolicy, partition_for,
-};
-use tokio::sync::mpsc::UnboundedReceiver;
+use bellwether_core::{Caller, GroupConfig, GroupCoordinator, GroupRequest, GroupResponse, MigrationPolicy, Permit};
+use bellwether_wire::ResponseError;
+use bellwether_wire::messages::OffsetCommitRequest;
+use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
 
-use super::{Host, Reply, topic};
+use super::{CoordinatorTopic, Host, Reply};
 use crate::config::Config;
 use crate::metadata::Metadata;
-use crate::replica::{OFFSETS_TOPIC, Replica};
+use crate::replica::Replica;
 
 pub(crate) struct Groups {
-    metadata: Arc<Metadata>,
-    pub(super) host: Arc<Host<GroupCoordinator>>,
+    pub(super) host: Host<GroupCoordinator>,
 }
 
 impl Groups {
@@ -22,29 +21,47 @@ impl Groups {
         let config = Arc::new(config_of(&metadata.runtime.config));
         let rules = metadata.runtime.config.rules;
         let machine = move |tp, epoch| GroupCoordinator::new(config.clone(), rules, tp, epoch);
-        let host = Arc::new(Host::new(metadata.clone(), OFFSETS_TOPIC, machine));
-        Arc::new(Groups { metadata, host })
+        Arc::new(Groups { host: Host::new(metadata, CoordinatorTopic::Offsets, machine) })
     }
 
-    /// Runs the coordinators and adds replicas to their topic, until the broker stops.
-    pub(crate) fn run(&self, leadership: UnboundedReceiver<Arc<Replica>>) {
-        self.metadata.runtime.spawn(self.host.clone().follow(leadership));
-        self.metadata.runtime.spawn(topic::grow(self.metadata.clone()));
-    }
-
-    /// Creates the offsets topic.
-    pub(crate) async fn create_topic(&self) {
-        topic::create(&self.metadata).await;
-    }
-
-    /// Number of partitions that the offsets topic has, or will have.
-    pub(crate) fn partitions(&self) -> i32 {
-        topic::partitions(&self.metadata)
+    /// The partition of a group's coordinator, if that runs here.
+    pub(crate) fn replica_for(&self, group: &str) -> Option<Arc<Replica>> {
+        self.host.shard_for(group).map(|shard| shard.log.replica.clone())
     }
 
     /// Sends a request to a group's coordinator.
     pub(crate) fn ask(&self, group: &str, caller: &Caller, request: GroupRequest) -> Reply<GroupResponse> {
-        self.host.ask(partition_for(group, self.partitions()), caller, request)
+        match self.host.shard_for(group) {
+            Some(shard) => shard.ask(caller, request),
+            None => elsewhere(request),
+        }
+    }
+
+    /// OffsetFetch with `require_stable`.
+    pub(crate) fn fetch_stable(&self, caller: &Caller, group: OffsetFetchRequestGroup) -> Reply<GroupResponse> {
+        let asked = match self.host.shard_for(&group.group_id) {
+            Some(shard) => shard.ask_with(None, group, |machine, at, token, group, fx| {
+                machine.fetch_stable(at, token, caller, group, fx)
+            }),
+            None => Err(group),
+        };
+        asked.unwrap_or_else(|group| elsewhere(GroupRequest::Fetch(group)))
+    }
+
+    /// Commits offsets in the transaction that the permit is for.
+    pub(crate) fn commit_in_transaction(
+        &self,
+        caller: &Caller,
+        permit: &Permit,
+        commit: OffsetCommitRequest,
+    ) -> Reply<GroupResponse> {
+        let asked = match self.host.shard_for(&commit.group_id) {
+            Some(shard) => shard.ask_with(Some(permit), commit, |machine, at, token, commit, fx| {
+                machine.commit_in_transaction(at, token, caller, permit.producer().id, commit, fx);
+            }),
+            None => Err(commit),
+        };
+        asked.unwrap_or_else(|commit| elsewhere(GroupRequest::Commit(commit)))
     }
 
     /// Sends a request to all coordinators on this broker.
@@ -53,8 +70,13 @@ impl Groups {
         caller: impl Fn() -> Caller,
         request: impl Fn() -> GroupRequest,
     ) -> Vec<Reply<GroupResponse>> {
-        self.host.partitions().into_iter().map(|partition| self.host.ask(partition, &caller(), request())).collect()
+        self.host.shards().iter().map(|shard| shard.ask(&caller(), request())).collect()
     }
+}
+
+/// The answer if the group's coordinator does not run on this broker.
+fn elsewhere(request: GroupRequest) -> Reply<GroupResponse> {
+    Reply::Now(request.refuse(ResponseError::NotCoordinator))
 }
 
 fn config_of(config: &Config) -> GroupConfig {

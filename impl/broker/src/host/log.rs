@@ -3,11 +3,12 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
-use bellwether_core::{MetadataImage, Millis};
+use bellwether_core::{MetadataImage, Millis, Permit};
 use bellwether_sync::Bell;
 use bellwether_trace::TopicPartition;
 use bellwether_wire::{Batch, ResponseError};
 
+use super::CoordinatorTopic;
 use crate::metadata::Metadata;
 use crate::replica::Replica;
 
@@ -23,12 +24,18 @@ pub(crate) trait MachineLog: Send + Sync + 'static {
     /// high watermark advances or the epoch ends.
     fn watch(&self, epoch: i32, bell: Option<&Arc<Bell>>) -> Option<(i64, i64, i64)>;
 
-    /// Reads whole batches in `from..end`. `None`: there is no free file descriptor at the moment.
-    fn read(&self, from: i64, end: i64, max: usize) -> Result<Option<Vec<Batch>>, String>;
+    /// Reads some whole batches from the start of `from..end`. `None`: there is no free file descriptor at the moment.
+    fn read(&self, from: i64, end: i64) -> Result<Option<Vec<Batch>>, String>;
 
     /// Appends a batch, and returns the offset after it and the high watermark. After KAFKA_STORAGE_ERROR it is unknown
-    /// whether the log has the batch.
-    fn append(&self, now: Millis, epoch: i32, batch: Batch) -> Result<(i64, i64), ResponseError>;
+    /// whether the log has the batch. A batch of a transaction needs a permit.
+    fn append(
+        &self,
+        now: Millis,
+        epoch: i32,
+        batch: Batch,
+        permit: Option<&Permit>,
+    ) -> Result<(i64, i64), ResponseError>;
 
     /// The current metadata, locked until the result is dropped.
     fn image(&self) -> impl Deref<Target = MetadataImage>;
@@ -38,6 +45,7 @@ pub(crate) trait MachineLog: Send + Sync + 'static {
 pub(super) struct Led {
     pub(super) metadata: Arc<Metadata>,
     pub(super) replica: Arc<Replica>,
+    pub(super) topic: CoordinatorTopic,
 }
 
 impl MachineLog for Led {
@@ -53,15 +61,21 @@ impl MachineLog for Led {
         self.replica.watch(epoch, bell)
     }
 
-    fn read(&self, from: i64, end: i64, max: usize) -> Result<Option<Vec<Batch>>, String> {
-        self.replica.read_own(from, end, max)
+    fn read(&self, from: i64, end: i64) -> Result<Option<Vec<Batch>>, String> {
+        self.replica.read_own(from, end, self.topic.load_bytes(&self.metadata.runtime.config))
     }
 
-    fn append(&self, now: Millis, epoch: i32, batch: Batch) -> Result<(i64, i64), ResponseError> {
+    fn append(
+        &self,
+        now: Millis,
+        epoch: i32,
+        batch: Batch,
+        permit: Option<&Permit>,
+    ) -> Result<(i64, i64), ResponseError> {
         if batch.bytes.len() > self.replica.settings().admission.max_bytes {
             return Err(ResponseError::MessageTooLarge);
         }
-        self.replica.append_own(now, epoch, batch)
+        self.replica.append_own(now, epoch, batch, permit)
     }
 
     fn image(&self) -> impl Deref<Target = MetadataImage> {

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::{HostEffect, Machine, Millis, Moment, Token};
+use bellwether_core::{HostEffect, Machine, Millis, Moment, Permit, Token};
 use bellwether_env::chance::HashMap;
 use bellwether_env::{task, time};
 use bellwether_sync::Bell;
@@ -18,13 +18,20 @@ use crate::clock::wall_ms;
 use crate::replica::token;
 use crate::runtime::Runtime;
 
-/// Read size while loading.
-const LOAD: usize = 1 << 20;
-
 /// The response to a request, immediate or delayed.
 pub(crate) enum Reply<R> {
     Now(R),
     Later(oneshot::Receiver<R>),
+}
+
+impl<R> Reply<R> {
+    /// Waits for the response. A machine that ends answers its requests; one that is dropped with its broker does not.
+    pub(crate) async fn get(self) -> Option<R> {
+        match self {
+            Reply::Now(response) => Some(response),
+            Reply::Later(receiver) => receiver.await.ok(),
+        }
+    }
 }
 
 type Waiting<M> = HashMap<Token, oneshot::Sender<<M as Machine>::Response>>;
@@ -39,6 +46,8 @@ pub(crate) struct Shard<M: Machine, L> {
     state: Mutex<State<M>>,
     /// Notified when a timer is due earlier than the task expects.
     sooner: Notify,
+    /// Notified when the task has fed the machine.
+    caught_up: Notify,
 }
 
 enum State<M: Machine> {
@@ -54,7 +63,7 @@ where
 {
     pub(crate) fn new(runtime: Arc<Runtime>, log: L, epoch: i32, machine: M) -> Shard<M, L> {
         let state = State::Active(Box::new(machine), HashMap::default());
-        Shard { runtime, log, epoch, state: Mutex::new(state), sooner: Notify::new() }
+        Shard { runtime, log, epoch, state: Mutex::new(state), sooner: Notify::new(), caught_up: Notify::new() }
     }
 
     /// Looks at the machine between its steps, when the trace has the events of everything in its log. `None` if it has
@@ -68,25 +77,46 @@ where
 
     /// Passes a request to the machine, or rejects it.
     pub(crate) fn ask(&self, caller: &M::Caller, request: M::Request) -> Reply<M::Response> {
+        let asked = self
+            .ask_with(None, request, |machine, at, token, request, fx| machine.request(at, token, caller, request, fx));
+        asked.unwrap_or_else(|request| Reply::Now(M::refuse(&request, ResponseError::NotCoordinator)))
+    }
+
+    /// Has `handle` pass a request to the machine, or returns the request if the machine has ended. With a permit, the
+    /// records of this step belong to a transaction.
+    pub(super) fn ask_with<R>(
+        &self,
+        permit: Option<&Permit>,
+        request: R,
+        handle: impl FnOnce(&mut M, &Moment<'_>, Token, R, &mut Effects<M>),
+    ) -> Result<Reply<M::Response>, R> {
         // A replaced leader that does not know it yet must not answer. It could not commit anything either.
         if !self.log.leads(self.epoch) {
-            return Reply::Now(M::refuse(&request, ResponseError::NotCoordinator));
+            return Err(request);
         }
         let state = &mut *self.state.lock();
-        match state {
-            State::Over => Reply::Now(M::refuse(&request, ResponseError::NotCoordinator)),
-            State::Active(machine, waiting) => {
-                let token = token();
-                let (sender, receiver) = oneshot::channel();
-                waiting.insert(token, sender);
-                let stepped =
-                    self.step(machine, waiting, |machine, at, fx| machine.request(at, token, caller, request, fx));
-                if stepped == Err(ResponseError::KafkaStorageError) {
-                    self.end(state);
-                }
-                Reply::Later(receiver)
-            }
+        let State::Active(machine, waiting) = state else { return Err(request) };
+        let token = token();
+        let (sender, receiver) = oneshot::channel();
+        waiting.insert(token, sender);
+        let stepped = self.step(machine, waiting, permit, |machine, at, fx| handle(machine, at, token, request, fx));
+        if stepped == Err(ResponseError::KafkaStorageError) {
+            self.end(state);
         }
+        Ok(Reply::Later(receiver))
+    }
+
+    /// Changes the machine between its steps, without effects. `None` if it has ended.
+    pub(super) fn change<T>(&self, change: impl FnOnce(&mut M) -> T) -> Option<T> {
+        match &mut *self.state.lock() {
+            State::Active(machine, _) => Some(change(machine)),
+            State::Over => None,
+        }
+    }
+
+    /// Completes when the machine has seen a high watermark or the time after this call.
+    pub(super) fn changed(&self) -> impl Future<Output = ()> {
+        self.caught_up.notified()
     }
 
     /// Ends the machine, and answers all waiting requests.
@@ -133,6 +163,7 @@ where
         // Read after registering the bell, since an earlier append may have moved it.
         while let Some((_, _, high_watermark)) = self.log.watch(self.epoch, Some(&bell)) {
             let Some(next) = self.catch_up(high_watermark) else { break };
+            self.caught_up.notify_waiters();
             let timer = async {
                 match next {
                     Some(at) => time::sleep_until(self.runtime.clock.instant(at)).await,
@@ -153,11 +184,12 @@ where
     fn catch_up(&self, high_watermark: i64) -> Option<Option<Millis>> {
         let state = &mut *self.state.lock();
         let State::Active(machine, waiting) = state else { return None };
-        let mut stepped = self.step(machine, waiting, |machine, at, fx| machine.high_watermark(at, high_watermark, fx));
+        let mut stepped =
+            self.step(machine, waiting, None, |machine, at, fx| machine.high_watermark(at, high_watermark, fx));
         // Timers that become due meanwhile wait for the next call, since requests are waiting for the lock.
         let now = self.runtime.clock.now();
         while stepped != Err(ResponseError::KafkaStorageError) && machine.next_timer().is_some_and(|due| due <= now) {
-            stepped = self.step(machine, waiting, |machine, at, fx| machine.tick(at, fx));
+            stepped = self.step(machine, waiting, None, |machine, at, fx| machine.tick(at, fx));
             // The controller's log reports its errors itself, once.
             if let Err(error) = stepped
                 && error != ResponseError::NotController
@@ -177,7 +209,7 @@ where
         let (mut at, end, _) = self.log.watch(self.epoch, None).ok_or_else(gone)?;
         let began = self.runtime.clock.now();
         while at < end {
-            let Some(batches) = self.log.read(at, end, LOAD)? else {
+            let Some(batches) = self.log.read(at, end)? else {
                 time::sleep(Duration::from_millis(20)).await;
                 continue;
             };
@@ -196,7 +228,7 @@ where
         let (_, end, high_watermark) = self.log.watch(self.epoch, None).ok_or_else(gone)?;
         let state = &mut *self.state.lock();
         let State::Active(machine, waiting) = state else { return Err(gone()) };
-        let stepped = self.step(machine, waiting, |machine, at, fx| machine.loaded(at, end, high_watermark, fx));
+        let stepped = self.step(machine, waiting, None, |machine, at, fx| machine.loaded(at, end, high_watermark, fx));
         if stepped == Err(ResponseError::KafkaStorageError) {
             self.end(state);
             return Err("its log has failed".to_string());
@@ -208,12 +240,20 @@ where
         let state = &mut *self.state.lock();
         let State::Active(machine, _) = state else { return Err("leadership lost".to_string()) };
         for batch in batches {
-            // The machine ignores the records of control batches.
-            let records = if batch.header.is_control() { Vec::new() } else { records(batch)? };
-            for record in records {
-                machine
-                    .replay(&record.key.unwrap_or_default(), record.value.as_ref())
-                    .map_err(|error| format!("offset {}: {error}", record.offset))?;
+            let producer = batch.header.producer_id;
+            if batch.header.is_control() {
+                if let Some(marker) = batch::marker(batch) {
+                    machine.replay_marker(producer, marker.commit);
+                }
+                continue;
+            }
+            for record in records(batch)? {
+                let (key, value) = (record.key.unwrap_or_default(), record.value.as_ref());
+                let replayed = match batch.header.is_transactional() {
+                    true => machine.replay_in_transaction(producer, &key, value),
+                    false => machine.replay(&key, value),
+                };
+                replayed.map_err(|error| format!("offset {}: {error}", record.offset))?;
             }
         }
         Ok(())
@@ -225,6 +265,7 @@ where
         &self,
         machine: &mut M,
         waiting: &mut Waiting<M>,
+        mut permit: Option<&Permit>,
         step: impl FnOnce(&mut M, &Moment<'_>, &mut Effects<M>),
     ) -> Result<(), ResponseError> {
         let before = machine.next_timer();
@@ -242,7 +283,7 @@ where
                 }
                 HostEffect::Trace(event) => self.runtime.record([event]),
                 HostEffect::Append { records } => {
-                    let appended = self.append(records);
+                    let appended = self.append(records, permit.take());
                     if let Err(error @ ResponseError::KafkaStorageError) = appended {
                         done = Err(error);
                         continue;
@@ -273,13 +314,20 @@ where
         look(&Moment { now, wall: wall_ms(), topics: &*self.log.image() });
     }
 
-    fn append(&self, records: Vec<(Bytes, Option<Bytes>)>) -> Result<(i64, i64), ResponseError> {
+    fn append(
+        &self,
+        records: Vec<(Bytes, Option<Bytes>)>,
+        permit: Option<&Permit>,
+    ) -> Result<(i64, i64), ResponseError> {
         let (now, wall) = (self.runtime.clock.now(), wall_ms());
         let row = |(key, value): (Bytes, Option<Bytes>)| (Some(key).filter(|key| !key.is_empty()), value, wall);
         let records: Vec<_> = records.into_iter().map(row).collect();
-        let bytes = batch::build(&records, -1, -1, -1);
+        let bytes = match permit.map(Permit::producer) {
+            Some(producer) => batch::build_transactional(&records, producer.id, producer.epoch, 0),
+            None => batch::build(&records, -1, -1, -1),
+        };
         let header = batch::parse_header(&bytes).map_err(|_| ResponseError::UnknownServerError)?;
-        self.log.append(now, self.epoch, Batch { header, bytes })
+        self.log.append(now, self.epoch, Batch { header, bytes }, permit)
     }
 }
 

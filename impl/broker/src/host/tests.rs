@@ -2,8 +2,8 @@
 
 use bellwether_core::{Caller, GroupRequest, GroupResponse};
 use bellwether_env::chance;
-use bellwether_wire::StrBytes;
 use bellwether_wire::messages::HeartbeatRequest;
+use bellwether_wire::{ResponseError, StrBytes};
 
 use super::*;
 use crate::config::Config;
@@ -37,6 +37,6 @@ async fn coordinators_start_and_stop_with_the_leadership_of_their_partition() {
     broker.delete(tp);
     assert_eq!(heartbeat(&groups).await, ResponseError::NotCoordinator.code(), "the replica is no leader");
     groups.host.update_leadership(&replica);
-    assert!(groups.host.partitions().is_empty());
+    assert!(groups.host.shards().is_empty());
     broker.parts.api.runtime.shut_down().await;
 }

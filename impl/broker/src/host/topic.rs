@@ -1,70 +1,122 @@
-//! The topic that stores groups and offsets: its creation, and its replication as brokers join.
+//! The topics of coordinators: their creation, and their replication as brokers join.
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::more_replicas;
+use bellwether_core::{MetadataImage, more_replicas, partition_for};
 use bellwether_env::time;
+use bellwether_trace::NodeId;
 use bellwether_wire::messages::alter_partition_reassignments_request::{ReassignablePartition, ReassignableTopic};
 use bellwether_wire::messages::create_topics_request::{CreatableTopic, CreatableTopicConfig};
 use bellwether_wire::messages::{AlterPartitionReassignmentsRequest, BrokerId, CreateTopicsRequest};
 use bellwether_wire::{ResponseError, ResponseKind, StrBytes};
 
+use crate::config::Config;
 use crate::metadata::Metadata;
-use crate::replica::OFFSETS_TOPIC;
-
-/// The topic's replication factor. By default, smaller clusters have fewer replicas.
-const REPLICATION_FACTOR: &str = "offsets.topic.replication.factor";
+use crate::replica::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 
 /// Pause after a rejected request for more replicas.
 const PAUSE: Duration = Duration::from_secs(1);
 
-/// Number of partitions that the offsets topic has, or will have.
-pub(super) fn partitions(metadata: &Metadata) -> i32 {
-    let there = metadata.image.read().topic_named(OFFSETS_TOPIC).map(|t| t.partitions.len());
-    match there {
-        Some(partitions) => partitions as i32,
-        None => i32::try_from(metadata.runtime.config.number("offsets.topic.num.partitions")).unwrap_or(1),
-    }
+/// A topic in which coordinators keep their state.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CoordinatorTopic {
+    Offsets,
+    Transactions,
 }
 
-/// Creates the topic with Kafka's configuration (`GroupCoordinatorService.groupMetadataTopicConfigs`). Unless
-/// offsets.topic.replication.factor is set, the replication factor is at most the number of brokers.
-pub(super) async fn create(metadata: &Metadata) {
-    let wanted = i16::try_from(metadata.runtime.config.number(REPLICATION_FACTOR)).unwrap_or(1);
-    let live = metadata.image.read().brokers().values().filter(|b| !b.fenced).count();
-    let given = metadata.runtime.config.given.contains_key(REPLICATION_FACTOR);
-    let mut topic = CreatableTopic::default();
-    topic.name = StrBytes::from_static_str(OFFSETS_TOPIC).into();
-    topic.num_partitions = partitions(metadata);
-    topic.replication_factor = if given { wanted } else { wanted.min(live.try_into().unwrap_or(i16::MAX)).max(1) };
-    for (name, value) in [
-        ("cleanup.policy", "compact".to_string()),
-        ("compression.type", "producer".to_string()),
-        ("segment.bytes", metadata.runtime.config.number("offsets.topic.segment.bytes").to_string()),
-    ] {
-        let mut config = CreatableTopicConfig::default();
-        config.name = StrBytes::from_static_str(name);
-        config.value = Some(StrBytes::from(value));
-        topic.configs.push(config);
+impl CoordinatorTopic {
+    const ALL: [CoordinatorTopic; 2] = [CoordinatorTopic::Offsets, CoordinatorTopic::Transactions];
+
+    pub(crate) fn named(name: &str) -> Option<CoordinatorTopic> {
+        Self::ALL.into_iter().find(|topic| topic.name() == name)
     }
-    let mut request = CreateTopicsRequest::default();
-    request.topics = vec![topic];
-    request.timeout_ms = 1_000;
-    for result in metadata.create_topics(&request).await.topics {
-        if result.error_code != 0 && result.error_code != ResponseError::TopicAlreadyExists.code() {
-            let why = result.error_message.as_ref().map_or("", |m| m.as_str());
-            tracing::warn!(error = result.error_code, why, "cannot create the topic {OFFSETS_TOPIC}");
+
+    pub(crate) fn name(self) -> &'static str {
+        self.either(OFFSETS_TOPIC, TRANSACTIONS_TOPIC)
+    }
+
+    fn either<T>(self, offsets: T, transactions: T) -> T {
+        if self == CoordinatorTopic::Offsets { offsets } else { transactions }
+    }
+
+    /// The partition for a group or a transactional id, even if the topic does not exist yet.
+    pub(crate) fn partition_for(self, metadata: &Metadata, key: &str) -> i32 {
+        let there = metadata.image.read().topic_named(self.name()).map(|topic| topic.partitions.len() as i32);
+        partition_for(key, there.unwrap_or_else(|| self.partitions(&metadata.runtime.config)))
+    }
+
+    /// The coordinator of a group or a transactional id.
+    pub(crate) fn leader_for(self, image: &MetadataImage, key: &str) -> Option<NodeId> {
+        let partitions = &image.topic_named(self.name())?.partitions;
+        partitions.get(&partition_for(key, partitions.len() as i32))?.leader
+    }
+
+    /// How many bytes a coordinator reads at a time while it loads.
+    pub(super) fn load_bytes(self, config: &Config) -> usize {
+        let name = self.either("offsets.load.buffer.size", "transaction.state.log.load.buffer.size");
+        usize::try_from(config.number(name)).unwrap_or(1)
+    }
+
+    fn partitions(self, config: &Config) -> i32 {
+        let name = self.either("offsets.topic.num.partitions", "transaction.state.log.num.partitions");
+        i32::try_from(config.number(name)).unwrap_or(1)
+    }
+
+    /// The replication factor, and whether it is set. If it is not, smaller clusters have fewer replicas.
+    fn replicas(self, config: &Config) -> (usize, bool) {
+        let name = self.either("offsets.topic.replication.factor", "transaction.state.log.replication.factor");
+        (usize::try_from(config.number(name)).unwrap_or(1), config.given.contains_key(name))
+    }
+
+    /// Kafka's configuration of the topic (`groupMetadataTopicConfigs`, `transactionTopicConfigs`).
+    fn configs(self, config: &Config) -> Vec<(&'static str, &str)> {
+        match self {
+            CoordinatorTopic::Offsets => vec![
+                ("cleanup.policy", "compact"),
+                ("compression.type", "producer"),
+                ("segment.bytes", config.text("offsets.topic.segment.bytes")),
+            ],
+            CoordinatorTopic::Transactions => vec![
+                ("cleanup.policy", "compact"),
+                ("compression.type", "uncompressed"),
+                ("min.insync.replicas", config.text("transaction.state.log.min.isr")),
+                ("segment.bytes", config.text("transaction.state.log.segment.bytes")),
+                ("unclean.leader.election.enable", "false"),
+            ],
+        }
+    }
+
+    /// Creates the topic.
+    pub(crate) async fn create(self, metadata: &Metadata) {
+        let config = &metadata.runtime.config;
+        let live = metadata.image.read().brokers().values().filter(|b| !b.fenced).count();
+        let (wanted, given) = self.replicas(config);
+        let mut topic = CreatableTopic::default();
+        topic.name = StrBytes::from_static_str(self.name()).into();
+        topic.num_partitions = self.partitions(config);
+        topic.replication_factor = i16::try_from(if given { wanted } else { wanted.min(live).max(1) }).unwrap_or(1);
+        for (name, value) in self.configs(config) {
+            let mut config = CreatableTopicConfig::default();
+            config.name = StrBytes::from_static_str(name);
+            config.value = Some(StrBytes::from(value.to_owned()));
+            topic.configs.push(config);
+        }
+        let mut request = CreateTopicsRequest::default();
+        request.topics = vec![topic];
+        request.timeout_ms = 1_000;
+        for result in metadata.create_topics(&request).await.topics {
+            if result.error_code != 0 && result.error_code != ResponseError::TopicAlreadyExists.code() {
+                let why = result.error_message.as_ref().map_or("", |m| m.as_str());
+                tracing::warn!(error = result.error_code, why, "cannot create the topic {}", self.name());
+            }
         }
     }
 }
 
-/// Adds replicas to the topic as brokers join, up to offsets.topic.replication.factor. If that is set, the topic has
-/// had all its replicas from the start. The leader of the first partition that lacks replicas requests all of them.
+/// Adds replicas to the topics as brokers join, up to the default replication factor. If that is set, a topic has had
+/// all its replicas from the start. The leader of the first partition that lacks replicas requests all of them.
 pub(super) async fn grow(metadata: Arc<Metadata>) {
-    if metadata.runtime.config.given.contains_key(REPLICATION_FACTOR) {
-        return;
-    }
     // From then on the image is current, and not that of an earlier run.
     if metadata.registration.running.subscribe().wait_for(|running| *running).await.is_err() {
         return;
@@ -72,7 +124,7 @@ pub(super) async fn grow(metadata: Arc<Metadata>) {
     let mut changes = metadata.image_offset.subscribe();
     loop {
         changes.mark_unchanged();
-        let refused = match replicas_to_add(&metadata) {
+        let refused = match CoordinatorTopic::ALL.into_iter().find_map(|of| replicas_to_add(&metadata, of)) {
             Some(request) => !added(metadata.forward(1, request.into()).await),
             None => false,
         };
@@ -85,10 +137,10 @@ pub(super) async fn grow(metadata: Arc<Metadata>) {
 }
 
 /// The reassignment that this broker must request, if any.
-fn replicas_to_add(metadata: &Metadata) -> Option<AlterPartitionReassignmentsRequest> {
-    let wanted = usize::try_from(metadata.runtime.config.number(REPLICATION_FACTOR)).unwrap_or(1);
+fn replicas_to_add(metadata: &Metadata, of: CoordinatorTopic) -> Option<AlterPartitionReassignmentsRequest> {
+    let (wanted, false) = of.replicas(&metadata.runtime.config) else { return None };
     let image = metadata.image.read();
-    let topic = image.topic_named(OFFSETS_TOPIC)?;
+    let topic = image.topic_named(of.name())?;
     let grown = more_replicas(&image, topic, wanted);
     let leader = grown.keys().find_map(|index| topic.partitions.get(index)?.leader);
     if leader != Some(metadata.runtime.node()) {
@@ -99,7 +151,7 @@ fn replicas_to_add(metadata: &Metadata) -> Option<AlterPartitionReassignmentsReq
         ReassignablePartition::default().with_partition_index(index).with_replicas(Some(replicas))
     };
     let mut asked = ReassignableTopic::default();
-    asked.name = StrBytes::from_static_str(OFFSETS_TOPIC).into();
+    asked.name = StrBytes::from_static_str(of.name()).into();
     asked.partitions = grown.into_iter().map(partition).collect();
     Some(AlterPartitionReassignmentsRequest::default().with_topics(vec![asked]))
 }

@@ -33,9 +33,9 @@ impl Replica {
         if inner.closed.is_some() || inner.uncleanable || !inner.compaction.compact {
             return None;
         }
-        // Only committed and flushed records: otherwise a power failure could lose the record that replaced an older
-        // one.
-        let stable = inner.partition.high_watermark().min(inner.log.recovery_point());
+        // Only stable and flushed records: otherwise an abort or a power failure could take away the record that
+        // replaced an older one.
+        let stable = inner.partition.last_stable_offset().min(inner.log.recovery_point());
         let start = inner.partition.log_start();
         let firsts = |from| inner.log.first_timestamps(from);
         match inner.compaction.dirty(&inner.log.segments(), start, inner.cleaned, stable, now, firsts) {

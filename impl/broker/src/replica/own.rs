@@ -1,8 +1,8 @@
-//! Local reads and writes of a partition that this node leads, for the group coordinator.
+//! Local reads and writes of a partition that this node leads, for its coordinator.
 
 use std::sync::Arc;
 
-use bellwether_core::Millis;
+use bellwether_core::{Millis, Permit};
 use bellwether_log::LogError;
 use bellwether_sync::Bell;
 use bellwether_wire::{Batch, ResponseError, batch};
@@ -36,6 +36,7 @@ impl Replica {
         now: Millis,
         epoch: i32,
         batch: Batch,
+        permit: Option<&Permit>,
     ) -> Result<(i64, i64), ResponseError> {
         let inner = &mut *self.lock();
         if let Some(error) = inner.closed {
@@ -44,7 +45,7 @@ impl Replica {
         if inner.partition.leader_epoch() != epoch {
             return Err(ResponseError::NotLeaderOrFollower);
         }
-        let produced = inner.partition.on_produce(now, token(), -1, &batch.header, &mut inner.fx);
+        let produced = inner.partition.on_produce_with(now, token(), -1, &batch.header, permit, &mut inner.fx);
         match (self.carry_out(inner, std::slice::from_ref(&batch)), produced) {
             (_, Err(error)) => Err(error),
             (Err(Offline), Ok(_)) => Err(ResponseError::KafkaStorageError),

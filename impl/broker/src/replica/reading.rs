@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use bellwether_core::{ConsumerAnswer, ConsumerFetch, FetchIn, Millis, Responded};
+use bellwether_core::{ConsumerAnswer, ConsumerFetch, FetchIn, Millis, ReadCommitted, Responded};
 use bellwether_sync::Bell;
 use bellwether_trace::{ErrorCode, FetchAnswer, NodeId};
-use bellwether_wire::ResponseError;
+use bellwether_wire::{AbortedTransaction, FetchPartition, ResponseError};
 use bytes::Bytes;
 
 use super::{CONSUMER, Inner, Offline, Replica, Throttle};
@@ -15,10 +15,28 @@ pub(crate) struct Consumed {
     pub(crate) error: Option<ResponseError>,
     /// Where the log diverges from what the consumer has read.
     pub(crate) diverging: Option<(i32, i64)>,
-    pub(crate) high_watermark: i64,
-    pub(crate) log_start: i64,
+    pub(crate) bounds: Bounds,
+    pub(crate) aborted: Vec<AbortedTransaction>,
     pub(crate) records: Vec<Bytes>,
     pub(crate) bytes: usize,
+}
+
+/// The offsets of a log that a fetch response reports.
+#[derive(Clone, Copy)]
+pub(crate) struct Bounds {
+    log_start: i64,
+    last_stable: i64,
+    high_watermark: i64,
+}
+
+impl Bounds {
+    const UNKNOWN: Bounds = Bounds { log_start: -1, last_stable: -1, high_watermark: -1 };
+
+    pub(crate) fn report(self, place: &mut FetchPartition) {
+        place.log_start_offset = self.log_start;
+        place.last_stable_offset = self.last_stable;
+        place.high_watermark = self.high_watermark;
+    }
 }
 
 /// The result of processing a follower's fetch.
@@ -38,6 +56,7 @@ impl Replica {
     pub(crate) fn consumable(
         &self,
         fetch: &ConsumerFetch,
+        committed: Option<&ReadCommitted>,
         max: Option<usize>,
         whole: bool,
         measure: bool,
@@ -45,12 +64,12 @@ impl Replica {
     ) -> Option<usize> {
         let inner = &mut *self.lock();
         let offset = fetch.offset;
-        let bound = inner.partition.read_bound();
-        if offset > bound || inner.check_consumer(fetch) != Ok(ConsumerAnswer::Records) {
+        let bound = inner.read_bound(committed);
+        if offset > inner.partition.read_bound() || inner.check_consumer(fetch) != Ok(ConsumerAnswer::Records) {
             return None;
         }
         inner.consumers.add(CONSUMER, bell);
-        if offset == bound {
+        if offset >= bound {
             return Some(0);
         }
         let max = max.filter(|_| !inner.log.is_segment_between(offset, bound))?;
@@ -63,20 +82,26 @@ impl Replica {
         }
     }
 
-    /// Reads for a consumer, below the high watermark and up to the exact number of bytes requested. `max` is `None`
-    /// for a negative limit, and then nothing is read.
-    pub(crate) fn consume(self: &Arc<Self>, fetch: &ConsumerFetch, max: Option<usize>, at_least_one: bool) -> Consumed {
+    /// Reads for a consumer, below the high watermark or the last stable offset, and up to the exact number of bytes
+    /// requested. `max` is `None` for a negative limit, and then nothing is read.
+    pub(crate) fn consume(
+        self: &Arc<Self>,
+        fetch: &ConsumerFetch,
+        committed: Option<&ReadCommitted>,
+        max: Option<usize>,
+        at_least_one: bool,
+    ) -> Consumed {
         let inner = &mut *self.lock();
         let offset = fetch.offset;
         let mut consumed = Consumed {
             error: None,
             diverging: None,
-            high_watermark: inner.partition.high_watermark(),
-            log_start: inner.partition.log_start(),
+            bounds: inner.bounds(),
+            aborted: Vec::new(),
             records: Vec::new(),
             bytes: 0,
         };
-        let bound = inner.partition.read_bound();
+        let bound = inner.read_bound(committed);
         let answer = match inner.check_consumer(fetch) {
             Ok(ConsumerAnswer::Records) if offset < bound => max.map(Some).ok_or(ResponseError::UnknownServerError),
             Ok(ConsumerAnswer::Records) => Ok(None),
@@ -89,26 +114,52 @@ impl Replica {
         match answer {
             Err(error) => {
                 consumed.error = Some(error);
-                (consumed.high_watermark, consumed.log_start) = (-1, -1);
+                consumed.bounds = Bounds::UNKNOWN;
             }
             Ok(None) => {}
-            Ok(Some(max)) => match inner.log.read_bytes(offset, bound, max, at_least_one) {
-                Ok(slice) => {
-                    if slice.end > offset {
-                        // Cannot be refused: bound and leadership were checked under this lock.
-                        let read = inner.partition.read(fetch, slice.end, &mut inner.fx);
-                        let _ = self.carry_out(inner, &[]);
-                        if let Err(error) = read {
-                            consumed.error = Some(error);
-                            return consumed;
-                        }
+            Ok(Some(max)) => {
+                let slice = inner
+                    .log
+                    .read_bytes(offset, bound, max, at_least_one)
+                    .map_err(|error| self.read_failed(inner, &error));
+                match slice.and_then(|slice| Ok((self.serve(inner, fetch, committed, slice.end)?, slice))) {
+                    Ok((aborted, slice)) => {
+                        (consumed.records, consumed.bytes, consumed.aborted) = (slice.bytes, slice.len, aborted)
                     }
-                    (consumed.records, consumed.bytes) = (slice.bytes, slice.len);
+                    Err(error) => consumed.error = Some(error),
                 }
-                Err(error) => consumed.error = Some(self.read_failed(inner, &error)),
-            },
+            }
         }
         consumed
+    }
+
+    /// The step that gives a consumer the records up to `end`. Returns the aborted transactions among them.
+    fn serve(
+        self: &Arc<Self>,
+        inner: &mut Inner,
+        fetch: &ConsumerFetch,
+        committed: Option<&ReadCommitted>,
+        end: i64,
+    ) -> Result<Vec<AbortedTransaction>, ResponseError> {
+        let served = match committed {
+            _ if end <= fetch.offset => Ok(Vec::new()),
+            Some(look) => {
+                let aborted = inner.log.aborted(fetch.offset, end).map_err(|error| self.read_failed(inner, &error))?;
+                let compacted = inner.compaction.compact || inner.cleaned.is_some();
+                inner.partition.read_committed(fetch, look, end, &aborted, compacted, &mut inner.fx)
+            }
+            None => inner.partition.read(fetch, end, &mut inner.fx).map(|_| Vec::new()),
+        };
+        let _ = self.carry_out(inner, &[]);
+        Ok(served?
+            .iter()
+            .map(|txn| AbortedTransaction { producer_id: txn.producer, first_offset: txn.first_offset })
+            .collect())
+    }
+
+    /// A fetch with `read_committed` arrives.
+    pub(crate) fn look(&self) -> ReadCommitted {
+        self.lock().partition.look()
     }
 
     pub(crate) fn forget_consumer(&self, bell: &Arc<Bell>) {
@@ -128,10 +179,8 @@ impl Replica {
         inner.partition.preferred_read_replica(fetch.offset, in_rack)
     }
 
-    /// The high watermark and the start of the log.
-    pub(crate) fn bounds(&self) -> (i64, i64) {
-        let inner = self.lock();
-        (inner.partition.high_watermark(), inner.partition.log_start())
+    pub(crate) fn bounds(&self) -> Bounds {
+        self.lock().bounds()
     }
 
     /// Processes a follower's fetch. `Err`: the partition is offline. If there is nothing to send, registers the bell.
@@ -168,7 +217,7 @@ impl Replica {
         waits
     }
 
-    /// Answers a processed follower fetch: records, their size, the high watermark and the log start. `Err(None)`: a
+    /// Answers a processed follower fetch: records, their size, and the bounds of the log. `Err(None)`: a
     /// newer fetch has arrived, so this response will be ignored.
     pub(crate) fn respond(
         self: &Arc<Self>,
@@ -177,7 +226,7 @@ impl Replica {
         throttle: &Throttle,
         max: usize,
         at_least_one: bool,
-    ) -> Result<(Vec<Bytes>, usize, i64, i64), Option<ErrorCode>> {
+    ) -> Result<(Vec<Bytes>, usize, Bounds), Option<ErrorCode>> {
         let inner = &mut *self.lock();
         let (mut end, mut records, mut bytes) = (fetch.fetch_offset, Vec::new(), 0);
         if inner.closed.is_some() {
@@ -198,10 +247,9 @@ impl Replica {
             throttle.record(now, bytes);
         }
         let outcome = inner.partition.respond(fetch, end, &mut inner.fx);
-        let log_start = inner.partition.log_start();
         let _ = self.carry_out(inner, &[]);
         match outcome {
-            Responded::Records { high_watermark } => Ok((records, bytes, high_watermark, log_start)),
+            Responded::Records { high_watermark } => Ok((records, bytes, Bounds { high_watermark, ..inner.bounds() })),
             Responded::Error(error) => Err(Some(error)),
             Responded::Superseded => Err(None),
         }
@@ -224,6 +272,20 @@ impl Replica {
 }
 
 impl Inner {
+    fn bounds(&self) -> Bounds {
+        let partition = &self.partition;
+        Bounds {
+            log_start: partition.log_start(),
+            last_stable: partition.last_stable_offset(),
+            high_watermark: partition.high_watermark(),
+        }
+    }
+
+    /// The end of what a consumer may see.
+    fn read_bound(&self, committed: Option<&ReadCommitted>) -> i64 {
+        committed.map_or_else(|| self.partition.read_bound(), |look| self.partition.stable_bound(look))
+    }
+
     /// Whether this follower lacks records, or has records that were deleted.
     fn has_news_for(&self, now: Millis, fetch: &FetchIn, throttle: &Throttle) -> bool {
         let grown = self.partition.log_end() > fetch.fetch_offset;

@@ -226,9 +226,7 @@ impl Fetcher {
         if self.partitions.lock().is_empty() {
             return None;
         }
-        let image = metadata.image.read();
-        let endpoint = image.broker(self.leader)?.listeners.get(&*metadata.registration.inter_broker)?;
-        Some(HostPort { host: endpoint.host.clone(), port: endpoint.port })
+        metadata.address_of(self.leader)
     }
 
     /// Connects, and makes the leader discard everything sent over an earlier connection: an abandoned fetch must not

@@ -226,14 +226,12 @@ fn respond(
         let Some(Followed { replica, fetch, max_bytes }) = one else { continue };
         replica.forget_follower(bell);
         match replica.respond(now, fetch, throttle, (*max_bytes).min(left), none_yet) {
-            Ok((records, bytes, high_watermark, log_start)) => {
+            Ok((records, bytes, bounds)) => {
                 left = left.saturating_sub(bytes);
                 read += bytes;
                 none_yet &= bytes == 0;
                 place.records = records;
-                place.high_watermark = high_watermark;
-                place.last_stable_offset = high_watermark;
-                place.log_start_offset = log_start;
+                bounds.report(place);
             }
             Err(error) => {
                 fail(place, ResponseError::UnknownTopicOrPartition);

@@ -1,14 +1,13 @@
-//! FindCoordinator: the leader of a group's partition of `__consumer_offsets`.
+//! FindCoordinator: the leader of the partition that stores a group or a transactional id.
 
-use bellwether_core::{Endpoint, partition_for};
+use bellwether_core::Endpoint;
 use bellwether_wire::messages::find_coordinator_response::Coordinator;
 use bellwether_wire::messages::{BrokerId, FindCoordinatorRequest, FindCoordinatorResponse};
 use bellwether_wire::{ResponseError, StrBytes};
 
-use crate::api::Api;
-use crate::api::transactions::NOT_SUPPORTED;
+use super::Api;
+use crate::host::CoordinatorTopic;
 use crate::net::RequestContext;
-use crate::replica::OFFSETS_TOPIC;
 
 /// Key types of FindCoordinator: a group, a transactional producer, or a partition of a share group.
 const GROUP: i8 = 0;
@@ -18,8 +17,9 @@ const SHARE: i8 = 2;
 const KNOWS_SHARE_GROUPS: i16 = 6;
 /// From this version on, a request may have several keys (KIP-699).
 const BATCHED: i16 = 4;
-/// FindCoordinator. The first request for a group creates the topic.
-pub(in crate::api) async fn find_coordinator(
+
+/// FindCoordinator. The first request creates the coordinators' topic.
+pub(super) async fn find_coordinator(
     api: &Api,
     context: &RequestContext,
     request: &FindCoordinatorRequest,
@@ -28,8 +28,11 @@ pub(in crate::api) async fn find_coordinator(
     let mut response = FindCoordinatorResponse::default();
     let one = [request.key.clone()];
     let keys = if version < BATCHED { &one[..] } else { &request.coordinator_keys };
-    if request.key_type == GROUP && !keys.is_empty() && api.metadata.topic_id(OFFSETS_TOPIC).is_none() {
-        api.groups.create_topic().await;
+    if let Some(topic) = topic_for(request.key_type)
+        && !keys.is_empty()
+        && api.metadata.topic_id(topic.name()).is_none()
+    {
+        topic.create(&api.metadata).await;
     }
     for key in keys {
         let mut coordinator = Coordinator::default();
@@ -64,10 +67,17 @@ pub(in crate::api) async fn find_coordinator(
 
 /// The message for an error. Kafka has one only for invalid requests.
 fn message(error: ResponseError, key_type: i8) -> Option<StrBytes> {
-    match error {
-        NOT_SUPPORTED => Some(StrBytes::from_static_str("Transactions are not supported.")),
-        error if !(GROUP..=SHARE).contains(&key_type) => Some(StrBytes::from(format!("{error:?}"))),
-        _ => Coordinator::default().error_message,
+    match key_type {
+        GROUP..=SHARE => Coordinator::default().error_message,
+        _ => Some(StrBytes::from(format!("{error:?}"))),
+    }
+}
+
+fn topic_for(key_type: i8) -> Option<CoordinatorTopic> {
+    match key_type {
+        GROUP => Some(CoordinatorTopic::Offsets),
+        TRANSACTION => Some(CoordinatorTopic::Transactions),
+        _ => None,
     }
 }
 
@@ -77,19 +87,12 @@ fn coordinator_of(
     key_type: i8,
     key: &str,
 ) -> Result<(i32, Endpoint), ResponseError> {
-    match key_type {
-        GROUP => {}
-        TRANSACTION => return Err(NOT_SUPPORTED),
-        SHARE if context.version >= KNOWS_SHARE_GROUPS && is_share_partition(key) => {
-            return Err(ResponseError::CoordinatorNotAvailable);
-        }
-        _ => return Err(ResponseError::InvalidRequest),
-    }
-    let partition = partition_for(key, api.groups.partitions());
+    let Some(topic) = topic_for(key_type) else {
+        let valid = key_type == SHARE && context.version >= KNOWS_SHARE_GROUPS && is_share_partition(key);
+        return Err(if valid { ResponseError::CoordinatorNotAvailable } else { ResponseError::InvalidRequest });
+    };
     let image = api.metadata.image.read();
-    let topic = image.topic_named(OFFSETS_TOPIC).ok_or(ResponseError::CoordinatorNotAvailable)?;
-    let leader = topic.partitions.get(&partition).and_then(|p| p.leader);
-    let leader = leader.ok_or(ResponseError::CoordinatorNotAvailable)?;
+    let leader = topic.leader_for(&image, key).ok_or(ResponseError::CoordinatorNotAvailable)?;
     let endpoint = image.endpoint(leader, context.listener()).ok_or(ResponseError::CoordinatorNotAvailable)?;
     Ok((leader, endpoint.clone()))
 }

@@ -1,0 +1,79 @@
+//! The permits for the batches of a transactional produce request (`ReplicaManager.handleProduceAppend`).
+
+use std::collections::BTreeMap;
+
+use bellwether_core::Permit;
+use bellwether_trace::Producer;
+use bellwether_wire::ResponseError;
+use bellwether_wire::batch::{self, NotAdmitted};
+use bellwether_wire::messages::TransactionalId;
+use bellwether_wire::messages::produce_request::TopicProduceData;
+
+use crate::api::Api;
+use crate::host::Dialect;
+use crate::replica::{NOWHERE, Refused, plain};
+
+/// For each batch of a transaction, by its place in the request: its permit, or why it has none.
+pub(super) type Permits = BTreeMap<usize, Result<Permit, Refused>>;
+
+/// Asks the partitions, and the coordinator if necessary. The errors are for the whole request: those of
+/// [`batch::check_transactional_request`], and INVALID_PRODUCER_ID_MAPPING for batches of different producers.
+pub(super) async fn permits(
+    api: &Api,
+    version: i16,
+    id: &TransactionalId,
+    topics: &[TopicProduceData],
+) -> Result<Permits, ResponseError> {
+    let partitions =
+        || topics.iter().flat_map(|topic| topic.partition_data.iter().map(move |partition| (topic, partition)));
+    batch::check_transactional_request(version, partitions().filter_map(|(_, partition)| partition.records.as_ref()))?;
+    let (mut permits, mut slots, mut batches, mut producer) = (Permits::new(), Vec::new(), Vec::new(), None);
+    for (slot, (topic, partition)) in partitions().enumerate() {
+        let header =
+            batch::only(partition.records.clone(), version).ok().and_then(|only| batch::parse_header(&only).ok());
+        let Some(header) = header.filter(|header| header.is_transactional() && header.is_idempotent()) else {
+            continue;
+        };
+        match api.metadata.replica_of(version >= 13, &topic.name, topic.topic_id, partition.index) {
+            Ok(replica) => {
+                let this = Producer { id: header.producer_id, epoch: header.producer_epoch };
+                if *producer.get_or_insert(this) != this {
+                    return Err(ResponseError::InvalidProducerIdMapping);
+                }
+                slots.push(slot);
+                batches.push((replica, Some(header.base_sequence)));
+            }
+            Err(error) => drop(permits.insert(slot, Err(error.into()))),
+        }
+    }
+    let dialect = match version {
+        ..=10 => Dialect::Older,
+        11 => Dialect::Abortable,
+        12.. => Dialect::Kip890,
+    };
+    if let Some(producer) = producer {
+        let given = api.transactions.permits(id, producer, dialect, &batches).await;
+        permits.extend(
+            slots.into_iter().zip(given.into_iter().map(|permit| permit.map_err(|error| refused(dialect, error)))),
+        );
+    }
+    Ok(permits)
+}
+
+/// Producers do not expect a coordinator's errors here. NOT_ENOUGH_REPLICAS makes all of them try again.
+fn refused(dialect: Dialect, error: ResponseError) -> Refused {
+    use ResponseError::*;
+    let (error, message) = match error {
+        ConcurrentTransactions if dialect == Dialect::Kip890 => return error.into(),
+        ConcurrentTransactions
+        | NetworkException
+        | CoordinatorLoadInProgress
+        | CoordinatorNotAvailable
+        | NotCoordinator => {
+            (NotEnoughReplicas, format!("the transaction coordinator could not confirm the partition: {error:?}"))
+        }
+        InvalidTxnState => (error, "the partition is not in the producer's transaction".to_owned()),
+        _ => return error.into(),
+    };
+    Refused { why: NotAdmitted { message, ..plain(error) }, placed: NOWHERE }
+}
