@@ -1,4 +1,4 @@
-//! Requests of common tools to a cluster without an authorizer, SASL, quotas or transactions, in every version.
+//! Requests of common tools to a cluster without an authorizer, SASL or quotas, in every version.
 #![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
 
 mod common;

@@ -2,8 +2,8 @@
 //!
 //! Kafka's coordinator compiles a pattern with RE2/J and selects the topics whose whole name matches. This parser
 //! accepts and rejects the same patterns as RE2/J 1.8, and builds an automaton that matches the same topic names. Other
-//! text does not matter: topic names have only ASCII letters, digits, '.', '_' and '-'. So a character class is a set
-//! of ASCII characters, and flags about line breaks have no effect.
+//! text may match differently: topic names have only ASCII letters, digits, '.', '_' and '-'. So a character class is a
+//! set of ASCII characters, and flags about line breaks have no effect.
 //!
 //! The parser keeps its own stack, and limits the nesting depth of a pattern and the size of its automaton. Matching
 //! takes time linear in the length of the name.

@@ -8,6 +8,7 @@ use bellwether_wire::coordinator::{TransactionTopic, TransactionValue};
 use super::by_topic;
 
 /// The last epoch that a producer gets. The one above it is left for the markers that fence that producer.
+/// deviation[broker.txn-last-epoch]
 pub(super) const LAST_EPOCH: i16 = i16::MAX - 1;
 /// The level of transaction.version that stands for KIP-890's protocol.
 pub(super) const KIP_890: i16 = 2;
