@@ -68,3 +68,14 @@ fn the_page_about_historical_bugs_is_true() {
     let other = wrong_about_bugs("| KAFKA-17754 | text | `txn.end-retry` | 1 | 0.000 |", &runs);
     assert!(other[0].contains("the source of") && other[1].contains("nothing breaks"), "{:?}", &other[..2]);
 }
+
+#[test]
+fn the_page_lists_the_bugs_that_tests_of_the_log_find() {
+    let tests = |path| -> BTreeSet<String> {
+        let text = read(path);
+        text.split(['`', ' ', '(']).filter(|word| word.ends_with("_is_found_again")).map(str::to_owned).collect()
+    };
+    let listed = tests("specs/found-again.md");
+    assert!(!listed.is_empty());
+    assert_eq!(listed, tests("impl/log/src/compact/tests/histories.rs"));
+}

@@ -5,7 +5,7 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 use bellwether_log::{Log, LogConfig};
-use bellwether_wire::batch;
+use bellwether_wire::batch::{self, Marker};
 use bytes::Bytes;
 use tempfile::TempDir;
 
@@ -57,9 +57,23 @@ pub fn log(data: &[u8]) {
     let one = batch::split(&bytes, true).expect("a batch").remove(0);
     if log.append(&one, end, i32::MAX).is_ok() {
         log.close().expect("it can be closed");
-        let (log, recovery) = Log::open(&dir, LogConfig::default()).expect("it opens after a clean shutdown");
+        let (mut log, recovery) = Log::open(&dir, LogConfig::default()).expect("it opens after a clean shutdown");
         assert!(recovery.clean && log.end_offset() == end + 1);
+        abort_transaction(&mut log);
     }
+}
+
+/// A transaction that is aborted now must be listed, whatever the index held before.
+fn abort_transaction(log: &mut Log) {
+    let data = batch::build_transactional(&[(None, None, 5)], 7, 0, 0);
+    let marker = batch::build_marker(7, 0, Marker { commit: false, coordinator_epoch: 0 }, 5);
+    for bytes in [data, marker] {
+        let one = batch::split(&bytes, true).expect("a batch").remove(0);
+        log.append(&one, log.end_offset(), i32::MAX).expect("it can be written to");
+    }
+    let last = log.end_offset() - 1;
+    let listed = log.aborted(last, i64::MAX).expect("the index can be read");
+    assert!(listed.iter().map(|aborted| (aborted.producer_id, aborted.last_offset)).eq([(7, last)]));
 }
 
 /// Splits the data into files: a byte for the name (and whether batches are repaired), two for the size.
@@ -96,8 +110,12 @@ fn content(log: &Log, clean: bool) -> Vec<u8> {
         let bytes = Bytes::from(all.clone());
         let batches = batch::split_fetched(&bytes).expect("every batch is whole and has its CRC");
         assert_eq!(batches.iter().map(|b| b.bytes.len()).sum::<usize>(), all.len());
+        for aborted in log.aborted(log.start_offset(), end).expect("the index can be read") {
+            let last = batches.iter().find(|b| b.header.last_offset() == aborted.last_offset);
+            assert!(last.and_then(batch::marker).is_some_and(|marker| !marker.commit), "{aborted:?} has no marker");
+        }
     }
     let _ = log.headers(log.start_offset()).count();
-    let _ = (log.offset_for_timestamp(0), log.max_timestamp());
+    let _ = (log.offset_for_timestamp(0), log.max_timestamp(), log.aborted(end / 2, end));
     all
 }

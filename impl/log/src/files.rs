@@ -216,12 +216,7 @@ impl Files {
             return Err(LogError::Failed);
         }
         let gone = self.segments.iter().skip(1).take_while(|next| next.base_offset <= to).count();
-        if let Some(kept) = self.segments.get(gone).filter(|_| gone > 0)
-            && self.producers.first_open_offset().is_some_and(|open| open < kept.base_offset)
-        {
-            // Only this snapshot will know where the transaction began.
-            snapshot::flush(&self.dir, kept.base_offset).map_err(LogError::io(&self.dir))?;
-        }
+        self.save_open_transactions(gone)?;
         // The oldest segment first: a crash in between only leaves a log that begins earlier.
         for _ in 0..gone {
             let Some(first) = self.segments.first() else { break };

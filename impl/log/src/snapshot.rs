@@ -66,14 +66,6 @@ pub(crate) fn invalidate(dir: &Path, within: impl RangeBounds<i64>) -> io::Resul
     if offsets.is_empty() { Ok(()) } else { with_spare_fd(|| File::open(dir)?.sync_all()) }
 }
 
-/// Flushes the snapshot for `offset`, if there is one.
-pub(crate) fn flush(dir: &Path, offset: i64) -> io::Result<()> {
-    match with_spare_fd(|| File::open(path(dir, offset))?.sync_all()) {
-        Err(e) if e.kind() == io::ErrorKind::NotFound => Ok(()),
-        flushed => flushed,
-    }
-}
-
 /// Deletes snapshots without a segment, except the last one, which a clean shutdown left (`removeStraySnapshots`).
 pub(crate) fn delete_strays(dir: &Path, bases: &[i64]) -> io::Result<()> {
     let newest = segment::list(dir, SUFFIX)?.last().copied();

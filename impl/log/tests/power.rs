@@ -186,3 +186,25 @@ fn what_was_flushed_survives_a_power_cut_and_no_batch_is_torn() {
     }
     assert!(losses > SEEDS as usize, "only {losses} power cuts lost data");
 }
+
+#[test]
+fn a_power_cut_after_a_truncation_leaves_no_hole() {
+    let write = || {
+        let one = batch::split(&batch::build(&[(None, None, 1)], -1, -1, -1), true).expect("a batch").remove(0);
+        let (mut log, _) = Log::open(Path::new(DIR), small())?;
+        log.append(&one, 0, 0)?;
+        log.flush()?;
+        log.append(&one, 1, 0)?;
+        log.roll()?;
+        (2..4).try_for_each(|offset| log.append(&one, offset, 0))?;
+        log.truncate(3)
+    };
+    let count = || Log::open(Path::new(DIR), small()).map(|(log, _)| log.headers(0).count());
+    for seed in 0..SEEDS {
+        World::run(seed, Latency { at_once: 1000, most_ms: 0 }, |world| async move {
+            world.start(HOST, async move { write() }).await.expect("no panic").expect("writes");
+            world.cut_power(HOST);
+            assert_eq!(world.start(HOST, async move { count() }).await.expect("no panic").expect("opens"), 3);
+        });
+    }
+}

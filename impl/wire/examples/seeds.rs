@@ -79,5 +79,16 @@ fn main() -> io::Result<()> {
     file(&mut log, 8, &[0, 1, 0, 0, 0, 0, 0, 0, 0, 0]);
     write(dir, "log", "with-indexes", &log)?;
     file(&mut log, 12, format!("0\n2 {} 6\n", 2 * one.len()).as_bytes());
-    write(dir, "log", "clean", &log)
+    write(dir, "log", "clean", &log)?;
+    let mut marker = batch::build_marker(7, 0, batch::Marker { commit: false, coordinator_epoch: 0 }, 5).to_vec();
+    marker[7] = 1;
+    let segment = [&batch::build_transactional(&[(None, None, 5)], 7, 0, 0)[..], &marker].concat();
+    let mut log = Vec::new();
+    file(&mut log, 16, &segment);
+    file(&mut log, 15, &[&[0, 0], [7, 0, 1, 2].map(i64::to_be_bytes).as_flattened()].concat());
+    write(dir, "log", "aborted", &log)?;
+    file(&mut log, 3, &[]);
+    file(&mut log, 6, &[]);
+    file(&mut log, 12, format!("0\n1 {} 2\n", segment.len()).as_bytes());
+    write(dir, "log", "aborted-clean", &log)
 }

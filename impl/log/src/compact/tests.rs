@@ -1,5 +1,9 @@
 //! Compares cleaned logs with a list of all records ever written, and ends the process at every step.
 
+mod histories;
+mod markers;
+mod reader;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
@@ -76,7 +80,7 @@ fn content(log: &Log) -> Vec<(BatchHeader, Vec<Was>)> {
         let (whole, after) = rest.split_at(batch::parse_header(rest).expect("a header").size());
         let header = check(whole).expect("a good batch");
         let whole = Batch { header, bytes: Bytes::copy_from_slice(whole) };
-        let was = |r: batch::Keyed<'_>| Was {
+        let was = |r: Keyed<'_>| Was {
             offset: r.offset,
             key: r.key.expect("a key")[0],
             tombstone: r.is_tombstone,

@@ -32,6 +32,18 @@ impl Files {
         Ok(())
     }
 
+    /// Prepares the deletion of the first `gone` segments. If an open transaction began in them, only the snapshot after
+    /// them will know. It is written again, because it was never flushed and a power failure may have destroyed it.
+    pub(super) fn save_open_transactions(&self, gone: usize) -> Result<(), LogError> {
+        let Some((deleted @ [_, ..], [kept, ..])) = self.segments.split_at_checked(gone) else { return Ok(()) };
+        if self.producers.first_open_offset().is_none_or(|open| open >= kept.base_offset) {
+            return Ok(());
+        }
+        let states = producers_after(&self.dir, deleted, kept.base_offset)?;
+        let written = snapshot::write(&self.dir, kept.base_offset, &states, true);
+        written.and_then(|()| self.sync_dir()).map_err(LogError::io(&self.dir))
+    }
+
     /// Where to start reading to get about [`snapshot::WINDOW_BYTES`] before `offset`, if the log has that much.
     fn window_start(&self, offset: i64) -> Result<i64, LogError> {
         let mut wanted = snapshot::WINDOW_BYTES;
