@@ -21,6 +21,6 @@
   Metadata 12: {topics: [{name: __consumer_offsets}]}
 - step: It has the configurations that the coordinator asks for
   DescribeConfigs 4: {resources: [{resourceType: 2, resourceName: __consumer_offsets, configurationKeys: [cleanup.policy, compression.type, segment.bytes]}]}
-- step: A transactional id without transactions
+- step: A transactional id, with fewer brokers than the default replication factor
   FindCoordinator 1,4: {key: t, keyType: 1, coordinatorKeys: [t]}
-  deviation: broker.no-transactions
+  deviation: broker.offsets-topic-replicas

@@ -95,6 +95,7 @@
   until: {transactionStates.0.transactionState: CompleteAbort}
 - step: An abort above the last stable offset
   Fetch 4,12,18: {isolationLevel: 1, topics: [{topic: t, topicId: $t, partitions: [{partition: 0, fetchOffset: 0, partitionMaxBytes: 10000}]}]}
+  deviation: broker.exact-aborted-list
 - step: Offset 8 commits b
   EndTxn 5: {transactionalId: b, producerId: $b, producerEpoch: 0, committed: true}
 - step: The commit completes
@@ -116,8 +117,10 @@
   Fetch 4,12,18: {isolationLevel: 1, topics: [{topic: t, topicId: $t, partitions: [{partition: 0, fetchOffset: 9, partitionMaxBytes: 10000}]}]}
 - step: A read of one batch before all aborts
   Fetch 12: {isolationLevel: 1, topics: [{topic: t, partitions: [{partition: 0, fetchOffset: 0, partitionMaxBytes: 1}]}]}
+  deviation: broker.exact-aborted-list
 - step: A read of one aborted batch
   Fetch 12: {isolationLevel: 1, topics: [{topic: t, partitions: [{partition: 0, fetchOffset: 1, partitionMaxBytes: 1}]}]}
+  deviation: broker.exact-aborted-list
 - step: A marker is found by its time
   ListOffsets all: {replicaId: -1, isolationLevel: 1, topics: [{name: t, partitions: [{partitionIndex: 0, timestamp: 4000}]}]}
 - step: The producers have no open transaction

@@ -52,6 +52,6 @@
       {name: segment.bytes, value: "104857600", configSource: 1, configType: 3, documentation: null},
     ],
   }]}
-- step: A transactional id without transactions
+- step: "A transactional id, with fewer brokers than the default replication factor"
   1: {errorCode: COORDINATOR_NOT_AVAILABLE, errorMessage: <text>, nodeId: -1, port: <port>}
   4: {coordinators: [{key: t, nodeId: -1, port: <port>, errorCode: COORDINATOR_NOT_AVAILABLE}]}
