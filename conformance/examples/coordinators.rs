@@ -1,10 +1,11 @@
-//! Writes the group coordinator traces of the corpus: `cargo run -p bellwether-conformance --features mutants --example
-//! coordinators [DIR]`.
+//! Writes the traces of groups and transactions in the corpus: `cargo run -p bellwether-conformance --features mutants
+//! --example coordinators [DIR]`.
 
 use std::path::PathBuf;
 
 use bellwether_conformance::coordinate::World;
 use bellwether_conformance::coordinate::scenes::{SCENES, config, life};
+use bellwether_conformance::coordinate::transactions::{self, Cluster};
 use bellwether_core::Rules;
 
 fn main() -> std::io::Result<()> {
@@ -17,6 +18,12 @@ fn main() -> std::io::Result<()> {
         scene(&mut world);
         let path = dir.join("bad").join(format!("{rule}.ndjson"));
         std::fs::write(path, world.file(rule.id(), vec![*rule]))?;
+    }
+    let good = Cluster::after(Rules::all(), transactions::life).file("transactions", vec![]);
+    std::fs::write(dir.join("good/transactions.ndjson"), good)?;
+    for (rule, scene) in transactions::SCENES {
+        let bad = Cluster::after(Rules::without(*rule), scene).file(rule.id(), vec![*rule]);
+        std::fs::write(dir.join("bad").join(format!("{rule}.ndjson")), bad)?;
     }
     Ok(())
 }

@@ -5,6 +5,7 @@
 //! decides whether the trace is valid.
 
 pub mod scenes;
+pub mod transactions;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -101,6 +102,38 @@ pub struct World {
 
 /// The controller's node id.
 const CONTROLLER: NodeId = 100;
+/// The epochs of the two brokers: the offsets of their registrations.
+const BROKER_EPOCHS: [i64; 2] = [0, 2];
+
+fn record(lines: &mut Vec<Line>, n: NodeId, event: Event) {
+    let s = lines.len() as u64;
+    lines.push(Line { n, s, l: 1_000 + s, event });
+}
+
+/// A trace in which two brokers start and are unfenced, and the last offset of its metadata log.
+fn two_brokers() -> (Vec<Line>, i64) {
+    let mut lines = Vec::new();
+    for node in [1, 2, CONTROLLER] {
+        record(&mut lines, node, Event::Start { logs: vec![], clean: false });
+    }
+    for (broker, at) in (1..).zip(BROKER_EPOCHS) {
+        let register = Event::Register { broker, broker_epoch: at, clean: false, metadata_offset: at, changes: vec![] };
+        record(&mut lines, CONTROLLER, register);
+        record(&mut lines, CONTROLLER, Event::Unfence { broker, metadata_offset: at + 1, changes: vec![] });
+    }
+    (lines, BROKER_EPOCHS[1] + 1)
+}
+
+fn file(mut lines: Vec<Line>, run: &str, rules_off: Vec<bellwether_trace::Rule>) -> Vec<u8> {
+    let events = lines.len() as u64;
+    record(&mut lines, CONTROLLER, Event::End { events });
+    let mut out = Vec::new();
+    write_header(&mut out, &Header { format: FORMAT, run: run.into(), nodes: vec![1, 2, CONTROLLER], rules_off });
+    for line in &lines {
+        write_line(&mut out, line.n, line.s, line.l, &line.event);
+    }
+    out
+}
 
 impl World {
     /// Two brokers; the first one leads and has loaded its empty partition.
@@ -109,8 +142,9 @@ impl World {
         let topics = [("t", 1, 4), ("u", 2, 2)].map(|(name, id, n)| (name.to_owned(), (Uuid::from_u128(id), n)));
         let replicas = vec![1, 2];
         let state = PartitionState { leader: Some(1), isr: replicas.clone(), replicas, ..PartitionState::default() };
+        let (lines, metadata) = two_brokers();
         let mut world = World {
-            lines: Vec::new(),
+            lines,
             topics: Catalogue(BTreeMap::from(topics)),
             now: 1_000,
             held: false,
@@ -122,23 +156,10 @@ impl World {
             logs: Default::default(),
             leader: 0,
             state,
-            metadata: -1,
+            metadata,
             answers: BTreeMap::new(),
             token: 0,
         };
-        for node in [1, 2, CONTROLLER] {
-            world.record(node, Event::Start { logs: vec![], clean: false });
-        }
-        for broker in [1, 2] {
-            let (broker_epoch, metadata_offset) = (world.next(1), world.metadata);
-            let changes = vec![];
-            world.record(
-                CONTROLLER,
-                Event::Register { broker, broker_epoch, clean: false, metadata_offset, changes: changes.clone() },
-            );
-            let metadata_offset = world.next(1);
-            world.record(CONTROLLER, Event::Unfence { broker, metadata_offset, changes });
-        }
         let (metadata_offset, state) = (world.next(2), world.state.clone());
         let topic = "__consumer_offsets".into();
         let created =
@@ -155,8 +176,7 @@ impl World {
     }
 
     fn record(&mut self, n: NodeId, event: Event) {
-        let s = self.lines.len() as u64;
-        self.lines.push(Line { n, s, l: 1_000 + s, event });
+        record(&mut self.lines, n, event);
     }
 
     fn node(at: usize) -> NodeId {
@@ -223,7 +243,7 @@ impl World {
         let (l, f) = (self.leader, 1 - self.leader);
         let (leader, follower, leader_epoch) = (World::node(l), World::node(f), self.state.leader_epoch);
         let (fetch_offset, last_fetched_epoch) = (self.logs[f].end(), self.logs[f].last_epoch());
-        let broker_epoch = [0, 2][f];
+        let broker_epoch = BROKER_EPOCHS[f];
         self.record(
             follower,
             Event::Fetch { tp: OFFSETS, leader, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch },
@@ -333,14 +353,7 @@ impl World {
     }
 
     /// The trace as a single file.
-    pub fn file(mut self, run: &str, rules_off: Vec<bellwether_trace::Rule>) -> Vec<u8> {
-        let events = self.lines.len() as u64;
-        self.record(CONTROLLER, Event::End { events });
-        let mut out = Vec::new();
-        write_header(&mut out, &Header { format: FORMAT, run: run.into(), nodes: vec![1, 2, CONTROLLER], rules_off });
-        for line in &self.lines {
-            write_line(&mut out, line.n, line.s, line.l, &line.event);
-        }
-        out
+    pub fn file(self, run: &str, rules_off: Vec<bellwether_trace::Rule>) -> Vec<u8> {
+        file(self.lines, run, rules_off)
     }
 }

@@ -50,6 +50,11 @@ pub fn mutants(lines: &[Line], at: usize, nodes: &[NodeId]) -> Vec<Mutant> {
     for key in fields.keys().filter(|key| *key != "e" && *key != "topic") {
         vary(&Value::Object(fields.clone()), &mut vec![Step::Key(key.clone())], nodes, &mut found);
     }
+    for (_, flag) in FLAGS.iter().filter(|(event, flag)| *event == name && !fields.contains_key(*flag)) {
+        let mut set = fields.clone();
+        set.insert((*flag).into(), json!(true));
+        found.push(((*flag).into(), "other", Value::Object(set)));
+    }
     for (path, what, value) in found {
         // A value that is not a valid event tests the reader, not the oracle.
         let Ok(event) = serde_json::from_value::<Event>(value) else { continue };
@@ -160,7 +165,10 @@ fn vary(whole: &Value, path: &mut Vec<Step>, nodes: &[NodeId], out: &mut Vec<(St
                 ERRORS.iter().for_each(|e| push("other", json!({"error": e})));
                 push("other", json!({"diverging": {"epoch": 0, "end": 0}}));
             }
-            "member" => push("other", json!("nobody")),
+            "phase" => PHASES.iter().for_each(|phase| push("other", json!(phase))),
+            "refuses" => TXN_ERRORS.iter().for_each(|error| push("other", json!(error))),
+            "outcome" => TXN_ERRORS.iter().for_each(|error| push("other", json!({"refuses": error}))),
+            "member" | "id" => push("other", json!("nobody")),
             "status" => ["stable", "unrevoked", "unreleased"].iter().for_each(|s| push("other", json!(s))),
             "joining" => ["waits", "stored", "back"].iter().for_each(|j| push("other", json!(j))),
             _ => {
@@ -182,6 +190,9 @@ fn vary(whole: &Value, path: &mut Vec<Step>, nodes: &[NodeId], out: &mut Vec<(St
             }
         }
         Value::Object(fields) => {
+            if key == "outcome" {
+                push("other", json!("repeats"));
+            }
             if key == "answer" {
                 push("other", json!("ok"));
                 let error = fields.get("error").cloned().unwrap_or(Value::Null);
@@ -206,6 +217,28 @@ fn keys_of(fields: &Map<String, Value>) -> Vec<String> {
 
 /// Maximum number of other nodes to try in place of one.
 const OTHERS: usize = 2;
+
+/// Flags of events that are not serialised while they are false.
+const FLAGS: &[(&str, &str)] = &[
+    ("txn-end", "older"),
+    ("txn-ask", "older"),
+    ("txn-append", "unverified"),
+    ("txn-marker", "raised"),
+    ("txn-marker", "forced"),
+    ("txn-read", "compacted"),
+];
+
+/// The phases of a transaction.
+const PHASES: &[&str] = &["empty", "ongoing", "prepare-commit", "prepare-abort", "complete-commit", "complete-abort"];
+
+/// Error names used to replace a refusal in a transaction.
+const TXN_ERRORS: &[&str] = &[
+    "INVALID_PRODUCER_ID_MAPPING",
+    "PRODUCER_FENCED",
+    "INVALID_PRODUCER_EPOCH",
+    "INVALID_TXN_STATE",
+    "TRANSACTION_COORDINATOR_FENCED",
+];
 
 /// Error names used to replace an outcome.
 const ERRORS: &[&str] = &[

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use bellwether_conformance::oracle::{UNTOLD, judge, untold};
+use bellwether_conformance::oracle::{Oracle, UNTOLD, judge, untold};
 use bellwether_conformance::reader::runs_of;
 use bellwether_model::check::{Planned, planned};
 use bellwether_model::rules::Fate;
-use bellwether_trace::Rule;
+use bellwether_trace::{Line, Rule};
 
 fn corpus() -> Vec<(String, Vec<u8>)> {
     let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("traces/bad");
@@ -37,8 +37,7 @@ fn every_rule_with_a_caught_mutant_has_a_bad_trace_or_is_listed_as_untold() {
         assert!(!why.is_empty() && !have.contains(rule.id()), "{rule}: a bad trace exists");
         assert!(planned(*rule).is_some_and(|m| caught(&m)), "{rule}: no trace is expected for it");
     }
-    // Traces do not have transactions yet.
-    for rule in Rule::ALL.iter().filter(|rule| rule.model() != bellwether_model::transactions::NAME) {
+    for rule in Rule::ALL {
         if planned(*rule).is_some_and(|m| caught(&m)) && untold(*rule).is_none() {
             assert!(have.contains(rule.id()), "no bad trace for {rule}");
         }
@@ -104,7 +103,8 @@ fn without_clients(mut line: serde_json::Value) -> serde_json::Value {
 #[test]
 fn extreme_numbers_are_rejected_without_a_panic() {
     let mut judged = 0;
-    for (id, text) in corpus() {
+    // Those of transactions repeat each other, and the next test covers their events.
+    for (id, text) in corpus().into_iter().filter(|(id, _)| !id.starts_with("txn.")) {
         let lines: Vec<&str> = std::str::from_utf8(&text).unwrap().lines().collect();
         // A run that is accepted so far, followed by a line with an extreme number.
         for (at, line) in lines.iter().enumerate().skip(1) {
@@ -124,4 +124,24 @@ fn extreme_numbers_are_rejected_without_a_panic() {
         }
     }
     println!("{judged} judged");
+}
+
+#[test]
+fn extreme_numbers_in_transactions_cause_no_panic() {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("traces/good/transactions.ndjson");
+    let run = runs_of(&[(path.clone(), fs::read(path).unwrap())]).remove(0).unwrap();
+    let (lines, mut oracle, mut rejected) = (&run.files[0].lines, Oracle::default(), 0);
+    for (at, line) in lines.iter().enumerate() {
+        let mut changed = Vec::new();
+        if line.event.name().starts_with("txn-") {
+            with_extremes(&serde_json::to_value(&line.event).unwrap(), &mut changed);
+        }
+        for event in changed.into_iter().filter_map(|value| serde_json::from_value(value).ok()) {
+            let (mut oracle, extreme) = (oracle.clone(), Line { event, ..line.clone() });
+            let mut rest = [&extreme].into_iter().chain(&lines[at + 1..]).take(40);
+            rejected += usize::from(rest.any(|line| oracle.step(0, line).is_err()));
+        }
+        oracle.step(0, line).unwrap();
+    }
+    assert!(rejected > 0);
 }

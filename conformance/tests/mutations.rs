@@ -34,6 +34,13 @@ impl Good {
         Good { name, header: file.header, lines: file.lines, snapshots }
     }
 
+    /// The lines to mutate. In a trace of transactions only their own events: other traces cover the rest.
+    fn places(&self) -> Vec<usize> {
+        let all = 0..self.lines.len();
+        let own: Vec<usize> = all.clone().filter(|at| self.lines[*at].event.name().starts_with("txn-")).collect();
+        if own.is_empty() { all.collect() } else { own }
+    }
+
     fn text(&self, lines: &[Line]) -> Vec<u8> {
         let mut out = Vec::new();
         write_header(&mut out, &self.header);
@@ -131,7 +138,7 @@ fn exactly_the_declared_kinds_of_mutations_are_missed() {
     let mut compared = 0;
     for good in goods() {
         let nodes: &[NodeId] = &good.header.nodes;
-        for at in 0..good.lines.len() {
+        for at in good.places() {
             for (i, mutant) in mutants(&good.lines, at, nodes).into_iter().enumerate() {
                 let rejected = good.judged(&mutant);
                 if let Some(line) = rejected {
@@ -182,7 +189,7 @@ fn swapped_lines_are_rejected_or_lead_to_the_same_state() {
     let (mut rejected, mut commute, mut later) = (0, 0, 0);
     let mut elsewhere = Vec::new();
     for good in goods() {
-        for at in 0..good.lines.len() {
+        for at in good.places() {
             let Some(mutant) = swap(&good.lines, at) else { continue };
             let lines = apply(&good.lines, &mutant);
             let involved = [&good.lines[at].event, &good.lines[at + 1].event];

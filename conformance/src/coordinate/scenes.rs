@@ -297,7 +297,7 @@ pub fn corners(w: &mut World) {
     w.offset(3);
 }
 
-fn text(value: &str) -> StrBytes {
+pub(super) fn text(value: &str) -> StrBytes {
     StrBytes::from(value.to_string())
 }
 
@@ -307,7 +307,13 @@ fn rows(partitions: &[i32]) -> Vec<TopicPartitions> {
     if partitions.is_empty() { Vec::new() } else { vec![row] }
 }
 
-fn commit_request(group: &str, member: &str, epoch: i32, partition: i32, offset: i64) -> OffsetCommitRequest {
+pub(super) fn commit_request(
+    group: &str,
+    member: &str,
+    epoch: i32,
+    partition: i32,
+    offset: i64,
+) -> OffsetCommitRequest {
     let mut row = OffsetCommitRequestPartition::default();
     (row.partition_index, row.committed_offset, row.committed_leader_epoch) = (partition, offset, -1);
     let mut topics = OffsetCommitRequestTopic::default();

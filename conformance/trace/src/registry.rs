@@ -270,68 +270,68 @@ registry! {
         /// A static member that rejoins before the leader has sent the assignment triggers another rebalance.
         GroupStaticJoinRebalances = "group.static-join-rebalances", Judge::Model, "KAFKA-9801, KIP-345";
         /// InitProducerId waits until a decided transaction is complete.
-        TxnInitWaits = "txn.init-waits", Judge::ModelAlone, "KIP-98, TransactionCoordinator.scala";
+        TxnInitWaits = "txn.init-waits", Judge::Model, "KIP-98, TransactionCoordinator.scala";
         /// InitProducerId aborts a transaction that is still open before it gives out an epoch.
-        TxnInitAborts = "txn.init-aborts", Judge::ModelAlone, "KIP-98, TransactionCoordinator.scala";
+        TxnInitAborts = "txn.init-aborts", Judge::Model, "KIP-98, TransactionCoordinator.scala";
         /// Each producer that is initialised gets a new epoch.
-        TxnInitEpoch = "txn.init-epoch", Judge::ModelAlone, "KIP-98, TransactionMetadata.scala";
+        TxnInitEpoch = "txn.init-epoch", Judge::Model, "KIP-98, TransactionMetadata.scala";
         /// A transaction that is aborted for a new producer gets markers with a new epoch.
-        TxnFenceEpoch = "txn.fence-epoch", Judge::ModelAlone, "KAFKA-5231, TransactionMetadata.scala";
+        TxnFenceEpoch = "txn.fence-epoch", Judge::Model, "KAFKA-5231, TransactionMetadata.scala";
         /// A transaction that is aborted because it took too long gets markers with a new epoch.
-        TxnTimeoutEpoch = "txn.timeout-epoch", Judge::ModelAlone, "KAFKA-6119, TransactionCoordinator.scala";
+        TxnTimeoutEpoch = "txn.timeout-epoch", Judge::Model, "KAFKA-6119, TransactionCoordinator.scala";
         /// A partition is added to a transaction only in the current epoch.
-        TxnAddEpoch = "txn.add-epoch", Judge::ModelAlone, "KIP-98, TransactionCoordinator.scala";
+        TxnAddEpoch = "txn.add-epoch", Judge::Model, "KIP-98, TransactionCoordinator.scala";
         /// No partition is added while the markers of a decided transaction are being written.
-        TxnAddWaits = "txn.add-waits", Judge::ModelAlone, "KIP-98, TransactionCoordinator.scala";
+        TxnAddWaits = "txn.add-waits", Judge::Model, "KIP-98, TransactionCoordinator.scala";
         /// A producer ends a transaction only with exactly the current epoch, or the previous one if it repeats its
         /// request.
-        TxnEndEpoch = "txn.end-epoch", Judge::ModelAlone, "KAFKA-9600, TransactionCoordinator.scala";
+        TxnEndEpoch = "txn.end-epoch", Judge::Model, "KAFKA-9600, TransactionCoordinator.scala";
         /// Each transaction has its own epoch: its end raises it.
-        TxnNewEpoch = "txn.new-epoch", Judge::ModelAlone, "KIP-890, KAFKA-17754";
+        TxnNewEpoch = "txn.new-epoch", Judge::Model, "KIP-890, KAFKA-17754";
         /// A repeated EndTxn with the previous epoch and the same outcome gets the answer of the first one.
-        TxnEndRetry = "txn.end-retry", Judge::ModelAlone, "KIP-890, TransactionCoordinator.scala";
+        TxnEndRetry = "txn.end-retry", Judge::Model, "KIP-890, TransactionCoordinator.scala";
         /// An outcome that is decided never changes.
-        TxnOneOutcome = "txn.one-outcome", Judge::ModelAlone, "KIP-98, TransactionCoordinator.scala";
+        TxnOneOutcome = "txn.one-outcome", Judge::Model, "KIP-98, TransactionCoordinator.scala";
         /// The coordinator answers and writes markers only after its decision is replicated.
-        TxnDecisionCommitted = "txn.decision-committed", Judge::ModelAlone, "KIP-98, TransactionStateManager.scala";
+        TxnDecisionCommitted = "txn.decision-committed", Judge::Model, "KIP-98, TransactionStateManager.scala";
         /// A transaction is complete only when all its partitions have their marker.
-        TxnCompleteMarked = "txn.complete-marked", Judge::ModelAlone, "KIP-98, TransactionMarkerChannelManager.scala";
+        TxnCompleteMarked = "txn.complete-marked", Judge::Model, "KIP-98, TransactionMarkerChannelManager.scala";
         /// The completion of a transaction is written once, and never applies to the next one.
-        TxnCompleteOnce = "txn.complete-once", Judge::ModelAlone, "KAFKA-10080";
+        TxnCompleteOnce = "txn.complete-once", Judge::Model, "KAFKA-10080";
         /// A new coordinator writes the markers of a decided transaction again.
-        TxnResumeMarkers = "txn.resume-markers", Judge::ModelAlone, "KIP-98, TransactionStateManager.scala";
+        TxnResumeMarkers = "txn.resume-markers", Judge::Model, "KIP-98, TransactionStateManager.scala";
         /// A new coordinator answers only after it has loaded its log.
-        TxnLoadFirst = "txn.load-first", Judge::ModelAlone, "KIP-98, TransactionStateManager.scala";
+        TxnLoadFirst = "txn.load-first", Judge::Model, "KIP-98, TransactionStateManager.scala";
         /// Before the first record of a transaction in a partition, the leader asks the coordinator.
-        TxnVerifyFirst = "txn.verify-first", Judge::ModelAlone, "KIP-890, KAFKA-14402";
+        TxnVerifyFirst = "txn.verify-first", Judge::Model, "KIP-890, KAFKA-14402";
         /// A marker that comes after the coordinator's answer makes the answer invalid.
-        TxnVerifyGuard = "txn.verify-guard", Judge::ModelAlone, "KIP-890, KAFKA-14884";
+        TxnVerifyGuard = "txn.verify-guard", Judge::Model, "KIP-890, KAFKA-14884";
         /// An answer of the coordinator is valid only for the request for which the leader asked.
-        TxnVerifyOnce = "txn.verify-once", Judge::ModelAlone, "KIP-890, KAFKA-14884";
+        TxnVerifyOnce = "txn.verify-once", Judge::Model, "KIP-890, KAFKA-14884";
         /// A transaction that is open in a partition counts only for records of its own epoch.
-        TxnOpenSameEpoch = "txn.open-same-epoch", Judge::ModelAlone, "KAFKA-18575, UnifiedLog.java";
+        TxnOpenSameEpoch = "txn.open-same-epoch", Judge::Model, "KAFKA-18575, UnifiedLog.java";
         /// A partition refuses records of an epoch below the one it knows.
-        TxnRecordEpoch = "txn.record-epoch", Judge::ModelAlone, "KIP-98, ProducerAppendInfo.java";
+        TxnRecordEpoch = "txn.record-epoch", Judge::Model, "KIP-98, ProducerAppendInfo.java";
         /// A partition refuses markers of an epoch below the one it knows.
-        TxnMarkerEpoch = "txn.marker-epoch", Judge::ModelAlone, "KIP-98, ProducerAppendInfo.java";
+        TxnMarkerEpoch = "txn.marker-epoch", Judge::Model, "KIP-98, ProducerAppendInfo.java";
         /// A marker ends only a transaction of an epoch below its own.
-        TxnMarkerNewer = "txn.marker-newer", Judge::ModelAlone, "KAFKA-19446";
+        TxnMarkerNewer = "txn.marker-newer", Judge::Model, "KAFKA-19446";
         /// A marker that is written again is accepted if no transaction is open.
-        TxnMarkerAgain = "txn.marker-again", Judge::ModelAlone, "KAFKA-19999";
+        TxnMarkerAgain = "txn.marker-again", Judge::Model, "KAFKA-19999";
         /// A partition refuses markers of a coordinator older than the last one.
-        TxnMarkerCoordinator = "txn.marker-coordinator", Judge::ModelAlone, "KIP-98, ProducerAppendInfo.java";
+        TxnMarkerCoordinator = "txn.marker-coordinator", Judge::Model, "KIP-98, ProducerAppendInfo.java";
         /// The epoch of a marker becomes the partition's epoch.
-        TxnMarkerRaises = "txn.marker-raises", Judge::ModelAlone, "KIP-98, ProducerAppendInfo.java";
+        TxnMarkerRaises = "txn.marker-raises", Judge::Model, "KIP-98, ProducerAppendInfo.java";
         /// A partition forgets a producer only after it was silent for longer than any message takes.
-        TxnExpireSilent = "txn.expire-silent", Judge::ModelAlone, "KAFKA-9144";
+        TxnExpireSilent = "txn.expire-silent", Judge::Model, "KAFKA-9144";
         /// Offsets committed in a transaction take effect with its COMMIT marker.
-        TxnOffsetsCommitted = "txn.offsets-committed", Judge::ModelAlone, "KIP-98, OffsetMetadataManager.java";
+        TxnOffsetsCommitted = "txn.offsets-committed", Judge::Model, "KIP-98, OffsetMetadataManager.java";
         /// With read_committed, consumers get nothing above the last stable offset.
-        TxnReadStable = "txn.read-stable", Judge::ModelAlone, "KIP-98, UnifiedLog.java";
+        TxnReadStable = "txn.read-stable", Judge::Model, "KIP-98, UnifiedLog.java";
         /// A fetch determines the last stable offset once.
-        TxnReadOneBound = "txn.read-one-bound", Judge::ModelAlone, "KAFKA-9807";
+        TxnReadOneBound = "txn.read-one-bound", Judge::Model, "KAFKA-9807";
         /// The list of aborted transactions belongs to the same moment as the records.
-        TxnReadAbortedList = "txn.read-aborted-list", Judge::ModelAlone, "KAFKA-5376";
+        TxnReadAbortedList = "txn.read-aborted-list", Judge::Model, "KAFKA-5376";
     }
     judge: Judge
 }

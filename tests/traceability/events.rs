@@ -1,0 +1,211 @@
+//! Every event is emitted, judged and documented, and the list of undetected mutations names only events.
+
+use std::fs;
+
+use bellwether_trace::Event;
+
+use super::{fail_with, names, root, source};
+
+/// Every variant with its name in traces. The match in [`listed`] does not compile if it lacks a variant.
+pub const EVENTS: &[(&str, &str)] = &[
+    ("Start", "start"),
+    ("End", "end"),
+    ("Create", "create"),
+    ("Register", "register"),
+    ("Fence", "fence"),
+    ("Unfence", "unfence"),
+    ("Elect", "elect"),
+    ("AlterPartition", "alter-partition"),
+    ("Apply", "apply"),
+    ("Produce", "produce"),
+    ("Reject", "reject"),
+    ("Duplicate", "duplicate"),
+    ("Ack", "ack"),
+    ("HighWatermark", "high-watermark"),
+    ("Read", "read"),
+    ("Fetch", "fetch"),
+    ("Receive", "receive"),
+    ("Respond", "respond"),
+    ("Fetched", "fetched"),
+    ("ProposeIsr", "propose-isr"),
+    ("LearnIsr", "learn-isr"),
+    ("ShutDown", "shut-down"),
+    ("Reassign", "reassign"),
+    ("Configure", "configure"),
+    ("DeleteTopic", "delete-topic"),
+    ("LogStart", "log-start"),
+    ("GroupLoad", "group-load"),
+    ("GroupUnload", "group-unload"),
+    ("GroupRefused", "group-refused"),
+    ("GroupNew", "group-new"),
+    ("GroupHeartbeat", "group-heartbeat"),
+    ("GroupJoin", "group-join"),
+    ("GroupRebalance", "group-rebalance"),
+    ("GroupGeneration", "group-generation"),
+    ("GroupSync", "group-sync"),
+    ("GroupStable", "group-stable"),
+    ("GroupRemove", "group-remove"),
+    ("GroupReply", "group-reply"),
+    ("GroupDelete", "group-delete"),
+    ("OffsetCommit", "offset-commit"),
+    ("OffsetFetch", "offset-fetch"),
+    ("OffsetDelete", "offset-delete"),
+    ("GroupUpgrade", "group-upgrade"),
+    ("GroupDowngrade", "group-downgrade"),
+    ("OutOfOrder", "out-of-order"),
+    ("ForgetProducers", "forget-producers"),
+    ("TxnLoad", "txn-load"),
+    ("TxnUnload", "txn-unload"),
+    ("TxnRefused", "txn-refused"),
+    ("TxnInit", "txn-init"),
+    ("TxnAdd", "txn-add"),
+    ("TxnVerify", "txn-verify"),
+    ("TxnEnd", "txn-end"),
+    ("TxnTimeout", "txn-timeout"),
+    ("TxnComplete", "txn-complete"),
+    ("TxnExpire", "txn-expire"),
+    ("TxnStored", "txn-stored"),
+    ("TxnAsk", "txn-ask"),
+    ("TxnAppend", "txn-append"),
+    ("TxnMarker", "txn-marker"),
+    ("TxnForget", "txn-forget"),
+    ("TxnRead", "txn-read"),
+    ("TxnOffsetCommit", "txn-offset-commit"),
+];
+
+/// The index of an event in [`EVENTS`].
+fn listed(event: &Event) -> usize {
+    match event {
+        Event::Start { .. } => 0,
+        Event::End { .. } => 1,
+        Event::Create { .. } => 2,
+        Event::Register { .. } => 3,
+        Event::Fence { .. } => 4,
+        Event::Unfence { .. } => 5,
+        Event::Elect { .. } => 6,
+        Event::AlterPartition { .. } => 7,
+        Event::Apply { .. } => 8,
+        Event::Produce { .. } => 9,
+        Event::Reject { .. } => 10,
+        Event::Duplicate { .. } => 11,
+        Event::Ack { .. } => 12,
+        Event::HighWatermark { .. } => 13,
+        Event::Read { .. } => 14,
+        Event::Fetch { .. } => 15,
+        Event::Receive { .. } => 16,
+        Event::Respond { .. } => 17,
+        Event::Fetched { .. } => 18,
+        Event::ProposeIsr { .. } => 19,
+        Event::LearnIsr { .. } => 20,
+        Event::ShutDown { .. } => 21,
+        Event::Reassign { .. } => 22,
+        Event::Configure { .. } => 23,
+        Event::DeleteTopic { .. } => 24,
+        Event::LogStart { .. } => 25,
+        Event::GroupLoad(_) => 26,
+        Event::GroupUnload { .. } => 27,
+        Event::GroupRefused { .. } => 28,
+        Event::GroupNew(_) => 29,
+        Event::GroupHeartbeat(_) => 30,
+        Event::GroupJoin(_) => 31,
+        Event::GroupRebalance(_) => 32,
+        Event::GroupGeneration(_) => 33,
+        Event::GroupSync(_) => 34,
+        Event::GroupStable(_) => 35,
+        Event::GroupRemove(_) => 36,
+        Event::GroupReply(_) => 37,
+        Event::GroupDelete(_) => 38,
+        Event::OffsetCommit(_) => 39,
+        Event::OffsetFetch(_) => 40,
+        Event::OffsetDelete(_) => 41,
+        Event::GroupUpgrade(_) => 42,
+        Event::GroupDowngrade(_) => 43,
+        Event::OutOfOrder { .. } => 44,
+        Event::ForgetProducers { .. } => 45,
+        Event::TxnLoad(_) => 46,
+        Event::TxnUnload { .. } => 47,
+        Event::TxnRefused { .. } => 48,
+        Event::TxnInit(_) => 49,
+        Event::TxnAdd(_) => 50,
+        Event::TxnVerify(_) => 51,
+        Event::TxnEnd(_) => 52,
+        Event::TxnTimeout(_) => 53,
+        Event::TxnComplete(_) => 54,
+        Event::TxnExpire(_) => 55,
+        Event::TxnStored(_) => 56,
+        Event::TxnAsk(_) => 57,
+        Event::TxnAppend(_) => 58,
+        Event::TxnMarker(_) => 59,
+        Event::TxnForget(_) => 60,
+        Event::TxnRead(_) => 61,
+        Event::TxnOffsetCommit(_) => 62,
+    }
+}
+
+/// Events that the oracle does not handle, the broker does not emit, or the specs do not mention.
+fn orphaned_events(oracle: &str, broker: &str, traces_page: &str) -> Vec<String> {
+    let mut orphaned = Vec::new();
+    for (variant, wire) in EVENTS {
+        let name = format!("Event::{variant}");
+        if !names(oracle, &name) {
+            orphaned.push(format!("{wire}: the oracle does not handle {name}"));
+        }
+        if !names(broker, &name) {
+            orphaned.push(format!("{wire}: the broker does not emit {name}"));
+        }
+        if !traces_page.contains(&format!("`{wire}`")) {
+            orphaned.push(format!("{wire}: specs/traces.md does not mention it"));
+        }
+    }
+    orphaned
+}
+
+#[test]
+fn every_event_is_emitted_handled_and_documented() {
+    let page = fs::read_to_string(root().join("specs/traces.md")).unwrap();
+    fail_with(orphaned_events(&source(&["conformance/src"]), &source(&["impl/core/src", "impl/broker/src"]), &page));
+    assert_eq!(EVENTS[listed(&Event::End { events: 0 })], ("End", Event::End { events: 0 }.name()));
+}
+
+#[test]
+fn events_that_are_not_emitted_are_reported() {
+    let code: String = EVENTS.iter().map(|(variant, _)| format!("Event::{variant}{{")).collect();
+    let page: String = EVENTS.iter().map(|(_, wire)| format!("`{wire}`")).collect();
+    assert!(orphaned_events(&code, &code, &page).is_empty());
+    // Fetch must not be found in Fetched.
+    let without = code.replace("Event::Fetch{", "");
+    assert_eq!(orphaned_events(&without, &without, &page.replace("`ack`", "")).len(), 3);
+}
+
+// What the oracle cannot detect.
+
+/// Entries in the list of misses in specs/deviations.md that are malformed, or name no event.
+fn malformed_misses(page: &str) -> Vec<String> {
+    let list = page.split("<!-- misses: begin -->").nth(1).and_then(|rest| rest.split("<!-- misses: end -->").next());
+    let Some(list) = list else { return vec!["specs/deviations.md has no list of misses".into()] };
+    let well_formed = |line: &str| {
+        let (label, reason) = line.strip_prefix("- `miss[")?.split_once("]`: ")?;
+        let (place, mutation) = label.split_once(':')?;
+        let (event, field) = place.split_once('.')?;
+        let known = EVENTS.iter().any(|(_, wire)| *wire == event);
+        (known && !field.is_empty() && !mutation.is_empty() && reason.len() > 10).then_some(())
+    };
+    // A reason may continue on the next line, indented.
+    let items = list.lines().filter(|line| !line.is_empty() && !line.starts_with("  "));
+    items.filter(|line| well_formed(line).is_none()).map(|line| format!("not a miss: {line}")).collect()
+}
+
+#[test]
+fn the_list_of_misses_is_well_formed() {
+    fail_with(malformed_misses(&fs::read_to_string(root().join("specs/deviations.md")).unwrap()));
+}
+
+#[test]
+fn malformed_misses_are_reported() {
+    let page = |item: &str| format!("<!-- misses: begin -->\n{item}\n<!-- misses: end -->\n");
+    assert!(malformed_misses(&page("- `miss[read.*:drop]`: a client's question is not known")).is_empty());
+    for bad in ["- `miss[raed.*:drop]`: a client's question is not known", "- `miss[read.*:drop]`: no", "read.*:drop"] {
+        assert_eq!(malformed_misses(&page(bad)).len(), 1, "{bad}");
+    }
+    assert_eq!(malformed_misses("# Deviations").len(), 1);
+}
