@@ -6,8 +6,8 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
-use bellwether_model::guarantees::{self, Limits, Question, Reading, Setting, Table};
-use bellwether_model::{groups, replication};
+use bellwether_model::guarantees::{self, Limits, Question, Reading, Report, Setting};
+use bellwether_model::{groups, replication, transactions};
 use clap::builder::PossibleValuesParser;
 
 use crate::check::{Format, bytes, progress_bar};
@@ -15,8 +15,9 @@ use crate::check::{Format, bytes, progress_bar};
 /// Derive which promises hold in which configuration.
 ///
 /// The configurations combine acks, min.insync.replicas, the kind of election, idempotence, and crashes that lose
-/// records; for consumer groups, when members commit. Each row is an exploration of the full protocol: "may" comes with
-/// a shortest example, "never" with the bounds that were explored completely.
+/// records; for consumer groups, when members commit; for transactions, the protocol version, who commits the offsets,
+/// and the isolation level. Each row is an exploration of the full protocol: "may" comes with a shortest example,
+/// "never" with the bounds that were explored completely.
 ///
 /// Exit codes: 0 the table is derived; 1 something may happen that Kafka's documentation rules out, or the page is
 /// stale; 2 wrong usage; 3 stopped before every row was decided.
@@ -24,10 +25,12 @@ use crate::check::{Format, bytes, progress_bar};
 #[command(after_help = "Examples:
   bellwether guarantees
   bellwether guarantees groups
+  bellwether guarantees transactions
   bellwether guarantees --check specs/guarantees.md")]
 pub struct Args {
-    /// Use only these models: replication for producers and readers of a partition, groups for consumer groups
-    #[arg(value_name = "MODEL", value_parser = PossibleValuesParser::new([replication::NAME, groups::NAME]), conflicts_with_all = ["write", "check"])]
+    /// Use only these models: replication for producers and readers of a partition, groups for consumer groups,
+    /// transactions for exactly once
+    #[arg(value_name = "MODEL", value_parser = PossibleValuesParser::new([replication::NAME, groups::NAME, transactions::NAME]), conflicts_with_all = ["write", "check"])]
     models: Vec<String>,
     /// Write the page with the table to this file
     #[arg(long, value_name = "FILE", conflicts_with = "check")]
@@ -82,44 +85,47 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     let table = guarantees::derive(&settings, &limits, &told, Some(&tick));
     bar.set_prefix("consumers");
     let table = table.with_consumers(guarantees::derive_readings(&readings, &limits, Some(&tick)));
+    bar.set_prefix("transactions");
+    let rows = asked(transactions::NAME).then(|| guarantees::transactions::derive(&limits, Some(&tick)));
+    let report = Report::new(table, rows.unwrap_or_default());
     bar.finish_and_clear();
 
     let text = match args.format {
-        Format::Human => human(&table, start.elapsed()),
-        Format::Json => format!("{}\n", serde_json::to_string(&table)?),
+        Format::Human => human(&report, start.elapsed()),
+        Format::Json => format!("{}\n", serde_json::to_string(&report)?),
     };
     match std::io::stdout().write_all(text.as_bytes()) {
         // The reader may close the pipe early, as `head` does.
         Err(error) if error.kind() != std::io::ErrorKind::BrokenPipe => return Err(error.into()),
         _ => {}
     }
-    if !table.complete() {
+    if !report.complete() {
         if args.write.is_some() || args.check.is_some() {
             eprintln!("the table is incomplete: the page was neither written nor checked");
         }
-        return Ok(ExitCode::from(if table.broken() { 1 } else { 3 }));
+        return Ok(ExitCode::from(if report.broken() { 1 } else { 3 }));
     }
     if let Some(path) = &args.write {
-        std::fs::write(path, guarantees::page(&table)).with_context(|| path.display().to_string())?;
+        std::fs::write(path, report.page()).with_context(|| path.display().to_string())?;
     }
-    let stale = known.is_some_and(|known| known != guarantees::page(&table));
+    let stale = known.is_some_and(|known| known != report.page());
     if let Some(path) = args.check.as_ref().filter(|_| stale) {
         eprintln!("{0} is stale; run: bellwether guarantees --write {0}", path.display());
     }
-    Ok(if table.ok && !stale { ExitCode::SUCCESS } else { ExitCode::from(1) })
+    Ok(if report.table.ok && !stale { ExitCode::SUCCESS } else { ExitCode::from(1) })
 }
 
-fn human(table: &Table, elapsed: Duration) -> String {
-    let mut out = guarantees::lines(table);
+fn human(report: &Report, elapsed: Duration) -> String {
+    let (table, mut out) = (&report.table, report.lines());
     for row in &table.rows {
         let promised = Question::ALL.into_iter().filter(|q| row.config.promised(*q));
         for witness in promised.filter_map(|q| row.witness.as_ref()?.of(q)) {
             out.push_str(&format!("\nBROKEN, though Kafka promises it: {:?}\n{}", row.config, witness.numbered()));
         }
     }
-    let said = if table.broken() {
+    let said = if report.broken() {
         "a promise of Kafka's documentation is broken"
-    } else if table.complete() {
+    } else if report.complete() {
         "every row is decided"
     } else {
         "INCOMPLETE: entries marked ? are undecided"
@@ -128,7 +134,10 @@ fn human(table: &Table, elapsed: Duration) -> String {
         out.push_str(&format!("\nBROKEN, though Kafka promises it: {:?}\n", row.config));
         row.witness.values().for_each(|w| out.push_str(&w.numbered()));
     }
-    let rows = table.rows.len() + table.consumers.len();
+    for row in report.transactions.iter().filter(|r| r.broken()) {
+        out.push_str(&format!("\nBROKEN, though Kafka promises it: {:?}\n", row.config));
+    }
+    let rows = table.rows.len() + table.consumers.len() + report.transactions.len();
     out.push_str(&format!("{rows} rows, {:.1} s: {said}\n", elapsed.as_secs_f64()));
     out
 }

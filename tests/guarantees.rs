@@ -37,3 +37,20 @@ fn a_missing_page_is_a_usage_error_before_anything_is_explored() {
     assert!(String::from_utf8_lossy(&out.stderr).contains("no/such/page.md"));
     assert_eq!(guarantees(&["--check", "a", "--write", "b"]).status.code(), Some(2));
 }
+
+#[test]
+fn rows_about_transactions_that_are_cut_short_never_say_never() {
+    let out = guarantees(&["transactions", "--format", "json", "--max-seconds", "0"]);
+    let table: Value = serde_json::from_slice(&out.stdout).unwrap();
+    assert_eq!((out.status.code(), &table["ok"]), (Some(3), &false.into()));
+    let rows = table["transactions"].as_array().unwrap();
+    assert_eq!((rows.len(), table["rows"].as_array().unwrap().len()), (96, 0));
+    let first = serde_json::json!({
+        "transaction_version": 2, "commit": "in-transaction", "isolation": "read_committed", "fault": "failover"
+    });
+    assert_eq!(rows[0]["config"], first);
+    assert!(rows.iter().all(|row| ["lost", "duplicated", "torn"].iter().all(|key| row.get(key) == Some(&Value::Null))));
+
+    let text = String::from_utf8(guarantees(&["transactions", "--max-seconds", "0"]).stdout).unwrap();
+    assert!(text.contains("lost?, duplicated?, torn?") && !text.contains("never"), "{text}");
+}

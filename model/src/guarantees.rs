@@ -7,6 +7,8 @@ mod consumers;
 mod ladder;
 mod page;
 mod promise;
+mod report;
+pub mod transactions;
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -21,6 +23,7 @@ use crate::replication::{Acks, Noted};
 pub use consumers::{Fault, Reading, ReadingRow, derive_readings};
 pub use page::{lines, page};
 pub use promise::{Promise, Question};
+pub use report::Report;
 
 /// Who may become leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
@@ -123,7 +126,18 @@ pub struct Limits {
     pub max_time: Duration,
 }
 
-/// The whole table. Its JSON form is the command's output contract.
+impl Limits {
+    fn options(&self) -> Options {
+        Options {
+            threads: self.threads.max(1),
+            max_memory: self.max_memory,
+            max_time: self.max_time,
+            ..Options::default()
+        }
+    }
+}
+
+/// The rows about replication and groups: the first part of a [`Report`].
 #[derive(Clone, PartialEq, Debug, Serialize)]
 pub struct Table {
     /// `guarantees`.
@@ -393,13 +407,7 @@ fn answer(
 }
 
 fn make(bound: Bound, noted: Noted, question: Question, limits: &Limits, progress: Option<Progress<'_>>) -> Made {
-    let options = Options {
-        threads: limits.threads.max(1),
-        max_memory: limits.max_memory,
-        max_time: limits.max_time,
-        stop_at: 1,
-        ..Options::default()
-    };
+    let options = Options { stop_at: 1, ..limits.options() };
     let outcome = explore(&Promise::new(bound, noted, question), &options, progress);
     let (distinct, depth, exhausted) = (outcome.distinct, outcome.depth, outcome.complete());
     let calm = question.is_about_resends() && exhausted && outcome.discoveries.iter().all(Option::is_none);

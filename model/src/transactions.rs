@@ -6,6 +6,7 @@ pub mod describe;
 mod model;
 pub mod mutants;
 mod pack;
+pub(crate) mod pipeline;
 pub mod properties;
 pub mod scopes;
 pub mod state;

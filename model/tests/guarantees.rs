@@ -3,7 +3,10 @@
 use std::time::Duration;
 
 use bellwether_model::engine::{Options, explore};
-use bellwether_model::guarantees::{Election, Limits, Promise, Question, Setting, Table, answer_of, derive, page};
+use bellwether_model::guarantees::transactions::{self, Fault, Isolation, OffsetCommit};
+use bellwether_model::guarantees::{
+    Election, Limits, Promise, Question, Report, Setting, Table, answer_of, derive, page,
+};
 use bellwether_model::replication::bounds::NOTHING;
 use bellwether_model::replication::{Acks, Bound, Noted};
 
@@ -165,4 +168,26 @@ fn the_page_matches_the_witnesses_and_words_of_the_model() {
         lines.take_while(|l| *l != "## The witnesses").map(str::to_owned).collect::<Vec<_>>()
     };
     assert_eq!(prose(committed), prose(&now), "specs/guarantees.md is stale");
+}
+
+#[test]
+fn exactly_once_needs_kip_890_offsets_in_the_transaction_and_read_committed() {
+    let mut rows = transactions::derive(&LIMITS, None);
+    let page = include_str!("../../specs/guarantees.md");
+    assert!(page.ends_with(&transactions::section(&rows)), "specs/guarantees.md is stale");
+    assert!(Report::new(table(&[]), rows.clone()).table.ok);
+
+    let setup = |row: &transactions::Row| (row.config.transaction_version, row.config.commit, row.config.isolation);
+    for row in &rows {
+        let safe = rows.iter().filter(|other| setup(other) == setup(row)).all(|other| other.witness.is_empty());
+        assert_eq!(safe, setup(row) == (2, OffsetCommit::InTransaction, Isolation::ReadCommitted), "{:?}", row.config);
+    }
+
+    // KAFKA-17754 is known in the older protocol. In the newer one it would break a promise.
+    let older = (1, OffsetCommit::InTransaction, Isolation::ReadCommitted);
+    let late = rows.iter_mut().find(|row| setup(row) == older && row.config.fault == Fault::Late).unwrap();
+    assert_eq!(late.torn, Some("may"));
+    late.config.transaction_version = 2;
+    let report = Report::new(table(&[]), rows);
+    assert!(report.broken() && !report.table.ok);
 }

@@ -10,7 +10,7 @@ use stateright::{Expectation, Property};
 
 use super::{Exploration, Limits, Witness};
 use crate::bound;
-use crate::engine::{Ask, Asked, Options, Progress, explore};
+use crate::engine::{Ask, Asked, Progress, explore};
 use crate::groups::bounds::NOTHING;
 use crate::groups::{Bound, Groups, State, properties};
 
@@ -154,13 +154,7 @@ pub fn derive_readings(readings: &[Reading], limits: &Limits, progress: Option<P
 
 fn row(config: Reading, limits: &Limits, progress: Option<Progress<'_>>) -> ReadingRow {
     let bound = config.bound();
-    let options = Options {
-        threads: limits.threads.max(1),
-        max_memory: limits.max_memory,
-        max_time: limits.max_time,
-        ..Options::default()
-    };
-    let outcome = explore(&Asked { model: Groups::new(bound), question: SkippedTwice }, &options, progress);
+    let outcome = explore(&Asked { model: Groups::new(bound), question: SkippedTwice }, &limits.options(), progress);
     let (distinct, depth, exhausted) = (outcome.distinct, outcome.depth, outcome.complete());
     let mut witness = BTreeMap::new();
     let mut answers = [None, None];

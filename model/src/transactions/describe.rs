@@ -7,7 +7,7 @@ fn partition_name(partition: u8) -> &'static str {
     if partition == OUTPUT { "the output" } else { "the offsets" }
 }
 
-fn outcome(commit: bool) -> &'static str {
+pub(super) fn outcome(commit: bool) -> &'static str {
     if commit { "COMMIT" } else { "ABORT" }
 }
 

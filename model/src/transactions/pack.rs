@@ -53,7 +53,7 @@ fn letter(v: &mut impl Visit, l: &mut Letter) {
     code!(v, *guard, Guard);
 }
 
-fn visit(v: &mut impl Visit, s: &mut State) {
+pub(super) fn visit(v: &mut impl Visit, s: &mut State) {
     txn(v, &mut s.txn);
     let mut same = s.logged == s.txn;
     v.flag(&mut same);

@@ -31,7 +31,7 @@ pub fn step(state: &State, action: &Action, config: &Config) -> Option<State> {
     (next != *state).then_some(next)
 }
 
-fn apply(state: &mut State, action: &Action, config: &Config) -> Option<()> {
+pub(super) fn apply(state: &mut State, action: &Action, config: &Config) -> Option<()> {
     match *action {
         Action::Start { producer } => producer::start(state, producer),
         Action::Init { producer } => producer::init(state, producer, config),
@@ -95,20 +95,24 @@ fn arrive(state: &mut State, nth: u8, config: &Config) -> Option<()> {
     Some(())
 }
 
-/// Whether nothing that happens to this attempt can matter any more.
-fn is_over(state: &State, at: u8, attempt: &Attempt) -> bool {
+/// Whether a producer or a late message may still write a record of this attempt.
+pub(super) fn is_being_written(state: &State, at: u8) -> bool {
     let busy = |producer: &super::Producer| producer.is_busy() && producer.attempt == at;
     let record = |letter: &Letter| matches!(letter.kind, Late::Produce | Late::Asked) && letter.attempt == at;
+    state.producers.iter().any(busy) || state.late.iter().any(record)
+}
+
+/// Whether nothing that happens to this attempt can matter any more.
+fn is_over(state: &State, at: u8, attempt: &Attempt) -> bool {
     !attempt.records.contains(&Fate::Open)
         && !state.reader.waits
-        && !state.producers.iter().any(busy)
-        && !state.late.iter().any(record)
+        && !is_being_written(state, at)
         && super::properties::is_whole(attempt)
 }
 
 /// Brings equivalent states into one form: drops attempts that are over, and numbers the others in the order of their
 /// contents.
-fn tidy(state: &mut State) {
+pub(super) fn tidy(state: &mut State) {
     for at in 0..state.attempts.len() {
         if is_over(state, at as u8, &state.attempts[at]) {
             state.attempts[at] = Attempt::default();

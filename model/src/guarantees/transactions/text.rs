@@ -1,0 +1,95 @@
+//! The rows about transactions as text for a terminal, and as a section of the page.
+
+use super::{Fault, Isolation, OffsetCommit, QUESTIONS, Row};
+
+/// The rows and their exchanges for a terminal.
+pub fn lines(rows: &[Row]) -> String {
+    if rows.is_empty() {
+        return String::new();
+    }
+    let line = |[version, commit, fault, isolation, verdict, states]: [&str; 6]| {
+        format!("{version:<8} {commit:<19} {fault:<24} {isolation:<17} {verdict:<38} {states:>6}\n")
+    };
+    let head = line(["version", "offset commit", "what goes wrong", "isolation", "may be (exchange)", "states"]);
+    let mut out = format!("\n{head}");
+    let mut exchanges = Exchanges::default();
+    for row in rows {
+        let [version, commit, fault] = labels(row);
+        let isolation = match row.config.isolation {
+            Isolation::ReadCommitted => "read_committed",
+            Isolation::ReadUncommitted => "read_uncommitted",
+        };
+        out +=
+            &line([&version, &commit, &fault, isolation, &exchanges.verdict(row, "never"), &row.distinct.to_string()]);
+    }
+    if !exchanges.0.is_empty() {
+        out += "\nShortest exchanges (A and B are processes, X and Y output partitions):\n";
+    }
+    out.extend((1..).zip(&exchanges.0).map(|(n, steps)| format!("{n:>3}. {steps}\n")));
+    out
+}
+
+/// The last section of `specs/guarantees.md`. The two isolation levels share a line of its table.
+pub fn section(rows: &[Row]) -> String {
+    if rows.is_empty() {
+        return String::new();
+    }
+    let mut out = include_str!("../page/transactions.md.in").to_owned();
+    out += "\n| version | offset commit | what goes wrong | read_committed | read_uncommitted | states |\n";
+    out += "|---|---|---|---|---|---:|\n";
+    let mut exchanges = Exchanges::default();
+    for levels in rows.chunk_by(|a, b| labels(a) == labels(b)) {
+        let verdicts: Vec<String> = levels.iter().map(|row| exchanges.verdict(row, "**never**")).collect();
+        out += &format!("| {} | {} | {} |\n", labels(&levels[0]).join(" | "), verdicts.join(" | "), levels[0].distinct);
+    }
+    out += include_str!("../page/exchanges.md.in");
+    out.extend((1..).zip(&exchanges.0).map(|(n, steps)| format!("| {n} | {steps} |\n")));
+    out
+}
+
+/// The distinct exchanges that verdicts refer to, numbered from 1.
+#[derive(Default)]
+struct Exchanges(Vec<String>);
+
+impl Exchanges {
+    /// What may happen in a row, with the number of each exchange, and what is undecided. Otherwise `never`.
+    fn verdict(&mut self, row: &Row, never: &str) -> String {
+        let mut parts = Vec::new();
+        for (question, answer) in QUESTIONS.into_iter().zip(row.answers()) {
+            if let Some(witness) = row.witness.get(question) {
+                parts.push(format!("{question} ({})", self.number(witness.steps.join("; "))));
+            } else if answer.is_none() {
+                parts.push(format!("{question}?"));
+            }
+        }
+        if parts.is_empty() { never.to_owned() } else { parts.join(", ") }
+    }
+
+    fn number(&mut self, steps: String) -> usize {
+        if let Some(at) = self.0.iter().position(|known| *known == steps) {
+            return at + 1;
+        }
+        self.0.push(steps);
+        self.0.len()
+    }
+}
+
+/// A row's version, offset commit and fault in words.
+fn labels(row: &Row) -> [String; 3] {
+    let commit = match row.config.commit {
+        OffsetCommit::InTransaction => "in the transaction",
+        OffsetCommit::Before => "consumer, before",
+        OffsetCommit::After => "consumer, after",
+    };
+    let fault = match row.config.fault {
+        Fault::Failover => "a coordinator failover",
+        Fault::Abort => "an abort",
+        Fault::Crash => "a crash",
+        Fault::Zombie => "a zombie",
+        Fault::Timeout => "a timeout",
+        Fault::Late => "a late message",
+        Fault::LateAndAbort => "a late message, an abort",
+        Fault::LateAndCrash => "a late message, a crash",
+    };
+    [row.config.transaction_version.to_string(), commit.to_owned(), fault.to_owned()]
+}
