@@ -9,6 +9,7 @@ use crate::plan::Group;
 use crate::report::number;
 use crate::scenario::{Better, Figure, Scenario, nodes_are};
 use crate::system::{Places, System};
+use crate::{topic, transactions};
 
 /// What to compare.
 pub(crate) struct Comparison<'a> {
@@ -39,7 +40,12 @@ impl Comparison<'_> {
     /// Measures everything and prints a table. True if nothing is slower.
     pub(crate) fn run(&self) -> anyhow::Result<bool> {
         let mut rows = Vec::new();
-        for case in self.cases() {
+        let mut cases = self.cases();
+        if cases.iter().any(Case::has_transactions) && !self.old_has_transactions().context("the old binary")? {
+            cases.retain(|case| !case.has_transactions());
+            println!("Transactions are left out: {} does not have them.\n", self.old.bellwether.display());
+        }
+        for case in cases {
             rows.extend(self.compare(&case).with_context(|| case.name())?);
         }
         anyhow::ensure!(!rows.is_empty(), "nothing was measured");
@@ -51,6 +57,10 @@ impl Comparison<'_> {
             _ => println!("{slower} of {} figures are slower than with {old}.", rows.len()),
         }
         Ok(slower == 0)
+    }
+
+    fn old_has_transactions(&self) -> anyhow::Result<bool> {
+        transactions::are_served(&System::Memory.start(self.old, 1, &[])?)
     }
 
     /// All cases, or those that a short run has time for.
@@ -74,6 +84,8 @@ impl Comparison<'_> {
             add(Group::Consume, System::Memory, consume(), true);
             add(Group::Consume, System::Files, consume(), false);
             add(Group::Latency, System::Memory, Some(Scenario::Latency { rate: 1000 }), true);
+            let partitions = topic::PARTITIONS as usize;
+            add(Group::Transactions, System::Memory, Some(Scenario::Transactions { partitions }), true);
         }
         cases
     }
@@ -103,13 +115,18 @@ impl Comparison<'_> {
 }
 
 impl Case {
+    fn has_transactions(&self) -> bool {
+        matches!(self.scenario, Some(Scenario::Transactions { .. }))
+    }
+
     fn name(&self) -> String {
         let load = self.scenario.as_ref().map_or_else(|| nodes_are(self.nodes), |scenario| scenario.name(self.nodes));
         format!("{}, {load}", self.system.name())
     }
 
     fn measure(&self, places: &Places) -> anyhow::Result<Vec<Figure>> {
-        let cluster = self.system.start(places, self.nodes)?;
+        let settings = self.scenario.as_ref().map(|scenario| scenario.settings(self.nodes)).unwrap_or_default();
+        let cluster = self.system.start(places, self.nodes, &settings)?;
         let Some(scenario) = &self.scenario else {
             let ready = cluster.ready.context("no start time")?;
             return Ok(vec![Figure::new("Start: to the `ready` line, ms", Better::Less, ms(ready))]);

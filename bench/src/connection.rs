@@ -5,7 +5,7 @@ use std::net::TcpStream;
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
-use bellwether_wire::{RequestKind, ResponseKind, decode_response, encode_request};
+use bellwether_wire::{ApiKey, RequestKind, ResponseKind, decode_response, encode_request};
 use bytes::Bytes;
 
 /// Timeout for a response.
@@ -20,6 +20,13 @@ pub(crate) struct Connection {
     /// The part of the buffer that was received but not yet returned.
     filled: std::ops::Range<usize>,
     next_id: i32,
+}
+
+/// A request whose response has not been read yet.
+pub(crate) struct Pending {
+    api: ApiKey,
+    version: i16,
+    id: i32,
 }
 
 impl Connection {
@@ -81,12 +88,23 @@ impl Connection {
     /// Sends a request in this version and returns its response. Responses that nothing waits for are skipped (the
     /// mock's to a produce with acks=0).
     pub(crate) fn call(&mut self, version: i16, body: impl Into<RequestKind>) -> anyhow::Result<ResponseKind> {
+        let pending = self.request(version, body)?;
+        self.response(pending)
+    }
+
+    /// The first half of [`Connection::call`], for requests to several brokers at once.
+    pub(crate) fn request(&mut self, version: i16, body: impl Into<RequestKind>) -> anyhow::Result<Pending> {
         let body = body.into();
         // Far from the ids of the load.
         self.next_id = self.next_id.max(1 << 30) + 1;
         let (api, id) = (body.api_key(), self.next_id);
         let frame = encode_request(api, version, id, Some("bench"), None, &body)?;
         self.send(&frame)?;
+        Ok(Pending { api, version, id })
+    }
+
+    /// Waits for the response to a request.
+    pub(crate) fn response(&mut self, Pending { api, version, id }: Pending) -> anyhow::Result<ResponseKind> {
         loop {
             let frame = self.receive()?;
             if correlation_id(frame) == Some(id) {

@@ -14,11 +14,11 @@ use crate::topic::TOPIC;
 /// The last non-flexible version of Produce that all three systems serve.
 const PRODUCE: i16 = 7;
 /// The last non-flexible version of Fetch.
-const FETCH: i16 = 11;
+pub(crate) const FETCH: i16 = 11;
 
 /// A produce request with one batch of `count` records of `size` bytes for each of these partitions.
 pub(crate) fn produce(partitions: &[i32], acks: i16, size: usize, count: usize) -> anyhow::Result<Vec<u8>> {
-    let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH)?.as_millis() as i64;
+    let now = now()?;
     let records: Vec<_> = (0..count).map(|i| (None, Some(noise(size, i as u64)), now)).collect();
     let batch = batch::build(&records, -1, -1, -1);
     let mut topic = TopicProduceData::default();
@@ -35,6 +35,11 @@ pub(crate) fn produce(partitions: &[i32], acks: i16, size: usize, count: usize) 
 
 /// A fetch of these partitions from these offsets, which waits for at least one byte.
 pub(crate) fn fetch(places: &[(i32, i64)]) -> anyhow::Result<Vec<u8>> {
+    frame(FETCH, fetch_request(places).into())
+}
+
+/// The body of [`fetch`].
+pub(crate) fn fetch_request(places: &[(i32, i64)]) -> FetchRequest {
     let mut topic = FetchTopic::default();
     topic.topic = TopicName(StrBytes::from_static_str(TOPIC));
     for (index, offset) in places {
@@ -54,7 +59,7 @@ pub(crate) fn fetch(places: &[(i32, i64)]) -> anyhow::Result<Vec<u8>> {
     request.max_bytes = 50 << 20;
     request.session_epoch = -1;
     request.topics = vec![topic];
-    frame(FETCH, request.into())
+    request
 }
 
 fn frame(version: i16, body: RequestKind) -> anyhow::Result<Vec<u8>> {
@@ -68,8 +73,13 @@ pub(crate) fn number(frame: &mut [u8], id: i32) {
     }
 }
 
+/// The timestamp for new records.
+pub(crate) fn now() -> anyhow::Result<i64> {
+    Ok(std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH)?.as_millis() as i64)
+}
+
 /// Incompressible bytes, the same in each run.
-fn noise(size: usize, seed: u64) -> Bytes {
+pub(crate) fn noise(size: usize, seed: u64) -> Bytes {
     let mut x = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
     let mut next = || {
         x ^= x << 13;

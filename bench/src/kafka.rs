@@ -32,7 +32,7 @@ pub(crate) fn get(places: &Places) -> anyhow::Result<Kafka> {
 
 /// Writes each node's configuration and formats its directory. Node i listens on `ports + i`. The controllers' ports
 /// follow those of all nodes.
-pub(crate) fn format(kafka: &Kafka, data: &Path, nodes: usize, ports: u16) -> anyhow::Result<()> {
+pub(crate) fn format(kafka: &Kafka, data: &Path, nodes: usize, ports: u16, settings: &[String]) -> anyhow::Result<()> {
     fs::create_dir_all(data)?;
     let port = |i: usize| ports + i as u16;
     let voters: Vec<_> = (0..nodes).map(|i| format!("{}@127.0.0.1:{}", i + 1, port(nodes + i))).collect();
@@ -43,13 +43,14 @@ pub(crate) fn format(kafka: &Kafka, data: &Path, nodes: usize, ports: u16) -> an
              listeners=PLAINTEXT://127.0.0.1:{},CONTROLLER://127.0.0.1:{}\n\
              controller.listener.names=CONTROLLER\nlog.dirs={}\nmin.insync.replicas={}\n\
              default.replication.factor={nodes}\noffsets.topic.replication.factor={nodes}\n\
-             log.segment.delete.delay.ms=1000\n",
+             log.segment.delete.delay.ms=1000\n{}\n",
             i + 1,
             voters.join(","),
             port(i),
             port(nodes + i),
             data.join(format!("logs-{}", i + 1)).display(),
             in_sync(nodes),
+            settings.join("\n"),
         );
         let file = properties_of(data, i);
         fs::write(&file, properties)?;

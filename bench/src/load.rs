@@ -31,7 +31,7 @@ pub(crate) struct Outcome {
     pub(crate) cpu: f64,
     /// CPU seconds of the load generator.
     pub(crate) own_cpu: f64,
-    /// In µs, ascending: of produce requests, or of records from end to end.
+    /// In µs, ascending: of produce requests, of commits, or of records from end to end.
     pub(crate) latencies: Vec<u32>,
 }
 
@@ -79,7 +79,7 @@ fn on_leaders(
     Ok(sum)
 }
 
-fn micros(since: Instant) -> u32 {
+pub(crate) fn micros(since: Instant) -> u32 {
     u32::try_from(since.elapsed().as_micros()).unwrap_or(u32::MAX)
 }
 

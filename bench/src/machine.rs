@@ -32,8 +32,15 @@ pub(crate) fn prepare(places: &Places, plan: &Plan) -> anyhow::Result<()> {
     Ok(())
 }
 
+/// The revision of the checkout.
+pub(crate) fn revision(root: &Path) -> String {
+    let changed = !said(Command::new("git").args(["status", "--porcelain"]).current_dir(root)).is_empty();
+    let revision = said(Command::new("git").args(["rev-parse", "--short", "HEAD"]).current_dir(root));
+    if changed { format!("{revision} with changes") } else { revision }
+}
+
 /// Describes the machine, the versions, and how the figures were measured.
-pub(crate) fn describe(root: &Path, places: &Places, plan: &Plan, took: Duration) -> String {
+pub(crate) fn describe(revision: &str, places: &Places, plan: &Plan, took: Duration) -> String {
     let read = |file: &str| fs::read_to_string(file).unwrap_or_default();
     let field = |text: &str, name: &str| {
         let line = text.lines().find(|l| l.starts_with(name)).and_then(|l| l.split_once(':'));
@@ -42,18 +49,17 @@ pub(crate) fn describe(root: &Path, places: &Places, plan: &Plan, took: Duration
     let cores = std::thread::available_parallelism().map_or(0, |n| n.get());
     let memory = field(&read("/proc/meminfo"), "MemTotal");
     let memory = memory.split_whitespace().next().and_then(|n| n.parse::<f64>().ok()).map_or(0.0, |n| n / 1048576.0);
-    let changed = !said(Command::new("git").args(["status", "--porcelain"]).current_dir(root)).is_empty();
-    let revision = said(Command::new("git").args(["rev-parse", "--short", "HEAD"]).current_dir(root));
+    let mock =
+        if plan.has(System::Mock) { format!("; librdkafka {CONFLUENT_KAFKA}'s mock cluster") } else { String::new() };
     let java = said(Command::new("java").arg("--version"));
     let load = read("/proc/loadavg");
     format!(
         "- Machine: {cores} cores ({}), {memory:.0} GiB, Linux {}; load average at the end {}\n\
-         - Bellwether {revision}{}, {:.1} MB; Apache Kafka {}, KRaft, on {}; librdkafka {CONFLUENT_KAFKA}'s mock cluster\n\
+         - Bellwether {revision}, {:.1} MB; Apache Kafka {}, KRaft, on {}{mock}\n\
          - {}, {} repetitions, {:.0} s in all\n",
         field(&read("/proc/cpuinfo"), "model name"),
         read("/proc/sys/kernel/osrelease").trim(),
         load.split_whitespace().next().unwrap_or("?"),
-        if changed { " with changes" } else { "" },
         fs::metadata(&places.bellwether).map_or(0.0, |m| m.len() as f64 / 1e6),
         kafka::VERSION,
         java.lines().next().unwrap_or("?"),

@@ -20,6 +20,7 @@ mod report;
 mod scenario;
 mod system;
 mod topic;
+mod transactions;
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -29,7 +30,7 @@ use clap::Parser;
 
 use crate::baseline::Comparison;
 use crate::plan::{Group, Plan};
-use crate::report::Report;
+use crate::report::Part;
 use crate::system::Places;
 
 /// Measures our broker, Apache Kafka and librdkafka's mock cluster side by side, and prints tables in Markdown.
@@ -58,7 +59,7 @@ struct Args {
     /// nothing is slower; 1: something is; 2: it could not be measured.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["without", "out"])]
     baseline: Option<PathBuf>,
-    /// Also write the tables to this file: between the marks, if it has them.
+    /// Also write the tables to this file: between the marks, if it has them. Transactions have their own marks.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     /// The binary to measure. [default: target/release/bellwether]
@@ -118,16 +119,21 @@ fn measure(args: &Args) -> anyhow::Result<()> {
     let places = places(args)?;
     let plan = Plan::new(args.quick, args.repetitions, &args.only, &args.nodes, &args.without)?;
     machine::prepare(&places, &plan)?;
-    let mut report = Report::default();
-    let began = std::time::Instant::now();
-    plan.run(&places, &mut report)?;
     let root = places.sources.parent().context("no workspace")?;
-    let head = machine::describe(root, &places, &plan, began.elapsed());
-    let text = format!("{head}{}", report.markdown());
-    println!("{text}");
-    if let Some(out) = &args.out {
-        let before = std::fs::read_to_string(out).unwrap_or_default();
-        std::fs::write(out, report::put_into(&before, &text)).with_context(|| out.display().to_string())?;
+    // Before anything is written, which would count as a change.
+    let revision = machine::revision(root);
+    for part in [Part::General, Part::Transactions] {
+        let began = std::time::Instant::now();
+        let tables = plan.run(part, &places)?.markdown();
+        if tables.is_empty() {
+            continue;
+        }
+        let text = machine::describe(&revision, &places, &plan, began.elapsed()) + &tables;
+        println!("{text}");
+        if let Some(out) = &args.out {
+            let before = std::fs::read_to_string(out).unwrap_or_default();
+            std::fs::write(out, report::put_into(&before, part, &text)).with_context(|| out.display().to_string())?;
+        }
     }
     Ok(())
 }

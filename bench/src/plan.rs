@@ -6,10 +6,13 @@ use std::time::Duration;
 use anyhow::{Context as _, bail};
 
 use crate::load::{self, Amount};
-use crate::report::Report;
+use crate::report::{Part, Report};
 use crate::scenario::{Scenario, nodes_are};
 use crate::system::{Cluster, Places, System};
-use crate::topic;
+use crate::{topic, transactions};
+
+/// Numbers of partitions in a transaction: records without keys share a batch, and records with keys go everywhere.
+const SPREADS: [usize; 2] = [1, topic::PARTITIONS as usize];
 
 /// The values of `--only`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
@@ -22,6 +25,8 @@ pub(crate) enum Group {
     Consume,
     /// End-to-end latency at a fixed rate.
     Latency,
+    /// A transactional producer: its rate, and the time of a commit.
+    Transactions,
 }
 
 /// One run.
@@ -46,10 +51,13 @@ impl Plan {
             bail!("unknown system '{unknown}'");
         }
         let groups = match only {
-            [] => vec![Group::Start, Group::Produce, Group::Consume, Group::Latency],
+            [] => vec![Group::Start, Group::Produce, Group::Consume, Group::Latency, Group::Transactions],
             only => only.to_vec(),
         };
-        let systems = all.into_iter().filter(|s| !without.iter().any(|w| w == s.name())).collect();
+        let mut systems: Vec<_> = all.into_iter().filter(|s| !without.iter().any(|w| w == s.name())).collect();
+        if groups == [Group::Transactions] {
+            systems.retain(|system| Scenario::Transactions { partitions: 1 }.fits(*system));
+        }
         let repetitions = repetitions.unwrap_or(if quick { 3 } else { 5 }).max(1);
         Ok(Plan { quick, repetitions, groups, nodes: nodes.to_vec(), systems })
     }
@@ -58,17 +66,38 @@ impl Plan {
         self.systems.contains(&system)
     }
 
-    /// Measures everything.
-    pub(crate) fn run(&self, places: &Places, report: &mut Report) -> anyhow::Result<()> {
-        for nodes in &self.nodes {
-            if self.groups.contains(&Group::Start) {
-                self.starts(places, *nodes, report)?;
-            }
-            if self.groups.iter().any(|g| *g != Group::Start) {
-                self.loads(places, *nodes, report)?;
+    /// Measures the figures of one part that were asked for.
+    pub(crate) fn run(&self, part: Part, places: &Places) -> anyhow::Result<Report> {
+        let mut report = Report::default();
+        for &nodes in &self.nodes {
+            match part {
+                Part::General => self.general(places, nodes, &mut report)?,
+                Part::Transactions => self.transactions(places, nodes, &mut report)?,
             }
         }
-        Ok(())
+        Ok(report)
+    }
+
+    fn general(&self, places: &Places, nodes: usize, report: &mut Report) -> anyhow::Result<()> {
+        if self.groups.contains(&Group::Start) {
+            self.starts(places, nodes, report)?;
+        }
+        let scenarios = self.scenarios(nodes);
+        if scenarios.is_empty() {
+            return Ok(());
+        }
+        let kafka = self.has(System::Kafka).then(|| self.warm_kafka(places, nodes)).transpose()?;
+        self.loads(places, nodes, &scenarios, kafka, report)
+    }
+
+    /// Transactions get their own Kafka cluster, so that replicating `__transaction_state` slows down no other load.
+    fn transactions(&self, places: &Places, nodes: usize, report: &mut Report) -> anyhow::Result<()> {
+        if !self.groups.contains(&Group::Transactions) {
+            return Ok(());
+        }
+        let scenarios = SPREADS.map(|partitions| Scenario::Transactions { partitions });
+        let kafka = self.has(System::Kafka).then(|| self.warm_kafka_with_transactions(places, nodes)).transpose()?;
+        self.loads(places, nodes, &scenarios, kafka, report)
     }
 
     /// The systems to measure with this many nodes. The mock does not replicate, so a short run has it for one node
@@ -86,7 +115,7 @@ impl Plan {
         for repetition in 0..self.repetitions {
             for system in self.systems(nodes).iter().filter(|s| **s != System::Recent) {
                 eprintln!("{nodes} nodes, repetition {}: start of {}", repetition + 1, system.name());
-                let cluster = system.start(places, nodes)?;
+                let cluster = system.start(places, nodes, &[])?;
                 let scenario = nodes_are(nodes);
                 let mut add = |title: &str, value: f64| report.add(title, &scenario, *system, repetition, value);
                 add("Start: to Metadata with all brokers, ms", cluster.answered.as_secs_f64() * 1e3);
@@ -133,14 +162,17 @@ impl Plan {
         out
     }
 
-    fn loads(&self, places: &Places, nodes: usize, report: &mut Report) -> anyhow::Result<()> {
-        let kafka = match self.has(System::Kafka) {
-            true => Some(self.warm_kafka(places, nodes)?),
-            false => None,
-        };
+    fn loads(
+        &self,
+        places: &Places,
+        nodes: usize,
+        scenarios: &[Scenario],
+        kafka: Option<Cluster>,
+        report: &mut Report,
+    ) -> anyhow::Result<()> {
         let systems = self.systems(nodes);
         for repetition in 0..self.repetitions {
-            for scenario in self.scenarios(nodes) {
+            for scenario in scenarios {
                 for turn in 0..systems.len() {
                     // Another system goes first each time.
                     let at = (turn + repetition) % systems.len();
@@ -157,7 +189,7 @@ impl Plan {
                             outcome
                         }
                         _ => {
-                            let cluster = system.start(places, nodes)?;
+                            let cluster = system.start(places, nodes, &scenario.settings(nodes))?;
                             cluster.create_topic()?;
                             scenario.measure(&cluster, self.quick)
                         }
@@ -176,7 +208,7 @@ impl Plan {
     /// A freshly started JVM runs slow code, so it gets some load before anything is measured.
     fn warm_kafka(&self, places: &Places, nodes: usize) -> anyhow::Result<Cluster> {
         eprintln!("{nodes} nodes: warming Kafka up");
-        let cluster = System::Kafka.start(places, nodes)?;
+        let cluster = System::Kafka.start(places, nodes, &[])?;
         let seconds = if self.quick { 3 } else { 8 };
         for acks in [-1, 1, 0] {
             cluster.create_topic()?;
@@ -186,6 +218,20 @@ impl Plan {
             if acks == -1 {
                 load::end_to_end(&cluster, -1, 1000, Duration::from_secs(seconds / 3))?;
             }
+            topic::delete(&cluster.bootstrap)?;
+        }
+        Ok(cluster)
+    }
+
+    /// The same for transactions. Several JVMs share the processors, so they need longer.
+    fn warm_kafka_with_transactions(&self, places: &Places, nodes: usize) -> anyhow::Result<Cluster> {
+        let cluster = System::Kafka.start(places, nodes, &transactions::settings(nodes))?;
+        let time = Duration::from_secs(if self.quick { 5 } else { 15 }) * if nodes == 1 { 1 } else { 2 };
+        for partitions in SPREADS.repeat(2) {
+            cluster.create_topic()?;
+            let outcome = transactions::run(&cluster, partitions, time).context("warming Kafka up")?;
+            let scenario = Scenario::Transactions { partitions };
+            eprintln!("warming Kafka up: {}: {}", scenario.name(nodes), scenario.line(&outcome));
             topic::delete(&cluster.bootstrap)?;
         }
         Ok(cluster)

@@ -14,9 +14,23 @@ const RATIOS: [(System, System); 4] = [
     (System::Recent, System::Mock),
 ];
 
-/// Where the generated part of a file begins and ends. Everything around it was written by hand and stays.
-const BEGIN: &str = "<!-- measured: cargo xtask bench writes from here -->";
-const END: &str = "<!-- measured: to here -->";
+/// A set of tables with its own place in a file. Measuring one leaves the other as it is.
+#[derive(Clone, Copy)]
+pub(crate) enum Part {
+    General,
+    Transactions,
+}
+
+impl Part {
+    /// Where the part begins and ends. Everything around it stays.
+    fn marks(self) -> (String, String) {
+        let name = match self {
+            Part::General => "measured",
+            Part::Transactions => "transactions",
+        };
+        (format!("<!-- {name}: cargo xtask bench writes from here -->"), format!("<!-- {name}: to here -->"))
+    }
+}
 
 /// All figures of a run.
 #[derive(Default)]
@@ -128,10 +142,11 @@ pub(crate) fn number(value: f64) -> String {
     }
 }
 
-/// The text with its generated part replaced. Without marks, that part is added at the end.
-pub(crate) fn put_into(text: &str, measured: &str) -> String {
-    let marked = format!("{BEGIN}\n\n{}\n\n{END}", measured.trim());
-    match text.split_once(BEGIN).and_then(|(before, rest)| Some((before, rest.split_once(END)?.1))) {
+/// The text with one generated part replaced. Without marks, that part is added at the end.
+pub(crate) fn put_into(text: &str, part: Part, measured: &str) -> String {
+    let (begin, end) = part.marks();
+    let marked = format!("{begin}\n\n{}\n\n{end}", measured.trim());
+    match text.split_once(&begin).and_then(|(before, rest)| Some((before, rest.split_once(&end)?.1))) {
         Some((before, after)) => format!("{before}{marked}{after}"),
         None => format!("{}\n\n{marked}\n", text.trim_end()),
     }
@@ -174,11 +189,14 @@ mod tests {
 
     #[test]
     fn only_the_measured_part_of_a_file_is_replaced() {
-        let first = put_into("# Title\n\nWords.\n", "old");
+        let first = put_into("# Title\n\nWords.\n", Part::General, "old");
         assert!(first.starts_with("# Title\n\nWords.\n\n<!--") && first.contains("old"));
-        let second = put_into(&format!("{first}\nAfter.\n"), "new");
+        let second = put_into(&format!("{first}\nAfter.\n"), Part::General, "new");
         assert!(second.contains("new") && !second.contains("old"));
         assert!(second.starts_with("# Title\n\nWords.\n") && second.ends_with("\nAfter.\n"));
-        assert_eq!(put_into(&second, "new"), second);
+        assert_eq!(put_into(&second, Part::General, "new"), second);
+        let both = put_into(&second, Part::Transactions, "commits");
+        assert!(both.starts_with(&second) && both.contains("commits"));
+        assert_eq!(put_into(&both, Part::General, "new"), both);
     }
 }

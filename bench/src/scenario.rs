@@ -4,12 +4,14 @@ use std::time::Duration;
 
 use crate::load::{self, Amount, Outcome};
 use crate::system::{Cluster, System};
+use crate::transactions;
 
 /// A load.
 pub(crate) enum Scenario {
     Produce { acks: i16, size: usize },
     Consume { size: usize },
     Latency { rate: u32 },
+    Transactions { partitions: usize },
 }
 
 /// Which value of a figure is better when two binaries are compared.
@@ -50,15 +52,26 @@ impl Scenario {
             Scenario::Latency { rate } => {
                 format!("{nodes_are}, acks={}, {rate} a second", if nodes == 1 { "1" } else { "all" })
             }
+            Scenario::Transactions { partitions: 1 } => format!("{nodes_are}, 1 partition a transaction"),
+            Scenario::Transactions { partitions } => format!("{nodes_are}, {partitions} partitions a transaction"),
         }
     }
 
     /// The mock also answers requests with acks=0, so there is nothing to compare. Retention matters only to producers.
+    /// Transactions are compared with Kafka alone.
     pub(crate) fn fits(&self, system: System) -> bool {
         match system {
-            System::Mock => !matches!(self, Scenario::Produce { acks: 0, .. }),
+            System::Mock => !matches!(self, Scenario::Produce { acks: 0, .. } | Scenario::Transactions { .. }),
             System::Recent => matches!(self, Scenario::Produce { acks: 1, .. }),
             _ => true,
+        }
+    }
+
+    /// The broker settings that the load needs.
+    pub(crate) fn settings(&self, nodes: usize) -> Vec<String> {
+        match self {
+            Scenario::Transactions { .. } => transactions::settings(nodes),
+            _ => Vec::new(),
         }
     }
 
@@ -81,15 +94,19 @@ impl Scenario {
                 let time = if *rate == 100 { time(3000, 10_000) } else { time(1500, 5000) };
                 load::end_to_end(cluster, acks, *rate, time)
             }
+            Scenario::Transactions { partitions } => transactions::run(cluster, *partitions, time(1000, 5000)),
         }
     }
 
     /// A line that shows the progress.
     pub(crate) fn line(&self, outcome: &Outcome) -> String {
-        let rate = outcome.bytes as f64 / 1e6 / outcome.seconds;
+        let rate = match self {
+            Scenario::Transactions { .. } => format!("{:.0} records/s", outcome.records as f64 / outcome.seconds),
+            _ => format!("{:.1} MB/s", outcome.bytes as f64 / 1e6 / outcome.seconds),
+        };
         let ms = |percent| outcome.percentile(percent).map_or("–".to_string(), |ms| format!("{ms:.2}"));
         format!(
-            "{rate:.1} MB/s, p50 {} p99 {} ms, CPU {:.2} s of {:.2} s, generator {:.2} s",
+            "{rate}, p50 {} p99 {} ms, CPU {:.2} s of {:.2} s, generator {:.2} s",
             ms(50.0),
             ms(99.0),
             outcome.cpu,
@@ -124,6 +141,15 @@ impl Scenario {
                         add(&format!("End to end: p{percent}, ms"), better, ms);
                     }
                 }
+            }
+            Scenario::Transactions { .. } => {
+                add("Transactions: records a second", Better::More, outcome.records as f64 / outcome.seconds);
+                for percent in [50.0, 99.0] {
+                    if let Some(ms) = outcome.percentile(percent) {
+                        add(&format!("Transactions: time of a commit, p{percent}, ms"), Better::Less, ms);
+                    }
+                }
+                add("Transactions: the load generator's part of all CPU seconds, percent", Better::Neither, share);
             }
         }
         figures

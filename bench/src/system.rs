@@ -77,8 +77,8 @@ impl System {
         }
     }
 
-    /// Starts a cluster and waits until it answers for all of its nodes.
-    pub(crate) fn start(self, places: &Places, nodes: usize) -> anyhow::Result<Cluster> {
+    /// Starts a cluster and waits until it answers for all of its nodes. Brokers also get these `key=value` settings.
+    pub(crate) fn start(self, places: &Places, nodes: usize, settings: &[String]) -> anyhow::Result<Cluster> {
         let data = places.target.join(format!("data-{}", self.name()));
         let _ = fs::remove_dir_all(&data);
         let mut processes = Processes::default();
@@ -86,7 +86,7 @@ impl System {
         let mut bootstrap = String::new();
         if self == System::Kafka {
             let (kafka, ports) = (kafka::get(places)?, free_ports(2 * nodes as u16)?);
-            kafka::format(&kafka, &data, nodes, ports)?;
+            kafka::format(&kafka, &data, nodes, ports, settings)?;
             nodes_of_kafka = kafka::commands(&kafka, &data, nodes);
             bootstrap = format!("127.0.0.1:{ports}");
         }
@@ -97,6 +97,7 @@ impl System {
                 let mut command = Command::new(&places.bellwether);
                 command.args(["broker", "--listen", "127.0.0.1:0", "--nodes", &nodes.to_string()]);
                 command.args(["-c", &format!("min.insync.replicas={}", in_sync(nodes))]);
+                command.args(settings.iter().flat_map(|pair| ["-c", pair]));
                 if self == System::Files {
                     command.arg("--data-dir").arg(&data);
                 }

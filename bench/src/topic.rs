@@ -1,5 +1,5 @@
 //! The load generator's requests besides producing and fetching, in versions that Apache Kafka, librdkafka's mock
-//! cluster and our broker all serve.
+//! cluster and our broker all serve, except for [`id`].
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -11,7 +11,7 @@ use bellwether_wire::messages::metadata_request::MetadataRequestTopic;
 use bellwether_wire::messages::{
     CreateTopicsRequest, DeleteTopicsRequest, ListOffsetsRequest, MetadataRequest, MetadataResponse, TopicName,
 };
-use bellwether_wire::{ResponseKind, StrBytes};
+use bellwether_wire::{ResponseKind, StrBytes, Uuid};
 
 use crate::connection::Connection;
 
@@ -21,6 +21,8 @@ pub(crate) const TOPIC: &str = "bench";
 pub(crate) const PARTITIONS: i32 = 6;
 
 const METADATA: i16 = 5;
+/// A version of Metadata with topic ids. The mock is never asked for it.
+const METADATA_WITH_IDS: i16 = 12;
 /// UNKNOWN_TOPIC_OR_PARTITION
 const UNKNOWN_TOPIC: i16 = 3;
 
@@ -29,6 +31,10 @@ fn name() -> TopicName {
 }
 
 fn metadata(connection: &mut Connection, topic: bool) -> anyhow::Result<MetadataResponse> {
+    metadata_in(METADATA, connection, topic)
+}
+
+fn metadata_in(version: i16, connection: &mut Connection, topic: bool) -> anyhow::Result<MetadataResponse> {
     let mut request = MetadataRequest::default();
     let topics = match topic {
         true => vec![MetadataRequestTopic::default().with_name(Some(name()))],
@@ -36,10 +42,16 @@ fn metadata(connection: &mut Connection, topic: bool) -> anyhow::Result<Metadata
     };
     request.topics = Some(topics);
     request.allow_auto_topic_creation = false;
-    match connection.call(METADATA, request)? {
+    match connection.call(version, request)? {
         ResponseKind::Metadata(response) => Ok(response),
         _ => bail!("not a metadata response"),
     }
+}
+
+/// The topic's id.
+pub(crate) fn id(bootstrap: &str) -> anyhow::Result<Uuid> {
+    let response = metadata_in(METADATA_WITH_IDS, &mut Connection::open(bootstrap)?, true)?;
+    Ok(response.topics.first().context("no topic")?.topic_id)
 }
 
 /// Waits until Metadata lists this many brokers.
