@@ -77,9 +77,7 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
                     };
                     outcome.map(|outcome| outcome.map_err(|why| refused(&replica, acks, why)))
                 }
-                (Err(error), _) if spoiled == Some(ResponseError::CorruptMessage) => {
-                    Some(Err(unreadable_request(error)))
-                }
+                (Err(error), _) if spoiled.is_some() => Some(Err(spoiled_request(error))),
                 (Err(error), _) => Some(Err(error.into())),
             };
             if let Some(outcome) = outcome {
@@ -185,10 +183,15 @@ fn one_batch(
     Ok((found?, records))
 }
 
-/// The error for every partition of an unreadable request. It is the only error of a whole request for which Kafka
-/// sends a message.
-fn unreadable_request(error: ResponseError) -> Refused {
-    let message = "the request has a batch with an impossible length or format".to_owned();
+/// The outcome for every partition of a request that fails as a whole. Kafka sends a message for two errors only.
+fn spoiled_request(error: ResponseError) -> Refused {
+    let message = String::from(match error {
+        ResponseError::CorruptMessage => "the request has a batch with an impossible length or format",
+        ResponseError::InvalidProducerIdMapping => {
+            "the request has transactional batches of several producers or epochs"
+        }
+        _ => "",
+    });
     Refused { why: NotAdmitted { message, ..plain(error) }, placed: NOWHERE }
 }
 

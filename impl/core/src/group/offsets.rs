@@ -246,7 +246,10 @@ impl GroupCoordinator {
             let offset = value.map_or(-1, |v| v.offset);
             shown.push(GroupOffset { partition: topic_partition(topic, partition), offset });
         };
-        let unstable = |topic: &str, partition: i32| stable && self.pending.get(group, topic, partition).is_some();
+        let unstable = |topic: &str, partition: i32| {
+            stable
+                && self.pending.get(group, topic, partition).is_some_and(|value| !is_of_another_topic(at, topic, value))
+        };
         let answer = |topic: &str, partition: i32, mut value: Option<&OffsetValue>| {
             let mut answer = OffsetFetchResponsePartitions::default();
             if unstable(topic, partition) {

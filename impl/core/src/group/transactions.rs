@@ -139,7 +139,7 @@ impl GroupCoordinator {
 
     /// Applies a record that may belong to a producer's transaction.
     pub(super) fn load_from(&mut self, producer: Option<i64>, record: GroupRecord) {
-        match (producer.filter(|_| self.rules.on(Rule::TxnOffsetsCommitted)), record) {
+        match (producer.filter(|id| *id >= 0 && self.rules.on(Rule::TxnOffsetsCommitted)), record) {
             (Some(producer), GroupRecord::OffsetCommit { group, topic, partition, value: Some(value) }) => {
                 self.ensure_group(&group, value.commit_timestamp);
                 self.pending.put(producer, (group, topic, partition), value);

@@ -44,7 +44,8 @@ impl Transactions {
             errors.entry(&topic.name).or_default().extend(topic.partitions.iter().map(|index| (*index, error(index))));
         }
         let named = |topic: &TopicName, partition: i32| TxnPartition { topic: topic.to_string(), partition };
-        let outcome = if errors.values().flat_map(BTreeMap::values).any(Option::is_some) {
+        let invalid = errors.values().flat_map(BTreeMap::values).any(Option::is_some);
+        let outcome = if invalid {
             Err(ResponseError::OperationNotAttempted)
         } else {
             let partitions: BTreeSet<_> =
@@ -68,10 +69,17 @@ impl Transactions {
                 .with_partition_index(index)
                 .with_partition_error_code(error.map_or(0, |error| error.code()))
         };
-        let rows = errors.into_iter().map(|(topic, all)| {
-            let results = all.into_iter().map(|(index, error)| result(topic, index, error)).collect();
+        let row = |topic: &TopicName, results| {
             AddPartitionsToTxnTopicResult::default().with_name(topic.clone()).with_results_by_partition(results)
-        });
-        rows.collect()
+        };
+        if invalid || asked.verify_only {
+            let results = |topic, all: BTreeMap<_, _>| {
+                all.into_iter().map(|(index, error)| result(topic, index, error)).collect()
+            };
+            return errors.into_iter().map(|(topic, all)| row(topic, results(topic, all))).collect();
+        }
+        // Here Kafka repeats the lists of the request as they are.
+        let results = |topic, all: &[i32]| all.iter().map(|index| result(topic, *index, None)).collect();
+        asked.topics.iter().map(|topic| row(&topic.name, results(&topic.name, &topic.partitions))).collect()
     }
 }

@@ -56,6 +56,9 @@ impl Transactions {
     pub(crate) async fn write_markers(&self, request: &WriteTxnMarkersRequest) -> WriteTxnMarkersResponse {
         let deadline = time::now() + self.metadata.request_timeout();
         let mut codes: BTreeMap<i64, BTreeMap<&TopicName, BTreeMap<i32, i16>>> = BTreeMap::new();
+        // Kafka cannot build such a marker, and fails the whole request.
+        let nobody = request.markers.iter().any(|asked| asked.producer_id.0 == -1 || asked.producer_epoch == -1);
+        let valid = if nobody { Err(ResponseError::UnknownServerError) } else { Ok(()) };
         for asked in &request.markers {
             let marker = marker_in(asked);
             let mut topics: BTreeMap<&TopicName, BTreeSet<i32>> = BTreeMap::new();
@@ -67,7 +70,7 @@ impl Transactions {
             for (slot, (name, index)) in
                 topics.iter().flat_map(|(name, all)| all.iter().map(move |index| (name, *index))).enumerate()
             {
-                if let Err(error) = self.append_marker(name, index, &marker, call, slot) {
+                if let Err(error) = valid.and_then(|()| self.append_marker(name, index, &marker, call, slot)) {
                     call.set(slot, Err(error.into()));
                 }
             }
