@@ -12,7 +12,7 @@ use std::time::Instant;
 
 use anyhow::Context as _;
 use bellwether_broker::Rules;
-use bellwether_sim::{Day, Outcome, Size, USUAL_MS, run_all, shrink};
+use bellwether_sim::{Outcome, Scenario, Size, USUAL_MS, run_scenario, run_scenarios, shrink_scenario};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use report::{Failure, Report};
@@ -21,7 +21,7 @@ use report::{Failure, Report};
 ///
 /// Each seed is a "bad day" of ten simulated seconds: producers, consumers, groups and an operator use three brokers
 /// while processes are killed, machines lose power, links are cut and clocks jump. The model must explain every step,
-/// and no client may see an anomaly. The same seed always produces the same day.
+/// and no client may see an anomaly. The same seed always produces the same day. Some days have transactions too.
 ///
 /// Exit codes: 0 no failures; 1 a day failed, or an expected situation never occurred; 2 wrong usage; 3 stopped early.
 #[derive(clap::Args, Debug)]
@@ -47,6 +47,9 @@ pub struct Args {
     /// Use one producer, at 20 records per second, and one reader instead of the full load
     #[arg(long)]
     light: bool,
+    /// Use only transactional producers and consumers that read committed, on every day
+    #[arg(long, conflicts_with = "light")]
+    transactions: bool,
     /// Run each seed twice, and fail if the two traces differ
     #[arg(long)]
     twice: bool,
@@ -88,9 +91,39 @@ fn shard(text: &str) -> Result<(u64, u64), String> {
     parts.filter(|(part, of)| (1..=*of).contains(part)).ok_or_else(bad)
 }
 
+/// The clients of each day.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Clients {
+    Full,
+    Light,
+    Transactional,
+}
+
+impl Clients {
+    fn scenario(self, seed: u64, lasts_ms: u64) -> Scenario {
+        match self {
+            Clients::Transactional => Scenario::of_transactions(seed, lasts_ms),
+            _ => Scenario::of(seed, Size { lasts_ms, full: self == Clients::Full }),
+        }
+    }
+
+    /// What selects them on the command line.
+    fn flag(self) -> &'static str {
+        match self {
+            Clients::Full => "",
+            Clients::Light => " --light",
+            Clients::Transactional => " --transactions",
+        }
+    }
+}
+
 impl Args {
-    fn size(&self) -> Size {
-        Size { lasts_ms: self.lasts, full: !self.light }
+    fn clients(&self) -> Clients {
+        match (self.light, self.transactions) {
+            (true, _) => Clients::Light,
+            (_, true) => Clients::Transactional,
+            _ => Clients::Full,
+        }
     }
 
     fn seeds(&self) -> Vec<u64> {
@@ -128,7 +161,7 @@ fn suite(args: &Args, stop: &AtomicBool) -> anyhow::Result<Report> {
     let bar = progress_bar(args.format, seeds.len());
     let mut report = Report::new(seeds.len(), args);
     let mut unwritten = None;
-    let mut take = |day: Day, outcome: Outcome| {
+    let mut take = |scenario: Scenario, outcome: Outcome, transactions| {
         bar.inc(1);
         if let Some(dir) = &args.out
             && let Err(error) = std::fs::write(dir.join(&outcome.trace.path), outcome.text())
@@ -136,21 +169,23 @@ fn suite(args: &Args, stop: &AtomicBool) -> anyhow::Result<Report> {
             unwritten = Some(anyhow::Error::new(error).context(format!("--out {}", dir.display())));
             return false;
         }
-        report.add(&outcome);
+        report.add(&outcome, transactions);
         if outcome.complaint().is_some() {
             let shown = report.failures.len() < SHOWN;
-            let (day, outcome) = if shown { shrink_failure(&day, outcome) } else { (day, outcome) };
-            report.failures.push(Failure { day, outcome });
+            let (scenario, outcome) =
+                if shown { shrink_scenario(&scenario, outcome, run_day) } else { (scenario, outcome) };
+            report.failures.push(Failure { scenario, outcome });
         }
         true
     };
+    let generate = |seed| args.clients().scenario(seed, args.lasts);
     if args.only.is_empty() {
-        run_all(&seeds, args.size(), Rules::all(), args.twice, args.threads(), stop, &mut take);
+        run_scenarios(&seeds, generate, Rules::all(), args.twice, args.threads(), stop, &mut take);
     } else {
         for seed in &seeds {
-            let day = Day::of(*seed, args.size()).only(&args.only);
-            let outcome = run_day(&day);
-            take(day, outcome);
+            let scenario = generate(*seed).only(&args.only);
+            let (outcome, transactions) = run_scenario(&scenario, Rules::all());
+            take(scenario, outcome, transactions);
         }
     }
     bar.finish_and_clear();
@@ -158,12 +193,8 @@ fn suite(args: &Args, stop: &AtomicBool) -> anyhow::Result<Report> {
     unwritten.map_or(Ok(report), Err)
 }
 
-fn shrink_failure(day: &Day, outcome: Outcome) -> (Day, Outcome) {
-    shrink(day, outcome, run_day)
-}
-
-fn run_day(day: &Day) -> Outcome {
-    bellwether_sim::run(day, Rules::all())
+fn run_day(scenario: &Scenario) -> Outcome {
+    run_scenario(scenario, Rules::all()).0
 }
 
 /// Becomes true on SIGINT or SIGTERM.

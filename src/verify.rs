@@ -8,8 +8,9 @@ use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
 use bellwether_conformance::cluster::ClusterSpec;
+use bellwether_conformance::history::TransactionJudgement;
 use bellwether_conformance::oracle::{Coverage, RejectedAt, Verdict, validate_files};
-use bellwether_conformance::verify::{ClusterReport, Plan, run as run_cluster};
+use bellwether_conformance::verify::{ClusterReport, Plan, run_with_transactions};
 use bellwether_model::bound::Scope;
 use bellwether_model::check::{self, Mutants};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
@@ -27,8 +28,8 @@ const SHOWN: usize = 5;
 /// Check the model, drive a cluster through faults, and validate its traces.
 ///
 /// Explores the quick bounds of the model. Then starts a controller and three brokers, one process each; writes with
-/// acks=all and reads while the leader is killed with SIGKILL and restarted, twice; reads everything back; and
-/// validates the traces of all processes against the model.
+/// acks=all, runs transactions and reads while the leader is killed with SIGKILL and restarted, twice; reads everything
+/// back; and validates the traces of all processes against the model.
 ///
 /// Exit codes: 0 everything holds; 1 a violation was found; 2 unsuitable environment; 3 stopped early.
 #[derive(clap::Args, Debug)]
@@ -69,6 +70,7 @@ struct Report {
     check_seconds: f64,
     /// None if the cluster run was stopped.
     cluster: Option<ClusterReport>,
+    transactions: TransactionJudgement,
     cluster_seconds: f64,
     verdicts: Vec<Verdict>,
     /// Where data, logs and traces were kept, if they were.
@@ -96,7 +98,8 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     let program = std::env::current_exe().context("cannot find the path of this program")?;
     let spec = ClusterSpec { arguments: args.broker_arguments(), ..ClusterSpec::new(program, place.path()) };
     let begun_cluster = Instant::now();
-    let cluster = drive(spec, &bar)?;
+    let (cluster, transactions) = drive(spec, &bar)?.unzip();
+    let transactions = transactions.unwrap_or_default();
     let cluster_seconds = begun_cluster.elapsed().as_secs_f64();
     bar.set_message("validating the traces");
     let verdicts = match &cluster {
@@ -105,7 +108,8 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     };
     bar.finish_and_clear();
     let seconds = begun.elapsed().as_secs_f64();
-    let mut report = Report { check, check_seconds, cluster, cluster_seconds, verdicts, kept: None, seconds };
+    let mut report =
+        Report { check, check_seconds, cluster, transactions, cluster_seconds, verdicts, kept: None, seconds };
     let outcome = report.outcome();
     report.kept = place.keep_if(outcome == Outcome::Violated);
 
@@ -145,12 +149,12 @@ fn check_model(bar: &ProgressBar) -> anyhow::Result<check::Report> {
 }
 
 /// Runs the cluster; returns None if a signal or the time limit stopped it. Its processes are gone in every case.
-fn drive(spec: ClusterSpec, bar: &ProgressBar) -> anyhow::Result<Option<ClusterReport>> {
+fn drive(spec: ClusterSpec, bar: &ProgressBar) -> anyhow::Result<Option<(ClusterReport, TransactionJudgement)>> {
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
     runtime.block_on(async {
         let mut terminate = signal(SignalKind::terminate())?;
         let plan = Plan::default();
-        let work = run_cluster(spec, &plan, |what| {
+        let work = run_with_transactions(spec, &plan, |what| {
             bar.set_message(what.to_owned());
             bar.tick();
         });
@@ -211,10 +215,12 @@ fn progress_bar(format: Format) -> ProgressBar {
 
 impl Report {
     fn outcome(&self) -> Outcome {
-        let seen_wrong = self.cluster.as_ref().is_some_and(|cluster| !cluster.ok());
+        let seen_wrong =
+            self.cluster.as_ref().is_some_and(|cluster| !cluster.ok()) || !self.transactions.anomalies.is_empty();
+        let complete = self.cluster.as_ref().is_some_and(|cluster| cluster.complete);
         if self.check.violated() || seen_wrong || self.rejected().is_some() {
             Outcome::Violated
-        } else if self.check.ok && self.cluster.as_ref().is_some_and(|cluster| cluster.complete) && self.accepted() {
+        } else if self.check.ok && complete && self.transactions.counts.are_evidence() && self.accepted() {
             Outcome::Holds
         } else {
             Outcome::Incomplete
@@ -248,9 +254,10 @@ impl Report {
         let cluster = self.cluster.as_ref();
         let judgement = cluster.map(|cluster| &cluster.judgement);
         let mut anomalies = serde_json::Map::new();
-        for anomaly in judgement.iter().flat_map(|judgement| &judgement.anomalies) {
-            let count = anomalies.get(anomaly.kind()).and_then(Value::as_u64).unwrap_or(0);
-            anomalies.insert(anomaly.kind().into(), (count + 1).into());
+        let kinds = judgement.iter().flat_map(|judgement| &judgement.anomalies).map(|anomaly| anomaly.kind());
+        for kind in kinds.chain(self.transactions.anomalies.iter().map(|anomaly| anomaly.kind.key())) {
+            let count = anomalies.get(kind).and_then(Value::as_u64).unwrap_or(0);
+            anomalies.insert(kind.into(), (count + 1).into());
         }
         let failovers = cluster.map(|cluster| cluster.failovers.iter().map(milliseconds).collect::<Vec<_>>());
         let coverage = self.coverage();
@@ -266,6 +273,7 @@ impl Report {
             "acknowledged_acks_1": judgement.map(|judgement| judgement.acknowledged_weakly),
             "found_acks_1": judgement.map(|judgement| judgement.found_weakly),
             "read": judgement.map(|judgement| judgement.read),
+            "transactions": cluster.map(|_| self.transactions.counts),
             "anomalies": anomalies,
             "findings": cluster.map(|cluster| &cluster.findings),
             "events": self.events(),
@@ -328,10 +336,15 @@ impl Report {
             writeln!(out, "clients  {acknowledged} records acknowledged by acks=all, {found} found, {order}")?;
             let (weak, lost) = (judgement.acknowledged_weakly, judgement.acknowledged_weakly - judgement.found_weakly);
             writeln!(out, "         {} by acks=1, {lost} of them lost, as Kafka allows", thousands(weak))?;
+            let counts = self.transactions.counts;
+            writeln!(out, "         {counts}{}", if counts.are_evidence() { "" } else { ": TOO FEW to judge" })?;
         } else {
             writeln!(out, "clients  the log was not read back")?;
         }
         for anomaly in judgement.anomalies.iter().take(SHOWN) {
+            writeln!(out, "         {anomaly}")?;
+        }
+        for anomaly in self.transactions.anomalies.iter().take(SHOWN) {
             writeln!(out, "         {anomaly}")?;
         }
         let coverage = self.coverage();
@@ -377,7 +390,7 @@ fn thousands(n: u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bellwether_conformance::history::{Anomaly, Judgement};
+    use bellwether_conformance::history::{Anomaly, Judgement, TransactionAnomalyKind};
 
     fn report() -> Report {
         let check = check::Report { command: "check", ok: true, models: Vec::new() };
@@ -392,7 +405,19 @@ mod tests {
             seconds: 0.1,
         };
         let (cluster, verdicts) = (Some(cluster), vec![verdict]);
-        Report { check, check_seconds: 1.0, cluster, cluster_seconds: 2.0, verdicts, kept: None, seconds: 3.0 }
+        let mut transactions = TransactionJudgement::default();
+        let counts = &mut transactions.counts;
+        (counts.committed, counts.aborted, counts.exactly_once, counts.read) = (12, 3, 24, 48);
+        Report {
+            check,
+            check_seconds: 1.0,
+            cluster,
+            transactions,
+            cluster_seconds: 2.0,
+            verdicts,
+            kept: None,
+            seconds: 3.0,
+        }
     }
 
     #[test]
@@ -404,14 +429,17 @@ mod tests {
         {
             assert!(text.contains(part), "no '{part}' in\n{text}");
         }
+        assert!(text.contains("12 transactions committed, 3 aborted"), "{text}");
         let json = report.json();
+        assert_eq!((&json["transactions"]["committed"], &json["transactions"]["aborted"]), (&json!(12), &json!(3)));
         assert_eq!((&json["ok"], &json["kills"], &json["events"]), (&json!(true), &json!(2), &json!(77)));
     }
 
     #[test]
     fn an_anomaly_a_finding_or_a_rejected_trace_is_a_violation() {
         let lost = Anomaly::Lost { partition: 0, offset: Some(7), value: "'x'".into() };
-        let cases: [fn(&mut Report, Anomaly); 3] = [
+        let cases: [fn(&mut Report, Anomaly); 4] = [
+            |report, _| report.transactions.anomalies.push(TransactionAnomalyKind::Torn.with("a#1".into())),
             |report, lost| report.cluster.as_mut().unwrap().judgement.anomalies.push(lost),
             |report, _| report.cluster.as_mut().unwrap().findings.push("stuck".into()),
             |report, _| {
@@ -442,7 +470,9 @@ mod tests {
 
     #[test]
     fn an_unfinished_run_never_holds() {
-        let cases: [fn(&mut Report); 4] = [
+        let cases: [fn(&mut Report); 6] = [
+            |report| report.transactions.counts.committed = 0,
+            |report| report.transactions.counts.aborted = 0,
             |report| report.check.ok = false,
             |report| report.cluster = None,
             |report| report.cluster.as_mut().unwrap().complete = false,

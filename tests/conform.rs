@@ -34,6 +34,14 @@ fn a_shard_runs_its_part_of_the_seeds() {
 }
 
 #[test]
+fn the_report_counts_transactions() {
+    let output = conform(&["--transactions", "--seed", "3", "--lasts", "2000", "--format", "json"]);
+    let report: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
+    let counted = ["committed", "aborted"].map(|name| report["transactions"][name].as_u64() > Some(0));
+    assert!(output.status.success() && counted == [true; 2], "{report:#}");
+}
+
+#[test]
 fn usage_errors_exit_with_2() {
     for wrong in [&["--shard", "3/2"][..], &["--seeds", "0"], &["--level", "moon"], &["--mutant", "no.such-rule"]] {
         assert_eq!(conform(wrong).status.code(), Some(2), "{wrong:?}");

@@ -7,14 +7,17 @@ mod admin;
 mod connection;
 mod consumer;
 mod groups;
+mod isolation;
 mod member;
 mod metadata;
 mod produce;
 mod producer;
 #[cfg(test)]
 mod tests;
+mod transactional;
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -36,11 +39,16 @@ pub use member::{Change, Member, MemberConfig, Protocol};
 pub use metadata::{Metadata, Partition, Topic};
 pub use produce::Acks;
 pub use producer::{Delivered, Delivery, Producer, ProducerConfig};
+pub use transactional::TransactionProtocol;
+pub(crate) use transactional::{Request, Route, TransactionalProducer};
 
 /// The timestamp for the end of the log in [`Client::list_offset`]: the high watermark.
 pub const LATEST: i64 = -1;
 /// The timestamp for the start of the log in [`Client::list_offset`].
 pub const EARLIEST: i64 = -2;
+
+/// Leaves the version of a request to the negotiation.
+const ANY_VERSION: RangeInclusive<i16> = 0..=i16::MAX;
 
 /// Client errors, split by what the caller does next.
 #[derive(Clone, PartialEq, Debug, thiserror::Error)]
@@ -369,9 +377,24 @@ impl Client {
 
     /// The offset for a timestamp in ms, or for [`LATEST`] or [`EARLIEST`].
     pub async fn list_offset(&self, topic: &str, partition: i32, timestamp: i64) -> Result<i64, ClientError> {
+        self.list_offset_with(topic, partition, timestamp, false).await
+    }
+
+    /// The end of the log for consumers with `read_committed`.
+    pub async fn last_stable_offset(&self, topic: &str, partition: i32) -> Result<i64, ClientError> {
+        self.list_offset_with(topic, partition, LATEST, true).await
+    }
+
+    async fn list_offset_with(
+        &self,
+        topic: &str,
+        partition: i32,
+        timestamp: i64,
+        read_committed: bool,
+    ) -> Result<i64, ClientError> {
         let tries = self.tries();
         loop {
-            let tried = self.list_offset_once(topic, partition, timestamp).await;
+            let tried = self.list_offset_once(topic, partition, timestamp, read_committed).await;
             self.refresh_after(&tried, topic).await;
             if let Some(outcome) = tries.last(tried).await {
                 return outcome;
@@ -379,7 +402,13 @@ impl Client {
         }
     }
 
-    async fn list_offset_once(&self, topic: &str, partition: i32, timestamp: i64) -> Result<i64, ClientError> {
+    async fn list_offset_once(
+        &self,
+        topic: &str,
+        partition: i32,
+        timestamp: i64,
+        read_committed: bool,
+    ) -> Result<i64, ClientError> {
         let what = || format!("ListOffsets {topic}-{partition}");
         let leader = self.leader(topic, partition).await?;
         let asked = ListOffsetsPartition::default()
@@ -387,7 +416,10 @@ impl Client {
             .with_current_leader_epoch(leader.epoch)
             .with_timestamp(timestamp);
         let asked = ListOffsetsTopic::default().with_name(topic_name(topic)).with_partitions(vec![asked]);
-        let request = ListOffsetsRequest::default().with_replica_id((-1).into()).with_topics(vec![asked]);
+        let request = ListOffsetsRequest::default()
+            .with_replica_id((-1).into())
+            .with_isolation_level(read_committed.into())
+            .with_topics(vec![asked]);
         let response = leader.connection.call(request.into(), self.0.config.request_timeout).await?;
         let ResponseKind::ListOffsets(response) = response else { return Err(ClientError::Incomplete(what())) };
         let mut partitions = response.topics.iter().flat_map(|topic| &topic.partitions);
@@ -543,13 +575,25 @@ fn spoken(api: ApiKey) -> Option<(i16, i16)> {
         ApiKey::LeaveGroup => (3, 5),
         ApiKey::OffsetCommit => (7, 9),
         ApiKey::ConsumerGroupHeartbeat => (0, 1),
+        // Later versions are for brokers.
+        ApiKey::AddPartitionsToTxn => (0, 3),
+        ApiKey::AddOffsetsToTxn => (0, 4),
+        ApiKey::TxnOffsetCommit => (3, 5),
+        ApiKey::EndTxn => (0, 5),
+        // The first version with one error for the whole request.
+        ApiKey::UpdateFeatures => (2, 2),
         _ => return None,
     })
 }
 
-/// The highest version of an API that both sides support.
-fn negotiated(api: ApiKey, theirs: &BTreeMap<i16, (i16, i16)>) -> Result<i16, ClientError> {
+/// The highest version of an API that both sides support, among the wanted ones.
+fn negotiated(
+    api: ApiKey,
+    wanted: RangeInclusive<i16>,
+    theirs: &BTreeMap<i16, (i16, i16)>,
+) -> Result<i16, ClientError> {
     let ours = spoken(api).ok_or(ClientError::Version { api, ours: (0, -1), theirs: None })?;
+    let ours = (ours.0.max(*wanted.start()), ours.1.min(*wanted.end()));
     let theirs = theirs.get(&(api as i16)).copied();
     match theirs.map(|(min, max)| (ours.0.max(min), ours.1.min(max))) {
         Some((min, max)) if min <= max => Ok(max),

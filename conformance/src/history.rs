@@ -5,12 +5,14 @@
 //! acknowledgement before the read that sees it), which traces do not contain.
 //!
 //! A [`History`] covers one topic. A [`ClusterHistory`] covers all topics, including deleted ones, and all groups.
+//! Transactions have their own history, which ends in a [`TransactionJudgement`].
 
 mod anomaly;
 mod cluster;
 mod groups;
 #[cfg(test)]
 mod tests;
+mod transactions;
 
 use std::collections::BTreeMap;
 
@@ -20,6 +22,8 @@ use bytes::Bytes;
 pub use anomaly::Anomaly;
 pub use cluster::{ClusterHistory, ClusterJudgement, Log, ReaderIndex};
 pub use groups::{CommitIndex, CommitOutcome, GroupAnomaly, GroupHistory, GroupJudgement, Moment, Place};
+pub(crate) use transactions::{Entry, TransactionHistory, TransactionIndex};
+pub use transactions::{TransactionAnomaly, TransactionAnomalyKind, TransactionCounts, TransactionJudgement};
 
 /// The promises of a producer's configuration; see the guarantee table (KIP-98, ProducerConfig `acks`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -10,6 +10,7 @@ mod member;
 mod plan;
 mod producer;
 mod reader;
+mod transactions;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::pin::Pin;
@@ -27,6 +28,7 @@ use crate::client::{Client, ClientError, EARLIEST, LATEST, ResponseError, Topic}
 use crate::history::{ClusterHistory, Log};
 pub use command::{Happened, carry_out};
 pub use plan::{ClientPlan, Command, MemberPlan};
+pub use transactions::{ProcessorPlan, TransactionLoad, TransactionalPlan};
 
 /// A history shared by several tasks.
 pub type SharedHistory = Arc<Mutex<ClusterHistory>>;
@@ -172,7 +174,7 @@ impl Load {
             lock(history).group(group).begins_anew();
         }
         let start = |(nth, plan): (usize, &ClientPlan)| {
-            let chance = Chance::new(seed ^ plan.hash());
+            let chance = Chance::new(seed ^ plan::hash(plan));
             // Each client has its own connections.
             let context = Context { client: client.sibling(), ..context.clone() };
             let work: Work = match plan.clone() {

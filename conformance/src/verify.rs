@@ -5,22 +5,26 @@
 //! with acks=1, so that leaders have unreplicated records when they die. Consumers read throughout. The leader of
 //! partition 0 is killed with SIGKILL and restarted several times. Before every second kill the followers are paused,
 //! and the leader acknowledges records with acks=1 that are bound to be lost.
+//!
+//! With transactions, processors of both protocols and consumers with `read_committed` run through the same kills.
+
+mod probes;
 
 use std::path::PathBuf;
-use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use bellwether_env::sim::Chance;
-use bellwether_env::time;
+use bellwether_env::{task, time};
 use bellwether_trace::NodeId;
-use bellwether_wire::{ResponseError, batch};
-use bytes::Bytes;
 
-use crate::client::{Acks, Client, ClientConfig, ClientError, Producer, ProducerConfig, Topic};
+use crate::client::{Client, ClientConfig, ClientError, Topic, TransactionProtocol};
 use crate::cluster::{Cluster, ClusterError, ClusterSpec};
-use crate::history::{Judgement, Place, ProducerIndex, Promise, SentIndex};
-use crate::load::{ClientPlan, Load, LoadConfig, SharedHistory, lock};
+use crate::history::{Judgement, Place, TransactionJudgement};
+use crate::load::{
+    ClientPlan, Load, LoadConfig, ProcessorPlan, SharedHistory, TransactionLoad, TransactionalPlan, lock,
+};
 use crate::processes::Processes;
+use probes::Probes;
 
 const TOPIC: &str = "verify";
 const REPLICATION: usize = 3;
@@ -89,19 +93,60 @@ impl ClusterReport {
 
 /// Runs the plan. Returns an error only if the cluster did not start; later failures are in the report.
 pub async fn run(spec: ClusterSpec, plan: &Plan, progress: impl Fn(&str)) -> Result<ClusterReport, ClusterError> {
+    Ok(start_and_drive(spec, plan, &[], progress).await?.0)
+}
+
+/// Like [`run`], with transactional clients beside the others.
+pub async fn run_with_transactions(
+    mut spec: ClusterSpec,
+    plan: &Plan,
+    progress: impl Fn(&str),
+) -> Result<(ClusterReport, TransactionJudgement), ClusterError> {
+    // The coordinators' topics must be as durable as the output.
+    let config = TransactionLoad::BROKER_CONFIG.iter().chain(&[("min.insync.replicas", MIN_ISR)]);
+    spec.config.splice(0..0, config.map(|(name, value)| (name.to_string(), value.to_string())));
+    start_and_drive(spec, plan, &transactional_clients(), progress).await
+}
+
+async fn start_and_drive(
+    spec: ClusterSpec,
+    plan: &Plan,
+    transactional: &[TransactionalPlan],
+    progress: impl Fn(&str),
+) -> Result<(ClusterReport, TransactionJudgement), ClusterError> {
     progress("starting a controller and three brokers, one process each");
     let mut cluster = Cluster::start(spec).await?;
-    let report = carry_out(&mut cluster, plan, progress).await;
-    Ok(ClusterReport { kills: cluster.kills(), traces: cluster.traces().to_vec(), ..report })
+    let (report, transactions) = drive(&mut cluster, plan, transactional, progress).await;
+    Ok((ClusterReport { kills: cluster.kills(), traces: cluster.traces().to_vec(), ..report }, transactions))
 }
 
 /// Runs the plan on a running cluster, and stops it at the end. The cluster knows its own kills and traces.
 pub async fn carry_out(cluster: &mut impl Processes, plan: &Plan, progress: impl Fn(&str)) -> ClusterReport {
+    drive(cluster, plan, &[], progress).await.0
+}
+
+/// Like [`carry_out`], with transactional clients beside the others. The brokers need
+/// [`TransactionLoad::BROKER_CONFIG`].
+pub async fn carry_out_with_transactions(
+    cluster: &mut impl Processes,
+    plan: &Plan,
+    progress: impl Fn(&str),
+) -> (ClusterReport, TransactionJudgement) {
+    drive(cluster, plan, &transactional_clients(), progress).await
+}
+
+async fn drive(
+    cluster: &mut impl Processes,
+    plan: &Plan,
+    transactional: &[TransactionalPlan],
+    progress: impl Fn(&str),
+) -> (ClusterReport, TransactionJudgement) {
+    let mut transactions = TransactionJudgement::default();
     let mut report = ClusterReport::default();
     let history = SharedHistory::default();
-    let mut run = Run { plan, cluster: &mut *cluster, history: history.clone(), report: &mut report };
-    match run.load_and_kill(&progress).await {
-        Ok(()) => report.complete = true,
+    let run = Run { plan, cluster: &mut *cluster, history: history.clone(), report: &mut report, transactions: None };
+    match run.load_and_kill(transactional, &progress).await {
+        Ok(judgement) => (report.complete, transactions) = (true, judgement),
         Err(stopped) => report.findings.push(stopped.0),
     }
     progress("stopping the cluster");
@@ -122,7 +167,7 @@ pub async fn carry_out(cluster: &mut impl Processes, plan: &Plan, progress: impl
         // Except for moments, the cluster was available all the time.
         report.findings.push(format!("{unknown} records with acks=all were not acknowledged"));
     }
-    report
+    (report, transactions)
 }
 
 /// The finding that ended a run early.
@@ -139,10 +184,15 @@ struct Run<'a, C> {
     cluster: &'a mut C,
     history: SharedHistory,
     report: &'a mut ClusterReport,
+    transactions: Option<TransactionLoad>,
 }
 
 impl<C: Processes> Run<'_, C> {
-    async fn load_and_kill(&mut self, progress: &impl Fn(&str)) -> Result<(), Stopped> {
+    async fn load_and_kill(
+        mut self,
+        transactional: &[TransactionalPlan],
+        progress: &impl Fn(&str),
+    ) -> Result<TransactionJudgement, Stopped> {
         let config = ClientConfig { patience: self.plan.patience, ..ClientConfig::default() };
         let stuck = |what: &str, error: ClientError| Stopped(format!("{what}: {error}"));
         let bootstrap = self.cluster.bootstrap();
@@ -152,6 +202,11 @@ impl<C: Processes> Run<'_, C> {
         let configs = [("min.insync.replicas", MIN_ISR)];
         let created = client.create_topic(TOPIC, self.plan.partitions, replication, &configs).await;
         created.map_err(|e| stuck("the topic is not created", e))?;
+        if !transactional.is_empty() {
+            let prepared = TransactionLoad::prepare(&client).await;
+            let load = self.transactions.insert(prepared.map_err(|e| stuck("cannot prepare transactions", e))?);
+            transactional.iter().for_each(|plan| load.start(plan, 0, task::spawn));
+        }
         let load = Load::start(
             &client.with_patience(2 * self.plan.patience),
             LoadConfig { value_bytes: self.plan.value_bytes, ..LoadConfig::default() },
@@ -175,8 +230,13 @@ impl<C: Processes> Run<'_, C> {
         self.report.findings.extend(probes.followers(&client).await.err());
         progress("reading everything back");
         self.report.findings.extend(load.finish().await);
+        let (findings, judgement) = match self.transactions {
+            Some(load) => load.finish().await,
+            None => Default::default(),
+        };
+        self.report.findings.extend(findings);
         self.cluster.check_alive()?;
-        Ok(())
+        Ok(judgement)
     }
 
     /// Kills the leader of partition 0, waits until another broker leads and accepts writes, and restarts the old
@@ -267,16 +327,21 @@ impl<C: Processes> Run<'_, C> {
         seen.map_err(|e| Stopped(format!("replicas did not get back in sync: {e}")))
     }
 
-    /// Waits until a few more batches are acknowledged in partition 0.
+    /// Waits until a few more batches are acknowledged in partition 0. With transactions, it also waits for
+    /// another commit, and for the first abort.
     async fn progress(&mut self) -> Result<(), Stopped> {
         let acknowledged = || lock(&self.history).acknowledged_batches(&first_partition());
         let goal = acknowledged() + self.plan.batches_between;
         let deadline = time::now() + self.plan.patience;
-        while acknowledged() < goal {
+        let confirmed = || self.transactions.as_ref().map(TransactionLoad::confirmed);
+        let (committed, _) = confirmed().unwrap_or_default();
+        while acknowledged() < goal || confirmed().is_some_and(|(commits, aborts)| commits == committed || aborts == 0)
+        {
             self.cluster.check_alive()?;
             if time::now() >= deadline {
                 let seconds = self.plan.patience.as_secs();
-                return Err(Stopped(format!("the cluster is stuck: too few records acknowledged in {seconds} s")));
+                let what = if acknowledged() < goal { "records acknowledged" } else { "transactions ended" };
+                return Err(Stopped(format!("the cluster is stuck: too few {what} in {seconds} s")));
             }
             time::sleep(Duration::from_millis(5)).await;
         }
@@ -301,118 +366,14 @@ impl Plan {
     }
 }
 
+/// A processor of each protocol, both of which Kafka promises exactly once, and a reader for each partition.
+fn transactional_clients() -> Vec<TransactionalPlan> {
+    let newer = ProcessorPlan::new("billing", TransactionProtocol::Kip890, 10);
+    let older = ProcessorPlan { restarts: true, ..ProcessorPlan::new("shipping", TransactionProtocol::Older, 10) };
+    let readers = (0..TransactionLoad::PARTITIONS).map(|partition| TransactionalPlan::Reader { partition, rack: None });
+    [newer, older].map(TransactionalPlan::Processor).into_iter().chain(readers).collect()
+}
+
 fn first_partition() -> Place {
     Place { topic: TOPIC.into(), partition: 0 }
-}
-
-/// Extra requests besides the load, to check how the cluster handles them. Their records may be lost.
-struct Probes {
-    history: SharedHistory,
-    producer: ProducerIndex,
-    number: AtomicU64,
-    value_bytes: usize,
-}
-
-impl Probes {
-    fn new(plan: &Plan, history: &SharedHistory) -> Probes {
-        let producer = lock(history).producer(Promise::NONE);
-        Probes { history: history.clone(), producer, number: AtomicU64::new(0), value_bytes: plan.value_bytes }
-    }
-
-    /// Adds records to the history before they are sent.
-    fn announce(&self, values: &[Bytes]) -> Vec<SentIndex> {
-        let mut history = lock(&self.history);
-        // A batch that is sent again is already in the history.
-        let sent = values.iter().map(|value| history.sent(self.producer, &first_partition(), value.clone()));
-        sent.filter_map(Result::ok).collect()
-    }
-
-    /// Makes the leader of partition 0 acknowledge records with acks=1 while no follower fetches.
-    async fn write_unreplicated(&self, client: &Client) {
-        let config =
-            ProducerConfig { delivery_timeout: Duration::from_millis(200), ..ProducerConfig::plain(Acks::One) };
-        let mut producer = Producer::new(client, config);
-        for _ in 0..5 {
-            let n = self.number.fetch_add(1, Ordering::Relaxed);
-            let values = vec![padded(format!("stranded-{n:06}"), self.value_bytes)];
-            let sent = self.announce(&values);
-            let outcome = producer.send(TOPIC, 0, values).await.outcome().await;
-            // On failure, just one record fewer will be lost.
-            let Ok(delivered) = outcome else { return };
-            lock(&self.history).acknowledged(&sent, delivered.topic_id, delivered.base_offset);
-        }
-    }
-
-    /// Writes once with acks=all to partition 0, whose leader is alone: it must reject the batch before appending it,
-    /// or never answer.
-    async fn check_acks_all_rejected(&self, client: &Client) -> Result<(), String> {
-        let config = ProducerConfig { delivery_timeout: Duration::ZERO, ..ProducerConfig::plain(Acks::All) };
-        let mut producer = Producer::new(&client.sibling(), config);
-        let n = self.number.fetch_add(1, Ordering::Relaxed);
-        let values = vec![padded(format!("knock-{n:06}"), self.value_bytes)];
-        self.announce(&values);
-        let delivery = producer.send(TOPIC, 0, values).await;
-        match time::timeout(Duration::from_millis(500), delivery.outcome()).await {
-            Ok(Ok(_)) => Err(format!("acks=all was acknowledged by one replica, with min.insync.replicas={MIN_ISR}")),
-            Ok(Err(error)) if error.broker_error() == Some(ResponseError::NotEnoughReplicas) => Ok(()),
-            Ok(Err(error)) => {
-                Err(format!("acks=all at a leader alone in the ISR: {error} instead of NOT_ENOUGH_REPLICAS"))
-            }
-            Err(_) => Err("acks=all was neither rejected nor acknowledged by a leader alone in the ISR".into()),
-        }
-    }
-
-    /// Checks sequence numbers (KIP-98): a resent batch is recognised as a duplicate, and a gap is rejected.
-    async fn sequences(&self, client: &Client) -> Result<(), String> {
-        let failed = |what: &str, e: ClientError| format!("{what}: {e}");
-        let client = client.sibling();
-        let (id, epoch) = client.init_producer_id().await.map_err(|e| failed("no producer id", e))?;
-        let send = async |sequence: i32| {
-            let value = padded(format!("probe-{id}-{sequence}"), self.value_bytes);
-            // The second send repeats a record that is already in the history.
-            self.announce(std::slice::from_ref(&value));
-            let batch = batch::build(&[(None, Some(value), -1)], id, epoch, sequence);
-            client.produce_batch(TOPIC, 0, Acks::All, batch).await
-        };
-        let first = send(0).await.map_err(|e| failed("a producer's first batch", e))?;
-        let again = send(0).await.map_err(|e| failed("a producer's first batch, sent again", e))?;
-        if first.is_none() || first != again {
-            return Err(format!("a batch that was sent twice was acknowledged at {first:?} and at {again:?}"));
-        }
-        match send(2).await {
-            Err(e) if e.broker_error() == Some(ResponseError::OutOfOrderSequenceNumber) => Ok(()),
-            Err(e) => Err(failed("a batch after a sequence gap, expected OUT_OF_ORDER_SEQUENCE_NUMBER", e)),
-            Ok(offset) => Err(format!("a batch after a sequence gap was accepted at {offset:?}")),
-        }
-    }
-
-    /// Only the leader accepts records: each follower of partition 0 rejects them, even with acks=1.
-    async fn followers(&self, client: &Client) -> Result<(), String> {
-        let client = client.sibling();
-        let look = async || {
-            let metadata = client.refresh(&[TOPIC]).await.map_err(|e| format!("no broker answers: {e}"))?;
-            let partition = metadata.topics.get(TOPIC).and_then(|topic| topic.partitions.get(&0)).cloned();
-            partition.ok_or_else(|| "partition 0 is not in the metadata".to_owned())
-        };
-        let before = look().await?;
-        for follower in before.replicas.iter().copied().filter(|node| Some(*node) != before.leader) {
-            let value = padded(format!("probe-follower-{follower}"), self.value_bytes);
-            self.announce(std::slice::from_ref(&value));
-            let batch = batch::build(&[(None, Some(value), -1)], batch::NO_PRODUCER_ID, -1, -1);
-            match client.produce_batch_at(follower, TOPIC, 0, Acks::One, batch).await {
-                Err(e) if e.broker_error() == Some(ResponseError::NotLeaderOrFollower) => {}
-                // It may just have become the leader.
-                _ if look().await?.leader_epoch != before.leader_epoch => return Ok(()),
-                Ok(offset) => return Err(format!("node {follower}, a follower, accepted a record at {offset:?}")),
-                Err(e) => {
-                    return Err(format!("node {follower}, a follower, rejected a record with another error: {e}"));
-                }
-            }
-        }
-        Ok(())
-    }
-}
-
-fn padded(name: String, bytes: usize) -> Bytes {
-    Bytes::from(format!("{name:.<bytes$}"))
 }

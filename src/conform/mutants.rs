@@ -21,11 +21,11 @@ mod with_mutants {
     use std::time::Instant;
 
     use bellwether_broker::Rules;
-    use bellwether_sim::{UNNOTICED, run_all};
+    use bellwether_sim::{UNNOTICED, run_scenarios};
     use bellwether_trace::{Judge, Rule};
     use serde_json::json;
 
-    use super::super::{Format, print, progress_bar, run_day};
+    use super::super::{Clients, Format, print, progress_bar, run_day};
     use super::{Args, AtomicBool, ExitCode};
 
     /// Seeds tried for each rule, unless --seeds sets another number.
@@ -50,13 +50,23 @@ mod with_mutants {
         let mut fates = Vec::new();
         for rule in rules {
             let mut fate = Fate { rule, caught: None, runs: 0 };
-            run_all(&seeds, args.size(), Rules::without(rule), false, args.threads(), stop, |day, outcome| {
-                fate.runs += 1;
-                // A day that fails with all rules on proves nothing.
-                let noticed = outcome.complaint().filter(|_| run_day(&day).complaint().is_none());
-                fate.caught = noticed.map(|what| (day.seed, what));
-                fate.caught.is_none()
-            });
+            let clients = if rule.id().starts_with("txn.") { Clients::Transactional } else { args.clients() };
+            let generate = |seed| clients.scenario(seed, args.lasts);
+            run_scenarios(
+                &seeds,
+                generate,
+                Rules::without(rule),
+                false,
+                args.threads(),
+                stop,
+                |scenario, outcome, _| {
+                    fate.runs += 1;
+                    // A day that fails with all rules on proves nothing.
+                    let noticed = outcome.complaint().filter(|_| run_day(&scenario).complaint().is_none());
+                    fate.caught = noticed.map(|what| (scenario.day.seed, what));
+                    fate.caught.is_none()
+                },
+            );
             if stop.load(Ordering::Relaxed) {
                 break;
             }

@@ -4,31 +4,33 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::process::ExitCode;
 
+use bellwether_conformance::history::TransactionCounts;
 use bellwether_conformance::oracle::Coverage;
-use bellwether_sim::{Day, ENOUGH, Outcome, Size, USUAL_MS, diagram, missing};
+use bellwether_sim::{ENOUGH, Outcome, Scenario, USUAL_MS, diagram, missing, missing_in_transactions};
 use serde_json::{Value, json};
 
-use super::{Args, SHOWN};
+use super::{Args, Clients, SHOWN};
 
 /// Maximum number of steps in a diagram.
 const STEPS: usize = 24;
 
 /// A failed day, after shrinking, and its outcome.
 pub(super) struct Failure {
-    pub day: Day,
+    pub scenario: Scenario,
     pub outcome: Outcome,
 }
 
 pub(super) struct Report {
     /// The number of days requested.
     wanted: usize,
-    light: bool,
+    clients: Clients,
     pub failures: Vec<Failure>,
     runs: usize,
     events: u64,
     accepted: usize,
     simulated: f64,
     anomalies: BTreeMap<&'static str, u64>,
+    transactions: TransactionCounts,
     coverage: Coverage,
     pub seconds: f64,
 }
@@ -37,19 +39,21 @@ impl Report {
     pub fn new(wanted: usize, args: &Args) -> Report {
         Report {
             wanted,
-            light: args.light,
+            clients: args.clients(),
             failures: Vec::new(),
             runs: 0,
             events: 0,
             accepted: 0,
             simulated: 0.0,
             anomalies: BTreeMap::new(),
+            transactions: TransactionCounts::default(),
             coverage: Coverage::default(),
             seconds: 0.0,
         }
     }
 
-    pub fn add(&mut self, outcome: &Outcome) {
+    pub fn add(&mut self, outcome: &Outcome, transactions: TransactionCounts) {
+        self.transactions += transactions;
         self.runs += 1;
         self.events += outcome.trace.lines.len() as u64;
         self.accepted += usize::from(outcome.verdict.accepted);
@@ -62,7 +66,12 @@ impl Report {
 
     /// Expected situations that never occurred. With a light load or only a few days, some are bound to be missing.
     fn missing(&self) -> Vec<&'static str> {
-        if self.light || self.runs < ENOUGH { Vec::new() } else { missing(&self.coverage) }
+        if self.clients == Clients::Light || self.runs < ENOUGH {
+            return Vec::new();
+        }
+        let mut situations = if self.clients == Clients::Full { missing(&self.coverage) } else { Vec::new() };
+        situations.extend(missing_in_transactions(&self.transactions, &self.coverage));
+        situations
     }
 
     pub fn exit_code(&self) -> ExitCode {
@@ -83,13 +92,13 @@ impl Report {
         let rejected = self.failures.iter().filter_map(|failure| {
             let at = failure.outcome.verdict.rejected_at.as_ref()?;
             Some(json!({
-                "seed": failure.day.seed, "trace": at.file, "line": at.line, "id": at.id, "why": at.why,
+                "seed": failure.scenario.day.seed, "trace": at.file, "line": at.line, "id": at.id, "why": at.why,
             }))
         });
         let failures = self.failures.iter().map(|failure| {
             json!({
-                "seed": failure.day.seed, "why": failure.outcome.complaint(), "again": self.rerun_command(&failure.day),
-                "findings": failure.outcome.findings,
+                "seed": failure.scenario.day.seed, "why": failure.outcome.complaint(),
+                "again": self.rerun_command(&failure.scenario), "findings": failure.outcome.findings,
             })
         });
         json!({
@@ -104,23 +113,22 @@ impl Report {
             "rejected": rejected.collect::<Vec<_>>(),
             "failures": failures.collect::<Vec<_>>(),
             "anomalies": self.anomalies,
+            "transactions": self.transactions,
             "coverage": {"actions": self.coverage.actions, "missing": self.missing()},
             "mutants": [],
         })
     }
 
     /// The command that reproduces a day.
-    fn rerun_command(&self, day: &Day) -> String {
-        let mut command = format!("bellwether conform --level sim --seed {}", day.seed);
-        if self.light {
-            command.push_str(" --light");
-        }
-        let whole = Day::of(day.seed, Size { lasts_ms: day.lasts_ms, full: !self.light });
+    fn rerun_command(&self, scenario: &Scenario) -> String {
+        let day = &scenario.day;
+        let mut command = format!("bellwether conform --level sim --seed {}{}", day.seed, self.clients.flag());
+        let whole = self.clients.scenario(day.seed, day.lasts_ms);
         if day.lasts_ms != USUAL_MS {
             let _ = write!(command, " --lasts {}", day.lasts_ms);
         }
-        if day.parts() != whole.parts() {
-            let parts: Vec<String> = day.parts().iter().map(usize::to_string).collect();
+        if scenario.parts() != whole.parts() {
+            let parts: Vec<String> = scenario.parts().iter().map(usize::to_string).collect();
             let _ = write!(command, " --only {}", parts.join(","));
         }
         command
@@ -131,8 +139,8 @@ impl Report {
         for failure in self.failures.iter().take(SHOWN) {
             self.write_failure(&mut out, failure);
         }
-        for Failure { day, outcome } in self.failures.iter().skip(SHOWN) {
-            let _ = writeln!(out, "seed {} FAILED: {}", day.seed, outcome.complaint().unwrap_or_default());
+        for Failure { scenario, outcome } in self.failures.iter().skip(SHOWN) {
+            let _ = writeln!(out, "seed {} FAILED: {}", scenario.day.seed, outcome.complaint().unwrap_or_default());
         }
         let (failed, runs) = (self.failures.len(), self.runs);
         let _ = writeln!(
@@ -140,6 +148,9 @@ impl Report {
             "{runs} days, {:.0} simulated seconds in {:.1} s: {} events, {} of {runs} traces accepted, {failed} days failed",
             self.simulated, self.seconds, self.events, self.accepted
         );
+        if self.transactions != TransactionCounts::default() {
+            let _ = writeln!(out, "{}", self.transactions);
+        }
         let seen = self.coverage.actions.len();
         let _ =
             writeln!(out, "{seen} of the model's {} actions occurred", seen + self.coverage.missing_actions().len());
@@ -152,15 +163,19 @@ impl Report {
         out
     }
 
-    fn write_failure(&self, out: &mut String, Failure { day, outcome }: &Failure) {
+    fn write_failure(&self, out: &mut String, Failure { scenario, outcome }: &Failure) {
+        let day = &scenario.day;
         let _ = writeln!(out, "seed {} FAILED: {}", day.seed, outcome.complaint().unwrap_or_default());
         for finding in outcome.findings.iter().take(5) {
             let _ = writeln!(out, "  {finding}");
         }
-        let _ = writeln!(out, "\n  to reproduce:\n    {}", self.rerun_command(day));
+        let _ = writeln!(out, "\n  to reproduce:\n    {}", self.rerun_command(scenario));
         let _ = writeln!(out, "\n  clients and faults:");
         for (n, client) in &day.clients {
             let _ = writeln!(out, "  {n:>3}  {client:?}");
+        }
+        for (n, client) in &scenario.transactional {
+            let _ = writeln!(out, "  {n:>3}  {client:?}, transaction.version {}", scenario.transaction_version);
         }
         for (n, act) in &day.acts {
             let _ = writeln!(out, "  {n:>3}  {act}");

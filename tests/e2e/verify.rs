@@ -37,6 +37,9 @@ fn verify_passes_and_reports_states_events_kills_and_records() {
     assert_eq!((report["accepted"].as_bool(), number("kills")), (Some(true), 2));
     assert!(number("acknowledged") > 2_000 && number("acknowledged") == number("found"), "{report:#}");
     assert!(number("events") > 5_000, "{report:#}");
+    for count in ["committed", "aborted", "exactly_once"] {
+        assert!(report["transactions"][count].as_u64() > Some(0), "{report:#}");
+    }
     let states: u64 =
         report["check"]["models"].as_array().unwrap().iter().map(|m| m["distinct"].as_u64().unwrap()).sum();
     assert!(states > 1_000_000, "{states}");

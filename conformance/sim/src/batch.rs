@@ -5,10 +5,12 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use bellwether_broker::Rules;
+use bellwether_conformance::history::TransactionCounts;
 use bellwether_conformance::oracle::Coverage;
 
 use crate::day::{Day, Size};
-use crate::run::{Outcome, run};
+use crate::run::{Outcome, run_scenario};
+use crate::scenario::Scenario;
 
 /// Situations that must occur, or the days were not bad enough: a name, and the oracle outcomes that count as this
 /// situation.
@@ -41,13 +43,40 @@ pub const SITUATIONS: &[(&str, &[&str])] = &[
         ],
     ),
 ];
+/// Like [`SITUATIONS`], for days with transactions.
+const OF_TRANSACTIONS: &[(&str, &[&str])] = &[
+    ("a transaction that timed out", &["txn-timeout"]),
+    ("a transaction aborted by the next process", &["txn-init prepare-abort"]),
+    ("an EndTxn that is sent again", &["txn-end repeats"]),
+    ("a transaction coordinator that took over", &["txn-load found", "txn-load resumes"]),
+    ("a transaction of the older protocol", &["txn-ask verify"]),
+    ("a transaction of KIP-890", &["txn-ask add"]),
+    ("a fetch with aborted transactions", &["txn-read aborted"]),
+];
 /// With fewer days than this, some situations may be missing.
 pub const ENOUGH: usize = 100;
 
 /// The expected situations that never occurred.
 pub fn missing(coverage: &Coverage) -> Vec<&'static str> {
+    missing_of(SITUATIONS, coverage)
+}
+
+fn missing_of(situations: &[(&'static str, &[&str])], coverage: &Coverage) -> Vec<&'static str> {
     let seen = |outcomes: &&[&str]| outcomes.iter().any(|outcome| coverage.outcomes.contains_key(outcome));
-    SITUATIONS.iter().filter(|(_, outcomes)| !seen(outcomes)).map(|(name, _)| *name).collect()
+    situations.iter().filter(|(_, outcomes)| !seen(outcomes)).map(|(name, _)| *name).collect()
+}
+
+/// The expected situations of transactions that never occurred.
+pub fn missing_in_transactions(counts: &TransactionCounts, coverage: &Coverage) -> Vec<&'static str> {
+    let of_clients = [
+        ("a committed transaction", counts.committed),
+        ("an aborted transaction", counts.aborted),
+        ("a zombie that tried to commit", counts.zombies),
+        ("an input that was processed exactly once", counts.exactly_once),
+        ("a read with read_committed", counts.read),
+    ];
+    let unseen = of_clients.into_iter().filter(|(_, count)| *count == 0).map(|(name, _)| name);
+    unseen.chain(missing_of(OF_TRANSACTIONS, coverage)).collect()
 }
 
 /// Describes where the second run of a day diverged from the first.
@@ -69,6 +98,20 @@ pub fn run_all(
     stop: &AtomicBool,
     mut take: impl FnMut(Day, Outcome) -> bool + Send,
 ) {
+    let day = |seed| Day::of(seed, size).into();
+    run_scenarios(seeds, day, rules, twice, threads, stop, |scenario, outcome, _| take(scenario.day, outcome));
+}
+
+/// Like [`run_all`], for the scenario that `generate` returns for each seed.
+pub fn run_scenarios(
+    seeds: &[u64],
+    generate: impl Fn(u64) -> Scenario + Sync,
+    rules: Rules,
+    twice: bool,
+    threads: usize,
+    stop: &AtomicBool,
+    mut take: impl FnMut(Scenario, Outcome, TransactionCounts) -> bool + Send,
+) {
     let next = AtomicUsize::new(0);
     let ended = AtomicBool::new(false);
     // Outcomes waiting for those of earlier seeds.
@@ -79,16 +122,16 @@ pub fn run_all(
                 while !ended.load(Ordering::Relaxed) && !stop.load(Ordering::Relaxed) {
                     let at = next.fetch_add(1, Ordering::Relaxed);
                     let Some(seed) = seeds.get(at) else { return };
-                    let day = Day::of(*seed, size);
-                    let mut outcome = run(&day, rules);
+                    let scenario = generate(*seed);
+                    let (mut outcome, counts) = run_scenario(&scenario, rules);
                     if twice {
-                        outcome.findings.extend(difference(&outcome, &run(&day, rules)));
+                        outcome.findings.extend(difference(&outcome, &run_scenario(&scenario, rules).0));
                     }
                     let (due, waiting, take) = &mut *waiting.lock().unwrap_or_else(PoisonError::into_inner);
-                    waiting.insert(at, (day, outcome));
-                    while let Some((day, outcome)) = waiting.remove(due) {
+                    waiting.insert(at, (scenario, outcome, counts));
+                    while let Some((scenario, outcome, counts)) = waiting.remove(due) {
                         *due += 1;
-                        if !ended.load(Ordering::Relaxed) && !take(day, outcome) {
+                        if !ended.load(Ordering::Relaxed) && !take(scenario, outcome, counts) {
                             ended.store(true, Ordering::Relaxed);
                         }
                     }

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use bellwether_broker::{Config, HostPort, Listener, Node, Rules, StartError, TraceSink, Voter};
 use bellwether_conformance::cluster::ClusterError;
+use bellwether_conformance::load::TransactionLoad;
 use bellwether_conformance::processes::Processes;
 use bellwether_env::sim::{HostId, World};
 use bellwether_env::task::JoinHandle;
@@ -21,10 +22,8 @@ const PORT: u16 = 9092;
 /// How long a controlled shutdown may take.
 const STOPS_WITHIN: Duration = Duration::from_secs(30);
 
-/// Fetching Kafka's default of fifty offsets partitions would take most of the day, and silent members must time out
-/// before it ends.
-const CONFIG: [(&str, &str); 4] = [
-    ("offsets.topic.num.partitions", "2"),
+/// Idle followers fetch less often than with the test timeouts, and silent members time out before the day ends.
+const CONFIG: [(&str, &str); 3] = [
     ("replica.fetch.wait.max.ms", "300"),
     ("group.consumer.session.timeout.ms", "1000"),
     ("group.consumer.heartbeat.interval.ms", "200"),
@@ -98,7 +97,7 @@ impl Cluster {
             ..Config::default()
         };
         config.test_timeouts();
-        for (name, value) in CONFIG {
+        for (name, value) in CONFIG.iter().chain(TransactionLoad::BROKER_CONFIG) {
             if let Err(error) = config.set(name, value) {
                 panic!("{name}={value}: {error}");
             }

@@ -7,13 +7,15 @@ mod diagram;
 mod faults;
 mod mutants;
 mod run;
+mod scenario;
 mod shrink;
 mod weather;
 
-pub use batch::{ENOUGH, SITUATIONS, missing, run_all};
+pub use batch::{ENOUGH, SITUATIONS, missing, missing_in_transactions, run_all, run_scenarios};
 pub use day::{Act, Day, Size, What};
 pub use diagram::diagram;
 pub use mutants::UNNOTICED;
-pub use run::{Outcome, run, verify};
-pub use shrink::shrink;
+pub use run::{Outcome, run, run_scenario, verify};
+pub use scenario::Scenario;
+pub use shrink::{shrink, shrink_scenario};
 pub use weather::USUAL_MS;

@@ -17,4 +17,5 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     ),
     (Rule::ElrAssigned, "a replica must join, fall behind and be removed again, all while the ISR is too small"),
     (Rule::OffsetsExpireEmpty, "no offset expires within a simulated day: offsets.retention.minutes is at least 1"),
+    (Rule::TxnExpireSilent, "no producer expires within a simulated day: producer.id.expiration.ms is 24 hours"),
 ];

@@ -6,12 +6,12 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Duration;
 
 use bellwether_broker::{Rules, TraceSink};
-use bellwether_conformance::client::{Client, ClientConfig};
-use bellwether_conformance::history::ClusterHistory;
-use bellwether_conformance::load::{self, Load, LoadConfig, SharedHistory};
+use bellwether_conformance::client::{Client, ClientConfig, ClientError};
+use bellwether_conformance::history::{ClusterHistory, TransactionCounts, TransactionJudgement};
+use bellwether_conformance::load::{self, Load, LoadConfig, SharedHistory, TransactionLoad};
 use bellwether_conformance::oracle::{Verdict, judge};
 use bellwether_conformance::reader::{BadRun, Ending, Run, TraceFile};
-use bellwether_conformance::verify::{Plan, carry_out};
+use bellwether_conformance::verify::{Plan, carry_out_with_transactions};
 use bellwether_env::sim::{Chance, Counts, Latency, World};
 use bellwether_env::time;
 use bellwether_trace::{FORMAT, Header, NodeId, write_header, write_line};
@@ -19,6 +19,7 @@ use bellwether_trace::{FORMAT, Header, NodeId, write_header, write_line};
 use crate::cluster::{CLIENTS, Cluster, Shape, host};
 use crate::day::Day;
 use crate::faults;
+use crate::scenario::{KIP_890, Scenario};
 use crate::weather::{self, PARTITIONS, TOPIC};
 
 /// The result of a day.
@@ -74,13 +75,29 @@ impl Outcome {
 struct Seen {
     findings: Vec<String>,
     anomalies: BTreeMap<&'static str, u64>,
+    transactions: TransactionCounts,
+}
+
+impl Seen {
+    fn with(mut self, transactions: &TransactionJudgement) -> Seen {
+        for anomaly in &transactions.anomalies {
+            self.findings.push(anomaly.to_string());
+            *self.anomalies.entry(anomaly.kind.key()).or_default() += 1;
+        }
+        Seen { transactions: transactions.counts, ..self }
+    }
 }
 
 /// Runs a day with these rules enabled in the brokers.
 pub fn run(day: &Day, rules: Rules) -> Outcome {
-    simulate(day.seed, rules, async |cluster| {
+    run_scenario(&day.clone().into(), rules).0
+}
+
+/// Like [`run`], for a day that may have transactional clients. Also returns how much those did.
+pub fn run_scenario(scenario: &Scenario, rules: Rules) -> (Outcome, TransactionCounts) {
+    simulate(scenario.day.seed, rules, async |cluster| {
         let mut seen =
-            live(day, cluster).await.unwrap_or_else(|stuck| Seen { findings: vec![stuck], ..Seen::default() });
+            live(scenario, cluster).await.unwrap_or_else(|stuck| Seen { findings: vec![stuck], ..Seen::default() });
         seen.findings.extend(cluster.shut_down_all().await);
         seen
     })
@@ -88,17 +105,19 @@ pub fn run(day: &Day, rules: Rules) -> Outcome {
 
 /// Runs the cluster part of `bellwether verify` in simulated time.
 pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> Outcome {
-    simulate(seed, rules, async |cluster| {
-        let report = carry_out(cluster, plan, |_| {}).await;
+    let (outcome, _) = simulate(seed, rules, async |cluster| {
+        let (report, transactions) = carry_out_with_transactions(cluster, plan, |_| {}).await;
         let mut anomalies = BTreeMap::new();
         report.judgement.anomalies.iter().for_each(|anomaly| *anomalies.entry(anomaly.kind()).or_default() += 1);
         let wrong = report.judgement.anomalies.iter().map(ToString::to_string);
-        Seen { findings: report.findings.into_iter().chain(wrong).collect(), anomalies }
-    })
+        let findings = report.findings.into_iter().chain(wrong).collect();
+        Seen { findings, anomalies, ..Seen::default() }.with(&transactions)
+    });
+    outcome
 }
 
 /// Runs `act` on a cluster in a new simulation, and checks its trace.
-fn simulate(seed: u64, rules: Rules, act: impl AsyncFnOnce(&mut Cluster) -> Seen) -> Outcome {
+fn simulate(seed: u64, rules: Rules, act: impl AsyncFnOnce(&mut Cluster) -> Seen) -> (Outcome, TransactionCounts) {
     let latency = Latency { at_once: 500, most_ms: 5 };
     let nodes = Cluster::nodes_of(BROKERS).collect();
     // Created inside the simulation, because it uses its clock, but needed here after a panic.
@@ -126,14 +145,15 @@ fn simulate(seed: u64, rules: Rules, act: impl AsyncFnOnce(&mut Cluster) -> Seen
     let read: Result<Run, BadRun> = Ok(Run { id: trace.header.run.clone(), files: vec![trace], order });
     let verdict = judge(&read);
     let trace = read.ok().and_then(|run| run.files.into_iter().next()).unwrap_or_else(|| unreachable!("the one above"));
-    Outcome {
+    let outcome = Outcome {
         verdict,
         trace,
         simulated: counts.0,
         counts: counts.1,
         findings: seen.findings,
         anomalies: seen.anomalies,
-    }
+    };
+    (outcome, seen.transactions)
 }
 
 /// Number of brokers in a cluster.
@@ -151,13 +171,16 @@ const REBALANCES_WITHIN: Duration = Duration::from_secs(1);
 const OPERATORS: Duration = Duration::from_secs(3);
 
 /// Runs the day's clients and faults on the cluster. Returns an error if the day cannot continue.
-async fn live(day: &Day, cluster: &mut Cluster) -> Result<Seen, String> {
+async fn live(scenario: &Scenario, cluster: &mut Cluster) -> Result<Seen, String> {
+    let day = &scenario.day;
     let config = ClientConfig { patience: PATIENCE, request_timeout: ANSWERS_WITHIN, ..ClientConfig::default() };
     let client = Client::connect(&cluster.bootstrap(), config).await.map_err(|e| format!("no broker answers: {e}"))?;
     client.wait_for_brokers(cluster.brokers()).await.map_err(|e| format!("not all brokers are there: {e}"))?;
     let configs = [("min.insync.replicas", "2")];
     let partitions = if day.clients.len() > 2 { PARTITIONS } else { 1 };
     client.create_topic(TOPIC, partitions, 3, &configs).await.map_err(|e| format!("cannot create {TOPIC}: {e}"))?;
+    let transactions = start_transactions(scenario, cluster, &client).await;
+    let transactions = transactions.map_err(|e| format!("cannot prepare transactions: {e}"))?;
     let history = SharedHistory::default();
     let clients: Vec<_> = day.clients.iter().map(|(_, plan)| plan.clone()).collect();
     let begun = time::now();
@@ -177,10 +200,36 @@ async fn live(day: &Day, cluster: &mut Cluster) -> Result<Seen, String> {
     if day.clients.len() > 2 {
         load::carry_out(&client, &history, &weather::fleeting_topic()).await;
     }
-    findings.extend(load.finish().await);
+    let transactions = async {
+        match transactions {
+            Some(load) => load.finish().await,
+            None => Default::default(),
+        }
+    };
+    let (of_load, (of_transactions, transactions)) = tokio::join!(load.finish(), transactions);
+    findings.extend(of_load.into_iter().chain(of_transactions));
     let judgement = lock(&history).check();
     findings.extend(judgement.anomalies());
-    Ok(Seen { findings, anomalies: judgement.kinds() })
+    Ok(Seen { findings, anomalies: judgement.kinds(), ..Seen::default() }.with(&transactions))
+}
+
+/// Starts the transactional clients, if there are any, each on its own host.
+async fn start_transactions(
+    scenario: &Scenario,
+    cluster: &Cluster,
+    client: &Client,
+) -> Result<Option<TransactionLoad>, ClientError> {
+    if scenario.transactional.is_empty() {
+        return Ok(None);
+    }
+    if scenario.transaction_version < KIP_890 {
+        client.downgrade_feature("transaction.version", scenario.transaction_version).await?;
+    }
+    let mut load = TransactionLoad::prepare(client).await?;
+    for (number, plan) in &scenario.transactional {
+        load.start(plan, scenario.day.seed, |work| cluster.world.start(host(CLIENTS + *number as NodeId), work));
+    }
+    Ok(Some(load))
 }
 
 fn lock(history: &Mutex<ClusterHistory>) -> MutexGuard<'_, ClusterHistory> {

@@ -2,16 +2,27 @@
 
 use crate::day::Day;
 use crate::run::Outcome;
+use crate::scenario::Scenario;
 
 /// Maximum number of days to try.
 const MOST_TRIES: usize = 400;
 
 /// The smallest day found that fails in the same way, and its outcome.
 pub fn shrink(day: &Day, outcome: Outcome, run_day: impl Fn(&Day) -> Outcome) -> (Day, Outcome) {
-    let Some(kind) = outcome.kind() else { return (day.clone(), outcome) };
-    let mut best = (day.clone(), outcome);
+    let (smallest, outcome) = shrink_scenario(&day.clone().into(), outcome, |scenario| run_day(&scenario.day));
+    (smallest.day, outcome)
+}
+
+/// Like [`shrink`], for a day that may have transactional clients.
+pub fn shrink_scenario(
+    scenario: &Scenario,
+    outcome: Outcome,
+    run_day: impl Fn(&Scenario) -> Outcome,
+) -> (Scenario, Outcome) {
+    let Some(kind) = outcome.kind() else { return (scenario.clone(), outcome) };
+    let mut best = (scenario.clone(), outcome);
     let mut tries = 0;
-    let mut fails = |candidate: Day, best: &mut (Day, Outcome)| {
+    let mut fails = |candidate: Scenario, best: &mut (Scenario, Outcome)| {
         tries += 1;
         let outcome = run_day(&candidate);
         let same = outcome.kind().as_ref() == Some(&kind);
@@ -41,11 +52,13 @@ pub fn shrink(day: &Day, outcome: Outcome, run_day: impl Fn(&Day) -> Outcome) ->
         }
     }
     // The day must last until its last act has started.
-    let shortest = best.0.acts.iter().map(|(_, act)| act.at_ms + 1).max().unwrap_or(1);
-    let mut lasts_ms = best.0.lasts_ms;
+    let shortest = best.0.day.acts.iter().map(|(_, act)| act.at_ms + 1).max().unwrap_or(1);
+    let mut lasts_ms = best.0.day.lasts_ms;
     while lasts_ms > shortest {
         lasts_ms = (lasts_ms - lasts_ms.div_ceil(4)).max(shortest);
-        if !fails(Day { lasts_ms, ..best.0.clone() }, &mut best).0 {
+        let mut shorter = best.0.clone();
+        shorter.day.lasts_ms = lasts_ms;
+        if !fails(shorter, &mut best).0 {
             break;
         }
     }

@@ -72,7 +72,7 @@ impl Day {
     }
 }
 
-fn any<T: Copy>(of: &[T], or: T, chance: &mut Chance) -> T {
+pub(crate) fn any<T: Copy>(of: &[T], or: T, chance: &mut Chance) -> T {
     of.get(chance.below(of.len() as u64) as usize).copied().unwrap_or(or)
 }
 

@@ -2,7 +2,7 @@
 
 use bellwether_broker::Rules;
 use bellwether_conformance::verify::Plan;
-use bellwether_sim::{Day, Size, run, verify};
+use bellwether_sim::{Day, Scenario, Size, run, run_scenario, verify};
 
 const FULL: Size = Size { lasts_ms: 5_000, full: true };
 
@@ -28,6 +28,27 @@ fn parts_of_a_day_can_be_left_out() {
     assert_eq!(rest.parts(), some);
     assert!(rest.clients.iter().all(|client| day.clients.contains(client)));
     assert!(rest.acts.iter().all(|act| day.acts.contains(act)));
+}
+
+#[test]
+fn a_day_of_transactions_has_commits_and_aborts_and_is_repeatable() {
+    let scenario = Scenario::of_transactions(3, 3_000);
+    let (outcome, counts) = run_scenario(&scenario, Rules::all());
+    assert_eq!(outcome.complaint(), None);
+    assert!(counts.are_evidence(), "{counts:?}");
+    assert!(outcome.text() == run_scenario(&scenario, Rules::all()).0.text());
+}
+
+#[test]
+fn transactions_add_parts_to_some_days_and_change_no_others() {
+    let mut with_transactions = 0;
+    for seed in 1..=100 {
+        let (day, scenario) = (Day::of(seed, FULL), Scenario::of(seed, FULL));
+        let rest = scenario.only(&day.parts());
+        assert_eq!((rest.day, rest.transactional), (day, Vec::new()));
+        with_transactions += usize::from(!scenario.transactional.is_empty());
+    }
+    assert!((10..40).contains(&with_transactions), "{with_transactions}");
 }
 
 /// Uses the same plan, load and history as with real processes. Leaders are killed, and two of three brokers at once.

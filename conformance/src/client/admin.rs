@@ -5,9 +5,10 @@ use bellwether_wire::messages::alter_partition_reassignments_request::{Reassigna
 use bellwether_wire::messages::delete_records_request::{DeleteRecordsPartition, DeleteRecordsTopic};
 use bellwether_wire::messages::elect_leaders_request::TopicPartitions;
 use bellwether_wire::messages::incremental_alter_configs_request::{AlterConfigsResource, AlterableConfig};
+use bellwether_wire::messages::update_features_request::FeatureUpdateKey;
 use bellwether_wire::messages::{
     AlterPartitionReassignmentsRequest, DeleteRecordsRequest, DeleteTopicsRequest, ElectLeadersRequest,
-    IncrementalAlterConfigsRequest,
+    IncrementalAlterConfigsRequest, UpdateFeaturesRequest,
 };
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
 
@@ -16,6 +17,8 @@ use super::{Client, ClientError, topic_name};
 /// `ConfigResource.Type.TOPIC` and `.BROKER`.
 const TOPIC: i8 = 2;
 const BROKER: i8 = 4;
+/// `FeatureUpdate.UpgradeType.SAFE_DOWNGRADE`.
+const SAFE_DOWNGRADE: i8 = 2;
 
 impl Client {
     /// Starts to reassign a partition to other replicas, the preferred leader first, or cancels the current
@@ -118,6 +121,20 @@ impl Client {
             return Err(ClientError::Incomplete("IncrementalAlterConfigs".into()));
         };
         outcome("IncrementalAlterConfigs", response.responses.first().map(|r| r.error_code))
+    }
+
+    /// Lowers the level of a feature, such as `transaction.version`.
+    pub async fn downgrade_feature(&self, feature: &str, level: i16) -> Result<(), ClientError> {
+        let update = FeatureUpdateKey::default()
+            .with_feature(StrBytes::from_string(feature.to_owned()))
+            .with_max_version_level(level)
+            .with_upgrade_type(SAFE_DOWNGRADE);
+        let request =
+            UpdateFeaturesRequest::default().with_feature_updates(vec![update]).with_timeout_ms(self.timeout_ms());
+        let ResponseKind::UpdateFeatures(response) = self.ask(request.into()).await? else {
+            return Err(ClientError::Incomplete("UpdateFeatures".into()));
+        };
+        outcome("UpdateFeatures", Some(response.error_code))
     }
 
     fn timeout_ms(&self) -> i32 {

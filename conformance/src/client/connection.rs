@@ -1,6 +1,7 @@
 //! One connection: requests are sent in call order, and responses are matched by correlation id.
 
 use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -14,7 +15,7 @@ use bytes::Bytes;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::sync::{mpsc, oneshot};
 
-use super::{ClientError, negotiated};
+use super::{ANY_VERSION, ClientError, negotiated};
 
 /// Maximum size of a response in bytes. Fetches request far less.
 const MAX_RESPONSE: usize = 256 << 20;
@@ -115,9 +116,14 @@ impl Connection {
 
     /// Queues a request and returns immediately. Requests arrive in the order of these calls.
     pub(super) fn send(&self, body: RequestKind) -> Result<Reply, ClientError> {
+        self.send_in(ANY_VERSION, body)
+    }
+
+    /// Like [`Connection::send`], in one of these versions.
+    pub(super) fn send_in(&self, versions: RangeInclusive<i16>, body: RequestKind) -> Result<Reply, ClientError> {
         let (sender, receiver) = oneshot::channel();
         let api = body.api_key();
-        let version = negotiated(api, &self.versions)?;
+        let version = negotiated(api, versions, &self.versions)?;
         // Hold the lock, so that frames are queued in the order of their correlation ids.
         let mut waiting = lock(&self.waiting);
         let frame = self.frame(&mut waiting, version, body)?;
@@ -129,7 +135,7 @@ impl Connection {
 
     /// Queues a request that has no response: a produce with acks=0.
     pub(super) fn send_unanswered(&self, body: RequestKind) -> Result<(), ClientError> {
-        let version = negotiated(body.api_key(), &self.versions)?;
+        let version = negotiated(body.api_key(), ANY_VERSION, &self.versions)?;
         let mut waiting = lock(&self.waiting);
         let frame = self.frame(&mut waiting, version, body)?;
         self.queue(&mut waiting, frame)

@@ -5,13 +5,13 @@ use std::time::Duration;
 
 use bellwether_env::time;
 use bellwether_trace::NodeId;
-use bellwether_wire::batch::{self, Record};
+use bellwether_wire::batch::{self, Batch, Record};
 use bellwether_wire::messages::FetchRequest;
 use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
 use bellwether_wire::messages::fetch_response::PartitionData;
 use bellwether_wire::{ResponseError, ResponseKind, StrBytes, Uuid};
-use bytes::Bytes;
 
+use super::isolation::Aborted;
 use super::{Client, ClientError, EARLIEST, LATEST, topic_name};
 
 /// The result of one fetch.
@@ -25,7 +25,8 @@ pub struct Fetched {
     pub from_follower: bool,
 }
 
-/// A consumer of one partition without a group (`assign` and `seek` in Kafka's client). It reads uncommitted.
+/// A consumer of one partition without a group (`assign` and `seek` in Kafka's client). By default it reads
+/// uncommitted.
 pub struct Consumer {
     client: Client,
     topic: String,
@@ -45,6 +46,7 @@ pub struct Consumer {
     last_epoch: i32,
     /// The offset at which the broker's log diverges from what was read.
     diverged: Option<i64>,
+    read_committed: bool,
 }
 
 impl Consumer {
@@ -63,6 +65,7 @@ impl Consumer {
             validates: false,
             last_epoch: -1,
             diverged: None,
+            read_committed: false,
         }
     }
 
@@ -70,6 +73,11 @@ impl Consumer {
     /// consumer goes back to the point of divergence.
     pub fn that_validates(self) -> Consumer {
         Consumer { validates: true, ..self }
+    }
+
+    /// Sets `isolation.level=read_committed`: it skips aborted transactions, and waits for open ones.
+    pub fn read_committed(self) -> Consumer {
+        Consumer { read_committed: true, ..self }
     }
 
     /// The offset to which the last poll moved the consumer back, if it did.
@@ -95,6 +103,11 @@ impl Consumer {
     /// Fetches once, retrying retriable errors until the client's patience runs out. OFFSET_OUT_OF_RANGE from a leader
     /// is returned as an error: the position was valid once.
     pub async fn poll(&mut self) -> Result<Fetched, ClientError> {
+        self.poll_batches().await.map(|(fetched, _)| fetched)
+    }
+
+    /// Like [`Consumer::poll`], and also returns all batches of the response, including markers.
+    pub(crate) async fn poll_batches(&mut self) -> Result<(Fetched, Vec<Batch>), ClientError> {
         let tries = self.client.tries();
         loop {
             let follower = self.follower;
@@ -117,9 +130,11 @@ impl Consumer {
                     self.position = self.position.min(divergence.end_offset);
                     (self.last_epoch, self.diverged) = (-1, Some(self.position));
                 }
-                let records = self.take(&data.records.unwrap_or_default())?;
+                let batches = batch::split_fetched(&data.records.unwrap_or_default())?;
+                let aborted = data.aborted_transactions.filter(|_| self.read_committed).unwrap_or_default();
+                let records = self.take(&batches, Aborted::new(&aborted))?;
                 let from_follower = follower.is_some();
-                return Ok(Fetched { records, high_watermark: data.high_watermark, from_follower });
+                return Ok((Fetched { records, high_watermark: data.high_watermark, from_follower }, batches));
             }
         }
     }
@@ -168,6 +183,7 @@ impl Consumer {
             .with_replica_id((-1).into())
             .with_max_wait_ms(i32::try_from(self.max_wait.as_millis()).unwrap_or(i32::MAX))
             .with_min_bytes(1)
+            .with_isolation_level(self.read_committed.into())
             .with_max_bytes(self.max_bytes)
             .with_session_epoch(-1)
             .with_rack_id(StrBytes::from_string(self.rack.clone()))
@@ -175,12 +191,12 @@ impl Consumer {
     }
 
     /// Decodes the records from the position on, and advances it. The batch that contains the position arrives whole.
-    fn take(&mut self, bytes: &Bytes) -> Result<Vec<Record>, ClientError> {
+    fn take(&mut self, batches: &[Batch], mut aborted: Aborted) -> Result<Vec<Record>, ClientError> {
         let mut taken = Vec::new();
-        for batch in batch::split_fetched(bytes)? {
-            if !batch.header.is_control() {
+        for batch in batches {
+            if !aborted.contains(batch) && !batch.header.is_control() {
                 let position = self.position;
-                taken.extend(batch::records(&batch)?.into_iter().filter(|record| record.offset >= position));
+                taken.extend(batch::records(batch)?.into_iter().filter(|record| record.offset >= position));
             }
             if batch.header.next_offset() > self.position {
                 self.last_epoch = batch.header.leader_epoch;

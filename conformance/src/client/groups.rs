@@ -10,14 +10,25 @@ use bellwether_wire::{ResponseError, ResponseKind, StrBytes};
 use super::{Client, ClientError, topic_name};
 
 /// `CoordinatorType.GROUP`.
-const GROUP: i8 = 0;
+pub(super) const GROUP: i8 = 0;
+/// `CoordinatorType.TRANSACTION`.
+pub(super) const TRANSACTION: i8 = 1;
 
 impl Client {
     /// The broker that coordinates a group.
     pub async fn coordinator(&self, group: &str) -> Result<NodeId, ClientError> {
+        self.coordinator_of(GROUP, group).await
+    }
+
+    /// The broker that coordinates a transactional id.
+    pub async fn transaction_coordinator(&self, id: &str) -> Result<NodeId, ClientError> {
+        self.coordinator_of(TRANSACTION, id).await
+    }
+
+    async fn coordinator_of(&self, key_type: i8, key: &str) -> Result<NodeId, ClientError> {
         let tries = self.tries();
         loop {
-            let tried = self.find_coordinator(group).await;
+            let tried = self.find_coordinator_of(key_type, key).await;
             if let Some(outcome) = tries.last(tried).await {
                 return outcome.map(|(node, _)| node);
             }
@@ -53,14 +64,18 @@ impl Client {
     }
 
     pub(super) async fn find_coordinator(&self, group: &str) -> Result<(NodeId, String), ClientError> {
-        let key = StrBytes::from_string(group.to_owned());
-        let request = FindCoordinatorRequest::default().with_key(key).with_key_type(GROUP);
+        self.find_coordinator_of(GROUP, group).await
+    }
+
+    pub(super) async fn find_coordinator_of(&self, key_type: i8, name: &str) -> Result<(NodeId, String), ClientError> {
+        let key = StrBytes::from_string(name.to_owned());
+        let request = FindCoordinatorRequest::default().with_key(key).with_key_type(key_type);
         let ResponseKind::FindCoordinator(answer) = self.ask(request.into()).await? else {
             return Err(ClientError::Incomplete("FindCoordinator".into()));
         };
         match ResponseError::try_from_code(answer.error_code) {
             None => Ok((answer.node_id.0, format!("{}:{}", answer.host.as_str(), answer.port))),
-            Some(error) => Err(ClientError::Broker { what: format!("FindCoordinator {group}"), error }),
+            Some(error) => Err(ClientError::Broker { what: format!("FindCoordinator {name}"), error }),
         }
     }
 

@@ -3,3 +3,4 @@
 mod cluster;
 mod groups;
 mod topic;
+mod transactions;

@@ -141,13 +141,13 @@ impl ClientPlan {
             _ => None,
         }
     }
+}
 
-    /// A hash of the plan.
-    pub(super) fn hash(&self) -> u64 {
-        let mut hasher = DefaultHasher::new();
-        Hash::hash(self, &mut hasher);
-        hasher.finish()
-    }
+/// A hash of a plan.
+pub(super) fn hash(plan: &impl Hash) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    plan.hash(&mut hasher);
+    hasher.finish()
 }
 
 /// Groups with members of both protocols.

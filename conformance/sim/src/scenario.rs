@@ -1,0 +1,135 @@
+//! A day together with its transactional clients, and the faults that are aimed at them.
+
+use bellwether_conformance::client::TransactionProtocol;
+use bellwether_conformance::load::{Command, ProcessorPlan, TransactionLoad, TransactionalPlan};
+use bellwether_env::sim::Chance;
+use bellwether_trace::NodeId;
+
+use crate::cluster::CLIENTS;
+use crate::day::{Act, Day, Size, What};
+use crate::weather::{USUAL_MS, any};
+
+/// About one in this many full days has transactions. They are chosen at random, so that every shard has some.
+const TRANSACTIONS_EVERY: u64 = 5;
+/// The `transaction.version` of a new cluster.
+pub(crate) const KIP_890: i16 = 2;
+/// The topic whose leaders coordinate transactions.
+const STATE: &str = "__transaction_state";
+
+/// A day, and the transactional clients that run beside its other clients.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Scenario {
+    /// The other clients, and all faults.
+    pub day: Day,
+    /// The transactional clients, numbered after the parts of [`Day::of`].
+    pub transactional: Vec<(usize, TransactionalPlan)>,
+    /// The cluster's `transaction.version`.
+    pub transaction_version: i16,
+}
+
+impl From<Day> for Scenario {
+    fn from(day: Day) -> Scenario {
+        Scenario { day, transactional: Vec::new(), transaction_version: KIP_890 }
+    }
+}
+
+impl Scenario {
+    /// The day of a seed. Some full days have transactions.
+    pub fn of(seed: u64, size: Size) -> Scenario {
+        let day = Day::of(seed, size);
+        let chosen = Chance::new(seed).below(TRANSACTIONS_EVERY) == 0;
+        if size.full && chosen { with_transactions(day, 200) } else { day.into() }
+    }
+
+    /// The faults of a seed's day, with busy transactional clients and no others.
+    pub fn of_transactions(seed: u64, lasts_ms: u64) -> Scenario {
+        let mut day = Day::of(seed, Size { lasts_ms, full: true });
+        day.clients.clear();
+        day.acts.retain(|(_, act)| !matches!(act.what, What::Command(_)));
+        with_transactions(day, 40)
+    }
+
+    /// The numbers of all parts.
+    pub fn parts(&self) -> Vec<usize> {
+        self.day.parts().into_iter().chain(self.transactional.iter().map(|(n, _)| *n)).collect()
+    }
+
+    /// The same scenario with only these parts.
+    pub fn only(&self, parts: &[usize]) -> Scenario {
+        let transactional = self.transactional.iter().filter(|(n, _)| parts.contains(n)).cloned().collect();
+        Scenario { day: self.day.only(parts), transactional, ..*self }
+    }
+}
+
+/// Adds transactions. They have their own random numbers, so the day keeps its parts and their numbers.
+fn with_transactions(mut day: Day, every_ms: u64) -> Scenario {
+    let mut chance = Chance::new(day.seed ^ 0x890);
+    let whole = Day::of(day.seed, Size { lasts_ms: day.lasts_ms.max(USUAL_MS), full: true });
+    let first = whole.parts().len();
+    let transaction_version = any(&[0, 1, 2, 2, 2, 2, 2, 2], KIP_890, &mut chance);
+    let clients = clients(transaction_version, every_ms, &mut chance);
+    let after = first + clients.len();
+    let hosts: Vec<NodeId> = (first..after).map(|n| CLIENTS + n as NodeId).collect();
+    let acts = (after..).zip(faults(whole.lasts_ms, &hosts, &mut chance));
+    day.acts.extend(acts.filter(|(_, act)| act.at_ms < day.lasts_ms));
+    day.acts.sort_by_key(|(_, act)| act.at_ms);
+    Scenario { day, transactional: (first..).zip(clients).collect(), transaction_version }
+}
+
+fn clients(transaction_version: i16, every_ms: u64, chance: &mut Chance) -> Vec<TransactionalPlan> {
+    let older = TransactionProtocol::Older;
+    let newest = if transaction_version == KIP_890 { TransactionProtocol::Kip890 } else { older };
+    // Kafka promises exactly once to the first processor on all days, and to the second on some.
+    let processors = [("billing", newest, newest == older), ("shipping", older, chance.below(2) == 0)];
+    let processors = processors.map(|(id, protocol, restarts)| {
+        let mut plan = ProcessorPlan::new(id, protocol, every_ms);
+        (plan.restarts, plan.timeout_ms) = (restarts, any(&[300, 600, 1_500], 600, chance));
+        TransactionalPlan::Processor(plan)
+    });
+    let readers = [(0, None), (1, Some("rack-3".to_owned()))];
+    processors
+        .into_iter()
+        .chain(readers.map(|(partition, rack)| TransactionalPlan::Reader { partition, rack }))
+        .collect()
+}
+
+fn faults(lasts_ms: u64, clients: &[NodeId], chance: &mut Chance) -> Vec<Act> {
+    let mut acts = Vec::new();
+    let mut at_ms = chance.below(1_000);
+    while at_ms < lasts_ms {
+        let (client, broker) = (any(clients, CLIENTS, chance), 1 + chance.below(3) as NodeId);
+        let lasts_ms = 20 + chance.below(1_500);
+        match chance.below(6) {
+            0 => acts.push(Act { at_ms, what: What::Pause { node: client, lasts_ms } }),
+            // The client gives up its request and sends another, which arrives first.
+            1 => {
+                let what = What::SlowLink { from: client, to: broker, extra_ms: 1_000 + lasts_ms, lasts_ms: 100 };
+                acts.push(Act { at_ms, what });
+            }
+            2 => {
+                let topic = any(&[STATE, "__consumer_offsets", TransactionLoad::OUTPUT], STATE, chance);
+                acts.extend(move_leader(at_ms, topic, broker, chance));
+            }
+            // A coordinator's markers are still on their way when the next coordinator takes over.
+            _ => {
+                let others = [broker % 3 + 1, (broker + 1) % 3 + 1];
+                let to = any(&others, broker, chance);
+                let what = What::SlowLink { from: broker, to, extra_ms: lasts_ms / 3, lasts_ms: 20 + chance.below(60) };
+                acts.push(Act { at_ms, what });
+                acts.extend(move_leader(at_ms, STATE, any(&others, broker, chance), chance));
+            }
+        }
+        at_ms += 100 + chance.below(1_500);
+    }
+    acts
+}
+
+/// Makes a broker the preferred leader of one of a topic's partitions, and elects it.
+fn move_leader(at_ms: u64, topic: &str, to: NodeId, chance: &mut Chance) -> [Act; 2] {
+    let partition = chance.below(TransactionLoad::PARTITIONS as u64) as i32;
+    let replicas = Some(vec![to, to % 3 + 1, (to + 1) % 3 + 1]);
+    let prefer = Command::Reassign { topic: topic.to_owned(), partition, replicas };
+    let elect = Command::Elect { topic: topic.to_owned(), partition, unclean: false };
+    [Act { at_ms, what: What::Command(prefer) }, Act { at_ms: at_ms + 50, what: What::Command(elect) }]
+}
