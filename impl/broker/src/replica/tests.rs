@@ -18,8 +18,10 @@ async fn acks_all_waits_for_the_followers() {
     let mut broker = TestBroker::new(Config::default());
     let tp = broker.create("t", &[1, 2]);
     let (replica, call) = (broker.replica(tp), Arc::new(ProduceCall::default()));
-    assert!(replica.produce(0, 1, one_batch("a"), &call, 0).is_some_and(|placed| placed.unwrap().base_offset == 0));
-    assert!(replica.produce(0, -1, one_batch("b"), &call, 1).is_none());
+    assert!(
+        replica.produce(0, 1, one_batch("a"), None, &call, 0).is_some_and(|placed| placed.unwrap().base_offset == 0)
+    );
+    assert!(replica.produce(0, -1, one_batch("b"), None, &call, 1).is_none());
     let (throttle, bell) = (&broker.parts.api.replicas.throttles.leader, Arc::new(Bell::new()));
     for offset in [0, 1] {
         assert!(replica.receive(0, &fetch_at(&broker, 2, offset), throttle, &bell).unwrap().ready);
@@ -37,10 +39,10 @@ async fn a_failed_log_takes_its_replica_offline_and_is_reported_to_the_controlle
     let mut broker = TestBroker::new(config);
     let tp = broker.create("t", &[1]);
     let (replica, call) = (broker.replica(tp), Arc::new(ProduceCall::default()));
-    assert!(matches!(replica.produce(0, 1, one_batch("a"), &call, 0), Some(Ok(_))));
+    assert!(matches!(replica.produce(0, 1, one_batch("a"), None, &call, 0), Some(Ok(_))));
     std::fs::remove_dir_all(dir.path().join("t-0")).unwrap();
     for acks in [1, -1] {
-        let refused = replica.produce(0, acks, one_batch("b"), &call, 0);
+        let refused = replica.produce(0, acks, one_batch("b"), None, &call, 0);
         assert!(matches!(refused, Some(Err(ResponseError::KafkaStorageError))));
     }
     let mut told = Vec::new();
