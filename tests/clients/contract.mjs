@@ -23,10 +23,16 @@ export function readArguments() {
       seconds: { ...text, default: '0' },
       group: text,
       protocol: { ...text, default: 'classic' },
-      session: { ...text, default: '3000' }
+      session: { ...text, default: '3000' },
+      output: text,
+      'transactional-id': text,
+      timeout: { ...text, default: '5000' },
+      inputs: text
     }
   })
-  for (const number of ['partitions', 'records', 'size', 'gate', 'seconds', 'session']) values[number] = Number(values[number])
+  for (const number of ['partitions', 'records', 'size', 'gate', 'seconds', 'session', 'timeout']) {
+    values[number] = Number(values[number])
+  }
   values.bootstrap = values.bootstrap.split(',')
   return values
 }
@@ -122,6 +128,16 @@ export function committed(partition, offset) {
 // Prints the committed offset and the end of a partition, as reported to the client.
 export function lag(partition, committed, end) {
   tell('lag', partition, Number(committed), Number(end))
+}
+
+// A processor aborts every n-th transaction.
+export const ABORT_EVERY = 10
+
+// Prints that a transaction has written its output, and keeps it open for a moment.
+export async function holdOpen() {
+  tell('open')
+  flush()
+  await sleep(50)
 }
 
 // An object whose `told` becomes true when standard input ends: the harness has seen everything it was waiting for.

@@ -7,6 +7,13 @@ import sys
 import threading
 import time
 import zlib
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+# Seconds for which a processor keeps each transaction open.
+HOLD = 0.05
+# A processor aborts every n-th transaction.
+ABORT_EVERY = 10
 
 
 def tell(*what):
@@ -15,7 +22,7 @@ def tell(*what):
 
 def arguments():
     parser = argparse.ArgumentParser()
-    parser.add_argument("--mode", choices=["produce", "consume", "member"], required=True)
+    parser.add_argument("--mode", choices=["produce", "consume", "member", "transform", "follow"], required=True)
     parser.add_argument("--bootstrap", required=True)
     parser.add_argument("--topic", required=True)
     parser.add_argument("--partitions", type=int, required=True)
@@ -30,6 +37,11 @@ def arguments():
     parser.add_argument("--group")
     parser.add_argument("--protocol", choices=["classic", "consumer"], default="classic")
     parser.add_argument("--session", type=int, default=3000)
+    parser.add_argument("--output")
+    parser.add_argument("--transactional-id")
+    parser.add_argument("--timeout", type=int, default=5000)
+    parser.add_argument("--inputs", type=lambda listed: [int(partition) for partition in listed.split(",")])
+    parser.add_argument("--isolation", choices=["read_committed", "read_uncommitted"])
     return parser.parse_args()
 
 
@@ -145,6 +157,28 @@ class Group:
 def not_committed(error):
     """A rebalance, or the coordinator has moved: the records are read again, or committed with the next ones."""
     sys.stderr.write(f"commit: {error}\n")
+
+
+def opened() -> None:
+    """Prints that a transaction has written its output and is still open."""
+    tell("open")
+    sys.stdout.flush()
+
+
+@contextmanager
+def watchdog(timeout_ms: int) -> Iterator[None]:
+    """Ends the program if a transaction outlasts its timeout, for libraries whose calls can block for ever."""
+
+    def give_up() -> None:
+        print("the client is still blocked after the transaction timeout", file=sys.stderr, flush=True)
+        os._exit(1)
+
+    timer = threading.Timer(timeout_ms / 1000, give_up)
+    timer.start()
+    try:
+        yield
+    finally:
+        timer.cancel()
 
 
 def until_told():

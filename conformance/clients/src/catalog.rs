@@ -11,6 +11,8 @@ pub(crate) enum Kind {
     Go { package: &'static str },
     /// The Maven project in tests/clients/java.
     Java,
+    /// The same project, with Kafka Streams.
+    Streams,
     /// The command kcat, called by a Python program.
     Kcat,
 }
@@ -56,13 +58,24 @@ impl Protocol {
     }
 }
 
+/// How a client reads, transforms and writes in transactions.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Processing {
+    /// Each member of a group has a transactional id, and the group fences a partition's former owner (KIP-447).
+    IdPerMember,
+    /// Each input partition has a transactional id, which is initialised before the committed offset is read.
+    IdPerPartition,
+    /// Kafka Streams counts words with `exactly_once_v2`.
+    WordCount,
+}
+
 /// A client in the table.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Client {
     /// The client's name, also used for its row.
     pub(crate) name: &'static str,
     pub(crate) kind: Kind,
-    /// Compression types that it can write.
+    /// Compression types that it can write. Empty if it only runs in transactions.
     pub(crate) compressions: &'static [&'static str],
     pub(crate) sends: Sends,
     /// Whether it can send headers.
@@ -73,9 +86,11 @@ pub(crate) struct Client {
     pub(crate) groups: &'static [Protocol],
     /// Whether it reports acknowledged commits.
     pub(crate) tells_commits: bool,
+    /// How it is tested with transactions, if it is.
+    pub(crate) transactions: Option<Processing>,
 }
 
-/// The client that writes the records for all groups.
+/// The client that writes the records for all groups, and reads the output of all transactions.
 pub(crate) const WRITER: &str = "confluent-kafka";
 
 /// The groups run in CI, which has no time for all: each protocol, and a client in each language.
@@ -89,12 +104,17 @@ pub(crate) const GATE: &[(&str, Protocol)] = &[
     ("kafkajs", Protocol::Classic),
 ];
 
+/// The client whose transactions CI tests.
+pub(crate) const TRANSACTIONS_GATE: &str = "java";
+
 /// All compression types, in column order.
 pub(crate) const COMPRESSIONS: &[&str] = &["none", "gzip", "snappy", "lz4", "zstd"];
 
 const CLASSIC: &[Protocol] = &[Protocol::Classic];
 const BOTH: &[Protocol] = &[Protocol::Classic, Protocol::Consumer];
 const ALL: &[Protocol] = &[Protocol::Classic, Protocol::Consumer, Protocol::Changing];
+const PER_MEMBER: Option<Processing> = Some(Processing::IdPerMember);
+const PER_PARTITION: Option<Processing> = Some(Processing::IdPerPartition);
 
 const fn client(name: &'static str, kind: Kind) -> Client {
     Client {
@@ -106,6 +126,7 @@ const fn client(name: &'static str, kind: Kind) -> Client {
         read_by: None,
         groups: CLASSIC,
         tells_commits: true,
+        transactions: None,
     }
 }
 
@@ -115,18 +136,28 @@ const fn python(folder: &'static str, requirements: &'static str) -> Kind {
 
 /// All clients, in row order.
 pub(crate) const CLIENTS: &[Client] = &[
-    Client { groups: ALL, ..client("confluent-kafka", python("confluent", "requirements.txt")) },
+    Client {
+        groups: ALL,
+        transactions: PER_MEMBER,
+        ..client("confluent-kafka", python("confluent", "requirements.txt"))
+    },
     client("confluent-kafka-2.0.2", python("confluent", "requirements-2.0.2.txt")),
-    client("kafka-python", python("kafka_python", "requirements.txt")),
+    Client { transactions: PER_MEMBER, ..client("kafka-python", python("kafka_python", "requirements.txt")) },
     // It has no idempotent producer.
     Client {
         sends: Sends::AtLeastOnce,
         ..client("kafka-python-2.0.2", python("kafka_python", "requirements-2.0.2.txt"))
     },
-    client("aiokafka", python("aiokafka", "requirements.txt")),
-    Client { groups: ALL, ..client("java", Kind::Java) },
-    Client { groups: ALL, ..client("franz-go", Kind::Go { package: "franz" }) },
-    Client { tells_commits: false, ..client("sarama", Kind::Go { package: "sarama" }) },
+    Client { transactions: PER_PARTITION, ..client("aiokafka", python("aiokafka", "requirements.txt")) },
+    Client { groups: ALL, transactions: PER_MEMBER, ..client("java", Kind::Java) },
+    Client {
+        compressions: &[],
+        groups: &[],
+        transactions: Some(Processing::WordCount),
+        ..client("kafka-streams", Kind::Streams)
+    },
+    Client { groups: ALL, transactions: PER_MEMBER, ..client("franz-go", Kind::Go { package: "franz" }) },
+    Client { tells_commits: false, transactions: PER_MEMBER, ..client("sarama", Kind::Go { package: "sarama" }) },
     // Its lz4 and zstd plugins need Node.js headers that their installers download.
     Client {
         compressions: &["none", "gzip", "snappy"],
@@ -135,7 +166,11 @@ pub(crate) const CLIENTS: &[Client] = &[
     },
     // Its classic members send their member id but no generation in OffsetFetch. In a group with members of the newer
     // protocol, Kafka's coordinator rejects that (`ConsumerGroup.validateOffsetFetch`), and so does ours.
-    Client { groups: BOTH, ..client("platformatic", Kind::Node { folder: "platformatic" }) },
+    Client {
+        groups: BOTH,
+        transactions: PER_PARTITION,
+        ..client("platformatic", Kind::Node { folder: "platformatic" })
+    },
     Client { headers: false, groups: &[], ..client("kcat", Kind::Kcat) },
 ];
 
@@ -151,6 +186,7 @@ mod tests {
     #[test]
     fn names_are_unique_and_readers_can_read_their_own_records() {
         assert!(named(WRITER).is_some());
+        assert!(named(TRANSACTIONS_GATE).is_some_and(|client| client.transactions.is_some()));
         assert!(GATE.iter().all(|(name, protocol)| named(name).is_some_and(|c| c.groups.contains(protocol))));
         for client in CLIENTS {
             assert_eq!(CLIENTS.iter().filter(|other| other.name == client.name).count(), 1, "{}", client.name);

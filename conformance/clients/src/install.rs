@@ -8,6 +8,7 @@ use anyhow::{Context as _, bail, ensure};
 use bellwether_conformance::venv;
 
 use crate::catalog::{Client, Kind};
+use crate::franz_tests::Suite;
 
 /// The command that starts a client's program, without the program's own arguments.
 #[derive(Clone, Debug)]
@@ -23,6 +24,12 @@ impl Installed {
         let mut command = Command::new(&self.program);
         command.args(&self.arguments).envs(self.variables.iter().map(|(name, value)| (name, value)));
         command
+    }
+
+    /// The same program with one more environment variable.
+    pub(crate) fn with_variable(mut self, name: &'static str, value: String) -> Installed {
+        self.variables.push((name, value));
+        self
     }
 
     /// A program that needs no installation.
@@ -54,9 +61,21 @@ pub(crate) fn install(client: &Client, places: &Places) -> anyhow::Result<Instal
         }
         Kind::Node { folder } => node(folder, places),
         Kind::Go { package } => go(package, places),
-        Kind::Java => java(places),
+        Kind::Java => java(client.name, &[], "bellwether.clients.Client", places),
+        Kind::Streams => java(client.name, &["-Pstreams"], "bellwether.clients.WordCount", places),
         Kind::Kcat => kcat(places),
     }
+}
+
+/// Compiles franz-go's own tests, which are part of its module.
+pub(crate) fn franz_tests(places: &Places) -> anyhow::Result<Suite> {
+    const MODULE: &str = "github.com/twmb/franz-go";
+    need("Go", "go", &["version"])?;
+    let (from, program) = (places.sources.join("go"), places.build.join("go/kgo.test"));
+    let flags = ["test", "-c", "-mod=readonly", "-vet=off", "-o"];
+    run(Command::new("go").args(flags).arg(&program).arg(format!("{MODULE}/pkg/kgo")).current_dir(&from))?;
+    let listed = Command::new("go").args(["list", "-m", "-f", "{{.Version}}", MODULE]).current_dir(&from).output()?;
+    Ok(Suite { program, version: String::from_utf8_lossy(&listed.stdout).trim().to_string() })
 }
 
 fn python_program(python: PathBuf, folder: &Path) -> Installed {
@@ -71,8 +90,8 @@ fn node(folder: &str, places: &Places) -> anyhow::Result<Installed> {
     let (from, to) = (places.sources.join(folder), places.build.join(folder));
     fs::create_dir_all(&to)?;
     // Node.js looks for modules next to the importing file, so copy the programs to the packages.
-    for file in ["client.mjs", "package.json", "package-lock.json"] {
-        fs::copy(from.join(file), to.join(file)).with_context(|| format!("{}/{file}", from.display()))?;
+    for file in files_in(&from)? {
+        fs::copy(&file, to.join(file.strip_prefix(&from)?)).with_context(|| file.display().to_string())?;
     }
     fs::copy(places.sources.join("contract.mjs"), places.build.join("contract.mjs"))?;
     once(&to, &[from.join("package-lock.json")], || {
@@ -99,22 +118,25 @@ fn go(package: &str, places: &Places) -> anyhow::Result<Installed> {
     Ok(Installed { program, arguments: Vec::new(), variables: Vec::new() })
 }
 
-fn java(places: &Places) -> anyhow::Result<Installed> {
+fn java(name: &str, maven_flags: &[&str], main_class: &str, places: &Places) -> anyhow::Result<Installed> {
     need("a JDK", "javac", &["-version"])?;
     need("Maven", "mvn", &["--version"])?;
-    let (from, to) = (places.sources.join("java"), places.build.join("java"));
+    let (from, to) = (places.sources.join("java"), places.build.join(name));
     fs::create_dir_all(&to)?;
-    let sources = from.join("src/main/java/bellwether/clients");
-    let inputs = [from.join("pom.xml"), sources.join("Client.java"), sources.join("Contract.java")];
+    let mut inputs = files_in(&from.join("src/main/java/bellwether/clients"))?;
+    inputs.push(from.join("pom.xml"));
     once(&to, &inputs, || {
         let build = format!("-Dbellwether.build={}", to.display());
-        run(Command::new("mvn").args(["-q", "-B", "process-classes", &build, "-f"]).arg(from.join("pom.xml")))
+        run(Command::new("mvn")
+            .args(maven_flags)
+            .args(["-q", "-B", "process-classes", &build, "-f"])
+            .arg(from.join("pom.xml")))
     })?;
     let path = format!("{}:{}/*", to.join("classes").display(), to.join("lib").display());
     // Many JVMs run at once, each for a few seconds.
     let small = ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"];
     let quiet = "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn";
-    let arguments = small.into_iter().chain([quiet, "-cp", &path, "bellwether.clients.Client"]);
+    let arguments = small.into_iter().chain([quiet, "-cp", &path, main_class]);
     let arguments = arguments.map(String::from).collect();
     Ok(Installed { program: "java".into(), arguments, variables: Vec::new() })
 }
@@ -155,6 +177,15 @@ fn kcat(places: &Places) -> anyhow::Result<Installed> {
     installed.variables.push(("KCAT", to.join("usr/bin/kcat").display().to_string()));
     installed.variables.push(("LD_LIBRARY_PATH", libraries.join(":")));
     Ok(installed)
+}
+
+/// The files directly in a folder, sorted.
+fn files_in(folder: &Path) -> anyhow::Result<Vec<PathBuf>> {
+    let entries = fs::read_dir(folder).with_context(|| folder.display().to_string())?;
+    let mut files = entries.map(|entry| entry.map(|entry| entry.path())).collect::<Result<Vec<_>, _>>()?;
+    files.retain(|path| path.is_file());
+    files.sort();
+    Ok(files)
 }
 
 /// Does the work, unless it was already done for inputs with the same contents.

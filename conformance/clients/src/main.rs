@@ -1,15 +1,18 @@
-//! `cargo xtask clients`: tests all known Kafka clients against a cluster of real processes, both alone and in consumer
-//! groups.
+//! `cargo xtask clients`: tests all known Kafka clients against a cluster of real processes: alone, in consumer
+//! groups and with transactions.
 
 mod catalog;
+mod franz_tests;
 mod group_judge;
 mod groups;
 mod install;
 mod judge;
+mod plan;
 mod program;
 mod scenario;
 mod story;
 mod table;
+mod transactions;
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -24,12 +27,13 @@ use bellwether_conformance::oracle::validate_files;
 use bellwether_trace::NodeId;
 use clap::Parser as _;
 
-use catalog::{CLIENTS, COMPRESSIONS, Client, Protocol};
+use catalog::{Client, Processing, Protocol};
 use groups::{Group, Shown};
 use install::{Installed, Places, install};
+use plan::{Args, Plan};
 use scenario::{Bench, Scenario};
 use story::Records;
-use table::{GroupRow, Row, markdown, markdown_of_groups, versions_and_faults};
+use table::{GroupRow, Row, Summary, markdown, markdown_of_groups, versions_and_faults};
 
 const PARTITIONS: i32 = 6;
 /// Size of a value in bytes.
@@ -37,52 +41,6 @@ const SIZE: usize = 1024;
 const BROKERS: NodeId = 3;
 /// Larger traces are not checked: the oracle keeps the whole trace in memory, where it takes several times the space.
 const JUDGED: u64 = 1 << 30;
-
-/// Test every client with records of 1 KiB: acks=all, 6 partitions, replication factor 3, min.insync.replicas 2.
-///
-/// Each client writes and reads with every compression type that it supports, first undisturbed, then while a leader is
-/// killed with SIGKILL. The records read must be those written: complete, equal and in order. Then it runs as the
-/// members of a group, in every protocol that it supports, while a member and the coordinator are killed: every record
-/// must be processed, and no committed offset may go back.
-///
-/// Exit codes: 0 all tests pass; 1 a test fails; 2 something is missing.
-#[derive(clap::Parser)]
-#[command(
-    name = "cargo xtask clients",
-    after_help = "Example: cargo xtask clients --records 5000 --client java --client sarama"
-)]
-struct Args {
-    /// Number of records per client and compression type. Groups always read 12,000. Traces above 1 GiB are not checked
-    #[arg(long, default_value_t = 100_000)]
-    records: usize,
-    /// Run what CI runs: 5,000 records, 4,500 for groups and, unless clients are named, only some of the groups
-    #[arg(long, conflicts_with = "records")]
-    ci: bool,
-    /// Test only these clients
-    #[arg(long = "client", value_name = "NAME", value_parser = CLIENTS.iter().map(|c| c.name).collect::<Vec<_>>())]
-    clients: Vec<String>,
-    /// Test only groups
-    #[arg(long, conflicts_with_all = ["scenarios", "compressions", "records"])]
-    groups: bool,
-    /// Run only these scenarios, and no groups
-    #[arg(long = "scenario", value_name = "NAME", value_enum)]
-    scenarios: Vec<Scenario>,
-    /// Use only these compression types, and no groups
-    #[arg(long = "compression", value_name = "NAME", value_parser = COMPRESSIONS.to_vec())]
-    compressions: Vec<String>,
-    /// Write the tables to this file, with date, machine and versions
-    #[arg(long, value_name = "FILE")]
-    out: Option<PathBuf>,
-    /// The broker program [default: next to this one]
-    #[arg(long, value_name = "PROGRAM")]
-    program: Option<PathBuf>,
-    /// An extra argument for every broker, such as --broker-argument=--mutant
-    #[arg(long = "broker-argument", value_name = "ARGUMENT", allow_hyphen_values = true)]
-    broker_arguments: Vec<String>,
-    /// Keep data, logs and traces in this directory
-    #[arg(long, value_name = "DIR")]
-    keep: Option<PathBuf>,
-}
 
 fn main() -> ExitCode {
     match run(&Args::parse()) {
@@ -108,9 +66,13 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/clients").canonicalize()?;
     let places = Places { sources, build: target.join("clients") };
 
-    let wanted = |client: &&Client| args.clients.is_empty() || args.clients.iter().any(|name| name == client.name);
-    let clients: Vec<&'static Client> = CLIENTS.iter().filter(wanted).collect();
+    let plan = Plan::new(args);
+    let clients = plan.clients();
+    if clients.is_empty() && !plan.franz_tests {
+        bail!("nothing to run: these clients have no such tests");
+    }
     let installed = install_all(&clients, &places)?;
+    let suite = plan.franz_tests.then(|| install::franz_tests(&places)).transpose()?;
     eprintln!("{} clients are ready after {:.0} s", clients.len(), begun.elapsed().as_secs_f64());
 
     let scratch = tempfile::tempdir_in(&places.build)?;
@@ -121,18 +83,25 @@ fn run(args: &Args) -> anyhow::Result<bool> {
         dir: args.keep.as_ref().map_or(scratch.path(), PathBuf::as_path),
     };
     let count = if args.ci { 5_000 } else { args.records };
-    let rows = if args.groups { Vec::new() } else { setting.rows(&clients, count)? };
-    let in_groups = args.groups || (args.scenarios.is_empty() && args.compressions.is_empty());
-    let groups = if in_groups { setting.group_rows(&clients)? } else { Vec::new() };
-    if rows.is_empty() && groups.is_empty() {
-        bail!("nothing to run: these clients do not support groups");
-    }
-    let table = markdown(&rows) + &markdown_of_groups(&groups) + &versions_and_faults(&rows, &groups);
+    let rows = if plan.alone.is_empty() { Vec::new() } else { setting.rows(&plan.alone, count)? };
+    let groups = if plan.groups.is_empty() { Vec::new() } else { setting.group_rows(plan.groups)? };
+    let transactions = setting.transaction_rows(plan.transactions)?;
+    let franz = suite.map_or(Ok(Vec::new()), |suite| setting.franz_rows(&suite))?;
+    let others: Vec<Summary> = transactions
+        .iter()
+        .map(transactions::Row::summary)
+        .chain(franz.iter().map(|row| row.summary.clone()))
+        .collect();
+    let table = markdown(&rows)
+        + &markdown_of_groups(&groups)
+        + &transactions::markdown(&transactions)
+        + &franz_tests::markdown(&franz)
+        + &versions_and_faults(&rows, &groups, &others);
     println!("{table}");
     if let Some(out) = &args.out {
         std::fs::write(out, heading(count, begun.elapsed())? + &table).with_context(|| out.display().to_string())?;
     }
-    Ok(rows.iter().all(Row::good) && groups.iter().all(GroupRow::good))
+    Ok(rows.iter().all(Row::good) && groups.iter().all(GroupRow::good) && others.iter().all(Summary::good))
 }
 
 /// Settings shared by all runs.
@@ -192,12 +161,8 @@ impl Setting<'_> {
                 patience: Duration::from_secs(60 + count as u64 / 200),
                 victim: 1 + i as NodeId % BROKERS,
             };
-            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-            let row = runtime.block_on(row(self.args, self.spec(&dir), &bench, client))?;
-            for fault in row.faults() {
-                eprintln!("FAILED: {fault}");
-            }
-            eprintln!("{}: {} after {:.1} s", client.name, if row.good() { "ok" } else { "FAILED" }, row.seconds);
+            let row = block_on(row(self.args, self.spec(&dir), &bench, client))?;
+            report(client.name, row.good(), &row.faults(), row.seconds);
             self.clear(&dir);
             Ok(row)
         });
@@ -205,16 +170,9 @@ impl Setting<'_> {
     }
 
     /// Tests groups, several in parallel: they spend most of their time waiting for timeouts.
-    fn group_rows(&self, clients: &[&'static Client]) -> anyhow::Result<Vec<GroupRow>> {
+    fn group_rows(&self, all: Vec<(&'static Client, Protocol)>) -> anyhow::Result<Vec<GroupRow>> {
         let (count, before, seconds) = if self.args.ci { (4_500, 30.0, 3.0) } else { (12_000, 60.0, 5.0) };
         let (records, values) = self.records(count)?;
-        let mut all: Vec<(&'static Client, Protocol)> = Vec::new();
-        for client in clients {
-            all.extend(client.groups.iter().map(|protocol| (*client, *protocol)));
-        }
-        if self.args.ci && self.args.clients.is_empty() {
-            all.retain(|(client, protocol)| catalog::GATE.contains(&(client.name, *protocol)));
-        }
         let rows = run_parallel(all, 3, |(client, protocol)| {
             let dir = self.dir.join(format!("{}-{}-group", client.name, protocol.name()));
             let group = Group {
@@ -232,17 +190,58 @@ impl Setting<'_> {
             };
             let mut spec = self.spec(&dir);
             spec.config = group_config();
-            let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-            let row = runtime.block_on(group_row(spec, &group))?;
-            for fault in row.faults() {
-                eprintln!("FAILED: {fault}");
-            }
-            eprintln!("{}: {} after {:.1} s", row.name(), if row.good() { "ok" } else { "FAILED" }, row.seconds);
+            let row = block_on(group_row(spec, &group))?;
+            report(&row.name(), row.good(), &row.faults(), row.seconds);
             self.clear(&dir);
             Ok(row)
         });
         rows.into_iter().collect()
     }
+
+    /// Tests transactions, several clients in parallel: they spend most of their time waiting for timeouts.
+    fn transaction_rows(&self, all: Vec<(&'static Client, Processing)>) -> anyhow::Result<Vec<transactions::Row>> {
+        let rows = run_parallel(all, 3, |(client, processing)| {
+            let dir = self.dir.join(format!("{}-transactions", client.name));
+            let run = transactions::Run {
+                client,
+                processing,
+                processor: &self.installed[client.name],
+                reader: &self.installed[catalog::WRITER],
+                kills: if self.args.ci { 2 } else { self.args.kills },
+                dir: dir.join("clients"),
+            };
+            let row = block_on(run.row(self.spec(&dir)))?;
+            let summary = row.summary();
+            report(&summary.name, summary.good(), &summary.faults(), summary.seconds);
+            self.clear(&dir);
+            Ok(row)
+        });
+        rows.into_iter().collect()
+    }
+
+    /// Runs franz-go's own tests, one after the other.
+    fn franz_rows(&self, suite: &franz_tests::Suite) -> anyhow::Result<Vec<franz_tests::Row>> {
+        let run = |test| {
+            let dir = self.dir.join(test);
+            let row = block_on(suite.row(test, self.spec(&dir)))?;
+            report(&row.summary.name, row.summary.good(), &row.summary.faults(), row.summary.seconds);
+            self.clear(&dir);
+            Ok(row)
+        };
+        franz_tests::TESTS.into_iter().map(run).collect()
+    }
+}
+
+fn block_on<T>(run: impl Future<Output = anyhow::Result<T>>) -> anyhow::Result<T> {
+    tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(run)
+}
+
+/// Prints the result of a run as soon as it is known.
+fn report(name: &str, good: bool, faults: &[String], seconds: f64) {
+    for fault in faults {
+        eprintln!("FAILED: {fault}");
+    }
+    eprintln!("{name}: {} after {seconds:.1} s", if good { "ok" } else { "FAILED" });
 }
 
 /// Short session timeouts, so that silent members are detected soon in both protocols. `--test-timeouts` removes the
@@ -293,17 +292,22 @@ async fn row(args: &Args, spec: ClusterSpec, bench: &Bench<'_>, client: &'static
         }
     }
     let stopped = cluster.stop().await.map_err(|error| error.to_string());
-    let bytes: u64 = cluster.traces().iter().filter_map(|path| path.metadata().ok()).map(|file| file.len()).sum();
-    let ran = broken.map_or(stopped, Err);
-    row.trace = match ran {
-        Ok(()) if bytes > JUDGED => {
-            eprintln!("{}: the traces have {bytes} bytes, and are not checked", client.name);
-            None
-        }
-        ran => Some(ran.and_then(|()| judge_traces(cluster.traces()))),
+    row.trace = match broken.map_or(stopped, Err) {
+        Ok(()) => judge_traces_if_small(client.name, cluster.traces()),
+        Err(why) => Some(Err(why)),
     };
     row.seconds = begun.elapsed().as_secs_f64();
     Ok(row)
+}
+
+/// Like [`judge_traces`], but None if the traces are larger than [`JUDGED`].
+fn judge_traces_if_small(name: &str, traces: &[PathBuf]) -> Option<Result<u64, String>> {
+    let bytes: u64 = traces.iter().filter_map(|path| path.metadata().ok()).map(|file| file.len()).sum();
+    if bytes > JUDGED {
+        eprintln!("{name}: the traces have {bytes} bytes, and are not checked");
+        return None;
+    }
+    Some(judge_traces(traces))
 }
 
 /// Returns the number of events explained by the model, or the first one that it does not explain.

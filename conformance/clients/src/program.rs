@@ -125,7 +125,7 @@ impl Program {
         let text = String::from_utf8_lossy(&text);
         let lines: Vec<&str> = text.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
         let last = lines[lines.len().saturating_sub(3)..].join(" / ");
-        last.chars().take(400).collect()
+        last.chars().skip(last.chars().count().saturating_sub(400)).collect()
     }
 }
 

@@ -1,6 +1,8 @@
 //! Parses the output of client programs line by line, and compares each record read with the one written.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::time::Instant;
 
 use serde_json::Value;
 
@@ -93,6 +95,20 @@ pub(crate) struct Acknowledged {
     pub(crate) offset: Option<i64>,
 }
 
+/// A record in the output of transactional processors.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) struct Output {
+    pub(crate) partition: i32,
+    pub(crate) offset: i64,
+    pub(crate) value: String,
+}
+
+impl fmt::Display for Output {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "'{}' at {}@{}", self.value, self.partition, self.offset)
+    }
+}
+
 /// Everything that a program has reported so far.
 #[derive(Debug, Default)]
 pub(crate) struct Story {
@@ -104,7 +120,7 @@ pub(crate) struct Story {
     /// The first and the end offset of each partition, as returned to the client before it started reading.
     pub(crate) ranges: BTreeMap<i32, (i64, i64)>,
     pub(crate) reads: Vec<Read>,
-    /// For each partition, the offset after the last record read.
+    /// For each partition, the offset after the last record read, or the last end that was reached.
     pub(crate) read_to: BTreeMap<i32, i64>,
     /// The last reported assignment of a group member.
     pub(crate) assigned: BTreeSet<i32>,
@@ -116,6 +132,9 @@ pub(crate) struct Story {
     pub(crate) went_back: Option<String>,
     /// For each partition, the committed offset and the end offset found by a member before it left.
     pub(crate) lags: BTreeMap<i32, (i64, i64)>,
+    /// When a processor last reported an open transaction.
+    pub(crate) opened: Option<Instant>,
+    pub(crate) outputs: Vec<Output>,
     /// Whether the program has reported that it is done.
     pub(crate) done: bool,
     /// The first line that violates the contract.
@@ -128,6 +147,11 @@ impl Story {
         if let Err(why) = self.take(line, records, headers) {
             self.nonsense.get_or_insert_with(|| format!("'{line}': {why}"));
         }
+    }
+
+    /// Fails if a line violated the contract.
+    pub(crate) fn check_contract(&self) -> anyhow::Result<()> {
+        self.nonsense.as_ref().map_or(Ok(()), |line| anyhow::bail!("unexpected line {line}"))
     }
 
     fn take(&mut self, line: &str, records: &Records, headers: bool) -> Result<(), String> {
@@ -172,6 +196,14 @@ impl Story {
             }
             "lag" => {
                 self.lags.insert(line.partition(1)?, (line.int(2)?, line.int(3)?));
+            }
+            "open" => self.opened = Some(Instant::now()),
+            "output" => {
+                let value = line.text(3).ok_or("no value")?.to_string();
+                self.outputs.push(Output { partition: line.partition(1)?, offset: line.int(2)?, value });
+            }
+            "end" => {
+                self.read_to.insert(line.partition(1)?, line.int(2)?);
             }
             "done" => self.done = true,
             word => return Err(format!("the word '{word}'")),

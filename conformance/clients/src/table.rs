@@ -74,6 +74,31 @@ impl GroupRow {
     }
 }
 
+/// What a run with a table of its own adds to the versions, traces and failures.
+#[derive(Clone, Debug)]
+pub(crate) struct Summary {
+    pub(crate) name: String,
+    pub(crate) versions: String,
+    pub(crate) failure: Option<String>,
+    /// As in [`Row::trace`].
+    pub(crate) trace: Option<Result<u64, String>>,
+    pub(crate) seconds: f64,
+}
+
+impl Summary {
+    /// Whether everything passed.
+    pub(crate) fn good(&self) -> bool {
+        self.faults().is_empty()
+    }
+
+    /// All failures, one per line.
+    pub(crate) fn faults(&self) -> Vec<String> {
+        let failure = self.failure.iter().map(|why| format!("{}: {why}", self.name));
+        let rejected = self.trace.iter().filter_map(|trace| trace.as_ref().err());
+        failure.chain(rejected.map(|why| format!("{}, trace: {why}", self.name))).collect()
+    }
+}
+
 /// The table of groups, if there are any.
 pub(crate) fn markdown_of_groups(rows: &[GroupRow]) -> String {
     let mut text = String::new();
@@ -131,7 +156,7 @@ pub(crate) fn markdown(rows: &[Row]) -> String {
 }
 
 /// The versions, the results for the traces, and the failures.
-pub(crate) fn versions_and_faults(rows: &[Row], groups: &[GroupRow]) -> String {
+pub(crate) fn versions_and_faults(rows: &[Row], groups: &[GroupRow], others: &[Summary]) -> String {
     let head = "| client | versions | trace events of the brokers | seconds |\n|---|---|---|---|\n";
     let mut text = format!("## Versions and traces\n\n{head}");
     let mut line = |name: &str, versions: &str, trace: Option<&Result<u64, String>>, seconds: f64| {
@@ -148,8 +173,15 @@ pub(crate) fn versions_and_faults(rows: &[Row], groups: &[GroupRow]) -> String {
     for row in groups {
         line(&row.name(), &row.shown.versions, Some(&row.trace), row.seconds);
     }
-    let faults: Vec<String> =
-        rows.iter().flat_map(Row::faults).chain(groups.iter().flat_map(GroupRow::faults)).collect();
+    for run in others {
+        line(&run.name, &run.versions, run.trace.as_ref(), run.seconds);
+    }
+    let faults: Vec<String> = rows
+        .iter()
+        .flat_map(Row::faults)
+        .chain(groups.iter().flat_map(GroupRow::faults))
+        .chain(others.iter().flat_map(Summary::faults))
+        .collect();
     if !faults.is_empty() {
         text.push_str("\n## Failures\n\n");
         faults.iter().for_each(|fault| text.push_str(&item(fault)));
@@ -205,7 +237,7 @@ mod tests {
 
     fn whole(row: Row) -> String {
         let rows = [row];
-        markdown(&rows) + &versions_and_faults(&rows, &[])
+        markdown(&rows) + &versions_and_faults(&rows, &[], &[])
     }
 
     fn group(outcome: Result<Counts, String>, trace: Result<u64, String>) -> GroupRow {
@@ -220,7 +252,7 @@ mod tests {
         let bad = group(Err("a\nb".into()), Err("c".into()));
         assert!(!bad.good() && !group(Ok(Counts::default()), Err("c".into())).good());
         assert_eq!(bad.faults(), ["java, consumer, group: a\nb", "java, consumer, trace: c"]);
-        let text = versions_and_faults(&[], &[bad]);
+        let text = versions_and_faults(&[], &[bad], &[]);
         assert!(
             text.contains("| java, consumer | 1 | **FAILED** | 2 |\n\n## Failures\n\n- java, consumer, group: a b\n")
         );

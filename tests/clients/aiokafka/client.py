@@ -2,6 +2,8 @@
 
 import asyncio
 import sys
+import threading
+from argparse import Namespace
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).parent.parent))
@@ -121,10 +123,55 @@ async def member(args):
             group.lag(partition.partition, await consumer.committed(partition), ends[partition])
 
 
+async def transform(args: Namespace) -> None:
+    told = contract.until_told()
+    await asyncio.gather(*(transform_partition(args, TopicPartition(args.topic, p), told) for p in args.inputs))
+
+
+async def transform_partition(args: Namespace, partition: TopicPartition, told: threading.Event) -> None:
+    """The library neither sends a member's generation with its offsets nor asks for stable offsets (KIP-447)."""
+    producer = AIOKafkaProducer(
+        bootstrap_servers=args.bootstrap,
+        transactional_id=f"{args.transactional_id}-{partition.partition}",
+        transaction_timeout_ms=args.timeout,
+        retry_backoff_ms=50,
+    )
+    consumer = AIOKafkaConsumer(
+        bootstrap_servers=args.bootstrap,
+        group_id=args.group,
+        enable_auto_commit=False,
+        auto_offset_reset="earliest",
+        isolation_level="read_committed",
+        fetch_max_wait_ms=50,
+        retry_backoff_ms=50,
+    )
+    # The producer starts first: that ends the transaction of its predecessor, so the committed offset is final.
+    async with producer, consumer:
+        consumer.assign([partition])
+        transactions = 0
+        while not told.is_set():
+            messages = (await consumer.getmany(timeout_ms=100)).get(partition)
+            if not messages:
+                continue
+            transactions += 1
+            await producer.begin_transaction()
+            sent = [await producer.send(args.output, message.value.upper(), partition=message.offset % args.partitions)
+                    for message in messages]
+            await asyncio.gather(*sent)
+            await producer.send_offsets_to_transaction({partition: messages[-1].offset + 1}, args.group)
+            contract.opened()
+            await asyncio.sleep(contract.HOLD)
+            if transactions % contract.ABORT_EVERY != 0:
+                await producer.commit_transaction()
+            else:
+                await producer.abort_transaction()
+                consumer.seek(partition, messages[0].offset)
+
+
 def main():
     args = contract.arguments()
     contract.tell("versions", f"aiokafka {aiokafka.__version__}")
-    asyncio.run({"produce": produce, "consume": consume, "member": member}[args.mode](args))
+    asyncio.run({"produce": produce, "consume": consume, "member": member, "transform": transform}[args.mode](args))
     contract.finish()
 
 

@@ -1,13 +1,16 @@
 """confluent-kafka (librdkafka) as a client program that follows ../README.md."""
 
+import os
 import sys
 import time
+from argparse import Namespace
+from collections.abc import Callable
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).parent.parent))
 
 import confluent_kafka
-from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
+from confluent_kafka import Consumer, KafkaError, KafkaException, Message, Producer, TopicPartition
 
 import contract
 
@@ -71,8 +74,7 @@ def consume(args):
     while not told.is_set():
         for message in consumer.consume(1000, timeout=0.1):
             error = message.error()
-            # These errors are only informational: the consumer recovers by itself.
-            if error is not None and not error.retriable() and error.name() not in ("_TRANSPORT", "_ALL_BROKERS_DOWN"):
+            if error is not None and not recovers(error):
                 raise KafkaException(error)
             if error is None:
                 contract.read(message.partition(), message.offset(), message.key(), message.value(), message.headers())
@@ -113,6 +115,111 @@ def member(args):
     consumer.close()
 
 
+def transform(args: Namespace) -> None:
+    told = contract.until_told()
+    producer = Producer({
+        **PATIENT,
+        "bootstrap.servers": args.bootstrap,
+        "transactional.id": args.transactional_id,
+        "transaction.timeout.ms": args.timeout,
+        **({"debug": "eos,broker,protocol"} if os.environ.get("CLIENT_LOG") else {}),
+    })
+    retry(producer.init_transactions)
+    consumer = Consumer({
+        **PATIENT,
+        "bootstrap.servers": args.bootstrap,
+        "group.id": args.group,
+        "session.timeout.ms": args.session,
+        "heartbeat.interval.ms": args.session // 10,
+        "enable.auto.commit": False,
+        "auto.offset.reset": "earliest",
+        "isolation.level": "read_committed",
+        "fetch.wait.max.ms": 50,
+    })
+    # Inputs stay here until they are committed, or until a rebalance revokes all partitions.
+    pending: list[Message] = []
+    consumer.subscribe([args.topic], on_revoke=lambda *_: pending.clear())
+    transactions = 0
+    while not told.is_set():
+        while (message := consumer.poll(0 if pending else 0.1)) is not None:
+            if message.error() is None:
+                pending.append(message)
+        if not pending:
+            continue
+        transactions += 1
+        # If the group's coordinator has left the cluster, librdkafka 2.16.0 may never send the offsets.
+        with contract.watchdog(args.timeout):
+            if transact(args, producer, consumer, pending, commit=transactions % contract.ABORT_EVERY != 0):
+                pending.clear()
+    consumer.close()
+
+
+def transact(args: Namespace, producer: Producer, consumer: Consumer, inputs: list[Message], commit: bool) -> bool:
+    """Processes the inputs in one transaction, and returns whether it was committed."""
+    membership = consumer.consumer_group_metadata()
+    producer.begin_transaction()
+    try:
+        offsets = {}
+        for message in inputs:
+            partition, offset, value = message.partition(), message.offset(), message.value()
+            assert partition is not None and offset is not None and value is not None
+            producer.produce(args.output, value.upper(), partition=offset % args.partitions)
+            offsets[partition] = TopicPartition(args.topic, partition, offset + 1)
+        producer.flush()
+        retry(lambda: producer.send_offsets_to_transaction(list(offsets.values()), membership))
+        contract.opened()
+        time.sleep(contract.HOLD)
+        if commit:
+            retry(producer.commit_transaction)
+            return True
+    except KafkaException as error:
+        contract.not_committed(error)
+    # After a fatal error this fails too, and ends the program.
+    retry(producer.abort_transaction)
+    return False
+
+
+def retry(call: Callable[[], None]) -> None:
+    """Repeats a call of the transactional API while its error is retriable."""
+    while True:
+        try:
+            return call()
+        except KafkaException as error:
+            if not error.args[0].retriable():
+                raise
+
+
+def follow(args: Namespace) -> None:
+    told = contract.until_told()
+    consumer = Consumer({
+        **PATIENT,
+        "bootstrap.servers": args.bootstrap,
+        "group.id": "unused",
+        "enable.auto.commit": False,
+        "enable.partition.eof": True,
+        "auto.offset.reset": "error",
+        "isolation.level": args.isolation,
+        "fetch.wait.max.ms": 50,
+    })
+    consumer.assign([TopicPartition(args.topic, partition, 0) for partition in range(args.partitions)])
+    while not told.is_set():
+        for message in consumer.consume(1000, timeout=0.1):
+            error = message.error()
+            if error is None:
+                contract.tell("output", message.partition(), message.offset(), contract.text(message.value()))
+            elif error.code() == KafkaError._PARTITION_EOF:
+                contract.tell("end", message.partition(), message.offset())
+            elif not recovers(error):
+                raise KafkaException(error)
+        sys.stdout.flush()
+    consumer.close()
+
+
+def recovers(error: KafkaError) -> bool:
+    """Whether an error is only informational: the consumer recovers by itself."""
+    return error.retriable() or error.name() in ("_TRANSPORT", "_ALL_BROKERS_DOWN")
+
+
 def ends_of(consumer, partition):
     """The start and end of a partition. The library asks only once, and the leader may just have changed."""
     deadline = time.monotonic() + 30
@@ -130,7 +237,7 @@ def main():
     args = contract.arguments()
     contract.tell("versions", f"confluent-kafka {confluent_kafka.__version__}, "
                               f"librdkafka {confluent_kafka.libversion()[0]}")
-    {"produce": produce, "consume": consume, "member": member}[args.mode](args)
+    {"produce": produce, "consume": consume, "member": member, "transform": transform, "follow": follow}[args.mode](args)
     contract.finish()
 
 

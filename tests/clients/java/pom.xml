@@ -12,6 +12,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <bellwether.build>${project.basedir}/../../../target/clients/java</bellwether.build>
+    <bellwether.excluded>**/WordCount.java</bellwether.excluded>
   </properties>
 
   <dependencies>
@@ -40,6 +41,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.0</version>
+        <configuration>
+          <excludes>
+            <exclude>${bellwether.excluded}</exclude>
+          </excludes>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -61,4 +67,21 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Kafka Streams brings RocksDB, a large download that the plain client does not need. -->
+    <profile>
+      <id>streams</id>
+      <properties>
+        <bellwether.excluded>none</bellwether.excluded>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-streams</artifactId>
+          <version>${kafka.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

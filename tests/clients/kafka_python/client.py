@@ -4,12 +4,14 @@ import logging
 import os
 import sys
 import time
+from argparse import Namespace
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).parent.parent))
 
 import kafka
 from kafka import ConsumerRebalanceListener, KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartition
+from kafka.consumer.fetcher import ConsumerRecord
 from kafka.errors import KafkaError, KafkaTimeoutError
 
 import contract
@@ -96,20 +98,24 @@ class Listener(ConsumerRebalanceListener):
         pass
 
 
-def member(args):
-    told, group = contract.until_told(), contract.Group()
-    consumer = KafkaConsumer(
+def group_consumer(args: Namespace, **settings: object) -> KafkaConsumer:
+    return KafkaConsumer(
         **PATIENT,
+        **settings,
         bootstrap_servers=args.bootstrap.split(","),
         group_id=args.group,
         enable_auto_commit=False,
         auto_offset_reset="earliest",
         session_timeout_ms=args.session,
         heartbeat_interval_ms=args.session // 10,
-        max_poll_records=100,
         fetch_max_wait_ms=50,
         request_timeout_ms=10000,
     )
+
+
+def member(args):
+    told, group = contract.until_told(), contract.Group()
+    consumer = group_consumer(args, max_poll_records=100)
     consumer.subscribe([args.topic], listener=Listener(group))
     # Wait for the topic. A leader that does not know it yet assigns nothing, and rejoins at once. If a poll ends in the
     # meantime, kafka-python 3.0.12 forgets that it has joined, sends no heartbeats, and stays without partitions.
@@ -138,12 +144,67 @@ def member(args):
     consumer.close()
 
 
+def transform(args: Namespace) -> None:
+    logging.basicConfig(level=logging.WARNING)
+    told = contract.until_told()
+    producer = KafkaProducer(
+        **PATIENT,
+        bootstrap_servers=args.bootstrap.split(","),
+        transactional_id=args.transactional_id,
+        transaction_timeout_ms=args.timeout,
+        request_timeout_ms=10000,
+    )
+    producer.init_transactions()
+    consumer = group_consumer(args, isolation_level="read_committed")
+    consumer.subscribe([args.topic])
+    # Wait for the topic, as a member does.
+    consumer.topics()
+    transactions = 0
+    while not told.is_set():
+        polled = consumer.poll(timeout_ms=100)
+        if not polled:
+            continue
+        transactions += 1
+        # kafka-python 3.0.12 drops a request if it cannot connect to the coordinator, and then waits for the response.
+        with contract.watchdog(args.timeout):
+            if not transact(args, producer, consumer, polled, commit=transactions % contract.ABORT_EVERY != 0):
+                for partition, messages in polled.items():
+                    consumer.seek(partition, messages[0].offset)
+    consumer.close()
+    producer.close(timeout=30)
+
+
+def transact(args: Namespace, producer: KafkaProducer, consumer: KafkaConsumer,
+             inputs: dict[TopicPartition, list[ConsumerRecord]], commit: bool) -> bool:
+    """Processes the inputs in one transaction, and returns whether it was committed."""
+    membership = consumer.group_metadata()
+    producer.begin_transaction()
+    try:
+        offsets = {}
+        for partition, messages in inputs.items():
+            for message in messages:
+                producer.send(args.output, message.value.upper(), partition=message.offset % args.partitions)
+            offsets[partition] = OffsetAndMetadata(messages[-1].offset + 1, "", -1)
+        producer.flush()
+        producer.send_offsets_to_transaction(offsets, membership)
+        contract.opened()
+        time.sleep(contract.HOLD)
+        if commit:
+            producer.commit_transaction()
+            return True
+    except KafkaError as error:
+        contract.not_committed(error)
+    # After a fatal error this fails too, and ends the program.
+    producer.abort_transaction()
+    return False
+
+
 def main():
     args = contract.arguments()
     if os.environ.get("CLIENT_LOG"):
         logging.basicConfig(level=logging.DEBUG, format="%(asctime)s %(threadName)s %(name)s %(message)s")
     contract.tell("versions", f"kafka-python {kafka.__version__}")
-    {"produce": produce, "consume": consume, "member": member}[args.mode](args)
+    {"produce": produce, "consume": consume, "member": member, "transform": transform}[args.mode](args)
     contract.finish()
 
 

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Consumer, ListOffsetTimestamps, Producer } from '@platformatic/kafka'
 
 import { acknowledged, assigned, committed, flush, groups, lag, main, read, tell, untilTold, work } from '../contract.mjs'
+import { transform } from './transform.ts'
 
 const base = args => ({ clientId: 'check', bootstrapBrokers: args.bootstrap, retries: 100, retryDelay: 50 })
 
@@ -149,4 +150,4 @@ async function readStream(args, consumer, owned, done, state) {
 }
 
 const { version } = JSON.parse(readFileSync(new URL('node_modules/@platformatic/kafka/package.json', import.meta.url)))
-await main(`@platformatic/kafka ${version}, Node.js ${process.version}`, { produce, consume, member })
+await main(`@platformatic/kafka ${version}, Node.js ${process.version}`, { produce, consume, member, transform })

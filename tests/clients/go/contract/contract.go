@@ -3,6 +3,7 @@ package contract
 
 import (
 	"bufio"
+	"context"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -23,13 +24,14 @@ type Arguments struct {
 	Partitions, Count, Size, Gate    int
 	Idempotent                       bool
 	Seconds                          float64
-	Session                          time.Duration
+	Output, TransactionalID          string
+	Session, Timeout                 time.Duration
 }
 
 // Read parses the command line.
 func Read() Arguments {
 	var a Arguments
-	flag.StringVar(&a.Mode, "mode", "", "produce, consume or member")
+	flag.StringVar(&a.Mode, "mode", "", "produce, consume, member or transform")
 	bootstrap := flag.String("bootstrap", "", "host:port,host:port")
 	flag.StringVar(&a.Topic, "topic", "", "the topic")
 	flag.IntVar(&a.Partitions, "partitions", 0, "number of partitions")
@@ -43,7 +45,11 @@ func Read() Arguments {
 	flag.StringVar(&a.Group, "group", "", "group id of a member")
 	flag.StringVar(&a.Protocol, "protocol", "classic", "group protocol: classic or consumer")
 	session := flag.Int("session", 3000, "session timeout in ms (classic protocol)")
+	flag.StringVar(&a.Output, "output", "", "the topic to which a processor writes")
+	flag.StringVar(&a.TransactionalID, "transactional-id", "", "transactional id of a processor")
+	timeout := flag.Int("timeout", 5000, "transaction timeout in ms")
 	flag.Parse()
+	a.Timeout = time.Duration(*timeout) * time.Millisecond
 	a.Session = time.Duration(*session) * time.Millisecond
 	a.Bootstrap = strings.Split(*bootstrap, ",")
 	a.Idempotent = *idempotence == "on"
@@ -184,6 +190,26 @@ func Lag(partition int32, committed, end int64) {
 	Tell("lag", partition, committed, end)
 }
 
+// AbortEvery makes a processor abort every n-th transaction.
+const AbortEvery = 10
+
+// HoldOpen prints that a transaction has written its output, and keeps it open for a moment.
+func HoldOpen() {
+	Tell("open")
+	Flush()
+	time.Sleep(50 * time.Millisecond)
+}
+
+// Context returns a context that is cancelled when standard input ends.
+func Context() context.Context {
+	ctx, cancel := context.WithCancel(context.Background())
+	go func() {
+		<-UntilTold()
+		cancel()
+	}()
+	return ctx
+}
+
 // UntilTold returns a channel that is closed when standard input ends: the harness has seen everything that it was
 // waiting for.
 func UntilTold() <-chan struct{} {
@@ -196,10 +222,13 @@ func UntilTold() <-chan struct{} {
 }
 
 // Run runs the requested mode, and exits with 1 if it fails.
-func Run(versions string, produce, consume, member func(Arguments) error) {
+func Run(versions string, produce, consume, member, transform func(Arguments) error) {
 	a := Read()
 	Tell("versions", versions)
-	err := map[string]func(Arguments) error{"produce": produce, "consume": consume, "member": member}[a.Mode](a)
+	modes := map[string]func(Arguments) error{
+		"produce": produce, "consume": consume, "member": member, "transform": transform,
+	}
+	err := modes[a.Mode](a)
 	if err == nil {
 		Tell("done")
 	}

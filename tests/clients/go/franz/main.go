@@ -72,12 +72,7 @@ func produce(a contract.Arguments) error {
 }
 
 func consume(a contract.Arguments) error {
-	told := contract.UntilTold()
-	ctx, cancel := context.WithCancel(context.Background())
-	go func() {
-		<-told
-		cancel()
-	}()
+	ctx := contract.Context()
 	asking, err := kgo.NewClient(options(a)...)
 	if err != nil {
 		return err
@@ -151,12 +146,7 @@ func (a *assignment) change(change func([]int32) []int32) {
 }
 
 func member(a contract.Arguments) error {
-	told := contract.UntilTold()
-	ctx, cancel := context.WithCancel(context.Background())
-	go func() {
-		<-told
-		cancel()
-	}()
+	ctx := contract.Context()
 	var has assignment
 	lost := func(_ context.Context, _ *kgo.Client, lost map[string][]int32) { has.remove(lost[a.Topic]) }
 	opts := options(a,
@@ -240,7 +230,7 @@ func committed(_ *kgo.Client, asked *kmsg.OffsetCommitRequest, answer *kmsg.Offs
 }
 
 func main() {
-	contract.Run("franz-go "+contract.Version("github.com/twmb/franz-go"), produce, consume, member)
+	contract.Run("franz-go "+contract.Version("github.com/twmb/franz-go"), produce, consume, member, transform)
 }
 
 // bounds returns where the partitions start and end. The library asks only once, and a leader may just have changed.

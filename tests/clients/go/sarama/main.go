@@ -2,7 +2,6 @@
 package main
 
 import (
-	"context"
 	"errors"
 	"log"
 	"os"
@@ -36,7 +35,7 @@ func settings() *sarama.Config {
 	return config
 }
 
-func produce(a contract.Arguments) error {
+func producerSettings(a contract.Arguments) *sarama.Config {
 	config := settings()
 	config.Producer.RequiredAcks = sarama.WaitForAll
 	config.Producer.Compression = codecs[a.Compression]
@@ -49,7 +48,11 @@ func produce(a contract.Arguments) error {
 	config.Producer.Idempotent = a.Idempotent
 	// Required for idempotence. Without it, a retried record must not overtake another one.
 	config.Net.MaxOpenRequests = 1
-	producer, err := sarama.NewAsyncProducer(a.Bootstrap, config)
+	return config
+}
+
+func produce(a contract.Arguments) error {
+	producer, err := sarama.NewAsyncProducer(a.Bootstrap, producerSettings(a))
 	if err != nil {
 		return err
 	}
@@ -183,8 +186,7 @@ func (h handler) ConsumeClaim(session sarama.ConsumerGroupSession, claim sarama.
 	}
 }
 
-func member(a contract.Arguments) error {
-	told := contract.UntilTold()
+func memberSettings(a contract.Arguments) *sarama.Config {
 	config := settings()
 	config.Consumer.Group.Session.Timeout = a.Session
 	config.Consumer.Group.Heartbeat.Interval = a.Session / 10
@@ -193,11 +195,23 @@ func member(a contract.Arguments) error {
 	config.Consumer.MaxWaitTime = 50 * time.Millisecond
 	config.Consumer.Retry.Backoff = 50 * time.Millisecond
 	config.Consumer.Return.Errors = true
-	client, err := sarama.NewClient(a.Bootstrap, config)
+	return config
+}
+
+func member(a contract.Arguments) error {
+	client, err := sarama.NewClient(a.Bootstrap, memberSettings(a))
 	if err != nil {
 		return err
 	}
 	defer client.Close()
+	if err := runInGroup(a, client, handler{a.Topic}); err != nil {
+		return err
+	}
+	return lag(a, client)
+}
+
+// runInGroup passes records to the handler until standard input ends, and then leaves the group.
+func runInGroup(a contract.Arguments, client sarama.Client, work sarama.ConsumerGroupHandler) error {
 	group, err := sarama.NewConsumerGroupFromClient(a.Group, client)
 	if err != nil {
 		return err
@@ -208,14 +222,10 @@ func member(a contract.Arguments) error {
 			log.Print(failed)
 		}
 	}()
-	ctx, cancel := context.WithCancel(context.Background())
-	go func() {
-		<-told
-		cancel()
-	}()
+	ctx := contract.Context()
 	for ctx.Err() == nil {
 		// Consume returns at each rebalance.
-		if err := group.Consume(ctx, []string{a.Topic}, handler{a.Topic}); err != nil {
+		if err := group.Consume(ctx, []string{a.Topic}, work); err != nil {
 			if errors.Is(err, sarama.ErrClosedConsumerGroup) {
 				return err
 			}
@@ -226,7 +236,7 @@ func member(a contract.Arguments) error {
 	if err := group.Close(); err != nil {
 		log.Print(err)
 	}
-	return lag(a, client)
+	return nil
 }
 
 func lag(a contract.Arguments, client sarama.Client) error {
@@ -257,5 +267,5 @@ func lag(a contract.Arguments, client sarama.Client) error {
 }
 
 func main() {
-	contract.Run("sarama "+contract.Version("github.com/IBM/sarama"), produce, consume, member)
+	contract.Run("sarama "+contract.Version("github.com/IBM/sarama"), produce, consume, member, transform)
 }

@@ -38,12 +38,13 @@ public final class Client {
             case "produce" -> produce(contract);
             case "consume" -> consume(contract);
             case "member" -> member(contract);
+            case "transform" -> Transform.run(contract);
             default -> throw new IllegalArgumentException("--mode " + contract.text("mode"));
         }
         contract.done();
     }
 
-    private static String version() throws IOException {
+    static String version() throws IOException {
         Properties told = new Properties();
         try (InputStream file = KafkaProducer.class.getResourceAsStream("/kafka/kafka-version.properties")) {
             told.load(file);
@@ -51,7 +52,7 @@ public final class Client {
         return told.getProperty("version");
     }
 
-    private static Map<String, Object> patient(Contract contract) {
+    static Map<String, Object> patient(Contract contract) {
         Map<String, Object> settings = new HashMap<>();
         settings.put("bootstrap.servers", contract.text("bootstrap"));
         settings.put("reconnect.backoff.ms", 10);
@@ -195,7 +196,7 @@ public final class Client {
     }
 
     /** Counts down when standard input ends: the harness has seen everything that it was waiting for. */
-    private static CountDownLatch untilTold() {
+    static CountDownLatch untilTold() {
         CountDownLatch told = new CountDownLatch(1);
         Thread thread = new Thread(() -> {
             try {

@@ -142,6 +142,12 @@ final class Contract {
         out.println("[\"lag\"," + partition + "," + committed + "," + end + "]");
     }
 
+    /** Prints that a transaction has written output and is still open. */
+    synchronized void opened() {
+        out.println("[\"open\"]");
+        out.flush();
+    }
+
     synchronized void versions(String versions) {
         out.println("[\"versions\"," + quoted(versions) + "]");
     }

@@ -1,0 +1,118 @@
+//! Runs franz-go's own integration tests, unchanged, against a cluster.
+
+use std::fmt::Write as _;
+use std::fs::File;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::Instant;
+
+use anyhow::Context as _;
+use bellwether_conformance::cluster::{Cluster, ClusterSpec};
+
+use crate::judge_traces_if_small;
+use crate::table::Summary;
+
+/// The tests to run. Each copies records through a chain of groups whose members join and leave.
+pub(crate) const TESTS: [&str; 2] = ["TestTxnEtl", "TestGroupETL"];
+const RECORDS: &str = "20000";
+
+/// The compiled tests of the package `kgo`.
+pub(crate) struct Suite {
+    pub(crate) program: PathBuf,
+    pub(crate) version: String,
+}
+
+/// The results of a test.
+pub(crate) struct Row {
+    test: &'static str,
+    /// The subtests that passed.
+    passed: Vec<String>,
+    pub(crate) summary: Summary,
+}
+
+impl Suite {
+    /// Starts a cluster, runs one test on it, and checks the traces.
+    pub(crate) async fn row(&self, test: &'static str, mut spec: ClusterSpec) -> anyhow::Result<Row> {
+        let begun = Instant::now();
+        let log = spec.dir.join("test.log");
+        // The tests expect a cluster without faults, and keep all cores busy: use Kafka's default timeouts.
+        for (name, value) in [
+            ("broker.session.timeout.ms", "9000"),
+            ("replica.lag.time.max.ms", "30000"),
+            ("replica.fetch.wait.max.ms", "500"),
+        ] {
+            spec.config.push((name.into(), value.into()));
+        }
+        let mut cluster = Cluster::start(spec).await?;
+        let outcome = self.run(test, &cluster.bootstrap().join(","), &log)?;
+        let trace = match cluster.stop().await {
+            Ok(()) => judge_traces_if_small(test, cluster.traces()),
+            Err(error) => Some(Err(error.to_string())),
+        };
+        let summary = Summary {
+            name: format!("franz-go, {test}"),
+            versions: format!("franz-go {}", self.version),
+            failure: outcome.clone().err(),
+            trace,
+            seconds: begun.elapsed().as_secs_f64(),
+        };
+        Ok(Row { test, passed: outcome.unwrap_or_default(), summary })
+    }
+
+    fn run(&self, test: &str, bootstrap: &str, log: &Path) -> anyhow::Result<Result<Vec<String>, String>> {
+        let file = File::create(log).with_context(|| log.display().to_string())?;
+        let status = Command::new(&self.program)
+            .args(["-test.v", "-test.timeout=10m", &format!("-test.run=^{test}$")])
+            .envs([("KGO_SEEDS", bootstrap), ("KGO_TEST_RECORDS", RECORDS), ("KGO_TEST_RF", "3")])
+            .stdout(file.try_clone()?)
+            .stderr(file)
+            .status()
+            .with_context(|| self.program.display().to_string())?;
+        Ok(judge(test, status.success(), &String::from_utf8_lossy(&std::fs::read(log)?)))
+    }
+}
+
+/// Returns the subtests that passed. Go also reports success if tests are skipped or do not exist; that fails here.
+fn judge(test: &str, success: bool, output: &str) -> Result<Vec<String>, String> {
+    let lines = || output.lines().map(str::trim);
+    let is_bad = |line: &&str| ["--- FAIL", "--- SKIP", "panic:"].iter().any(|start| line.starts_with(start));
+    let bad: Vec<&str> = lines().filter(is_bad).collect();
+    if !success || !bad.is_empty() {
+        return Err(format!("it did not pass (--keep saves its log): {}", bad.join("; ")));
+    }
+    let prefix = format!("--- PASS: {test}/");
+    let mut passed: Vec<String> =
+        lines().filter_map(|line| line.strip_prefix(&prefix)?.split(' ').next()).map(String::from).collect();
+    passed.sort();
+    if passed.is_empty() { Err("no subtest ran".into()) } else { Ok(passed) }
+}
+
+/// The table of these tests, if there are any rows.
+pub(crate) fn markdown(rows: &[Row]) -> String {
+    if rows.is_empty() {
+        return String::new();
+    }
+    let mut text = format!(
+        "## franz-go's own tests, with `KGO_TEST_RECORDS={RECORDS}`\n\n| test | result | subtests |\n|---|---|---|\n"
+    );
+    for row in rows {
+        let result = if row.summary.failure.is_none() { "ok" } else { "**FAILED**" };
+        let _ = writeln!(text, "| {} | {result} | {} |", row.test, row.passed.join(", "));
+    }
+    text + "\n"
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_test_passes_only_if_all_its_subtests_ran_and_passed() {
+        let passed = "--- PASS: T (2s)\n    --- PASS: T/range/848 (1s)\n";
+        assert_eq!(judge("T", true, passed).unwrap(), ["range/848"]);
+        assert!(judge("T", false, passed).is_err());
+        assert!(judge("T", true, &format!("{passed}    --- SKIP: T/static (0s)")).unwrap_err().contains("T/static"));
+        assert!(judge("T", false, "panic: test timed out").unwrap_err().contains("timed out"));
+        assert_eq!(judge("T", true, "testing: warning: no tests to run\nPASS").unwrap_err(), "no subtest ran");
+    }
+}

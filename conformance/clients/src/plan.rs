@@ -1,0 +1,142 @@
+//! The command line, and the runs that it selects.
+
+use std::path::PathBuf;
+
+use crate::catalog::{CLIENTS, COMPRESSIONS, Client, GATE, Processing, Protocol, TRANSACTIONS_GATE};
+use crate::scenario::Scenario;
+
+/// Test every client with records of 1 KiB: acks=all, 6 partitions, replication factor 3, min.insync.replicas 2.
+///
+/// Each client writes and reads with every compression type that it supports, first undisturbed, then while a leader is
+/// killed with SIGKILL. The records read must be those written: complete, equal and in order. Then it runs as the
+/// members of a group, in every protocol that it supports, while a member and the coordinator are killed: every record
+/// must be processed, and no committed offset may go back. Finally it reads, transforms and writes in transactions,
+/// while members, leaders and coordinators are killed: the output must hold each input exactly once.
+///
+/// Exit codes: 0 all tests pass; 1 a test fails; 2 something is missing.
+#[derive(clap::Parser)]
+#[command(
+    name = "cargo xtask clients",
+    after_help = "Example: cargo xtask clients --records 5000 --client java --client sarama"
+)]
+pub(crate) struct Args {
+    /// Number of records per client and compression type. Groups always read 12,000. Traces above 1 GiB are not checked
+    #[arg(long, default_value_t = 100_000)]
+    pub(crate) records: usize,
+    /// Run what CI runs: 5,000 records, 4,500 for groups, 2 kills in transactions and, unless clients are named, only
+    /// some of the groups and one client's transactions
+    #[arg(long, conflicts_with_all = ["records", "kills"])]
+    pub(crate) ci: bool,
+    /// Test only these clients
+    #[arg(long = "client", value_name = "NAME", value_parser = CLIENTS.iter().map(|c| c.name).collect::<Vec<_>>())]
+    clients: Vec<String>,
+    /// Test only groups
+    #[arg(long, conflicts_with_all = ["scenarios", "compressions", "records"])]
+    groups: bool,
+    /// Test only transactions
+    #[arg(long, conflicts_with_all = ["scenarios", "compressions", "records"])]
+    transactions: bool,
+    /// Run only franz-go's own tests TestTxnEtl and TestGroupETL. Can be combined with --groups and --transactions
+    #[arg(long, conflicts_with_all = ["scenarios", "compressions", "records"])]
+    franz_tests: bool,
+    /// Number of processes killed in each test of transactions
+    #[arg(long, default_value_t = 20)]
+    pub(crate) kills: usize,
+    /// Run only these scenarios, and no groups or transactions
+    #[arg(long = "scenario", value_name = "NAME", value_enum)]
+    pub(crate) scenarios: Vec<Scenario>,
+    /// Use only these compression types, and no groups or transactions
+    #[arg(long = "compression", value_name = "NAME", value_parser = COMPRESSIONS.to_vec())]
+    pub(crate) compressions: Vec<String>,
+    /// Write the tables to this file, with date, machine and versions
+    #[arg(long, value_name = "FILE")]
+    pub(crate) out: Option<PathBuf>,
+    /// The broker program [default: next to this one]
+    #[arg(long, value_name = "PROGRAM")]
+    pub(crate) program: Option<PathBuf>,
+    /// An extra argument for every broker, such as --broker-argument=--mutant
+    #[arg(long = "broker-argument", value_name = "ARGUMENT", allow_hyphen_values = true)]
+    pub(crate) broker_arguments: Vec<String>,
+    /// Keep data, logs and traces in this directory
+    #[arg(long, value_name = "DIR")]
+    pub(crate) keep: Option<PathBuf>,
+}
+
+/// The rows of each table.
+#[derive(Default)]
+pub(crate) struct Plan {
+    /// The clients that write and read without a group.
+    pub(crate) alone: Vec<&'static Client>,
+    pub(crate) groups: Vec<(&'static Client, Protocol)>,
+    pub(crate) transactions: Vec<(&'static Client, Processing)>,
+    pub(crate) franz_tests: bool,
+}
+
+impl Plan {
+    pub(crate) fn new(args: &Args) -> Plan {
+        let tables_named = args.groups || args.transactions || args.franz_tests;
+        let all_tables = !tables_named && args.scenarios.is_empty() && args.compressions.is_empty();
+        let gate = args.ci && args.clients.is_empty();
+        let wanted = |name: &str| args.clients.is_empty() || args.clients.iter().any(|named| named == name);
+        let franz_tests = args.franz_tests || (all_tables && !args.ci && wanted("franz-go"));
+        let mut plan = Plan { franz_tests, ..Plan::default() };
+        for client in CLIENTS.iter().filter(|client| wanted(client.name)) {
+            if !tables_named && !client.compressions.is_empty() {
+                plan.alone.push(client);
+            }
+            if all_tables || args.groups {
+                let protocols = client.groups.iter().filter(|p| !gate || GATE.contains(&(client.name, **p)));
+                plan.groups.extend(protocols.map(|protocol| (client, *protocol)));
+            }
+            if (all_tables || args.transactions) && (!gate || client.name == TRANSACTIONS_GATE) {
+                plan.transactions.extend(client.transactions.map(|processing| (client, processing)));
+            }
+        }
+        plan
+    }
+
+    /// The clients that have a row in any table.
+    pub(crate) fn clients(&self) -> Vec<&'static Client> {
+        let mut used = self.alone.clone();
+        used.extend(self.groups.iter().map(|(client, _)| client));
+        used.extend(self.transactions.iter().map(|(client, _)| client));
+        CLIENTS.iter().filter(|client| used.iter().any(|other| other.name == client.name)).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::Parser as _;
+
+    use super::*;
+
+    fn plan(flags: &str) -> Plan {
+        Plan::new(&Args::parse_from(std::iter::once("clients").chain(flags.split_whitespace())))
+    }
+
+    #[test]
+    fn flags_select_tables_and_rows() {
+        for (flags, rows) in [
+            ("", (11, 17, 8, true)),
+            ("--ci", (11, 7, 1, false)),
+            ("--groups", (0, 17, 0, false)),
+            ("--scenario kill", (11, 0, 0, false)),
+            ("--transactions --franz-tests", (0, 0, 8, true)),
+            ("--transactions --client sarama", (0, 0, 1, false)),
+            ("--client kafka-streams", (0, 0, 1, false)),
+        ] {
+            let plan = plan(flags);
+            assert_eq!(
+                (plan.alone.len(), plan.groups.len(), plan.transactions.len(), plan.franz_tests),
+                rows,
+                "{flags}"
+            );
+        }
+    }
+
+    #[test]
+    fn ci_does_not_install_kafka_streams() {
+        let installs = |flags| plan(flags).clients().iter().any(|client| client.name == "kafka-streams");
+        assert!(installs("") && !installs("--ci"));
+    }
+}
