@@ -9,4 +9,5 @@ mod disk;
 mod log_start;
 mod mutants;
 mod sigkill;
+mod transaction_files;
 mod verify;

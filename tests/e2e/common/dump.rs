@@ -43,48 +43,21 @@ impl Dump {
         self.read_all(folders, true);
     }
 
+    /// What the tool prints about the files with these extensions. `None` if it cannot run here.
+    pub fn print(&self, folders: &[PathBuf], suffixes: &[&str], options: &[&str]) -> Option<String> {
+        Some(run_tool(self.class_path.as_ref()?, &files(folders, suffixes), options, false))
+    }
+
     fn read_all(&self, folders: &[PathBuf], gaps: bool) {
         let Some(class_path) = &self.class_path else { return };
-        let files = |suffixes: &[&str]| -> Vec<String> {
-            let entries = folders.iter().flat_map(|folder| std::fs::read_dir(folder).unwrap());
-            let paths = entries.map(|entry| entry.unwrap().path());
-            let wanted = paths.filter(|path| path.extension().is_some_and(|e| suffixes.iter().any(|s| e == *s)));
-            wanted.map(|path| path.to_string_lossy().into_owned()).collect()
-        };
-        let read = |files: &[String], options: &[&str]| {
-            let mut tool = Command::new("java");
-            // Options for a fast start; the heap size does not matter.
-            tool.args([
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                class_path,
-                "kafka.tools.DumpLogSegments",
-            ]);
-            let output = tool.args(options).args(["--files", &files.join(",")]).output().expect("java");
-            let (said, complained) =
-                (String::from_utf8_lossy(&output.stdout).into_owned(), String::from_utf8_lossy(&output.stderr));
-            // It has no logger here, and complains about that.
-            let mut complaints: Vec<_> = complained.lines().filter(|line| !line.starts_with("SLF4J:")).collect();
-            complaints.retain(|line| {
-                !gaps || !line.starts_with("Non-consecutive offsets in ") && !line.contains(" is followed by ")
-            });
-            assert!(output.status.success() && complaints.is_empty(), "{options:?}: {}", complaints.join("\n"));
-            for bad in ["invalid bytes at the end", "isvalid: false"] {
-                let line = said.lines().find(|line| line.contains(bad));
-                assert_eq!(line, None, "{options:?}");
-            }
-            assert_eq!(said.matches("Dumping ").count(), files.len(), "{options:?} read other files");
-            said
-        };
         // A single argument is limited to 128 KiB, and the names of all files are longer.
         let run = |files: &[String], options: &[&str]| -> String {
-            files.chunks(500).map(|some| read(some, options)).collect()
+            files.chunks(500).map(|some| run_tool(class_path, some, options, gaps)).collect()
         };
-        let all = files(&["log", "index", "timeindex", "snapshot"]);
+        let all = files(folders, &["log", "index", "timeindex", "txnindex", "snapshot"]);
         let said = run(&all, &["--deep-iteration", "--print-data-log"]);
         assert!(said.contains("baseOffset: ") && said.contains("timestamp: ") && said.contains("producerId: "));
-        let indexes = files(&["index", "timeindex"]);
+        let indexes = files(folders, &["index", "timeindex"]);
         run(&indexes, &["--verify-index-only"]);
         let said = run(&indexes, &["--index-sanity-check"]);
         // For an empty offset index it prints that it is empty, for an empty time index that it has passed.
@@ -92,4 +65,32 @@ impl Dump {
         assert_eq!(good, indexes.len(), "not every index has passed");
         println!("Kafka's tool has read {} files, {} of them indexes", all.len(), indexes.len());
     }
+}
+
+fn files(folders: &[PathBuf], suffixes: &[&str]) -> Vec<String> {
+    let entries = folders.iter().flat_map(|folder| std::fs::read_dir(folder).unwrap());
+    let paths = entries.map(|entry| entry.unwrap().path());
+    let wanted = paths.filter(|path| path.extension().is_some_and(|e| suffixes.iter().any(|s| e == *s)));
+    wanted.map(|path| path.to_string_lossy().into_owned()).collect()
+}
+
+/// Returns what the tool prints. It may only complain about gaps, and only if they are expected.
+fn run_tool(class_path: &str, files: &[String], options: &[&str], gaps: bool) -> String {
+    let mut tool = Command::new("java");
+    // Options for a fast start; the heap size does not matter.
+    tool.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", class_path, "kafka.tools.DumpLogSegments"]);
+    let output = tool.args(options).args(["--files", &files.join(",")]).output().expect("java");
+    let (said, complained) =
+        (String::from_utf8_lossy(&output.stdout).into_owned(), String::from_utf8_lossy(&output.stderr));
+    // It has no logger here, and complains about that.
+    let mut complaints: Vec<_> = complained.lines().filter(|line| !line.starts_with("SLF4J:")).collect();
+    complaints
+        .retain(|line| !gaps || !line.starts_with("Non-consecutive offsets in ") && !line.contains(" is followed by "));
+    assert!(output.status.success() && complaints.is_empty(), "{options:?}: {}", complaints.join("\n"));
+    for bad in ["invalid bytes at the end", "isvalid: false"] {
+        let line = said.lines().find(|line| line.contains(bad));
+        assert_eq!(line, None, "{options:?}");
+    }
+    assert_eq!(said.matches("Dumping ").count(), files.len(), "{options:?} read other files");
+    said
 }

@@ -60,6 +60,10 @@ impl Life {
             let checkpoints = Checkpoints { recovery_point, log_start: 0 };
             let (mut log, _) = Log::open_at(Path::new("/data/t-0"), SMALL, checkpoints)?;
             assert!((self.flushed..=self.history.end()).contains(&log.end_offset()));
+            if log.end_offset() < self.history.end() {
+                // A kill may have interrupted a truncation, which a power cut could still undo.
+                log.flush()?;
+            }
             self.history.0.truncate(log.end_offset() as usize);
             self.check(&mut log)?;
             (0..self.below(80)).try_for_each(|_| self.step(&mut log))?;
