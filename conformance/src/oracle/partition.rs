@@ -68,7 +68,7 @@ pub struct PartitionOracle {
     /// replica only after its registration, if at all.
     pub(super) joined: Vec<u16>,
     /// Batch boundaries and producers.
-    batches: Batches,
+    pub(super) batches: Batches,
     /// Transactions and their markers.
     pub(super) ledger: Ledger,
     /// The log starts, which the model does not know.

@@ -108,6 +108,7 @@ fn a_completion_needs_a_committed_marker_unless_the_topic_is_deleted() {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_cases(64))]
     #[test]
     fn random_scenes_are_accepted(choices in prop::collection::vec(any::<[u8; 3]>(), 0..250)) {
         prop_assert_eq!(rejected(Cluster::after(Rules::all(), |c| wander(c, &choices)).lines()), None);

@@ -21,10 +21,15 @@ pub(super) struct Questions {
 struct Question {
     guard: u64,
     /// The epochs for which the leader has asked, and those to which a coordinator has agreed afterwards.
-    asked: BTreeSet<i16>,
+    asked: BTreeSet<(Asked, i16)>,
     agreed: BTreeSet<i16>,
-    /// The highest epoch for which it has asked in KIP-890's protocol.
-    added: Option<i16>,
+}
+
+/// What a leader wants from the coordinator.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Asked {
+    Verify,
+    Add,
 }
 
 /// Corresponds to `is_ongoing` in the model.
@@ -50,14 +55,13 @@ impl Questions {
         let Some(question) = self.open.get_mut(&id).filter(|question| question.guard == e.guard) else {
             return Err(Why::new(format!("the next question has the number {}", self.count + 1)));
         };
-        question.asked.insert(epoch);
-        question.added = question.added.max((!e.older).then_some(epoch));
+        question.asked.insert((if e.older { Asked::Verify } else { Asked::Add }, epoch));
         Ok(())
     }
 
     /// A coordinator says that this partition is in the producer's transaction.
-    pub(super) fn agree(&mut self, producer: Producer) {
-        if let Some(question) = self.open.get_mut(&producer.id).filter(|q| q.asked.contains(&producer.epoch)) {
+    pub(super) fn agree(&mut self, asked: Asked, producer: Producer) {
+        if let Some(question) = self.open.get_mut(&producer.id).filter(|q| q.asked.contains(&(asked, producer.epoch))) {
             question.agreed.insert(producer.epoch);
         }
     }
@@ -86,9 +90,11 @@ impl Questions {
         invariant(Invariant::TxnOpenIsKnown, agreed, "no coordinator has agreed since the leader asked")
     }
 
-    pub(super) fn mark(&mut self, view: &View, e: &TxnMarker) -> Checked {
+    /// `written` is the epoch of the producer's last batch, which need not belong to a transaction.
+    pub(super) fn mark(&mut self, view: &View, written: Option<i16>, e: &TxnMarker) -> Checked {
         let id = e.producer.id;
         match e.outcome {
+            MarkerOutcome::Refuses(TxnError::InvalidProducerEpoch) if written > Some(e.producer.epoch) => Ok(()),
             MarkerOutcome::Refuses(error) => {
                 let reasons = [view.at_most(id), view.at_least(id)].map(|history| objection(history, e));
                 if reasons.iter().flatten().any(|(due, _)| *due == error) {
@@ -106,7 +112,7 @@ impl Questions {
                 invariant(Invariant::TxnEpochForward, forward, "the producer's epoch goes back")?;
                 rule(Rule::TxnMarkerRaises, epoch == e.producer.epoch, "the producer must get the marker's epoch")?;
                 // A question to add the partition in the marker's epoch belongs to the transaction after it.
-                if self.open.get(&id).and_then(|question| question.added) != Some(epoch) {
+                if self.open.get(&id).and_then(|question| question.asked.last()) != Some(&(Asked::Add, epoch)) {
                     self.open.remove(&id);
                 }
                 Ok(())

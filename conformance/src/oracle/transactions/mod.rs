@@ -22,6 +22,7 @@ use super::ledger::Entry;
 use super::partition::{PartitionOracle, Why};
 use coordinators::{Coordinators, stored_by};
 use decisions::Decisions;
+use leader::Asked;
 use replicas::Replicas;
 
 /// The topic that stores the states of transactional ids.
@@ -145,7 +146,9 @@ impl Transactions {
         let unseen = self.deleted.contains(STATE_TOPIC);
         match event {
             Event::TxnMarker(e) if !e.forced && !unseen => self.decisions.check(&replicas.name, e)?,
-            Event::TxnAppend(e) if unseen => replicas.agree(e.producer),
+            Event::TxnAppend(e) if unseen => {
+                [Asked::Verify, Asked::Add].into_iter().for_each(|asked| replicas.agree(asked, e.producer))
+            }
             _ => {}
         }
         replicas.step(partition, node, event)
@@ -166,10 +169,12 @@ impl Transactions {
             (Event::TxnLoad(e), ..) => {
                 e.transactions.iter().for_each(|txn| self.decisions.send(e.leader_epoch, &txn.state, None));
             }
-            (Event::TxnVerify(e), ..) => self.agree(e.producer, &e.partitions),
-            (Event::TxnAdd(e), ..) if e.outcome == TxnOutcome::Repeats => self.agree(e.producer, &e.partitions),
+            (Event::TxnVerify(e), ..) => self.agree(Asked::Verify, e.producer, &e.partitions),
+            (Event::TxnAdd(e), ..) if e.outcome == TxnOutcome::Repeats => {
+                self.agree(Asked::Add, e.producer, &e.partitions)
+            }
             (Event::TxnComplete(_), _, Some((epoch, state))) => self.check_marked(partitions, epoch, state)?,
-            (_, Some(Event::TxnAdd(e)), _) => self.agree(e.producer, &e.partitions),
+            (_, Some(Event::TxnAdd(e)), _) => self.agree(Asked::Add, e.producer, &e.partitions),
             (_, Some(Event::TxnEnd(e)), Some((epoch, state))) => self.decisions.send(epoch, state, Some(e.older)),
             (_, Some(_), Some((epoch, state))) => self.decisions.send(epoch, state, None),
             _ => {}
@@ -182,10 +187,10 @@ impl Transactions {
     }
 
     /// A coordinator answers that these partitions are in the producer's transaction.
-    fn agree(&mut self, producer: Producer, partitions: &[TxnPartition]) {
+    fn agree(&mut self, asked: Asked, producer: Producer, partitions: &[TxnPartition]) {
         for name in partitions {
             if let Some(replicas) = self.find(name).and_then(|tp| self.replicas.get_mut(&tp)) {
-                replicas.agree(producer);
+                replicas.agree(asked, producer);
             }
         }
     }

@@ -7,7 +7,7 @@ use bellwether_trace::{Event, Invariant, MarkerOutcome, NodeId, Producer, Produc
 use super::super::groups::OFFSETS_TOPIC;
 use super::super::ledger::{Content, Entry, Position, View};
 use super::super::partition::{PartitionOracle, Why};
-use super::leader::{Questions, check_epoch};
+use super::leader::{Asked, Questions, check_epoch};
 use super::reads::Read;
 use super::{Checked, invariant, need, rule};
 
@@ -51,8 +51,8 @@ impl Replicas {
     }
 
     /// A coordinator says that this partition is in the producer's transaction.
-    pub(super) fn agree(&mut self, producer: Producer) {
-        self.questions.values_mut().for_each(|(_, questions)| questions.agree(producer));
+    pub(super) fn agree(&mut self, asked: Asked, producer: Producer) {
+        self.questions.values_mut().for_each(|(_, questions)| questions.agree(asked, producer));
     }
 
     /// Whether a batch is committed, or was before the replicas lost it.
@@ -78,7 +78,8 @@ impl Replicas {
                 Announced::Batch(Entry { producer: e.producer, content: Content::Transactional })
             }
             Event::TxnMarker(e) => {
-                self.leader(partition, node)?.mark(view, e)?;
+                let written = partition.batches.last(here, e.producer.id).map(|batch| batch.epoch);
+                self.leader(partition, node)?.mark(view, written, e)?;
                 let MarkerOutcome::Appends { timestamp, .. } = e.outcome else { return Ok(()) };
                 let content = Content::Marker { commit: e.commit, coordinator_epoch: e.coordinator_epoch, timestamp };
                 Announced::Batch(Entry { producer: e.producer, content })
