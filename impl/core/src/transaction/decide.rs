@@ -47,14 +47,14 @@ impl Transaction {
 }
 
 impl Situation<'_> {
-    /// Whether a request must wait: for a pending change or, by this rule, for the markers of a decision.
-    fn is_busy(&self, rule: Rule) -> bool {
-        self.pending || !self.rules.holds(rule, !self.txn.is_some_and(Transaction::is_prepared))
+    /// Whether the markers of a decision are being written.
+    fn is_prepared(&self) -> bool {
+        self.txn.is_some_and(Transaction::is_prepared)
     }
 
     /// InitProducerId.
     pub fn init(&self, timeout_ms: i32, claimed: Option<Producer>) -> Verdict {
-        if self.is_busy(Rule::TxnInitWaits) {
+        if self.pending || !self.rules.holds(Rule::TxnInitWaits, !self.is_prepared()) {
             return Verdict::Busy;
         }
         let empty = |id, epoch| Transaction::empty(Producer { id, epoch }, timeout_ms, self.wall);
@@ -89,7 +89,7 @@ impl Situation<'_> {
 
     /// AddPartitionsToTxn.
     pub fn add(&self, producer: Producer, partitions: &BTreeSet<TxnPartition>, older: bool) -> Verdict {
-        if self.is_busy(Rule::TxnAddWaits) {
+        if self.pending || !self.rules.holds(Rule::TxnAddWaits, !self.is_prepared()) {
             return Verdict::Busy;
         }
         let Some(txn) = self.txn.filter(|txn| txn.producer.id == producer.id) else {
