@@ -54,6 +54,7 @@ fn source_without(folders: &[&str], left_out: &[&str]) -> String {
 }
 
 fn code_of(text: &str) -> String {
+    let text = text.replace("#[cfg(test)]\nmod tests;", "");
     let before_tests = text.split("#[cfg(test)]\nmod ").next().unwrap_or("");
     let lines = before_tests.lines().map(|line| line.split("//").next().unwrap_or(""));
     lines.flat_map(str::chars).filter(|c| !c.is_whitespace()).collect()
@@ -282,6 +283,7 @@ fn unread_rules_are_reported() {
     let elsewhere = of_models(|model| steps[if model == "groups" { "replication" } else { "groups" }].clone());
     assert_eq!(unread_rules(&elsewhere, &broker).len(), Rule::ALL.iter().filter(|r| r.judge() != Judge::Test).count());
     assert_eq!(unread_rules(&steps, &broker.replace("on(Rule::AckMinIsr)", "say(Rule::AckMinIsr)")).len(), 1);
+    assert_eq!(code_of("a\n#[cfg(test)]\nmod tests;\nb"), "ab");
     assert_eq!(code_of("a // Rule::X\n b\n#[cfg(test)]\nmod tests { Rule::Y }"), "ab");
 }
 

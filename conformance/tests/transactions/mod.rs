@@ -1,6 +1,6 @@
 //! Tests the oracle for transactions with the core's partitions and coordinators.
 
-use bellwether_conformance::coordinate::transactions::{Cluster, SCENES, exhaustion, life, wander};
+use bellwether_conformance::coordinate::transactions::{Cluster, SCENES, age, exhaustion, life, wander};
 use bellwether_conformance::oracle::{OF_TRANSACTIONS, Oracle};
 use bellwether_core::Rules;
 use bellwether_trace::{Event, Invariant, Line, MarkerOutcome, Rule, TxnChange, TxnName};
@@ -53,7 +53,7 @@ fn the_good_trace_covers_all_outcomes() {
 fn a_producer_id_without_epochs_is_replaced() {
     let cluster = Cluster::after(Rules::all(), exhaustion);
     assert_eq!(rejected(cluster.lines()), None);
-    assert!(cluster.lines().iter().any(|line| matches!(&line.event, Event::TxnAppend(e) if e.producer.epoch == 0)));
+    assert!(cluster.lines().iter().any(|line| matches!(&line.event, Event::TxnAppend(e) if e.producer.id != 1)));
 }
 
 /// The verdict on the good trace after a change to its events.
@@ -110,7 +110,13 @@ fn a_completion_needs_a_committed_marker_unless_the_topic_is_deleted() {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
     #[test]
-    fn random_scenes_are_accepted(choices in prop::collection::vec(any::<[u8; 3]>(), 0..250)) {
-        prop_assert_eq!(rejected(Cluster::after(Rules::all(), |c| wander(c, &choices)).lines()), None);
+    fn random_scenes_are_accepted(aged in any::<bool>(), choices in prop::collection::vec(any::<[u8; 3]>(), 0..250)) {
+        let cluster = Cluster::after(Rules::all(), |c| {
+            if aged {
+                age(c);
+            }
+            wander(c, &choices);
+        });
+        prop_assert_eq!(rejected(cluster.lines()), None);
     }
 }

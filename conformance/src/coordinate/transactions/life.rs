@@ -2,6 +2,7 @@
 
 use bellwether_core::{MarkerSource, Markers, TransactionMarker, Verification};
 use bellwether_trace::Producer;
+use bellwether_wire::coordinator::TransactionRecord;
 
 use super::logs::Topic::{self, Data, Offsets, State};
 use super::scenes::{deposed, overtaken};
@@ -60,9 +61,25 @@ pub fn life(c: &mut Cluster) {
     c.forget(1_000);
 }
 
+/// Leaves a transactional id with one epoch to give out, without 32,765 requests: its record is rewritten. The oracle
+/// accepts that because the log start has moved, so it takes what the next coordinator loads as given.
+pub fn age(c: &mut Cluster) {
+    c.start();
+    c.start();
+    c.logs.step(State, |p, fx| p.advance_log_start(1, fx));
+    for record in c.logs.last_records(State) {
+        let mut decoded = TransactionRecord::decode(&record.0, record.1.as_ref()).expect("a record of ours");
+        if let TransactionRecord::State { value: Some(state), .. } = &mut decoded {
+            state.producer_epoch = i16::MAX - 2;
+        }
+        *record = decoded.encode(1).expect("it was encoded before");
+    }
+    c.fail_over(State);
+}
+
 /// A producer id runs out of epochs at the end of a transaction, and the request is repeated.
 pub fn exhaustion(c: &mut Cluster) {
-    while c.start().epoch < i16::MAX - 2 {}
+    age(c);
     let last = c.begin();
     c.end(last, true);
     c.fail_over(State);
@@ -72,10 +89,10 @@ pub fn exhaustion(c: &mut Cluster) {
     c.finish(next, false);
 }
 
-/// One step for each choice: two transactional ids with their zombies, late records and markers, failovers that lose
+/// One step for each choice: two transactional ids and a zombie, late records and markers, failovers that lose
 /// what is not committed, expiry and retention.
 pub fn wander(c: &mut Cluster, choices: &[[u8; 3]]) {
-    let mut processes = ["a", "a", "b"].map(|id| {
+    let mut processes = ["a", "b", "b"].map(|id| {
         c.id = id;
         (id, c.start(), false)
     });

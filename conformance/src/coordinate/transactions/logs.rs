@@ -236,6 +236,12 @@ impl Logs {
         &self.pairs[topic as usize].leader.log
     }
 
+    /// The records of the last batch, on both brokers.
+    pub fn last_records(&mut self, topic: Topic) -> impl Iterator<Item = &mut Record> {
+        let Pair { leader, follower, .. } = &mut self.pairs[topic as usize];
+        [leader, follower].into_iter().filter_map(|replica| replica.log.last_mut()).flat_map(|batch| &mut batch.records)
+    }
+
     /// Records an event on the leader's node.
     pub fn record(&mut self, topic: Topic, event: Event) {
         record(&mut self.lines, self.pairs[topic as usize].leader.node, event);

@@ -17,7 +17,7 @@ use bellwether_trace::{Line, Rule};
 use bellwether_wire::{ResponseError, Uuid};
 
 use super::Catalogue;
-pub use life::{exhaustion, life, wander};
+pub use life::{age, exhaustion, life, wander};
 use logs::{Batch, Logs, Topic};
 pub use scenes::{SCENES, Scene};
 
