@@ -1,14 +1,12 @@
 //! A listener's limits on connections, bytes and time. Rejected clients do not affect others.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::time::Duration;
 
 use bellwether_broker::{Config, HostPort};
 use bellwether_wire::batch;
 use bytes::Bytes;
-use common::{Client, alter, config, start, until, values};
+
+use crate::common::{Client, alter, config, start, until, values};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 

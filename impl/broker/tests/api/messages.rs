@@ -1,7 +1,4 @@
 //! Successful results have no error message: null, not an empty string. aiokafka and Kafka's own tools check it.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use bellwether_wire::messages::alter_partition_reassignments_request::{ReassignablePartition, ReassignableTopic};
 use bellwether_wire::messages::create_partitions_request::CreatePartitionsTopic;
@@ -12,7 +9,8 @@ use bellwether_wire::messages::{
     ElectLeadersRequest, ListPartitionReassignmentsRequest,
 };
 use bellwether_wire::{ResponseError, ResponseKind};
-use common::{Client, config, name, start};
+
+use crate::common::{Client, config, name, start};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn successful_results_have_no_message() {

@@ -1,7 +1,4 @@
 //! Consumers that read from followers (KIP-392), and positions unknown to the leader (KIP-320), over TCP.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::time::Duration;
 
@@ -10,7 +7,8 @@ use bellwether_wire::messages::FetchRequest;
 use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
 use bellwether_wire::messages::fetch_response::PartitionData;
 use bellwether_wire::{ResponseError, ResponseKind, StrBytes};
-use common::{Client, config, name, start, values};
+
+use crate::common::{Client, config, name, start, values};
 
 /// The parameters of a consumer's fetch.
 #[derive(Clone, Copy)]

@@ -1,8 +1,5 @@
 //! Listeners: clients get the endpoints of the listener that they use, and only the controller's listener accepts
 //! requests for the controller.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -14,7 +11,8 @@ use bellwether_wire::messages::{
     ApiKey, ApiVersionsRequest, BrokerHeartbeatRequest, DescribeClusterRequest, FindCoordinatorRequest,
 };
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
-use common::{Client, config, start, values};
+
+use crate::common::{Client, config, start, values};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
@@ -115,7 +113,7 @@ async fn clients_get_the_addresses_of_the_listener_that_they_use() {
         found.collect::<BTreeSet<_>>()
     };
     let known = BTreeSet::from([(0, at(&one)), (0, at(&two))]);
-    common::until("coordinators on both", async || (coordinators(&inside).await == known).then_some(())).await;
+    crate::common::until("coordinators on both", async || (coordinators(&inside).await == known).then_some(())).await;
     let unknown = (ResponseError::CoordinatorNotAvailable.code(), (-1, String::new(), -1));
     assert_eq!(
         coordinators(&outside).await,

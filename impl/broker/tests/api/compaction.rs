@@ -1,7 +1,4 @@
 //! The log cleaner: compacted topics shrink on disk and in memory, and committed offsets survive.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::path::Path;
 use std::time::Duration;
@@ -13,7 +10,8 @@ use bellwether_wire::messages::offset_fetch_request::{OffsetFetchRequestGroup, O
 use bellwether_wire::messages::{CreateTopicsRequest, FindCoordinatorRequest, OffsetCommitRequest, OffsetFetchRequest};
 use bellwether_wire::{ResponseKind, StrBytes, batch};
 use bytes::Bytes;
-use common::{Client, config, name, start, until};
+
+use crate::common::{Client, config, name, start, until};
 
 fn text(value: &str) -> StrBytes {
     StrBytes::from(value.to_string())

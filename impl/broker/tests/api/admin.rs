@@ -1,7 +1,4 @@
 //! Administrative requests over TCP: reassignments and elections, and a shutdown that transfers leaderships.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::path::Path;
 use std::sync::Arc;
@@ -15,7 +12,8 @@ use bellwether_wire::messages::{
     AlterPartitionReassignmentsRequest, ElectLeadersRequest, ListPartitionReassignmentsRequest,
 };
 use bellwether_wire::{ResponseError, ResponseKind};
-use common::{Client, config, name, start, start_traced, until, values};
+
+use crate::common::{Client, config, name, start, start_traced, until, values};
 
 async fn reassign(client: &Client, topic: &str, replicas: Option<&[i32]>) -> i16 {
     let mut partition = ReassignablePartition::default();

@@ -1,8 +1,5 @@
 //! Topic configurations that take effect immediately, retention, DeleteRecords, timestamps, compression, and
 //! descriptions of logs and producers.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
@@ -22,7 +19,8 @@ use bellwether_wire::messages::{
 };
 use bellwether_wire::{Batch, ResponseError, ResponseKind, StrBytes};
 use bytes::Bytes;
-use common::{Client, config, name, produce_request, start, until, values};
+
+use crate::common::{Client, config, name, produce_request, start, until, values};
 
 const PATIENCE: Duration = Duration::from_millis(100);
 

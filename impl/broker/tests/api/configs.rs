@@ -1,7 +1,4 @@
 //! Changing, describing and applying configurations over TCP.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,7 +9,8 @@ use bellwether_wire::messages::{
     AlterConfigsRequest, ConsumerGroupHeartbeatRequest, DescribeConfigsRequest, alter_configs_request,
 };
 use bellwether_wire::{ResponseError, ResponseKind, StrBytes};
-use common::{Client, alter, config, start, until, values};
+
+use crate::common::{Client, alter, config, start, until, values};
 
 fn text(s: &str) -> StrBytes {
     StrBytes::from(s.to_owned())
@@ -159,7 +157,7 @@ async fn interval(client: &Client, group: &str) -> Option<i32> {
     let mut request = ConsumerGroupHeartbeatRequest::default();
     (request.group_id, request.member_id) = (text(group).into(), text("m"));
     (request.rebalance_timeout_ms, request.topic_partitions) = (10_000, Some(vec![]));
-    request.subscribed_topic_names = Some(vec![common::name("t")]);
+    request.subscribed_topic_names = Some(vec![crate::common::name("t")]);
     let ResponseKind::ConsumerGroupHeartbeat(response) = client.call(1, request).await else {
         panic!("wrong response")
     };

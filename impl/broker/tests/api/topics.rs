@@ -1,7 +1,4 @@
 //! Creating, extending, describing and deleting topics over TCP, and the effect on waiting requests.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::path::Path;
 use std::time::Duration;
@@ -18,7 +15,8 @@ use bellwether_wire::messages::{
     DescribeTopicPartitionsRequest, FetchRequest, MetadataRequest, MetadataResponse, TopicName,
 };
 use bellwether_wire::{ResponseError, ResponseKind, StrBytes, Uuid};
-use common::{Client, config, name, start, start_node, until, values};
+
+use crate::common::{Client, config, name, start, start_node, until, values};
 
 fn text(s: &str) -> StrBytes {
     StrBytes::from(s.to_owned())
@@ -27,7 +25,7 @@ fn text(s: &str) -> StrBytes {
 /// Deletes topics by name or by id. Returns the error of each.
 async fn delete(client: &Client, topics: &[(Option<&str>, Uuid)]) -> Vec<i16> {
     let topic = |(name, id): &(Option<&str>, Uuid)| {
-        DeleteTopicState::default().with_name(name.map(common::name)).with_topic_id(*id)
+        DeleteTopicState::default().with_name(name.map(crate::common::name)).with_topic_id(*id)
     };
     let request = DeleteTopicsRequest::default().with_topics(topics.iter().map(topic).collect());
     match client.call(6, request).await {
@@ -53,7 +51,7 @@ async fn grow(client: &Client, topic: &str, count: i32, rows: Option<&[&[i32]]>)
 
 async fn metadata(client: &Client, version: i16, topics: &[(Option<&str>, Uuid)]) -> MetadataResponse {
     let topic = |(name, id): &(Option<&str>, Uuid)| {
-        MetadataRequestTopic::default().with_name(name.map(common::name)).with_topic_id(*id)
+        MetadataRequestTopic::default().with_name(name.map(crate::common::name)).with_topic_id(*id)
     };
     let request = MetadataRequest::default().with_topics(Some(topics.iter().map(topic).collect()));
     match client.call(version, request.with_allow_auto_topic_creation(false)).await {
@@ -234,7 +232,7 @@ async fn create_topics_returns_the_effective_configuration() {
         let config = |(key, value): &(&str, &str)| {
             CreatableTopicConfig::default().with_name(text(key)).with_value(Some(text(value)))
         };
-        let topic = CreatableTopic::default().with_name(common::name(name)).with_num_partitions(-1);
+        let topic = CreatableTopic::default().with_name(crate::common::name(name)).with_num_partitions(-1);
         let topic = topic.with_replication_factor(-1).with_configs(configs.iter().map(config).collect());
         let request = CreateTopicsRequest::default().with_topics(vec![topic]).with_validate_only(validate_only);
         match client.call(7, request).await {
@@ -324,7 +322,7 @@ async fn partitions_are_described_page_by_page() {
         assert_eq!(client.create(topic, partitions, 1).await, 0);
     }
     let page = async |topics: &[&str], cursor: Option<(&str, i32)>, limit: i32| {
-        let topic = |name: &&str| TopicRequest::default().with_name(common::name(name));
+        let topic = |name: &&str| TopicRequest::default().with_name(crate::common::name(name));
         let cursor =
             cursor.map(|(topic, index)| Cursor::default().with_topic_name(name(topic)).with_partition_index(index));
         let request = DescribeTopicPartitionsRequest::default().with_topics(topics.iter().map(topic).collect());

@@ -1,8 +1,5 @@
 //! Disk failures: the affected partition goes offline on this broker, with Kafka's error, and everything else
 //! continues.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::fs;
 use std::path::Path;
@@ -12,7 +9,8 @@ use bellwether_broker::{Cluster, Config};
 use bellwether_wire::messages::IncrementalAlterConfigsRequest;
 use bellwether_wire::messages::incremental_alter_configs_request::{AlterConfigsResource, AlterableConfig};
 use bellwether_wire::{ResponseError, ResponseKind, StrBytes};
-use common::{Client, config, start, until, values};
+
+use crate::common::{Client, config, start, until, values};
 
 /// KAFKA_STORAGE_ERROR.
 const STORAGE: i16 = 56;

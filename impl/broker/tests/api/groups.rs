@@ -1,8 +1,5 @@
 //! Group coordinators over TCP: every request in every version, the duration of a rebalance, and failover to another
 //! node.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
@@ -29,7 +26,8 @@ use bellwether_wire::messages::{
 };
 use bellwether_wire::{ResponseError, ResponseKind, StrBytes};
 use bytes::Bytes;
-use common::{Client, config, name, start, until, values};
+
+use crate::common::{Client, config, name, start, until, values};
 
 fn text(value: &str) -> StrBytes {
     StrBytes::from(value.to_string())

@@ -1,7 +1,4 @@
 //! Replication throttles (KIP-73): limit the records sent to replicas that are catching up.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::time::Duration;
 
@@ -9,7 +6,8 @@ use bellwether_broker::Config;
 use bellwether_wire::ResponseKind;
 use bellwether_wire::messages::ListOffsetsRequest;
 use bellwether_wire::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
-use common::{Client, alter, config, name, start_node, until, values};
+
+use crate::common::{Client, alter, config, name, start_node, until, values};
 
 /// The end of a replica's log, whether it leads or not.
 async fn log_end(client: &Client) -> i64 {

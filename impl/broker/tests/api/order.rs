@@ -1,8 +1,5 @@
 //! Requests of one connection run one at a time, in order (`SocketServer.processCompletedReceives`). Only produce
 //! requests overlap, which clients cannot notice.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::time::Duration;
 
@@ -13,7 +10,8 @@ use bellwether_wire::messages::list_offsets_request::{ListOffsetsPartition, List
 use bellwether_wire::messages::{ApiKey, FetchRequest, FindCoordinatorRequest, JoinGroupRequest, ListOffsetsRequest};
 use bellwether_wire::{RequestKind, ResponseKind, StrBytes, decode_response, encode_request};
 use bytes::Bytes;
-use common::{Client, config, name, produce_request, start, start_node, until, values};
+
+use crate::common::{Client, config, name, produce_request, start, start_node, until, values};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 

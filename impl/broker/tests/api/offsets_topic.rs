@@ -1,7 +1,4 @@
 //! The topic that stores groups and offsets: its replicas, and the limit on a coordinator's batches.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::sync::Arc;
 
@@ -11,7 +8,8 @@ use bellwether_wire::messages::offset_commit_request::{OffsetCommitRequestPartit
 use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
 use bellwether_wire::messages::{FindCoordinatorRequest, OffsetCommitRequest, OffsetFetchRequest};
 use bellwether_wire::{ResponseError, ResponseKind, StrBytes};
-use common::{Client, alter, config, name, start, until};
+
+use crate::common::{Client, alter, config, name, start, until};
 
 const TOPIC: &str = "__consumer_offsets";
 

@@ -1,7 +1,4 @@
 //! Consumers' fetches: how long they wait, how many bytes they get, and the errors for missing partitions.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::time::{Duration, Instant};
 
@@ -11,7 +8,8 @@ use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
 use bellwether_wire::messages::metadata_request::MetadataRequestTopic;
 use bellwether_wire::messages::{DeleteTopicsRequest, FetchRequest, FetchResponse, MetadataRequest, TopicName};
 use bellwether_wire::{ApiKey, ResponseError, ResponseKind, Uuid, served};
-use common::{Client, alter, config, name, start, start_node, until, values};
+
+use crate::common::{Client, alter, config, name, start, start_node, until, values};
 
 const AT_ONCE: Duration = Duration::ZERO;
 /// Longer than a test may take: a fetch that waits this long has failed.

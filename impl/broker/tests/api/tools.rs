@@ -1,7 +1,4 @@
 //! Requests of common tools to a cluster without an authorizer, SASL or quotas, in every version.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::collections::BTreeMap;
 
@@ -14,7 +11,8 @@ use bellwether_wire::messages::describe_quorum_request as quorum;
 use bellwether_wire::messages::update_features_request::FeatureUpdateKey;
 use bellwether_wire::messages::*;
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, SUPPORTED, StrBytes};
-use common::{Client, config, name, start, until};
+
+use crate::common::{Client, config, name, start, until};
 
 fn text(s: &str) -> StrBytes {
     StrBytes::from(s.to_owned())

@@ -1,7 +1,4 @@
 //! Produce and Fetch over TCP, on one node and on three.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::time::{Duration, Instant};
 
@@ -13,7 +10,8 @@ use bellwether_wire::messages::offset_for_leader_epoch_request::{OffsetForLeader
 use bellwether_wire::messages::{InitProducerIdRequest, OffsetForLeaderEpochRequest};
 use bellwether_wire::{ApiKey, ResponseKind, batch, served};
 use bytes::Bytes;
-use common::{Client, config, name, produce_request, start, start_node, until, values};
+
+use crate::common::{Client, config, name, produce_request, start, start_node, until, values};
 
 const NOW: Duration = Duration::ZERO;
 

@@ -1,7 +1,4 @@
 //! Every advertised API in every version, over TCP: it is served, its response can be decoded, and has no error.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::time::Duration;
 
@@ -21,7 +18,8 @@ use bellwether_wire::messages::offset_for_leader_epoch_request::{OffsetForLeader
 use bellwether_wire::messages::produce_request::{PartitionProduceData, TopicProduceData};
 use bellwether_wire::messages::*;
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, SUPPORTED, StrBytes, Uuid};
-use common::{Client, config, name, start, values};
+
+use crate::common::{Client, config, name, start, values};
 
 fn text(s: &str) -> StrBytes {
     StrBytes::from(s.to_owned())

@@ -1,7 +1,4 @@
 //! A node's life cycle: start, stop, restart with its data directory, and invalid input on its port.
-#![allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world")]
-
-mod common;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,7 +6,8 @@ use std::time::Duration;
 use bellwether_broker::{Cluster, Config, Listener, Node, StartError, TraceSink};
 use bellwether_trace::{Event, TopicPartition};
 use bellwether_wire::ResponseError;
-use common::{Client, config, start, start_traced, values};
+
+use crate::common::{Client, config, start, start_traced, values};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
