@@ -104,8 +104,8 @@ pub(crate) const GATE: &[(&str, Protocol)] = &[
     ("kafkajs", Protocol::Classic),
 ];
 
-/// The client whose transactions CI tests.
-pub(crate) const TRANSACTIONS_GATE: &str = "java";
+/// The client whose transactions CI tests. It starts quickly, and uses the protocol of KIP-890.
+pub(crate) const TRANSACTIONS_GATE: &str = "franz-go";
 
 /// All compression types, in column order.
 pub(crate) const COMPRESSIONS: &[&str] = &["none", "gzip", "snappy", "lz4", "zstd"];
