@@ -1,8 +1,6 @@
 //! Tests the oracle for groups with the core's coordinators: with all rules they follow the model; without a rule they
 //! are rejected, by that rule's name.
 
-mod transactions;
-
 use bellwether_conformance::coordinate::World;
 use bellwether_conformance::coordinate::scenes::{SCENES, config, corners, life};
 use bellwether_conformance::oracle::{OF_GROUPS, RejectedAt, judge};

@@ -1,0 +1,12 @@
+//! Tests of the oracle and its drivers. They form one program, so that short tests run beside the long ones.
+
+mod bad;
+mod deleted;
+mod drive;
+mod groups;
+mod late;
+mod load;
+mod mutations;
+mod starts;
+mod transactions;
+mod walks;
