@@ -8,12 +8,12 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).parent.parent))
 
-import aiokafka
-from aiokafka import AIOKafkaConsumer, AIOKafkaProducer, ConsumerRebalanceListener, TopicPartition
 from aiokafka.errors import KafkaError
 from aiokafka.protocol.commit import OffsetFetchRequest
 
+import aiokafka
 import contract
+from aiokafka import AIOKafkaConsumer, AIOKafkaProducer, ConsumerRebalanceListener, TopicPartition
 
 # Since version 2, OffsetFetch responses have a top-level error, which aiokafka 0.14.0 ignores: if the coordinator has
 # moved, a member concludes that nothing is committed, and reads from the start. Version 1 has an error per partition.

@@ -105,7 +105,7 @@ def consume(args):
 
 def main():
     args = contract.arguments()
-    said = subprocess.run([KCAT, "-V"], capture_output=True, text=True).stdout
+    said = subprocess.run([KCAT, "-V"], capture_output=True, text=True, check=False).stdout
     found = re.search(r"Version (\S+).*librdkafka (\S+)", said)
     contract.tell("versions", f"kcat {found[1]}, librdkafka {found[2]}")
     produce(args) if args.mode == "produce" else consume(args)
