@@ -15,6 +15,8 @@ const TRANSACTIONS_EVERY: u64 = 5;
 pub(crate) const KIP_890: i16 = 2;
 /// The topic whose leaders coordinate transactions.
 const STATE: &str = "__transaction_state";
+/// The topic whose leaders coordinate groups.
+const OFFSETS: &str = "__consumer_offsets";
 
 /// A day, and the transactional clients that run beside its other clients.
 #[derive(Clone, PartialEq, Debug)]
@@ -71,7 +73,10 @@ fn with_transactions(mut day: Day, every_ms: u64) -> Scenario {
     let clients = clients(transaction_version, every_ms, &mut chance);
     let after = first + clients.len();
     let hosts: Vec<NodeId> = (first..after).map(|n| CLIENTS + n as NodeId).collect();
-    let acts = (after..).zip(faults(whole.lasts_ms, &hosts, &mut chance));
+    let acts = (after..).zip(match chance.below(3) {
+        0 => late_markers(whole.lasts_ms, &mut chance),
+        _ => faults(whole.lasts_ms, &hosts, &mut chance),
+    });
     day.acts.extend(acts.filter(|(_, act)| act.at_ms < day.lasts_ms));
     day.acts.sort_by_key(|(_, act)| act.at_ms);
     Scenario { day, transactional: (first..).zip(clients).collect(), transaction_version }
@@ -94,30 +99,24 @@ fn clients(transaction_version: i16, every_ms: u64, chance: &mut Chance) -> Vec<
         .collect()
 }
 
+/// Pauses these clients, delays their requests, and moves leaders and coordinators.
 fn faults(lasts_ms: u64, clients: &[NodeId], chance: &mut Chance) -> Vec<Act> {
     let mut acts = Vec::new();
     let mut at_ms = chance.below(1_000);
     while at_ms < lasts_ms {
         let (client, broker) = (any(clients, CLIENTS, chance), 1 + chance.below(3) as NodeId);
         let lasts_ms = 20 + chance.below(1_500);
-        match chance.below(6) {
+        match chance.below(5) {
             0 => acts.push(Act { at_ms, what: What::Pause { node: client, lasts_ms } }),
             // The client gives up its request and sends another, which arrives first.
             1 => {
                 let what = What::SlowLink { from: client, to: broker, extra_ms: 1_000 + lasts_ms, lasts_ms: 100 };
                 acts.push(Act { at_ms, what });
             }
-            2 => {
-                let topic = any(&[STATE, "__consumer_offsets", TransactionLoad::OUTPUT], STATE, chance);
-                acts.extend(move_leader(at_ms, topic, broker, chance));
-            }
-            // A coordinator's markers are still on their way when the next coordinator takes over.
             _ => {
-                let others = [broker % 3 + 1, (broker + 1) % 3 + 1];
-                let to = any(&others, broker, chance);
-                let what = What::SlowLink { from: broker, to, extra_ms: lasts_ms / 3, lasts_ms: 20 + chance.below(60) };
-                acts.push(Act { at_ms, what });
-                acts.extend(move_leader(at_ms, STATE, any(&others, broker, chance), chance));
+                let topic = any(&[STATE, STATE, OFFSETS, TransactionLoad::OUTPUT], STATE, chance);
+                let partition = chance.below(TransactionLoad::PARTITIONS as u64) as i32;
+                acts.extend(move_to(at_ms, topic, partition, &brokers_from(broker)));
             }
         }
         at_ms += 100 + chance.below(1_500);
@@ -125,11 +124,37 @@ fn faults(lasts_ms: u64, clients: &[NodeId], chance: &mut Chance) -> Vec<Act> {
     acts
 }
 
-/// Makes a broker the preferred leader of one of a topic's partitions, and elects it.
-fn move_leader(at_ms: u64, topic: &str, to: NodeId, chance: &mut Chance) -> [Act; 2] {
-    let partition = chance.below(TransactionLoad::PARTITIONS as u64) as i32;
-    let replicas = Some(vec![to, to % 3 + 1, (to + 1) % 3 + 1]);
-    let prefer = Command::Reassign { topic: topic.to_owned(), partition, replicas };
+/// Again and again, a coordinator's markers and answers are on a slow link while the next coordinator takes over.
+///
+/// Replicas are placed so that the link carries no replication of these topics. Otherwise the next transaction would
+/// wait for it too, and could not overtake anything.
+fn late_markers(lasts_ms: u64, chance: &mut Chance) -> Vec<Act> {
+    let [coordinator, leader, spare] = brokers_from(1 + chance.below(3) as NodeId);
+    let move_all = |at_ms, topic, replicas: [NodeId; 2]| {
+        (0..TransactionLoad::PARTITIONS).flat_map(move |partition| move_to(at_ms, topic, partition, &replicas))
+    };
+    let mut acts: Vec<Act> =
+        [OFFSETS, TransactionLoad::OUTPUT].into_iter().flat_map(|topic| move_all(0, topic, [leader, spare])).collect();
+    let mut at_ms = 0;
+    while at_ms < lasts_ms {
+        acts.extend(move_all(at_ms, STATE, [coordinator, spare]));
+        at_ms += 200 + chance.below(200);
+        let extra_ms = 100 + chance.below(300);
+        acts.push(Act { at_ms, what: What::SlowLink { from: coordinator, to: leader, extra_ms, lasts_ms: 70 } });
+        acts.extend(move_all(at_ms, STATE, [spare, coordinator]));
+        at_ms += extra_ms;
+    }
+    acts
+}
+
+/// All brokers, starting with this one.
+fn brokers_from(first: NodeId) -> [NodeId; 3] {
+    [first, first % 3 + 1, (first + 1) % 3 + 1]
+}
+
+/// Reassigns a partition, and elects the first of its new replicas.
+fn move_to(at_ms: u64, topic: &str, partition: i32, replicas: &[NodeId]) -> [Act; 2] {
+    let reassign = Command::Reassign { topic: topic.to_owned(), partition, replicas: Some(replicas.to_vec()) };
     let elect = Command::Elect { topic: topic.to_owned(), partition, unclean: false };
-    [Act { at_ms, what: What::Command(prefer) }, Act { at_ms: at_ms + 50, what: What::Command(elect) }]
+    [Act { at_ms, what: What::Command(reassign) }, Act { at_ms: at_ms + 50, what: What::Command(elect) }]
 }
