@@ -169,7 +169,7 @@ fn suite(args: &Args, stop: &AtomicBool) -> anyhow::Result<Report> {
             unwritten = Some(anyhow::Error::new(error).context(format!("--out {}", dir.display())));
             return false;
         }
-        report.add(&outcome, transactions);
+        report.add(&scenario, &outcome, transactions);
         if outcome.complaint().is_some() {
             let shown = report.failures.len() < SHOWN;
             let (scenario, outcome) =

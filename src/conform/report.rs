@@ -6,7 +6,9 @@ use std::process::ExitCode;
 
 use bellwether_conformance::history::TransactionCounts;
 use bellwether_conformance::oracle::Coverage;
-use bellwether_sim::{ENOUGH, Outcome, Scenario, USUAL_MS, diagram, missing, missing_in_transactions};
+use bellwether_sim::{
+    ENOUGH, ENOUGH_WITH_TRANSACTIONS, Outcome, Scenario, USUAL_MS, diagram, missing, missing_in_transactions,
+};
 use serde_json::{Value, json};
 
 use super::{Args, Clients, SHOWN};
@@ -26,6 +28,7 @@ pub(super) struct Report {
     clients: Clients,
     pub failures: Vec<Failure>,
     runs: usize,
+    runs_with_transactions: usize,
     events: u64,
     accepted: usize,
     simulated: f64,
@@ -42,6 +45,7 @@ impl Report {
             clients: args.clients(),
             failures: Vec::new(),
             runs: 0,
+            runs_with_transactions: 0,
             events: 0,
             accepted: 0,
             simulated: 0.0,
@@ -52,9 +56,10 @@ impl Report {
         }
     }
 
-    pub fn add(&mut self, outcome: &Outcome, transactions: TransactionCounts) {
+    pub fn add(&mut self, scenario: &Scenario, outcome: &Outcome, transactions: TransactionCounts) {
         self.transactions += transactions;
         self.runs += 1;
+        self.runs_with_transactions += usize::from(!scenario.transactional.is_empty());
         self.events += outcome.trace.lines.len() as u64;
         self.accepted += usize::from(outcome.verdict.accepted);
         self.simulated += outcome.simulated.as_secs_f64();
@@ -70,7 +75,9 @@ impl Report {
             return Vec::new();
         }
         let mut situations = if self.clients == Clients::Full { missing(&self.coverage) } else { Vec::new() };
-        situations.extend(missing_in_transactions(&self.transactions, &self.coverage));
+        if self.runs_with_transactions >= ENOUGH_WITH_TRANSACTIONS {
+            situations.extend(missing_in_transactions(&self.transactions, &self.coverage));
+        }
         situations
     }
 

@@ -55,6 +55,8 @@ const OF_TRANSACTIONS: &[(&str, &[&str])] = &[
 ];
 /// With fewer days than this, some situations may be missing.
 pub const ENOUGH: usize = 100;
+/// The same for the situations of transactions, in days that have transactional clients.
+pub const ENOUGH_WITH_TRANSACTIONS: usize = 8;
 
 /// The expected situations that never occurred.
 pub fn missing(coverage: &Coverage) -> Vec<&'static str> {

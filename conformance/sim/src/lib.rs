@@ -11,7 +11,9 @@ mod scenario;
 mod shrink;
 mod weather;
 
-pub use batch::{ENOUGH, SITUATIONS, missing, missing_in_transactions, run_all, run_scenarios};
+pub use batch::{
+    ENOUGH, ENOUGH_WITH_TRANSACTIONS, SITUATIONS, missing, missing_in_transactions, run_all, run_scenarios,
+};
 pub use day::{Act, Day, Size, What};
 pub use diagram::diagram;
 pub use mutants::UNNOTICED;

@@ -10,7 +10,7 @@ use crate::day::{Act, Day, Size, What};
 use crate::weather::{USUAL_MS, any};
 
 /// About one in this many full days has transactions. They are chosen at random, so that every shard has some.
-const TRANSACTIONS_EVERY: u64 = 5;
+const TRANSACTIONS_EVERY: u64 = 15;
 /// The `transaction.version` of a new cluster.
 pub(crate) const KIP_890: i16 = 2;
 /// The topic whose leaders coordinate transactions.

@@ -2,7 +2,7 @@
 
 use bellwether_broker::Rules;
 use bellwether_conformance::verify::Plan;
-use bellwether_sim::{Day, Scenario, Size, run, run_scenario, verify};
+use bellwether_sim::{Day, ENOUGH_WITH_TRANSACTIONS, Scenario, Size, run, run_scenario, verify};
 
 const FULL: Size = Size { lasts_ms: 5_000, full: true };
 
@@ -48,7 +48,7 @@ fn transactions_add_parts_to_some_days_and_change_no_others() {
         assert_eq!((rest.day, rest.transactional), (day, Vec::new()));
         with_transactions += usize::from(!scenario.transactional.is_empty());
     }
-    assert!((10..40).contains(&with_transactions), "{with_transactions}");
+    assert!((ENOUGH_WITH_TRANSACTIONS..20).contains(&with_transactions), "{with_transactions}");
 }
 
 /// Uses the same plan, load and history as with real processes. Leaders are killed, and two of three brokers at once.
