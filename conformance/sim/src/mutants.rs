@@ -17,6 +17,14 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     ),
     (Rule::ElrAssigned, "a replica must join, fall behind and be removed again, all while the ISR is too small"),
     (Rule::OffsetsExpireEmpty, "no offset expires within a simulated day: offsets.retention.minutes is at least 1"),
+    (
+        Rule::TxnVerifyOnce,
+        "a marker and another request must both overtake the coordinator's answer, which few days have",
+    ),
+    (
+        Rule::TxnMarkerNewer,
+        "a replaced coordinator's marker must arrive within the very next transaction, which few days have",
+    ),
     (Rule::TxnCompleteOnce, "our brokers report each marker to its coordinator once, so none follows the completion"),
     (Rule::TxnExpireSilent, "no producer expires within a simulated day: producer.id.expiration.ms is 24 hours"),
 ];
