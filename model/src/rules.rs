@@ -2,25 +2,29 @@
 
 use bellwether_trace::{Invariant, Rule};
 
+/// One bit for each rule.
+const WORDS: usize = Rule::ALL.len().div_ceil(64);
+
 /// The enabled rules: all of them, or all except those that a mutant lacks.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Rules {
-    off: u128,
+    off: [u64; WORDS],
 }
 
 impl Rules {
     /// The full protocol.
-    pub const ALL: Rules = Rules { off: 0 };
+    pub const ALL: Rules = Rules { off: [0; WORDS] };
 
     /// These rules without the given one.
     #[must_use]
-    pub fn without(self, rule: Rule) -> Self {
-        Rules { off: self.off | 1 << rule as u32 }
+    pub fn without(mut self, rule: Rule) -> Self {
+        self.off[rule as usize / 64] |= 1 << (rule as usize % 64);
+        self
     }
 
     /// Whether a rule is enabled.
     pub fn holds(self, rule: Rule) -> bool {
-        self.off & 1 << rule as u32 == 0
+        self.off[rule as usize / 64] & 1 << (rule as usize % 64) == 0
     }
 }
 

@@ -11,6 +11,10 @@ use crate::group::{
     GroupDelete, GroupGeneration, GroupHeartbeat, GroupJoin, GroupLoad, GroupName, GroupRemove, GroupReply,
     GroupStable, GroupSync, GroupUpgrade, OffsetCommit, OffsetDelete, OffsetFetch,
 };
+use crate::quorum::{
+    Election, QuorumAppend, QuorumEpoch, QuorumFetch, QuorumFetched, QuorumLearn, QuorumPrefix, QuorumStart,
+    QuorumVote, QuorumWin,
+};
 use crate::transaction::{
     TxnAdd, TxnAppend, TxnAsk, TxnChange, TxnEnd, TxnForget, TxnInit, TxnLoad, TxnMarker, TxnName, TxnOffsetCommit,
     TxnRead, TxnVerify,
@@ -590,4 +594,45 @@ pub enum Event {
     TxnRead(TxnRead),
     /// A group coordinator handles offsets of a transaction.
     TxnOffsetCommit(TxnOffsetCommit),
+
+    /// A controller has recovered its election state, its snapshot and the metadata log.
+    QuorumStart(QuorumStart),
+    /// A node's election state is on disk. Nothing that depends on it has left the node before.
+    QuorumStore(Election),
+    /// A node learns of a later epoch, or of a leader.
+    QuorumLearn(QuorumLearn),
+    /// A voter that is neither leader nor resigned starts a round of pre-votes.
+    QuorumProspect(QuorumEpoch),
+    /// A prospective voter follows the leader of its epoch again, or is unattached if it knows none.
+    QuorumGiveUp(QuorumEpoch),
+    /// A node grants a vote or a pre-vote.
+    QuorumVote(QuorumVote),
+    /// A prospective voter becomes a candidate in the next epoch, and votes for itself.
+    QuorumStand(QuorumWin),
+    /// A candidate becomes the leader. Its first batch follows.
+    QuorumLead(QuorumWin),
+    /// A leader stops leading.
+    QuorumResign(QuorumEpoch),
+    /// A resigned leader becomes unattached in the next epoch.
+    QuorumRetire(QuorumEpoch),
+    /// A leader appends a batch.
+    QuorumAppend(QuorumAppend),
+    /// The disk has refused batches of the last `quorum-append` or `quorum-copy`: the log ends here.
+    QuorumRefused(QuorumPrefix),
+    /// A node's log is on disk up to here.
+    QuorumFlush(QuorumPrefix),
+    /// A leader notes how much a replica has.
+    QuorumFetch(QuorumFetch),
+    /// A leader raises its high watermark to here.
+    QuorumCommit(QuorumPrefix),
+    /// A follower appends its leader's records, raises its high watermark, or both.
+    QuorumCopy(QuorumFetched),
+    /// A follower cuts off records that its leader does not have.
+    QuorumTruncate(QuorumFetched),
+    /// A follower replaces its log with its leader's snapshot, which is flushed with this step.
+    QuorumInstall(QuorumFetched),
+    /// A node takes a snapshot up to here.
+    QuorumSnapshot(QuorumPrefix),
+    /// A leader starts making decisions, having replayed its log up to here.
+    QuorumActivate(QuorumPrefix),
 }

@@ -7,6 +7,7 @@ mod codec;
 mod event;
 mod group;
 mod ids;
+mod quorum;
 mod registry;
 mod request;
 mod transaction;
@@ -19,6 +20,10 @@ pub use group::{
     OffsetDelete, OffsetFetch, Status, Target,
 };
 pub use ids::{NodeId, TopicId, TopicPartition};
+pub use quorum::{
+    Election, LogEnd, QuorumAppend, QuorumEpoch, QuorumFetch, QuorumFetched, QuorumLearn, QuorumPrefix, QuorumRole,
+    QuorumStart, QuorumVote, QuorumWin, ReplicaKey,
+};
 pub use registry::{Invariant, Judge, Kind, Rule};
 pub use request::{FetchAnswer, FetchEffect, FetchRequest, ProducerBatch};
 pub use transaction::{

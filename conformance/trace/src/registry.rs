@@ -332,6 +332,58 @@ registry! {
         TxnReadOneBound = "txn.read-one-bound", Judge::Model, "KAFKA-9807";
         /// The list of aborted transactions belongs to the same moment as the records.
         TxnReadAbortedList = "txn.read-aborted-list", Judge::Model, "KAFKA-5376";
+        /// A voter raises the epoch to stand for election only with the pre-votes of a majority.
+        QuorumPreVote = "quorum.pre-vote", Judge::Model, "KIP-996";
+        /// A node votes for one candidate in an epoch, and for none once it knows the leader.
+        QuorumOneVote = "quorum.one-vote", Judge::Model, "KIP-595";
+        /// A node votes only for a candidate whose log is at least as recent as its own.
+        QuorumVoteUpToDate = "quorum.vote-up-to-date", Judge::Model, "KIP-595";
+        /// A vote is on disk, in one write with its epoch, before it is sent.
+        QuorumVoteDurable = "quorum.vote-durable", Judge::Model, "KIP-595";
+        /// A leader that restarts does not vote again in the epoch that it led.
+        QuorumVoteKept = "quorum.vote-kept", Judge::Model, "KAFKA-10661";
+        /// An answer counts only in the epoch that it was asked for, and a pre-vote never counts as a vote.
+        QuorumVoteRound = "quorum.vote-round", Judge::Model, "KIP-595, KIP-996";
+        /// A candidate leads only with the votes of a majority of the voters.
+        QuorumMajorityElects = "quorum.majority-elects", Judge::Model, "KIP-595";
+        /// A leader that restarts does not lead the same epoch again.
+        QuorumNeverLeadAgain = "quorum.never-lead-again", Judge::Model, "KAFKA-10527";
+        /// A voter is a node with one directory: with another disk, its votes and fetches do not count.
+        QuorumDiskIdentity = "quorum.disk-identity", Judge::Model, "KAFKA-12181, KIP-853";
+        /// A leader resigns when no majority of the voters fetches from it.
+        QuorumResignWithoutMajority = "quorum.resign-without-majority", Judge::Model, "KAFKA-15489";
+        /// A leader that has resigned or restarted refuses fetches.
+        QuorumLeaderAnswers = "quorum.leader-answers", Judge::Model, "KafkaRaftClient.validateLeaderOnlyRequest";
+        /// A leader refuses a fetch of another epoch.
+        QuorumFetchEpoch = "quorum.fetch-epoch", Judge::Model, "KIP-595";
+        /// A follower drops an answer of an earlier epoch.
+        QuorumResponseEpoch = "quorum.response-epoch", Judge::Model, "KafkaRaftClient.maybeHandleCommonResponse";
+        /// A leader answers a replica whose log is no prefix of its own with the point of divergence, and does not count it.
+        QuorumDivergence = "quorum.divergence", Judge::Model, "KIP-595";
+        /// A follower never truncates below its high watermark.
+        QuorumKeepCommitted = "quorum.keep-committed", Judge::Model, "KAFKA-12460";
+        /// A voter flushes its log before it fetches, since the fetch offset counts towards a commit.
+        QuorumFlushBeforeFetch = "quorum.flush-before-fetch", Judge::Model, "KAFKA-10533";
+        /// A leader counts and sends only records that it has flushed.
+        QuorumFlushBeforeSend = "quorum.flush-before-send", Judge::Model, "KAFKA-10533";
+        /// An observer that may become a voter flushes its log before it fetches.
+        QuorumObserverFlushes = "quorum.observer-flushes", Judge::Model, "KAFKA-17332";
+        /// A record is committed only when a majority of the voters has it.
+        QuorumMajorityCommits = "quorum.majority-commits", Judge::Model, "KIP-595";
+        /// A leader commits nothing before a majority has a record of its own epoch.
+        QuorumOwnEpochFirst = "quorum.own-epoch-first", Judge::Model, "KAFKA-12619";
+        /// A leader that has removed itself from the voters does not count towards a majority.
+        QuorumCountVotersOnly = "quorum.count-voters-only", Judge::Model, "KAFKA-16530, KAFKA-16531";
+        /// The voters change only when their previous change is committed.
+        QuorumOneChange = "quorum.one-change", Judge::Model, "KIP-853";
+        /// A leader changes the voters only after it has committed a record of its own epoch.
+        QuorumChangeAfterOwnEpoch = "quorum.change-after-own-epoch", Judge::Model, "KIP-853";
+        /// A removed voter may stand for election, without counting itself, until it knows that its removal is committed.
+        QuorumRemovedStands = "quorum.removed-stands", Judge::Model, "Raft's single-server changes";
+        /// A snapshot holds only committed records.
+        QuorumSnapshotCommitted = "quorum.snapshot-committed", Judge::Model, "KIP-630";
+        /// A leader makes decisions only after it has replayed its log up to a committed record of its own epoch.
+        QuorumActiveAfterReplay = "quorum.active-after-replay", Judge::Model, "KAFKA-15345, KAFKA-17333";
     }
     judge: Judge
 }

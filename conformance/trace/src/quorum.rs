@@ -1,0 +1,180 @@
+//! The events of the controller quorum: elections, replication of the metadata log, snapshots and changes of voters.
+//!
+//! An event is written before its step changes the disk, so a crash may undo it. The exceptions are `quorum-store` and
+//! `quorum-flush`, which report what the disk has. A step that changes nothing, such as an idle fetch, has no event.
+
+use std::fmt;
+
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
+
+use crate::{NodeId, TopicId};
+
+/// A node with one of its disks (KIP-853). Written as `2`, or with a directory id as `2:uYXPdA6USiaTlv1rSy06tQ`.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+pub struct ReplicaKey {
+    /// The node.
+    pub id: NodeId,
+    /// The id of its data directory. Voters from `controller.quorum.voters` have 0, which stands for any directory.
+    pub directory: u128,
+}
+
+impl fmt::Display for ReplicaKey {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.directory {
+            0 => write!(f, "{}", self.id),
+            directory => write!(f, "{}:{}", self.id, TopicId(directory)),
+        }
+    }
+}
+
+impl Serialize for ReplicaKey {
+    fn serialize<S: Serializer>(&self, s: S) -> Result<S::Ok, S::Error> {
+        s.collect_str(self)
+    }
+}
+
+impl<'de> Deserialize<'de> for ReplicaKey {
+    fn deserialize<D: Deserializer<'de>>(d: D) -> Result<Self, D::Error> {
+        let text = String::deserialize(d)?;
+        let (id, TopicId(directory)) = match text.split_once(':') {
+            Some((id, directory)) => (id, directory.parse().map_err(D::Error::custom)?),
+            None => (text.as_str(), TopicId(0)),
+        };
+        Ok(ReplicaKey { id: id.parse().map_err(D::Error::custom)?, directory })
+    }
+}
+
+/// The end of a log or of a snapshot. Elections compare logs in this order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
+pub struct LogEnd {
+    /// The epoch of the last record, 0 if there is none.
+    pub epoch: i32,
+    /// The offset after the last record.
+    pub offset: i64,
+}
+
+/// What a node keeps on disk about elections: Kafka's `quorum-state`.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
+pub struct Election {
+    /// The latest epoch that the node knows.
+    pub epoch: i32,
+    /// The leader of that epoch, if known.
+    pub leader: Option<NodeId>,
+    /// The candidate that has the node's vote in that epoch.
+    pub voted: Option<ReplicaKey>,
+}
+
+/// A node's role in its epoch.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum QuorumRole {
+    /// It knows no leader.
+    Unattached,
+    /// It asks for pre-votes (KIP-996).
+    Prospective,
+    /// It asks for votes.
+    Candidate,
+    /// It appends, and answers fetches.
+    Leader,
+    /// It fetches from the leader, as a voter or as an observer.
+    Follower,
+    /// It led this epoch, and has stopped.
+    Resigned,
+}
+
+/// A controller has recovered its part of the quorum. Everything that it found is flushed.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+pub struct QuorumStart {
+    /// The node and its directory. A node that has not joined a cluster yet draws a new directory id at each start.
+    pub replica: ReplicaKey,
+    /// The election state that it starts with.
+    pub election: Election,
+    /// Resigned if it was the leader, follower if it knows another one, else unattached.
+    pub role: QuorumRole,
+    /// The end of its log.
+    pub log: LogEnd,
+    /// The end of its latest snapshot, or 0.
+    pub high_watermark: i64,
+    /// The voters as of that snapshot, else those that it was formatted or configured with. May be empty.
+    pub voters: Vec<ReplicaKey>,
+}
+
+/// A step that needs no more than its epoch.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+pub struct QuorumEpoch {
+    /// The node's epoch after the step.
+    pub epoch: i32,
+}
+
+/// A message tells a node of a later epoch, or of the leader of its own.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+pub struct QuorumLearn {
+    /// The epoch.
+    pub epoch: i32,
+    /// The leader, whose follower the node becomes. Without one it is unattached.
+    pub leader: Option<NodeId>,
+}
+
+/// A node grants a vote or a pre-vote. Refusals have no event.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+pub struct QuorumVote {
+    /// The sender of the request.
+    pub candidate: ReplicaKey,
+    /// The voter that the request is addressed to.
+    pub voter: ReplicaKey,
+    /// The epoch of both. A pre-vote does not raise it.
+    pub epoch: i32,
+    /// The end of the candidate's log.
+    pub log: LogEnd,
+    /// Whether it is a pre-vote, which binds nobody.
+    pub pre_vote: bool,
+}
+
+/// A node has the votes or pre-votes of a majority.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+pub struct QuorumWin {
+    /// Its epoch after the step.
+    pub epoch: i32,
+    /// The voters that it counted, ascending.
+    pub votes: Vec<NodeId>,
+}
+
+/// A leader appends a batch. It holds the decisions that the node has recorded since its previous batch.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+pub struct QuorumAppend {
+    /// The end of its log afterwards.
+    pub log: LogEnd,
+    /// The voters from this batch on, if it names them: one more or fewer, the same ones, or the configured ones with
+    /// their directory ids.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub voters: Option<Vec<ReplicaKey>>,
+}
+
+/// A step that concerns a log up to some point.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+pub struct QuorumPrefix {
+    /// That point.
+    pub log: LogEnd,
+}
+
+/// A leader accepts a controller's fetch, the first one or one from another offset, and notes how much it has.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+pub struct QuorumFetch {
+    /// The sender, a voter or an observer.
+    pub replica: ReplicaKey,
+    /// The epoch in the request.
+    pub epoch: i32,
+    /// The end of the sender's log.
+    pub log: LogEnd,
+}
+
+/// A follower acts on its leader's answer.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+pub struct QuorumFetched {
+    /// The epoch of the leader that answered.
+    pub epoch: i32,
+    /// The end of the follower's log afterwards.
+    pub log: LogEnd,
+    /// Its high watermark afterwards.
+    pub high_watermark: i64,
+}
