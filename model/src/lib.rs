@@ -6,6 +6,7 @@ pub mod engine;
 pub mod groups;
 pub mod guarantees;
 mod half;
+pub mod quorum;
 pub mod replication;
 pub mod rules;
 pub mod set;

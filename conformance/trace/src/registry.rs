@@ -516,6 +516,36 @@ registry! {
         TxnZombieExists = "txn.zombie-exists", Kind::Sometimes, "KIP-98, KIP-447";
         /// Before KIP-890, a late message tears the next transaction of the same producer.
         TxnLateTears = "txn.late-tears", Kind::Sometimes, "KAFKA-17754";
+        /// An epoch has at most one leader.
+        QuorumElectionSafety = "quorum.election-safety", Kind::Always, "Raft, KIP-595";
+        /// No replica gives its vote to two candidates in one epoch, even across restarts.
+        QuorumNoDoubleVote = "quorum.no-double-vote", Kind::Always, "Raft, KIP-595";
+        /// Two metadata logs that have a record of the same epoch at the same offset are equal up to that record.
+        QuorumLogMatching = "quorum.log-matching", Kind::Always, "Raft, KIP-595";
+        /// A leader has every record that was committed in its epoch or an earlier one.
+        QuorumLeaderCompleteness = "quorum.leader-completeness", Kind::Always, "Raft, KIP-595";
+        /// Below its high watermark and in its snapshot, every node has exactly the records that were first committed there.
+        QuorumCommittedStays = "quorum.committed-stays", Kind::Always, "Raft, KIP-595, KIP-630";
+        /// Every majority of the voters includes one that has flushed all committed records, or has lost its disk.
+        QuorumCommittedDurable = "quorum.committed-durable", Kind::Always, "KIP-595, KIP-853";
+        /// Once a controller is active, no further decision of an earlier controller is committed.
+        QuorumOneWriter = "quorum.one-writer", Kind::Always, "KIP-631";
+        /// A controller makes a decision only when it has replayed every record of earlier epochs in its log.
+        QuorumCompleteState = "quorum.complete-state", Kind::Always, "KIP-631";
+        /// No node stands against a leader while a majority follows it, unless one of them has granted a pre-vote.
+        QuorumLeaderUndisturbed = "quorum.leader-undisturbed", Kind::Always, "KIP-996";
+        /// Once faults stop, a majority that can talk has an active controller, and all of its log is committed.
+        QuorumConvergence = "quorum.convergence", Kind::Convergence, "KIP-595, KIP-996";
+        /// Two controllers are active at the same time, in different epochs.
+        QuorumTwoControllers = "quorum.two-controllers", Kind::Sometimes, "KIP-595";
+        /// A controller's decision is in a log, but another record is committed in its place.
+        QuorumDecisionLost = "quorum.decision-lost", Kind::Sometimes, "KIP-595";
+        /// A controller's decision is committed, and a later controller is active.
+        QuorumDecisionSurvives = "quorum.decision-survives", Kind::Sometimes, "KIP-595";
+        /// A follower replaces its log with its leader's snapshot.
+        QuorumSnapshotInstalled = "quorum.snapshot-installed", Kind::Sometimes, "KIP-630";
+        /// A replica that started as an observer is the leader.
+        QuorumNewVoterLeads = "quorum.new-voter-leads", Kind::Sometimes, "KIP-853";
     }
     kind: Kind
 }
@@ -525,6 +555,7 @@ fn model_of(id: &str) -> &'static str {
     match id.split('.').next().unwrap_or(id) {
         "group" | "groups" | "member" | "assignment" | "offsets" | "coordinator" => "groups",
         "txn" => "transactions",
+        "quorum" => "quorum",
         _ => "replication",
     }
 }
