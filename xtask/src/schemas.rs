@@ -1,9 +1,10 @@
 //! `cargo xtask schemas`: generates code from the message definitions in Kafka's own jars: the tables of message bodies,
-//! and the functions for the records of a group coordinator.
+//! the functions for the records of a group coordinator, and the records of the metadata log.
 //!
 //! The jars come from Maven Central. `--check` only compares the code with them.
 
 mod definition;
+mod metadata;
 mod records;
 mod tables;
 
@@ -15,13 +16,16 @@ use serde_json::Value;
 
 /// The release whose messages we generate code for.
 const KAFKA: &str = "4.1.2";
-/// The artifacts that have definitions.
-const ARTIFACTS: [&str; 2] = ["kafka-clients", "kafka-group-coordinator"];
+/// The artifacts that have definitions, and the folders that hold them.
+const ARTIFACTS: [&str; 3] = ["kafka-clients", "kafka-group-coordinator", "kafka-metadata"];
+const FOLDERS: [&str; 2] = ["common/message", "common/metadata"];
 /// The folder of the tables, which has no other files.
 const TABLES: &str = "impl/wire/src/schema/tables";
 /// The functions for the records of a group coordinator, and for the consumer protocol inside them.
 const RECORDS: &str = "impl/wire/src/coordinator/records.rs";
 const CONSUMER_PROTOCOL: &str = "impl/wire/src/coordinator/consumer_protocol.rs";
+/// The records of the metadata log.
+const METADATA: &str = "impl/wire/src/metadata/records.rs";
 
 fn run(command: &mut Command) -> Result<(), String> {
     let program = command.get_program().to_string_lossy().into_owned();
@@ -45,14 +49,14 @@ fn definitions(root: &Path) -> Result<BTreeMap<String, Value>, String> {
                 format!("{jar} could not be downloaded from Maven Central, which is needed only once: {why}")
             })?;
         }
-        run(Command::new("jar").args(["xf", &jar, "common/message"]).current_dir(&folder)).map_err(|why| {
+        run(Command::new("jar").args(["xf", &jar]).args(FOLDERS).current_dir(&folder)).map_err(|why| {
             format!("{} cannot be read: {why}. Delete it to download it again", folder.join(&jar).display())
         })?;
     }
-    let folder = folder.join("common/message");
     let failed = |e: std::io::Error| format!("{}: {e}", folder.display());
     let mut definitions = BTreeMap::new();
-    for file in std::fs::read_dir(&folder).map_err(failed)? {
+    let [messages, metadata] = FOLDERS.map(|inner| std::fs::read_dir(folder.join(inner)).map_err(failed));
+    for file in messages?.chain(metadata?) {
         let path = file.map_err(failed)?.path();
         if path.extension().is_none_or(|extension| extension != "json") {
             continue;
@@ -92,6 +96,7 @@ pub fn schemas(root: &Path, check: bool) -> Result<bool, String> {
     let mut files = BTreeMap::from([
         (root.join(RECORDS), records::records(&definitions)?),
         (root.join(CONSUMER_PROTOCOL), records::consumer_protocol(&definitions)?),
+        (root.join(METADATA), metadata::records(&definitions)?),
     ]);
     files.extend(tables::tables(&definitions)?.into_iter().map(|(name, text)| (tables.join(name), text)));
     let there = std::fs::read_dir(&tables).into_iter().flatten().filter_map(|file| Some(file.ok()?.path()));

@@ -1,6 +1,6 @@
 //! Features: what the nodes of a cluster agree on (KIP-584), and the levels that this version supports.
 
-use crate::MetadataImage;
+use crate::{MetadataImage, MetadataRecord};
 
 /// A feature, with the levels that this version supports.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -10,8 +10,8 @@ pub struct Feature {
     /// The lowest and the highest level.
     pub levels: (i16, i16),
     /// The level of a new cluster.
-    initial: i16,
-    /// Whether UpdateFeatures can change it.
+    pub(crate) initial: i16,
+    /// Whether UpdateFeatures can change it with a record.
     pub(crate) changeable: bool,
 }
 
@@ -21,20 +21,22 @@ const fn fixed(name: &'static str, levels: (i16, i16)) -> Feature {
 
 /// `eligible.leader.replicas.version` is a configuration here, and has no level of its own.
 pub(crate) const ELR: &str = "eligible.leader.replicas.version";
+/// Level 1 is a quorum whose voters can change (KIP-853). The quorum's control records hold the level.
+pub(crate) const KRAFT: &str = "kraft.version";
+/// The version of the metadata records. We write those of the highest level (`MetadataVersion.IBP_4_1_IV1`).
+pub(crate) const METADATA: Feature = fixed("metadata.version", (7, 27));
 /// The level that allows groups of the consumer protocol (KIP-848).
 const GROUP: &str = "group.version";
 /// Level 1 adds tagged fields to the coordinators' records, and level 2 lets clients use KIP-890's protocol.
 pub(crate) const TRANSACTION: Feature =
     Feature { name: "transaction.version", levels: (0, 2), initial: 2, changeable: true };
 
-/// All features of Kafka 4.1. A feature of level 0 is off: there are no share groups and no dynamic quorum, so clients
-/// may not use them. The highest `metadata.version` is that of Kafka 4.1 (`MetadataVersion.IBP_4_1_IV1`); our metadata
-/// log has its own format, and clients do not use the number.
+/// All features of Kafka 4.1. A feature of level 0 is off: there are no share groups, so clients may not use them.
 pub const FEATURES: &[Feature] = &[
     fixed(ELR, (0, 1)),
     Feature { name: GROUP, levels: (0, 1), initial: 1, changeable: true },
-    fixed("kraft.version", (0, 0)),
-    fixed("metadata.version", (7, 27)),
+    Feature { name: KRAFT, levels: (0, 1), initial: 0, changeable: false },
+    METADATA,
     fixed("share.version", (0, 0)),
     TRANSACTION,
 ];
@@ -43,6 +45,11 @@ impl Feature {
     pub(crate) fn named(name: &str) -> Option<&'static Feature> {
         FEATURES.iter().find(|feature| feature.name == name)
     }
+
+    /// The level in a new cluster, 0 for an unknown feature.
+    pub(crate) fn initial_level(name: &str) -> i16 {
+        Feature::named(name).map_or(0, |feature| feature.initial)
+    }
 }
 
 impl MetadataImage {
@@ -50,8 +57,18 @@ impl MetadataImage {
     pub fn level_of(&self, feature: &Feature) -> i16 {
         match feature.name {
             ELR => i16::from(self.elr()),
+            KRAFT => self.kraft_version(),
             name => self.feature_levels().get(name).copied().unwrap_or(feature.initial),
         }
+    }
+
+    /// The records that state the level of every feature. `metadata.version` is first, as Kafka requires.
+    pub(crate) fn feature_records(&self) -> Vec<MetadataRecord> {
+        let others = FEATURES.iter().filter(|feature| feature.initial > 0 && **feature != METADATA);
+        let on_by_default = [&METADATA].into_iter().chain(others).map(|feature| (feature.name, self.level_of(feature)));
+        let changed = self.feature_levels().iter().map(|(name, level)| (name.as_str(), *level));
+        let all = on_by_default.chain(changed.filter(|(name, _)| Feature::initial_level(name) == 0));
+        all.map(|(name, level)| MetadataRecord::Feature { name: name.to_owned(), level }).collect()
     }
 
     /// Whether groups may use the consumer protocol (KIP-848).

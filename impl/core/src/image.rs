@@ -1,12 +1,20 @@
 //! The metadata image: the state of the metadata log at one offset. A pure function of the log.
 
+mod apply;
+mod encode;
+mod replay;
+mod snapshot;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 
 use bellwether_trace::{NodeId, PartitionState, TopicId, TopicPartition};
 
-use crate::{BrokerStatus, ConfigResource, Endpoint, Endpoints, MetadataRecord, PartitionDelta};
+use crate::{BrokerStatus, ConfigResource, Endpoint, Endpoints, PartitionDelta};
+
+pub(crate) use encode::{no_op, split};
+pub(crate) use replay::setting;
 
 /// Defaults for topics without their own values: the broker's `min.insync.replicas` and
 /// `unclean.leader.election.enable`, and whether partitions have eligible leader replicas.
@@ -57,6 +65,12 @@ impl Broker {
     /// Neither fenced nor in controlled shutdown: it may lead, and join an ISR (`ClusterControlManager.isActive`).
     pub fn active(&self) -> bool {
         !self.fenced && self.shutting_down.is_none()
+    }
+
+    /// A broker that has just registered.
+    fn registered(broker_epoch: i64, incarnation: u128, listeners: &Endpoints, rack: &Option<String>) -> Broker {
+        let (listeners, rack) = (listeners.clone(), rack.clone());
+        Broker { broker_epoch, incarnation, listeners, rack, fenced: true, shutting_down: None }
     }
 }
 
@@ -171,6 +185,7 @@ pub struct MetadataImage {
     configs: BTreeMap<ConfigResource, BTreeMap<String, String>>,
     /// The levels of features that differ from those of a new cluster.
     features: BTreeMap<String, i16>,
+    kraft_version: i16,
     next_producer_id: i64,
 }
 
@@ -192,6 +207,7 @@ impl MetadataImage {
             deleted: BTreeSet::new(),
             configs: BTreeMap::new(),
             features: BTreeMap::new(),
+            kraft_version: 0,
             next_producer_id: 0,
         }
     }
@@ -330,9 +346,18 @@ impl MetadataImage {
         &self.configs
     }
 
-    /// The levels of features that UpdateFeatures has changed.
+    /// The levels of features that differ from those of a new cluster.
     pub(crate) fn feature_levels(&self) -> &BTreeMap<String, i16> {
         &self.features
+    }
+
+    pub(crate) fn kraft_version(&self) -> i16 {
+        self.kraft_version
+    }
+
+    /// Sets the level of `kraft.version`, which the quorum's control records hold.
+    pub fn set_kraft_version(&mut self, level: i16) {
+        self.kraft_version = level;
     }
 
     /// The first producer id that has not been handed out.
@@ -349,168 +374,6 @@ impl MetadataImage {
             min_isr: self.min_isr(tp.topic),
             brokers: self.statuses(),
         })
-    }
-
-    /// Applies a whole batch of records at consecutive offsets from `first_offset`. After an error the image contains
-    /// the records before the invalid one.
-    pub fn apply_batch(&mut self, first_offset: i64, records: &[MetadataRecord]) -> Result<Touched, ReplayError> {
-        let mut touched = Touched::default();
-        for (offset, record) in (first_offset..).zip(records) {
-            self.apply_one(offset, record, &mut touched)?;
-        }
-        if !touched.brokers.is_empty() {
-            self.cache_statuses();
-            let concerned = self.partitions().filter(|(_, p)| p.replicas.iter().any(|r| touched.brokers.contains(r)));
-            let concerned: Vec<_> = concerned.map(|(tp, _)| tp).collect();
-            touched.partitions.extend(concerned);
-        }
-        Ok(touched)
-    }
-
-    /// Applies one record.
-    pub fn apply(&mut self, offset: i64, record: &MetadataRecord) -> Result<Touched, ReplayError> {
-        self.apply_batch(offset, std::slice::from_ref(record))
-    }
-
-    fn cache_statuses(&mut self) {
-        let status = |b: &Broker| BrokerStatus {
-            broker_epoch: b.broker_epoch,
-            fenced: b.fenced,
-            shutting_down: b.shutting_down.is_some(),
-        };
-        // To partitions, an unregistered broker looks like a fenced one.
-        let gone = |epoch: &i64| BrokerStatus { broker_epoch: *epoch, fenced: true, shutting_down: false };
-        let unregistered = self.unregistered.iter().map(|(id, epoch)| (*id, gone(epoch)));
-        let registered = self.brokers.iter().map(|(id, b)| (*id, status(b)));
-        self.statuses = Arc::new(unregistered.chain(registered).collect());
-    }
-
-    fn apply_one(&mut self, offset: i64, record: &MetadataRecord, touched: &mut Touched) -> Result<(), ReplayError> {
-        if offset <= self.offset {
-            return Err(ReplayError::Offset { at: self.offset, got: offset });
-        }
-        match record {
-            MetadataRecord::Cluster { id } => self.cluster_id.clone_from(id),
-            MetadataRecord::RegisterBroker { broker, incarnation, listeners, rack } => {
-                let registered = Broker {
-                    broker_epoch: offset,
-                    incarnation: *incarnation,
-                    listeners: listeners.clone(),
-                    rack: rack.clone(),
-                    fenced: true,
-                    shutting_down: None,
-                };
-                self.unregistered.remove(broker);
-                self.brokers.insert(*broker, registered);
-                touched.brokers.insert(*broker);
-            }
-            MetadataRecord::UnregisterBroker { broker } => {
-                let gone = self.brokers.remove(broker).ok_or(ReplayError::UnknownBroker(*broker))?;
-                self.unregistered.insert(*broker, gone.broker_epoch);
-            }
-            MetadataRecord::Feature { name, level } => {
-                self.features.insert(name.clone(), *level);
-            }
-            MetadataRecord::FenceBroker { broker } => self.registered(*broker, touched)?.fenced = true,
-            MetadataRecord::UnfenceBroker { broker } => self.registered(*broker, touched)?.fenced = false,
-            MetadataRecord::ControlledShutdown { broker } => {
-                self.registered(*broker, touched)?.shutting_down = Some(offset);
-            }
-            MetadataRecord::Topic { name, id, configs } => {
-                if self.names.contains_key(name) || self.topics.contains_key(id) || self.deleted.contains(id) {
-                    return Err(ReplayError::DuplicateTopic(name.clone()));
-                }
-                self.names.insert(name.clone(), *id);
-                if let Some(metric) = metric_name(name) {
-                    self.metric_names.entry(metric).or_default().insert(name.clone());
-                }
-                let topic =
-                    Topic { name: name.clone(), id: *id, configs: configs.clone(), partitions: BTreeMap::new() };
-                self.topics.insert(*id, topic);
-            }
-            MetadataRecord::RemoveTopic { id } => {
-                let removed = self.topics.remove(id).ok_or(ReplayError::UnknownTopic(*id))?;
-                self.names.remove(&removed.name);
-                if let Some(metric) = metric_name(&removed.name)
-                    && let Some(names) = self.metric_names.get_mut(&metric)
-                {
-                    names.remove(&removed.name);
-                    if names.is_empty() {
-                        self.metric_names.remove(&metric);
-                    }
-                }
-                self.deleted.insert(*id);
-                let tp = |partition: &i32| TopicPartition { topic: *id, partition: *partition };
-                touched.partitions.extend(removed.partitions.keys().map(tp));
-            }
-            MetadataRecord::TopicConfigs { id, configs } => {
-                if !self.configure(*id, configs, touched)? {
-                    // As with producer ids, this affects no partition.
-                    self.offset = offset;
-                    return Ok(());
-                }
-            }
-            MetadataRecord::Partition { topic, partition, state } => {
-                let registered = self.topics.get_mut(topic).ok_or(ReplayError::UnknownTopic(*topic))?;
-                let before = registered.partitions.insert(*partition, state.clone());
-                if before.is_some_and(|before| only_reordered(state, &before)) {
-                    // This does not affect the partition either.
-                    self.offset = offset;
-                    return Ok(());
-                }
-                touched.partitions.insert(TopicPartition { topic: *topic, partition: *partition });
-            }
-            MetadataRecord::Configs { resource, configs } => {
-                let set = self.configs.entry(resource.clone()).or_default();
-                set_configs(set, configs);
-                if *resource == ConfigResource::Brokers {
-                    self.defaults = self.startup_defaults.with_cluster_configs(set);
-                }
-                // A group that once had configurations is still listed (`GroupConfigManager.configMap`).
-                if set.is_empty() && !matches!(resource, ConfigResource::Group(_)) {
-                    self.configs.remove(resource);
-                }
-                touched.resources.insert(resource.clone());
-            }
-            MetadataRecord::ProducerIds { next } => self.next_producer_id = *next,
-        }
-        let concerns_none = matches!(
-            record,
-            MetadataRecord::Cluster { .. }
-                | MetadataRecord::UnregisterBroker { .. }
-                | MetadataRecord::Feature { .. }
-                | MetadataRecord::Configs { .. }
-                | MetadataRecord::ProducerIds { .. }
-        );
-        if !concerns_none {
-            self.last_partition_offset = offset;
-        }
-        self.offset = offset;
-        Ok(())
-    }
-
-    fn registered(&mut self, broker: NodeId, touched: &mut Touched) -> Result<&mut Broker, ReplayError> {
-        touched.brokers.insert(broker);
-        self.brokers.get_mut(&broker).ok_or(ReplayError::UnknownBroker(broker))
-    }
-
-    /// Changes a topic's configuration. Returns whether that affects its partitions.
-    fn configure(
-        &mut self,
-        id: TopicId,
-        configs: &BTreeMap<String, Option<String>>,
-        touched: &mut Touched,
-    ) -> Result<bool, ReplayError> {
-        let topic = self.topics.get_mut(&id).ok_or(ReplayError::UnknownTopic(id))?;
-        let effective = |topic: &Topic| (topic.min_isr(&self.defaults), topic.unclean(&self.defaults));
-        let before = effective(topic);
-        set_configs(&mut topic.configs, configs);
-        touched.topics.insert(id);
-        if effective(topic) == before && !configs.is_empty() {
-            return Ok(false);
-        }
-        touched.partitions.extend(topic.partitions.keys().map(|i| TopicPartition { topic: id, partition: *i }));
-        Ok(true)
     }
 }
 

@@ -42,7 +42,7 @@ pub use controller::{
     ControllerRequest, CreateTopic, CreatedTopic, Decision, Decisions, ElectionType, FeatureUpdate, Heartbeat,
     HeartbeatReply, MetadataAnswer, MetadataFetch, MetadataLog, NoConfigs, PRODUCER_ID_BLOCK, ProducerIdBlock,
     Registration, SCRAM_MECHANISMS, ScramChange, TOPIC_CONFIGS, TopicConfig, TopicError, UpgradeType, changed_configs,
-    check_topic_name,
+    check_bootstrap, check_topic_name,
 };
 pub use effect::{Action, Cut, Effect, Effects, Millis, Shell, Token};
 pub use features::{FEATURES, Feature};

@@ -22,10 +22,12 @@ pub struct Endpoint {
 }
 
 /// A record of `__cluster_metadata`. Its offset in that log defines broker epochs and orders all metadata.
+///
+/// The log holds it in Kafka's schemas, which [`crate::MetadataImage::replay`] reads.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[serde(tag = "type", rename_all = "kebab-case")]
 pub enum MetadataRecord {
-    /// The cluster's id, the first record of a new cluster.
+    /// The cluster's id, in the first batch of a new cluster.
     Cluster {
         /// In Kafka's form: usually 22 characters of base64.
         id: String,
@@ -212,7 +214,7 @@ impl std::fmt::Display for MalformedRecord {
 impl std::error::Error for MalformedRecord {}
 
 impl MetadataRecord {
-    /// The value of the record in the log: a JSON object, its `type` the variant's name.
+    /// The record as a JSON object whose `type` is the variant's name: its value in a log of format 1.
     pub fn encode(&self) -> Bytes {
         // Only strings, numbers and maps with string keys, which JSON can always represent.
         serde_json::to_vec(self).map(Bytes::from).unwrap_or_default()

@@ -23,7 +23,10 @@ use uuid::Uuid;
 pub use embedded::{ConsumerAssignment, Partitions, Subscription};
 pub use transaction::{TransactionRecord, TransactionTopic, TransactionValue};
 
-type Result<T> = std::result::Result<T, GroupRecordError>;
+pub(crate) use reader::Reader;
+pub(crate) use writer::Writer;
+
+pub(crate) type Result<T> = std::result::Result<T, GroupRecordError>;
 
 /// Partitions by topic id.
 pub type Assignment = BTreeMap<Uuid, BTreeSet<i32>>;

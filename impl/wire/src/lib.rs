@@ -17,6 +17,7 @@ pub mod compression;
 pub mod coordinator;
 pub mod fetch;
 pub mod frame;
+pub mod metadata;
 #[cfg(any(test, feature = "sample"))]
 pub mod sample;
 mod schema;

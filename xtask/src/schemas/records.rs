@@ -110,7 +110,7 @@ fn code(message: &Message<'_>, kafka: &str, fields: &Value, more: Option<&str>) 
 }
 
 /// Whether a version is among these, `None` if all are.
-fn condition(of: &str, versions: Versions) -> Option<String> {
+pub fn condition(of: &str, versions: Versions) -> Option<String> {
     Some(match versions {
         Versions::ALL => return None,
         Versions { first, last: i16::MAX } => format!("{of}.version >= {first}"),

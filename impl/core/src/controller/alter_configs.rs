@@ -153,7 +153,7 @@ impl Controller {
             return self.reply(Ok(()));
         }
         let mut events = Vec::new();
-        let mut records = vec![MetadataRecord::Configs { resource: resource.clone(), configs }];
+        let mut records = self.one_per_offset(MetadataRecord::Configs { resource: resource.clone(), configs });
         if *resource == ConfigResource::Brokers {
             let (before, after) = (*self.image.defaults(), self.image.startup_defaults().with_cluster_configs(&next));
             for topic in self.image.topics() {
@@ -221,7 +221,7 @@ impl Controller {
             return self.reply(Ok(()));
         }
         let [was, is] = [known, &after].map(|t| (t.min_isr(self.image.defaults()), t.unclean(self.image.defaults())));
-        let mut records = vec![MetadataRecord::TopicConfigs { id: known.id, configs: next }];
+        let mut records = self.one_per_offset(MetadataRecord::TopicConfigs { id: known.id, configs: next });
         let event = self.reconfigured(known, was, is, &mut records);
         self.commit(records, |_| (event.into_iter().collect(), Ok(())))
     }

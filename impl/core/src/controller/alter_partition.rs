@@ -64,9 +64,7 @@ impl Controller {
                     (vec![event(error, next.elr, Some(offset), None, isr)], Err(error))
                 });
             }
-            let mut decision = self.reply(Err(error));
-            decision.events.push(event(error, Vec::new(), None, None, isr));
-            return decision;
+            return self.reply_with_event(Err(error), event(error, Vec::new(), None, None, isr));
         }
         let target = Target { isr: isr.iter().map(|m| m.broker).collect(), ..Target::of(state) };
         let completed = self.completed(target.clone());

@@ -151,7 +151,7 @@ impl Controller {
         let (min_isr, unclean) = (of.min_isr(self.image.defaults()), of.unclean(self.image.defaults()));
         let num_partitions = i32::try_from(placement.len()).unwrap_or(i32::MAX);
         let replication_factor = placement.first().map_or(-1, |r| i16::try_from(r.len()).unwrap_or(i16::MAX));
-        records.push(MetadataRecord::Topic { name: name.clone(), id, configs: configs.clone() });
+        records.extend(self.one_per_offset(MetadataRecord::Topic { name: name.clone(), id, configs: configs.clone() }));
         for (partition, replicas) in (0..).zip(placement) {
             let tp = TopicPartition { topic: id, partition };
             self.write_partition(tp, &name, (min_isr, unclean), replicas, records, events);

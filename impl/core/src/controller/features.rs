@@ -5,7 +5,7 @@ use bellwether_wire::ResponseError;
 use super::create::{TopicError, refuse};
 use super::{Controller, Decision};
 use crate::MetadataRecord;
-use crate::features::{ELR, Feature};
+use crate::features::{ELR, Feature, KRAFT};
 
 /// The direction that an update allows (`FeatureUpdate.UpgradeType`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -29,6 +29,8 @@ pub struct FeatureUpdate {
 
 impl Controller {
     /// UpdateFeatures: applies all updates or none. INVALID_UPDATE_VERSION for a level that a feature cannot have.
+    ///
+    /// An upgrade of `kraft.version` is only validated: the quorum writes it, together with its voters.
     pub fn update_features(
         &mut self,
         updates: &[FeatureUpdate],
@@ -52,7 +54,7 @@ impl Controller {
         self.commit(records, |_| (Vec::new(), Ok(())))
     }
 
-    /// Whether this update changes anything. The error says why it is invalid.
+    /// Whether this update needs a record. The error says why it is invalid.
     fn check_update(&self, update: &FeatureUpdate) -> Result<bool, String> {
         let refuse = |why: &str| Err(why.to_owned());
         let Some(upgrade) = update.upgrade else {
@@ -84,6 +86,8 @@ impl Controller {
                 "Can't downgrade the version of this feature without setting the upgrade type to either safe or unsafe downgrade.",
             ),
             UpgradeType::Downgrade if update.level > current => refuse("Can't downgrade to a newer version."),
+            UpgradeType::Upgrade if feature.name == KRAFT => Ok(false),
+            UpgradeType::Downgrade if feature.name == KRAFT => refuse("Can't downgrade the version of this feature."),
             _ if feature.changeable => Ok(true),
             _ if feature.name == ELR => refuse("It is a configuration of the brokers here, and set when they start."),
             _ => refuse("Refusing to perform the requested downgrade because it might delete metadata information."),

@@ -2,6 +2,9 @@
 //!
 //! A request may make several decisions. They are written one after the other, each as one batch, and the request is
 //! answered once all are committed. If one cannot be written, the later ones are discarded.
+//!
+//! In a quorum, a decision's events come before its batch: another controller may commit the batch after this one has
+//! died. On a log of its own, they come after it.
 
 use std::collections::VecDeque;
 
@@ -9,6 +12,7 @@ use bellwether_wire::ResponseError;
 use bytes::Bytes;
 
 use super::{Controller, Decision};
+use crate::image::no_op;
 use crate::{Commits, HostEffect, Machine, MetadataImage, MetadataRecord, Millis, Moment, Token};
 
 /// How long to wait before timed decisions are tried again, if one cannot be written.
@@ -71,6 +75,8 @@ pub struct ControllerMachine<R> {
     controller: Controller,
     /// The id for a cluster that has none.
     cluster_id: String,
+    /// The values in `bootstrap.checkpoint`, for a new cluster.
+    bootstrap: Vec<Bytes>,
     /// The state according to the log, to return to when a decision cannot be written.
     written: MetadataImage,
     /// The step's decisions that are not in the log yet.
@@ -84,11 +90,43 @@ pub struct ControllerMachine<R> {
 type Effects<R> = Vec<HostEffect<Option<R>>>;
 
 impl<R> ControllerMachine<R> {
-    /// A controller that has not read its log yet. It gives this id to a new cluster.
+    /// A controller that has not read its log of JSON records yet. It gives this id to a new cluster.
     pub fn new(controller: Controller, cluster_id: String) -> ControllerMachine<R> {
         let written = controller.image().clone();
         let (unwritten, commits) = (VecDeque::new(), Commits::default());
-        ControllerMachine { controller, cluster_id, written, unwritten, asked: None, commits, rests_until: 0 }
+        ControllerMachine {
+            controller,
+            cluster_id,
+            bootstrap: Vec::new(),
+            written,
+            unwritten,
+            asked: None,
+            commits,
+            rests_until: 0,
+        }
+    }
+
+    /// The active controller of a quorum, which writes Kafka's records. It starts from the image of the whole log, so
+    /// the host calls [`Machine::loaded`] without [`Machine::replay`]. A new cluster gets this id, and the settings
+    /// among `bootstrap`: the record values of `bootstrap.checkpoint`, if there is one.
+    pub fn in_quorum(
+        controller: Controller,
+        image: MetadataImage,
+        cluster_id: String,
+        bootstrap: Vec<Bytes>,
+    ) -> ControllerMachine<R> {
+        let mut machine = ControllerMachine::new(Controller { in_quorum: true, ..controller }, cluster_id);
+        machine.controller.go_back_to(image);
+        ControllerMachine { bootstrap, ..machine }
+    }
+
+    /// The quorum has appended a control batch between two steps. Later answers wait for its commit.
+    pub fn skip_to(&mut self, log_end: i64, kraft_version: i16) {
+        for image in [&mut self.controller.image, &mut self.written] {
+            image.skip_to(log_end);
+            image.set_kraft_version(kraft_version);
+        }
+        self.commits.extend_to(log_end);
     }
 
     /// The current metadata.
@@ -98,18 +136,32 @@ impl<R> ControllerMachine<R> {
 
     /// Writes the step's next decision. After the last one, the request waits for the commit.
     fn write_next(&mut self, fx: &mut Effects<R>) {
-        while let Some(decision) = self.unwritten.pop_front() {
-            if !decision.records.is_empty() {
-                let records = decision.records.iter().map(|record| (Bytes::new(), Some(record.encode()))).collect();
+        while let Some(mut decision) = self.unwritten.pop_front() {
+            let values = self.values(&decision);
+            if self.controller.in_quorum || values.is_empty() {
+                fx.extend(decision.events.drain(..).map(HostEffect::Trace));
+            }
+            if !values.is_empty() {
+                let records = values.into_iter().map(|value| (Bytes::new(), Some(value))).collect();
                 fx.push(HostEffect::Append { records });
                 self.commits.append(vec![decision], None);
                 return;
             }
-            fx.extend(decision.events.into_iter().map(HostEffect::Trace));
         }
         if let Some(Asked { token, response, .. }) = self.asked.take() {
             self.commits.wait(Millis::MAX, Some((token, response)));
             self.answer_committed(fx);
+        }
+    }
+
+    /// The record values of the next decision to write.
+    fn values(&self, Decision { records, events, .. }: &Decision<()>) -> Vec<Bytes> {
+        if !self.controller.in_quorum {
+            records.iter().map(MetadataRecord::encode).collect()
+        } else if records.is_empty() && !events.is_empty() {
+            vec![no_op()]
+        } else {
+            self.written.encode_batch(records)
         }
     }
 
@@ -131,15 +183,22 @@ impl<R> Machine for ControllerMachine<R> {
 
     fn replay(&mut self, _key: &Bytes, value: Option<&Bytes>) -> Result<(), String> {
         let record = MetadataRecord::decode(value.ok_or("a metadata record without a value")?);
-        // The metadata log is never compacted.
+        // A log of JSON records starts at 0 and has no gaps.
         let offset = self.controller.image().offset() + 1;
         self.controller.replay(offset, &record.map_err(|e| e.to_string())?).map_err(|e| e.to_string())
     }
 
     fn loaded(&mut self, _at: &Moment<'_>, log_end: i64, high_watermark: i64, fx: &mut Effects<R>) {
         self.commits.loaded(log_end, high_watermark);
+        if self.controller.in_quorum {
+            self.controller.image.skip_to(log_end);
+        }
         self.written = self.controller.image().clone();
-        let founded = self.controller.found(std::mem::take(&mut self.cluster_id));
+        let id = std::mem::take(&mut self.cluster_id);
+        let founded = match self.controller.in_quorum {
+            true => self.controller.bootstrap(id, &self.bootstrap),
+            false => self.controller.found(id),
+        };
         self.unwritten.push_back(founded);
         self.write_next(fx);
     }
@@ -169,6 +228,8 @@ impl<R> Machine for ControllerMachine<R> {
                     // Not reachable from outside: the controller's image has the same records.
                     panic!("the controller wrote a record that it cannot apply: {error}");
                 }
+                // A decision without records was written as a NoOpRecord.
+                self.written.skip_to(first_offset + 1);
                 fx.extend(events.into_iter().map(HostEffect::Trace));
             }
         } else {

@@ -7,6 +7,7 @@
 
 mod alter_configs;
 mod alter_partition;
+mod bootstrap;
 mod change;
 mod configs;
 mod create;
@@ -26,12 +27,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use bellwether_trace::{Event, NodeId, Rule, TopicPartition};
 use bellwether_wire::ResponseError;
 
+use crate::image::split;
 use crate::{Endpoints, MetadataImage, MetadataRecord, Millis, ReplayError, Rules, TopicDefaults};
 
 use election::Departure;
 
 pub use alter_configs::{ConfigChange, ConfigTable, NoConfigs, changed_configs};
 pub use alter_partition::AlterPartition;
+pub use bootstrap::check_bootstrap;
 pub use configs::{TOPIC_CONFIGS, TopicConfig};
 pub use create::{CreateTopic, CreatedTopic, TopicError, check_name as check_topic_name};
 pub use election::ElectionType;
@@ -157,6 +160,8 @@ pub struct Controller {
     balanced: Option<Millis>,
     /// The partitions whose logs each broker has reported as failed, under this broker epoch.
     failed: BTreeMap<NodeId, (i64, BTreeSet<TopicPartition>)>,
+    /// Whether its log is a quorum's, in Kafka's schemas. Otherwise it is a log of JSON records.
+    in_quorum: bool,
 }
 
 impl Controller {
@@ -164,7 +169,7 @@ impl Controller {
     pub fn new(node: NodeId, rules: Rules, config: ControllerConfig) -> Controller {
         let image = MetadataImage::new(config.defaults);
         let (sessions, failed) = (BTreeMap::new(), BTreeMap::new());
-        Controller { node, rules, config, image, sessions, preference: None, balanced: None, failed }
+        Controller { node, rules, config, image, sessions, preference: None, balanced: None, failed, in_quorum: false }
     }
 
     /// Applies an existing record of the log at startup.
@@ -402,6 +407,21 @@ impl Controller {
     /// A reply without records.
     fn reply<R>(&self, reply: R) -> Decision<R> {
         Decision { first_offset: self.image.offset() + 1, records: Vec::new(), events: Vec::new(), reply }
+    }
+
+    /// A reply with an event, but without a change. In a quorum it takes one offset, for a NoOpRecord: a deposed
+    /// controller cannot commit that, and so cannot answer from outdated metadata.
+    fn reply_with_event<R>(&mut self, reply: R, event: Event) -> Decision<R> {
+        let decision = Decision { events: vec![event], ..self.reply(reply) };
+        if self.in_quorum {
+            self.image.skip_to(decision.first_offset + 1);
+        }
+        decision
+    }
+
+    /// A record with any number of configurations, as records that take one offset each in this controller's log.
+    fn one_per_offset(&self, record: MetadataRecord) -> Vec<MetadataRecord> {
+        if self.in_quorum { split(record) } else { vec![record] }
     }
 
     /// Appends a batch to the log. `finish` receives the offset of its last record.

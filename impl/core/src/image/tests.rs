@@ -1,6 +1,7 @@
 //! The metadata image alone: errors, and the metadata that partitions get.
 
 use super::*;
+use crate::MetadataRecord;
 
 const T: TopicId = TopicId(3);
 

@@ -9,20 +9,20 @@ use super::{Assignment, GroupRecordError, Partitions, Result};
 use crate::varint::take_u32;
 
 #[derive(Clone)]
-pub(super) struct Reader<'a> {
+pub(crate) struct Reader<'a> {
     bytes: &'a Bytes,
     rest: &'a [u8],
-    pub(super) version: i16,
-    pub(super) flexible: bool,
+    pub(crate) version: i16,
+    pub(crate) flexible: bool,
 }
 
 impl<'a> Reader<'a> {
-    pub(super) fn new(bytes: &'a Bytes) -> Reader<'a> {
+    pub(crate) fn new(bytes: &'a Bytes) -> Reader<'a> {
         Reader { bytes, rest: bytes, version: 0, flexible: false }
     }
 
     /// Takes the version that the bytes begin with.
-    pub(super) fn versioned(bytes: &'a Bytes) -> Result<Reader<'a>> {
+    pub(crate) fn versioned(bytes: &'a Bytes) -> Result<Reader<'a>> {
         let mut reader = Reader::new(bytes);
         reader.version = reader.i16()?;
         Ok(reader)
@@ -40,27 +40,45 @@ impl<'a> Reader<'a> {
         Ok(*head)
     }
 
-    pub(super) fn i8(&mut self) -> Result<i8> {
+    pub(crate) fn i8(&mut self) -> Result<i8> {
         Ok(i8::from_be_bytes(self.fixed()?))
     }
 
-    pub(super) fn i16(&mut self) -> Result<i16> {
+    pub(crate) fn i16(&mut self) -> Result<i16> {
         Ok(i16::from_be_bytes(self.fixed()?))
     }
 
-    pub(super) fn i32(&mut self) -> Result<i32> {
+    pub(crate) fn i32(&mut self) -> Result<i32> {
         Ok(i32::from_be_bytes(self.fixed()?))
     }
 
-    pub(super) fn i64(&mut self) -> Result<i64> {
+    pub(crate) fn i64(&mut self) -> Result<i64> {
         Ok(i64::from_be_bytes(self.fixed()?))
     }
 
-    pub(super) fn uuid(&mut self) -> Result<Uuid> {
+    pub(crate) fn uuid(&mut self) -> Result<Uuid> {
         Ok(Uuid::from_bytes(self.fixed()?))
     }
 
-    fn u32(&mut self) -> Result<usize> {
+    pub(crate) fn bool(&mut self) -> Result<bool> {
+        Ok(self.i8()? != 0)
+    }
+
+    pub(crate) fn u16(&mut self) -> Result<u16> {
+        Ok(u16::from_be_bytes(self.fixed()?))
+    }
+
+    pub(crate) fn f64(&mut self) -> Result<f64> {
+        Ok(f64::from_be_bytes(self.fixed()?))
+    }
+
+    /// Whether all bytes have been read.
+    pub(crate) fn is_done(&self) -> bool {
+        self.rest.is_empty()
+    }
+
+    /// An unsigned varint.
+    pub(crate) fn u32(&mut self) -> Result<usize> {
         Ok(take_u32(&mut self.rest).ok_or(GroupRecordError::Malformed("a varint"))? as usize)
     }
 
@@ -73,7 +91,7 @@ impl<'a> Reader<'a> {
         count.filter(|c| *c <= self.rest.len()).ok_or(GroupRecordError::Malformed("a count"))
     }
 
-    pub(super) fn array<T, C: Elements<T>>(&mut self, read: impl Fn(&mut Reader<'a>) -> Result<T>) -> Result<C> {
+    pub(crate) fn array<T, C: Elements<T>>(&mut self, read: impl Fn(&mut Reader<'a>) -> Result<T>) -> Result<C> {
         let mut elements = C::default();
         for _ in 0..self.count()? {
             elements.add(read(self)?);
@@ -81,7 +99,7 @@ impl<'a> Reader<'a> {
         Ok(elements)
     }
 
-    pub(super) fn nullable_array<T>(&mut self, read: impl Fn(&mut Reader<'a>) -> Result<T>) -> Result<Option<Vec<T>>> {
+    pub(crate) fn nullable_array<T>(&mut self, read: impl Fn(&mut Reader<'a>) -> Result<T>) -> Result<Option<Vec<T>>> {
         let null: &[u8] = if self.flexible { &[0] } else { &[0xff; 4] };
         match self.rest.starts_with(null) {
             true => self.take(null.len()).map(|_| None),
@@ -89,21 +107,21 @@ impl<'a> Reader<'a> {
         }
     }
 
-    pub(super) fn bytes(&mut self) -> Result<Bytes> {
+    pub(crate) fn bytes(&mut self) -> Result<Bytes> {
         let size = self.count()?;
         let slice = self.take(size)?;
         Ok(self.bytes.slice_ref(slice))
     }
 
     /// Nullable bytes in a version that is not flexible. Null is the same as none.
-    pub(super) fn nullable_bytes(&mut self) -> Result<Bytes> {
+    pub(crate) fn nullable_bytes(&mut self) -> Result<Bytes> {
         match self.rest.starts_with(&[0xff; 4]) {
             true => self.i32().map(|_| Bytes::new()),
             false => self.bytes(),
         }
     }
 
-    pub(super) fn nullable(&mut self) -> Result<Option<String>> {
+    pub(crate) fn nullable(&mut self) -> Result<Option<String>> {
         let size = match self.flexible {
             true => self.u32()?.checked_sub(1),
             false => match self.i16()? {
@@ -116,22 +134,22 @@ impl<'a> Reader<'a> {
         Ok(Some(text.to_string()))
     }
 
-    pub(super) fn str(&mut self) -> Result<String> {
+    pub(crate) fn str(&mut self) -> Result<String> {
         self.nullable()?.ok_or(GroupRecordError::Malformed("null"))
     }
 
     /// Ends a struct without tagged fields that we know.
-    pub(super) fn end(&mut self) -> Result<()> {
+    pub(crate) fn end(&mut self) -> Result<()> {
         self.find(None).map(|_| ())
     }
 
     /// Ends a struct with one tagged field that we know. `None` if it is left out.
-    pub(super) fn tagged<T>(&mut self, tag: usize, read: impl Fn(&mut Reader<'a>) -> Result<T>) -> Result<Option<T>> {
+    pub(crate) fn tagged<T>(&mut self, tag: usize, read: impl Fn(&mut Reader<'a>) -> Result<T>) -> Result<Option<T>> {
         self.find(Some(tag))?.map(|mut field| read(&mut field)).transpose()
     }
 
     /// The same for a nullable struct, which begins with 0 for null.
-    pub(super) fn tagged_struct<T>(
+    pub(crate) fn tagged_struct<T>(
         &mut self,
         tag: usize,
         read: impl Fn(&mut Reader<'a>) -> Result<T>,
@@ -157,7 +175,7 @@ impl<'a> Reader<'a> {
 }
 
 /// What the elements of an array are kept in.
-pub(super) trait Elements<T>: Default {
+pub(crate) trait Elements<T>: Default {
     fn add(&mut self, element: T);
 }
 

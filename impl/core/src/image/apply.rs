@@ -1,0 +1,187 @@
+//! How each record changes the image.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use bellwether_trace::{NodeId, TopicId, TopicPartition};
+
+use super::{Broker, MetadataImage, ReplayError, Topic, Touched, metric_name, only_reordered, set_configs};
+use crate::features::ELR;
+use crate::{BrokerStatus, ConfigResource, Feature, MetadataRecord};
+
+impl MetadataImage {
+    /// Applies a whole batch of records at consecutive offsets from `first_offset`. After an error the image contains
+    /// the records before the invalid one.
+    pub fn apply_batch(&mut self, first_offset: i64, records: &[MetadataRecord]) -> Result<Touched, ReplayError> {
+        let mut touched = Touched::default();
+        for (offset, record) in (first_offset..).zip(records) {
+            self.check_next(offset)?;
+            self.apply_one(offset, record, &mut touched)?;
+        }
+        Ok(self.end_batch(touched))
+    }
+
+    /// Applies one record.
+    pub fn apply(&mut self, offset: i64, record: &MetadataRecord) -> Result<Touched, ReplayError> {
+        self.apply_batch(offset, std::slice::from_ref(record))
+    }
+
+    /// Passes over records that change nothing, up to this end of the log.
+    pub(crate) fn skip_to(&mut self, log_end: i64) {
+        self.offset = self.offset.max(log_end.saturating_sub(1));
+    }
+
+    pub(super) fn check_next(&self, offset: i64) -> Result<(), ReplayError> {
+        if offset <= self.offset { Err(ReplayError::Offset { at: self.offset, got: offset }) } else { Ok(()) }
+    }
+
+    /// Passes a batch's changes of brokers on to their partitions.
+    pub(super) fn end_batch(&mut self, mut touched: Touched) -> Touched {
+        if !touched.brokers.is_empty() {
+            self.cache_statuses();
+            let concerned = self.partitions().filter(|(_, p)| p.replicas.iter().any(|r| touched.brokers.contains(r)));
+            touched.partitions.extend(concerned.map(|(tp, _)| tp));
+        }
+        touched
+    }
+
+    pub(super) fn cache_statuses(&mut self) {
+        let status = |b: &Broker| BrokerStatus {
+            broker_epoch: b.broker_epoch,
+            fenced: b.fenced,
+            shutting_down: b.shutting_down.is_some(),
+        };
+        // To partitions, an unregistered broker looks like a fenced one.
+        let gone = |epoch: &i64| BrokerStatus { broker_epoch: *epoch, fenced: true, shutting_down: false };
+        let unregistered = self.unregistered.iter().map(|(id, epoch)| (*id, gone(epoch)));
+        let registered = self.brokers.iter().map(|(id, b)| (*id, status(b)));
+        self.statuses = Arc::new(unregistered.chain(registered).collect());
+    }
+
+    pub(super) fn apply_one(
+        &mut self,
+        offset: i64,
+        record: &MetadataRecord,
+        touched: &mut Touched,
+    ) -> Result<(), ReplayError> {
+        match record {
+            MetadataRecord::Cluster { id } => self.cluster_id.clone_from(id),
+            MetadataRecord::RegisterBroker { broker, incarnation, listeners, rack } => {
+                self.unregistered.remove(broker);
+                self.brokers.insert(*broker, Broker::registered(offset, *incarnation, listeners, rack));
+                touched.brokers.insert(*broker);
+            }
+            MetadataRecord::UnregisterBroker { broker } => {
+                let gone = self.brokers.remove(broker).ok_or(ReplayError::UnknownBroker(*broker))?;
+                self.unregistered.insert(*broker, gone.broker_epoch);
+                self.cache_statuses();
+            }
+            // The level of eligible leader replicas is in the log only for Kafka's tools.
+            MetadataRecord::Feature { name, level } if name == ELR || *level == Feature::initial_level(name) => {
+                self.features.remove(name);
+            }
+            MetadataRecord::Feature { name, level } => {
+                self.features.insert(name.clone(), *level);
+            }
+            MetadataRecord::FenceBroker { broker } => self.registered(*broker, touched)?.fenced = true,
+            MetadataRecord::UnfenceBroker { broker } => self.registered(*broker, touched)?.fenced = false,
+            MetadataRecord::ControlledShutdown { broker } => {
+                self.registered(*broker, touched)?.shutting_down = Some(offset);
+            }
+            MetadataRecord::Topic { name, id, configs } => {
+                if self.names.contains_key(name) || self.topics.contains_key(id) || self.deleted.contains(id) {
+                    return Err(ReplayError::DuplicateTopic(name.clone()));
+                }
+                self.names.insert(name.clone(), *id);
+                if let Some(metric) = metric_name(name) {
+                    self.metric_names.entry(metric).or_default().insert(name.clone());
+                }
+                let topic =
+                    Topic { name: name.clone(), id: *id, configs: configs.clone(), partitions: BTreeMap::new() };
+                self.topics.insert(*id, topic);
+            }
+            MetadataRecord::RemoveTopic { id } => {
+                let removed = self.topics.remove(id).ok_or(ReplayError::UnknownTopic(*id))?;
+                self.names.remove(&removed.name);
+                if let Some(metric) = metric_name(&removed.name)
+                    && let Some(names) = self.metric_names.get_mut(&metric)
+                {
+                    names.remove(&removed.name);
+                    if names.is_empty() {
+                        self.metric_names.remove(&metric);
+                    }
+                }
+                self.deleted.insert(*id);
+                let tp = |partition: &i32| TopicPartition { topic: *id, partition: *partition };
+                touched.partitions.extend(removed.partitions.keys().map(tp));
+            }
+            MetadataRecord::TopicConfigs { id, configs } => {
+                if !self.configure(*id, configs, touched)? {
+                    // As with producer ids, this affects no partition.
+                    self.offset = offset;
+                    return Ok(());
+                }
+            }
+            MetadataRecord::Partition { topic, partition, state } => {
+                let registered = self.topics.get_mut(topic).ok_or(ReplayError::UnknownTopic(*topic))?;
+                let before = registered.partitions.insert(*partition, state.clone());
+                if before.is_some_and(|before| only_reordered(state, &before)) {
+                    // This does not affect the partition either.
+                    self.offset = offset;
+                    return Ok(());
+                }
+                touched.partitions.insert(TopicPartition { topic: *topic, partition: *partition });
+            }
+            MetadataRecord::Configs { resource, configs } => {
+                let set = self.configs.entry(resource.clone()).or_default();
+                set_configs(set, configs);
+                if *resource == ConfigResource::Brokers {
+                    self.defaults = self.startup_defaults.with_cluster_configs(set);
+                }
+                // A group that once had configurations is still listed (`GroupConfigManager.configMap`).
+                if set.is_empty() && !matches!(resource, ConfigResource::Group(_)) {
+                    self.configs.remove(resource);
+                }
+                touched.resources.insert(resource.clone());
+            }
+            MetadataRecord::ProducerIds { next } => self.next_producer_id = *next,
+        }
+        let concerns_none = matches!(
+            record,
+            MetadataRecord::Cluster { .. }
+                | MetadataRecord::UnregisterBroker { .. }
+                | MetadataRecord::Feature { .. }
+                | MetadataRecord::Configs { .. }
+                | MetadataRecord::ProducerIds { .. }
+        );
+        if !concerns_none {
+            self.last_partition_offset = offset;
+        }
+        self.offset = offset;
+        Ok(())
+    }
+
+    pub(super) fn registered(&mut self, broker: NodeId, touched: &mut Touched) -> Result<&mut Broker, ReplayError> {
+        touched.brokers.insert(broker);
+        self.brokers.get_mut(&broker).ok_or(ReplayError::UnknownBroker(broker))
+    }
+
+    /// Changes a topic's configuration. Returns whether that affects its partitions.
+    fn configure(
+        &mut self,
+        id: TopicId,
+        configs: &BTreeMap<String, Option<String>>,
+        touched: &mut Touched,
+    ) -> Result<bool, ReplayError> {
+        let topic = self.topics.get_mut(&id).ok_or(ReplayError::UnknownTopic(id))?;
+        let effective = |topic: &Topic| (topic.min_isr(&self.defaults), topic.unclean(&self.defaults));
+        let before = effective(topic);
+        set_configs(&mut topic.configs, configs);
+        touched.topics.insert(id);
+        if effective(topic) == before && !configs.is_empty() {
+            return Ok(false);
+        }
+        touched.partitions.extend(topic.partitions.keys().map(|i| TopicPartition { topic: id, partition: *i }));
+        Ok(true)
+    }
+}
