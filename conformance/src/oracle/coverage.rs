@@ -174,6 +174,46 @@ pub const OF_TRANSACTIONS: &[&str] = &[
     "txn-offset-commit refused",
 ];
 
+/// Outcomes of the events of the controller quorum.
+pub const OF_QUORUM: &[&str] = &[
+    "quorum-start first",
+    "quorum-start inherited",
+    "quorum-start again",
+    "quorum-start resigned",
+    "quorum-start shorter",
+    "quorum-start new-disk",
+    "quorum-store",
+    "quorum-learn leader",
+    "quorum-learn epoch",
+    "quorum-prospect",
+    "quorum-prospect removed",
+    "quorum-give-up",
+    "quorum-vote pre-vote",
+    "quorum-vote vote",
+    "quorum-stand",
+    "quorum-lead",
+    "quorum-resign",
+    "quorum-retire",
+    "quorum-append plain",
+    "quorum-append decisions",
+    "quorum-append same-voters",
+    "quorum-append directories",
+    "quorum-append adds",
+    "quorum-append removes",
+    "quorum-refused",
+    "quorum-flush",
+    "quorum-fetch voter",
+    "quorum-fetch observer",
+    "quorum-commit",
+    "quorum-copy records",
+    "quorum-copy high-watermark",
+    "quorum-truncate",
+    "quorum-install",
+    "quorum-snapshot",
+    "quorum-activate",
+    "decision lost",
+];
+
 /// Events that are not actions of the model.
 const NO_ACTIONS: &[&str] = &["create", "delete-topic", "log-start", "forget-producers"];
 
@@ -182,7 +222,7 @@ const NO_ACTIONS: &[&str] = &["create", "delete-topic", "log-start", "forget-pro
 pub struct Coverage {
     /// By the model's action names. A `start` of a node that ran before counts as a `crash` and a `restart`.
     pub actions: BTreeMap<&'static str, u64>,
-    /// By the names in [`OUTCOMES`], [`BESIDE`], [`OF_GROUPS`] and [`OF_TRANSACTIONS`].
+    /// By the names in [`OUTCOMES`], [`BESIDE`], [`OF_GROUPS`], [`OF_TRANSACTIONS`] and [`OF_QUORUM`].
     pub outcomes: BTreeMap<&'static str, u64>,
 }
 
@@ -225,8 +265,13 @@ impl Coverage {
             Event::OffsetCommit(e) => code(e.error),
             _ => of_transaction(event),
         };
-        let outcome = format!("{} {what}", event.name());
-        let known = OF_GROUPS.iter().chain(OF_TRANSACTIONS).find(|name| **name == outcome.trim_end());
+        self.outcome(event.name(), &what);
+    }
+
+    /// Counts an outcome of groups, transactions or the quorum.
+    pub(super) fn outcome(&mut self, step: &str, what: &str) {
+        let outcome = format!("{step} {what}");
+        let known = OF_GROUPS.iter().chain(OF_TRANSACTIONS).chain(OF_QUORUM).find(|name| **name == outcome.trim_end());
         debug_assert!(known.is_some(), "the outcome {outcome} is not listed");
         if let Some(name) = known {
             *self.outcomes.entry(name).or_default() += 1;

@@ -253,6 +253,8 @@ pub(super) fn exchange<'a>(
             Event::ProposeIsr { .. } => format!("{node} --> C"),
             Event::AlterPartition { broker, .. } => format!("{broker} ->> C"),
             Event::LearnIsr { .. } => format!("{node} <<- C"),
+            Event::QuorumVote(vote) => format!("{} <-- {node}", vote.candidate.id),
+            Event::QuorumFetch(fetch) => format!("{} ->> {node}", fetch.replica.id),
             _ => format!("{node}"),
         };
         let place = if files > 1 { format!("{file}:{at}") } else { format!("{at}") };

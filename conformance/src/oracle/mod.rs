@@ -1,4 +1,4 @@
-//! Decides whether a trace is a behaviour of the model, with one oracle per partition.
+//! Decides whether a trace is a behaviour of the model, with one oracle per partition and one for the quorum.
 //!
 //! Each event is one action of the model. The model must allow it, every field of the event must match the model's
 //! step, and afterwards the invariants that Kafka promises for this configuration must hold. The only exceptions are
@@ -15,12 +15,13 @@ mod ledger;
 mod lost;
 mod names;
 mod partition;
+mod quorum;
 mod registration;
 mod starts;
 mod transactions;
 mod untold;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::path::PathBuf;
 use std::time::Instant;
 
@@ -31,7 +32,7 @@ use crate::reader::{BadRun, ReadError, Run, read_runs};
 
 pub use batches::Batches;
 pub(crate) use clients::records;
-pub use coverage::{BESIDE, Coverage, OF_GROUPS, OF_TRANSACTIONS, OUTCOMES};
+pub use coverage::{BESIDE, Coverage, OF_GROUPS, OF_QUORUM, OF_TRANSACTIONS, OUTCOMES};
 pub(crate) use events::decided;
 pub use events::{action_of, event_of};
 pub use explain::Shown;
@@ -42,6 +43,7 @@ pub use untold::{UNTOLD, untold};
 
 use coverage::Seen;
 use groups::{Coordinators, OFFSETS_TOPIC};
+use quorum::Quorum;
 use transactions::Transactions;
 
 /// The result for a run.
@@ -122,8 +124,8 @@ pub fn judge(run: &Result<Run, BadRun>) -> Verdict {
         Ok(run) => {
             let files = run.files.iter().map(|f| (f.path.clone(), f.lines.len() as u64)).collect();
             let lost = lost::decisions(run);
-            let rejected = heard(run, &lost).find_map(|(nth, (file, line))| {
-                let rejection = oracle.step(file, line).err()?;
+            let rejected = run.lines().enumerate().find_map(|(nth, ((file, _), line))| {
+                let rejection = oracle.step_unless_lost(file, line, lost.contains(&nth)).err()?;
                 let path = run.files.get(file).map(|f| f.path.clone()).unwrap_or_default();
                 let mut report = oracle.report(path, run.files.len(), file, line, rejection);
                 if let Some(rule) = root_of(run, &lost, nth, report.id.as_deref()) {
@@ -144,11 +146,8 @@ pub fn judge(run: &Result<Run, BadRun>) -> Verdict {
     }
 }
 
-/// The lines of a run with their positions and files, without lost decisions.
-fn heard<'a>(run: &'a Run, lost: &'a BTreeSet<usize>) -> impl Iterator<Item = (usize, (usize, &'a Line))> {
-    let lines = run.lines().map(|((file, _), line)| (file, line)).enumerate();
-    lines.filter(|(nth, _)| !lost.contains(nth))
-}
+/// Number of events shown with a rejection in the quorum: enough for an election.
+const RECENT_OF_QUORUM: usize = 20;
 
 /// The root cause of a violation is only searched for if the run was rejected within this many events.
 const SHORT: usize = 10_000;
@@ -161,7 +160,8 @@ fn root_of(run: &Run, lost: &BTreeSet<usize>, nth: usize, id: Option<&str>) -> O
     }
     let explains = |rule: &&Rule| {
         let mut oracle = Oracle { rules: Rules::ALL.without(**rule), ..Oracle::default() };
-        heard(run, lost).take_while(|(at, _)| *at <= nth).all(|(_, (file, line))| oracle.step(file, line).is_ok())
+        let mut lines = run.lines().enumerate().take(nth + 1);
+        lines.all(|(at, ((file, _), line))| oracle.step_unless_lost(file, line, lost.contains(&at)).is_ok())
     };
     Rule::ALL.iter().filter(|rule| **rule != Rule::HighWatermarkReplicated).find(explains).copied()
 }
@@ -177,6 +177,12 @@ pub struct Rejection {
     pub why: String,
 }
 
+impl Rejection {
+    fn of_quorum(why: partition::Why) -> Self {
+        Rejection { partition: Some(TopicPartition::METADATA), id: why.id, why: why.why }
+    }
+}
+
 /// The oracles of all partitions of a run.
 #[derive(Clone, Debug)]
 pub struct Oracle {
@@ -188,6 +194,9 @@ pub struct Oracle {
     /// The group coordinators of each partition of the offsets topic.
     groups: BTreeMap<TopicPartition, Coordinators>,
     transactions: Transactions,
+    quorum: Quorum,
+    /// The last events of the quorum.
+    recent: VecDeque<Shown>,
     coverage: Coverage,
 }
 
@@ -200,6 +209,8 @@ impl Default for Oracle {
             replicas: BTreeMap::new(),
             groups: BTreeMap::new(),
             transactions: Transactions::default(),
+            quorum: Quorum::default(),
+            recent: VecDeque::new(),
             coverage: Coverage::default(),
         }
     }
@@ -207,8 +218,14 @@ impl Default for Oracle {
 
 impl Oracle {
     /// Checks the next event, in the order of (l, n, s). After a rejection, no more events can be checked.
+    ///
+    /// Every decision counts here. [`judge`] sees the whole run, and leaves out those that are never committed.
     pub fn step(&mut self, file: usize, line: &Line) -> Result<(), Rejection> {
         let (node, event) = (line.n, &line.event);
+        if quorum::judges(event) {
+            return self.step_quorum(file, line);
+        }
+        self.quorum.observe(node, event).map_err(Rejection::of_quorum)?;
         if let Some(tp) = event.coordinator() {
             return self.coordinate(file, line, tp);
         }
@@ -370,6 +387,30 @@ impl Oracle {
         Ok(())
     }
 
+    /// Like [`Oracle::step`], but of a lost decision it checks only that its node was allowed to decide.
+    fn step_unless_lost(&mut self, file: usize, line: &Line, lost: bool) -> Result<(), Rejection> {
+        if !lost {
+            return self.step(file, line);
+        }
+        self.quorum.observe(line.n, &line.event).map_err(Rejection::of_quorum)?;
+        if self.nodes.committed.is_some() {
+            self.coverage.outcome("decision", "lost");
+        }
+        Ok(())
+    }
+
+    /// Checks the next event of the quorum.
+    fn step_quorum(&mut self, file: usize, line: &Line) -> Result<(), Rejection> {
+        let outcome = self.quorum.step(line.n, &line.event).map_err(Rejection::of_quorum)?;
+        self.nodes.committed = self.quorum.committed();
+        self.coverage.outcome(line.event.name(), outcome);
+        if self.recent.len() == RECENT_OF_QUORUM {
+            self.recent.pop_front();
+        }
+        self.recent.push_back(Shown { file, line: line.s + 2, node: line.n, event: line.event.clone() });
+        Ok(())
+    }
+
     /// Checks the next event of a group coordinator.
     fn coordinate(&mut self, file: usize, line: &Line, tp: TopicPartition) -> Result<(), Rejection> {
         // Ignore deleted topics.
@@ -420,7 +461,16 @@ impl Oracle {
         let id = id.or_else(|| refused?.broken_rule(&self.nodes, line.n, &line.event));
         let transaction = oracle.and_then(|o| self.transactions.describe(o, line.n, &line.event)).unwrap_or_default();
         let group = coordinators.map(|c| c.describe(line.n, &line.event)).unwrap_or_default();
-        let recent = oracle.map(|o| &o.recent).into_iter().flatten();
+        let (nearest, last_state, recent) = match oracle {
+            None if partition == Some(TopicPartition::METADATA) => {
+                (self.quorum.nearest(line.n), self.quorum.describe(), Some(&self.recent))
+            }
+            _ => (
+                replication.map(|o| o.nearest(&self.nodes, line.n, &line.event)).unwrap_or_default(),
+                group + &transaction + &oracle.map(PartitionOracle::describe).unwrap_or_default(),
+                oracle.map(|o| &o.recent),
+            ),
+        };
         RejectedAt {
             file: path,
             line: shown.line,
@@ -429,9 +479,9 @@ impl Oracle {
             id: id.map(String::from),
             why: sentence(&why),
             partition,
-            nearest: replication.map(|o| o.nearest(&self.nodes, line.n, &line.event)).unwrap_or_default(),
-            last_state: group + &transaction + &oracle.map(PartitionOracle::describe).unwrap_or_default(),
-            exchange: explain::exchange(recent.chain([&shown]), files, partition),
+            nearest,
+            last_state,
+            exchange: explain::exchange(recent.into_iter().flatten().chain([&shown]), files, partition),
         }
     }
 
@@ -439,14 +489,14 @@ impl Oracle {
     pub fn explains_the_same(&self, other: &Oracle) -> bool {
         (&self.partitions, &self.nodes, &self.replicas, &self.groups)
             == (&other.partitions, &other.nodes, &other.replicas, &other.groups)
-            && self.transactions == other.transactions
+            && (&self.transactions, &self.quorum) == (&other.transactions, &other.quorum)
     }
 
     /// Like [`Oracle::explains_the_same`], but ignores which of two records from different leaders was written first.
     pub fn explains_the_same_renumbered(&self, other: &Oracle) -> bool {
         let renumbered = |o: &Oracle| o.partitions.values().map(PartitionOracle::renumbered).collect::<Vec<_>>();
         (&self.nodes, &self.replicas, &self.groups) == (&other.nodes, &other.replicas, &other.groups)
-            && self.transactions == other.transactions
+            && (&self.transactions, &self.quorum) == (&other.transactions, &other.quorum)
             && renumbered(self) == renumbered(other)
     }
 

@@ -10,8 +10,10 @@ use bellwether_trace::{Event, NodeId, PartitionState, TopicId, TopicPartition};
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Nodes {
     nodes: BTreeMap<NodeId, Node>,
-    /// The node that acts as controller.
+    /// The node that acts as controller, without a quorum.
     controller: Option<NodeId>,
+    /// With a quorum, the offset after the last committed record.
+    pub(super) committed: Option<i64>,
     /// First and last offset of each metadata log batch known from events.
     batches: Vec<(i64, i64)>,
     /// The last `create`, while more partitions of its batch may follow.
@@ -109,7 +111,7 @@ impl Nodes {
     /// Checks that a broker can have applied the metadata log up to this offset: not past its end, and only whole
     /// batches.
     pub(crate) fn check_applied(&self, offset: i64) -> Result<(), String> {
-        if offset > self.metadata_end() {
+        if offset > self.metadata_end() && self.committed.is_none_or(|committed| offset >= committed) {
             return Err(format!("the metadata log ends at {}", self.metadata_end()));
         }
         let at = self.batches.partition_point(|(_, last)| *last < offset);
@@ -125,6 +127,8 @@ impl Nodes {
     /// metadata log, and updates the broker's state.
     pub(crate) fn decided(&mut self, node: NodeId, event: &Event) -> Result<(), String> {
         match self.controller {
+            // The quorum's oracle knows who may decide.
+            _ if self.committed.is_some() => {}
             Some(controller) if controller != node => return Err(format!("node {controller} is the controller")),
             _ => self.controller = Some(node),
         }

@@ -1,0 +1,183 @@
+//! Follows what a node's disk must have and may have, and judges what the node finds there when it starts.
+
+use std::collections::BTreeSet;
+
+use bellwether_model::quorum::guards::{self, require};
+use bellwether_model::quorum::standing::Standing;
+use bellwether_trace::{Election, Invariant, LogEnd, QuorumRole, QuorumStart, Rule};
+
+use super::{Checked, History, Member, Message, Outcome, RULES, Step, Why, distinct, guard, invariant, need};
+
+/// A node's disk. An event comes before its write, so a crash may leave more than one state.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(super) struct Disk {
+    /// The election state that is known to be stored.
+    pub election: Election,
+    /// The election states since then.
+    pub unstored: Vec<Election>,
+    /// The part of the log that is known to be flushed.
+    pub flushed: LogEnd,
+    /// The log before its last write, while the disk may still refuse that.
+    before_write: Option<LogEnd>,
+    /// The logs that were cut or replaced since the last flush, each as its flushed part and its end.
+    undone: Vec<(LogEnd, LogEnd)>,
+    /// The end offsets of its snapshots, from the one that it started with.
+    snapshots: BTreeSet<i64>,
+}
+
+impl Step<'_> {
+    pub(super) fn store(&mut self, election: Election) -> Outcome {
+        let due = self.me.standing.election();
+        guard(guards::may_send_vote(RULES, election.voted == due.voted), "the stored vote is not the node's")?;
+        need(election == due, "that is not the node's election state")?;
+        self.all.note_leader(election)?;
+        (self.me.disk.election, self.me.disk.unstored) = (election, Vec::new());
+        Ok("")
+    }
+
+    pub(super) fn flush(&mut self, log: LogEnd) -> Outcome {
+        self.has(log)?;
+        need(log.offset >= self.me.disk.flushed.offset, "more than this is flushed already")?;
+        self.me.disk.flushed = log;
+        self.me.disk.undone.clear();
+        if self.me.standing.role == QuorumRole::Leader {
+            self.term().flushed = log.offset;
+        }
+        Ok("")
+    }
+
+    pub(super) fn refused(&mut self, log: LogEnd) -> Outcome {
+        let before = self.me.disk.before_write.ok_or_else(|| Why::new("the node has written nothing"))?;
+        self.has(log)?;
+        let unwritten = before.offset.max(self.me.disk.flushed.offset)..self.me.log.offset;
+        need(unwritten.contains(&log.offset), "only unflushed batches of the last write can be refused")?;
+        if self.me.standing.leader == Some(self.me.key.id) {
+            self.all.logs.retract(self.me.standing.epoch, log.offset);
+        }
+        self.me.high_watermark = self.me.high_watermark.min(log.offset);
+        self.cut(log);
+        Ok("")
+    }
+
+    pub(super) fn snapshot(&mut self, log: LogEnd) -> Outcome {
+        guard(guards::may_snapshot(RULES, log.offset, self.me.high_watermark), "it ends above the high watermark")?;
+        self.has(log)?;
+        need(self.me.disk.snapshots.last() <= Some(&log.offset), "the node has a later snapshot")?;
+        self.keep_snapshot(log.offset);
+        Ok("")
+    }
+
+    /// The log grows.
+    pub(super) fn write(&mut self, log: LogEnd) {
+        self.me.disk.before_write = Some(std::mem::replace(&mut self.me.log, log));
+    }
+
+    /// The log shrinks.
+    pub(super) fn cut(&mut self, log: LogEnd) {
+        let disk = &mut self.me.disk;
+        (disk.flushed, disk.before_write) = (disk.flushed.min(log), None);
+        disk.undone.push((disk.flushed, std::mem::replace(&mut self.me.log, log)));
+    }
+
+    /// A snapshot replaces the log.
+    pub(super) fn replace(&mut self, snapshot: LogEnd) {
+        let disk = &mut self.me.disk;
+        disk.undone.push((disk.flushed, std::mem::replace(&mut self.me.log, snapshot)));
+        (disk.flushed, disk.before_write) = (snapshot, None);
+        self.keep_snapshot(snapshot.offset);
+    }
+
+    fn keep_snapshot(&mut self, offset: i64) {
+        self.me.disk.snapshots.insert(offset);
+        self.all.messages.add(Message::Snapshot { node: self.me.key.id, offset }, Ok(()));
+    }
+}
+
+impl History {
+    /// Takes note of an election state on some disk.
+    fn note_leader(&mut self, Election { epoch, leader, .. }: Election) -> Checked {
+        let is_only = leader.is_none_or(|leader| *self.leaders.entry(epoch).or_insert(leader) == leader);
+        invariant(Invariant::QuorumElectionSafety, is_only, "the epoch has another leader")
+    }
+}
+
+/// Checks a `quorum-start` against the node's previous life, if it had one. Returns the node and the outcome.
+pub(super) fn recover(
+    before: Option<&Member>,
+    start: &QuorumStart,
+    all: &mut History,
+) -> Result<(Member, &'static str), Why> {
+    let &QuorumStart { replica, election, role, log, high_watermark, ref voters } = start;
+    need(before.is_none_or(|before| !before.running), "the node is in the quorum already")?;
+    need(all.logs.contains(log, log), "no log ends there")?;
+    need((0..=log.offset).contains(&high_watermark), "the snapshot must end within the log")?;
+    guard(require(RULES, Rule::QuorumNeverLeadAgain, role != QuorumRole::Leader), "the node starts as the leader")?;
+    let is_empty = (election, log) == Default::default();
+    let outcome = match before {
+        None if is_empty => "first",
+        None => {
+            let is_older = log.epoch < all.terms.keys().next().copied().unwrap_or(i32::MAX);
+            invariant(Invariant::QuorumLogMatching, is_older, "the node has records that no leader has sent it")?;
+            "inherited"
+        }
+        Some(before) if is_empty && before.key != replica => "new-disk",
+        Some(before) => {
+            check_election(before, start)?;
+            check_log(before, start, all)?
+        }
+    };
+    let standing = Standing::new(election, role);
+    need(standing.restart(RULES, replica.id, log) == standing, "the role does not fit the election state and the log")?;
+    let listed = distinct(voters)?;
+    if let Some(change) = all.logs.last_change(all.logs.up_to(log, high_watermark)).filter(|_| before.is_some()) {
+        need(listed == distinct(&change.after)?, "the snapshot has other voters")?;
+    }
+    all.note_leader(election)?;
+    if before.is_none() {
+        all.logs.inherit(high_watermark, voters);
+        all.inherited_commit = all.inherited_commit.max(high_watermark);
+        all.inherited_epoch = all.inherited_epoch.max(log.epoch);
+    }
+    let mut member = Member {
+        key: replica,
+        running: true,
+        standing,
+        log,
+        high_watermark,
+        configured: voters.clone(),
+        disk: Disk { election, flushed: log, ..Disk::default() },
+        ..Member::default()
+    };
+    Step { me: &mut member, all }.keep_snapshot(high_watermark);
+    Ok((member, outcome))
+}
+
+/// Checks that a node starts with the election state that it stored last, or with a later one.
+fn check_election(before: &Member, start: &QuorumStart) -> Checked {
+    let explained_by = |rules| {
+        let restart = |stored: &Election| Standing::new(*stored, start.role).restart(rules, before.key.id, start.log);
+        let mut possible = before.disk.unstored.iter().chain([&before.disk.election]);
+        possible.any(|stored| restart(stored).election() == start.election)
+    };
+    let forgets_leading = explained_by(RULES.without(Rule::QuorumVoteKept));
+    let rule = if forgets_leading { Rule::QuorumVoteKept } else { Rule::QuorumVoteDurable };
+    guard(require(RULES, rule, explained_by(RULES)), "the node has stored another election state")
+}
+
+/// Checks that a node starts with all that it has flushed, and with nothing that it has not written.
+fn check_log(before: &Member, start: &QuorumStart, all: &History) -> Outcome {
+    let possible = before.disk.undone.iter().copied().chain([(before.disk.flushed, before.log)]);
+    let mut written = possible.filter(|(_, end)| all.logs.contains(*end, start.log)).peekable();
+    need(written.peek().is_some(), "the node has not written this log")?;
+    let is_durable = written.any(|(flushed, _)| flushed.offset <= start.log.offset);
+    invariant(Invariant::QuorumCommittedDurable, is_durable, "the node has lost flushed records")?;
+    need(before.disk.snapshots.contains(&start.high_watermark), "the node has no snapshot that ends there")?;
+    let snapshot = all.logs.up_to(start.log, start.high_watermark);
+    let is_committed = all.logs.is_inherited(snapshot) || all.logs.contains(before.log, snapshot);
+    invariant(Invariant::QuorumCommittedStays, is_committed, "the log does not continue the snapshot")?;
+    Ok(match start.role {
+        _ if start.log.offset < before.log.offset => "shorter",
+        QuorumRole::Resigned => "resigned",
+        _ => "again",
+    })
+}

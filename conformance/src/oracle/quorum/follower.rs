@@ -1,0 +1,76 @@
+//! Judges what a follower does with its leader's answers.
+
+use bellwether_model::quorum::guards;
+use bellwether_trace::{Invariant, QuorumFetched, QuorumRole};
+
+use super::{Message, Outcome, RULES, Step, Term, Why, guard, invariant, need};
+
+impl Step<'_> {
+    pub(super) fn copy(&mut self, &QuorumFetched { epoch, log, high_watermark }: &QuorumFetched) -> Outcome {
+        let term = self.answering(epoch)?;
+        let (logs, before, known) = (&self.all.logs, self.me.log, self.me.high_watermark);
+        need((log, high_watermark) != (before, known), "the step changes nothing")?;
+        need(logs.contains(logs.tip(epoch), log), "no batch of the leader's log ends there")?;
+        invariant(Invariant::QuorumLogMatching, logs.contains(log, before), "the records do not continue this log")?;
+        let answer = Message::Answer { replica: self.me.key.id, epoch, log: before };
+        self.receive(answer, "the leader has accepted no fetch from the end of this log")?;
+        if log != before {
+            guard(guards::may_send(RULES, log.offset, term.flushed), "the leader has not flushed these records")?;
+        }
+        // If any high watermark of the leader explains the follower's, then the lowest one that reaches it does.
+        let leaders = term.high_watermarks.range(high_watermark..).next();
+        let explains = |leaders: &i64| guards::follower_high_watermark(known, *leaders, log.offset) == high_watermark;
+        if high_watermark != known {
+            invariant(Invariant::QuorumCommittedStays, leaders.is_some(), "the leader has not committed this much")?;
+            need(leaders.is_some_and(explains), "no high watermark of the leader leads to this one")?;
+        }
+        (self.me.high_watermark, self.me.fetched) = (high_watermark, true);
+        if log == before {
+            return Ok("high-watermark");
+        }
+        self.write(log);
+        Ok("records")
+    }
+
+    pub(super) fn truncate(&mut self, &QuorumFetched { epoch, log, high_watermark }: &QuorumFetched) -> Outcome {
+        guard(guards::may_truncate(RULES, log.offset, self.me.high_watermark), "committed records are cut off")?;
+        self.answering(epoch)?;
+        let (logs, before) = (&self.all.logs, self.me.log);
+        self.has(log)?;
+        need(log.offset < before.offset, "the log must become shorter")?;
+        need(high_watermark == self.me.high_watermark, "a truncation does not change the high watermark")?;
+        let diverging = logs.epoch_end(logs.tip(epoch), before.epoch);
+        need(guards::is_prefix(RULES, before, diverging).is_err(), "the leader has all of this log")?;
+        let own = logs.epoch_end(before, diverging.epoch);
+        // Where an epoch ends inside an inherited log is unknown.
+        let is_known = diverging.epoch <= before.epoch && own.epoch <= diverging.epoch;
+        let due = guards::truncation(diverging, own);
+        need(!is_known || log.offset == due, &format!("the leader's answer leads to offset {due}"))?;
+        self.cut(log);
+        Ok("")
+    }
+
+    pub(super) fn install(&mut self, &QuorumFetched { epoch, log, high_watermark }: &QuorumFetched) -> Outcome {
+        self.answering(epoch)?;
+        guard(guards::may_truncate(RULES, log.offset, self.me.high_watermark), "committed records are dropped")?;
+        let (logs, before) = (&self.all.logs, self.me.log);
+        need(logs.contains(logs.tip(epoch), log), "no batch of the leader's log ends there")?;
+        let snapshot = Message::Snapshot { node: self.me.standing.leader.unwrap_or(-1), offset: log.offset };
+        self.receive(snapshot, "the leader has no such snapshot")?;
+        need(high_watermark == log.offset, "the high watermark must be the end of the snapshot")?;
+        // The leader may have counted the records that the follower has beyond the snapshot.
+        let is_ahead =
+            before.offset > log.offset && !logs.is_inherited(before) && logs.contains(logs.tip(epoch), before);
+        invariant(Invariant::QuorumCommittedDurable, !is_ahead, "the node drops records of its leader's log")?;
+        self.me.high_watermark = high_watermark;
+        self.replace(log);
+        Ok("")
+    }
+
+    /// Checks that the node takes an answer of this epoch, and returns what its sender knew.
+    fn answering(&self, epoch: i32) -> Result<&Term, Why> {
+        guard(self.me.standing.takes_answer(RULES, epoch), "the answer is from another epoch")?;
+        need(self.me.standing.role == QuorumRole::Follower, "the node is not a follower")?;
+        self.all.terms.get(&epoch).ok_or_else(|| Why::new("no node has led this epoch during the run"))
+    }
+}

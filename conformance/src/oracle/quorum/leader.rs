@@ -1,0 +1,123 @@
+//! Judges what a leader does: decisions, batches, changes of voters, fetches and commits.
+
+use std::ops::Bound::{Excluded, Unbounded};
+
+use bellwether_model::quorum::guards::{self, Support, require};
+use bellwether_trace::{Invariant, LogEnd, QuorumAppend, QuorumFetch, QuorumRole, ReplicaKey, Rule};
+
+use super::logs::Change;
+use super::{Checked, Message, Outcome, RULES, Rules, Step, Term, distinct, guard, invariant, is_among, need};
+
+impl Step<'_> {
+    pub(super) fn activate(&mut self, replayed: LogEnd) -> Outcome {
+        self.leads()?;
+        let allowed = guards::may_activate(RULES, replayed.offset, self.epoch_start(), self.me.high_watermark);
+        guard(allowed, "the leader has not replayed up to a committed record of its epoch")?;
+        self.has(replayed)?;
+        need(!self.me.active, "the controller is active already")?;
+        self.me.active = true;
+        Ok("")
+    }
+
+    /// Checks a decision whose last record has this offset.
+    pub(super) fn decide(&mut self, offset: Option<i64>) -> Checked {
+        guard(require(RULES, Rule::QuorumActiveAfterReplay, self.me.active), "the node is not an active controller")?;
+        let offset = offset.unwrap_or(self.me.log.offset);
+        need(offset >= self.me.log.offset, "the decision's records must follow the end of the leader's log")?;
+        self.me.decided = self.me.decided.max(Some(offset.saturating_add(1)));
+        Ok(())
+    }
+
+    pub(super) fn append(&mut self, &QuorumAppend { log, ref voters }: &QuorumAppend) -> Outcome {
+        self.leads()?;
+        need(log.epoch == self.me.standing.epoch, "the batch must have the leader's epoch")?;
+        need(log.offset > self.me.log.offset, "the batch has no records")?;
+        need(self.me.decided <= Some(log.offset), "the batch ends before the records of its decisions")?;
+        let outcome = match voters {
+            Some(voters) => self.check_voters(voters)?,
+            None if self.me.decided.is_some() => "decisions",
+            None => "plain",
+        };
+        let change = voters.clone().map(|after| Change { end: log.offset, before: self.voters().to_vec(), after });
+        self.all.logs.append(self.me.log, log, change);
+        self.me.decided = None;
+        self.write(log);
+        Ok(outcome)
+    }
+
+    /// Checks the voters that a batch names.
+    fn check_voters(&self, voters: &[ReplicaKey]) -> Outcome {
+        let (before, after) = (distinct(self.voters())?, distinct(voters)?);
+        if before == after {
+            return Ok("same-voters");
+        }
+        if before.len() == after.len() && after.iter().all(|voter| is_among(self.voters(), *voter)) {
+            return Ok("directories");
+        }
+        need(!after.is_empty(), "the last voter cannot be removed")?;
+        let is_single = before.symmetric_difference(&after).count() == 1;
+        guard(require(RULES, Rule::QuorumOneChange, is_single), "a batch may add or remove only one voter")?;
+        let last_change = self.all.logs.last_change(self.me.log).map_or(0, |change| change.end);
+        let allowed = guards::may_change_voters(RULES, self.me.high_watermark, self.epoch_start(), last_change);
+        guard(allowed, "the voters must not change yet")?;
+        Ok(if after.len() > before.len() { "adds" } else { "removes" })
+    }
+
+    pub(super) fn fetch(&mut self, &QuorumFetch { replica, epoch, log }: &QuorumFetch) -> Outcome {
+        guard(self.me.standing.serves_fetch(RULES, epoch), "the node must refuse this fetch")?;
+        need(replica.id != self.me.key.id, "a leader does not fetch")?;
+        self.receive(Message::Fetch { replica, epoch, log }, "the replica has not had this log in this epoch")?;
+        if !self.all.logs.is_inherited(log) {
+            let epoch_end = self.all.logs.epoch_end(self.me.log, log.epoch);
+            guard(guards::is_prefix(RULES, log, epoch_end), "the replica has records that the leader lacks")?;
+        }
+        self.has(log)?;
+        let known = self.term().progress.entry(replica).or_default();
+        *known = log.offset.max(*known);
+        self.all.messages.add(Message::Answer { replica: replica.id, epoch, log }, Ok(()));
+        Ok(if is_among(self.voters(), replica) { "voter" } else { "observer" })
+    }
+
+    pub(super) fn commit(&mut self, log: LogEnd) -> Outcome {
+        self.leads()?;
+        self.has(log)?;
+        need(log.offset > self.me.high_watermark, "the high watermark must rise")?;
+        let (epoch, start, flushed) = (self.me.standing.epoch, self.epoch_start(), self.me.disk.flushed.offset);
+        let allowed = |rules| guards::may_commit(rules, log.offset, start, flushed, self.support(rules, log.offset));
+        let any_disk = RULES.without(Rule::QuorumDiskIdentity);
+        let blame = |rule| if allowed(any_disk).is_ok() { Rule::QuorumDiskIdentity } else { rule };
+        guard(allowed(RULES).map_err(blame), "the leader must not commit this much")?;
+        // A deposed leader may still commit, but only what its successors have.
+        let logs = &self.all.logs;
+        let mut later = self.all.terms.range((Excluded(epoch), Unbounded));
+        let is_kept = later.all(|(epoch, _)| logs.contains(logs.base(*epoch), log));
+        invariant(Invariant::QuorumLeaderCompleteness, is_kept, "a later leader lacks these records")?;
+        self.me.high_watermark = log.offset;
+        self.term().high_watermarks.insert(log.offset);
+        self.all.commits.insert(epoch, log);
+        Ok("")
+    }
+
+    /// The voters that the leader knows to have its log up to an offset.
+    fn support(&self, rules: Rules, offset: i64) -> Support {
+        let progress = self.all.terms.get(&self.me.standing.epoch).into_iter().flat_map(|term| &term.progress);
+        let holders = progress.filter(|(_, known)| **known >= offset);
+        let holds = |voter: &&ReplicaKey| holders.clone().any(|(holder, _)| guards::is_voter(rules, **voter, *holder));
+        let followers = self.voters().iter().filter(holds).count();
+        Support { voters: self.voters().len(), followers, leader_votes: self.is_voter() }
+    }
+
+    fn leads(&self) -> Checked {
+        need(self.me.standing.role == QuorumRole::Leader, "the node is not the leader")?;
+        guard(guards::may_send_vote(RULES, self.is_stored()), "the leader has not stored its election")
+    }
+
+    /// The offset of the leader's first record.
+    fn epoch_start(&self) -> i64 {
+        self.all.logs.base(self.me.standing.epoch).offset
+    }
+
+    pub(super) fn term(&mut self) -> &mut Term {
+        self.all.terms.entry(self.me.standing.epoch).or_default()
+    }
+}

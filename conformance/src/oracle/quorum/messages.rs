@@ -1,0 +1,55 @@
+//! What nodes may have told each other. Messages have no events, so every state of a node adds those that it could
+//! send. Each may then arrive at any later time, and any number of times.
+
+use std::collections::BTreeMap;
+
+use bellwether_model::quorum::guards::Verdict;
+use bellwether_trace::{LogEnd, NodeId, ReplicaKey};
+
+/// A message, or the part of it that matters to its receiver.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Message {
+    /// Every message names its sender's epoch, and perhaps the leader.
+    Epoch { epoch: i32, leader: Option<NodeId> },
+    /// A request for votes or pre-votes.
+    Ask { candidate: ReplicaKey, epoch: i32, log: LogEnd, pre_vote: bool },
+    /// A vote or pre-vote. It is noted both with the voter's directory and without.
+    Grant { candidate: NodeId, voter: ReplicaKey, epoch: i32, pre_vote: bool },
+    /// A fetch.
+    Fetch { replica: ReplicaKey, epoch: i32, log: LogEnd },
+    /// A leader's answer to that fetch, with records or a high watermark.
+    Answer { replica: NodeId, epoch: i32, log: LogEnd },
+    /// A snapshot that a node has taken or installed.
+    Snapshot { node: NodeId, offset: i64 },
+}
+
+/// The messages so far. One that its sender had to hold back is kept with the rule that says so.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(super) struct Messages(BTreeMap<Message, Verdict>);
+
+impl Messages {
+    pub fn add(&mut self, message: Message, may_leave: Verdict) {
+        let known = self.0.entry(message).or_insert(may_leave);
+        *known = known.or(may_leave);
+    }
+
+    pub fn grant(&mut self, candidate: NodeId, voter: ReplicaKey, epoch: i32, pre_vote: bool, may_leave: Verdict) {
+        for voter in [voter, ReplicaKey { directory: 0, ..voter }] {
+            self.add(Message::Grant { candidate, voter, epoch, pre_vote }, may_leave);
+        }
+    }
+
+    /// Whether a message was allowed to leave its sender. None if no node had a reason to send it.
+    pub fn find(&self, message: Message) -> Option<Verdict> {
+        self.0.get(&message).copied()
+    }
+
+    /// The epoch in which a voter last granted a candidate anything, and whether that was a pre-vote.
+    pub fn last_grant(&self, candidate: NodeId, voter: ReplicaKey) -> Option<(i32, bool)> {
+        let grant = |epoch, pre_vote| Message::Grant { candidate, voter, epoch, pre_vote };
+        match self.0.range(grant(i32::MIN, false)..=grant(i32::MAX, true)).next_back()? {
+            (Message::Grant { epoch, pre_vote, .. }, _) => Some((*epoch, *pre_vote)),
+            _ => None,
+        }
+    }
+}
