@@ -278,7 +278,7 @@ pub struct PartitionDelta {
 }
 
 #[cfg(test)]
-mod tests {
+pub(crate) mod tests {
     use super::*;
     use proptest::prelude::*;
 
@@ -293,7 +293,7 @@ mod tests {
         ]
     }
 
-    fn record() -> impl Strategy<Value = MetadataRecord> {
+    pub(crate) fn record() -> impl Strategy<Value = MetadataRecord> {
         let (epochs, nodes) = (any::<(i32, i32)>(), any::<(Vec<NodeId>, Vec<NodeId>)>());
         let replicas = (prop::collection::vec(any::<NodeId>(), 1..5), any::<(Vec<NodeId>, Vec<NodeId>)>());
         let state = (any::<Option<NodeId>>(), epochs, nodes, any::<Option<NodeId>>(), replicas).prop_map(

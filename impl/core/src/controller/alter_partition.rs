@@ -36,7 +36,7 @@ impl Controller {
         let AlterPartition { broker, broker_epoch, tp, leader_epoch, partition_epoch, isr } = request;
         let Some(state) = self.image.partition(tp) else {
             let stale = self.image.broker(broker).is_none_or(|b| b.broker_epoch != broker_epoch);
-            return self.reply(Err(if stale {
+            return self.confirmed_reply(Err(if stale {
                 ErrorCode::StaleBrokerEpoch
             } else {
                 ErrorCode::UnknownTopicOrPartition
@@ -64,7 +64,9 @@ impl Controller {
                     (vec![event(error, next.elr, Some(offset), None, isr)], Err(error))
                 });
             }
-            return self.reply_with_event(Err(error), event(error, Vec::new(), None, None, isr));
+            let mut decision = self.confirmed_reply(Err(error));
+            decision.events.push(event(error, Vec::new(), None, None, isr));
+            return decision;
         }
         let target = Target { isr: isr.iter().map(|m| m.broker).collect(), ..Target::of(state) };
         let completed = self.completed(target.clone());

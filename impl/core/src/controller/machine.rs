@@ -154,11 +154,12 @@ impl<R> ControllerMachine<R> {
         }
     }
 
-    /// The record values of the next decision to write.
-    fn values(&self, Decision { records, events, .. }: &Decision<()>) -> Vec<Bytes> {
+    /// The record values of the decision that was just taken from the queue: one for each offset that it takes.
+    fn values(&self, Decision { first_offset, records, .. }: &Decision<()>) -> Vec<Bytes> {
+        let end = self.unwritten.front().map_or(self.image().offset() + 1, |next| next.first_offset);
         if !self.controller.in_quorum {
             records.iter().map(MetadataRecord::encode).collect()
-        } else if records.is_empty() && !events.is_empty() {
+        } else if records.is_empty() && end > *first_offset {
             vec![no_op()]
         } else {
             self.written.encode_batch(records)

@@ -1,9 +1,11 @@
 //! The controller: registrations, sessions, elections, ISR changes, topics. Its only durable state is the metadata log.
 //!
 //! Each method makes one decision and returns a [`Decision`]. Its records are one atomic batch of the metadata log,
-//! already applied to the controller's own image when the method returns. The shell appends them, writes the events,
-//! and only then sends the reply. Sessions are the only state outside the log: a controller that starts gives every
-//! unfenced broker a new one, as Kafka's does when it becomes active.
+//! already applied to the controller's own image when the method returns. [`ControllerMachine`] has them appended, and
+//! sends the reply once they are committed.
+//!
+//! Only sessions and reports of failed logs are kept outside the log. A controller that becomes active gives every
+//! unfenced broker a new session, and a broker repeats its report whenever it is elected for a failed log.
 
 mod alter_configs;
 mod alter_partition;
@@ -267,9 +269,11 @@ impl Controller {
         let current = registered.is_some_and(|b| b.broker_epoch == broker_epoch);
         let current = self.rules.holds(Rule::HeartbeatBrokerEpoch, current);
         let Some(known) = registered.filter(|_| current) else {
-            let unregistered = self.image.broker(broker).is_none() && self.image.last_epoch(broker).is_some();
-            let stale = ResponseError::StaleBrokerEpoch;
-            return self.reply(Err(if unregistered { ResponseError::BrokerIdNotRegistered } else { stale }));
+            if self.image.broker(broker).is_none() && self.image.last_epoch(broker).is_some() {
+                return self.reply(Err(ResponseError::BrokerIdNotRegistered));
+            }
+            // The broker stops serving on this answer.
+            return self.confirmed_reply(Err(ResponseError::StaleBrokerEpoch));
         };
         let (fenced, shutting_down) = (known.fenced, known.shutting_down);
         let is_caught_up = metadata_offset >= broker_epoch;
@@ -409,10 +413,10 @@ impl Controller {
         Decision { first_offset: self.image.offset() + 1, records: Vec::new(), events: Vec::new(), reply }
     }
 
-    /// A reply with an event, but without a change. In a quorum it takes one offset, for a NoOpRecord: a deposed
-    /// controller cannot commit that, and so cannot answer from outdated metadata.
-    fn reply_with_event<R>(&mut self, reply: R, event: Event) -> Decision<R> {
-        let decision = Decision { events: vec![event], ..self.reply(reply) };
+    /// A reply without records that would do harm if it came from outdated metadata. In a quorum it takes one offset,
+    /// for a NoOpRecord: a deposed controller cannot commit that, and so never sends the reply.
+    fn confirmed_reply<R>(&mut self, reply: R) -> Decision<R> {
+        let decision = self.reply(reply);
         if self.in_quorum {
             self.image.skip_to(decision.first_offset + 1);
         }

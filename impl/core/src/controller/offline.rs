@@ -25,7 +25,7 @@ impl Controller {
             return self.reply(Err(ResponseError::StaleBrokerEpoch));
         }
         let Some(state) = self.image.partition(tp) else {
-            return self.reply(Err(ResponseError::UnknownTopicOrPartition));
+            return self.confirmed_reply(Err(ResponseError::UnknownTopicOrPartition));
         };
         let failed = self.failed.entry(broker).or_default();
         if failed.0 != broker_epoch {
@@ -33,7 +33,7 @@ impl Controller {
         }
         failed.1.insert(tp);
         if state.leader != Some(broker) {
-            return self.reply(Ok(()));
+            return self.confirmed_reply(Ok(()));
         }
         let has_log = |r| {
             let registered = self.image.broker(r).map(|b| b.broker_epoch);
@@ -42,7 +42,7 @@ impl Controller {
         let others = self.electable(state, &Target::of(state), false, |r| self.image.active(r) && has_log(r));
         match others.first() {
             Some(other) => self.lead(tp, *other, false),
-            None => self.reply(Ok(())),
+            None => self.confirmed_reply(Ok(())),
         }
     }
 }

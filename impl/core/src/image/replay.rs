@@ -30,7 +30,8 @@ impl MetadataImage {
             let records = batch::records(batch).map_err(|why| format!("metadata batch {first}: {why}"))?;
             for batch::Record { offset, value, .. } in records {
                 self.check_next(offset).map_err(|why| why.to_string())?;
-                let replayed = self.replay_value(offset, &value.unwrap_or_default(), &mut touched);
+                let replayed = decode(&value.unwrap_or_default())
+                    .and_then(|record| self.replay_record(offset, record, &mut touched));
                 replayed.map_err(|why| format!("metadata record {offset}: {why}"))?;
             }
         }
@@ -38,16 +39,10 @@ impl MetadataImage {
         Ok(self.end_batch(touched))
     }
 
-    pub(super) fn replay_value(&mut self, offset: i64, value: &Bytes, touched: &mut Touched) -> Outcome<()> {
-        let records = match KafkaRecord::decode(value) {
-            Ok(KafkaRecord::RegisterBroker(record)) => return self.replay_registration(offset, record, touched),
-            Ok(KafkaRecord::NoOp(record)) if !record.snapshot_state.is_empty() => {
-                return self.restore_state(&record.snapshot_state);
-            }
-            Ok(record) => self.translate(record)?,
-            Err(KafkaRecordError::Unsupported(kind, _)) if SKIPPED.contains(&kind) => Vec::new(),
-            Err(_) if value.starts_with(b"{") => vec![MetadataRecord::decode(value)?],
-            Err(why) => return Err(why.into()),
+    pub(super) fn replay_record(&mut self, offset: i64, record: KafkaRecord, touched: &mut Touched) -> Outcome<()> {
+        let records = match record {
+            KafkaRecord::RegisterBroker(record) => return self.replay_registration(offset, record, touched),
+            record => self.translate(record)?,
         };
         Ok(records.iter().try_for_each(|record| self.apply_one(offset, record, touched))?)
     }
@@ -128,6 +123,16 @@ impl MetadataImage {
         }
         Ok(records)
     }
+}
+
+/// Decodes a record's value. A JSON record becomes the NoOpRecord that would carry it.
+pub(super) fn decode(value: &Bytes) -> Outcome<KafkaRecord> {
+    let json_record = match KafkaRecord::decode(value) {
+        Err(KafkaRecordError::Unsupported(kind, _)) if SKIPPED.contains(&kind) => Bytes::new(),
+        Err(_) if value.starts_with(b"{") => value.clone(),
+        decoded => return Ok(decoded?),
+    };
+    Ok(KafkaRecord::NoOp(NoOpRecord { json_record, snapshot_state: Bytes::new() }))
 }
 
 /// The meaning of a record that refers to no broker registration or topic: a feature level, a configuration, a quota

@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_trace::{NodeId, TopicPartition};
+use bellwether_wire::metadata::KafkaRecord;
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 
 use super::encode::{Encoder, no_op_with, registration, split};
-use super::replay::Outcome;
+use super::replay::{Outcome, decode};
 use super::{Broker, MetadataImage, ReplayError, TopicDefaults, Touched, only_reordered};
 use crate::MetadataRecord;
 
@@ -81,7 +82,12 @@ impl MetadataImage {
         }
         let mut image = MetadataImage::new(defaults);
         for (index, value) in values.iter().enumerate() {
-            let replayed = image.replay_value(end_offset - 1, value, &mut Touched::default());
+            let replayed = decode(value).and_then(|record| match record {
+                KafkaRecord::NoOp(record) if !record.snapshot_state.is_empty() => {
+                    image.restore_state(&record.snapshot_state)
+                }
+                record => image.replay_record(end_offset - 1, record, &mut Touched::default()),
+            });
             replayed.map_err(|why| format!("snapshot record {index}: {why}"))?;
         }
         image.skip_to(end_offset);
@@ -113,7 +119,7 @@ impl MetadataImage {
         touched
     }
 
-    pub(super) fn restore_state(&mut self, json: &[u8]) -> Outcome<()> {
+    fn restore_state(&mut self, json: &[u8]) -> Outcome<()> {
         match serde_json::from_slice(json)? {
             State::Broker { id, epoch, fenced, shutting_down } => {
                 let broker = self.brokers.get_mut(&id).ok_or(ReplayError::UnknownBroker(id))?;

@@ -31,6 +31,18 @@ fn a_changed_feature_level_is_stored_in_the_log() {
 }
 
 #[test]
+fn kraft_version_is_upgraded_without_a_record_and_never_downgraded() {
+    let mut fixture = Fixture::with_brokers(Rules::all(), 1);
+    let up = fixture.run(|c, _| c.update_features(&[update("kraft.version", 1, Some(UpgradeType::Upgrade))], false));
+    assert_eq!((up.reply, up.records), (Ok(()), vec![]));
+    assert_eq!(fixture.controller.image().level_of(feature("kraft.version")), 0);
+    fixture.controller.image.set_kraft_version(1);
+    let down = [update("kraft.version", 0, Some(UpgradeType::Downgrade))];
+    let refused = fixture.run(|c, _| c.update_features(&down, false)).reply.unwrap_err();
+    assert!(refused.message.ends_with("Can't downgrade the version of this feature."), "{refused:?}");
+}
+
+#[test]
 fn one_invalid_update_fails_the_whole_request() {
     let mut fixture = Fixture::with_brokers(Rules::all(), 1);
     let (up, down) = (Some(UpgradeType::Upgrade), Some(UpgradeType::Downgrade));

@@ -3,12 +3,15 @@
 mod configs;
 mod elections;
 mod elr;
+mod failover;
 mod features;
 mod growth;
 mod guards;
+mod hosted;
 mod invariants;
 mod machine;
 mod reassign;
+mod records;
 mod scram;
 mod shutdown;
 mod topics;
