@@ -26,6 +26,7 @@ mod lifecycle;
 mod metadata;
 mod observers;
 mod partition;
+mod quorum;
 mod quotas;
 mod retention;
 mod rules;
@@ -62,6 +63,10 @@ pub use observers::{Observer, Observers};
 pub use partition::{
     ConsumerAnswer, ConsumerFetch, FetchIn, FetchOut, FetchedIn, Partition, Permit, Produced, ReadCommitted, Recovered,
     Refusal, Responded, Verification,
+};
+pub use quorum::{
+    ChangeRefused, Leadership, LogFetch, Progress, Quorum, QuorumAnswer, QuorumCall, QuorumConfig, QuorumEffect,
+    QuorumLog, QuorumRequest, QuorumResponse, Snapshot, SnapshotDownload, SnapshotFetch, VoterChange, Voters,
 };
 pub use quotas::{QuotaEntity, QuotaTable, is_mixed, is_quota_kind};
 pub use retention::{Expired, Retention};

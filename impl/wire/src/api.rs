@@ -91,13 +91,18 @@ pub const SUPPORTED: &[VersionRange] = &[
 /// What is served in addition to [`SUPPORTED`], but not advertised to clients: the APIs between the nodes of a cluster,
 /// and client metrics (KIP-714), which Kafka advertises only if a plugin receives them.
 pub const INTERNAL: &[VersionRange] = &[
+    range(ApiKey::Vote, 0, 2),
+    range(ApiKey::BeginQuorumEpoch, 0, 1),
+    range(ApiKey::EndQuorumEpoch, 0, 1),
     range(ApiKey::AlterPartition, 2, 3),
+    range(ApiKey::FetchSnapshot, 0, 1),
     range(ApiKey::BrokerRegistration, 0, 4),
     range(ApiKey::BrokerHeartbeat, 0, 1),
     range(ApiKey::AllocateProducerIds, 0, 0),
     range(ApiKey::GetTelemetrySubscriptions, 0, 0),
     range(ApiKey::PushTelemetry, 0, 0),
     range(ApiKey::AssignReplicasToDirs, 0, 0),
+    range(ApiKey::UpdateRaftVoter, 0, 0),
 ];
 
 /// The versions of an API in [`SUPPORTED`] or [`INTERNAL`].
@@ -248,6 +253,11 @@ bodies! {
     RemoveRaftVoter RemoveRaftVoterRequest RemoveRaftVoterResponse,
     GetTelemetrySubscriptions GetTelemetrySubscriptionsRequest GetTelemetrySubscriptionsResponse,
     PushTelemetry PushTelemetryRequest PushTelemetryResponse,
+    Vote VoteRequest VoteResponse,
+    BeginQuorumEpoch BeginQuorumEpochRequest BeginQuorumEpochResponse,
+    EndQuorumEpoch EndQuorumEpochRequest EndQuorumEpochResponse,
+    FetchSnapshot FetchSnapshotRequest FetchSnapshotResponse,
+    UpdateRaftVoter UpdateRaftVoterRequest UpdateRaftVoterResponse,
 }
 
 fn encode(body: &impl Encodable, version: i16, out: &mut Vec<u8>) -> Result<(), String> {

@@ -5,6 +5,7 @@
 //! CRC, so that a leader can give a batch its place in the log without touching the rest: see [`stamp`].
 
 mod admit;
+mod control;
 mod filter;
 mod glance;
 mod marker;
@@ -12,6 +13,7 @@ mod records;
 mod request;
 
 pub use admit::{Admission, NotAdmitted, admit, sent};
+pub use control::{Control, SnapshotFile, VoterRecord, build_control, voters};
 pub use filter::{Filtered, Keyed, Opened, emptied};
 pub use marker::{Marker, build_marker, marker};
 pub use records::{Record, build, build_transactional, first_at_or_after, latest_from, records};

@@ -1,0 +1,126 @@
+//! Changes of the voters, one at a time (KIP-853).
+
+use bellwether_trace::{QuorumRole, ReplicaKey, Rule};
+use bellwether_wire::ResponseError;
+
+use super::{Effects, Quorum, VoterChange, Voters};
+use crate::{Endpoints, Millis};
+
+/// The error for a change of the voters, and its message.
+pub type ChangeRefused = (ResponseError, String);
+
+impl Quorum {
+    /// Appends a change of the voters. It applies at once, and is done when the log is committed up to its present end.
+    pub fn change_voters(&mut self, now: Millis, change: &VoterChange, fx: &mut Effects) -> Result<(), ChangeRefused> {
+        self.check_change(change)?;
+        self.check_settled()?;
+        let voters = self.changed(now, change)?;
+        if voters != *self.log.voters() {
+            self.write_control(now, None, Some(voters), fx);
+        }
+        Ok(())
+    }
+
+    /// Upgrades to `kraft.version` 1: writes the configured voters to the log, with the directories that they fetch for.
+    pub fn make_dynamic(&mut self, now: Millis, validate_only: bool, fx: &mut Effects) -> Result<(), ChangeRefused> {
+        if self.log.voters().is_dynamic() {
+            return Ok(());
+        }
+        self.check_settled()?;
+        let me = self.config.me;
+        let identified = |(voter, endpoints): (ReplicaKey, &Endpoints)| match self.progress_of(voter) {
+            _ if voter.id == me.id => Ok((me, self.config.endpoints.clone())),
+            Some(known) if known.last_caught_up.is_some() => Ok((known.replica, endpoints.clone())),
+            _ => {
+                Err((ResponseError::InvalidUpdateVersion, format!("Voter {voter} has not caught up with this leader")))
+            }
+        };
+        let voters = self.log.voters().iter().map(identified).collect::<Result<_, _>>()?;
+        if !validate_only {
+            self.write_control(now, None, Some(voters), fx);
+        }
+        Ok(())
+    }
+
+    pub(super) fn voters_are_committed(&self) -> bool {
+        self.log.last_change() <= self.high_watermark
+    }
+
+    /// What this node asks the leader to change: it joins, replaces its lost disk, or corrects its listeners.
+    pub(super) fn own_change(&self) -> Option<VoterChange> {
+        let (me, endpoints, voters) = (self.config.me, &self.config.endpoints, self.log.voters());
+        let is_current = self.round.caught_up || self.role == QuorumRole::Leader && self.has_committed();
+        if !is_current || !voters.is_dynamic() || !self.voters_are_committed() || self.stopping {
+            return None;
+        }
+        match voters.key(me.id) {
+            Some(voter) if voter == me => {
+                (voters.endpoints(me.id) != Some(endpoints)).then(|| VoterChange::Update(me, endpoints.clone()))
+            }
+            Some(old) => self.config.joins.then_some(VoterChange::Remove(old)),
+            None => self.config.joins.then(|| VoterChange::Add(me, endpoints.clone())),
+        }
+    }
+
+    fn check_change(&self, change: &VoterChange) -> Result<(), ChangeRefused> {
+        let (verb, key, endpoints) = match change {
+            VoterChange::Add(key, endpoints) => ("Add", key, Some(endpoints)),
+            VoterChange::Update(key, endpoints) => ("Update", key, Some(endpoints)),
+            VoterChange::Remove(key) => ("Remove", key, None),
+        };
+        let listener = &self.config.listener;
+        if key.id < 0 || key.directory == 0 {
+            Err((ResponseError::InvalidRequest, format!("{verb} voter request didn't include a valid voter")))
+        } else if endpoints.is_some_and(|endpoints| !endpoints.contains_key(listener)) {
+            Err((ResponseError::InvalidRequest, format!("Voter {key} needs a listener named {listener}")))
+        } else {
+            Ok(())
+        }
+    }
+
+    /// Two changes that are both uncommitted could leave majorities that do not meet.
+    fn check_settled(&self) -> Result<(), ChangeRefused> {
+        if self.role != QuorumRole::Leader {
+            Err((ResponseError::NotLeaderOrFollower, "This controller is not the leader".to_owned()))
+        } else if !self.rules.holds(Rule::QuorumChangeAfterOwnEpoch, self.has_committed()) {
+            Err((ResponseError::RequestTimedOut, "The leader has not committed a record of its epoch yet".to_owned()))
+        } else if !self.rules.holds(Rule::QuorumOneChange, self.voters_are_committed()) {
+            Err((ResponseError::RequestTimedOut, "The previous change of the voters is not committed yet".to_owned()))
+        } else {
+            Ok(())
+        }
+    }
+
+    fn changed(&self, now: Millis, change: &VoterChange) -> Result<Voters, ChangeRefused> {
+        let voters = self.log.voters();
+        let fixed = |what| {
+            let message = format!("Cluster doesn't support {what} voter because the kraft.version feature is 0");
+            Err((ResponseError::UnsupportedVersion, message))
+        };
+        let all = || voters.keys().map(|voter| voter.to_string()).collect::<Vec<_>>().join(", ");
+        match change {
+            VoterChange::Add(..) if !voters.is_dynamic() => fixed("adding"),
+            VoterChange::Remove(_) if !voters.is_dynamic() => fixed("removing"),
+            VoterChange::Add(key, _) if voters.key(key.id).is_some() => {
+                Err((ResponseError::DuplicateVoter, format!("Node {} is one of the voters {}", key.id, all())))
+            }
+            VoterChange::Add(key, endpoints) => {
+                // A voter that is behind would hold up commits.
+                let caught_up = self.progress_of(*key).and_then(|known| known.last_caught_up);
+                match caught_up.is_some_and(|at| now <= at + self.config.fetch_timeout) {
+                    true => Ok(voters.with(*key, endpoints)),
+                    false => Err((ResponseError::RequestTimedOut, format!("Controller {key} has not caught up"))),
+                }
+            }
+            VoterChange::Remove(key) | VoterChange::Update(key, _) if !self.is_voter(*key) => {
+                Err((ResponseError::VoterNotFound, format!("{key} is not one of the voters {}", all())))
+            }
+            VoterChange::Remove(key) if voters.count() == 1 => {
+                Err((ResponseError::VoterNotFound, format!("{key} is the only voter, and cannot be removed")))
+            }
+            VoterChange::Remove(key) => Ok(voters.without(key.id)),
+            VoterChange::Update(key, endpoints) if voters.is_dynamic() => Ok(voters.with(*key, endpoints)),
+            VoterChange::Update(..) => Ok(voters.clone()),
+        }
+    }
+}

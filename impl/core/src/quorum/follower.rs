@@ -1,0 +1,145 @@
+//! A follower: fetches its leader's log, cuts off what diverges, and installs snapshots.
+
+use bellwether_trace::{Event, LogEnd, QuorumFetched, QuorumRole, ReplicaKey, Rule};
+use bellwether_wire::batch;
+use bytes::Bytes;
+
+use super::{
+    Effects, Line, LogFetch, Quorum, QuorumAnswer, QuorumCall, QuorumEffect, QuorumLog, QuorumRequest, QuorumResponse,
+    Snapshot, SnapshotFetch,
+};
+use crate::Millis;
+
+/// The size of the parts in which a snapshot is fetched.
+const CHUNK: i32 = 1 << 20;
+
+/// A snapshot that is being fetched.
+#[derive(Clone, Debug)]
+pub struct SnapshotDownload {
+    end: LogEnd,
+    bytes: Vec<u8>,
+}
+
+impl SnapshotDownload {
+    /// Begins to fetch the snapshot with this end.
+    pub fn new(end: LogEnd) -> SnapshotDownload {
+        SnapshotDownload { end, bytes: Vec::new() }
+    }
+
+    /// The request for the next part.
+    pub fn request(&self, replica: ReplicaKey, epoch: i32) -> QuorumRequest {
+        let (snapshot, position) = (self.end, self.bytes.len() as i64);
+        QuorumRequest::FetchSnapshot(SnapshotFetch { replica, epoch, snapshot, position, max_bytes: CHUNK })
+    }
+
+    /// Adds the next part of a snapshot of `size` bytes. Returns the snapshot after the last one.
+    pub fn add(&mut self, size: i64, part: &[u8]) -> Option<Snapshot> {
+        self.bytes.extend_from_slice(part);
+        let is_last = part.is_empty() || self.bytes.len() as i64 >= size;
+        is_last.then(|| Snapshot { end: self.end, bytes: std::mem::take(&mut self.bytes).into() })
+    }
+}
+
+impl Quorum {
+    /// The leader counts a fetch offset as flushed. It may count an observer before that knows that it is a voter.
+    pub(super) fn may_fetch(&self) -> bool {
+        let is_flushed = self.log.flushed >= self.log.end().offset;
+        match self.is_voter(self.config.me) {
+            true => self.rules.holds(Rule::QuorumFlushBeforeFetch, is_flushed),
+            false => self.rules.holds(Rule::QuorumObserverFlushes, is_flushed),
+        }
+    }
+
+    pub(super) fn next_fetch(&self) -> QuorumRequest {
+        let (replica, epoch, high_watermark) = (self.config.me, self.election.epoch, self.high_watermark);
+        match &self.round.download {
+            Some(download) => download.request(replica, epoch),
+            None => QuorumRequest::Fetch(LogFetch { replica, epoch, log: self.log.end(), high_watermark }),
+        }
+    }
+
+    /// Handles the response to a Fetch or a FetchSnapshot.
+    pub(super) fn fetched(&mut self, now: Millis, call: &QuorumCall, response: &QuorumResponse, fx: &mut Effects) {
+        self.learn(now, &response.known, fx);
+        let epoch = response.known.epoch;
+        let fits = match &call.request {
+            QuorumRequest::Fetch(fetch) => fetch.log == self.log.end() && self.round.download.is_none(),
+            request => *request == self.next_fetch(),
+        };
+        let is_current = self.rules.holds(Rule::QuorumResponseEpoch, epoch == self.election.epoch);
+        // A node that has only just learned of its leader stores that first, and asks again.
+        if self.role != QuorumRole::Follower || !fits || !is_current || self.unstored().is_some() {
+            return;
+        }
+        self.round.caught_up = false;
+        let download = self.round.download.take();
+        let accepted = match (&response.answer, download) {
+            (Ok(QuorumAnswer::Records { records, high_watermark }), _) => {
+                self.copy(epoch, records, *high_watermark, fx)
+            }
+            (Ok(QuorumAnswer::Diverging(end)), _) => self.truncate(epoch, *end, fx),
+            (Ok(QuorumAnswer::Snapshot(end)), _) if end.offset >= self.high_watermark && end.epoch <= epoch => {
+                self.round.download = Some(SnapshotDownload::new(*end));
+                true
+            }
+            (Ok(QuorumAnswer::Chunk { size, bytes }), Some(mut download)) => match download.add(*size, bytes) {
+                Some(snapshot) => self.install(epoch, snapshot, fx),
+                None => {
+                    self.round.download = Some(download);
+                    true
+                }
+            },
+            _ => false,
+        };
+        if accepted && call.round == self.round.number {
+            (self.round.heard, self.round.searching) = (true, false);
+            self.round.deadline = now + self.fetch_timeout();
+            self.round.busy.remove(&Line::Fetch);
+        }
+    }
+
+    fn copy(&mut self, epoch: i32, records: &Bytes, committed: i64, fx: &mut Effects) -> bool {
+        let Ok(batches) = batch::split_fetched(records) else { return false };
+        let (sent, before) = (batches.len(), self.log.end().offset);
+        let valid = batches.into_iter().take_while(|b| b.header.leader_epoch <= epoch && self.log.push(b).is_ok());
+        let batches: Vec<_> = valid.collect();
+        // Not beyond the previous end, since the disk may refuse the new records.
+        let high_watermark = self.high_watermark.max(committed.min(before));
+        if !batches.is_empty() || high_watermark > self.high_watermark {
+            self.high_watermark = high_watermark;
+            fx.push(QuorumEffect::Trace(Event::QuorumCopy(self.after_answer(epoch))));
+        }
+        self.round.caught_up = committed == before;
+        // A voter that is removed later stays out.
+        self.config.joins &= !(self.round.caught_up && self.is_among(self.log.voters_at(before), self.config.me));
+        let is_whole = batches.len() == sent;
+        fx.extend((!batches.is_empty()).then_some(QuorumEffect::Append(batches)));
+        is_whole
+    }
+
+    /// Cuts the log where the leader's epoch ends in either log, whichever is first.
+    fn truncate(&mut self, epoch: i32, leaders: LogEnd, fx: &mut Effects) -> bool {
+        let Some(own) = self.log.end_of(leaders.epoch) else { return false };
+        let to = if own.epoch == leaders.epoch { own.offset.min(leaders.offset) } else { own.offset };
+        let keeps_committed = self.rules.holds(Rule::QuorumKeepCommitted, to >= self.high_watermark);
+        if !keeps_committed || to >= self.log.end().offset {
+            return false;
+        }
+        self.log.truncate(to);
+        self.high_watermark = self.high_watermark.min(to);
+        fx.extend([QuorumEffect::Trace(Event::QuorumTruncate(self.after_answer(epoch))), QuorumEffect::Truncate(to)]);
+        true
+    }
+
+    fn install(&mut self, epoch: i32, snapshot: Snapshot, fx: &mut Effects) -> bool {
+        let Ok(log) = QuorumLog::after(snapshot.clone(), &self.config.configured) else { return false };
+        (self.log, self.high_watermark) = (log, snapshot.end.offset);
+        fx.push(QuorumEffect::Trace(Event::QuorumInstall(self.after_answer(epoch))));
+        fx.push(QuorumEffect::Install(snapshot));
+        true
+    }
+
+    fn after_answer(&self, epoch: i32) -> QuorumFetched {
+        QuorumFetched { epoch, log: self.log.end(), high_watermark: self.high_watermark }
+    }
+}

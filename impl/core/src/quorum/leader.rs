@@ -1,0 +1,262 @@
+//! A leader: appends, answers fetches, and commits what a majority has.
+
+use std::ops::Range;
+
+use bellwether_trace::{Event, LogEnd, QuorumAppend, QuorumFetch, QuorumPrefix, QuorumRole, ReplicaKey, Rule};
+use bellwether_wire::ResponseError;
+use bellwether_wire::batch::{self, Batch, Control};
+use bytes::Bytes;
+
+use super::{Effects, LogFetch, Quorum, QuorumAnswer, QuorumEffect, QuorumResponse, SnapshotFetch, Voters};
+use crate::Millis;
+
+/// Observers that are silent for this long are forgotten (`LeaderState.OBSERVER_SESSION_TIMEOUT_MS`).
+const OBSERVER_SESSION: Millis = 300_000;
+/// A leader tracks at most this many observers. It serves the others all the same.
+const MAX_OBSERVERS: usize = 1_000;
+
+/// What a leader knows of another controller.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Progress {
+    /// The controller.
+    pub replica: ReplicaKey,
+    /// How much of the leader's log it has, -1 if unknown.
+    pub log_end: i64,
+    /// When it last fetched.
+    pub last_fetch: Millis,
+    /// When it last had the whole log.
+    pub last_caught_up: Option<Millis>,
+    /// The end of the leader's log at its last fetch.
+    end_then: i64,
+}
+
+impl Quorum {
+    /// Lets the controller make decisions, if this node leads and the host has replayed enough. Returns the epoch.
+    pub fn activate(&mut self, replayed: i64, fx: &mut Effects) -> Option<i32> {
+        let is_complete = self.has_committed() && replayed == self.log.end().offset;
+        let epoch = self.leading().filter(|_| self.rules.holds(Rule::QuorumActiveAfterReplay, is_complete))?;
+        fx.push(QuorumEffect::Trace(Event::QuorumActivate(QuorumPrefix { log: self.log.prefix(replayed) })));
+        Some(epoch)
+    }
+
+    /// Appends a batch of the controller that is active in `epoch`. Returns the offset after it, or NOT_CONTROLLER.
+    pub fn append(&mut self, epoch: i32, batch: Batch, fx: &mut Effects) -> Result<i64, ResponseError> {
+        if self.leading() != Some(epoch) {
+            return Err(ResponseError::NotController);
+        }
+        self.write(batch, None, fx);
+        Ok(self.log.end().offset)
+    }
+
+    /// Receives a fetch. Its response may wait for [`Quorum::has_news`], and comes from [`Quorum::answer_fetch`].
+    pub fn receive_fetch(&mut self, now: Millis, fetch: &LogFetch, fx: &mut Effects) {
+        let (Ok(mismatch), LogFetch { replica, epoch, log, .. }) = (self.compare(fetch), *fetch) else { return };
+        let end = self.log.flushed;
+        let Some(known) = self.track(now, replica) else { return };
+        let previous = std::mem::replace(&mut known.last_fetch, now);
+        if mismatch.is_some() {
+            return;
+        }
+        if log.offset >= end {
+            known.last_caught_up = Some(now);
+        } else if log.offset >= known.end_then {
+            known.last_caught_up = Some(previous);
+        }
+        known.end_then = end;
+        if log.offset > known.log_end {
+            known.log_end = log.offset;
+            fx.push(QuorumEffect::Trace(Event::QuorumFetch(QuorumFetch { replica, epoch, log })));
+            self.commit(now, fx);
+        }
+    }
+
+    /// Whether a fetch should be answered now. A broker's fetch also waits for an election to end.
+    pub fn has_news(&self, fetch: &LogFetch) -> bool {
+        match self.compare(fetch) {
+            Ok(None) => !self.readable(fetch).is_empty() || self.committed() > fetch.high_watermark,
+            Err(ResponseError::NotLeaderOrFollower | ResponseError::FencedLeaderEpoch) if fetch.is_brokers() => {
+                self.election.leader.is_some() || fetch.high_watermark >= 0
+            }
+            _ => true,
+        }
+    }
+
+    /// The response to a fetch. `read` returns whole batches from the start of a range.
+    pub fn answer_fetch(
+        &self,
+        fetch: &LogFetch,
+        read: impl FnOnce(Range<i64>) -> Result<Bytes, ResponseError>,
+    ) -> QuorumResponse {
+        let records = || {
+            let range = self.readable(fetch);
+            let records = if range.is_empty() { Bytes::new() } else { read(range)? };
+            Ok(QuorumAnswer::Records { records, high_watermark: self.committed() })
+        };
+        self.response(self.compare(fetch).and_then(|mismatch| mismatch.map_or_else(records, Ok)))
+    }
+
+    /// FetchSnapshot. Only the latest snapshot is served: SNAPSHOT_NOT_FOUND makes the sender start again.
+    pub fn fetch_snapshot(&mut self, now: Millis, fetch: &SnapshotFetch) -> QuorumResponse {
+        let chunk = self.check_leader(fetch.epoch).and_then(|()| {
+            let snapshot = self.log.snapshot().filter(|snapshot| snapshot.end == fetch.snapshot);
+            let bytes = &snapshot.ok_or(ResponseError::SnapshotNotFound)?.bytes;
+            let from = usize::try_from(fetch.position).ok().filter(|from| *from < bytes.len());
+            let from = from.ok_or(ResponseError::PositionOutOfRange)?;
+            let to = bytes.len().min(from + usize::try_from(fetch.max_bytes).unwrap_or(0));
+            Ok(QuorumAnswer::Chunk { size: bytes.len() as i64, bytes: bytes.slice(from..to) })
+        });
+        if chunk.is_ok()
+            && let Some(known) = self.track(now, fetch.replica)
+        {
+            known.last_fetch = now;
+        }
+        self.response(chunk)
+    }
+
+    /// Checks that this node leads in the epoch of a request.
+    pub fn check_leader(&self, epoch: i32) -> Result<(), ResponseError> {
+        let Quorum { rules, election, role, .. } = self;
+        if !rules.holds(Rule::QuorumFetchEpoch, epoch == election.epoch) {
+            let is_old = epoch < election.epoch;
+            return Err(if is_old { ResponseError::FencedLeaderEpoch } else { ResponseError::UnknownLeaderEpoch });
+        }
+        let was_elected = election.leader == Some(self.config.me.id);
+        let leads = was_elected && rules.holds(Rule::QuorumLeaderAnswers, *role == QuorumRole::Leader);
+        if leads { Ok(()) } else { Err(ResponseError::NotLeaderOrFollower) }
+    }
+
+    /// The high watermark that a leader announces: -1 until it has committed a record of its epoch.
+    pub fn committed(&self) -> i64 {
+        if self.has_committed() { self.high_watermark } else { -1 }
+    }
+
+    /// What this leader knows of a voter.
+    pub fn progress_of(&self, voter: ReplicaKey) -> Option<&Progress> {
+        self.round.replicas.get(&voter.id).filter(|known| self.matches(voter, known.replica))
+    }
+
+    /// The controllers that fetch from this leader, but do not vote.
+    pub fn observers(&self, now: Millis) -> impl Iterator<Item = &Progress> {
+        let observes =
+            move |known: &&Progress| !self.is_voter(known.replica) && now < known.last_fetch + OBSERVER_SESSION;
+        self.round.replicas.values().filter(observes)
+    }
+
+    /// Checks a fetch. Returns the answer if the sender cannot simply go on from its offset.
+    fn compare(&self, fetch: &LogFetch) -> Result<Option<QuorumAnswer>, ResponseError> {
+        let LogEnd { epoch, offset } = fetch.log;
+        let current = if fetch.is_brokers() && fetch.epoch == -1 { self.election.epoch } else { fetch.epoch };
+        if offset < 0 || epoch < 0 && offset > 0 || epoch > current {
+            return Err(ResponseError::InvalidRequest);
+        }
+        self.check_leader(current)?;
+        Ok(match self.log.end_of(epoch).filter(|_| offset > 0 && offset >= self.log.start) {
+            None => self.log.snapshot().map(|snapshot| QuorumAnswer::Snapshot(snapshot.end)),
+            Some(end) if self.rules.holds(Rule::QuorumDivergence, end.epoch == epoch && offset <= end.offset) => None,
+            Some(end) => Some(QuorumAnswer::Diverging(end)),
+        })
+    }
+
+    fn readable(&self, fetch: &LogFetch) -> Range<i64> {
+        fetch.log.offset..if fetch.is_brokers() { self.committed() } else { self.own_end() }
+    }
+
+    /// How much of its own log the leader counts and sends.
+    fn own_end(&self) -> i64 {
+        if self.rules.on(Rule::QuorumFlushBeforeSend) { self.log.flushed } else { self.log.end().offset }
+    }
+
+    /// The entry of a controller that fetches. It replaces that of the same node with another disk.
+    fn track(&mut self, now: Millis, replica: ReplicaKey) -> Option<&mut Progress> {
+        if replica.directory == 0 || replica.id < 0 || replica.id == self.config.me.id {
+            return None;
+        }
+        let (voters, replicas) = (self.log.voters(), &mut self.round.replicas);
+        if replicas.get(&replica.id).is_none_or(|known| known.replica != replica) {
+            replicas.retain(|id, known| voters.key(*id).is_some() || now < known.last_fetch + OBSERVER_SESSION);
+            if replicas.len() >= MAX_OBSERVERS && voters.key(replica.id).is_none() {
+                return None;
+            }
+            let new = Progress { replica, log_end: -1, last_fetch: now, last_caught_up: None, end_then: i64::MAX };
+            replicas.insert(replica.id, new);
+        }
+        replicas.get_mut(&replica.id)
+    }
+
+    pub(super) fn has_committed(&self) -> bool {
+        self.high_watermark > self.round.start
+    }
+
+    /// Raises a leader's high watermark. It resigns once its own removal from the voters is committed.
+    pub(super) fn commit(&mut self, now: Millis, fx: &mut Effects) {
+        if self.role != QuorumRole::Leader {
+            return;
+        }
+        let is_voter = self.is_voter(self.config.me);
+        let own = self.rules.holds(Rule::QuorumCountVotersOnly, is_voter).then(|| self.own_end());
+        let ends = self.other_voters().filter_map(|voter| self.progress_of(voter)).map(|known| known.log_end);
+        let needed = if self.rules.on(Rule::QuorumMajorityCommits) { self.log.voters().majority() } else { 1 };
+        let Some(reached) = reached_by(needed, ends.chain(own)) else { return };
+        let log = self.log.prefix(reached);
+        let past_start = self.rules.holds(Rule::QuorumOwnEpochFirst, log.offset > self.round.start);
+        if log.offset > self.high_watermark && log.offset >= self.round.start && past_start {
+            self.high_watermark = log.offset;
+            fx.push(QuorumEffect::Trace(Event::QuorumCommit(QuorumPrefix { log })));
+            if !is_voter && self.voters_are_committed() {
+                self.resign(now, fx);
+            }
+        }
+    }
+
+    /// When a leader resigns unless more voters fetch: after one and a half fetch timeouts, as in Kafka.
+    pub(super) fn majority_lasts_until(&self) -> Millis {
+        if !self.rules.on(Rule::QuorumResignWithoutMajority) {
+            return Millis::MAX;
+        }
+        let heard = self.other_voters().map(|voter| self.progress_of(voter).map_or(self.round.since, |p| p.last_fetch));
+        let own = self.is_voter(self.config.me).then_some(Millis::MAX);
+        let last = reached_by(self.log.voters().majority(), heard.chain(own)).unwrap_or(self.round.since);
+        last.saturating_add(self.config.fetch_timeout * 3 / 2)
+    }
+
+    /// Appends the first batch of an epoch. A cluster's first leader adds the voters that it was formatted with.
+    pub(super) fn open_epoch(&mut self, now: Millis, fx: &mut Effects) {
+        let voters = self.log.voters();
+        let (ids, granting): (Vec<_>, _) = (voters.keys().map(|voter| voter.id).collect(), self.granting());
+        let first = Control::LeaderChange { leader: self.config.me.id, voters: &ids, granting: &granting };
+        let formatted = (voters.is_dynamic() && self.log.end().offset == 0).then(|| voters.clone());
+        self.write_control(now, Some(first), formatted, fx);
+    }
+
+    pub(super) fn write_control(
+        &mut self,
+        now: Millis,
+        first: Option<Control<'_>>,
+        voters: Option<Voters>,
+        fx: &mut Effects,
+    ) {
+        let records = voters.as_ref().map(Voters::records);
+        let is_upgrade = voters.is_some() && (first.is_some() || !self.log.voters().is_dynamic());
+        let controls = [first, is_upgrade.then_some(Control::KRaftVersion(1)), records.as_deref().map(Control::Voters)];
+        let controls: Vec<_> = controls.into_iter().flatten().collect();
+        match batch::build_control(&controls, self.config.started.saturating_add_unsigned(now)) {
+            Ok(batch) => self.write(batch, voters, fx),
+            Err(_) => self.resign(now, fx),
+        }
+    }
+
+    fn write(&mut self, mut batch: Batch, voters: Option<Voters>, fx: &mut Effects) {
+        (batch.header.base_offset, batch.header.leader_epoch) = (self.log.end().offset, self.election.epoch);
+        let log = LogEnd { epoch: self.election.epoch, offset: batch.header.next_offset() };
+        let event = QuorumAppend { log, voters: voters.as_ref().map(|voters| voters.keys().collect()) };
+        self.log.extend(log, voters);
+        fx.extend([QuorumEffect::Trace(Event::QuorumAppend(event)), QuorumEffect::Append(vec![batch])]);
+    }
+}
+
+/// The largest value that at least `count` of these have reached.
+fn reached_by<T: Ord>(count: usize, values: impl Iterator<Item = T>) -> Option<T> {
+    let mut values: Vec<_> = values.collect();
+    values.sort_unstable();
+    values.into_iter().nth_back(count - 1)
+}
