@@ -184,7 +184,9 @@ fn data_of_node_1_can_be_opened_with_any_configured_id() {
         let data = dir.path().to_str().unwrap();
         let start = |id| {
             let node = format!("node.id={id}");
-            Broker::start(&["--listen", "127.0.0.1:0", "--data-dir", data, "--nodes", nodes, "-c", &node])
+            let args = ["--listen", "127.0.0.1:0", "--data-dir", data, "--nodes", nodes, "-c", &node];
+            // The second start waits until the sessions of the killed nodes have expired.
+            Broker::start(&[&args[..], &["--test-timeouts"]].concat())
         };
         let ids = start(1).ids();
         let later = start(7);

@@ -24,6 +24,9 @@ const FLAGS: &str = "-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-leve
     -Cllvm-args=-sanitizer-coverage-inline-8bit-counters -Cllvm-args=-sanitizer-coverage-pc-table \
     -Cllvm-args=-sanitizer-coverage-trace-compares --cfg fuzzing";
 
+/// Holds the build, new inputs and findings.
+const FOLDER: &str = "target/fuzz";
+
 /// How much to do.
 #[derive(Clone, Copy)]
 pub enum Amount {
@@ -51,21 +54,23 @@ impl Amount {
     }
 }
 
-/// Builds and runs all targets. False if one has a finding; its input is then in `target/fuzz/findings`.
-pub fn fuzz(root: &Path, amount: Amount) -> Result<bool, String> {
-    let triple = host()?;
-    let target = root.join("target/fuzz");
+/// Builds all targets for a run of this length. False if they do not compile.
+pub fn build(root: &Path, amount: Amount) -> Result<bool, String> {
     let build = Command::new("cargo")
         .args(["build", "--profile", amount.profile(), "--locked", "--manifest-path", "fuzz/Cargo.toml"])
-        .args(["--target", &triple])
-        .arg("--target-dir")
-        .arg(&target)
+        .args(["--target", &host()?, "--target-dir", FOLDER])
         .env("RUSTFLAGS", FLAGS)
         .current_dir(root)
         .status();
-    if !build.map_err(|e| format!("cargo build: {e}"))?.success() {
+    Ok(build.map_err(|e| format!("cargo build: {e}"))?.success())
+}
+
+/// Builds and runs all targets. False if one has a finding; its input is then in `target/fuzz/findings`.
+pub fn fuzz(root: &Path, amount: Amount) -> Result<bool, String> {
+    if !build(root, amount)? {
         return Err("the fuzz targets cannot be built".into());
     }
+    let (triple, target) = (host()?, root.join(FOLDER));
     let (mut inputs, mut ok) = (0, true);
     for (name, share) in TARGETS {
         let (executed, good) = run(root, &target, &triple, name, *share, amount)?;

@@ -7,7 +7,8 @@ mod fuzz;
 mod schemas;
 
 use std::path::{Path, PathBuf};
-use std::process::{Command, ExitCode};
+use std::process::{Command, ExitCode, Output};
+use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
 const USAGE: &str = "\
@@ -22,18 +23,21 @@ cargo xtask clients …    test all clients against the broker, and print a tabl
 cargo xtask answers …    compare our broker's answers with Apache Kafka's; `--record` records Kafka's again; see
                          `--help`
 cargo xtask fix          format the code and apply clippy's suggestions
-cargo xtask fuzz 30s     run each fuzz target for this long; a plain number is a total number of inputs
+cargo xtask fuzz 30s     run each fuzz target for this long; a plain number is a total number of inputs; `--build` only
+                         builds them
 cargo xtask schemas      regenerate the code for Kafka's messages and records from Kafka's definitions; `--check` only
                          compares it. Needs a JDK, and Maven for the first run
 
-Steps of deep: standard, scope, guarantees, oracle, twin, twin-of-groups, twin-of-transactions, sigkill, hostile, fuzz, leader
-Steps of ci: fmt, schemas, clippy, doc, test, check, verify, sim, clients, loom, seeded, fuzz";
+Steps of deep: standard, scope, guarantees, oracle, twin, twin-of-groups, twin-of-transactions, twin-of-quorum, sigkill, hostile, fuzz, leader
+Steps of ci: fmt, schemas, test, check, verify, sim, clients, clippy, doc, loom, seeded, fuzz-build, fuzz";
 
 /// One step of the gate: its name, and the command line that it runs.
 struct Step {
     name: &'static str,
     command: String,
     env: &'static [(&'static str, &'static str)],
+    /// Whether it may run alongside earlier steps: it needs nothing from them, and its result does not depend on time.
+    background: bool,
 }
 
 fn main() -> ExitCode {
@@ -46,6 +50,7 @@ fn main() -> ExitCode {
         ["clients", options @ ..] => clients(options),
         ["answers", options @ ..] => answers(options),
         ["fix"] => fix(),
+        ["fuzz", "--build"] => fuzz::build(&root(), fuzz::Amount::Seconds(0)),
         ["fuzz", amount] => match fuzz::Amount::parse(amount) {
             Some(amount) => fuzz::fuzz(&root(), amount),
             None => Err(format!("usage:\n{USAGE}")),
@@ -65,7 +70,7 @@ fn main() -> ExitCode {
 }
 
 /// Builds everything that the tests build, so that nothing is left to build after them. The gate has no other build of
-/// the programs: an optimised one takes minutes, and this one checks for overflows.
+/// the programs: a release build takes minutes, and this one checks for overflows.
 const BUILD: &str = "cargo build --quiet --workspace --all-targets --features mutants --target-dir target";
 /// Where that build puts the programs.
 const BUILT: &str = "target/debug";
@@ -83,7 +88,11 @@ fn root() -> PathBuf {
 }
 
 fn step(name: &'static str, command: &str) -> Step {
-    Step { name, command: command.to_string(), env: &[] }
+    Step { name, command: command.to_string(), env: &[], background: false }
+}
+
+fn background(name: &'static str, command: &str) -> Step {
+    Step { background: true, ..step(name, command) }
 }
 
 /// A step that runs our own binary.
@@ -95,12 +104,6 @@ fn steps(readme: &str) -> Result<Vec<Step>, String> {
     Ok(vec![
         step("fmt", "cargo fmt --all --check"),
         step("schemas", "cargo xtask schemas --check"),
-        step("clippy", "cargo clippy --workspace --all-targets --features mutants -- -D warnings"),
-        // The documentation is for people who work on this code, so it includes private items, which may be linked to.
-        Step {
-            env: &[("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links")],
-            ..step("doc", "cargo doc --workspace --no-deps --document-private-items --features mutants")
-        },
         Step { env: IN_THE_GATE, ..step("test", &command_of(readme, "cargo test")?) },
         ours("check", "check --scope quick"),
         ours(
@@ -109,10 +112,17 @@ fn steps(readme: &str) -> Result<Vec<Step>, String> {
         ),
         ours("sim", "conform --level sim --seeds 100 --twice --lasts 4000"),
         step("clients", "cargo xtask clients --ci"),
+        background("clippy", "cargo clippy --workspace --all-targets --features mutants -- -D warnings"),
+        // The documentation is for people who work on this code, so it includes private items, which may be linked to.
+        Step {
+            env: &[("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links")],
+            ..background("doc", "cargo doc --workspace --no-deps --document-private-items --features mutants")
+        },
         // Tests every interleaving of the state that threads share, then again with a bug in each part, which must be
         // found.
-        Step { env: LOOM, ..step("loom", EXPLORE) },
-        Step { env: LOOM, ..step("seeded", &format!("{EXPLORE} --features seeded")) },
+        Step { env: LOOM, ..background("loom", EXPLORE) },
+        Step { env: LOOM, ..background("seeded", &format!("{EXPLORE} --features seeded")) },
+        background("fuzz-build", "cargo xtask fuzz --build"),
         step("fuzz", "cargo xtask fuzz 3s"),
     ])
 }
@@ -145,6 +155,7 @@ fn deep_steps() -> Vec<Step> {
         step("twin", "python3 specs/tla/compare.py"),
         step("twin-of-groups", "python3 specs/tla/compare.py --model groups"),
         step("twin-of-transactions", "python3 specs/tla/compare.py --model transactions"),
+        step("twin-of-quorum", "python3 specs/tla/compare.py --model quorum"),
         Step {
             env: &[("BELLWETHER_KILLS", "1000")],
             ..step("sigkill", "cargo test --release --test e2e sigkill -- --nocapture")
@@ -171,14 +182,8 @@ fn perform(steps: &[Step], wanted: &[&str]) -> Result<bool, String> {
     if let Err(why) = &before {
         println!("cannot check whether the steps change the source tree: {why}");
     }
-    let mut results: Vec<(&str, bool, Duration)> = Vec::new();
-    for step in steps.iter().filter(|s| wanted.is_empty() || wanted.contains(&s.name)) {
-        println!("\n── {}: {}", step.name, step.command);
-        let start = Instant::now();
-        let built = !step.command.starts_with(BUILT) || run(BUILD, &[])?;
-        let ok = built && run(&step.command, step.env)?;
-        results.push((step.name, ok, start.elapsed()));
-    }
+    let chosen: Vec<&Step> = steps.iter().filter(|s| wanted.is_empty() || wanted.contains(&s.name)).collect();
+    let results = run_steps(&chosen, wanted.is_empty())?;
     let clean = before.is_err() || tree_state() == before;
 
     println!("\n── summary");
@@ -191,6 +196,41 @@ fn perform(steps: &[Step], wanted: &[&str]) -> Result<bool, String> {
         println!("FAILED: a step changed the source tree (see git status)");
     }
     Ok(clean && results.iter().all(|r| r.1))
+}
+
+/// Returns each step's name, whether it passed, and how long it was waited for. With `overlap`, the background steps
+/// start at once, one after another, and their output is printed when it is their turn.
+fn run_steps(steps: &[&Step], overlap: bool) -> Result<Vec<(&'static str, bool, Duration)>, String> {
+    let early = |step: &Step| overlap && step.background;
+    std::thread::scope(|scope| {
+        let (sender, outputs) = mpsc::channel();
+        scope.spawn(move || steps.iter().filter(|s| early(s)).try_for_each(|s| sender.send(run_when_idle(s))));
+        let mut results = Vec::new();
+        for step in steps {
+            println!("\n── {}: {}", step.name, step.command);
+            let start = Instant::now();
+            let ok = if early(step) {
+                let output = outputs.recv().map_err(|e| format!("{}: {e}", step.name))??;
+                eprint!("{}", String::from_utf8_lossy(&output.stderr));
+                print!("{}", String::from_utf8_lossy(&output.stdout));
+                output.status.success()
+            } else {
+                let built = !step.command.starts_with(BUILT) || run(BUILD, &[])?;
+                built && run(&step.command, step.env)?
+            };
+            results.push((step.name, ok, start.elapsed()));
+        }
+        Ok(results)
+    })
+}
+
+/// Runs a step at the lowest priority, in the time that tests spend waiting. It gets a target directory of its own,
+/// because Cargo locks the directory during a build.
+fn run_when_idle(step: &Step) -> Result<Output, String> {
+    let mut nice = Command::new("nice");
+    nice.args(["-n", "19"]).args(step.command.split_whitespace()).current_dir(root());
+    nice.env("CARGO_TARGET_DIR", root().join("target/background")).envs(step.env.iter().copied());
+    nice.output().map_err(|e| format!("nice {}: {e}", step.command))
 }
 
 /// Builds the broker as for a release, and measures it. With `--baseline`, exit code 1 means that a figure is slower,
@@ -293,6 +333,16 @@ mod tests {
         let names = |steps: &[Step]| steps.iter().map(|s| s.name).collect::<Vec<_>>().join(", ");
         assert_eq!(listed("Steps of ci: "), names(&steps(&readme).unwrap()));
         assert_eq!(listed("Steps of deep: "), names(&deep_steps()));
+    }
+
+    #[test]
+    fn each_step_gets_its_own_result_wherever_it_runs() {
+        let set = Step { env: &[("SET_BY_STEP", "1")], ..background("c", "printenv SET_BY_STEP") };
+        let steps = [&step("a", "true"), &background("b", "false"), &set, &step("d", "false")];
+        for overlap in [false, true] {
+            let results: Vec<_> = run_steps(&steps, overlap).unwrap().iter().map(|r| (r.0, r.1)).collect();
+            assert_eq!(results, [("a", true), ("b", false), ("c", true), ("d", false)]);
+        }
     }
 
     #[test]
