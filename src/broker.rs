@@ -24,7 +24,7 @@ const STOP_WITHIN: Duration = Duration::from_millis(1800);
     after_help = "Example: bellwether broker --nodes 3 --listen 127.0.0.1:0 --test-timeouts --trace run.ndjson -c min.insync.replicas=2"
 )]
 pub(crate) struct Args {
-    /// Number of nodes in this process. The first is also the controller.
+    /// Number of nodes in this process. The first three are also the controllers.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=1000))]
     nodes: Option<u16>,
     /// Address for clients. Additional nodes use the following ports; port 0 picks free ones. To set several listeners,
@@ -55,8 +55,8 @@ pub(crate) struct Args {
     /// Roles of that node: broker, controller or both.
     #[arg(long, value_name = "ROLES", conflicts_with = "nodes")]
     roles: Option<String>,
-    /// Address of the controller for brokers. It has its own port, separate from the client port.
-    #[arg(long, value_name = "ID@HOST:PORT", conflicts_with = "nodes")]
+    /// The controllers, separated by commas. Each has its own port, separate from the client port.
+    #[arg(long, value_name = "ID@HOST:PORT,…", conflicts_with = "nodes")]
     voters: Option<String>,
     /// Disable one protocol rule.
     #[cfg(feature = "mutants")]

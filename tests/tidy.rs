@@ -15,7 +15,7 @@ const MAX_PROSE: usize = 200;
 const LONG: &[(&str, &str)] = &[];
 
 /// The modules of the broker's shell, from the ground up. Each imports only from those before it.
-const LAYERS: [&str; 15] = [
+const LAYERS: [&str; 16] = [
     "config",
     "clock",
     "error",
@@ -23,6 +23,7 @@ const LAYERS: [&str; 15] = [
     "runtime",
     "net",
     "replica",
+    "quorum",
     "metadata",
     "replication",
     "host",

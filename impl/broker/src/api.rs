@@ -14,7 +14,6 @@ mod metadata;
 mod offsets;
 mod produce;
 mod producers;
-mod quorum;
 mod quotas;
 mod resources;
 mod sasl;
@@ -203,8 +202,6 @@ impl Api {
             RequestKind::DescribeTransactions(request) => transactions::describe(self, request).into(),
             RequestKind::ListConfigResources(request) => resources::list(known, context, request).into(),
             RequestKind::AlterReplicaLogDirs(request) => log_dirs::alter(known, request).into(),
-            RequestKind::AddRaftVoter(request) => quorum::add_voter(known, request).into(),
-            RequestKind::RemoveRaftVoter(request) => quorum::remove_voter(known, request).into(),
             RequestKind::GetTelemetrySubscriptions(request) => telemetry::subscriptions(self, request).into(),
             RequestKind::PushTelemetry(request) => telemetry::push(self, request).into(),
             RequestKind::ConsumerGroupHeartbeat(_) if !self.has_consumer_protocol() => groups::no_heartbeat().into(),

@@ -1,4 +1,4 @@
-//! Several nodes in one process: the first is both controller and broker, the others are brokers.
+//! Several nodes in one process: all are brokers, and the first three are also the voters of the quorum.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -11,6 +11,10 @@ use crate::error::StartError;
 use crate::net::OpenListeners;
 use crate::node::Node;
 use crate::sink::TraceSink;
+
+/// The number of voters. It does not grow with the cluster, so that a data directory can be opened with more or fewer
+/// nodes, and new voters are never a majority.
+const VOTERS: usize = 3;
 
 /// A running cluster.
 pub struct Cluster {
@@ -29,15 +33,18 @@ impl Cluster {
         let ids = first.node_ids(nodes)?;
         // Opens all listeners first, to find occupied ports before anything runs.
         let opened = OpenListeners::open(&first.listeners()?).await?;
-        let controller = opened.voter(first.node_id);
         let mut ready = vec![(first.clone(), opened)];
         for id in ids.skip(1) {
-            let node = first.of_broker(id, controller.clone());
+            let node = first.of_node(id, ready.len() < VOTERS);
             let opened = OpenListeners::open(&node.listeners()?).await?;
             ready.push((node, opened));
         }
+        let voters: Vec<_> = ready.iter().filter_map(|(node, opened)| opened.voter(node.node_id)).collect();
         let mut cluster = Cluster { nodes: Vec::with_capacity(nodes), sink };
         for (mut node, listeners) in ready {
+            if nodes > 1 {
+                node.voters.clone_from(&voters);
+            }
             node.log_dir = node.log_dir.map(|dir| node_dir(dir, node.node_id, nodes));
             cluster.nodes.push(Node::start_on(listeners, node, cluster.sink.clone()).await?);
         }
@@ -78,7 +85,7 @@ impl Cluster {
         self.nodes.iter().map(|n| n.address().to_string()).collect::<Vec<_>>().join(",")
     }
 
-    /// Shuts all nodes down cleanly, the controller last, and ends the trace.
+    /// Shuts all nodes down cleanly, the controllers last, and ends the trace.
     pub async fn shutdown(self) {
         let mut leaving = JoinSet::new();
         let first = self.nodes.first().map_or(0, Node::id);

@@ -22,7 +22,7 @@ use std::fmt;
 use std::path::PathBuf;
 use std::str::FromStr;
 
-use bellwether_core::{Rules, TOPIC_CONFIGS, TopicConfig};
+use bellwether_core::{Endpoint, Rules, TOPIC_CONFIGS, TopicConfig, TopicDefaults};
 use bellwether_trace::NodeId;
 
 use effect::has_effect;
@@ -61,12 +61,24 @@ impl FromStr for HostPort {
     }
 }
 
+impl From<Endpoint> for HostPort {
+    fn from(Endpoint { host, port }: Endpoint) -> HostPort {
+        HostPort { host, port }
+    }
+}
+
+impl From<HostPort> for Endpoint {
+    fn from(HostPort { host, port }: HostPort) -> Endpoint {
+        Endpoint { host, port }
+    }
+}
+
 /// A member of `controller.quorum.voters`, written `id@host:port`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Voter {
     /// The controller's node id.
     pub id: NodeId,
-    /// The address at which brokers reach it.
+    /// The address at which other nodes reach it.
     pub address: HostPort,
 }
 
@@ -220,8 +232,12 @@ impl Config {
         self.replica_lag_ms = 1_000;
         self.replica_fetch_wait_ms = 100;
         self.replica_fetch_backoff_ms = 50;
-        // Groups start immediately, and members may have short sessions.
         for (name, value) in [
+            ("controller.quorum.election.backoff.max.ms", "200"),
+            ("controller.quorum.election.timeout.ms", "200"),
+            ("controller.quorum.fetch.timeout.ms", "500"),
+            ("controller.quorum.request.timeout.ms", "500"),
+            // Groups start immediately, and members may have short sessions.
             (REBALANCE_DELAY, "0"),
             ("group.min.session.timeout.ms", "100"),
             ("group.consumer.min.heartbeat.interval.ms", "10"),
@@ -281,6 +297,11 @@ impl Config {
         }
         let set = config.synonyms.iter().find_map(|(synonym, unit)| Some(in_unit(self.set_value(synonym)?, *unit)));
         set.unwrap_or_else(|| config.default.to_owned())
+    }
+
+    /// The defaults of topics before any cluster-wide configuration.
+    pub(crate) fn topic_defaults(&self) -> TopicDefaults {
+        TopicDefaults { min_isr: self.min_isr, unclean: self.unclean_election, elr: self.elr }
     }
 
     /// The value of a numeric configuration without a field.

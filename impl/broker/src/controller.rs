@@ -1,87 +1,105 @@
-//! The controller: a machine on the metadata log, with a listener of its own.
+//! A controller, with a listener of its own. It replays what the quorum commits, and while it leads the quorum it is
+//! the active controller: a machine on the metadata log.
 
 mod admin;
 mod brokers;
 mod cluster;
-mod fetch;
 mod log;
+mod peers;
 mod service;
+mod standby;
 #[cfg(test)]
 mod tests;
 mod topics;
 mod users;
+mod voters;
 
 use std::sync::Arc;
 
-use bellwether_core::{
-    CONTROLLER_EPOCH, Controller, ControllerConfig, ControllerMachine, Endpoints, Observers, TopicDefaults,
-};
-use bellwether_trace::{NodeId, RecoveredLog};
-use bytes::Bytes;
-use parking_lot::Mutex;
+use bellwether_core::{ControllerMachine, MetadataImage, Observers, Quorum};
+use bellwether_trace::NodeId;
+use bellwether_wire::ResponseKind;
+use parking_lot::{Mutex, RwLock};
+use tokio::sync::watch;
 
-use crate::config::Config;
 use crate::error::StartError;
 use crate::host::Shard;
+use crate::quorum::{QuorumNode, Recovered};
+use crate::replica::Store;
 use crate::runtime::Runtime;
 use log::ControllerLog;
+use standby::Standby;
 
-/// A response frame. `None` if it cannot be encoded.
-type Frame = Option<Vec<Bytes>>;
+/// The active controller of one epoch.
+type Active = Arc<Shard<ControllerMachine<Option<ResponseKind>>, ControllerLog>>;
 
 pub(crate) struct ControllerNode {
     pub(crate) node: NodeId,
-    config: Config,
-    /// The endpoints at which brokers reach the controller.
-    endpoints: Endpoints,
-    machine: Shard<ControllerMachine<Frame>, ControllerLog>,
+    pub(crate) runtime: Arc<Runtime>,
+    store: Arc<Store>,
+    pub(crate) quorum: Arc<QuorumNode>,
+    /// The committed metadata.
+    image: RwLock<MetadataImage>,
+    active: watch::Sender<Option<Active>>,
+    /// The brokers that fetch from this node.
     observers: Mutex<Observers>,
 }
 
 impl ControllerNode {
-    /// Opens the metadata log and replays it. Gives a new cluster this id.
-    pub(crate) async fn open(
-        runtime: &Arc<Runtime>,
-        endpoints: Endpoints,
-        cluster_id: String,
-    ) -> Result<ControllerNode, StartError> {
-        let config = runtime.config.clone();
-        let log = ControllerLog::open(&config)?;
-        let controller_config = ControllerConfig {
-            session_timeout_ms: config.session_timeout_ms,
-            defaults: TopicDefaults { min_isr: config.min_isr, unclean: config.unclean_election, elr: config.elr },
-            num_partitions: config.num_partitions,
-            replication_factor: config.replication_factor,
-            rebalance_ms: config.auto_rebalance.then_some(config.rebalance_secs.saturating_mul(1000)),
-        };
-        let controller = Controller::new(config.node_id, config.rules, controller_config);
-        let machine = ControllerMachine::new(controller, cluster_id);
-        let machine = Shard::new(runtime.clone(), log, CONTROLLER_EPOCH, machine);
-        machine.load().await.map_err(StartError::metadata)?;
-        let opened = ControllerNode { node: config.node_id, config, endpoints, machine, observers: Mutex::default() };
-        if opened.cluster_id().is_empty() {
-            return Err(StartError::metadata("it cannot be written"));
+    /// Joins the quorum. A node that is the only voter is active when this returns, unless its disk refuses writes.
+    pub(crate) async fn start(
+        runtime: Arc<Runtime>,
+        store: Arc<Store>,
+        mut recovered: Recovered,
+    ) -> Result<Arc<ControllerNode>, StartError> {
+        let bootstrap = recovered.bootstrap.take().unwrap_or_default();
+        let controller = Arc::new(ControllerNode {
+            node: runtime.node(),
+            quorum: QuorumNode::start(runtime.clone(), store.clone(), recovered),
+            image: RwLock::new(MetadataImage::new(runtime.config.topic_defaults())),
+            active: watch::Sender::new(None),
+            observers: Mutex::default(),
+            runtime,
+            store,
+        });
+        let mut standby = Standby::new(controller.clone(), bootstrap);
+        if controller.quorum.look(|quorum| quorum.is_alone() && quorum.leading().is_some()) == Some(true) {
+            controller.quorum.until(|quorum| (quorum.committed() >= 0).then_some(())).await;
         }
-        Ok(opened)
+        standby.catch_up().await.inspect_err(|_| controller.abort())?;
+        controller.runtime.spawn(standby.run());
+        Ok(controller)
     }
 
-    /// The recovered metadata log, for the `start` event.
-    pub(crate) fn recovered(&self) -> Option<RecoveredLog> {
-        self.machine.log.recovered()
+    /// The active controller, if it is this node. A new leader is waited for until it has replayed its log.
+    async fn active(&self) -> Option<Active> {
+        let epoch = self.quorum.look(Quorum::leading)??;
+        let mut active = self.active.subscribe();
+        let activated = async { active.wait_for(|a| a.as_ref().is_some_and(|a| a.epoch >= epoch)).await.ok()?.clone() };
+        tokio::select! {
+            biased;
+            active = activated => active,
+            _ = self.quorum.until(|quorum| (quorum.leading() != Some(epoch)).then_some(())) => None,
+        }
     }
 
-    pub(crate) fn cluster_id(&self) -> String {
-        self.machine.look(|machine| machine.map_or("", |m| m.image().cluster_id()).to_owned())
-    }
-
-    /// The controller's background work. Ends only if the disk fails.
-    pub(crate) async fn run(self: Arc<Self>) {
-        tokio::join!(self.machine.follow(), self.machine.log.sync());
+    /// Ends the active controller, and answers its waiting requests.
+    fn deactivate(&self) {
+        if let Some(active) = self.active.send_replace(None) {
+            active.resign();
+        }
     }
 
     /// Closes the metadata log, for a clean stop.
-    pub(crate) fn close(&self) {
-        self.machine.resign();
-        self.machine.log.close();
+    pub(crate) async fn close(&self) {
+        self.deactivate();
+        self.quorum.close();
+        self.runtime.shut_down().await;
+    }
+
+    /// Stops without writing anything, as a crash would.
+    pub(crate) fn abort(&self) {
+        self.quorum.abort();
+        self.runtime.abort();
     }
 }

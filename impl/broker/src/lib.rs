@@ -5,10 +5,11 @@
 //!
 //! ```text
 //! node, cluster   put the others together
-//! api             a handler for each client request            controller   the metadata log, and brokers' requests
+//! api             a handler for each client request            controller   the active controller, and its listener
 //! host            group coordinators, on the partitions that this broker leads
 //! replication     fetching from leaders, answering followers, the ISR
 //! metadata        registration, the metadata log as a broker follows it, requests to the controller
+//! quorum          a controller's copy of the metadata log: elections, replication, snapshots
 //! replica         a partition's state machine, log and waiting requests under one lock; the data directory
 //! net             listeners, connections, frames, limits; connections to other nodes
 //! runtime         configuration, clock, trace, tasks
@@ -30,6 +31,7 @@ mod host;
 mod metadata;
 mod net;
 mod node;
+mod quorum;
 mod replica;
 mod replication;
 mod runtime;

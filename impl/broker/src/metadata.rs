@@ -1,12 +1,13 @@
-//! A broker's view of the cluster: registers with the controller, follows the metadata log, and requests changes.
+//! A broker's view of the cluster: registers with the active controller, follows the metadata log, and requests changes.
 
+mod apply;
 mod brokers;
 mod controller_link;
 mod follow;
 mod forward;
 mod leaders;
 mod producer_ids;
-mod records;
+mod refusals;
 mod registration;
 mod topics;
 mod versions;
@@ -14,7 +15,7 @@ mod versions;
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::{MetadataImage, SessionTopic, TopicDefaults};
+use bellwether_core::{MetadataImage, SessionTopic};
 use bellwether_env::{task, time};
 use bellwether_trace::{TopicId, TopicPartition};
 use bellwether_wire::{ResponseError, Uuid};
@@ -25,14 +26,16 @@ use crate::replica::{Replica, Replicas, Store};
 use crate::runtime::Runtime;
 
 pub(crate) use brokers::BrokerLinks;
-pub(crate) use controller_link::{ControllerLink, MAX_RESPONSE};
+pub(crate) use controller_link::ControllerLink;
 pub(crate) use forward::for_controller;
 pub(crate) use leaders::Leaders;
 use producer_ids::ProducerIds;
-pub(crate) use records::{LOST_DIRECTORY, METADATA_TOPIC};
+pub(crate) use refusals::not_controller;
 pub(crate) use registration::{Registration, Signals};
 pub(crate) use versions::api_versions_response;
 
+/// The id of the directory for lost logs (DirectoryId.LOST).
+pub(crate) const LOST_DIRECTORY: u128 = 1;
 /// How long a response waits until this broker knows what the controller has decided.
 const KNOWN_WITHIN: Duration = Duration::from_millis(1000);
 
@@ -57,10 +60,8 @@ impl Metadata {
         registration: Registration,
     ) -> Arc<Metadata> {
         let runtime = replicas.runtime.clone();
-        let config = &runtime.config;
-        let defaults = TopicDefaults { min_isr: config.min_isr, unclean: config.unclean_election, elr: config.elr };
         Arc::new(Metadata {
-            image: RwLock::new(MetadataImage::new(defaults)),
+            image: RwLock::new(MetadataImage::new(runtime.config.topic_defaults())),
             image_offset: watch::Sender::new(-1),
             producer_ids: ProducerIds::default(),
             runtime,

@@ -14,6 +14,7 @@ pub(crate) use fetch_response::{FetchResponse, fail, topic_of};
 pub(crate) use frames::kept;
 pub(crate) use limits::{Limits, follow as follow_limits, raise_descriptors};
 pub(crate) use listeners::{OpenListener, OpenListeners};
+pub(crate) use peer::MAX_RESPONSE;
 pub use peer::{Peer, PeerError};
 pub(crate) use server::{Answer, BoundListener, Service, serve};
 pub(crate) use session::{Principal, RequestContext};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::{Endpoint, LifecycleInput, MetadataImage};
+use bellwether_core::{LifecycleInput, MetadataImage};
 use bellwether_env::task::{self, JoinHandle};
 use bellwether_env::time;
 use bellwether_trace::{Event, NodeId};
@@ -17,6 +17,7 @@ use crate::error::StartError;
 use crate::host::{self, Groups, Transactions};
 use crate::metadata::{ControllerLink, Metadata, Registration, Signals};
 use crate::net::{BoundListener, Limits, OpenListener, OpenListeners, follow_limits, serve};
+use crate::quorum::Recovered;
 use crate::replica::{Inboxes, Outbox, Replicas, Store};
 use crate::replication::Replication;
 use crate::runtime::Runtime;
@@ -41,6 +42,9 @@ impl Node {
     /// ready. Requires Tokio's multi-threaded runtime, because file operations block their thread.
     pub async fn start(config: Config, sink: Arc<TraceSink>) -> Result<Node, StartError> {
         config.check()?;
+        if config.controller && config.voters.len() > 1 && config.log_dir.is_none() {
+            tracing::warn!("this voter has no data directory: if it is restarted, the cluster may lose metadata");
+        }
         let listeners = OpenListeners::open(&config.listeners()?).await?;
         Node::start_on(listeners, config, sink).await
     }
@@ -57,28 +61,28 @@ impl Node {
         let clock = Clock::start();
         // Locks the data directory first, so that no other process uses it from here on.
         let store = Arc::new(Store::open(&config)?);
-        let controller = match config.controller {
-            true => {
-                let (endpoints, cluster) = (listeners.controller_endpoints(), store.cluster_or_new());
-                let runtime = Runtime::new(config.clone(), sink.clone(), clock);
-                let controller = ControllerNode::open(&runtime, endpoints, cluster).await?;
-                store.join(&controller.cluster_id())?;
-                Some(Arc::new(controller))
-            }
-            false => None,
-        };
+        let recover = || Recovered::open(&config, &store, listeners.controller_endpoints(&config));
+        let mut recovered = config.controller.then(recover).transpose()?;
         let broker = match config.broker {
             true => Some(Broker::open(&config, &store, &listeners, &sink, clock)?),
             false => None,
         };
-        // The node's first event.
-        let mut logs = broker.as_ref().map_or_else(Vec::new, |broker| broker.api.replicas.recovered());
-        logs.extend(controller.as_ref().and_then(|controller| controller.recovered()));
+        let logs = broker.as_ref().map_or_else(Vec::new, |broker| broker.api.replicas.recovered());
         let clean = broker.as_ref().is_some_and(|broker| broker.api.metadata.registration.previous_epoch >= 0);
+        if let Some(recovered) = &mut recovered {
+            recovered.take_part(&store, clean || !logs.is_empty())?;
+        }
+        // The node's first event.
         sink.record(id, [Event::Start { logs, clean }]);
+        let controller = match recovered {
+            Some(recovered) => {
+                let runtime = Runtime::new(config.clone(), sink.clone(), clock);
+                Some(ControllerNode::start(runtime, store.clone(), recovered).await?)
+            }
+            None => None,
+        };
         let mut tasks = Vec::new();
         if let Some(controller) = &controller {
-            tasks.push(task::spawn(controller.clone().run()));
             let bound = |OpenListener { name, socket, .. }| BoundListener { name, socket, protected: false };
             // Separate limits, so that brokers can reach the controller whatever clients do.
             let bound_listeners = listeners.controller.into_iter().map(bound).collect();
@@ -113,8 +117,7 @@ impl Node {
 
     /// The advertised address on this client listener.
     pub fn address_of(&self, listener: &str) -> Option<HostPort> {
-        let Endpoint { host, port } = self.broker.as_ref()?.metadata.registration.endpoints.get(listener)?.clone();
-        Some(HostPort { host, port })
+        Some(self.broker.as_ref()?.metadata.registration.endpoints.get(listener)?.clone().into())
     }
 
     /// This node's entry in `controller.quorum.voters`, if it is a controller.
@@ -133,10 +136,13 @@ impl Node {
         metadata.until(|image| image.unfenced(self.id) && unfenced(image) >= brokers).await;
     }
 
-    /// Shuts down cleanly: the controller moves the broker's leaderships, if it responds in time. Then the node stops
-    /// serving, and closes its logs.
+    /// Shuts down cleanly: the controller moves the broker's leaderships, if it responds in time, and the leader of the
+    /// quorum hands over. Then the node stops serving, and closes its logs.
     pub async fn shutdown(self) {
         self.leave().await;
+        if let Some(controller) = &self.controller {
+            controller.quorum.leave().await;
+        }
         self.close().await;
     }
 
@@ -161,7 +167,7 @@ impl Node {
             api.replicas.close(api.metadata.registration.epoch()).await;
         }
         if let Some(controller) = &self.controller {
-            controller.close();
+            controller.close().await;
         }
     }
 }
@@ -172,6 +178,9 @@ impl Drop for Node {
         if let Some(api) = &self.broker {
             api.replicas.stop_cleaning();
             api.runtime.abort();
+        }
+        if let Some(controller) = &self.controller {
+            controller.abort();
         }
     }
 }
@@ -198,12 +207,7 @@ impl Broker {
         let runtime = Runtime::new(config.clone(), sink.clone(), clock);
         let (outbox, inboxes) = Outbox::new();
         let (replicas, previous_epoch) = Replicas::open(&runtime, store.clone(), outbox)?;
-        let controllers = match listeners.voter(config.node_id) {
-            Some(own) => vec![own.address],
-            None if config.voters.is_empty() => config.bootstrap_servers.clone(),
-            None => config.voters.iter().map(|voter| voter.address.clone()).collect(),
-        };
-        let link = ControllerLink::new(controllers, config.node_id, sink.clone());
+        let link = ControllerLink::new(runtime.clone(), listeners.voter(config.node_id));
         let (registration, signals) =
             Registration::new(listeners.endpoints(), listeners.inter_broker.clone(), previous_epoch);
         let metadata = Metadata::new(replicas, store.clone(), link, registration);

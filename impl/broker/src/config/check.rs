@@ -1,6 +1,8 @@
 //! Checks across configurations: values that Kafka accepts one by one, but not together (`KafkaConfig.validateValues`,
 //! `GroupCoordinatorConfig`, `ShareGroupConfig`).
 
+use std::collections::BTreeSet;
+
 use super::keys::Key;
 use super::table::BrokerConfig;
 use super::{Config, ConfigError};
@@ -16,7 +18,7 @@ const NOT_BELOW: &[(&str, &str)] = &[
 ];
 
 impl Config {
-    /// Rejects inconsistent values. A broker must know a controller, and only one controller is supported.
+    /// Rejects inconsistent values. A broker must know a controller.
     pub fn check(&self) -> Result<(), ConfigError> {
         self.check_controllers()?;
         self.check_values()?;
@@ -25,16 +27,17 @@ impl Config {
 
     fn check_controllers(&self) -> Result<(), ConfigError> {
         let voters = "controller.quorum.voters";
-        match self.voters.as_slice() {
-            [] if !self.controller && self.bootstrap_servers.is_empty() => {
-                let why = "a node without the role controller needs this or controller.quorum.bootstrap.servers";
-                self.refuse(voters, why)
-            }
-            [voter] if self.controller != (voter.id == self.node_id) => {
-                self.refuse(voters, "the node listed here, and no other, must have the role controller")
-            }
-            [] | [_] => Ok(()),
-            _ => self.refuse(voters, "only one controller is supported"),
+        let ids: BTreeSet<_> = self.voters.iter().map(|voter| voter.id).collect();
+        if ids.is_empty() && !self.controller && self.bootstrap_servers.is_empty() {
+            self.refuse(voters, "a node without the role controller needs this or controller.quorum.bootstrap.servers")
+        } else if !ids.is_empty() && self.controller != ids.contains(&self.node_id) {
+            self.refuse(voters, "the nodes listed here, and no others, must have the role controller")
+        } else if ids.len() < self.voters.len() || ids.first().is_some_and(|id| *id < 0) {
+            self.refuse(voters, "each voter needs an id of its own, 0 or more")
+        } else if ids.len() > 1 && self.voters.iter().any(|voter| voter.address.port == 0) {
+            self.refuse(voters, "the other voters cannot connect to port 0")
+        } else {
+            Ok(())
         }
     }
 

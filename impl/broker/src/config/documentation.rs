@@ -28,8 +28,25 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
     ),
     ("connections.max.idle.ms", "How long a connection may be idle before it is closed, in milliseconds."),
     ("controller.listener.names", "Which listeners belong to the controller."),
-    ("controller.quorum.bootstrap.servers", "Where to find the controller, as host:port."),
-    ("controller.quorum.voters", "The controller, as id@host:port."),
+    ("controller.quorum.bootstrap.servers", "Where to find the controllers, as host:port."),
+    (
+        "controller.quorum.election.backoff.max.ms",
+        "The longest that a voter waits to stand after the leader has resigned, in milliseconds.",
+    ),
+    (
+        "controller.quorum.election.timeout.ms",
+        "How long a voter waits for an election to end, at least, in milliseconds.",
+    ),
+    (
+        "controller.quorum.fetch.timeout.ms",
+        "How long a voter goes without an answer from the leader before it stands, in milliseconds.",
+    ),
+    (
+        "controller.quorum.request.timeout.ms",
+        "How long a node waits for the response to a request of the quorum, in milliseconds.",
+    ),
+    ("controller.quorum.retry.backoff.ms", "How long a controller waits before it repeats a request, in milliseconds."),
+    ("controller.quorum.voters", "The controllers that vote, as id@host:port."),
     ("default.replication.factor", "How many replicas a new topic has, unless the request sets a number."),
     ("delete.topic.enable", "Whether topics can be deleted."),
     ("eligible.leader.replicas.version", "Whether partitions have eligible leader replicas (KIP-966): 0 or 1."),
@@ -48,6 +65,21 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
     ("log.retention.minutes", "How long records are kept, in minutes; -1 means forever."),
     ("log.roll.hours", "The age at which a segment ends even if it is not full, in hours."),
     ("log.roll.jitter.hours", "How much earlier than its age limit a segment may end, at random, in hours."),
+    ("metadata.log.max.record.bytes.between.snapshots", "How many bytes of metadata records lead to a new snapshot."),
+    (
+        "metadata.log.max.snapshot.interval.ms",
+        "How long a metadata record may stay outside a snapshot, in milliseconds; 0 for no limit.",
+    ),
+    ("metadata.log.segment.bytes", "The largest segment of the metadata log, in bytes."),
+    ("metadata.log.segment.ms", "The longest time that a segment of the metadata log covers, in milliseconds."),
+    (
+        "metadata.max.retention.bytes",
+        "The size above which the metadata log loses segments that a snapshot covers, in bytes.",
+    ),
+    (
+        "metadata.max.retention.ms",
+        "The age at which the metadata log loses segments that a snapshot covers, in milliseconds.",
+    ),
     (
         "producer.id.expiration.check.interval.ms",
         "How often the broker looks for idempotent producers that have expired, in milliseconds.",

@@ -6,7 +6,7 @@ use std::str::FromStr;
 
 use bellwether_trace::NodeId;
 
-use super::{Config, ConfigError, HostPort, Voter};
+use super::{Config, ConfigError, HostPort};
 
 /// Configurations that are read by name here, without a field.
 pub(super) const CONFIGS: &[&str] = &["controller.listener.names", "inter.broker.listener.name", PROTOCOLS];
@@ -69,7 +69,7 @@ pub(super) fn text(listeners: &[Listener]) -> String {
 pub(crate) struct Listeners {
     /// For clients and other brokers, each with its advertised address, if any.
     pub(crate) broker: Vec<(Listener, Option<HostPort>)>,
-    /// For brokers that connect to the controller.
+    /// For nodes that connect to the controller.
     pub(crate) controller: Vec<Listener>,
     /// Name of the listener for traffic between brokers.
     pub(crate) inter_broker: String,
@@ -90,9 +90,9 @@ impl Config {
         end.map(|end| first..end).ok_or_else(|| ConfigError(format!("node.id: no {nodes} ids follow {first}")))
     }
 
-    /// The configuration of another broker in the same process, without a controller. Its ports are higher by the
-    /// difference of the ids.
-    pub(crate) fn of_broker(&self, id: NodeId, controller: Option<Voter>) -> Config {
+    /// The configuration of another node in the same process. Its ports for clients are higher by the difference of
+    /// the ids, and as a controller it listens on free ones.
+    pub(crate) fn of_node(&self, id: NodeId, controller: bool) -> Config {
         let of_controllers = names(self.text("controller.listener.names"));
         let higher = u16::try_from(id - self.node_id).unwrap_or(u16::MAX);
         let moved = |list: &[Listener]| -> Vec<Listener> {
@@ -102,9 +102,17 @@ impl Config {
             }
             list
         };
-        let (listeners, advertised) = (moved(&self.listeners), moved(&self.advertised));
-        let voters = controller.into_iter().collect();
-        Config { node_id: id, controller: false, voters, listeners, advertised, ..self.clone() }
+        let (mut listeners, advertised) = (moved(&self.listeners), moved(&self.advertised));
+        for listener in self.listeners.iter().filter(|l| controller && of_controllers.contains(&l.name)) {
+            listeners.push(Listener { address: HostPort { port: 0, ..listener.address.clone() }, ..listener.clone() });
+        }
+        Config { node_id: id, controller, voters: Vec::new(), listeners, advertised, ..self.clone() }
+    }
+
+    /// The name of the listener at which other nodes reach controllers, if one is configured.
+    pub(crate) fn controller_listener(&self) -> Option<String> {
+        let first = self.text("controller.listener.names").split(',').map(str::trim).find(|name| !name.is_empty());
+        first.map(str::to_ascii_uppercase)
     }
 
     /// Derives the listeners by Kafka's rules (`AbstractKafkaConfig`, `KafkaConfig.validateValues`).
@@ -225,7 +233,7 @@ mod tests {
         assert_eq!(text(&found.controller), "CONTROLLER://127.0.0.1:0");
         let voter = of("controller.quorum.voters=1@h:9093").unwrap();
         assert_eq!(text(&voter.controller), "CONTROLLER://h:9093");
-        let third = Config::default().of_broker(3, Some("1@h:1".parse().unwrap())).listeners().unwrap();
+        let third = Config::default().of_node(3, false).listeners().unwrap();
         assert_eq!(plain(&third.broker), [both("PLAINTEXT://127.0.0.1:9094", "127.0.0.1:9094")]);
         assert_eq!(third.controller, []);
     }

@@ -220,7 +220,7 @@ impl ControllerNode {
     /// The valid configurations of a resource.
     fn table<'a>(&'a self, altered: &ConfigResource) -> Box<dyn ConfigTable + 'a> {
         match altered {
-            ConfigResource::Group(_) => Box::new(GroupTable(&self.config)),
+            ConfigResource::Group(_) => Box::new(GroupTable(&self.runtime.config)),
             ConfigResource::Broker(_) => Box::new(BrokerTable { one: true, broker: None }),
             ConfigResource::Brokers => Box::new(BrokerTable { one: false, broker: None }),
             ConfigResource::ClientMetrics(_) => Box::new(ClientMetricsTable),

@@ -1,4 +1,4 @@
-//! Dispatches requests on the controller's own listener, which clients do not use.
+//! Dispatches requests on the controller's own listener.
 //!
 //! As in Kafka, each API belongs to the listeners of brokers, of controllers, or of both (`listeners` in its schema). A
 //! request on the wrong listener closes the connection.
@@ -8,11 +8,12 @@ use std::sync::Arc;
 use bellwether_core::Decisions;
 use bellwether_wire::messages::ApiKey;
 use bellwether_wire::{INTERNAL, RequestKind, ResponseKind, SUPPORTED};
+use bytes::Bytes;
 
 use super::ControllerNode;
-use crate::host::Reply;
-use crate::metadata::{METADATA_TOPIC, api_versions_response};
+use crate::metadata::{api_versions_response, not_controller};
 use crate::net::{Answer, RequestContext, Service};
+use crate::quorum::wire;
 
 /// The APIs of a controller's listener, as listed by ApiVersions.
 const APIS: &[ApiKey] = &[
@@ -36,38 +37,61 @@ const APIS: &[ApiKey] = &[
     ApiKey::UpdateFeatures,
     ApiKey::UnregisterBroker,
     ApiKey::AssignReplicasToDirs,
+    ApiKey::Vote,
+    ApiKey::BeginQuorumEpoch,
+    ApiKey::EndQuorumEpoch,
+    ApiKey::FetchSnapshot,
+    ApiKey::AddRaftVoter,
+    ApiKey::RemoveRaftVoter,
+    ApiKey::UpdateRaftVoter,
 ];
 
 impl Service for ControllerNode {
     async fn call(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Answer {
-        if let RequestKind::Fetch(request) = &body
-            && request.topics.first().is_some_and(|t| t.topic_id.as_u128() == METADATA_TOPIC)
-        {
-            return self.fetch(context, request);
+        if let Some((cluster, request)) = wire::decode_request(&body, self.node, context.listener()) {
+            return self.answer_peer(context, &body, cluster, request);
         }
-        let this = self.clone();
-        let request = move |decisions: &mut Decisions<'_>| {
-            this.respond(decisions, context.version, &body).and_then(|response| context.encode(response))
-        };
-        match self.machine.ask(&(), Box::new(request)) {
-            Reply::Now(frame) => frame.flatten().into(),
-            Reply::Later(mut waiting) => match waiting.try_recv() {
-                Ok(frame) => frame.flatten().into(),
-                // Meanwhile the connection accepts other requests.
-                Err(_) => Answer::later(async move { waiting.await.ok().flatten().flatten() }),
-            },
+        match &body {
+            RequestKind::ApiVersions(request) => {
+                let served = SUPPORTED.iter().chain(INTERNAL).filter(|range| APIS.contains(&range.key));
+                context.answer(api_versions_response(context.version, request, served, &self.image.read()))
+            }
+            RequestKind::DescribeQuorum(request) => context.answer(self.describe_quorum(context.version, request)),
+            _ if APIS.contains(&context.api_key) => self.decide(context, body).await,
+            _ => Answer::Close,
         }
     }
 }
 
+/// The response of a controller that is not active. Our own brokers get none: they send the request to the next one.
+fn inactive(context: &RequestContext, body: &RequestKind) -> Option<Vec<Bytes>> {
+    context.encode(not_controller(body).filter(|_| context.lamport.is_none())?)
+}
+
 impl ControllerNode {
+    /// Passes a request to the active controller.
+    async fn decide(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Answer {
+        let Some(active) = self.active().await else { return inactive(&context, &body).into() };
+        if let RequestKind::UpdateFeatures(request) = &body
+            && let Some(refusal) = self.upgrade_quorum(&active, request)
+        {
+            return context.answer(refusal);
+        }
+        let asked = Arc::new((context, body));
+        let (this, again) = (self.clone(), asked.clone());
+        let request = move |decisions: &mut Decisions<'_>| this.respond(decisions, again.0.version, &again.1);
+        let reply = active.ask(&(), Box::new(request));
+        // Meanwhile the connection accepts other requests.
+        Answer::later(async move {
+            let (context, body) = &*asked;
+            // Encoded last, so that its Lamport time is later than the commit.
+            reply.get().await.flatten().map_or_else(|| inactive(context, body), |response| context.encode(response?))
+        })
+    }
+
     /// The response to a request, or `None` if this listener does not have the API.
     fn respond(&self, decisions: &mut Decisions<'_>, version: i16, body: &RequestKind) -> Option<ResponseKind> {
         Some(match body {
-            RequestKind::ApiVersions(request) => {
-                let served = SUPPORTED.iter().chain(INTERNAL).filter(|range| APIS.contains(&range.key));
-                api_versions_response(version, request, served, decisions.image())
-            }
             RequestKind::BrokerRegistration(request) => self.register(decisions, request).into(),
             RequestKind::BrokerHeartbeat(request) => self.heartbeat(decisions, request).into(),
             RequestKind::AlterPartition(request) => self.alter_partition(decisions, request).into(),
@@ -76,7 +100,6 @@ impl ControllerNode {
             RequestKind::CreateTopics(request) => self.create_topics(decisions, request).into(),
             RequestKind::DeleteTopics(request) => self.delete_topics(decisions, request).into(),
             RequestKind::CreatePartitions(request) => self.create_partitions(decisions, request).into(),
-            RequestKind::DescribeQuorum(request) => self.describe_quorum(version, request).into(),
             RequestKind::UpdateFeatures(request) => self.update_features(decisions, version, request).into(),
             RequestKind::UnregisterBroker(request) => self.unregister_broker(decisions, request).into(),
             RequestKind::AlterClientQuotas(request) => self.alter_client_quotas(decisions, request).into(),

@@ -1,24 +1,25 @@
 //! Tests of a controller without a listener. Its log is in memory, and so never waits for a disk.
 
+use std::task::{Context, Poll, Waker};
+
 use bellwether_wire::messages::broker_registration_request::Listener;
 use bellwether_wire::messages::create_topics_request::CreatableTopic;
-use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
-use bellwether_wire::messages::{
-    ApiKey, BrokerHeartbeatRequest, BrokerRegistrationRequest, CreateTopicsRequest, FetchRequest,
-};
-use bellwether_wire::{ResponseError, StrBytes, Uuid};
+use bellwether_wire::messages::{ApiKey, BrokerHeartbeatRequest, BrokerRegistrationRequest, CreateTopicsRequest};
+use bellwether_wire::{ResponseError, StrBytes};
 
-use bellwether_core::Decisions;
+use bellwether_core::{Decisions, LogFetch};
 
 use super::*;
 use crate::clock::Clock;
-use crate::metadata::METADATA_TOPIC;
+use crate::config::Config;
 use crate::net::{Answer, RequestContext};
 use crate::sink::TraceSink;
 
 async fn controller() -> Arc<ControllerNode> {
     let runtime = Runtime::new(Config::default(), Arc::new(TraceSink::off()), Clock::start());
-    Arc::new(ControllerNode::open(&runtime, Endpoints::new(), "c".into()).await.unwrap())
+    let store = Arc::new(Store::open(&runtime.config).unwrap());
+    let recovered = Recovered::open(&runtime.config, &store, Default::default()).unwrap();
+    ControllerNode::start(runtime, store, recovered).await.unwrap()
 }
 
 /// Sends a request to the controller. `None` if it is closed.
@@ -28,7 +29,8 @@ fn ask<T: Send + 'static>(
 ) -> Option<T> {
     let response = Arc::new(Mutex::new(None));
     let (slot, this) = (response.clone(), controller.clone());
-    controller.machine.ask(
+    let active = controller.active.borrow().clone()?;
+    active.ask(
         &(),
         Box::new(move |decisions| {
             *slot.lock() = Some(request(&this, decisions));
@@ -53,13 +55,6 @@ fn create(controller: &Arc<ControllerNode>) -> Option<i16> {
     ask(controller, move |c, decisions| c.create_topics(decisions, &request).topics[0].error_code)
 }
 
-fn fetch(controller: &Arc<ControllerNode>, offset: i64) -> Answer {
-    let partition = FetchPartition::default().with_fetch_offset(offset).with_partition_max_bytes(1 << 20);
-    let topic = FetchTopic::default().with_topic_id(Uuid::from_u128(METADATA_TOPIC)).with_partitions(vec![partition]);
-    let request = FetchRequest::default().with_max_wait_ms(60_000).with_topics(vec![topic]);
-    controller.fetch(RequestContext::of(ApiKey::Fetch, 17), &request)
-}
-
 #[tokio::test]
 async fn brokers_are_unfenced_and_get_topics_once_they_have_caught_up() {
     let controller = controller().await;
@@ -78,16 +73,20 @@ async fn brokers_are_unfenced_and_get_topics_once_they_have_caught_up() {
 #[tokio::test]
 async fn a_fetch_of_the_metadata_log_waits_for_a_decision() {
     let controller = controller().await;
-    let end = controller.machine.log.ends().0;
-    assert!(matches!(fetch(&controller, 0), Answer::Now(_)));
-    let Answer::Later(waiting, _) = fetch(&controller, end) else { panic!("there is nothing new") };
+    let log = controller.quorum.look(|quorum| quorum.log().end()).unwrap();
+    let fetch = LogFetch { replica: Default::default(), epoch: -1, log, high_watermark: log.offset };
+    let Answer::Later(mut waiting, _) = controller.fetch(RequestContext::of(ApiKey::Fetch, 18), fetch, 60_000) else {
+        panic!("there is nothing new")
+    };
+    let mut poll = || waiting.as_mut().poll(&mut Context::from_waker(Waker::noop()));
+    assert!(poll().is_pending());
     register(&controller);
-    assert!(waiting.await.is_some());
+    assert!(matches!(poll(), Poll::Ready(Some(_))));
 }
 
 #[tokio::test]
 async fn a_closed_controller_decides_nothing() {
     let controller = controller().await;
-    controller.close();
+    controller.close().await;
     assert_eq!(create(&controller), None);
 }

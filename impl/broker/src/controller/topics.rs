@@ -45,7 +45,7 @@ impl ControllerNode {
         let mut response = CreateTopicsResponse::default();
         let mut outcomes = outcome.map(Vec::into_iter);
         let dynamic = Dynamic::of(decisions.image(), self.node);
-        let (config, described) = (self.config.under(&dynamic), self.config.described(&dynamic));
+        let (config, described) = (self.runtime.config.under(&dynamic), self.runtime.config.described(&dynamic));
         let mut twice = BTreeSet::new();
         for topic in &request.topics {
             let mut result = CreatableTopicResult::default();
@@ -110,7 +110,9 @@ impl ControllerNode {
         let (mut names, mut ids) = (BTreeMap::new(), BTreeMap::new());
         for (name, id) in topics {
             match name {
-                _ if !self.config.delete_topics => answer(name, id, Err((ResponseError::TopicDeletionDisabled, None))),
+                _ if !self.runtime.config.delete_topics => {
+                    answer(name, id, Err((ResponseError::TopicDeletionDisabled, None)))
+                }
                 None if id.is_nil() => answer(None, id, invalid("Neither topic name nor id were specified.")),
                 None => *ids.entry(id).or_insert(0) += 1,
                 Some(name) if id.is_nil() => *names.entry(name).or_insert(0) += 1,

@@ -42,7 +42,7 @@ pub(crate) struct Shard<M: Machine, L> {
     runtime: Arc<Runtime>,
     pub(crate) log: L,
     /// The leader epoch in which the machine runs.
-    pub(super) epoch: i32,
+    pub(crate) epoch: i32,
     state: Mutex<State<M>>,
     /// Notified when a timer is due earlier than the task expects.
     sooner: Notify,
@@ -107,7 +107,7 @@ where
     }
 
     /// Changes the machine between its steps, without effects. `None` if it has ended.
-    pub(super) fn change<T>(&self, change: impl FnOnce(&mut M) -> T) -> Option<T> {
+    pub(crate) fn change<T>(&self, change: impl FnOnce(&mut M) -> T) -> Option<T> {
         match &mut *self.state.lock() {
             State::Active(machine, _) => Some(change(machine)),
             State::Over => None,
@@ -204,7 +204,7 @@ where
     }
 
     /// Reads the log.
-    pub(crate) async fn load(&self) -> Result<(), String> {
+    async fn load(&self) -> Result<(), String> {
         let gone = || "leadership lost".to_string();
         let (mut at, end, _) = self.log.watch(self.epoch, None).ok_or_else(gone)?;
         let began = self.runtime.clock.now();
@@ -223,7 +223,8 @@ where
         Ok(())
     }
 
-    fn activate(&self) -> Result<(), String> {
+    /// Lets a machine that has the state of the whole log answer requests.
+    pub(crate) fn activate(&self) -> Result<(), String> {
         let gone = || "leadership lost".to_string();
         let (_, end, high_watermark) = self.log.watch(self.epoch, None).ok_or_else(gone)?;
         let state = &mut *self.state.lock();

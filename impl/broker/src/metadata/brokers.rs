@@ -11,9 +11,9 @@ use bellwether_wire::{RequestKind, ResponseKind};
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 
-use super::{MAX_RESPONSE, Metadata};
+use super::Metadata;
 use crate::config::HostPort;
-use crate::net::Peer;
+use crate::net::{MAX_RESPONSE, Peer};
 
 /// Maximum number of connections to one broker. Further requests wait.
 const CONNECTIONS: usize = 16;

@@ -1,78 +1,130 @@
-//! The broker's connection to the controller.
+//! The broker's connection to the active controller, which is the leader that it fetches the metadata log from.
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_env::time::{self, timeout, timeout_at};
-use bellwether_trace::NodeId;
+use bellwether_env::time::{self, Instant, timeout, timeout_at};
 use bellwether_wire::{RequestKind, ResponseKind};
+use tokio::sync::watch;
 
-use crate::config::HostPort;
-use crate::net::{Peer, PeerError};
-use crate::sink::TraceSink;
-
-/// Maximum size of a response from another node.
-pub(crate) const MAX_RESPONSE: usize = 1 << 30;
+use crate::config::{HostPort, Voter};
+use crate::net::{MAX_RESPONSE, Peer, PeerError};
+use crate::runtime::Runtime;
 
 /// Default timeout for the controller's response (Kafka's controller.socket.timeout.ms).
 const PATIENCE: Duration = Duration::from_secs(30);
 
-/// Timeout for establishing a connection (socket.connection.setup.timeout.ms).
-const SETUP: Duration = Duration::from_secs(10);
+/// How long a failed request waits for the metadata fetch to fail too. If it does, the request goes to the next leader.
+const NOTICE: Duration = Duration::from_millis(50);
 
-/// The shared connection for all control requests, reopened when it breaks.
+/// An epoch, and the address of its leader.
+type Leader = (i32, HostPort);
+
+/// The shared connection for all control requests, reopened when it breaks or the leader changes.
 pub(crate) struct ControllerLink {
-    /// Candidate addresses. Reaching one is enough.
-    addresses: Vec<HostPort>,
-    client_id: String,
-    clock: Arc<TraceSink>,
-    peer: tokio::sync::Mutex<Option<Arc<Peer>>>,
+    runtime: Arc<Runtime>,
+    /// The controllers with configured addresses, this node's own first.
+    pub(super) voters: Vec<Voter>,
+    /// The leader, or since when there has been none.
+    leader: watch::Sender<Result<Leader, Instant>>,
+    peer: tokio::sync::Mutex<Option<(Leader, Arc<Peer>)>>,
 }
 
 impl ControllerLink {
-    pub(crate) fn new(addresses: Vec<HostPort>, node: NodeId, clock: Arc<TraceSink>) -> ControllerLink {
-        ControllerLink { addresses, client_id: format!("broker-{node}"), clock, peer: tokio::sync::Mutex::new(None) }
+    /// `own` is this node's controller, if it has one.
+    pub(crate) fn new(runtime: Arc<Runtime>, own: Option<Voter>) -> ControllerLink {
+        let others = runtime.config.voters.iter().filter(|voter| voter.id != runtime.node());
+        let voters = own.into_iter().chain(others.cloned()).collect();
+        ControllerLink { runtime, voters, leader: watch::Sender::new(Err(time::now())), peer: Default::default() }
     }
 
-    /// Opens a separate connection, for the metadata fetch.
-    pub(crate) async fn connect(&self) -> Result<Peer, PeerError> {
-        let mut outcome = Err(PeerError::Lost);
-        for address in &self.addresses {
-            let connect = Peer::connect(address, &self.client_id, self.clock.clone(), MAX_RESPONSE);
-            outcome = timeout(SETUP, connect).await.unwrap_or(Err(PeerError::Lost));
-            if outcome.is_ok() {
-                break;
-            }
+    /// Opens a connection to a controller.
+    pub(super) async fn connect(&self, address: &HostPort) -> Result<Peer, PeerError> {
+        let (runtime, client_id) = (&self.runtime, format!("broker-{}", self.runtime.node()));
+        let connect = Peer::connect(address, &client_id, runtime.sink.clone(), MAX_RESPONSE);
+        timeout(runtime.config.duration("controller.quorum.request.timeout.ms"), connect)
+            .await
+            .unwrap_or(Err(PeerError::Lost))
+    }
+
+    /// The leader of this epoch has answered a fetch.
+    pub(super) fn found(&self, epoch: i32, address: &HostPort) {
+        if !self.leader.borrow().as_ref().is_ok_and(|(known, _)| *known == epoch) {
+            self.leader.send_modify(|leader| *leader = Ok((epoch, address.clone())));
         }
-        outcome
     }
 
+    /// A fetch has failed.
+    pub(super) fn lost(&self) {
+        if self.leader.borrow().is_ok() {
+            self.leader.send_modify(|leader| *leader = Err(time::now()));
+        }
+    }
+
+    /// Sends a request. Fails once there has been no leader for longer than two elections take.
     pub(crate) async fn call(&self, version: i16, body: impl Into<RequestKind>) -> Result<ResponseKind, PeerError> {
-        self.call_within(PATIENCE, version, body).await
+        let timeouts = ["controller.quorum.fetch.timeout.ms", "controller.quorum.election.timeout.ms"];
+        let elections: Duration = timeouts.iter().map(|name| 2 * self.runtime.config.duration(name)).sum();
+        let mut leader = self.leader.subscribe();
+        let hopeless = async {
+            loop {
+                let known = leader.borrow_and_update().clone();
+                let until = known.map_or_else(|since| since + elections, |_| time::now() + PATIENCE);
+                if timeout_at(until, leader.changed()).await.is_err() {
+                    return Err(PeerError::Lost);
+                }
+            }
+        };
+        tokio::select! {
+            biased;
+            response = self.call_within(PATIENCE, version, body) => response,
+            error = hopeless => error,
+        }
     }
 
-    /// Treats a controller that exceeds the timeout as gone, and the connection as dead: all requests on it are lost,
-    /// and the next one uses a new connection.
+    /// Sends a request, and repeats it for each new leader until one answers, as Kafka's brokers do. After the timeout
+    /// the connection counts as dead: all requests on it are lost, and the next one uses a new connection.
     pub(crate) async fn call_within(
         &self,
         patience: Duration,
         version: i16,
         body: impl Into<RequestKind>,
     ) -> Result<ResponseKind, PeerError> {
-        let deadline = time::now() + patience;
-        let peer = timeout_at(deadline, self.peer()).await.unwrap_or(Err(PeerError::Lost))?;
-        let response = timeout_at(deadline, peer.call(version, &body.into())).await;
-        response.unwrap_or_else(|_| {
+        let (deadline, body, mut known) = (time::now() + patience, body.into(), self.leader.subscribe());
+        loop {
+            let found = async { known.wait_for(Result::is_ok).await.ok()?.clone().ok() };
+            let leader = timeout_at(deadline, found).await.ok().flatten().ok_or(PeerError::Lost)?;
+            let response = tokio::select! {
+                biased;
+                response = self.send(&leader, deadline, version, &body) => response,
+                _ = known.wait_for(|known| known.as_ref().is_ok_and(|known| *known != leader)) => continue,
+            };
+            let is_gone = |known: &Result<Leader, Instant>| known.as_ref() != Ok(&leader);
+            if response.is_ok() || time::now() >= deadline || timeout(NOTICE, known.wait_for(is_gone)).await.is_err() {
+                return response;
+            }
+        }
+    }
+
+    async fn send(
+        &self,
+        to: &Leader,
+        deadline: Instant,
+        version: i16,
+        body: &RequestKind,
+    ) -> Result<ResponseKind, PeerError> {
+        let peer = timeout_at(deadline, self.peer(to)).await.unwrap_or(Err(PeerError::Lost))?;
+        timeout_at(deadline, peer.call(version, body)).await.unwrap_or_else(|_| {
             peer.give_up();
             Err(PeerError::Lost)
         })
     }
 
-    async fn peer(&self) -> Result<Arc<Peer>, PeerError> {
+    async fn peer(&self, leader: &Leader) -> Result<Arc<Peer>, PeerError> {
         let mut peer = self.peer.lock().await;
         Ok(match &*peer {
-            Some(peer) if !peer.is_broken() => peer.clone(),
-            _ => peer.insert(Arc::new(self.connect().await?)).clone(),
+            Some((to, peer)) if to == leader && !peer.is_broken() => peer.clone(),
+            _ => peer.insert((leader.clone(), Arc::new(self.connect(&leader.1).await?))).1.clone(),
         })
     }
 }
@@ -80,6 +132,8 @@ impl ControllerLink {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::clock::Clock;
+    use crate::sink::TraceSink;
     use bellwether_wire::messages::BrokerHeartbeatRequest;
     use tokio::net::TcpListener;
 
@@ -87,7 +141,9 @@ mod tests {
     async fn a_silent_controller_is_retried_over_a_new_connection() {
         let silent = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = HostPort { host: "127.0.0.1".into(), port: silent.local_addr().unwrap().port() };
-        let link = ControllerLink::new(vec![address], 1, Arc::new(TraceSink::off()));
+        let link =
+            ControllerLink::new(Runtime::new(Default::default(), Arc::new(TraceSink::off()), Clock::start()), None);
+        link.found(1, &address);
         let urgent = || link.call_within(Duration::from_millis(50), 0, BrokerHeartbeatRequest::default());
         // A request with a long timeout shares the connection, and is lost with it.
         let (patient, hasty) = tokio::join!(link.call(0, BrokerHeartbeatRequest::default()), urgent());

@@ -1,169 +1,148 @@
-//! Follows the metadata log: fetches it from the controller with epochs and divergence, replays it into the broker's
-//! image, and notifies the partitions.
+//! Follows the metadata log: finds the quorum's leader, and fetches a snapshot and the committed records after it.
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::{CONTROLLER_EPOCH, ConfigResource, LifecycleInput, MetadataImage, MetadataRecord};
-use bellwether_env::{task, time};
-use bellwether_log::EpochCache;
-use bellwether_wire::messages::FetchRequest;
-use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
-use bellwether_wire::messages::fetch_response::PartitionData;
-use bellwether_wire::{Batch, ResponseError, ResponseKind, Uuid, batch};
+use bellwether_core::{Leadership, LogFetch, QuorumAnswer, QuorumRequest, QuorumResponse, SnapshotDownload, Voters};
+use bellwether_env::time;
+use bellwether_trace::{LogEnd, NodeId, ReplicaKey};
+use bellwether_wire::{ResponseError, batch};
 
-use super::Metadata;
-use super::records::{METADATA_TOPIC, records_of};
-use crate::config::dynamic::Dynamic;
+use super::{Metadata, apply};
+use crate::config::HostPort;
 use crate::net::{Peer, PeerError};
+use crate::quorum::ask;
+use crate::quorum::wire::Sender;
 
-/// How far this process has read the metadata log, which it fetches from the start. The content is in the image.
-struct Followed {
-    end: i64,
-    epochs: EpochCache,
+/// The first pause after all controllers have been asked in vain. It doubles up to the second value.
+const PAUSES: (Duration, Duration) = (Duration::from_millis(5), Duration::from_millis(50));
+
+/// How far this process has read the metadata log. The content is in the image.
+struct Follower {
+    metadata: Arc<Metadata>,
+    log: LogEnd,
+    /// The latest epoch that it knows to have had a leader. It never goes back to an earlier leader.
+    epoch: i32,
+    /// The voters according to the log.
+    voters: Voters,
+    /// The latest leader that another controller has named, until it has been tried.
+    named: Option<HostPort>,
+    /// Controllers asked since the last answer of a leader.
+    misses: usize,
 }
 
 /// Runs until the broker stops.
 pub(crate) async fn follow_metadata(metadata: Arc<Metadata>) {
-    let mut followed = Followed { end: 0, epochs: EpochCache::default() };
-    let mut pause = Duration::from_millis(5);
+    let (log, voters) = Default::default();
+    let mut follower = Follower { metadata: metadata.clone(), log, epoch: -1, voters, named: None, misses: 0 };
+    let (node, mut turn, mut reported) = (metadata.runtime.node(), 0, String::new());
     loop {
-        match metadata.controller.connect().await {
-            Ok(peer) => {
-                pause = Duration::from_millis(5);
-                match follow(&metadata, &peer, &mut followed).await {
-                    Err(PeerError::Malformed(why)) => {
-                        tracing::error!(node = metadata.runtime.node(), why, "cannot follow the metadata log");
+        let all = follower.controllers();
+        let Some(next) = all.iter().cycle().nth(turn % all.len().max(1)) else { return };
+        turn += usize::from(follower.named.is_none());
+        let address = follower.named.take().unwrap_or_else(|| next.clone());
+        match follower.follow(&address).await {
+            Err(PeerError::Malformed(why)) if why != reported => {
+                tracing::error!(node, %address, why, "cannot follow the metadata log");
+                reported = why;
+            }
+            Err(error) => tracing::debug!(node, %error, "fetching the metadata log"),
+            Ok(()) => {}
+        }
+        metadata.controller.lost();
+        follower.misses += 1;
+        if let Some(beyond) = follower.misses.checked_sub(all.len() + 1) {
+            time::sleep(PAUSES.1.min(PAUSES.0 * (1 << beyond.min(8)))).await;
+        }
+    }
+}
+
+impl Follower {
+    /// The addresses of all controllers that it knows.
+    fn controllers(&self) -> Vec<HostPort> {
+        let (config, link) = (&self.metadata.runtime.config, &self.metadata.controller);
+        let listener = config.controller_listener().unwrap_or_default();
+        let unlisted = self.voters.iter().filter(|(key, _)| self.configured(key.id).is_none());
+        let learned = unlisted.filter_map(|(_, all)| Some(all.get(&listener).or(all.values().next())?.clone().into()));
+        let configured = link.voters.iter().map(|voter| &voter.address).chain(&config.bootstrap_servers);
+        configured.cloned().chain(learned).collect()
+    }
+
+    fn configured(&self, node: NodeId) -> Option<HostPort> {
+        self.metadata.controller.voters.iter().find(|voter| voter.id == node).map(|voter| voter.address.clone())
+    }
+
+    /// Fetches from a controller for as long as it leads.
+    async fn follow(&mut self, address: &HostPort) -> Result<(), PeerError> {
+        let metadata = self.metadata.clone();
+        let peer = metadata.controller.connect(address).await?;
+        let replica = ReplicaKey { id: metadata.runtime.node(), directory: 0 };
+        // A leader answers the first fetch at once, even if there are no new records.
+        let (mut high_watermark, mut download) = (-1, None::<SnapshotDownload>);
+        loop {
+            let fetch = QuorumRequest::Fetch(LogFetch { replica, epoch: -1, log: self.log, high_watermark });
+            let request = download.as_ref().map_or(fetch, |download| download.request(replica, self.epoch));
+            let QuorumResponse { known, answer } = self.ask(&peer, &request).await?;
+            if known.epoch < self.epoch || known.leader.is_none() {
+                return Ok(());
+            }
+            self.epoch = known.epoch;
+            match (answer, &mut download) {
+                (Ok(QuorumAnswer::Records { records, high_watermark: committed }), _) => {
+                    self.take(&records).map_err(PeerError::Malformed)?;
+                    (high_watermark, self.misses) = (committed, 0);
+                    metadata.controller.found(known.epoch, address);
+                }
+                (Ok(QuorumAnswer::Snapshot(end)), _) if end.offset > self.log.offset => {
+                    download = Some(SnapshotDownload::new(end));
+                }
+                (Ok(QuorumAnswer::Chunk { size, bytes }), Some(started)) => {
+                    if let Some(snapshot) = started.add(size, &bytes) {
+                        let voters = apply::snapshot(&metadata, &snapshot).map_err(PeerError::Malformed)?;
+                        (self.voters, self.log, download) = (voters.unwrap_or_default(), snapshot.end, None);
                     }
-                    Err(error) => tracing::debug!(node = metadata.runtime.node(), %error, "fetching the metadata log"),
-                    Ok(()) => {}
+                }
+                (Ok(_), _) => {
+                    // A committed record cannot vanish.
+                    let why = "the controller's metadata log is not the one that this broker has followed";
+                    return Err(PeerError::Malformed(why.to_owned()));
+                }
+                (Err(ResponseError::SnapshotNotFound), Some(_)) => download = None,
+                (Err(_), _) => {
+                    self.named = self.address_of(known).filter(|named| named != address);
+                    return Ok(());
                 }
             }
-            Err(error) => tracing::debug!(node = metadata.runtime.node(), %error, "fetching the metadata log"),
-        }
-        time::sleep(pause).await;
-        pause = (pause * 2).min(Duration::from_millis(metadata.runtime.config.heartbeat_ms.min(500)));
-    }
-}
-
-async fn follow(metadata: &Arc<Metadata>, peer: &Peer, followed: &mut Followed) -> Result<(), PeerError> {
-    // A controller that is stopped, not killed, keeps its connections, so do not wait forever.
-    let patience = Duration::from_millis(
-        metadata.runtime.config.replica_fetch_wait_ms + metadata.runtime.config.session_timeout_ms,
-    );
-    loop {
-        let request = followed.request(metadata);
-        let response = time::timeout(patience, peer.call(17, &request.into())).await;
-        let ResponseKind::Fetch(response) = response.map_err(|_| PeerError::Lost)?? else {
-            return Err(PeerError::Malformed("not a fetch response".into()));
-        };
-        let Some(partition) = response.responses.first().and_then(|t| t.partitions.first()) else {
-            return Err(PeerError::Malformed(format!("fetch error {}", response.error_code)));
-        };
-        let fresh = followed.take(partition).map_err(PeerError::Malformed)?;
-        if !fresh.is_empty() {
-            apply(metadata, &fresh).map_err(PeerError::Malformed)?;
         }
     }
-}
 
-impl Followed {
-    fn request(&self, metadata: &Metadata) -> FetchRequest {
-        let mut partition = FetchPartition::default();
-        partition.current_leader_epoch = CONTROLLER_EPOCH;
-        partition.fetch_offset = self.end;
-        partition.last_fetched_epoch = self.epochs.latest().unwrap_or(-1);
-        partition.partition_max_bytes = 8 << 20;
-        let mut topic = FetchTopic::default();
-        topic.topic_id = Uuid::from_u128(METADATA_TOPIC);
-        topic.partitions = vec![partition];
-        let mut request = FetchRequest::default();
-        request.replica_state.replica_id = metadata.runtime.node().into();
-        request.max_wait_ms = metadata.runtime.config.replica_fetch_wait_ms as i32;
-        request.min_bytes = 1;
-        request.max_bytes = 8 << 20;
-        request.topics = vec![topic];
-        request
+    fn address_of(&self, known: Leadership) -> Option<HostPort> {
+        self.configured(known.leader?).or(known.endpoint.map(HostPort::from))
     }
 
-    /// Processes a response. Returns the new batches.
-    fn take(&mut self, partition: &PartitionData) -> Result<Vec<Batch>, String> {
-        if partition.error_code != 0 {
-            return Err(format!("{:?}", ResponseError::try_from_code(partition.error_code)));
-        }
-        if partition.diverging_epoch.end_offset >= 0 {
-            // A committed record cannot vanish, and all of the controller's are committed: this is another cluster's
-            // controller.
-            return Err("the controller's metadata log is not the one that this broker has followed".into());
-        }
-        let records = partition.records.clone().unwrap_or_default();
-        let mut fresh = batch::split_fetched(&records).map_err(|e| e.to_string())?;
-        fresh.retain(|b| b.header.base_offset >= self.end);
-        for batch in &fresh {
-            let (base, epoch) = (batch.header.base_offset, batch.header.leader_epoch);
-            if base != self.end {
-                return Err(format!("metadata offset {base} after {}", self.end));
+    async fn ask(&self, peer: &Peer, request: &QuorumRequest) -> Result<QuorumResponse, PeerError> {
+        // Not the directory's cluster: a broker must see the id in the log to explain a mismatch.
+        let cluster = Some(self.metadata.image.read().cluster_id().to_owned()).filter(|id| !id.is_empty());
+        let sender = Sender::new(&self.metadata.runtime.config, cluster);
+        // A controller that is stopped, not killed, keeps its connections, so do not wait forever.
+        time::timeout(sender.patience, ask(peer, &sender, request)).await.unwrap_or(Err(PeerError::Lost))
+    }
+
+    fn take(&mut self, records: &bytes::Bytes) -> Result<(), String> {
+        let batches = batch::split_fetched(records).map_err(|error| error.to_string())?;
+        let mut end = self.log;
+        for header in batches.iter().map(|batch| &batch.header) {
+            if header.base_offset != end.offset {
+                return Err(format!("metadata offset {} after {}", header.base_offset, end.offset));
             }
-            self.epochs.assign(epoch, base);
-            self.end = batch.header.next_offset();
+            end = LogEnd { epoch: header.leader_epoch, offset: header.next_offset() };
         }
-        Ok(fresh)
-    }
-}
-
-/// Replays batches into the image in one step, and notifies everything that they affect.
-fn apply(metadata: &Arc<Metadata>, batches: &[Batch]) -> Result<(), String> {
-    let mut touched = std::collections::BTreeSet::new();
-    let mut configured = std::collections::BTreeSet::new();
-    let mut resources = std::collections::BTreeSet::new();
-    let mut somebody_leaves = false;
-    // Before locking the image, since every request needs that lock.
-    let decoded: Vec<_> = batches.iter().map(records_of).collect::<Result<_, _>>()?;
-    for record in decoded.iter().flatten() {
-        if let (_, MetadataRecord::Cluster { id }) = record {
-            // Writes a file, once in a broker's life.
-            task::block_in_place(|| metadata.store.join(id)).map_err(|e| e.to_string())?;
+        if !batches.is_empty()
+            && let Some(voters) = apply::batches(&self.metadata, &batches)?
+        {
+            self.voters = voters;
         }
+        self.log = end;
+        Ok(())
     }
-    let offset = {
-        let mut image = metadata.image.write();
-        for records in decoded {
-            let first = records.first().map_or(0, |(offset, _)| *offset);
-            let records: Vec<_> = records.into_iter().map(|(_, record)| record).collect();
-            somebody_leaves |= records.iter().any(|r| matches!(r, MetadataRecord::ControlledShutdown { .. }));
-            let mut batch = MetadataImage::apply_batch(&mut image, first, &records).map_err(|e| e.to_string())?;
-            touched.append(&mut batch.partitions);
-            configured.append(&mut batch.topics);
-            resources.append(&mut batch.resources);
-        }
-        image.offset()
-    };
-    let ours = ConfigResource::Broker(metadata.runtime.node());
-    if resources.contains(&ours) || resources.contains(&ConfigResource::Brokers) {
-        reconfigure(metadata);
-        configured.extend(metadata.image.read().topics().map(|topic| topic.id));
-    }
-    if metadata.registration.is_serving() {
-        // Creates and deletes files. Heartbeats must not wait for that, or a broker that gets a topic of fifty
-        // partitions would be considered dead.
-        task::block_in_place(|| {
-            metadata.replicas.configure_topics(&metadata.image, &configured);
-            metadata.replicas.apply(&metadata.image, Some(&touched));
-        });
-    }
-    // After the partitions, so that they are ready for tasks that wait for the image.
-    metadata.image_offset.send_replace(offset);
-    metadata.registration.signal(LifecycleInput::MetadataOffset(offset));
-    if somebody_leaves {
-        metadata.registration.signal(LifecycleInput::ShutdownSeen(offset));
-    }
-    Ok(())
-}
-
-/// Applies changed broker configurations (KIP-226): immediately for the broker, and for topics when they are updated.
-fn reconfigure(metadata: &Metadata) {
-    let runtime = &metadata.runtime;
-    let dynamic = Dynamic::of(&metadata.image.read(), runtime.node());
-    runtime.configure(Arc::new(runtime.config.under(&dynamic)));
-    metadata.replicas.reconfigure();
 }

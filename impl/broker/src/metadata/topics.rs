@@ -12,23 +12,14 @@ use bellwether_wire::messages::{
 use bellwether_wire::{ResponseError, ResponseKind};
 
 use super::Metadata;
+use super::refusals::{not_created, not_deleted, not_extended};
 
 impl Metadata {
     /// CreateTopics.
     pub(crate) async fn create_topics(&self, request: &CreateTopicsRequest) -> CreateTopicsResponse {
         let response = match self.controller.call(7, request.clone()).await {
-            Ok(ResponseKind::CreateTopics(response)) => Some(response),
-            _ => None,
-        };
-        let Some(response) = response else {
-            let mut response = CreateTopicsResponse::default();
-            for topic in &request.topics {
-                let mut result = messages::create_topics_response::CreatableTopicResult::default();
-                result.name = topic.name.clone();
-                result.error_code = ResponseError::NotController.code();
-                response.topics.push(result);
-            }
-            return response;
+            Ok(ResponseKind::CreateTopics(response)) => response,
+            _ => not_created(request),
         };
         let exists = ResponseError::TopicAlreadyExists.code();
         let names: Vec<_> =
@@ -53,20 +44,10 @@ impl Metadata {
             let named = request.topics.iter().filter_map(|t| Some(image.topic_named(t.name.as_ref()?)?.id));
             named.collect()
         };
-        let response = match self.controller.call(6, request.clone()).await {
-            Ok(ResponseKind::DeleteTopics(response)) => Some(response),
-            _ => None,
+        let mut response = match self.controller.call(6, request.clone()).await {
+            Ok(ResponseKind::DeleteTopics(response)) => response,
+            _ => not_deleted(&request),
         };
-        let mut response = response.unwrap_or_else(|| {
-            let mut response = DeleteTopicsResponse::default();
-            for topic in &request.topics {
-                let mut result = messages::delete_topics_response::DeletableTopicResult::default();
-                (result.name, result.topic_id) = (topic.name.clone(), topic.topic_id);
-                result.error_code = ResponseError::NotController.code();
-                response.responses.push(result);
-            }
-            response
-        });
         let gone: Vec<_> = response.responses.iter().filter(|r| r.error_code == 0).map(|r| r.topic_id).collect();
         if !gone.is_empty() {
             let gone = || gone.iter().map(|id| TopicId(id.as_u128())).chain(before.iter().copied());
@@ -87,18 +68,9 @@ impl Metadata {
     /// CreatePartitions.
     pub(crate) async fn create_partitions(&self, request: &CreatePartitionsRequest) -> CreatePartitionsResponse {
         let response = match self.controller.call(3, request.clone()).await {
-            Ok(ResponseKind::CreatePartitions(response)) => Some(response),
-            _ => None,
+            Ok(ResponseKind::CreatePartitions(response)) => response,
+            _ => not_extended(request),
         };
-        let response = response.unwrap_or_else(|| {
-            let mut response = CreatePartitionsResponse::default();
-            for topic in &request.topics {
-                let mut result = messages::create_partitions_response::CreatePartitionsTopicResult::default();
-                (result.name, result.error_code) = (topic.name.clone(), ResponseError::NotController.code());
-                response.results.push(result);
-            }
-            response
-        });
         let done: BTreeSet<&TopicName> =
             response.results.iter().filter(|r| r.error_code == 0).map(|r| &r.name).collect();
         let grown: Vec<_> = request.topics.iter().filter(|t| done.contains(&t.name)).collect();

@@ -7,7 +7,7 @@ use bellwether_core::{Endpoint, Endpoints};
 use bellwether_env::net::{self, TcpListener};
 use bellwether_trace::NodeId;
 
-use crate::config::{HostPort, Listener, Listeners, Voter};
+use crate::config::{Config, HostPort, Listener, Listeners, Voter};
 use crate::error::StartError;
 
 /// An open listener.
@@ -22,7 +22,7 @@ pub(crate) struct OpenListener {
 pub(crate) struct OpenListeners {
     /// For clients and other brokers.
     pub(crate) broker: Vec<OpenListener>,
-    /// For brokers that connect to the controller.
+    /// For nodes that connect to the controller.
     pub(crate) controller: Vec<OpenListener>,
     /// Name of the listener for traffic between brokers.
     pub(crate) inter_broker: Arc<str>,
@@ -40,7 +40,7 @@ impl OpenListeners {
             open.broker.push(OpenListener::open(listener, advertised.as_ref().map(advertised_address)).await?);
         }
         for listener in &listeners.controller {
-            // Only brokers in this process need it: others find it in their configuration.
+            // For the nodes in this process.
             let told = match is_wildcard(&listener.address.host) {
                 true => HostPort { host: "localhost".to_owned(), port: listener.address.port },
                 false => listener.address.clone(),
@@ -55,9 +55,22 @@ impl OpenListeners {
         endpoints(&self.broker)
     }
 
-    /// The endpoints at which brokers reach the controller, if this node is one.
-    pub(crate) fn controller_endpoints(&self) -> Endpoints {
-        endpoints(&self.controller)
+    /// The endpoints at which other nodes reach the controller, if this node is one.
+    pub(crate) fn controller_endpoints(&self, config: &Config) -> Endpoints {
+        let mut endpoints = endpoints(&self.controller);
+        let listed = config.voters.iter().find(|voter| voter.id == config.node_id).map(|voter| &voter.address);
+        for (name, endpoint) in &mut endpoints {
+            let named = |list: &[Listener]| list.iter().find(|l| l.name == *name).map(|l| l.address.clone());
+            let is_first = config.controller_listener().is_none_or(|first| first == *name);
+            // Only a dynamic quorum needs the machine's name, and looking that up takes time.
+            let unnamed =
+                named(&config.listeners).filter(|at| at.host.is_empty() && !config.bootstrap_servers.is_empty());
+            if let Some(told) = named(&config.advertised).or(listed.filter(|_| is_first).cloned()).or(unnamed) {
+                let port = if told.port == 0 { endpoint.port } else { told.port };
+                *endpoint = Endpoint { host: advertised_address(&told).host, port };
+            }
+        }
+        endpoints
     }
 
     /// This node's entry in controller.quorum.voters, if it is a controller.
@@ -68,11 +81,7 @@ impl OpenListeners {
 }
 
 fn endpoints(listeners: &[OpenListener]) -> Endpoints {
-    let endpoint = |open: &OpenListener| {
-        let HostPort { host, port } = open.address.clone()?;
-        Some((open.name.to_string(), Endpoint { host, port }))
-    };
-    listeners.iter().filter_map(endpoint).collect()
+    listeners.iter().filter_map(|open| Some((open.name.to_string(), open.address.clone()?.into()))).collect()
 }
 
 impl OpenListener {

@@ -18,6 +18,9 @@ use super::frames::{FrameReader, write_all};
 use crate::config::HostPort;
 use crate::sink::TraceSink;
 
+/// Maximum size of a response from another node.
+pub(crate) const MAX_RESPONSE: usize = 1 << 30;
+
 /// Why a request has no response.
 #[derive(Debug, thiserror::Error)]
 pub enum PeerError {

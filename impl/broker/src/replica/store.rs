@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use bellwether_core::Recovered;
-use bellwether_env::chance;
 use bellwether_env::fs::{self, File, TryLockError};
+use bellwether_env::{chance, task};
 use bellwether_log::{Checkpoints, DELETED, EpochCache, Log, LogConfig, LogError, Recovery};
 use bellwether_trace::{NodeId, TopicPartition};
 use parking_lot::Mutex;
@@ -17,6 +17,7 @@ use parking_lot::Mutex;
 use crate::config::Config;
 use crate::error::StartError;
 use crate::net::raise_descriptors;
+pub(crate) use text::replace;
 
 /// The topic of the metadata log, whose folder belongs to the controller.
 pub(crate) const METADATA_NAME: &str = "__cluster_metadata";
@@ -110,6 +111,11 @@ impl Store {
         })
     }
 
+    /// The id of the directory. It is on disk once the node has joined a cluster.
+    pub(crate) fn directory(&self) -> u128 {
+        self.meta.lock().directory.as_u128()
+    }
+
     /// The cluster that this node has joined, if any.
     pub(crate) fn cluster(&self) -> Option<String> {
         self.meta.lock().cluster.clone()
@@ -132,8 +138,10 @@ impl Store {
         }
         if !meta.is_written {
             meta.cluster = Some(cluster.to_owned());
-            if self.dir.is_some() {
-                text::write_meta(&path, meta).map_err(|e| StartError::DataDir(path.clone(), e))?;
+            if let Some(dir) = &self.dir {
+                // With the directory, since a voter that loses its id loses its vote.
+                let write = || text::write_meta(&path, meta).and_then(|()| File::open(dir)?.sync_all());
+                task::block_in_place(write).map_err(|e| StartError::DataDir(path.clone(), e))?;
             }
             meta.is_written = true;
         }
@@ -256,7 +264,7 @@ impl Store {
     pub(crate) fn write_clean_epoch(&self, broker_epoch: i64) -> io::Result<()> {
         let Some(dir) = &self.dir else { return Ok(()) };
         let text = format!("{{\"version\":0,\"brokerEpoch\":{broker_epoch}}}");
-        text::replace(&dir.join(CLEAN), text.as_bytes())
+        replace(&dir.join(CLEAN), text.as_bytes())
     }
 
     /// Writes the checkpoints.
@@ -277,7 +285,7 @@ impl Store {
                 continue;
             }
             let path = dir.join(name);
-            text::replace(&path, text.as_bytes()).map_err(|source| LogError::Io { path, source })?;
+            replace(&path, text.as_bytes()).map_err(|source| LogError::Io { path, source })?;
             *written = text;
         }
         self.outdated.store(false, Ordering::Relaxed);

@@ -18,8 +18,8 @@ use parking_lot::Mutex;
 use tokio::sync::Notify;
 
 use crate::config::HostPort;
-use crate::metadata::{MAX_RESPONSE, Metadata};
-use crate::net::{Peer, PeerError, kept};
+use crate::metadata::Metadata;
+use crate::net::{MAX_RESPONSE, Peer, PeerError, kept};
 use crate::replica::Replica;
 
 /// With topic ids, leader epochs, the last fetched epoch and the broker epoch.

@@ -1,5 +1,7 @@
 //! Changes of the voters, one at a time (KIP-853).
 
+use std::ops::RangeInclusive;
+
 use bellwether_trace::{QuorumRole, ReplicaKey, Rule};
 use bellwether_wire::ResponseError;
 
@@ -40,6 +42,13 @@ impl Quorum {
             self.write_control(now, None, Some(voters), fx);
         }
         Ok(())
+    }
+
+    /// Checks what only UpdateRaftVoter has: an epoch, and the levels of `kraft.version` that the voter supports.
+    pub fn check_update(&self, epoch: i32, levels: RangeInclusive<i16>) -> Result<(), ResponseError> {
+        self.check_leader(epoch)?;
+        let fits = *levels.start() >= 0 && levels.contains(&self.log.voters().is_dynamic().into());
+        if fits { Ok(()) } else { Err(ResponseError::InvalidRequest) }
     }
 
     pub(super) fn voters_are_committed(&self) -> bool {

@@ -21,7 +21,10 @@ impl Quorum {
         }
         match self.role {
             Leader => self.resign(now, fx),
-            Prospective => self.give_up(now, fx),
+            Prospective => {
+                self.give_up(now, fx);
+                self.round.searching = true;
+            }
             _ if self.may_stand() => self.prospect(now, false, fx),
             Resigned => self.retire(now, fx),
             Unattached | Candidate | Follower => {

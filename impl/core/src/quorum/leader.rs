@@ -70,11 +70,11 @@ impl Quorum {
         }
     }
 
-    /// Whether a fetch should be answered now. A broker's fetch also waits for an election to end.
+    /// Whether a fetch should be answered now. A broker's first fetch also waits for an election to end.
     pub fn has_news(&self, fetch: &LogFetch) -> bool {
         match self.compare(fetch) {
             Ok(None) => !self.readable(fetch).is_empty() || self.committed() > fetch.high_watermark,
-            Err(ResponseError::NotLeaderOrFollower | ResponseError::FencedLeaderEpoch) if fetch.is_brokers() => {
+            Err(ResponseError::NotLeaderOrFollower) if fetch.is_brokers() => {
                 self.election.leader.is_some() || fetch.high_watermark >= 0
             }
             _ => true,
@@ -130,6 +130,14 @@ impl Quorum {
         if self.has_committed() { self.high_watermark } else { -1 }
     }
 
+    /// Whether the records that this node appended in `epoch` are committed up to an offset. `None` while it still
+    /// leads and they are not; after `false`, the next leader may commit them all the same.
+    pub fn outcome(&self, epoch: i32, offset: i64) -> Option<bool> {
+        let is_there = offset >= self.log.start && self.log.prefix(offset).epoch == epoch;
+        let is_committed = offset <= self.high_watermark && (is_there || self.election.epoch == epoch);
+        (is_committed || self.leading() != Some(epoch)).then_some(is_committed)
+    }
+
     /// What this leader knows of a voter.
     pub fn progress_of(&self, voter: ReplicaKey) -> Option<&Progress> {
         self.round.replicas.get(&voter.id).filter(|known| self.matches(voter, known.replica))
@@ -166,7 +174,8 @@ impl Quorum {
         if self.rules.on(Rule::QuorumFlushBeforeSend) { self.log.flushed } else { self.log.end().offset }
     }
 
-    /// The entry of a controller that fetches. It replaces that of the same node with another disk.
+    /// The entry of a controller that fetches. It replaces that of the same node with another disk, unless
+    /// that one is a voter and still fetches.
     fn track(&mut self, now: Millis, replica: ReplicaKey) -> Option<&mut Progress> {
         if replica.directory == 0 || replica.id < 0 || replica.id == self.config.me.id {
             return None;
@@ -174,7 +183,10 @@ impl Quorum {
         let (voters, replicas) = (self.log.voters(), &mut self.round.replicas);
         if replicas.get(&replica.id).is_none_or(|known| known.replica != replica) {
             replicas.retain(|id, known| voters.key(*id).is_some() || now < known.last_fetch + OBSERVER_SESSION);
-            if replicas.len() >= MAX_OBSERVERS && voters.key(replica.id).is_none() {
+            let votes = |known: &&Progress| voters.key(replica.id) == Some(known.replica);
+            let in_use =
+                replicas.get(&replica.id).filter(votes).is_some_and(|p| now < p.last_fetch + self.config.fetch_timeout);
+            if in_use || replicas.len() >= MAX_OBSERVERS && voters.key(replica.id).is_none() {
                 return None;
             }
             let new = Progress { replica, log_end: -1, last_fetch: now, last_caught_up: None, end_then: i64::MAX };

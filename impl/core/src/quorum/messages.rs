@@ -39,7 +39,7 @@ pub struct Leadership {
 pub struct LogFetch {
     /// The sender.
     pub replica: ReplicaKey,
-    /// Its epoch. A broker that knows none sends -1.
+    /// Its epoch. A broker may send -1, which any leader accepts.
     pub epoch: i32,
     /// The end of its log.
     pub log: LogEnd,

@@ -117,7 +117,7 @@ struct Round {
     heard: bool,
     /// That answer showed that it has everything, and that all of it is committed.
     caught_up: bool,
-    /// An observer's leader is silent, so it asks other nodes too.
+    /// Its leader is silent, so it asks other nodes too.
     searching: bool,
     download: Option<SnapshotDownload>,
     /// When the round began.

@@ -39,7 +39,7 @@ pub(super) struct Meta {
     /// None before the node has joined a cluster.
     pub(super) cluster: Option<String>,
     /// The id of the directory (KIP-858).
-    directory: Uuid,
+    pub(super) directory: Uuid,
     /// The file has all of this.
     pub(super) is_written: bool,
 }
@@ -167,7 +167,7 @@ pub(super) fn temporary_path(path: &Path) -> PathBuf {
 }
 
 /// Replaces a file atomically: a crash leaves the old or the new one, and perhaps part of the new one beside it.
-pub(super) fn replace(path: &Path, content: &[u8]) -> io::Result<()> {
+pub(crate) fn replace(path: &Path, content: &[u8]) -> io::Result<()> {
     let temporary = temporary_path(path);
     let mut file = File::create(&temporary)?;
     file.write_all(content)?;

@@ -1,0 +1,160 @@
+//! Administrative requests about the voters: describing them, changing them, and making them changeable.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use bellwether_core::{ChangeRefused, Endpoint, LogFetch, Millis, Progress, Quorum, VoterChange};
+use bellwether_env::time;
+use bellwether_trace::ReplicaKey;
+use bellwether_wire::messages::describe_quorum_response::{Listener, Node, PartitionData, ReplicaState, TopicData};
+use bellwether_wire::messages::{DescribeQuorumRequest, DescribeQuorumResponse};
+use bellwether_wire::{RequestKind, ResponseError, StrBytes, Uuid};
+
+use super::{Active, ControllerNode};
+use crate::clock::wall_ms;
+use crate::net::{Answer, RequestContext};
+use crate::quorum::{Effects, wire};
+use crate::replica::METADATA_NAME;
+
+const NOT_LEADER: &str = "This controller is not the leader of the quorum.";
+
+fn not_leader() -> ChangeRefused {
+    (ResponseError::NotLeaderOrFollower, NOT_LEADER.to_owned())
+}
+
+impl ControllerNode {
+    /// AddRaftVoter, RemoveRaftVoter and UpdateRaftVoter (KIP-853), answered once the change is committed. `mismatch` is
+    /// the message for a request from another cluster.
+    pub(super) fn change_voters(
+        self: &Arc<Self>,
+        context: RequestContext,
+        body: &RequestKind,
+        change: &VoterChange,
+        mismatch: Option<String>,
+    ) -> Answer {
+        let patience = match body {
+            RequestKind::AddRaftVoter(request) => Duration::from_millis(request.timeout_ms.try_into().unwrap_or(0)),
+            _ => self.runtime.config.duration("controller.quorum.request.timeout.ms"),
+        };
+        let checked = match (mismatch, body) {
+            (Some(message), _) => Err((ResponseError::InconsistentClusterId, message)),
+            (None, RequestKind::UpdateRaftVoter(request)) => {
+                let levels = &request.k_raft_version_feature;
+                let levels = levels.min_supported_version..=levels.max_supported_version;
+                let checked = self.quorum.look(|quorum| quorum.check_update(request.current_leader_epoch, levels));
+                checked.unwrap_or(Ok(())).map_err(|error| (error, String::new()))
+            }
+            _ => Ok(()),
+        };
+        let (this, change) = (self.clone(), change.clone());
+        Answer::later(async move {
+            let changed = async {
+                checked?;
+                let active = this.active().await.ok_or_else(not_leader)?;
+                let end = this.reconfigure(&active, |quorum, now, fx| quorum.change_voters(now, &change, fx))?;
+                let committed = this.quorum.until(|quorum| quorum.outcome(active.epoch, end)).await;
+                if committed == Some(true) { Ok(()) } else { Err(not_leader()) }
+            };
+            let late = |_| Err((ResponseError::RequestTimedOut, "The change is not committed yet.".to_owned()));
+            let outcome = time::timeout(patience, changed).await.unwrap_or_else(late);
+            context.encode(wire::encode_change(&change, &this.quorum.look(Quorum::known)?, outcome))
+        })
+    }
+
+    /// Lets the quorum append between two steps of the active controller, which must know the offsets of its own
+    /// records in advance. Returns the end of the log.
+    pub(super) fn reconfigure(
+        &self,
+        active: &Active,
+        change: impl FnOnce(&mut Quorum, Millis, &mut Effects) -> Result<(), ChangeRefused>,
+    ) -> Result<i64, ChangeRefused> {
+        let step = |quorum: &mut Quorum, now, fx: &mut Effects| {
+            quorum.leading().filter(|epoch| *epoch == active.epoch).ok_or_else(not_leader)?;
+            change(quorum, now, fx).map(|()| (quorum.log().end().offset, quorum.log().voters().is_dynamic()))
+        };
+        let changed = active.change(|machine| {
+            let (end, is_dynamic) = self.quorum.step(step).ok_or_else(not_leader)??;
+            machine.skip_to(end, is_dynamic.into());
+            Ok(end)
+        });
+        changed.ok_or_else(not_leader)?
+    }
+
+    /// Records that a broker fetches the metadata log. Ignores unregistered ones, so that clients cannot invent observers.
+    pub(super) fn observed(&self, fetch: &LogFetch) {
+        let is_registered = self.image.read().broker(fetch.replica.id).is_some();
+        if let Some(end) = self.quorum.look(Quorum::high_watermark).filter(|_| is_registered) {
+            self.observers.lock().fetched(fetch.replica.id, fetch.log.offset, end, wall_ms());
+        }
+    }
+
+    /// DescribeQuorum (KIP-595, KIP-836). Only the leader answers, and only for the metadata log.
+    pub(super) fn describe_quorum(&self, version: i16, request: &DescribeQuorumRequest) -> DescribeQuorumResponse {
+        let is_ours = matches!(request.topics.as_slice(), [topic] if topic.topic_name.as_str() == METADATA_NAME
+            && matches!(topic.partitions.as_slice(), [p] if p.partition_index == 0));
+        if !is_ours {
+            let message = "This server does not host this topic-partition.";
+            return refused(version, request, ResponseError::UnknownTopicOrPartition, message);
+        }
+        let described = self.quorum.look(|quorum| self.described(version, quorum)).flatten();
+        described.unwrap_or_else(|| refused(version, request, ResponseError::NotLeaderOrFollower, NOT_LEADER))
+    }
+
+    fn described(&self, version: i16, quorum: &Quorum) -> Option<DescribeQuorumResponse> {
+        let (epoch, voters, now, wall) =
+            (quorum.leading()?, quorum.log().voters(), self.runtime.clock.now(), wall_ms());
+        let state = |key: ReplicaKey, (log_end, fetched, caught_up): (i64, i64, i64)| {
+            let mut state = ReplicaState::default().with_replica_id(key.id.into()).with_log_end_offset(log_end);
+            (state.last_fetch_timestamp, state.last_caught_up_timestamp) = (fetched, caught_up);
+            state.with_replica_directory_id(Uuid::from_u128(if version < 2 { 0 } else { key.directory }))
+        };
+        let wall_at = |at: Millis| wall.saturating_sub_unsigned(now.saturating_sub(at));
+        let progress = |p: &Progress| (p.log_end, wall_at(p.last_fetch), p.last_caught_up.map_or(-1, wall_at));
+        let voter = |key: ReplicaKey| match key.id == self.node {
+            true => state(key, (quorum.log().flushed(), wall, wall)),
+            false => state(key, quorum.progress_of(key).map_or((-1, -1, -1), progress)),
+        };
+        let mut observers: Vec<_> = quorum.observers(now).map(|p| state(p.replica, progress(p))).collect();
+        for (id, broker) in self.observers.lock().current(wall) {
+            let key = ReplicaKey { id, directory: 0 };
+            // A node with both roles is listed once.
+            if voters.key(id).is_none() && quorum.progress_of(key).is_none() {
+                observers.push(state(key, (broker.log_end, broker.last_fetch, broker.last_caught_up)));
+            }
+        }
+        let partition = PartitionData::default()
+            .with_leader_id(self.node.into())
+            .with_leader_epoch(epoch)
+            .with_high_watermark(quorum.committed())
+            .with_current_voters(voters.keys().map(voter).collect())
+            .with_observers(observers);
+        let listener = |(name, at): (&String, &Endpoint)| {
+            Listener::default().with_name(name.clone().into()).with_host(at.host.clone().into()).with_port(at.port)
+        };
+        let nodes = voters.iter().filter(|_| version >= 2).map(|(key, endpoints)| {
+            Node::default().with_node_id(key.id.into()).with_listeners(endpoints.iter().map(listener).collect())
+        });
+        let topic = TopicData::default().with_topic_name(StrBytes::from_static_str(METADATA_NAME).into());
+        let response = DescribeQuorumResponse::default().with_topics(vec![topic.with_partitions(vec![partition])]);
+        Some(response.with_nodes(nodes.collect()))
+    }
+}
+
+/// A response with the same error for each partition of the request.
+fn refused(
+    version: i16,
+    request: &DescribeQuorumRequest,
+    error: ResponseError,
+    message: &'static str,
+) -> DescribeQuorumResponse {
+    let message = StrBytes::from_static_str(if version < 2 { "" } else { message });
+    let topics = request.topics.iter().map(|topic| {
+        let partition = |index| {
+            let partition = PartitionData::default().with_partition_index(index).with_error_code(error.code());
+            partition.with_error_message(Some(message.clone()))
+        };
+        let partitions = topic.partitions.iter().map(|p| partition(p.partition_index)).collect();
+        TopicData::default().with_topic_name(topic.topic_name.clone()).with_partitions(partitions)
+    });
+    DescribeQuorumResponse::default().with_topics(topics.collect())
+}

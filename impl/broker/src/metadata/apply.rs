@@ -1,0 +1,87 @@
+//! Applies the metadata log to the broker's image, and notifies everything that it affects.
+
+use std::sync::Arc;
+
+use bellwether_core::{ConfigResource, LifecycleInput, MetadataImage, Snapshot, Touched, Voters};
+use bellwether_env::task;
+use bellwether_wire::Batch;
+
+use super::Metadata;
+use crate::config::dynamic::Dynamic;
+use crate::quorum::{image_of, replay};
+
+/// Applies batches in one step. Returns the last voters that they name.
+pub(super) fn batches(metadata: &Metadata, batches: &[Batch]) -> Result<Option<Voters>, String> {
+    let (mut all, mut voters) = (Touched::default(), None);
+    let mut apply = |image: &mut MetadataImage| {
+        for batch in batches {
+            let (touched, named) = replay(image, batch)?;
+            all.partitions.extend(touched.partitions);
+            all.topics.extend(touched.topics);
+            all.resources.extend(touched.resources);
+            voters = named.or(voters.take());
+        }
+        Ok::<_, String>(())
+    };
+    if metadata.image.read().cluster_id().is_empty() {
+        // On a copy, since the log may be another cluster's.
+        let mut image = metadata.image.read().clone();
+        apply(&mut image)?;
+        adopt(metadata, image)?;
+    } else {
+        apply(&mut metadata.image.write())?;
+    }
+    notify(metadata, all);
+    Ok(voters)
+}
+
+/// Replaces the image with a later one. Returns the snapshot's voters.
+pub(super) fn snapshot(metadata: &Metadata, snapshot: &Snapshot) -> Result<Option<Voters>, String> {
+    let (image, voters) = image_of(&metadata.runtime.config, snapshot)?;
+    let touched = image.changes_since(&metadata.image.read());
+    adopt(metadata, image)?;
+    notify(metadata, touched);
+    Ok(voters)
+}
+
+fn adopt(metadata: &Metadata, image: MetadataImage) -> Result<(), String> {
+    if !image.cluster_id().is_empty() {
+        metadata.store.join(image.cluster_id()).map_err(|error| error.to_string())?;
+    }
+    *metadata.image.write() = image;
+    Ok(())
+}
+
+fn notify(metadata: &Metadata, Touched { partitions, mut topics, resources, .. }: Touched) {
+    let ours = ConfigResource::Broker(metadata.runtime.node());
+    if resources.contains(&ours) || resources.contains(&ConfigResource::Brokers) {
+        reconfigure(metadata);
+        topics.extend(metadata.image.read().topics().map(|topic| topic.id));
+    }
+    if metadata.registration.is_serving() && !(topics.is_empty() && partitions.is_empty()) {
+        // Creates and deletes files. Heartbeats must not wait for that, or a broker that gets a topic of fifty
+        // partitions would be considered dead.
+        task::block_in_place(|| {
+            metadata.replicas.configure_topics(&metadata.image, &topics);
+            metadata.replicas.apply(&metadata.image, Some(&partitions));
+        });
+    }
+    let (offset, last_shutdown) = {
+        let image = metadata.image.read();
+        (image.offset(), image.brokers().values().filter_map(|broker| broker.shutting_down).max())
+    };
+    // After the partitions, so that they are ready for tasks that wait for the image.
+    let before = metadata.image_offset.send_replace(offset);
+    metadata.registration.signal(LifecycleInput::MetadataOffset(offset));
+    if last_shutdown > Some(before) {
+        metadata.registration.signal(LifecycleInput::ShutdownSeen(offset));
+    }
+}
+
+/// Applies changed broker configurations (KIP-226): immediately for the broker, and for topics when they are updated.
+fn reconfigure(metadata: &Metadata) {
+    let runtime = &metadata.runtime;
+    let dynamic = Dynamic::of(&metadata.image.read(), runtime.node());
+    runtime.configure(Arc::new(runtime.config.under(&dynamic)));
+    metadata.replicas.reconfigure();
+}

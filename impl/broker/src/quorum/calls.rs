@@ -1,0 +1,78 @@
+//! Sends the quorum's requests to other controllers.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use bellwether_core::{QuorumCall, QuorumRequest, QuorumResponse};
+use bellwether_env::time::timeout;
+use parking_lot::Mutex;
+
+use super::QuorumNode;
+use super::wire::{self, Sender};
+use crate::config::HostPort;
+use crate::net::{MAX_RESPONSE, Peer, PeerError};
+
+/// Connections without a request in flight. Each carries one at a time, so that no vote waits behind a fetch.
+#[derive(Default)]
+pub(super) struct Connections {
+    idle: Mutex<Vec<(HostPort, Peer)>>,
+    /// An unusable response has been reported. It would repeat many times a second.
+    warned: AtomicBool,
+}
+
+impl Connections {
+    fn take(&self, address: &HostPort) -> Option<Peer> {
+        let mut idle = self.idle.lock();
+        idle.retain(|(_, peer)| !peer.is_broken());
+        let place = idle.iter().position(|(to, _)| to == address)?;
+        Some(idle.swap_remove(place).1)
+    }
+}
+
+/// Sends a request, and waits for its response.
+pub(crate) async fn ask(peer: &Peer, sender: &Sender, request: &QuorumRequest) -> Result<QuorumResponse, PeerError> {
+    let (version, body) = wire::encode_request(sender, request);
+    wire::decode_response(peer.call(version, &body).await?).map_err(PeerError::Malformed)
+}
+
+impl QuorumNode {
+    /// Makes a call, and reports its outcome to the machine.
+    pub(super) async fn send(self: Arc<Self>, call: QuorumCall) {
+        let (node, to) = (self.runtime.node(), HostPort::from(call.to.clone()));
+        let sender = Sender::new(&self.runtime.config, self.store.cluster());
+        let response = timeout(sender.patience, self.exchange(&to, &sender, &call.request)).await;
+        let response = response.unwrap_or(Err(PeerError::Lost)).inspect_err(|error| match error {
+            PeerError::Malformed(why) if !self.connections.warned.swap(true, Ordering::Relaxed) => {
+                tracing::warn!(node, %to, why, "a controller has refused a request of the quorum");
+            }
+            _ => tracing::debug!(node, %to, %error, "no response from a controller"),
+        });
+        if response.is_err() {
+            // They are probably dead too.
+            self.connections.idle.lock().retain(|(other, _)| *other != to);
+        }
+        self.step(|machine, now, fx| machine.answered(now, &call, response.ok().as_ref(), fx));
+    }
+
+    async fn exchange(
+        &self,
+        to: &HostPort,
+        sender: &Sender,
+        request: &QuorumRequest,
+    ) -> Result<QuorumResponse, PeerError> {
+        // A voter's directory id must be on disk, where it is written with the cluster id.
+        if matches!(request, QuorumRequest::Change(..)) && sender.cluster.is_none() {
+            return Err(PeerError::Lost);
+        }
+        let peer = match self.connections.take(to) {
+            Some(peer) => peer,
+            None => {
+                let client_id = format!("raft-client-{}", self.runtime.node());
+                Peer::connect(to, &client_id, self.runtime.sink.clone(), MAX_RESPONSE).await?
+            }
+        };
+        let response = ask(&peer, sender, request).await?;
+        self.connections.idle.lock().push((to.clone(), peer));
+        Ok(response)
+    }
+}
