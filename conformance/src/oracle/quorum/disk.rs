@@ -51,10 +51,10 @@ impl Step<'_> {
         self.has(log)?;
         let unwritten = before.offset.max(self.me.disk.flushed.offset)..self.me.log.offset;
         need(unwritten.contains(&log.offset), "only unflushed batches of the last write can be refused")?;
+        guard(guards::may_truncate(RULES, log.offset, self.me.high_watermark), "committed records are refused")?;
         if self.me.standing.leader == Some(self.me.key.id) {
             self.all.logs.retract(self.me.standing.epoch, log.offset);
         }
-        self.me.high_watermark = self.me.high_watermark.min(log.offset);
         self.cut(log);
         Ok("")
     }

@@ -42,7 +42,8 @@ impl Step<'_> {
         let request = Message::Ask { candidate, epoch, log, pre_vote };
         self.receive(request, "the candidate has not asked for this, in this epoch and with this log")?;
         if pre_vote {
-            guard(standing.pre_vote(RULES, self.me.fetched, log, self.me.log), "the node must refuse this pre-vote")?;
+            // Whether a follower is in touch with its leader depends on messages that have no event.
+            guard(standing.pre_vote(RULES, false, log, self.me.log), "the node must refuse this pre-vote")?;
             self.all.messages.grant(candidate.id, me, epoch, true, Ok(()));
             return Ok("pre-vote");
         }
@@ -103,7 +104,7 @@ impl Step<'_> {
             self.me.disk.unstored.push(next.election());
         }
         self.me.standing = next;
-        (self.me.fetched, self.me.active, self.me.decided) = (false, false, None);
+        (self.me.active, self.me.decided) = (false, None);
     }
 }
 

@@ -19,12 +19,17 @@ impl Step<'_> {
         }
         // If any high watermark of the leader explains the follower's, then the lowest one that reaches it does.
         let leaders = term.high_watermarks.range(high_watermark..).next();
-        let explains = |leaders: &i64| guards::follower_high_watermark(known, *leaders, log.offset) == high_watermark;
+        // A follower may leave out the new records, which its disk can still refuse.
+        let explains = |leaders: &i64| {
+            [before, log]
+                .iter()
+                .any(|end| guards::follower_high_watermark(known, *leaders, end.offset) == high_watermark)
+        };
         if high_watermark != known {
             invariant(Invariant::QuorumCommittedStays, leaders.is_some(), "the leader has not committed this much")?;
             need(leaders.is_some_and(explains), "no high watermark of the leader leads to this one")?;
         }
-        (self.me.high_watermark, self.me.fetched) = (high_watermark, true);
+        self.me.high_watermark = high_watermark;
         if log == before {
             return Ok("high-watermark");
         }

@@ -14,7 +14,6 @@ impl Step<'_> {
         let allowed = guards::may_activate(RULES, replayed.offset, self.epoch_start(), self.me.high_watermark);
         guard(allowed, "the leader has not replayed up to a committed record of its epoch")?;
         self.has(replayed)?;
-        need(!self.me.active, "the controller is active already")?;
         self.me.active = true;
         Ok("")
     }

@@ -50,8 +50,6 @@ struct Member {
     high_watermark: i64,
     /// The voters while its log names none.
     configured: Vec<ReplicaKey>,
-    /// Whether it has copied from its leader since it last became a follower.
-    fetched: bool,
     /// Whether it makes decisions.
     active: bool,
     /// The least end offset of its next batch, if decisions wait for one.
