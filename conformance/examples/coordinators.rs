@@ -1,9 +1,10 @@
-//! Writes the traces of groups and transactions in the corpus: `cargo run -p bellwether-conformance --features mutants
-//! --example coordinators [DIR]`.
+//! Writes the traces of groups, transactions and the quorum in the corpus: `cargo run -p bellwether-conformance
+//! --features mutants --example coordinators [DIR]`.
 
 use std::path::PathBuf;
 
 use bellwether_conformance::coordinate::World;
+use bellwether_conformance::coordinate::quorum::{self, Controllers};
 use bellwether_conformance::coordinate::scenes::{SCENES, config, life};
 use bellwether_conformance::coordinate::transactions::{self, Cluster};
 use bellwether_core::Rules;
@@ -23,6 +24,12 @@ fn main() -> std::io::Result<()> {
     std::fs::write(dir.join("good/transactions.ndjson"), good)?;
     for (rule, scene) in transactions::SCENES {
         let bad = Cluster::after(Rules::without(*rule), scene).file(rule.id(), vec![*rule]);
+        std::fs::write(dir.join("bad").join(format!("{rule}.ndjson")), bad)?;
+    }
+    let good = Controllers::after(Rules::all(), quorum::life).file("quorum", vec![]);
+    std::fs::write(dir.join("good/quorum.ndjson"), good)?;
+    for (rule, scene) in quorum::SCENES {
+        let bad = Controllers::after(Rules::without(*rule), scene).file(rule.id(), vec![*rule]);
         std::fs::write(dir.join("bad").join(format!("{rule}.ndjson")), bad)?;
     }
     Ok(())

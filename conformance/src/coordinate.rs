@@ -4,10 +4,11 @@
 //! Replication is minimal but traced as usual: appends, a follower that fetches twice, leader changes. The oracle
 //! decides whether the trace is valid.
 
+pub mod quorum;
 pub mod scenes;
 pub mod transactions;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use bellwether_core::{
@@ -125,10 +126,11 @@ fn two_brokers() -> (Vec<Line>, i64) {
 }
 
 fn file(mut lines: Vec<Line>, run: &str, rules_off: Vec<bellwether_trace::Rule>) -> Vec<u8> {
+    let nodes: Vec<NodeId> = lines.iter().map(|line| line.n).collect::<BTreeSet<_>>().into_iter().collect();
     let events = lines.len() as u64;
-    record(&mut lines, CONTROLLER, Event::End { events });
+    record(&mut lines, nodes.last().copied().unwrap_or(CONTROLLER), Event::End { events });
     let mut out = Vec::new();
-    write_header(&mut out, &Header { format: FORMAT, run: run.into(), nodes: vec![1, 2, CONTROLLER], rules_off });
+    write_header(&mut out, &Header { format: FORMAT, run: run.into(), nodes, rules_off });
     for line in &lines {
         write_line(&mut out, line.n, line.s, line.l, &line.event);
     }

@@ -2,7 +2,7 @@
 //!
 //! A kind of mutation is named `<event>.<field>:<mutation>`; the field is `*` for the line as a whole.
 
-use bellwether_trace::{Event, Line, NodeId, TopicPartition};
+use bellwether_trace::{Event, Line, NodeId, ReplicaKey, TopicPartition};
 use serde_json::{Map, Value, json};
 
 /// A change to one line of a trace.
@@ -129,10 +129,13 @@ fn vary(whole: &Value, path: &mut Vec<Step>, nodes: &[NodeId], out: &mut Vec<(St
         path.iter().filter_map(|s| if let Step::Key(k) = s { Some(k.as_str()) } else { None }).collect();
     let (name, key) = (keys.join("."), keys.last().copied().unwrap_or_default().to_string());
     let mut push = |what, new: Value| out.push((name.clone(), what, with(whole, path, new)));
-    let names_a_node =
-        matches!(key.as_str(), "leader" | "last_known_leader" | "follower" | "broker" | "replicas" | "isr" | "elr");
+    let names_a_node = matches!(
+        key.as_str(),
+        "leader" | "last_known_leader" | "follower" | "broker" | "replicas" | "isr" | "elr" | "votes"
+    );
     match &here {
         Value::Null if names_a_node => nodes.iter().take(OTHERS).for_each(|n| push("other", json!(n))),
+        Value::Null if key == "voted" => nodes.iter().take(OTHERS).for_each(|n| push("other", json!(n.to_string()))),
         Value::Null => push("other", json!(0)),
         Value::Bool(b) => push("other", json!(!b)),
         Value::Number(n) if names_a_node => {
@@ -165,6 +168,15 @@ fn vary(whole: &Value, path: &mut Vec<Step>, nodes: &[NodeId], out: &mut Vec<(St
                 ERRORS.iter().for_each(|e| push("other", json!({"error": e})));
                 push("other", json!({"diverging": {"epoch": 0, "end": 0}}));
             }
+            "replica" | "candidate" | "voter" | "voters" | "voted" => {
+                if let Ok(replica) = serde_json::from_value::<ReplicaKey>(here.clone()) {
+                    let others = nodes.iter().filter(|id| **id != replica.id).take(OTHERS);
+                    others.for_each(|id| push("other", json!(ReplicaKey { id: *id, ..replica })));
+                    push("disk", json!(ReplicaKey { directory: !replica.directory, ..replica }));
+                    push("none", Value::Null);
+                }
+            }
+            "role" => ROLES.iter().for_each(|role| push("other", json!(role))),
             "phase" => PHASES.iter().for_each(|phase| push("other", json!(phase))),
             "refuses" => TXN_ERRORS.iter().for_each(|error| push("other", json!(error))),
             "outcome" => TXN_ERRORS.iter().for_each(|error| push("other", json!({"refuses": error}))),
@@ -227,6 +239,9 @@ const FLAGS: &[(&str, &str)] = &[
     ("txn-marker", "forced"),
     ("txn-read", "compacted"),
 ];
+
+/// The roles in the quorum.
+const ROLES: &[&str] = &["unattached", "prospective", "candidate", "leader", "follower", "resigned"];
 
 /// The phases of a transaction.
 const PHASES: &[&str] = &["empty", "ongoing", "prepare-commit", "prepare-abort", "complete-commit", "complete-abort"];

@@ -30,7 +30,7 @@ fn uncommitted(run: &Run) -> BTreeSet<usize> {
             // This replaces a refused batch with the same end.
             Event::QuorumAppend(batch) => drop(batches.insert(batch.log, waiting.remove(&node).unwrap_or_default())),
             _ if last_record(event).is_some() && quorum.committed().is_some() => {
-                waiting.entry(node).or_default().push(nth);
+                waiting.entry(node).or_default().extend(quorum.is_active(node).then_some(nth));
                 lost.insert(nth);
             }
             _ => {}

@@ -11,7 +11,12 @@ pub const UNTOLD: &[(Rule, &str)] = &[
     (Rule::MemberReconciledOwned, CLIENTS),
     (Rule::MemberRemovedFrees, NO_BOOKS),
     (Rule::AssignmentPartitionEpoch, NO_BOOKS),
+    (Rule::QuorumResignWithoutMajority, STUCK),
+    (Rule::QuorumRemovedStands, STUCK),
 ];
+
+/// Rules of liveness. A scene shows for each that the quorum is stuck without it.
+const STUCK: &str = "A node without this rule takes no wrong step: it omits one, and the oracle does not judge time.";
 
 /// The deviation `trace.groups`.
 const CLIENTS: &str =

@@ -103,8 +103,8 @@ fn without_clients(mut line: serde_json::Value) -> serde_json::Value {
 #[test]
 fn extreme_numbers_are_rejected_without_a_panic() {
     let mut judged = 0;
-    // Those of transactions repeat each other, and the next test covers their events.
-    for (id, text) in corpus().into_iter().filter(|(id, _)| !id.starts_with("txn.")) {
+    // Those of transactions and of the quorum repeat each other, and the next tests cover their events.
+    for (id, text) in corpus().into_iter().filter(|(id, _)| !id.starts_with("txn.") && !id.starts_with("quorum.")) {
         let lines: Vec<&str> = std::str::from_utf8(&text).unwrap().lines().collect();
         // A run that is accepted so far, followed by a line with an extreme number.
         for (at, line) in lines.iter().enumerate().skip(1) {
@@ -128,12 +128,22 @@ fn extreme_numbers_are_rejected_without_a_panic() {
 
 #[test]
 fn extreme_numbers_in_transactions_cause_no_panic() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("traces/good/transactions.ndjson");
+    judge_with_extremes("transactions", "txn-");
+}
+
+#[test]
+fn extreme_numbers_in_the_quorum_cause_no_panic() {
+    judge_with_extremes("quorum", "quorum-");
+}
+
+/// Puts extreme numbers into the events of a good trace whose names have this prefix.
+fn judge_with_extremes(trace: &str, prefix: &str) {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("traces/good/{trace}.ndjson"));
     let run = runs_of(&[(path.clone(), fs::read(path).unwrap())]).remove(0).unwrap();
     let (lines, mut oracle, mut rejected) = (&run.files[0].lines, Oracle::default(), 0);
     for (at, line) in lines.iter().enumerate() {
         let mut changed = Vec::new();
-        if line.event.name().starts_with("txn-") {
+        if line.event.name().starts_with(prefix) {
             with_extremes(&serde_json::to_value(&line.event).unwrap(), &mut changed);
         }
         for event in changed.into_iter().filter_map(|value| serde_json::from_value(value).ok()) {

@@ -61,7 +61,7 @@ fn counterexamples() -> BTreeMap<bellwether_trace::Rule, Vec<bellwether_trace::L
         let path = entry.unwrap().path();
         let name = path.file_name().unwrap().to_string_lossy().to_string();
         let rule = name.trim_end_matches(".ndjson").parse::<bellwether_trace::Rule>();
-        // Those of groups and transactions were recorded from coordinators: see their own tests.
+        // The others were recorded from the core's machines: see their own tests.
         if let Ok(rule) = rule
             && rule.model() == replication::NAME
         {

@@ -7,6 +7,7 @@ mod groups;
 mod late;
 mod load;
 mod mutations;
+mod quorum;
 mod starts;
 mod transactions;
 mod walks;

@@ -34,10 +34,11 @@ impl Good {
         Good { name, header: file.header, lines: file.lines, snapshots }
     }
 
-    /// The lines to mutate. In a trace of transactions only their own events: other traces cover the rest.
+    /// The lines to mutate. In a trace of transactions or the quorum only their own events: others cover the rest.
     fn places(&self) -> Vec<usize> {
         let all = 0..self.lines.len();
-        let own: Vec<usize> = all.clone().filter(|at| self.lines[*at].event.name().starts_with("txn-")).collect();
+        let is_own = |name: &str| name.starts_with("txn-") || name.starts_with("quorum-");
+        let own: Vec<usize> = all.clone().filter(|at| is_own(self.lines[*at].event.name())).collect();
         if own.is_empty() { all.collect() } else { own }
     }
 

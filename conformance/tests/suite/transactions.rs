@@ -15,7 +15,7 @@ fn rejected(lines: &[Line]) -> Option<String> {
 }
 
 /// To update the corpus, run `cargo run -p bellwether-conformance --features mutants --example coordinators`.
-fn assert_in_corpus(name: &str, text: &[u8]) {
+pub fn assert_in_corpus(name: &str, text: &[u8]) {
     let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("traces/{name}.ndjson"));
     assert!(std::fs::read(path).unwrap() == text, "the corpus trace {name} is outdated");
 }

@@ -104,7 +104,7 @@ impl Step<'_> {
             self.me.disk.unstored.push(next.election());
         }
         self.me.standing = next;
-        (self.me.active, self.me.decided) = (false, None);
+        self.me.decided = None;
     }
 }
 

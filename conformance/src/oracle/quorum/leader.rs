@@ -14,13 +14,18 @@ impl Step<'_> {
         let allowed = guards::may_activate(RULES, replayed.offset, self.epoch_start(), self.me.high_watermark);
         guard(allowed, "the leader has not replayed up to a committed record of its epoch")?;
         self.has(replayed)?;
-        self.me.active = true;
+        self.me.activated = Some(self.me.standing.epoch);
         Ok("")
     }
 
     /// Checks a decision whose last record has this offset.
     pub(super) fn decide(&mut self, offset: Option<i64>) -> Checked {
-        guard(require(RULES, Rule::QuorumActiveAfterReplay, self.me.active), "the node is not an active controller")?;
+        let was_activated = require(RULES, Rule::QuorumActiveAfterReplay, self.me.activated.is_some());
+        guard(was_activated, "the node's controller has not been activated")?;
+        if !self.me.is_active() {
+            // The controller has yet to notice that its epoch is over. No batch will hold this decision.
+            return Ok(());
+        }
         let offset = offset.unwrap_or(self.me.log.offset);
         need(offset >= self.me.log.offset, "the decision's records must follow the end of the leader's log")?;
         self.me.decided = self.me.decided.max(Some(offset.saturating_add(1)));

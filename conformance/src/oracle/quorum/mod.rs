@@ -50,8 +50,8 @@ struct Member {
     high_watermark: i64,
     /// The voters while its log names none.
     configured: Vec<ReplicaKey>,
-    /// Whether it makes decisions.
-    active: bool,
+    /// The epoch in which its controller was last activated.
+    activated: Option<i32>,
     /// The least end offset of its next batch, if decisions wait for one.
     decided: Option<i64>,
     disk: Disk,
@@ -155,6 +155,11 @@ impl Quorum {
         (!self.members.is_empty()).then(|| self.last_commit().offset.max(self.history.inherited_commit))
     }
 
+    /// Whether a node's decisions go into its next batch.
+    pub fn is_active(&self, node: NodeId) -> bool {
+        self.members.get(&node).is_some_and(Member::is_active)
+    }
+
     /// Whether the batch with this end is committed.
     pub fn is_committed(&self, batch: LogEnd) -> bool {
         self.history.logs.contains(self.last_commit(), batch)
@@ -172,6 +177,10 @@ impl Quorum {
 }
 
 impl Member {
+    fn is_active(&self) -> bool {
+        self.standing.role == QuorumRole::Leader && self.activated == Some(self.standing.epoch)
+    }
+
     /// The voters according to its own log.
     fn voters<'a>(&'a self, logs: &'a Logs) -> &'a [ReplicaKey] {
         logs.last_change(self.log).map_or(&self.configured, |change| &change.after)

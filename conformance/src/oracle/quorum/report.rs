@@ -26,7 +26,7 @@ impl Quorum {
             let known: Vec<String> = term.progress.iter().map(|(replica, at)| format!("{replica}@{at}")).collect();
             parts.push(format!("elected at {}", end(self.history.logs.base(standing.epoch))));
             parts.push(format!("followers known [{}]", known.join(" ")));
-            parts.push(if member.active { "active" } else { "not active" }.into());
+            parts.push(if member.is_active() { "active" } else { "not active" }.into());
         }
         parts.join(", ")
     }
