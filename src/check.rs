@@ -9,7 +9,7 @@ use bellwether_model::bound;
 use bellwether_model::check::{self, Mutants, Report, Request, Verdict};
 use bellwether_model::groups;
 use bellwether_model::replication::Bound;
-use bellwether_model::transactions;
+use bellwether_model::{quorum, transactions};
 use bellwether_trace::{Invariant, Rule};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
@@ -76,10 +76,11 @@ fn bound_help() -> String {
     format!(
         "Explore a custom bound: only the faults set here can happen. Keys of replication, which begins with one \
          record and acks=all: {}. Keys of groups, which begins with two clients that join: {}. Keys of transactions, \
-         which begins with two inputs: {}",
+         which begins with two inputs: {}. Keys of quorum, which begins with three voters and two elections: {}",
         Bound::KEYS.join(", "),
         groups::Bound::KEYS.join(", "),
-        transactions::Bound::KEYS.join(", ")
+        transactions::Bound::KEYS.join(", "),
+        quorum::Bound::KEYS.join(", ")
     )
 }
 

@@ -17,6 +17,7 @@ const PAGES: &[(&str, &str)] = &[
     ("specs/reassignment.md", include_str!("../specs/reassignment.md")),
     ("specs/groups.md", include_str!("../specs/groups.md")),
     ("specs/transactions.md", include_str!("../specs/transactions.md")),
+    ("specs/quorum.md", include_str!("../specs/quorum.md")),
     ("specs/deviations.md", include_str!("../specs/deviations.md")),
 ];
 

@@ -20,7 +20,7 @@ fn mentions(text: &str, bug: &str) -> bool {
 /// does not mention.
 fn wrong_about_bugs(page: &str, runs: &str) -> Vec<String> {
     let mut wrong = Vec::new();
-    let rows = page.lines().filter(|line| line.starts_with("| KAFKA-"));
+    let rows = page.lines().filter(|line| line.starts_with("| KAFKA-") || line.contains("| `quorum."));
     for row in rows {
         let cells: Vec<&str> = row.trim_matches('|').split('|').map(str::trim).collect();
         let [bug, _, rule, steps, seconds] = cells[..] else {
@@ -31,7 +31,7 @@ fn wrong_about_bugs(page: &str, runs: &str) -> Vec<String> {
             wrong.push(format!("{bug}: no rule {rule}"));
             continue;
         };
-        if !mentions(rule.source(), bug) {
+        if bug.starts_with("KAFKA-") && !mentions(rule.source(), bug) {
             wrong.push(format!("{bug}: the source of {rule} is {}", rule.source()));
         }
         if !planned(rule).is_some_and(|mutant| matches!(mutant.fate, Fate::Caught(_))) {

@@ -9,12 +9,13 @@ use serde::Serialize;
 use crate::bound::{Scope, Value};
 use crate::engine::{Cut, Explore, Level, Options, Outcome, Progress, Trail, explore};
 use crate::groups::{self, Groups};
+use crate::quorum::{self, Quorum};
 use crate::replication::{self, Replication};
 use crate::rules::Fate;
 use crate::transactions::{self, Transactions};
 
 /// All models.
-pub const MODELS: &[&str] = &[replication::NAME, groups::NAME, transactions::NAME];
+pub const MODELS: &[&str] = &[replication::NAME, groups::NAME, transactions::NAME, quorum::NAME];
 
 /// What a model must provide to be checked.
 trait Checked: Explore + Sync + Sized {
@@ -87,6 +88,7 @@ macro_rules! checked {
 checked!(Replication, Invariant::Convergence, replication);
 checked!(Groups, Invariant::GroupsConvergence, groups);
 checked!(Transactions, Invariant::TxnConvergence, transactions);
+checked!(Quorum, Invariant::QuorumConvergence, quorum);
 
 /// The expected result of a mutant.
 #[derive(Clone, PartialEq, Debug)]
@@ -109,7 +111,10 @@ pub fn planned(rule: Rule) -> Option<Planned> {
         let (bound, fate) = M::mutant_of(rule)?;
         Some(Planned { rule, model: M::NAME, bound: M::values(&bound), least: M::values(&M::least()), fate })
     }
-    of::<Replication>(rule).or_else(|| of::<Groups>(rule)).or_else(|| of::<Transactions>(rule))
+    of::<Replication>(rule)
+        .or_else(|| of::<Groups>(rule))
+        .or_else(|| of::<Transactions>(rule))
+        .or_else(|| of::<Quorum>(rule))
 }
 
 /// Which rules to disable.
@@ -278,6 +283,7 @@ pub fn run(request: &Request, progress: Option<Progress<'_>>) -> Result<Report, 
         match model {
             Groups::NAME => reports.extend(run_model::<Groups>(request, progress)?),
             Transactions::NAME => reports.extend(run_model::<Transactions>(request, progress)?),
+            Quorum::NAME => reports.extend(run_model::<Quorum>(request, progress)?),
             _ => reports.extend(run_model::<Replication>(request, progress)?),
         }
     }
@@ -293,7 +299,7 @@ fn asked(request: &Request) -> Vec<&'static str> {
         return MODELS.to_vec();
     }
     let has = |keys: &[&str]| request.bound.iter().all(|(key, _)| keys.contains(&key.as_str()));
-    let others = [(Groups::NAME, Groups::KEYS), (Transactions::NAME, Transactions::KEYS)];
+    let others = [(Groups::NAME, Groups::KEYS), (Transactions::NAME, Transactions::KEYS), (Quorum::NAME, Quorum::KEYS)];
     let other = others.iter().find(|(_, keys)| !has(Replication::KEYS) && has(keys));
     vec![other.map_or(Replication::NAME, |(name, _)| *name)]
 }

@@ -179,6 +179,36 @@ TWINS = {
             "reads": (False, "consumers"),
         },
     ),
+    "quorum": Twin(
+        module="Quorum",
+        keys={
+            "FirstVoters": "voters", "Observers": "observers", "PreVotes": "pre-vote", "Fetches": "fetches",
+            "Elections": "elections", "Records": "records", "Changes": "changes", "Snapshots": "snapshots",
+            "Resigns": "resigns", "Crashes": "crashes", "Lost": "lost", "Late": "late",
+        },
+        fixed=["None"],
+        bounds=["quorum-elections", "quorum-crash", "quorum-snapshot", "quorum-late", "quorum-changes"],
+        mutants={
+            "quorum-elections": [
+                "quorum.pre-vote", "quorum.one-vote", "quorum.vote-up-to-date", "quorum.majority-elects",
+                "quorum.majority-commits", "quorum.divergence", "quorum.active-after-replay",
+            ],
+            "quorum-crash": [
+                "quorum.vote-durable", "quorum.vote-kept", "quorum.flush-before-fetch", "quorum.flush-before-send",
+            ],
+            "quorum-snapshot": ["quorum.snapshot-committed", "quorum.keep-committed"],
+            "quorum-late": ["quorum.fetch-epoch", "quorum.response-epoch", "quorum.vote-round"],
+            "quorum-changes": ["quorum.count-voters-only", "quorum.one-change", "quorum.change-after-own-epoch"],
+            "quorum-joins": ["quorum.observer-flushes", "quorum.never-lead-again"],
+            "quorum-epochs": ["quorum.own-epoch-first"],
+        },
+        without={
+            "static": (False, "lost disks"),
+            "wipe": (False, "lost disks"),
+            "stops": (0, "convergence"),
+            "cuts": (0, "convergence"),
+        },
+    ),
 }  # fmt: skip
 
 # Rules that the model judges and invariants that no twin has, and why. The README has them too.
@@ -235,6 +265,12 @@ NOT_IN_TWIN = {
     **dict.fromkeys(
         ["txn.read-stable", "txn.read-one-bound", "txn.read-aborted-list", "txn.no-dirty-read"], "about consumers"
     ),
+    **dict.fromkeys(["quorum.disk-identity", "quorum.static-loses"], "about lost disks"),
+    **dict.fromkeys(
+        ["quorum.resign-without-majority", "quorum.leader-answers", "quorum.removed-stands"],
+        "without it only convergence breaks",
+    ),
+    "quorum.convergence": "left to the engine",
 }  # fmt: skip
 
 # What is hoped for: so many times less CPU time and memory than TLC, both with symmetry, where TLC's CPU time is not just

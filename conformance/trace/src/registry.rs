@@ -520,17 +520,19 @@ registry! {
         QuorumElectionSafety = "quorum.election-safety", Kind::Always, "Raft, KIP-595";
         /// No replica gives its vote to two candidates in one epoch, even across restarts.
         QuorumNoDoubleVote = "quorum.no-double-vote", Kind::Always, "Raft, KIP-595";
-        /// Two metadata logs that have a record of the same epoch at the same offset are equal up to that record.
+        /// An epoch and an offset name one record of the metadata log, with the same records before it.
         QuorumLogMatching = "quorum.log-matching", Kind::Always, "Raft, KIP-595";
         /// A leader has every record that was committed in its epoch or an earlier one.
         QuorumLeaderCompleteness = "quorum.leader-completeness", Kind::Always, "Raft, KIP-595";
         /// Below its high watermark and in its snapshot, every node has exactly the records that were first committed there.
         QuorumCommittedStays = "quorum.committed-stays", Kind::Always, "Raft, KIP-595, KIP-630";
-        /// Every majority of the voters includes one that has flushed all committed records, or has lost its disk.
+        /// A running node's log never ends below its high watermark, even if the quorum has lost committed records.
+        QuorumHighWatermarkKept = "quorum.high-watermark-kept", Kind::Always, "KAFKA-12460";
+        /// The committed records are flushed on a majority of the voters that committed the last one, counting lost disks.
         QuorumCommittedDurable = "quorum.committed-durable", Kind::Always, "KIP-595, KIP-853";
         /// Once a controller is active, no further decision of an earlier controller is committed.
         QuorumOneWriter = "quorum.one-writer", Kind::Always, "KIP-631";
-        /// A controller makes a decision only when it has replayed every record of earlier epochs in its log.
+        /// An active controller has replayed every decision of earlier epochs in its log.
         QuorumCompleteState = "quorum.complete-state", Kind::Always, "KIP-631";
         /// No node stands against a leader while a majority follows it, unless one of them has granted a pre-vote.
         QuorumLeaderUndisturbed = "quorum.leader-undisturbed", Kind::Always, "KIP-996";
@@ -546,6 +548,8 @@ registry! {
         QuorumSnapshotInstalled = "quorum.snapshot-installed", Kind::Sometimes, "KIP-630";
         /// A replica that started as an observer is the leader.
         QuorumNewVoterLeads = "quorum.new-voter-leads", Kind::Sometimes, "KIP-853";
+        /// A static voter returns with an empty disk, and a leader without committed records is elected.
+        QuorumStaticLoses = "quorum.static-loses", Kind::Sometimes, "KIP-853";
     }
     kind: Kind
 }

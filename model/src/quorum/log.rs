@@ -1,0 +1,121 @@
+//! The metadata log of one node.
+
+use std::fmt;
+use std::ops::Deref;
+
+use bellwether_trace::LogEnd;
+
+use crate::set::Set;
+
+/// The most records that a log can hold.
+pub const RECORDS: usize = 12;
+
+/// A set of voters.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Voters {
+    /// Their nodes.
+    pub nodes: Set,
+    /// Whether the node that has lost a disk is listed with its new one.
+    pub new_disk: bool,
+}
+
+impl Voters {
+    /// Number of voters.
+    pub fn count(self) -> usize {
+        self.nodes.len() as usize
+    }
+}
+
+/// What a record says.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub enum Entry {
+    /// A leader's first record.
+    #[default]
+    Start,
+    /// A controller's decision.
+    Decision,
+    /// The voters from here on.
+    Voters(Voters),
+}
+
+/// A record, which stands for a whole batch.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Record {
+    /// The epoch of the leader that appended it.
+    pub epoch: u8,
+    /// What it says.
+    pub entry: Entry,
+}
+
+/// The records from offset 0 on. A snapshot is represented by the records that it replaces.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Log {
+    /// Those past the end have the default value, so that equal logs compare equal.
+    pub(super) records: [Record; RECORDS],
+    pub(super) end: u8,
+}
+
+impl Deref for Log {
+    type Target = [Record];
+
+    fn deref(&self) -> &[Record] {
+        &self.records[..usize::from(self.end)]
+    }
+}
+
+impl Log {
+    /// Appends a record. None if the log is full.
+    pub(super) fn push(&mut self, record: Record) -> Option<()> {
+        *self.records.get_mut(usize::from(self.end))? = record;
+        self.end += 1;
+        Some(())
+    }
+
+    /// The records below `offset`.
+    #[must_use]
+    pub fn prefix(mut self, offset: u8) -> Log {
+        self.end = self.end.min(offset);
+        self.records[usize::from(self.end)..].fill(Record::default());
+        self
+    }
+
+    /// The end of the records with this epoch or an earlier one.
+    pub fn epoch_end(&self, epoch: i32) -> LogEnd {
+        let last = self.iter().rposition(|record| i32::from(record.epoch) <= epoch);
+        last.map_or(LogEnd::default(), |at| LogEnd { epoch: self[at].epoch.into(), offset: at as i64 + 1 })
+    }
+
+    /// The end of the log.
+    pub fn log_end(&self) -> LogEnd {
+        self.epoch_end(i32::MAX)
+    }
+
+    /// The changes of voters, newest first, each with the offset after it.
+    pub fn changes(&self) -> impl Iterator<Item = (u8, Voters)> {
+        self.iter().enumerate().rev().filter_map(|(at, record)| match record.entry {
+            Entry::Voters(voters) => Some((at as u8 + 1, voters)),
+            _ => None,
+        })
+    }
+
+    /// Number of records before the first difference.
+    pub fn common(&self, other: &Log) -> u8 {
+        self.iter().zip(other.iter()).take_while(|(a, b)| a == b).count() as u8
+    }
+
+    /// Whether the logs are equal up to each offset at which their records have the same epoch.
+    pub fn matches(&self, other: &Log) -> bool {
+        self.iter().zip(other.iter()).skip(self.common(other).into()).all(|(a, b)| a.epoch != b.epoch)
+    }
+}
+
+impl fmt::Display for Log {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let text = |Record { epoch, entry }: &Record| match entry {
+            Entry::Start => format!("start@{epoch}"),
+            Entry::Decision => format!("decision@{epoch}"),
+            Entry::Voters(voters) => format!("voters{}@{epoch}", voters.nodes),
+        };
+        write!(f, "[{}]", self.iter().map(text).collect::<Vec<_>>().join(", "))
+    }
+}

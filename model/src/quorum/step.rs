@@ -1,0 +1,130 @@
+//! The step function. The protocol's conditions are in [`super::guards`] and [`super::standing`].
+
+mod election;
+mod leader;
+mod network;
+mod replica;
+
+use bellwether_trace::ReplicaKey;
+
+use super::action::Action;
+use super::guards;
+use super::log::Voters;
+use super::model::Quorum;
+use super::standing::Standing;
+use super::state::{LAST_EPOCH, State};
+use crate::rules::Rules;
+use crate::set::Set;
+
+/// A step in progress. Its methods return None if it is not possible.
+struct Step<'a> {
+    state: State,
+    model: &'a Quorum,
+    rules: Rules,
+}
+
+/// The state after an action. None if the action is not possible, or has no effect. Budgets are counted, not enforced.
+pub fn step(state: &State, action: &Action, model: &Quorum) -> Option<State> {
+    let mut step = Step { state: *state, model, rules: model.rules };
+    step.take(*action)?;
+    step.finish();
+    let next = &step.state;
+    let changed = next.nodes != state.nodes || next.late != state.late || next.history != state.history;
+    let fits = next.nodes.iter().all(|node| node.standing.epoch <= LAST_EPOCH);
+    (fits && (changed || matches!(action, Action::Wait | Action::Calm))).then_some(step.state)
+}
+
+impl Step<'_> {
+    fn take(&mut self, action: Action) -> Option<()> {
+        match action {
+            Action::Prospect { node } => self.prospect(node)?,
+            Action::GiveUp { node } => self.transition(node, Standing::give_up)?,
+            Action::Vote { call } => self.send(self.vote_request(call)?, call.delivery, 0)?,
+            Action::Announce { call } => self.send(self.announcement(call)?, call.delivery, 0)?,
+            Action::Fetch { call, withheld } => self.fetch(call, withheld)?,
+            Action::Arrive { nth } => self.arrive(nth)?,
+            Action::Flush { node } => self.flush(node),
+            Action::Activate { node } => self.activate(node)?,
+            Action::Decide { node } => self.decide(node)?,
+            Action::Change { node, voter } => self.change(node, voter)?,
+            Action::Snapshot { node, offset } => self.snapshot(node, offset)?,
+            Action::Resign { node } => {
+                self.state.used.resigns += u8::from(self.model.votes(&self.state, node));
+                self.transition(node, Standing::resign)?;
+            }
+            Action::Retire { node } => self.transition(node, Standing::retire)?,
+            Action::Crash { node, lost } => self.crash(node, lost)?,
+            Action::Wipe { node } => self.wipe(node),
+            Action::Stop { node } => self.stop(node),
+            Action::Cut { from, to } => self.cut(from, to),
+            Action::Wait => {}
+            Action::Calm => self.state.calm = true,
+        }
+        Some(())
+    }
+
+    fn transition(&mut self, node: u8, to: impl FnOnce(Standing<u8, u8>) -> Option<Standing<u8, u8>>) -> Option<()> {
+        let node = self.state.node_mut(node);
+        node.enter(to(node.standing)?);
+        Some(())
+    }
+
+    /// Lets leaders commit, and drops distinctions that can make no difference.
+    fn finish(&mut self) {
+        // Only a crash can tell a flushed record from an unflushed one.
+        let no_crash = self.state.calm || u32::from(self.state.used.crashes) >= self.model.bound.crashes;
+        for node in self.model.nodes() {
+            if no_crash {
+                self.flush(node);
+            }
+            self.commit(node);
+        }
+        if self.state.calm {
+            (self.state.history, self.state.used) = Default::default();
+            self.state.nodes.iter_mut().for_each(|node| node.ballot = None);
+        }
+    }
+
+    fn has_pre_votes(&self) -> bool {
+        self.model.bound.pre_vote || self.state.calm
+    }
+}
+
+/// Who the voters are.
+impl Quorum {
+    fn first_voters(&self) -> Voters {
+        Voters { nodes: Set::all(self.bound.voters as usize), new_disk: false }
+    }
+
+    /// The voters according to a node's log, committed or not.
+    pub(super) fn voters(&self, state: &State, node: u8) -> Voters {
+        state.node(node).log.changes().next().map_or(self.first_voters(), |(_, voters)| voters)
+    }
+
+    /// Whether a node, with the disk that it has now, is one of these voters.
+    pub(super) fn is_among(&self, state: &State, node: u8, voters: Voters) -> bool {
+        let key = |directory| ReplicaKey { id: node.into(), directory };
+        let new_disk = state.node(node).new_disk;
+        let listed = if self.bound.static_voters { 0 } else { 1 + u128::from(new_disk && voters.new_disk) };
+        voters.nodes.contains(node) && guards::is_voter(self.rules, key(listed), key(1 + u128::from(new_disk)))
+    }
+
+    /// Whether a node is a voter according to its own log.
+    pub(super) fn votes(&self, state: &State, node: u8) -> bool {
+        self.is_among(state, node, self.voters(state, node))
+    }
+
+    /// Whether a node was a voter before the last change in its log, and does not know that change to be committed.
+    pub(super) fn is_leaving(&self, state: &State, node: u8) -> bool {
+        let mut changes = state.node(node).log.changes();
+        changes.next().is_some_and(|(end, _)| end > state.node(node).high_watermark)
+            && self.is_among(state, node, changes.next().map_or(self.first_voters(), |(_, voters)| voters))
+    }
+
+    /// A leader's support among the voters for which `supports` is true.
+    pub(super) fn support(&self, state: &State, leader: u8, supports: impl Fn(u8) -> bool) -> guards::Support {
+        let voters = self.voters(state, leader);
+        let followers = voters.nodes.without(leader).iter().filter(|voter| supports(*voter)).count();
+        guards::Support { voters: voters.count(), followers, leader_votes: voters.nodes.contains(leader) }
+    }
+}
