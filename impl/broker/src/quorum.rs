@@ -12,6 +12,7 @@ use std::time::Duration;
 
 use bellwether_core::{LogFetch, Millis, Quorum, QuorumCall, QuorumEffect, QuorumResponse, Snapshot};
 use bellwether_env::{task, time};
+use bellwether_log::{FlushJob, Leftovers, LogError};
 use bellwether_sync::{Bell, Bells};
 use bellwether_trace::{Election, QuorumRole};
 use bellwether_wire::{Batch, ResponseError, batch};
@@ -182,17 +183,25 @@ impl QuorumNode {
                 continue;
             };
             let Ok((outcome, job)) = task::spawn_blocking(move || (job.run(), job)).await else { return };
-            match outcome {
-                Ok(()) => {
-                    if let Some(state) = &mut *self.state.lock() {
-                        state.folder.log.flushed(&job);
-                    }
-                    self.step(|_, _, _| ());
-                }
-                Err(error) if error.is_out_of_descriptors() => time::sleep(Duration::from_millis(10)).await,
-                Err(error) => return self.halt(&error.to_string()),
+            if self.finish(&job, outcome).is_err() {
+                time::sleep(Duration::from_millis(10)).await;
             }
         }
+    }
+
+    /// Reports the outcome of a flush. After a failure it is unknown what the disk has, and a second try may not say.
+    fn finish(self: &Arc<Self>, job: &FlushJob, outcome: Result<(), LogError>) -> Result<(), LogError> {
+        match &outcome {
+            Ok(()) => {
+                if let Some(state) = &mut *self.state.lock() {
+                    state.folder.log.flushed(job);
+                }
+                self.step(|_, _, _| ());
+            }
+            Err(error) if error.is_out_of_descriptors() => {}
+            Err(error) => self.halt(&error.to_string()),
+        }
+        outcome
     }
 
     /// Waits until `so` returns something. `None` if the machine has stopped.
@@ -235,24 +244,28 @@ impl QuorumNode {
         }
     }
 
-    /// Writes a snapshot, and deletes the records that retention does not keep beside it.
-    pub(crate) fn keep(self: &Arc<Self>, snapshot: &Snapshot) {
+    /// Writes a snapshot, and deletes the records that retention does not keep beside it. The quorum goes on while this
+    /// waits for the disk.
+    pub(crate) fn keep(self: &Arc<Self>, snapshot: &Snapshot) -> anyhow::Result<()> {
         if self.step(|machine, _, fx| machine.snapshot_taken(snapshot.clone(), fx)) != Some(true) {
-            return;
+            return Ok(());
         }
-        let config = &self.runtime.config;
-        let limit = |name| Some(config.number(name)).filter(|limit| *limit >= 0).unwrap_or(i64::MAX);
+        let Some((job, dir)) = self.with(|state| (state.folder.roll(), state.folder.dir.clone())) else {
+            return Ok(());
+        };
+        if let Some(job) = job? {
+            self.finish(&job, job.run())?;
+        }
+        folder::write_snapshot(dir.as_deref(), snapshot)?;
+        let limit = |name| Some(self.runtime.config.number(name)).filter(|limit| *limit >= 0).unwrap_or(i64::MAX);
         let (bytes, oldest) = (limit("metadata.max.retention.bytes"), wall_ms() - limit("metadata.max.retention.ms"));
-        let kept = self.with(|State { machine, folder, .. }| {
-            // The leader's snapshot may have replaced it since.
-            let is_latest = machine.log().snapshot().is_some_and(|latest| latest.end == snapshot.end);
-            let kept = if is_latest { folder.keep(snapshot, bytes as u64, oldest) } else { Ok(()) };
+        let deleted = self.with(|State { machine, folder, .. }| {
+            let deleted = folder.retain(snapshot.end.offset, bytes as u64, oldest);
             machine.deleted_below(folder.log.start_offset());
-            kept
+            deleted
         });
-        if let Some(Err(error)) = kept {
-            tracing::warn!(error, "cannot write a snapshot of the metadata");
-        }
+        deleted.transpose()?.into_iter().for_each(Leftovers::remove);
+        Ok(())
     }
 
     /// Hands the leadership over, and stays for a moment to vote for the successor.

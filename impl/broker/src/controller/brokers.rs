@@ -109,8 +109,8 @@ impl ControllerNode {
                         false => Some(ResponseError::UnsupportedVersion),
                     };
                     match failed {
-                        Some(ResponseError::StaleBrokerEpoch) => {
-                            response.error_code = ResponseError::StaleBrokerEpoch.code();
+                        Some(error @ (ResponseError::StaleBrokerEpoch | ResponseError::NotController)) => {
+                            response.error_code = error.code();
                         }
                         error => outcome.error_code = error.map_or(0, |e| e.code()),
                     }

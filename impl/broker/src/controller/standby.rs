@@ -48,8 +48,10 @@ impl Standby {
             }
             if let Err(error) = self.catch_up().await {
                 controller.quorum.halt(&error.to_string());
-            } else if self.snapshot_due().is_some_and(|due| due <= time::now()) {
-                task::block_in_place(|| self.take_snapshot());
+            } else if self.snapshot_due().is_some_and(|due| due <= time::now())
+                && let Err(error) = task::block_in_place(|| self.take_snapshot())
+            {
+                tracing::warn!(%error, "cannot write a snapshot of the metadata");
             }
         }
     }
@@ -72,7 +74,10 @@ impl Standby {
         }
         let cluster = controller.image.read().cluster_id().to_owned();
         if !cluster.is_empty() {
-            controller.store.join(&cluster)?;
+            match controller.store.join(&cluster) {
+                Err(error @ StartError::DataDir(..)) => tracing::warn!(%error, "the cluster id will be saved later"),
+                joined => joined?,
+            }
         }
         self.follow_leadership();
         Ok(())
@@ -130,16 +135,12 @@ impl Standby {
         since.checked_add(interval).filter(|_| !interval.is_zero())
     }
 
-    fn take_snapshot(&mut self) {
+    fn take_snapshot(&mut self) -> anyhow::Result<()> {
         let (end, quorum) = (self.replayed, &self.controller.quorum);
         self.unsaved = None;
-        let Some(voters) = quorum.look(|quorum| quorum.log().voters_at(end.offset).clone()) else { return };
+        let Some(voters) = quorum.look(|quorum| quorum.log().voters_at(end.offset).clone()) else { return Ok(()) };
         let values = self.controller.image.read().snapshot();
-        match (SnapshotFile { voters: voters.is_dynamic().then(|| voters.records()), values })
-            .encode(end.epoch, self.timestamp)
-        {
-            Ok(bytes) => quorum.keep(&Snapshot { end, bytes }),
-            Err(error) => tracing::warn!(%error, "cannot encode a snapshot of the metadata"),
-        }
+        let file = SnapshotFile { voters: voters.is_dynamic().then(|| voters.records()), values };
+        quorum.keep(&Snapshot { end, bytes: file.encode(end.epoch, self.timestamp)? })
     }
 }

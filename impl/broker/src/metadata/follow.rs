@@ -87,11 +87,13 @@ impl Follower {
                 return Ok(());
             }
             self.epoch = known.epoch;
+            if answer.is_ok() {
+                metadata.controller.found(known.epoch, address);
+            }
             match (answer, &mut download) {
                 (Ok(QuorumAnswer::Records { records, high_watermark: committed }), _) => {
                     self.take(&records).map_err(PeerError::Malformed)?;
                     (high_watermark, self.misses) = (committed, 0);
-                    metadata.controller.found(known.epoch, address);
                 }
                 (Ok(QuorumAnswer::Snapshot(end)), _) if end.offset > self.log.offset => {
                     download = Some(SnapshotDownload::new(end));

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use bellwether_core::Snapshot;
 use bellwether_env::fs::{self, File};
 use bellwether_env::task;
-use bellwether_log::{Log, LogError};
+use bellwether_log::{FlushJob, Leftovers, Log, LogError};
 use bellwether_trace::{Election, LogEnd};
 use bellwether_wire::Batch;
 use bytes::Bytes;
@@ -22,7 +22,7 @@ use crate::replica::replace;
 const RESERVE: u64 = 1 << 20;
 
 pub(super) struct Folder {
-    dir: Option<PathBuf>,
+    pub(super) dir: Option<PathBuf>,
     pub(super) log: Log,
     /// Whether the last write failed.
     failing: bool,
@@ -48,6 +48,15 @@ pub(super) fn snapshots(dir: &Path) -> io::Result<Vec<LogEnd>> {
         }
     }
     Ok(ends)
+}
+
+/// Writes a snapshot durably, and deletes the earlier ones.
+pub(super) fn write_snapshot(dir: Option<&Path>, snapshot: &Snapshot) -> io::Result<()> {
+    let Some(dir) = dir else { return Ok(()) };
+    let mut earlier = snapshots(dir)?.into_iter().filter(|end| end.offset < snapshot.end.offset);
+    replace(&snapshot_path(dir, snapshot.end), &snapshot.bytes)?;
+    File::open(dir)?.sync_all()?;
+    earlier.try_for_each(|end| fs::remove_file(snapshot_path(dir, end)))
 }
 
 impl Folder {
@@ -83,37 +92,28 @@ impl Folder {
     /// Replaces everything with a snapshot.
     pub(super) fn install(&mut self, snapshot: &Snapshot) -> Result<(), String> {
         self.blocking(|folder| {
-            folder.write(snapshot).map_err(|error| error.to_string())?;
+            write_snapshot(folder.dir.as_deref(), snapshot).map_err(|error| error.to_string())?;
             folder.log.reset(snapshot.end.offset).and_then(|()| folder.log.flush()).map_err(|error| error.to_string())
         })
     }
 
-    /// Writes a snapshot of this log. Then deletes segments that it covers while the log has more than `bytes`, or they
-    /// have no record from `oldest` on.
-    pub(super) fn keep(&mut self, snapshot: &Snapshot, bytes: u64, oldest: i64) -> Result<(), String> {
-        self.blocking(|folder| {
-            folder.write(snapshot).map_err(|error| error.to_string())?;
-            let log = &mut folder.log;
-            log.roll().map_err(|error| error.to_string())?;
-            log.reserve(RESERVE);
-            for segment in log.segments() {
-                if segment.end_offset > snapshot.end.offset || log.size() <= bytes && segment.max_timestamp >= oldest {
-                    break;
-                }
-                log.advance_start(segment.end_offset).map_err(|error| error.to_string())?;
-            }
-            log.take_leftovers().remove();
-            Ok(())
-        })
+    /// Starts a new segment before a snapshot. Returns the job that flushes the earlier ones, whose indexes a start
+    /// trusts once the snapshot exists.
+    pub(super) fn roll(&mut self) -> Result<Option<FlushJob>, LogError> {
+        self.log.roll()?;
+        self.log.reserve(RESERVE);
+        Ok(self.log.flush_job(false))
     }
 
-    /// Writes a snapshot durably, and deletes the earlier ones.
-    fn write(&self, snapshot: &Snapshot) -> io::Result<()> {
-        let Some(dir) = &self.dir else { return Ok(()) };
-        let mut earlier = snapshots(dir)?.into_iter().filter(|end| end.offset < snapshot.end.offset);
-        replace(&snapshot_path(dir, snapshot.end), &snapshot.bytes)?;
-        File::open(dir)?.sync_all()?;
-        earlier.try_for_each(|end| fs::remove_file(snapshot_path(dir, end)))
+    /// Deletes segments below an offset while the log has more than `bytes`, or they have no record from `oldest` on.
+    pub(super) fn retain(&mut self, below: i64, bytes: u64, oldest: i64) -> Result<Leftovers, LogError> {
+        for segment in self.log.segments() {
+            if segment.end_offset > below || self.log.size() <= bytes && segment.max_timestamp >= oldest {
+                break;
+            }
+            self.log.advance_start(segment.end_offset)?;
+        }
+        Ok(self.log.take_leftovers())
     }
 
     /// Lets other tasks go on while this one waits for the disk.

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use bellwether_core::{Endpoints, MetadataImage, QuorumConfig, QuorumLog, Snapshot, Voters, check_bootstrap};
 use bellwether_env::{chance, fs};
-use bellwether_log::{Log, LogConfig};
+use bellwether_log::{Checkpoints, Log, LogConfig};
 use bellwether_trace::{Election, LogEnd, ReplicaKey};
 use bellwether_wire::batch::{self, Batch, SnapshotFile};
 use bytes::Bytes;
@@ -43,10 +43,22 @@ impl Recovered {
         let values = |bytes| SnapshotFile::decode(&bytes).and_then(|f| check_bootstrap(&f.values).map(|()| f.values));
         let bootstrap = read(&path)?.map(values).transpose();
         let dir = data.join(format!("{METADATA_NAME}-0"));
-        recovered.election = state_file::read(&dir)?;
-        let (log, _) = Log::open(&dir, log_config).map_err(|error| StartError::Log(dir.clone(), error))?;
-        recovered.folder = Folder::new(Some(dir.clone()), log);
-        recovered.read_snapshot(&dir)?;
+        if fs::is_dir(&dir) {
+            recovered.election = state_file::read(&dir)?;
+            recovered.read_snapshot(&dir)?;
+        } else {
+            // A directory that was used without this folder was a broker's.
+            recovered.config.may_found = !store.was_used || store.cluster().is_none();
+        }
+        // The segments before the snapshot are not read.
+        let opened =
+            Log::open_at(&dir, log_config, Checkpoints { recovery_point: recovered.log.end().offset, log_start: 0 });
+        let (log, recovery) = opened.map_err(|error| StartError::Log(dir.clone(), error))?;
+        if let Some(reason) = recovery.reason {
+            let (end, bytes) = (log.end_offset(), recovery.truncated_bytes);
+            tracing::warn!(end, bytes, %reason, "recovery cut the metadata log's tail");
+        }
+        recovered.folder = Folder::new(Some(dir), log);
         recovered.read_tail(config, store)?;
         // A cluster that has a log may not need the file at all.
         let is_new = recovered.log.end().offset == 0;
@@ -58,8 +70,8 @@ impl Recovered {
     /// Decides whether this node may start a cluster. One that has been a broker belongs to a cluster already.
     pub(crate) fn take_part(&mut self, store: &Store, was_broker: bool) -> Result<(), StartError> {
         let is_empty = self.log.end().offset == 0;
-        self.config.may_found = !was_broker;
-        self.config.joins |= was_broker && is_empty && self.bootstrap.is_none();
+        self.config.may_found &= !was_broker;
+        self.config.joins |= !self.config.may_found && is_empty;
         let has_followed = self.election.leader.is_some_and(|leader| leader != self.config.me.id);
         let is_unformatted = is_empty && self.bootstrap.is_none() && self.log.voters().keys().next().is_none();
         if is_unformatted && !self.config.joins && !has_followed {

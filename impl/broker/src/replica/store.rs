@@ -22,6 +22,7 @@ pub(crate) use text::replace;
 /// The topic of the metadata log, whose folder belongs to the controller.
 pub(crate) const METADATA_NAME: &str = "__cluster_metadata";
 
+const LOCK: &str = ".lock";
 const META: &str = "meta.properties";
 const PARTITION: &str = "partition.metadata";
 /// The checkpoints of high watermarks, recovery points, log start offsets and the cleaner's progress.
@@ -44,6 +45,8 @@ pub(crate) struct Store {
     outdated: AtomicBool,
     /// The content of `meta.properties`.
     meta: Mutex<text::Meta>,
+    /// A process has run on this directory before.
+    pub(crate) was_used: bool,
     _lock: Option<File>,
 }
 
@@ -90,12 +93,14 @@ impl Store {
                 written: Mutex::default(),
                 outdated: AtomicBool::new(false),
                 meta,
+                was_used: false,
                 _lock: None,
             });
         };
         let io = |e| StartError::DataDir(dir.clone(), e);
         fs::create_dir_all(&dir).map_err(io)?;
-        let lock = File::create(dir.join(".lock")).map_err(io)?;
+        let was_used = fs::exists(dir.join(LOCK)).map_err(io)?;
+        let lock = File::create(dir.join(LOCK)).map_err(io)?;
         lock.try_lock().map_err(|e| match e {
             TryLockError::WouldBlock => io(io::Error::other("another process uses it")),
             TryLockError::Error(e) => io(e),
@@ -107,6 +112,7 @@ impl Store {
             written: Mutex::default(),
             outdated: AtomicBool::new(false),
             meta,
+            was_used,
             _lock: Some(lock),
         })
     }
@@ -137,13 +143,12 @@ impl Store {
             return Err(StartError::Contents(path, why));
         }
         if !meta.is_written {
-            meta.cluster = Some(cluster.to_owned());
             if let Some(dir) = &self.dir {
                 // With the directory, since a voter that loses its id loses its vote.
-                let write = || text::write_meta(&path, meta).and_then(|()| File::open(dir)?.sync_all());
+                let write = || text::write_meta(&path, meta, cluster).and_then(|()| File::open(dir)?.sync_all());
                 task::block_in_place(write).map_err(|e| StartError::DataDir(path.clone(), e))?;
             }
-            meta.is_written = true;
+            (meta.cluster, meta.is_written) = (Some(cluster.to_owned()), true);
         }
         Ok(())
     }

@@ -46,10 +46,10 @@ async fn a_restart_keeps_topics_and_records() {
             let first = lines.iter().find(|l| l.n == node).map(|l| &l.event);
             let Some(Event::Start { logs, clean: true }) = first else { panic!("node {node} starts with {first:?}") };
             let log = logs.iter().find(|l| l.tp.partition == 1).expect("the log was recovered");
-            let decisions = logs.iter().find(|l| l.tp == TopicPartition::METADATA);
-            assert_eq!(decisions.is_some_and(|l| l.log_end > 0), node == 1, "node 1 is the controller");
+            let has_metadata = |event: &Event| matches!(event, Event::QuorumStart(found) if found.log.offset > 0);
+            assert!(lines.iter().any(|l| l.n == node && has_metadata(&l.event)), "every node is a controller");
             // A clean stop checkpoints the high watermark. A follower learns it one fetch later than the leader.
-            assert_eq!((logs.len() - usize::from(node == 1), log.log_end), (2, 2));
+            assert_eq!((logs.len(), log.log_end), (2, 2));
             assert!(nodes > 1 || log.high_watermark == 2);
         }
         assert_eq!(lines.last().map(|l| &l.event), Some(&Event::End { events: lines.len() as u64 - 1 }));

@@ -39,6 +39,8 @@ fn questions() -> Vec<(RequestKind, Errors, Vec<ResponseError>)> {
     let filter = DeleteAclsFilter::default().with_resource_type_filter(1).with_operation(1).with_permission_type(1);
     let folder = AlterReplicaLogDirTopic::default().with_name(name("nowhere")).with_partitions(vec![0]);
     let folder = AlterReplicaLogDir::default().with_path(text("/nowhere")).with_topics(vec![folder]);
+    let directory = bellwether_wire::Uuid::from_u128(7);
+    let listener = add_raft_voter_request::Listener::default().with_name("CONTROLLER".into());
     let metadata = quorum::TopicData::default().with_topic_name(name("__cluster_metadata"));
     let metadata = metadata.with_partitions(vec![quorum::PartitionData::default()]);
     let feature = FeatureUpdateKey::default().with_feature(text("nonsense")).with_max_version_level(1);
@@ -138,12 +140,21 @@ fn questions() -> Vec<(RequestKind, Errors, Vec<ResponseError>)> {
             vec![NotCoordinator],
         ),
         (
-            AddRaftVoterRequest::default().with_cluster_id(None).with_voter_id(2).into(),
+            AddRaftVoterRequest::default()
+                .with_cluster_id(None)
+                .with_voter_id(2)
+                .with_voter_directory_id(directory)
+                .with_listeners(vec![listener])
+                .into(),
             errors!(AddRaftVoter, r => vec![r.error_code]),
             vec![UnsupportedVersion],
         ),
         (
-            RemoveRaftVoterRequest::default().with_cluster_id(None).with_voter_id(1).into(),
+            RemoveRaftVoterRequest::default()
+                .with_cluster_id(None)
+                .with_voter_id(1)
+                .with_voter_directory_id(directory)
+                .into(),
             errors!(RemoveRaftVoter, r => vec![r.error_code]),
             vec![UnsupportedVersion],
         ),

@@ -1,7 +1,5 @@
-//! The answers to brokers that fetch the metadata log.
-//!
-//! There is one controller, in epoch 1. Fetches have epochs and divergence all the same, so that a quorum can replace
-//! it.
+//! The answers to brokers that fetch the metadata log, for programs that host a single controller in epoch 1. The
+//! broker uses [`Quorum`](crate::Quorum) instead.
 
 use bellwether_state::EpochCache;
 use bellwether_wire::ResponseError;

@@ -12,6 +12,8 @@ use crate::Millis;
 
 /// The last epoch in which a node stands for election: it needs one to lead, and one to retire to.
 const LAST_EPOCH: i32 = i32::MAX - 3;
+/// A request raises the epoch by at most this much, so that a garbled one cannot use up the epochs.
+const LONGEST_JUMP: i32 = 1 << 16;
 
 impl Quorum {
     /// Handles a role's timeout, if it has passed.
@@ -81,7 +83,7 @@ impl Quorum {
     fn check_sender(&self, sender: NodeId, epoch: i32) -> Result<(), ResponseError> {
         if epoch < self.election.epoch {
             Err(ResponseError::FencedLeaderEpoch)
-        } else if sender < 0 || epoch > LAST_EPOCH {
+        } else if sender < 0 || epoch > LAST_EPOCH.min(self.election.epoch.saturating_add(LONGEST_JUMP)) {
             Err(ResponseError::InvalidRequest)
         } else if epoch > self.election.epoch && self.is_alone() && self.voters_are_committed() {
             // The sender takes itself for a voter by mistake. Following it could replace committed records.
@@ -111,7 +113,8 @@ impl Quorum {
             let unused = leader.is_none() && voted.is_none_or(|voted| voted == candidate);
             matches!(self.role, Unattached | Prospective) && self.rules.holds(Rule::QuorumOneVote, unused)
         };
-        if is_free && up_to_date {
+        let granted = is_free && up_to_date && (self.config.may_found || log.offset > 0);
+        if granted {
             if !pre_vote {
                 if self.role == Prospective {
                     self.give_up(now, fx);
@@ -124,7 +127,7 @@ impl Quorum {
             // Neither node has a leader or is electing one, and this one has the better log.
             self.prospect(now, false, fx);
         }
-        Ok(is_free && up_to_date)
+        Ok(granted)
     }
 
     /// Takes note of a later epoch, or of the leader of this one.

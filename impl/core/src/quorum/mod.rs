@@ -54,7 +54,7 @@ pub struct QuorumConfig {
     pub election_backoff: Millis,
     /// controller.quorum.retry.backoff.ms.
     pub retry_backoff: Millis,
-    /// Whether it may stand for election with an empty log. A former broker may not: its cluster has a log elsewhere.
+    /// Whether it may stand with an empty log, or vote for one. A former broker may not: its cluster has a log.
     pub may_found: bool,
     /// Whether it asks to become a voter of a dynamic quorum.
     pub joins: bool,

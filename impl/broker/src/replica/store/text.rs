@@ -51,9 +51,8 @@ impl Meta {
     }
 }
 
-pub(super) fn write_meta(path: &Path, meta: &Meta) -> io::Result<()> {
-    let Meta { node, cluster, directory, .. } = meta;
-    let (cluster, directory) = (cluster.as_deref().unwrap_or_default(), base64(*directory));
+pub(super) fn write_meta(path: &Path, meta: &Meta, cluster: &str) -> io::Result<()> {
+    let (node, directory) = (meta.node, base64(meta.directory));
     let text = format!("cluster.id={cluster}\ndirectory.id={directory}\nnode.id={node}\nversion=1\n");
     replace(path, text.as_bytes())
 }
@@ -225,7 +224,7 @@ mod tests {
         fs::write(&path, "# a comment\nversion=1\ncluster.id=c\nnode.id=1\n").unwrap();
         let meta = read_meta(&path, 1).unwrap();
         assert_eq!((meta.cluster.as_deref(), meta.is_written), (Some("c"), false));
-        write_meta(&path, &meta).unwrap();
+        write_meta(&path, &meta, meta.cluster.as_deref().unwrap()).unwrap();
         let text = fs::read_to_string(&path).unwrap();
         let id = text.lines().find_map(|l| l.strip_prefix("directory.id=")).unwrap();
         assert_eq!(id.len(), 22, "as Kafka writes uuids: {id}");
