@@ -3,6 +3,7 @@
 use std::fmt;
 use std::future::Future;
 use std::pin::Pin;
+use std::sync::LazyLock;
 use std::task::{Context, Poll};
 
 use crate::sim::{self, World};
@@ -94,7 +95,9 @@ pub fn block_in_place<T>(work: impl FnOnce() -> T) -> T {
 
 /// How many threads can run in parallel.
 pub fn parallelism() -> usize {
-    if World::is_here() { 1 } else { std::thread::available_parallelism().map_or(1, usize::from) }
+    // Asking reads several files, and each node of a process needs the answer.
+    static REAL: LazyLock<usize> = LazyLock::new(|| std::thread::available_parallelism().map_or(1, usize::from));
+    if World::is_here() { 1 } else { *REAL }
 }
 
 /// Lets other tasks run first.

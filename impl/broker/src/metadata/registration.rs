@@ -97,7 +97,10 @@ pub(super) async fn run(metadata: Arc<Metadata>, mut signals: Signals) {
                     registration.epoch.store(broker_epoch, Ordering::Release);
                     registration.serving.send_replace(true);
                     // Before the heartbeats that unfence the broker, so that its partitions exist by then.
-                    task::block_in_place(|| metadata.replicas.apply(&metadata.image, None));
+                    let apply = || metadata.replicas.apply(&metadata.image, None);
+                    // Blocking starts a thread, which a new cluster can do without.
+                    let has_topics = metadata.image.read().topics().next().is_some();
+                    if has_topics { task::block_in_place(apply) } else { apply() }
                 }
                 LifecycleOutput::Stop => {
                     registration.stopped.send_replace(true);

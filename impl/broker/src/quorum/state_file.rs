@@ -11,7 +11,8 @@ use crate::error::StartError;
 use crate::replica::replace;
 
 const NAME: &str = "quorum-state";
-/// The file is padded to this size, which is within one sector.
+/// The file is padded to this size, which is within one sector. So it can be overwritten atomically, with one sync, and
+/// on a full disk, where only a leader can delete topics to make room.
 const SIZE: usize = 160;
 
 #[derive(Serialize, Deserialize)]
@@ -39,6 +40,11 @@ pub(super) fn read(dir: &Path) -> Result<Election, StartError> {
     if !(0..=1).contains(&content.version) {
         return Err(bad(format!("data_version {} is not supported, only 0 and 1", content.version)));
     }
+    // A killed process may not have synced it, and a vote must be durable before it is repeated.
+    [path.as_path(), dir]
+        .into_iter()
+        .try_for_each(|at| File::open(at)?.sync_all())
+        .map_err(|error| bad(error.to_string()))?;
     let voted = ReplicaKey { id: content.voted_id, directory: content.voted_directory_id.0 };
     let leader = Some(content.leader_id).filter(|id| *id >= 0);
     Ok(Election { epoch: content.leader_epoch, leader, voted: Some(voted).filter(|voted| voted.id >= 0) })
@@ -54,16 +60,14 @@ pub(super) fn write(dir: &Path, Election { epoch, leader, voted }: Election) -> 
         version: 1,
     };
     let (path, text) = (dir.join(NAME), format!("{:SIZE$}", serde_json::to_string(&content)?));
-    match replace(&path, text.as_bytes()) {
-        // Overwriting needs no space. Without a leader, no topic could be deleted to make some.
-        Err(error) if error.kind() == io::ErrorKind::StorageFull && fs::exists(&path)? => {
-            let file = OpenOptions::new().write(true).open(&path)?;
-            file.write_all_at(text.as_bytes(), 0)?;
-            file.sync_data()?;
-        }
-        replaced => replaced?,
+    if fs::metadata(&path).is_ok_and(|found| found.len() == SIZE as u64) {
+        let file = OpenOptions::new().write(true).open(&path)?;
+        return file.write_all_at(text.as_bytes(), 0).and_then(|()| file.sync_data());
     }
-    File::open(dir)?.sync_all()
+    // Opened first, so that a lack of descriptors cannot leave the new name unsynced.
+    let dir = File::open(dir)?;
+    replace(&path, text.as_bytes())?;
+    dir.sync_all()
 }
 
 #[cfg(test)]
