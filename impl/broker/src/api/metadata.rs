@@ -72,7 +72,7 @@ pub(crate) fn metadata(api: &Arc<Api>, context: &RequestContext, request: &Metad
         response.brokers.push(node);
     }
     response.cluster_id = Some(text(image.cluster_id()));
-    response.controller_id = any_broker(&image);
+    response.controller_id = any_broker(&image, api.runtime.node());
     response.cluster_authorized_operations =
         operations(request.include_cluster_authorized_operations, CLUSTER_OPERATIONS);
     let describe = |topic: &Topic| {
@@ -140,8 +140,12 @@ fn unusable(request: &MetadataRequest, error: ResponseError) -> MetadataResponse
     response
 }
 
-/// Any live broker, as with KRaft, since all forward requests to the controller.
-fn any_broker(image: &MetadataImage) -> BrokerId {
+/// Any live broker, as with KRaft, since all forward requests to the controller. This node comes first: while the
+/// quorum has no leader, nobody fences the brokers that have died.
+fn any_broker(image: &MetadataImage, own: i32) -> BrokerId {
+    if image.unfenced(own) {
+        return BrokerId(own);
+    }
     let mut live = image.brokers().iter().filter(|(_, b)| !b.fenced);
     live.next().map_or(BrokerId(-1), |(id, _)| BrokerId(*id))
 }
@@ -228,7 +232,7 @@ pub(crate) fn describe_cluster(
         operations(request.include_cluster_authorized_operations, CLUSTER_OPERATIONS);
     let image = metadata.image.read();
     response.cluster_id = text(image.cluster_id());
-    response.controller_id = any_broker(&image);
+    response.controller_id = any_broker(&image, metadata.runtime.node());
     for (id, b) in image.brokers().iter().filter(|(_, b)| !b.fenced || request.include_fenced_brokers) {
         let Some(endpoint) = b.listeners.get(&**context.listener()) else { continue };
         let mut node = DescribeClusterBroker::default();
