@@ -10,7 +10,7 @@ use anyhow::Context as _;
 use bellwether_conformance::cluster::ClusterSpec;
 use bellwether_conformance::history::TransactionJudgement;
 use bellwether_conformance::oracle::{Coverage, RejectedAt, Verdict, validate_files};
-use bellwether_conformance::verify::{ClusterReport, Plan, run_with_transactions};
+use bellwether_conformance::verify::{ClusterReport, Plan, QuorumPlan, QuorumReport, run_with_quorum};
 use bellwether_model::bound::Scope;
 use bellwether_model::check::{self, Mutants};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
@@ -27,9 +27,9 @@ const SHOWN: usize = 5;
 
 /// Check the model, drive a cluster through faults, and validate its traces.
 ///
-/// Explores the quick bounds of the model. Then starts a controller and three brokers, one process each; writes with
-/// acks=all, runs transactions and reads while the leader is killed with SIGKILL and restarted, twice; reads everything
-/// back; and validates the traces of all processes against the model.
+/// Explores the quick bounds of the model. Then starts three controllers and three brokers, one process each. Writes
+/// with acks=all, runs transactions and reads while nodes are killed with SIGKILL and restarted: the active controller
+/// once, a partition's leader twice. Reads everything back, and validates the traces of all processes against the model.
 ///
 /// Exit codes: 0 everything holds; 1 a violation was found; 2 unsuitable environment; 3 stopped early.
 #[derive(clap::Args, Debug)]
@@ -71,6 +71,9 @@ struct Report {
     /// None if the cluster run was stopped.
     cluster: Option<ClusterReport>,
     transactions: TransactionJudgement,
+    controller_kills: u32,
+    /// Time from each of these kills until a topic was created.
+    controller_failovers: Vec<Duration>,
     cluster_seconds: f64,
     verdicts: Vec<Verdict>,
     /// Where data, logs and traces were kept, if they were.
@@ -98,8 +101,10 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     let program = std::env::current_exe().context("cannot find the path of this program")?;
     let spec = ClusterSpec { arguments: args.broker_arguments(), ..ClusterSpec::new(program, place.path()) };
     let begun_cluster = Instant::now();
-    let (cluster, transactions) = drive(spec, &bar)?.unzip();
-    let transactions = transactions.unwrap_or_default();
+    let (cluster, transactions, controller_kills, controller_failovers) = match drive(spec, &bar)? {
+        Some(run) => (Some(run.cluster), run.transactions, run.kills, run.failovers),
+        None => Default::default(),
+    };
     let cluster_seconds = begun_cluster.elapsed().as_secs_f64();
     bar.set_message("validating the traces");
     let verdicts = match &cluster {
@@ -108,8 +113,18 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     };
     bar.finish_and_clear();
     let seconds = begun.elapsed().as_secs_f64();
-    let mut report =
-        Report { check, check_seconds, cluster, transactions, cluster_seconds, verdicts, kept: None, seconds };
+    let mut report = Report {
+        check,
+        check_seconds,
+        cluster,
+        transactions,
+        controller_kills,
+        controller_failovers,
+        cluster_seconds,
+        verdicts,
+        kept: None,
+        seconds,
+    };
     let outcome = report.outcome();
     report.kept = place.keep_if(outcome == Outcome::Violated);
 
@@ -149,12 +164,12 @@ fn check_model(bar: &ProgressBar) -> anyhow::Result<check::Report> {
 }
 
 /// Runs the cluster; returns None if a signal or the time limit stopped it. Its processes are gone in every case.
-fn drive(spec: ClusterSpec, bar: &ProgressBar) -> anyhow::Result<Option<(ClusterReport, TransactionJudgement)>> {
+fn drive(spec: ClusterSpec, bar: &ProgressBar) -> anyhow::Result<Option<QuorumReport>> {
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
     runtime.block_on(async {
         let mut terminate = signal(SignalKind::terminate())?;
-        let plan = Plan::default();
-        let work = run_with_transactions(spec, &plan, |what| {
+        let (plan, quorum) = (Plan::default(), QuorumPlan::default());
+        let work = run_with_quorum(spec, &plan, &quorum, |what| {
             bar.set_message(what.to_owned());
             bar.tick();
         });
@@ -268,6 +283,8 @@ impl Report {
             "check": self.check,
             "kills": cluster.map(|cluster| cluster.kills),
             "failovers_ms": failovers,
+            "controller_kills": cluster.map(|_| self.controller_kills),
+            "controller_failovers_ms": cluster.map(|_| Vec::from_iter(self.controller_failovers.iter().map(milliseconds))),
             "acknowledged": judgement.map(|judgement| judgement.acknowledged),
             "found": judgement.map(|judgement| judgement.found),
             "acknowledged_acks_1": judgement.map(|judgement| judgement.acknowledged_weakly),
@@ -323,8 +340,14 @@ impl Report {
         let failovers: Vec<String> = cluster.failovers.iter().map(|t| milliseconds(t).to_string()).collect();
         let (kills, seconds) = (cluster.kills, self.cluster_seconds);
         let survived = if cluster.findings.is_empty() { "survived" } else { "NOT survived" };
-        write!(out, "cluster  3 brokers and a controller, {seconds:.1} s: {kills} kills of the leader {survived}")?;
+        write!(out, "cluster  3 brokers and 3 controllers, {seconds:.1} s: {kills} kills of the leader {survived}")?;
         writeln!(out, ", failover took {} ms", failovers.join(" and "))?;
+        for ms in self.controller_failovers.iter().map(milliseconds) {
+            writeln!(
+                out,
+                "         the active controller was killed too, and its successor created a topic {ms} ms later"
+            )?;
+        }
         for finding in cluster.findings.iter().take(SHOWN) {
             writeln!(out, "         {}", finding.replace('\n', "\n         "))?;
         }
@@ -413,6 +436,8 @@ mod tests {
             check_seconds: 1.0,
             cluster,
             transactions,
+            controller_kills: 1,
+            controller_failovers: vec![Duration::from_millis(640)],
             cluster_seconds: 2.0,
             verdicts,
             kept: None,
@@ -430,6 +455,7 @@ mod tests {
             assert!(text.contains(part), "no '{part}' in\n{text}");
         }
         assert!(text.contains("12 transactions committed, 3 aborted"), "{text}");
+        assert!(text.contains("the active controller was killed") && text.contains("640 ms"), "{text}");
         let json = report.json();
         assert_eq!((&json["transactions"]["committed"], &json["transactions"]["aborted"]), (&json!(12), &json!(3)));
         assert_eq!((&json["ok"], &json["kills"], &json["events"]), (&json!(true), &json!(2), &json!(77)));

@@ -12,8 +12,10 @@ mod member;
 mod metadata;
 mod produce;
 mod producer;
+mod quorum;
 #[cfg(test)]
 mod tests;
+mod topics;
 mod transactional;
 
 use std::collections::BTreeMap;
@@ -25,12 +27,9 @@ use std::time::Duration;
 use bellwether_env::chance::HashMap;
 use bellwether_env::time::{self, Instant};
 pub use bellwether_wire::ResponseError;
-use bellwether_wire::messages::create_topics_request::{CreatableTopic, CreatableTopicConfig};
 use bellwether_wire::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
 use bellwether_wire::messages::metadata_request::MetadataRequestTopic;
-use bellwether_wire::messages::{
-    CreateTopicsRequest, InitProducerIdRequest, ListOffsetsRequest, MetadataRequest, ProducerId, TopicName,
-};
+use bellwether_wire::messages::{InitProducerIdRequest, ListOffsetsRequest, MetadataRequest, ProducerId, TopicName};
 use bellwether_wire::{ApiKey, BatchError, RequestKind, ResponseKind, StrBytes, Uuid, WireError};
 
 use connection::Connection;
@@ -39,8 +38,9 @@ pub use member::{Change, Member, MemberConfig, Protocol};
 pub use metadata::{Metadata, Partition, Topic};
 pub use produce::Acks;
 pub use producer::{Delivered, Delivery, Producer, ProducerConfig};
-pub use transactional::TransactionProtocol;
-pub(crate) use transactional::{Request, Route, TransactionalProducer};
+pub use quorum::Quorum;
+pub(crate) use transactional::{Request, Route};
+pub use transactional::{TransactionProtocol, TransactionalProducer};
 
 /// The timestamp for the end of the log in [`Client::list_offset`]: the high watermark.
 pub const LATEST: i64 = -1;
@@ -280,101 +280,6 @@ impl Client {
         addresses
     }
 
-    /// Creates a topic and waits until every partition has a leader in the metadata.
-    pub async fn create_topic(
-        &self,
-        name: &str,
-        partitions: i32,
-        replication_factor: i16,
-        configs: &[(&str, &str)],
-    ) -> Result<Topic, ClientError> {
-        let config = |(name, value): &(&str, &str)| {
-            let value = Some(StrBytes::from_string((*value).to_owned()));
-            CreatableTopicConfig::default().with_name(StrBytes::from_string((*name).to_owned())).with_value(value)
-        };
-        let topic = CreatableTopic::default()
-            .with_name(topic_name(name))
-            .with_num_partitions(partitions)
-            .with_replication_factor(replication_factor)
-            .with_configs(configs.iter().map(config).collect());
-        let timeout = i32::try_from(self.0.config.request_timeout.as_millis()).unwrap_or(i32::MAX);
-        let request = CreateTopicsRequest::default().with_topics(vec![topic]).with_timeout_ms(timeout);
-        let tries = self.tries();
-        let mut again = false;
-        loop {
-            let tried = match self.create_topic_once(name, request.clone()).await {
-                // An earlier attempt did succeed.
-                Err(e) if again && e.broker_error() == Some(ResponseError::TopicAlreadyExists) => Ok(()),
-                tried => tried,
-            };
-            again = true;
-            if let Some(outcome) = tries.last(tried).await {
-                outcome?;
-                break;
-            }
-        }
-        let count = usize::try_from(partitions).unwrap_or(0);
-        self.wait_for_topic(name, self.0.config.patience, |topic| {
-            topic.partitions.len() >= count && topic.partitions.values().all(|p| p.leader.is_some())
-        })
-        .await
-    }
-
-    async fn create_topic_once(&self, name: &str, request: CreateTopicsRequest) -> Result<(), ClientError> {
-        let metadata = self.refresh(&[]).await?;
-        // Any broker forwards it (KIP-590); older clusters need the controller.
-        let brokers = &metadata.brokers;
-        let address = metadata.controller.and_then(|id| brokers.get(&id)).or(brokers.values().next());
-        let address = address.ok_or_else(|| ClientError::Incomplete("Metadata without a broker".into()))?;
-        let ResponseKind::CreateTopics(response) = self.call(address, request.into()).await? else {
-            return Err(ClientError::Incomplete("CreateTopics".into()));
-        };
-        match response.topics.first().map(|topic| ResponseError::try_from_code(topic.error_code)) {
-            Some(None) => Ok(()),
-            Some(Some(error)) => Err(ClientError::Broker { what: format!("CreateTopics {name}"), error }),
-            None => Err(ClientError::Incomplete("CreateTopics".into())),
-        }
-    }
-
-    /// Polls the metadata until this many brokers are in it. A cluster that has just started may have none yet.
-    pub async fn wait_for_brokers(&self, count: usize) -> Result<(), ClientError> {
-        let deadline = time::now() + self.0.config.patience;
-        while self.refresh(&[]).await?.brokers.len() < count {
-            if time::now() >= deadline {
-                return Err(ClientError::Timeout { what: format!("{count} brokers"), after: self.0.config.patience });
-            }
-            time::sleep(Duration::from_millis(10)).await;
-        }
-        Ok(())
-    }
-
-    /// Polls a topic's metadata until `condition` holds.
-    pub async fn wait_for_topic(
-        &self,
-        name: &str,
-        within: Duration,
-        condition: impl Fn(&Topic) -> bool,
-    ) -> Result<Topic, ClientError> {
-        let deadline = time::now() + within;
-        loop {
-            let seen = self.refresh(&[name]).await;
-            if let Some(topic) = seen.as_ref().ok().and_then(|metadata| metadata.topics.get(name))
-                && condition(topic)
-            {
-                return Ok(topic.clone());
-            }
-            if time::now() >= deadline {
-                return Err(match seen {
-                    Err(error) => error,
-                    Ok(_) => {
-                        ClientError::Timeout { what: format!("topic {name} in the expected state"), after: within }
-                    }
-                });
-            }
-            time::sleep(self.0.config.backoff).await;
-        }
-    }
-
     /// The offset for a timestamp in ms, or for [`LATEST`] or [`EARLIEST`].
     pub async fn list_offset(&self, topic: &str, partition: i32, timestamp: i64) -> Result<i64, ClientError> {
         self.list_offset_with(topic, partition, timestamp, false).await
@@ -582,6 +487,8 @@ fn spoken(api: ApiKey) -> Option<(i16, i16)> {
         ApiKey::EndTxn => (0, 5),
         // The first version with one error for the whole request.
         ApiKey::UpdateFeatures => (2, 2),
+        ApiKey::DescribeQuorum => (0, 2),
+        ApiKey::AddRaftVoter | ApiKey::RemoveRaftVoter => (0, 0),
         _ => return None,
     })
 }

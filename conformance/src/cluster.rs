@@ -1,11 +1,12 @@
 //! A cluster of real processes that tests can start, kill with SIGKILL, restart and stop.
 //!
-//! The controller is node 100; the brokers are 1, 2, 3, …. Each process has its own data and traces, and runs a program
-//! chosen by the caller, as `broker --node-id … --roles … --voters … --listen … --data-dir … --trace … --test-timeouts
-//! -c …`. The processes stay in the process group of their parent, so that Ctrl-C at a terminal ends them too. They are
-//! killed when the [`Cluster`] is dropped, even by a panic.
+//! The brokers are nodes 1, 2, 3, …. By default, node 100 is the only controller.
+//!
+//! Each process has its own data and traces, and runs a program chosen by the caller, as `broker --node-id … --roles …
+//! --voters … --listen … --data-dir … --trace … --test-timeouts -c …`. The processes stay in the process group of their
+//! parent, so that Ctrl-C at a terminal ends them too. They are killed when the [`Cluster`] is dropped, even by a panic.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::{self, BufRead, BufReader};
 use std::net::TcpListener;
@@ -17,7 +18,7 @@ use bellwether_trace::NodeId;
 use rustix::process::{Pid, Signal, kill_process};
 use tokio::sync::oneshot;
 
-/// The node id of the controller.
+/// The node id of the first controller that is not a broker.
 pub const CONTROLLER: NodeId = 100;
 
 /// Describes the cluster to start.
@@ -110,7 +111,10 @@ pub enum ClusterError {
 #[derive(Debug)]
 pub struct Cluster {
     spec: ClusterSpec,
-    ports: BTreeMap<NodeId, u16>,
+    /// The port of each broker.
+    brokers: BTreeMap<NodeId, u16>,
+    /// The port of each controller.
+    controllers: BTreeMap<NodeId, u16>,
     processes: BTreeMap<NodeId, Process>,
     incarnations: BTreeMap<NodeId, u32>,
     traces: Vec<PathBuf>,
@@ -135,33 +139,46 @@ impl Drop for Process {
 impl Cluster {
     /// Starts the controller and all brokers, and returns when all of them are ready.
     pub async fn start(spec: ClusterSpec) -> Result<Cluster, ClusterError> {
+        let mut cluster = Cluster::new(spec, &[CONTROLLER])?;
+        cluster.start_all().await?;
+        Ok(cluster)
+    }
+
+    /// A cluster with these voters, whose nodes are all down. A voter with the id of a broker has both roles.
+    pub fn new(spec: ClusterSpec, controllers: &[NodeId]) -> Result<Cluster, ClusterError> {
         for dir in ["data", "traces", "logs"] {
             let dir = spec.dir.join(dir);
             std::fs::create_dir_all(&dir).map_err(|source| io_error("create", &dir, source))?;
         }
-        let nodes: Vec<NodeId> = std::iter::once(CONTROLLER).chain(1..=spec.brokers).collect();
-        let ports = nodes.iter().copied().zip(free_ports(nodes.len())?).collect();
-        let mut cluster = Cluster {
+        let mut ports = free_ports((1..=spec.brokers).count() + controllers.len())?.into_iter();
+        Ok(Cluster {
+            brokers: (1..=spec.brokers).zip(&mut ports).collect(),
+            controllers: controllers.iter().copied().zip(ports).collect(),
             spec,
-            ports,
             processes: BTreeMap::new(),
             incarnations: BTreeMap::new(),
             traces: Vec::new(),
             kills: 0,
-        };
+        })
+    }
+
+    /// Starts all nodes that are down, controllers first, and returns when every node is ready.
+    pub async fn start_all(&mut self) -> Result<(), ClusterError> {
+        let nodes: Vec<NodeId> = self.controllers.keys().chain(self.brokers.keys()).copied().collect();
         for node in &nodes {
-            cluster.spawn(*node)?;
+            if !self.processes.contains_key(node) {
+                self.spawn(*node)?;
+            }
         }
-        for node in &nodes {
-            cluster.wait_ready(*node).await?;
+        for node in nodes {
+            self.wait_ready(node).await?;
         }
-        Ok(cluster)
+        Ok(())
     }
 
     /// `host:port` of every broker.
     pub fn bootstrap(&self) -> Vec<String> {
-        let brokers = self.ports.iter().filter(|(node, _)| **node != CONTROLLER);
-        brokers.map(|(_, port)| format!("127.0.0.1:{port}")).collect()
+        self.brokers.values().map(|port| format!("127.0.0.1:{port}")).collect()
     }
 
     /// Kills a node with SIGKILL and waits until the process is gone.
@@ -200,16 +217,14 @@ impl Cluster {
 
     /// Restarts a node that was killed or stopped, with the same data and port and a new trace file.
     pub async fn restart(&mut self, node: NodeId) -> Result<(), ClusterError> {
-        if !self.ports.contains_key(&node) || self.processes.contains_key(&node) {
-            return Err(ClusterError::NoSuchNode(node));
-        }
         self.spawn(node)?;
         self.wait_ready(node).await
     }
 
     /// Nodes that were killed or stopped, or failed to start, and have not been restarted.
     pub fn down(&self) -> Vec<NodeId> {
-        self.ports.keys().copied().filter(|node| !self.processes.contains_key(node)).collect()
+        let nodes: BTreeSet<_> = self.brokers.keys().chain(self.controllers.keys()).copied().collect();
+        nodes.into_iter().filter(|node| !self.processes.contains_key(node)).collect()
     }
 
     /// Fails if a node exited although the test did not kill it.
@@ -222,14 +237,14 @@ impl Cluster {
         Ok(())
     }
 
-    /// Stops all nodes with SIGTERM, first the brokers in parallel, then the controller, each within the time limit.
+    /// Stops all nodes with SIGTERM, first the brokers in parallel, then the controllers, each within the time limit.
     /// Returns the first error; all processes are gone in any case.
     pub async fn stop(&mut self) -> Result<(), ClusterError> {
         self.check_alive()?;
-        let brokers = self.processes.keys().copied().filter(|node| *node != CONTROLLER).collect();
+        let brokers = self.processes.keys().copied().filter(|node| !self.controllers.contains_key(node)).collect();
         let brokers = self.stop_nodes(brokers).await;
-        let controller = self.stop_nodes(self.processes.keys().copied().collect()).await;
-        brokers.and(controller)
+        let controllers = self.stop_nodes(self.processes.keys().copied().collect()).await;
+        brokers.and(controllers)
     }
 
     /// The trace files of all processes so far, in start order.
@@ -242,9 +257,16 @@ impl Cluster {
         self.kills
     }
 
-    fn spawn(&mut self, node: NodeId) -> Result<(), ClusterError> {
-        let port = *self.ports.get(&node).ok_or(ClusterError::NoSuchNode(node))?;
-        let controller_port = *self.ports.get(&CONTROLLER).ok_or(ClusterError::NoSuchNode(CONTROLLER))?;
+    /// Starts a node that is down, and does not wait for it: no broker gets ready without a majority of the voters.
+    pub fn spawn(&mut self, node: NodeId) -> Result<(), ClusterError> {
+        let (roles, port) = match (self.brokers.get(&node), self.controllers.get(&node)) {
+            _ if self.processes.contains_key(&node) => return Err(ClusterError::NoSuchNode(node)),
+            (Some(port), Some(_)) => ("broker,controller", port),
+            (Some(port), None) => ("broker", port),
+            (None, Some(port)) => ("controller", port),
+            (None, None) => return Err(ClusterError::NoSuchNode(node)),
+        };
+        let voters: Vec<_> = self.controllers.iter().map(|(id, port)| format!("{id}@127.0.0.1:{port}")).collect();
         let incarnation = self.incarnations.entry(node).and_modify(|n| *n += 1).or_insert(1);
         let trace = self.spec.dir.join("traces").join(format!("node-{node}.{incarnation}.ndjson"));
         let log = self.spec.dir.join("logs").join(format!("node-{node}.{incarnation}.log"));
@@ -252,8 +274,8 @@ impl Cluster {
         let mut command = Command::new(&self.spec.program);
         command
             .args(["broker", "--node-id", &node.to_string()])
-            .args(["--roles", if node == CONTROLLER { "controller" } else { "broker" }])
-            .args(["--voters", &format!("{CONTROLLER}@127.0.0.1:{controller_port}")])
+            .args(["--roles", roles])
+            .args(["--voters", &voters.join(",")])
             .args(["--listen", &format!("127.0.0.1:{port}")])
             .arg("--data-dir")
             .arg(self.spec.dir.join("data").join(format!("node-{node}")))

@@ -6,9 +6,11 @@
 //! partition 0 is killed with SIGKILL and restarted several times. Before every second kill the followers are paused,
 //! and the leader acknowledges records with acks=1 that are bound to be lost.
 //!
-//! With transactions, processors of both protocols and consumers with `read_committed` run through the same kills.
+//! With transactions, processors of both protocols and consumers with `read_committed` run through the same kills. With a
+//! quorum, the active controller is killed first, so that its successor elects the leaders.
 
 mod probes;
+mod quorum;
 
 use std::path::PathBuf;
 use std::time::Duration;
@@ -25,6 +27,7 @@ use crate::load::{
 };
 use crate::processes::Processes;
 use probes::Probes;
+pub use quorum::{QuorumPlan, QuorumReport};
 
 const TOPIC: &str = "verify";
 const REPLICATION: usize = 3;
@@ -93,36 +96,51 @@ impl ClusterReport {
 
 /// Runs the plan. Returns an error only if the cluster did not start; later failures are in the report.
 pub async fn run(spec: ClusterSpec, plan: &Plan, progress: impl Fn(&str)) -> Result<ClusterReport, ClusterError> {
-    Ok(start_and_drive(spec, plan, &[], progress).await?.0)
+    Ok(start_and_drive(spec, plan, &QuorumPlan::single(), &[], progress).await?.cluster)
 }
 
 /// Like [`run`], with transactional clients beside the others.
 pub async fn run_with_transactions(
-    mut spec: ClusterSpec,
+    spec: ClusterSpec,
     plan: &Plan,
     progress: impl Fn(&str),
 ) -> Result<(ClusterReport, TransactionJudgement), ClusterError> {
+    let report = run_with_quorum(spec, plan, &QuorumPlan::single(), progress).await?;
+    Ok((report.cluster, report.transactions))
+}
+
+/// Like [`run_with_transactions`], with several controllers, of which the active one is killed too.
+pub async fn run_with_quorum(
+    mut spec: ClusterSpec,
+    plan: &Plan,
+    quorum: &QuorumPlan,
+    progress: impl Fn(&str),
+) -> Result<QuorumReport, ClusterError> {
     // The coordinators' topics must be as durable as the output.
     let config = TransactionLoad::BROKER_CONFIG.iter().chain(&[("min.insync.replicas", MIN_ISR)]);
     spec.config.splice(0..0, config.map(|(name, value)| (name.to_string(), value.to_string())));
-    start_and_drive(spec, plan, &transactional_clients(), progress).await
+    start_and_drive(spec, plan, quorum, &plan.transactional_clients(), progress).await
 }
 
 async fn start_and_drive(
     spec: ClusterSpec,
     plan: &Plan,
+    quorum: &QuorumPlan,
     transactional: &[TransactionalPlan],
     progress: impl Fn(&str),
-) -> Result<(ClusterReport, TransactionJudgement), ClusterError> {
-    progress("starting a controller and three brokers, one process each");
-    let mut cluster = Cluster::start(spec).await?;
-    let (report, transactions) = drive(&mut cluster, plan, transactional, progress).await;
-    Ok((ClusterReport { kills: cluster.kills(), traces: cluster.traces().to_vec(), ..report }, transactions))
+) -> Result<QuorumReport, ClusterError> {
+    progress("starting the cluster");
+    let mut cluster = Cluster::new(spec, &quorum.controllers)?;
+    cluster.start_all().await?;
+    let mut report = drive(&mut cluster, plan, quorum, transactional, progress).await;
+    report.cluster.kills = cluster.kills() - report.kills;
+    report.cluster.traces = cluster.traces().to_vec();
+    Ok(report)
 }
 
 /// Runs the plan on a running cluster, and stops it at the end. The cluster knows its own kills and traces.
 pub async fn carry_out(cluster: &mut impl Processes, plan: &Plan, progress: impl Fn(&str)) -> ClusterReport {
-    drive(cluster, plan, &[], progress).await.0
+    drive(cluster, plan, &QuorumPlan::single(), &[], progress).await.cluster
 }
 
 /// Like [`carry_out`], with transactional clients beside the others. The brokers need
@@ -132,21 +150,35 @@ pub async fn carry_out_with_transactions(
     plan: &Plan,
     progress: impl Fn(&str),
 ) -> (ClusterReport, TransactionJudgement) {
-    drive(cluster, plan, &transactional_clients(), progress).await
+    let report = carry_out_with_quorum(cluster, plan, &QuorumPlan::single(), progress).await;
+    (report.cluster, report.transactions)
+}
+
+/// Like [`carry_out_with_transactions`], on a cluster that has the controllers of `quorum`.
+pub async fn carry_out_with_quorum(
+    cluster: &mut impl Processes,
+    plan: &Plan,
+    quorum: &QuorumPlan,
+    progress: impl Fn(&str),
+) -> QuorumReport {
+    drive(cluster, plan, quorum, &plan.transactional_clients(), progress).await
 }
 
 async fn drive(
     cluster: &mut impl Processes,
     plan: &Plan,
+    quorum: &QuorumPlan,
     transactional: &[TransactionalPlan],
     progress: impl Fn(&str),
-) -> (ClusterReport, TransactionJudgement) {
-    let mut transactions = TransactionJudgement::default();
-    let mut report = ClusterReport::default();
+) -> QuorumReport {
+    let mut whole = QuorumReport::default();
     let history = SharedHistory::default();
-    let run = Run { plan, cluster: &mut *cluster, history: history.clone(), report: &mut report, transactions: None };
-    match run.load_and_kill(transactional, &progress).await {
-        Ok(judgement) => (report.complete, transactions) = (true, judgement),
+    let run =
+        Run { plan, quorum, cluster: &mut *cluster, history: history.clone(), report: &mut whole, transactions: None };
+    let outcome = run.load_and_kill(transactional, &progress).await;
+    let report = &mut whole.cluster;
+    match outcome {
+        Ok(judgement) => (report.complete, whole.transactions) = (true, judgement),
         Err(stopped) => report.findings.push(stopped.0),
     }
     progress("stopping the cluster");
@@ -161,13 +193,17 @@ async fn drive(
     if let Err(error) = cluster.stop().await {
         report.findings.push(error.to_string());
     }
-    report.judgement = lock(&history).check().of_topics();
+    let judgement = lock(&history).check();
+    report.judgement = judgement.of_topics();
+    for (name, group) in &judgement.groups {
+        report.findings.extend(group.anomalies.iter().map(|anomaly| format!("group {name}: {anomaly}")));
+    }
     let unknown = report.judgement.unknown;
     if report.complete && unknown > 0 {
         // Except for moments, the cluster was available all the time.
         report.findings.push(format!("{unknown} records with acks=all were not acknowledged"));
     }
-    (report, transactions)
+    whole
 }
 
 /// The finding that ended a run early.
@@ -181,9 +217,10 @@ impl From<ClusterError> for Stopped {
 
 struct Run<'a, C> {
     plan: &'a Plan,
+    quorum: &'a QuorumPlan,
     cluster: &'a mut C,
     history: SharedHistory,
-    report: &'a mut ClusterReport,
+    report: &'a mut QuorumReport,
     transactions: Option<TransactionLoad>,
 }
 
@@ -210,11 +247,19 @@ impl<C: Processes> Run<'_, C> {
         let load = Load::start(
             &client.with_patience(2 * self.plan.patience),
             LoadConfig { value_bytes: self.plan.value_bytes, ..LoadConfig::default() },
-            &self.plan.clients(),
+            &[self.plan.clients(), self.quorum.members()].concat(),
             &self.history,
             &mut Chance::new(0),
         );
         let probes = Probes::new(self.plan, &self.history);
+        for kill in 1..=self.quorum.kills {
+            // Most kills hit clients that are still recovering from the previous one.
+            if kill % 4 == 1 {
+                self.progress().await?;
+            }
+            progress(&format!("killing the active controller, {kill} of {}", self.quorum.kills));
+            self.kill_controller(&client).await?;
+        }
         for kill in 1..=self.plan.kills {
             self.progress().await?;
             let write_unreplicated = kill % 2 == 0;
@@ -226,15 +271,18 @@ impl<C: Processes> Run<'_, C> {
             self.starve(&client, &probes).await?;
         }
         self.progress().await?;
-        self.report.findings.extend(probes.sequences(&client).await.err());
-        self.report.findings.extend(probes.followers(&client).await.err());
+        self.report.cluster.findings.extend(probes.sequences(&client).await.err());
+        self.report.cluster.findings.extend(probes.followers(&client).await.err());
+        if self.quorum.kills > 0 {
+            self.check_quorum(&client).await?;
+        }
         progress("reading everything back");
-        self.report.findings.extend(load.finish().await);
+        self.report.cluster.findings.extend(load.finish().await);
         let (findings, judgement) = match self.transactions {
             Some(load) => load.finish().await,
             None => Default::default(),
         };
-        self.report.findings.extend(findings);
+        self.report.cluster.findings.extend(findings);
         self.cluster.check_alive()?;
         Ok(judgement)
     }
@@ -271,7 +319,7 @@ impl<C: Processes> Run<'_, C> {
             topic.partitions.get(&0).is_some_and(|p| p.leader_epoch > epoch && p.leader.is_some_and(|l| l != victim))
         });
         moved.await.map_err(|e| Stopped(format!("no new leader after node {victim} was killed: {e}")))?;
-        self.report.failovers.push(killed.elapsed());
+        self.report.cluster.failovers.push(killed.elapsed());
         self.progress().await?;
         self.cluster.restart(victim).await?;
         self.in_sync(client).await?;
@@ -352,7 +400,7 @@ impl<C: Processes> Run<'_, C> {
 impl Plan {
     /// The clients that write and read throughout.
     fn clients(&self) -> Vec<ClientPlan> {
-        let pace = u64::try_from(self.pace.as_millis()).unwrap_or(u64::MAX);
+        let pace = self.pace_ms();
         let producer = |acks, idempotent, batch, every_ms| ClientPlan::Producer {
             topic: TOPIC.into(),
             acks,
@@ -364,14 +412,21 @@ impl Plan {
         let producers = [producer(-1, true, self.batch, pace), producer(1, false, 2, 3 * pace)];
         producers.into_iter().chain((0..self.partitions).map(reader)).collect()
     }
-}
 
-/// A processor of each protocol, both of which Kafka promises exactly once, and a reader for each partition.
-fn transactional_clients() -> Vec<TransactionalPlan> {
-    let newer = ProcessorPlan::new("billing", TransactionProtocol::Kip890, 10);
-    let older = ProcessorPlan { restarts: true, ..ProcessorPlan::new("shipping", TransactionProtocol::Older, 10) };
-    let readers = (0..TransactionLoad::PARTITIONS).map(|partition| TransactionalPlan::Reader { partition, rack: None });
-    [newer, older].map(TransactionalPlan::Processor).into_iter().chain(readers).collect()
+    /// A processor of each protocol, both of which Kafka promises exactly once, and a reader for each partition.
+    fn transactional_clients(&self) -> Vec<TransactionalPlan> {
+        let every_ms = self.pace_ms().max(10);
+        let newer = ProcessorPlan::new("billing", TransactionProtocol::Kip890, every_ms);
+        let older =
+            ProcessorPlan { restarts: true, ..ProcessorPlan::new("shipping", TransactionProtocol::Older, every_ms) };
+        let readers =
+            (0..TransactionLoad::PARTITIONS).map(|partition| TransactionalPlan::Reader { partition, rack: None });
+        [newer, older].map(TransactionalPlan::Processor).into_iter().chain(readers).collect()
+    }
+
+    fn pace_ms(&self) -> u64 {
+        u64::try_from(self.pace.as_millis()).unwrap_or(u64::MAX)
+    }
 }
 
 fn first_partition() -> Place {

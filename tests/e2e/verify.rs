@@ -35,6 +35,8 @@ fn verify_passes_and_reports_states_events_kills_and_records() {
     let number = |name: &str| report[name].as_u64().unwrap_or_else(|| panic!("{name} in {report:#}"));
     assert_eq!((report["command"].as_str(), report["ok"].as_bool()), (Some("verify"), Some(true)));
     assert_eq!((report["accepted"].as_bool(), number("kills")), (Some(true), 2));
+    assert!(number("controller_kills") == 1 && report["controller_failovers_ms"][0].is_u64(), "{report:#}");
+    assert!(report["coverage"]["actions"]["quorum-lead"].as_u64() >= Some(2), "{report:#}");
     assert!(number("acknowledged") > 2_000 && number("acknowledged") == number("found"), "{report:#}");
     assert!(number("events") > 5_000, "{report:#}");
     for count in ["committed", "aborted", "exactly_once"] {

@@ -17,7 +17,8 @@ use super::{Client, ClientError, topic_name};
 /// `ConfigResource.Type.TOPIC` and `.BROKER`.
 const TOPIC: i8 = 2;
 const BROKER: i8 = 4;
-/// `FeatureUpdate.UpgradeType.SAFE_DOWNGRADE`.
+/// `FeatureUpdate.UpgradeType.UPGRADE` and `.SAFE_DOWNGRADE`.
+const UPGRADE: i8 = 1;
 const SAFE_DOWNGRADE: i8 = 2;
 
 impl Client {
@@ -125,10 +126,19 @@ impl Client {
 
     /// Lowers the level of a feature, such as `transaction.version`.
     pub async fn downgrade_feature(&self, feature: &str, level: i16) -> Result<(), ClientError> {
+        self.update_feature(feature, level, SAFE_DOWNGRADE).await
+    }
+
+    /// Raises the level of a feature, such as `kraft.version`.
+    pub async fn upgrade_feature(&self, feature: &str, level: i16) -> Result<(), ClientError> {
+        self.update_feature(feature, level, UPGRADE).await
+    }
+
+    async fn update_feature(&self, feature: &str, level: i16, upgrade_type: i8) -> Result<(), ClientError> {
         let update = FeatureUpdateKey::default()
             .with_feature(StrBytes::from_string(feature.to_owned()))
             .with_max_version_level(level)
-            .with_upgrade_type(SAFE_DOWNGRADE);
+            .with_upgrade_type(upgrade_type);
         let request =
             UpdateFeaturesRequest::default().with_feature_updates(vec![update]).with_timeout_ms(self.timeout_ms());
         let ResponseKind::UpdateFeatures(response) = self.ask(request.into()).await? else {
@@ -137,7 +147,7 @@ impl Client {
         outcome("UpdateFeatures", Some(response.error_code))
     }
 
-    fn timeout_ms(&self) -> i32 {
+    pub(super) fn timeout_ms(&self) -> i32 {
         i32::try_from(self.config().request_timeout.as_millis()).unwrap_or(i32::MAX)
     }
 
@@ -155,7 +165,7 @@ impl Client {
     }
 }
 
-fn outcome(what: &str, code: Option<i16>) -> Result<(), ClientError> {
+pub(super) fn outcome(what: &str, code: Option<i16>) -> Result<(), ClientError> {
     match code.map(ResponseError::try_from_code) {
         Some(None) => Ok(()),
         Some(Some(error)) => Err(ClientError::Broker { what: what.to_owned(), error }),

@@ -34,7 +34,7 @@ pub enum TransactionProtocol {
 
 /// A producer with a transactional id. After an error, the state of its transaction is unknown until the next
 /// [`TransactionalProducer::init`].
-pub(crate) struct TransactionalProducer {
+pub struct TransactionalProducer {
     route: Route,
     id: TransactionalId,
     protocol: TransactionProtocol,
@@ -50,7 +50,7 @@ pub(crate) struct TransactionalProducer {
 
 impl TransactionalProducer {
     /// A producer without an epoch. `timeout` is its `transaction.timeout.ms`.
-    pub(crate) fn new(client: &Client, id: &str, protocol: TransactionProtocol, timeout: Duration) -> Self {
+    pub fn new(client: &Client, id: &str, protocol: TransactionProtocol, timeout: Duration) -> Self {
         TransactionalProducer {
             route: Route::new(client.clone()),
             id: TransactionalId(StrBytes::from_string(id.to_owned())),
@@ -66,7 +66,7 @@ impl TransactionalProducer {
 
     /// Gets a new epoch, which aborts an open transaction and fences earlier producers. A producer that has an epoch
     /// names it, and is refused if another one has taken over (KIP-360).
-    pub(crate) async fn init(&mut self) -> Result<(), ClientError> {
+    pub async fn init(&mut self) -> Result<(), ClientError> {
         let body = InitProducerIdRequest::default()
             .with_transactional_id(Some(self.id.clone()))
             .with_transaction_timeout_ms(i32::try_from(self.timeout.as_millis()).unwrap_or(i32::MAX))
@@ -81,7 +81,7 @@ impl TransactionalProducer {
     }
 
     /// Writes a record in the open transaction, or opens one with it.
-    pub(crate) async fn write(&mut self, topic: &str, partition: i32, value: Bytes) -> Result<(), ClientError> {
+    pub async fn write(&mut self, topic: &str, partition: i32, value: Bytes) -> Result<(), ClientError> {
         let request = self.prepare_write(topic, partition, value).await?;
         self.send(request).await.map(|_| ())
     }
@@ -114,7 +114,7 @@ impl TransactionalProducer {
     }
 
     /// Commits or aborts the open transaction.
-    pub(crate) async fn end(&mut self, commit: bool) -> Result<(), ClientError> {
+    pub async fn end(&mut self, commit: bool) -> Result<(), ClientError> {
         let ResponseKind::EndTxn(answer) = self.send(self.end_request(commit)).await? else {
             return Err(ClientError::Incomplete("EndTxn".into()));
         };
