@@ -8,6 +8,7 @@ mod confluent;
 mod disk;
 mod log_start;
 mod mutants;
+mod quorum;
 mod sigkill;
 mod transaction_files;
 mod verify;
