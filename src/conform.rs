@@ -20,8 +20,9 @@ use report::{Failure, Report};
 /// Run the conformance suite: whole clusters with faults, in simulated time, each generated from a seed.
 ///
 /// Each seed is a "bad day" of ten simulated seconds: producers, consumers, groups and an operator use three brokers
-/// while processes are killed, machines lose power, links are cut and clocks jump. The model must explain every step,
-/// and no client may see an anomaly. The same seed always produces the same day. Some days have transactions too.
+/// and one, three or five controllers while processes are killed, machines lose power, links are cut and clocks jump.
+/// The model must explain every step, and no client may see an anomaly. The same seed always produces the same day.
+/// Some days have transactions too.
 ///
 /// Exit codes: 0 no failures; 1 a day failed, or an expected situation never occurred; 2 wrong usage; 3 stopped early.
 #[derive(clap::Args, Debug)]
@@ -50,6 +51,9 @@ pub struct Args {
     /// Use only transactional producers and consumers that read committed, on every day
     #[arg(long, conflicts_with = "light")]
     transactions: bool,
+    /// Use the light load, three or five controllers on every day, and many more faults for them
+    #[arg(long, conflicts_with_all = ["light", "transactions"])]
+    quorum: bool,
     /// Run each seed twice, and fail if the two traces differ
     #[arg(long)]
     twice: bool,
@@ -97,12 +101,15 @@ enum Clients {
     Full,
     Light,
     Transactional,
+    /// The light load, on days that are about the quorum.
+    Quorum,
 }
 
 impl Clients {
     fn scenario(self, seed: u64, lasts_ms: u64) -> Scenario {
         match self {
             Clients::Transactional => Scenario::of_transactions(seed, lasts_ms),
+            Clients::Quorum => Scenario::of_quorum(seed, lasts_ms),
             _ => Scenario::of(seed, Size { lasts_ms, full: self == Clients::Full }),
         }
     }
@@ -113,15 +120,17 @@ impl Clients {
             Clients::Full => "",
             Clients::Light => " --light",
             Clients::Transactional => " --transactions",
+            Clients::Quorum => " --quorum",
         }
     }
 }
 
 impl Args {
     fn clients(&self) -> Clients {
-        match (self.light, self.transactions) {
-            (true, _) => Clients::Light,
-            (_, true) => Clients::Transactional,
+        match (self.light, self.transactions, self.quorum) {
+            (true, ..) => Clients::Light,
+            (_, true, _) => Clients::Transactional,
+            (.., true) => Clients::Quorum,
             _ => Clients::Full,
         }
     }

@@ -50,7 +50,11 @@ mod with_mutants {
         let mut fates = Vec::new();
         for rule in rules {
             let mut fate = Fate { rule, caught: None, runs: 0 };
-            let clients = if rule.id().starts_with("txn.") { Clients::Transactional } else { args.clients() };
+            let clients = match rule.id().split_once('.') {
+                Some(("txn", _)) => Clients::Transactional,
+                Some(("quorum", _)) => Clients::Quorum,
+                _ => args.clients(),
+            };
             let generate = |seed| clients.scenario(seed, args.lasts);
             run_scenarios(
                 &seeds,

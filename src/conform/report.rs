@@ -7,7 +7,8 @@ use std::process::ExitCode;
 use bellwether_conformance::history::TransactionCounts;
 use bellwether_conformance::oracle::Coverage;
 use bellwether_sim::{
-    ENOUGH, ENOUGH_WITH_TRANSACTIONS, Outcome, Scenario, USUAL_MS, diagram, missing, missing_in_transactions,
+    ENOUGH, ENOUGH_WITH_TRANSACTIONS, Outcome, Scenario, USUAL_MS, diagram, missing, missing_in_quorum,
+    missing_in_transactions,
 };
 use serde_json::{Value, json};
 
@@ -75,6 +76,9 @@ impl Report {
             return Vec::new();
         }
         let mut situations = if self.clients == Clients::Full { missing(&self.coverage) } else { Vec::new() };
+        if self.clients != Clients::Transactional {
+            situations.extend(missing_in_quorum(&self.coverage));
+        }
         if self.runs_with_transactions >= ENOUGH_WITH_TRANSACTIONS {
             situations.extend(missing_in_transactions(&self.transactions, &self.coverage));
         }
@@ -185,6 +189,10 @@ impl Report {
             let _ = writeln!(out, "  {n:>3}  {client:?}, transaction.version {}", scenario.transaction_version);
         }
         for (n, act) in &day.acts {
+            let _ = writeln!(out, "  {n:>3}  {act}");
+        }
+        let _ = writeln!(out, "\n  {}", scenario.quorum);
+        for (n, act) in &scenario.quorum.acts {
             let _ = writeln!(out, "  {n:>3}  {act}");
         }
         if let Some(at) = &outcome.verdict.rejected_at {

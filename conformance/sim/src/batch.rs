@@ -53,6 +53,16 @@ const OF_TRANSACTIONS: &[(&str, &[&str])] = &[
     ("a transaction of KIP-890", &["txn-ask add"]),
     ("a fetch with aborted transactions", &["txn-read aborted"]),
 ];
+/// Like [`SITUATIONS`], for the controller quorum.
+const OF_QUORUM: &[(&str, &[&str])] = &[
+    ("an active controller that resigned", &["quorum-resign"]),
+    ("a truncation of the metadata log", &["quorum-truncate"]),
+    ("a controller that fetched a snapshot", &["quorum-install"]),
+    ("a decision that was never committed", &["decision lost"]),
+    ("a restart of the active controller", &["quorum-start resigned"]),
+    ("a voter that was removed", &["quorum-append removes"]),
+    ("a voter that was added", &["quorum-append adds"]),
+];
 /// With fewer days than this, some situations may be missing.
 pub const ENOUGH: usize = 100;
 /// The same for the situations of transactions, in days that have transactional clients.
@@ -61,6 +71,11 @@ pub const ENOUGH_WITH_TRANSACTIONS: usize = 8;
 /// The expected situations that never occurred.
 pub fn missing(coverage: &Coverage) -> Vec<&'static str> {
     missing_of(SITUATIONS, coverage)
+}
+
+/// The expected situations of the controller quorum that never occurred.
+pub fn missing_in_quorum(coverage: &Coverage) -> Vec<&'static str> {
+    missing_of(OF_QUORUM, coverage)
 }
 
 fn missing_of(situations: &[(&'static str, &[&str])], coverage: &Coverage) -> Vec<&'static str> {

@@ -1,10 +1,10 @@
-//! A simulated cluster: a controller and some brokers, each a process on its own host.
+//! A simulated cluster: brokers and controllers, each node a process on its own host.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_broker::{Config, HostPort, Listener, Node, Rules, StartError, TraceSink, Voter};
+use bellwether_broker::{Config, HostPort, Listener, Node, Rules, StartError, Voter};
 use bellwether_conformance::cluster::ClusterError;
 use bellwether_conformance::load::TransactionLoad;
 use bellwether_conformance::processes::Processes;
@@ -14,11 +14,17 @@ use bellwether_env::time;
 use bellwether_trace::NodeId;
 use tokio::sync::oneshot;
 
-/// The controller's node id. Broker ids start at 1.
+use crate::quorum::Quorum;
+use crate::trace::{Trace, last_leader};
+
+/// Number of brokers. Their ids start at 1.
+pub(crate) const BROKERS: NodeId = 3;
+/// In a fault, the active controller. Controllers that are not brokers have ids from here on.
 pub(crate) const CONTROLLER: NodeId = 100;
 /// Each client has its own host. Host numbers start here, in the order of the day's plans.
 pub(crate) const CLIENTS: NodeId = 1_000;
 const PORT: u16 = 9092;
+const CONTROLLER_PORT: u16 = 9093;
 /// How long a controlled shutdown may take.
 const STOPS_WITHIN: Duration = Duration::from_secs(30);
 
@@ -29,19 +35,30 @@ const CONFIG: [(&str, &str); 3] = [
     ("group.consumer.heartbeat.interval.ms", "200"),
 ];
 
+/// With small values, a controller that falls behind must fetch a snapshot.
+const SNAPSHOT_LIMITS: [&str; 2] = ["metadata.log.max.record.bytes.between.snapshots", "metadata.max.retention.bytes"];
+
 /// Settings shared by all nodes.
 #[derive(Clone, Debug)]
 pub(crate) struct Shape {
-    pub(crate) brokers: NodeId,
+    pub(crate) quorum: Quorum,
     pub(crate) rules: Rules,
+}
+
+impl Shape {
+    /// All nodes, the brokers first.
+    pub(crate) fn nodes(&self) -> Vec<NodeId> {
+        (1..=BROKERS).chain(self.quorum.controllers.iter().copied().filter(|node| *node > BROKERS)).collect()
+    }
 }
 
 /// A simulated cluster, operated from outside.
 pub(crate) struct Cluster {
     pub(crate) world: Arc<World>,
     shape: Shape,
-    /// All nodes write to one trace. There is only one thread, so the events are in the order in which they happened.
-    sink: Arc<TraceSink>,
+    pub(crate) trace: Arc<Trace>,
+    /// The nodes whose disk was replaced.
+    new_disks: BTreeSet<NodeId>,
     running: BTreeMap<NodeId, Running>,
 }
 
@@ -57,47 +74,51 @@ pub(crate) fn host(node: NodeId) -> HostId {
     HostId(node.unsigned_abs())
 }
 
-impl Cluster {
-    pub(crate) fn new(world: Arc<World>, shape: Shape, sink: Arc<TraceSink>) -> Cluster {
-        Cluster { world, shape, sink, running: BTreeMap::new() }
-    }
+pub(crate) fn controller_address(node: NodeId) -> HostPort {
+    HostPort { host: host(node).name(), port: CONTROLLER_PORT }
+}
 
-    /// The nodes of a cluster with this many brokers, the controller last.
-    pub(crate) fn nodes_of(brokers: NodeId) -> impl Iterator<Item = NodeId> {
-        (1..=brokers).chain([CONTROLLER])
+impl Cluster {
+    pub(crate) fn new(world: Arc<World>, shape: Shape, trace: Arc<Trace>) -> Cluster {
+        Cluster { world, shape, trace, new_disks: BTreeSet::new(), running: BTreeMap::new() }
     }
 
     fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {
-        Cluster::nodes_of(self.shape.brokers)
+        self.shape.nodes().into_iter()
     }
 
-    /// Number of brokers.
-    pub(crate) fn brokers(&self) -> usize {
-        self.shape.brokers as usize
+    pub(crate) fn controllers(&self) -> &[NodeId] {
+        &self.shape.quorum.controllers
+    }
+
+    /// The node that a fault means by this id now.
+    pub(crate) fn resolve(&self, node: NodeId) -> NodeId {
+        if node == CONTROLLER { last_leader(&self.trace.lines()).unwrap_or(node) } else { node }
     }
 
     pub(crate) fn bootstrap(&self) -> Vec<String> {
-        (1..=self.shape.brokers).map(|node| format!("{}:{PORT}", host(node).name())).collect()
+        (1..=BROKERS).map(|node| format!("{}:{PORT}", host(node).name())).collect()
     }
 
     fn config(&self, id: NodeId) -> Config {
-        let at = |node| HostPort { host: host(node).name(), port: PORT };
-        let controls = id == CONTROLLER;
+        let (broker, address) = (id <= BROKERS, HostPort { host: host(id).name(), port: PORT });
         let mut config = Config {
             node_id: id,
-            broker: !controls,
-            controller: controls,
-            listeners: if controls { Vec::new() } else { vec![Listener::plaintext(at(id))] },
-            voters: vec![Voter { id: CONTROLLER, address: at(CONTROLLER) }],
+            broker,
+            controller: self.controllers().contains(&id),
+            listeners: if broker { vec![Listener::plaintext(address)] } else { Vec::new() },
+            voters: self.controllers().iter().map(|&id| Voter { id, address: controller_address(id) }).collect(),
             rack: Some(format!("rack-{id}")),
             rack_aware_reads: true,
             min_isr: 2,
-            log_dir: Some("/data".into()),
+            log_dir: Some(if self.new_disks.contains(&id) { "/new" } else { "/data" }.into()),
             rules: self.shape.rules,
             ..Config::default()
         };
         config.test_timeouts();
-        for (name, value) in CONFIG.iter().chain(TransactionLoad::BROKER_CONFIG) {
+        let bytes = self.shape.quorum.snapshot_bytes.map(|bytes| bytes.to_string());
+        let limits = bytes.iter().flat_map(|bytes| SNAPSHOT_LIMITS.map(|name| (name, bytes.as_str())));
+        for (name, value) in CONFIG.iter().chain(TransactionLoad::BROKER_CONFIG).copied().chain(limits) {
             if let Err(error) = config.set(name, value) {
                 panic!("{name}={value}: {error}");
             }
@@ -142,8 +163,13 @@ impl Cluster {
         self.running.remove(&node);
     }
 
+    /// Gives a node an empty data directory at its next start.
+    pub(crate) fn replace_disk(&mut self, node: NodeId) {
+        self.new_disks.insert(node);
+    }
+
     pub(crate) fn start(&mut self, node: NodeId) {
-        let (config, sink) = (self.config(node), self.sink.clone());
+        let (config, sink) = (self.config(node), self.trace.sink.clone());
         let (stop, stopped) = oneshot::channel();
         let ended = self.world.start(host(node), async move {
             let node = Node::start(config, sink).await?;
@@ -193,13 +219,13 @@ impl Cluster {
         Ok(())
     }
 
-    /// Stops all nodes, the controller last, and ends the trace.
+    /// Stops all nodes, the brokers first, and ends the trace.
     pub(crate) async fn shut_down_all(&mut self) -> Vec<String> {
         let mut wrong = Vec::new();
         for node in self.nodes().collect::<Vec<_>>() {
             wrong.extend(self.shut_down(node).await.err());
         }
-        self.sink.end(CONTROLLER);
+        self.trace.sink.end(self.nodes().last().unwrap_or(BROKERS));
         wrong
     }
 }

@@ -39,7 +39,7 @@ pub struct Act {
     pub what: What,
 }
 
-/// A fault, or an operator's command.
+/// A fault, or an operator's command. Node 100 stands for the controller that is active when the fault begins.
 #[derive(Clone, PartialEq, Debug)]
 pub enum What {
     /// A process is killed and started again.
@@ -133,13 +133,48 @@ pub enum What {
     Command(Command),
 }
 
+impl What {
+    /// The node whose process this fault ends.
+    pub(crate) fn takes_down(&self) -> Option<NodeId> {
+        match self {
+            What::Kill { node, .. }
+            | What::PowerCut { node, .. }
+            | What::ShutDown { node, .. }
+            | What::FullDisk { node, .. }
+            | What::BrokenDisk { node, .. } => Some(*node),
+            _ => None,
+        }
+    }
+
+    /// The nodes that this fault names.
+    pub(crate) fn nodes_mut(&mut self) -> Vec<&mut NodeId> {
+        match self {
+            What::Kill { node, .. }
+            | What::PowerCut { node, .. }
+            | What::ShutDown { node, .. }
+            | What::Pause { node, .. }
+            | What::Clock { node, .. }
+            | What::SlowDisk { node, .. }
+            | What::FullDisk { node, .. }
+            | What::BrokenDisk { node, .. } => vec![node],
+            What::Cut { from, to, .. } | What::SlowLink { from, to, .. } => vec![from, to],
+            What::Reset { one, other } => vec![one, other],
+            What::Command(_) => Vec::new(),
+        }
+    }
+}
+
+/// What reports call the target of a fault.
+pub(crate) fn name(node: &NodeId) -> String {
+    match *node {
+        CONTROLLER => "the active controller".to_owned(),
+        node if node >= CLIENTS => format!("client {}", node - CLIENTS),
+        node => format!("node {node}"),
+    }
+}
+
 impl fmt::Display for Act {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let name = |node: &NodeId| match *node {
-            CONTROLLER => "the controller".to_owned(),
-            node if node >= CLIENTS => format!("client {}", node - CLIENTS),
-            node => format!("node {node}"),
-        };
         write!(f, "{:>6} ms  ", self.at_ms)?;
         match &self.what {
             What::Kill { node, back_ms } => write!(f, "{} is killed, and restarts after {back_ms} ms", name(node)),

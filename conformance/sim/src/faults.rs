@@ -1,32 +1,49 @@
 //! Carries out the faults and commands of a day at their times, and ends the faults later.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_conformance::client::Client;
 use bellwether_conformance::load::{self, Happened, SharedHistory};
-use bellwether_env::sim::World;
 use bellwether_env::task::JoinSet;
 use bellwether_env::time;
 use bellwether_trace::NodeId;
 
-use crate::cluster::{Cluster, host};
-use crate::day::{Act, What};
+use crate::cluster::{BROKERS, Cluster, host};
+use crate::day::What;
+use crate::quorum::Step;
+use crate::quorum::operator::Operator;
+use crate::scenario::Scenario;
 
 /// A scheduled action.
-enum Due<'a> {
-    Begin(&'a What),
+enum Due {
+    Begin(What),
+    Step(Step),
     Start(NodeId),
     /// Check whether the node has stopped, then restart it after this many ms.
     Stopped(NodeId, u64),
     Resume(NodeId),
     /// Repair the disk, and restart the process, which may have stopped using it.
     Repair(NodeId),
+    Watch(Watch),
 }
+
+/// A crash that waits for an event.
+struct Watch {
+    event: &'static str,
+    /// Number of events that it has looked at.
+    seen: usize,
+    left_ms: u64,
+    back_ms: u64,
+}
+
+/// What an action leaves to do, and after how many ms.
+type Later = Option<(u64, Due)>;
 
 /// Interval for checking whether a node has stopped, in ms.
 const LOOK_MS: u64 = 5;
+/// How long a crash waits for its event, in ms.
+const WATCH_MS: u64 = 1_500;
 
 fn ms(ms: u64) -> Duration {
     Duration::from_millis(ms)
@@ -34,96 +51,157 @@ fn ms(ms: u64) -> Duration {
 
 /// Runs all acts, and returns when the last one is over: every node is running, and no fault remains.
 pub(crate) async fn carry_out(
-    acts: &[(usize, Act)],
+    scenario: &Scenario,
     cluster: &mut Cluster,
-    operator: &Client,
+    client: &Client,
+    operator: &mut Operator,
     history: &SharedHistory,
 ) -> Vec<String> {
-    let world: Arc<World> = cluster.world.clone();
-    let (begun, mut findings) = (time::now(), Vec::new());
-    let mut commands = JoinSet::new();
-    let mut due: BTreeMap<(u64, usize), Due<'_>> = BTreeMap::new();
-    for (nth, (_, act)) in acts.iter().enumerate() {
-        due.insert((act.at_ms, nth), Due::Begin(&act.what));
-    }
-    let mut numbers = acts.len()..;
+    let mut faults = Faults { cluster, client, operator, history, commands: JoinSet::new(), findings: Vec::new() };
+    let acts = scenario.day.acts.iter().map(|(_, act)| (act.at_ms, Due::Begin(act.what.clone())));
+    let steps = scenario.quorum.acts.iter().map(|(_, act)| (act.at_ms, Due::Step(act.step)));
+    let mut due: BTreeMap<_, _> = acts.chain(steps).enumerate().map(|(nth, (at, what))| ((at, nth), what)).collect();
+    let (begun, mut number) = (time::now(), due.len());
     while let Some(((at, _), next)) = due.pop_first() {
         time::sleep_until(begun + ms(at)).await;
         let now = u64::try_from(begun.elapsed().as_millis()).unwrap_or(u64::MAX);
-        let mut later = |after: u64, what| {
-            due.extend(numbers.next().map(|number| ((now + after, number), what)));
-        };
-        match next {
+        due.extend(faults.run(next).map(|(after, what)| ((now + after, number), what)));
+        number += 1;
+    }
+    for happened in faults.commands.join_all().await {
+        if let Happened::Wrong(why) = happened {
+            faults.findings.push(why);
+        }
+    }
+    faults.findings
+}
+
+struct Faults<'a> {
+    cluster: &'a mut Cluster,
+    client: &'a Client,
+    operator: &'a mut Operator,
+    history: &'a SharedHistory,
+    commands: JoinSet<Happened>,
+    findings: Vec<String>,
+}
+
+impl Faults<'_> {
+    fn run(&mut self, due: Due) -> Later {
+        let cluster = &mut *self.cluster;
+        match due {
+            Due::Begin(mut what) => {
+                what.nodes_mut().into_iter().for_each(|node| *node = cluster.resolve(*node));
+                return self.begin(what);
+            }
+            Due::Step(step) => return self.step(step),
+            Due::Watch(watch) => return self.watch(watch),
             Due::Start(node) => cluster.start(node),
-            Due::Resume(node) => world.resume(host(node)),
+            Due::Resume(node) => cluster.world.resume(host(node)),
             Due::Repair(node) => {
-                world.heal_disk(host(node));
-                world.free_disk(host(node));
+                cluster.world.heal_disk(host(node));
+                cluster.world.free_disk(host(node));
                 cluster.kill(node);
                 cluster.start(node);
             }
-            Due::Stopped(node, back_ms) => match cluster.stopped(node) {
-                Some(ended) => {
-                    findings.extend(ended.err());
-                    later(back_ms, Due::Start(node));
+            Due::Stopped(node, back_ms) => {
+                let Some(ended) = cluster.stopped(node) else { return Some((LOOK_MS, due)) };
+                self.findings.extend(ended.err());
+                return Some((back_ms, Due::Start(node)));
+            }
+        }
+        None
+    }
+
+    fn begin(&mut self, what: What) -> Later {
+        let (world, cluster) = (self.cluster.world.clone(), &mut *self.cluster);
+        match what {
+            // Skip faults on a node that is already down, and between a broker and the controller in its own process.
+            _ if what.takes_down().is_some_and(|node| !cluster.serves(node)) => {}
+            What::Pause { node, .. } if !cluster.serves(node) => {}
+            What::Cut { from, to, .. } | What::SlowLink { from, to, .. } if from == to => {}
+            What::Kill { node, back_ms } => {
+                cluster.kill(node);
+                return Some((back_ms, Due::Start(node)));
+            }
+            What::PowerCut { node, back_ms } => {
+                cluster.cut_power(node);
+                return Some((back_ms, Due::Start(node)));
+            }
+            What::ShutDown { node, back_ms } => {
+                cluster.stop(node);
+                return Some((LOOK_MS, Due::Stopped(node, back_ms)));
+            }
+            What::Pause { node, lasts_ms } => {
+                world.pause(host(node));
+                return Some((lasts_ms, Due::Resume(node)));
+            }
+            What::Cut { from, to, lasts_ms } => world.cut(host(from), host(to), ms(lasts_ms)),
+            What::SlowLink { from, to, extra_ms, lasts_ms } => {
+                world.slow_down(host(from), host(to), ms(extra_ms), ms(lasts_ms));
+            }
+            What::Reset { one, other } => world.reset(host(one), host(other)),
+            What::SlowDisk { node, each_ms, lasts_ms } => world.slow_disk(host(node), ms(each_ms), ms(lasts_ms)),
+            What::FullDisk { node, left, lasts_ms } => {
+                world.fill_disk(host(node), left);
+                cluster.give_up(node);
+                return Some((lasts_ms, Due::Repair(node)));
+            }
+            What::BrokenDisk { node, lasts_ms } => {
+                world.fail_disk(host(node), "", Duration::MAX);
+                cluster.give_up(node);
+                return Some((lasts_ms, Due::Repair(node)));
+            }
+            What::Command(command) => {
+                let (client, history) = (self.client.clone(), self.history.clone());
+                self.commands.spawn(async move { load::carry_out(&client, &history, &command).await });
+            }
+            What::Clock { node, off_by_ms } => world.set_clock(host(node), off_by_ms * 1000),
+        }
+        None
+    }
+
+    fn step(&mut self, step: Step) -> Later {
+        let cluster = &mut *self.cluster;
+        match step {
+            Step::Isolate { node, sends, receives, lasts_ms } => {
+                let node = cluster.resolve(node);
+                for other in cluster.controllers().iter().filter(|other| **other != node) {
+                    if !sends {
+                        cluster.world.cut(host(node), host(*other), ms(lasts_ms));
+                    }
+                    if !receives {
+                        cluster.world.cut(host(*other), host(node), ms(lasts_ms));
+                    }
                 }
-                None => later(LOOK_MS, Due::Stopped(node, back_ms)),
-            },
-            Due::Begin(what) => match what {
-                // Skip faults on a node that is already down.
-                What::Kill { node, .. }
-                | What::PowerCut { node, .. }
-                | What::ShutDown { node, .. }
-                | What::Pause { node, .. }
-                | What::FullDisk { node, .. }
-                | What::BrokenDisk { node, .. }
-                    if !cluster.serves(*node) => {}
-                What::Kill { node, back_ms } => {
-                    cluster.kill(*node);
-                    later(*back_ms, Due::Start(*node));
-                }
-                What::PowerCut { node, back_ms } => {
-                    cluster.cut_power(*node);
-                    later(*back_ms, Due::Start(*node));
-                }
-                What::ShutDown { node, back_ms } => {
-                    cluster.stop(*node);
-                    later(LOOK_MS, Due::Stopped(*node, *back_ms));
-                }
-                What::Pause { node, lasts_ms } => {
-                    world.pause(host(*node));
-                    later(*lasts_ms, Due::Resume(*node));
-                }
-                What::Cut { from, to, lasts_ms } => world.cut(host(*from), host(*to), ms(*lasts_ms)),
-                What::SlowLink { from, to, extra_ms, lasts_ms } => {
-                    world.slow_down(host(*from), host(*to), ms(*extra_ms), ms(*lasts_ms));
-                }
-                What::Reset { one, other } => world.reset(host(*one), host(*other)),
-                What::SlowDisk { node, each_ms, lasts_ms } => {
-                    world.slow_disk(host(*node), ms(*each_ms), ms(*lasts_ms));
-                }
-                What::FullDisk { node, left, lasts_ms } => {
-                    world.fill_disk(host(*node), *left);
-                    cluster.give_up(*node);
-                    later(*lasts_ms, Due::Repair(*node));
-                }
-                What::BrokenDisk { node, lasts_ms } => {
-                    world.fail_disk(host(*node), "", Duration::MAX);
-                    cluster.give_up(*node);
-                    later(*lasts_ms, Due::Repair(*node));
-                }
-                What::Command(command) => {
-                    let (operator, history, command) = (operator.clone(), history.clone(), command.clone());
-                    commands.spawn(async move { load::carry_out(&operator, &history, &command).await });
-                }
-                What::Clock { node, off_by_ms } => world.set_clock(host(*node), off_by_ms * 1000),
-            },
+            }
+            Step::CrashAfter { event, back_ms } => {
+                let seen = cluster.trace.lines().len();
+                return self.watch(Watch { event, seen, left_ms: WATCH_MS, back_ms });
+            }
+            Step::ReplaceDisk { node, back_ms } => {
+                let restart = self.begin(What::Kill { node, back_ms })?;
+                self.cluster.replace_disk(node);
+                return Some(restart);
+            }
+            Step::CreateTopic => self.operator.create_topic(),
+            Step::Upgrade => self.operator.upgrade(),
+            Step::RemoveVoter { node, back_ms } => {
+                self.operator.remove_voter(cluster.trace.replica(cluster.resolve(node)), ms(back_ms));
+            }
+        }
+        None
+    }
+
+    fn watch(&mut self, watch: Watch) -> Later {
+        let (found, seen) = {
+            let lines = self.cluster.trace.lines();
+            (lines[watch.seen..].iter().find(|line| line.event.name() == watch.event).map(|line| line.n), lines.len())
+        };
+        match found {
+            // A broker must keep its unflushed records.
+            Some(node) if node <= BROKERS => self.begin(What::Kill { node, back_ms: watch.back_ms }),
+            Some(node) => self.begin(What::PowerCut { node, back_ms: watch.back_ms }),
+            None => Some((1, Due::Watch(Watch { seen, left_ms: watch.left_ms.checked_sub(1)?, ..watch }))),
         }
     }
-    for happened in commands.join_all().await {
-        if let Happened::Wrong(why) = happened {
-            findings.push(why);
-        }
-    }
-    findings
 }

@@ -6,17 +6,21 @@ mod day;
 mod diagram;
 mod faults;
 mod mutants;
+mod quorum;
 mod run;
 mod scenario;
 mod shrink;
+mod trace;
 mod weather;
 
 pub use batch::{
-    ENOUGH, ENOUGH_WITH_TRANSACTIONS, SITUATIONS, missing, missing_in_transactions, run_all, run_scenarios,
+    ENOUGH, ENOUGH_WITH_TRANSACTIONS, SITUATIONS, missing, missing_in_quorum, missing_in_transactions, run_all,
+    run_scenarios,
 };
 pub use day::{Act, Day, Size, What};
 pub use diagram::diagram;
 pub use mutants::UNNOTICED;
+pub use quorum::{Quorum, QuorumAct};
 pub use run::{Outcome, run, run_scenario, verify};
 pub use scenario::Scenario;
 pub use shrink::{shrink, shrink_scenario};

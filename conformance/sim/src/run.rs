@@ -5,21 +5,24 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Duration;
 
-use bellwether_broker::{Rules, TraceSink};
+use bellwether_broker::Rules;
 use bellwether_conformance::client::{Client, ClientConfig, ClientError};
 use bellwether_conformance::history::{ClusterHistory, TransactionCounts, TransactionJudgement};
 use bellwether_conformance::load::{self, Load, LoadConfig, SharedHistory, TransactionLoad};
 use bellwether_conformance::oracle::{Verdict, judge};
 use bellwether_conformance::reader::{BadRun, Ending, Run, TraceFile};
-use bellwether_conformance::verify::{Plan, carry_out_with_transactions};
+use bellwether_conformance::verify::{Plan, QuorumPlan, QuorumReport, carry_out_with_quorum};
 use bellwether_env::sim::{Chance, Counts, Latency, World};
 use bellwether_env::time;
 use bellwether_trace::{FORMAT, Header, NodeId, write_header, write_line};
 
-use crate::cluster::{CLIENTS, Cluster, Shape, host};
+use crate::cluster::{BROKERS, CLIENTS, Cluster, Shape, host};
 use crate::day::Day;
 use crate::faults;
+use crate::quorum::Quorum;
+use crate::quorum::operator::{self, Operator};
 use crate::scenario::{KIP_890, Scenario};
+use crate::trace::Trace;
 use crate::weather::{self, PARTITIONS, TOPIC};
 
 /// The result of a day.
@@ -95,7 +98,7 @@ pub fn run(day: &Day, rules: Rules) -> Outcome {
 
 /// Like [`run`], for a day that may have transactional clients. Also returns how much those did.
 pub fn run_scenario(scenario: &Scenario, rules: Rules) -> (Outcome, TransactionCounts) {
-    simulate(scenario.day.seed, rules, async |cluster| {
+    simulate(scenario.day.seed, Shape { quorum: scenario.quorum.clone(), rules }, async |cluster| {
         let mut seen =
             live(scenario, cluster).await.unwrap_or_else(|stuck| Seen { findings: vec![stuck], ..Seen::default() });
         seen.findings.extend(cluster.shut_down_all().await);
@@ -105,8 +108,11 @@ pub fn run_scenario(scenario: &Scenario, rules: Rules) -> (Outcome, TransactionC
 
 /// Runs the cluster part of `bellwether verify` in simulated time.
 pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> Outcome {
-    let (outcome, _) = simulate(seed, rules, async |cluster| {
-        let (report, transactions) = carry_out_with_transactions(cluster, plan, |_| {}).await;
+    let controllers = QuorumPlan::default();
+    let quorum = Quorum { controllers: controllers.controllers.clone(), ..Quorum::default() };
+    let (outcome, _) = simulate(seed, Shape { quorum, rules }, async |cluster| {
+        let QuorumReport { cluster: report, transactions, .. } =
+            carry_out_with_quorum(cluster, plan, &controllers, |_| {}).await;
         let mut anomalies = BTreeMap::new();
         report.judgement.anomalies.iter().for_each(|anomaly| *anomalies.entry(anomaly.kind()).or_default() += 1);
         let wrong = report.judgement.anomalies.iter().map(ToString::to_string);
@@ -117,17 +123,17 @@ pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> Outcome {
 }
 
 /// Runs `act` on a cluster in a new simulation, and checks its trace.
-fn simulate(seed: u64, rules: Rules, act: impl AsyncFnOnce(&mut Cluster) -> Seen) -> (Outcome, TransactionCounts) {
+fn simulate(seed: u64, shape: Shape, act: impl AsyncFnOnce(&mut Cluster) -> Seen) -> (Outcome, TransactionCounts) {
     let latency = Latency { at_once: 500, most_ms: 5 };
-    let nodes = Cluster::nodes_of(BROKERS).collect();
+    let nodes = shape.nodes();
     // Created inside the simulation, because it uses its clock, but needed here after a panic.
-    let trace: OnceLock<Arc<TraceSink>> = OnceLock::new();
+    let trace: OnceLock<Arc<Trace>> = OnceLock::new();
     let mut counts = (Duration::ZERO, Counts::default());
     // A panic in the broker is a finding like any other.
     let lived = catch_unwind(AssertUnwindSafe(|| {
         World::run(seed, latency, async |world| {
-            let sink = trace.get_or_init(|| Arc::new(TraceSink::memory())).clone();
-            let mut cluster = Cluster::new(world.clone(), Shape { brokers: BROKERS, rules }, sink);
+            let trace = trace.get_or_init(|| Arc::new(Trace::new())).clone();
+            let mut cluster = Cluster::new(world.clone(), shape, trace);
             cluster.start_all();
             let seen = act(&mut cluster).await;
             counts = (world.elapsed(), world.counts());
@@ -139,7 +145,7 @@ fn simulate(seed: u64, rules: Rules, act: impl AsyncFnOnce(&mut Cluster) -> Seen
         Seen { findings: vec![format!("a panic: {}", text.unwrap_or("no message"))], ..Seen::default() }
     });
     let header = Header { format: FORMAT, run: format!("seed-{seed}"), nodes, rules_off: vec![] };
-    let lines = trace.get().map(|sink| sink.take()).unwrap_or_default();
+    let lines = trace.get().map(|trace| std::mem::take(&mut *trace.lines())).unwrap_or_default();
     let order = (0..lines.len()).map(|at| (0, at)).collect();
     let trace = TraceFile { path: format!("seed-{seed}.ndjson").into(), header, lines, ending: Ending::Clean };
     let read: Result<Run, BadRun> = Ok(Run { id: trace.header.run.clone(), files: vec![trace], order });
@@ -156,8 +162,6 @@ fn simulate(seed: u64, rules: Rules, act: impl AsyncFnOnce(&mut Cluster) -> Seen
     (outcome, seen.transactions)
 }
 
-/// Number of brokers in a cluster.
-const BROKERS: NodeId = 3;
 /// How long a cluster without faults may take to recover.
 const PATIENCE: Duration = Duration::from_secs(60);
 
@@ -175,12 +179,13 @@ async fn live(scenario: &Scenario, cluster: &mut Cluster) -> Result<Seen, String
     let day = &scenario.day;
     let config = ClientConfig { patience: PATIENCE, request_timeout: ANSWERS_WITHIN, ..ClientConfig::default() };
     let client = Client::connect(&cluster.bootstrap(), config).await.map_err(|e| format!("no broker answers: {e}"))?;
-    client.wait_for_brokers(cluster.brokers()).await.map_err(|e| format!("not all brokers are there: {e}"))?;
+    client.wait_for_brokers(BROKERS as usize).await.map_err(|e| format!("not all brokers are there: {e}"))?;
     let configs = [("min.insync.replicas", "2")];
     let partitions = if day.clients.len() > 2 { PARTITIONS } else { 1 };
     client.create_topic(TOPIC, partitions, 3, &configs).await.map_err(|e| format!("cannot create {TOPIC}: {e}"))?;
     let transactions = start_transactions(scenario, cluster, &client).await;
     let transactions = transactions.map_err(|e| format!("cannot prepare transactions: {e}"))?;
+    operator::prepare(&scenario.quorum, &client).await.map_err(|e| format!("cannot upgrade the quorum: {e}"))?;
     let history = SharedHistory::default();
     let clients: Vec<_> = day.clients.iter().map(|(_, plan)| plan.clone()).collect();
     let begun = time::now();
@@ -190,8 +195,11 @@ async fn live(scenario: &Scenario, cluster: &mut Cluster) -> Result<Seen, String
         let number = day.clients.get(nth).map_or(nth, |(number, _)| *number);
         cluster.world.start(host(CLIENTS + number as NodeId), client)
     });
-    let mut findings = faults::carry_out(&day.acts, cluster, &client.with_patience(OPERATORS), &history).await;
+    let impatient = client.with_patience(OPERATORS);
+    let mut operator = Operator::new(&impatient);
+    let mut findings = faults::carry_out(scenario, cluster, &impatient, &mut operator, &history).await;
     time::sleep_until(begun + Duration::from_millis(day.lasts_ms)).await;
+    operator.finish(cluster, &client).await?;
     let in_sync = client.wait_for_topic(TOPIC, PATIENCE, |topic| {
         topic.partitions.values().all(|p| p.isr.len() == p.replicas.len() && p.leader.is_some())
     });

@@ -1,4 +1,4 @@
-//! A day together with its transactional clients, and the faults that are aimed at them.
+//! A day together with its transactional clients and its controllers, and the faults that are aimed at them.
 
 use bellwether_conformance::client::TransactionProtocol;
 use bellwether_conformance::load::{Command, ProcessorPlan, TransactionLoad, TransactionalPlan};
@@ -7,10 +7,16 @@ use bellwether_trace::NodeId;
 
 use crate::cluster::CLIENTS;
 use crate::day::{Act, Day, Size, What};
+use crate::quorum::Quorum;
+use crate::quorum::weather::with_quorum;
 use crate::weather::{USUAL_MS, any};
 
 /// About one in this many full days has transactions. They are chosen at random, so that every shard has some.
 const TRANSACTIONS_EVERY: u64 = 15;
+/// The numbers of voters that days choose from.
+const VOTERS: [usize; 8] = [1, 1, 3, 3, 3, 3, 3, 5];
+/// The longest time between two faults of a quorum, besides those of the day.
+const QUORUM_FAULTS_MS: u64 = 5_000;
 /// The `transaction.version` of a new cluster.
 pub(crate) const KIP_890: i16 = 2;
 /// The topic whose leaders coordinate transactions.
@@ -18,7 +24,7 @@ const STATE: &str = "__transaction_state";
 /// The topic whose leaders coordinate groups.
 const OFFSETS: &str = "__consumer_offsets";
 
-/// A day, and the transactional clients that run beside its other clients.
+/// A day, its controllers, and the transactional clients that run beside its other clients.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Scenario {
@@ -28,46 +34,70 @@ pub struct Scenario {
     pub transactional: Vec<(usize, TransactionalPlan)>,
     /// The cluster's `transaction.version`.
     pub transaction_version: i16,
+    /// The controllers.
+    pub quorum: Quorum,
 }
 
 impl From<Day> for Scenario {
     fn from(day: Day) -> Scenario {
-        Scenario { day, transactional: Vec::new(), transaction_version: KIP_890 }
+        Scenario { day, transactional: Vec::new(), transaction_version: KIP_890, quorum: Quorum::default() }
     }
 }
 
 impl Scenario {
     /// The day of a seed. Some full days have transactions.
     pub fn of(seed: u64, size: Size) -> Scenario {
-        let day = Day::of(seed, size);
+        let day = whole_day(seed, size);
         let chosen = Chance::new(seed).below(TRANSACTIONS_EVERY) == 0;
-        if size.full && chosen { with_transactions(day, 200) } else { day.into() }
+        let scenario = if size.full && chosen { with_transactions(day, 200) } else { day.into() };
+        with_quorum(scenario, &VOTERS, QUORUM_FAULTS_MS).until(size.lasts_ms)
     }
 
     /// The faults of a seed's day, with busy transactional clients and no others.
     pub fn of_transactions(seed: u64, lasts_ms: u64) -> Scenario {
-        let mut day = Day::of(seed, Size { lasts_ms, full: true });
+        let mut day = whole_day(seed, Size { lasts_ms, full: true });
         day.clients.clear();
         day.acts.retain(|(_, act)| !matches!(act.what, What::Command(_)));
-        with_transactions(day, 40)
+        with_quorum(with_transactions(day, 40), &VOTERS, QUORUM_FAULTS_MS).until(lasts_ms)
+    }
+
+    /// A seed's day with the light load, three or five voters, and many more faults for them.
+    pub fn of_quorum(seed: u64, lasts_ms: u64) -> Scenario {
+        with_quorum(whole_day(seed, Size { lasts_ms, full: false }).into(), &[3, 3, 5], 1_200).until(lasts_ms)
+    }
+
+    /// The beginning of this scenario.
+    fn until(mut self, lasts_ms: u64) -> Scenario {
+        self.day.lasts_ms = lasts_ms;
+        self.day.acts.retain(|(_, act)| act.at_ms < lasts_ms);
+        self.quorum.acts.retain(|(_, act)| act.at_ms < lasts_ms);
+        self
     }
 
     /// The numbers of all parts.
     pub fn parts(&self) -> Vec<usize> {
-        self.day.parts().into_iter().chain(self.transactional.iter().map(|(n, _)| *n)).collect()
+        let added = self.transactional.iter().map(|(n, _)| *n).chain(self.quorum.acts.iter().map(|(n, _)| *n));
+        self.day.parts().into_iter().chain(added).collect()
     }
 
     /// The same scenario with only these parts.
     pub fn only(&self, parts: &[usize]) -> Scenario {
         let transactional = self.transactional.iter().filter(|(n, _)| parts.contains(n)).cloned().collect();
-        Scenario { day: self.day.only(parts), transactional, ..*self }
+        let mut quorum = self.quorum.clone();
+        quorum.acts.retain(|(n, _)| parts.contains(n));
+        Scenario { day: self.day.only(parts), transactional, quorum, ..*self }
     }
+}
+
+/// A day of at least the usual length. A shorter scenario is cut from it, so that its parts keep their numbers.
+fn whole_day(seed: u64, size: Size) -> Day {
+    Day::of(seed, Size { lasts_ms: size.lasts_ms.max(USUAL_MS), ..size })
 }
 
 /// Adds transactions. They have their own random numbers, so the day keeps its parts and their numbers.
 fn with_transactions(mut day: Day, every_ms: u64) -> Scenario {
     let mut chance = Chance::new(day.seed ^ 0x890);
-    let whole = Day::of(day.seed, Size { lasts_ms: day.lasts_ms.max(USUAL_MS), full: true });
+    let whole = Day::of(day.seed, Size { lasts_ms: day.lasts_ms, full: true });
     let first = whole.parts().len();
     let transaction_version = any(&[0, 1, 2, 2, 2, 2, 2, 2], KIP_890, &mut chance);
     let clients = clients(transaction_version, every_ms, &mut chance);
@@ -77,9 +107,9 @@ fn with_transactions(mut day: Day, every_ms: u64) -> Scenario {
         0 => late_markers(whole.lasts_ms, &mut chance),
         _ => faults(whole.lasts_ms, &hosts, &mut chance),
     });
-    day.acts.extend(acts.filter(|(_, act)| act.at_ms < day.lasts_ms));
+    day.acts.extend(acts);
     day.acts.sort_by_key(|(_, act)| act.at_ms);
-    Scenario { day, transactional: (first..).zip(clients).collect(), transaction_version }
+    Scenario { transactional: (first..).zip(clients).collect(), transaction_version, ..day.into() }
 }
 
 fn clients(transaction_version: i16, every_ms: u64, chance: &mut Chance) -> Vec<TransactionalPlan> {

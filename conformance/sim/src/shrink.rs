@@ -52,7 +52,8 @@ pub fn shrink_scenario(
         }
     }
     // The day must last until its last act has started.
-    let shortest = best.0.day.acts.iter().map(|(_, act)| act.at_ms + 1).max().unwrap_or(1);
+    let of_quorum = best.0.quorum.acts.iter().map(|(_, act)| act.at_ms + 1);
+    let shortest = best.0.day.acts.iter().map(|(_, act)| act.at_ms + 1).chain(of_quorum).max().unwrap_or(1);
     let mut lasts_ms = best.0.day.lasts_ms;
     while lasts_ms > shortest {
         lasts_ms = (lasts_ms - lasts_ms.div_ceil(4)).max(shortest);

@@ -1,5 +1,7 @@
 //! Tests simulated days: they are repeatable, enough happens in them, and they detect a broker that lacks a rule.
 
+use std::collections::BTreeSet;
+
 use bellwether_broker::Rules;
 use bellwether_conformance::verify::Plan;
 use bellwether_sim::{Day, ENOUGH_WITH_TRANSACTIONS, Scenario, Size, run, run_scenario, verify};
@@ -49,6 +51,36 @@ fn transactions_add_parts_to_some_days_and_change_no_others() {
         with_transactions += usize::from(!scenario.transactional.is_empty());
     }
     assert!((ENOUGH_WITH_TRANSACTIONS..20).contains(&with_transactions), "{with_transactions}");
+}
+
+#[test]
+fn a_day_of_the_quorum_has_elections_and_is_repeatable() {
+    let scenario = Scenario::of_quorum(1, 4_000);
+    let (outcome, _) = run_scenario(&scenario, Rules::all());
+    assert_eq!(outcome.complaint(), None);
+    assert!(outcome.verdict.coverage.actions["quorum-lead"] > 1);
+    assert!(outcome.text() == run_scenario(&scenario, Rules::all()).0.text());
+}
+
+#[test]
+fn days_have_one_three_and_five_voters_with_combined_and_separate_roles() {
+    let shape = |seed| {
+        let controllers = Scenario::of(seed, FULL).quorum.controllers;
+        (controllers.len(), controllers.iter().filter(|node| **node <= 3).count())
+    };
+    let shapes: BTreeSet<_> = (1..=100).map(shape).collect();
+    assert_eq!(shapes, [(1, 0), (1, 1), (3, 0), (3, 1), (3, 3), (5, 0), (5, 1), (5, 3)].into());
+}
+
+/// The command that repeats a shrunk day relies on this.
+#[test]
+fn a_shorter_scenario_is_the_beginning_of_a_longer_one() {
+    for seed in 1..=50 {
+        let short = Scenario::of(seed, Size { lasts_ms: 2_000, ..FULL });
+        let mut long = Scenario::of(seed, FULL).only(&short.parts());
+        long.day.lasts_ms = 2_000;
+        assert_eq!(short, long);
+    }
 }
 
 /// Uses the same plan, load and history as with real processes. Leaders are killed, and two of three brokers at once.

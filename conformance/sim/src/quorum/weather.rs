@@ -1,0 +1,122 @@
+//! Generates the quorum of a day from its seed.
+
+use bellwether_env::sim::Chance;
+use bellwether_trace::NodeId;
+
+use super::{Quorum, QuorumAct, Step};
+use crate::cluster::{BROKERS, CONTROLLER};
+use crate::day::{Act, Day, What};
+use crate::scenario::Scenario;
+use crate::weather::any;
+
+/// The events after which a crash is most likely to do harm.
+const CRITICAL: [&str; 7] =
+    ["quorum-vote", "quorum-stand", "quorum-lead", "quorum-append", "quorum-copy", "quorum-truncate", "quorum-install"];
+
+/// Gives a scenario one of these numbers of voters, and a fault for them at least every `every_ms`. The quorum has its
+/// own random numbers, so the scenario keeps its parts and their numbers.
+pub(crate) fn with_quorum(mut scenario: Scenario, voters: &[usize], every_ms: u64) -> Scenario {
+    let mut chance = Chance::new(scenario.day.seed ^ 0x595);
+    let controllers = controllers(&scenario.day, any(voters, 3, &mut chance), &mut chance);
+    let snapshot_bytes = any(&[None, Some(300), Some(2_000)], None, &mut chance);
+    let mut weather = Weather { chance, controllers, faults: Vec::new(), steps: Vec::new() };
+    if weather.controllers.len() > 1 {
+        weather.fill(scenario.day.lasts_ms, every_ms);
+    }
+    let Weather { controllers, faults, mut steps, .. } = weather;
+    steps.sort_by_key(|act| act.at_ms);
+    let first = scenario.parts().into_iter().max().map_or(0, |last| last + 1);
+    scenario.quorum = Quorum { controllers, snapshot_bytes, acts: (first + faults.len()..).zip(steps).collect() };
+    scenario.day.acts.extend((first..).zip(faults));
+    scenario.day.acts.sort_by_key(|(_, act)| act.at_ms);
+    scenario
+}
+
+/// Any controller may be taken down. On a day with power cuts only one broker may, so only that one can be a controller.
+fn controllers(day: &Day, voters: usize, chance: &mut Chance) -> Vec<NodeId> {
+    let acts = || day.acts.iter().map(|(_, act)| &act.what);
+    let combined = if chance.below(3) == 0 {
+        Vec::new()
+    } else if acts().any(|what| matches!(what, What::PowerCut { .. })) {
+        acts().filter_map(What::takes_down).filter(|node| *node <= BROKERS).take(1).collect()
+    } else {
+        (1..=BROKERS).collect()
+    };
+    combined.into_iter().chain(CONTROLLER + 1..).take(voters).collect()
+}
+
+struct Weather {
+    chance: Chance,
+    controllers: Vec<NodeId>,
+    faults: Vec<Act>,
+    steps: Vec<QuorumAct>,
+}
+
+impl Weather {
+    fn fill(&mut self, lasts_ms: u64, every_ms: u64) {
+        let kind = self.chance.below(6);
+        let changes_voters = kind < 2;
+        if changes_voters {
+            self.step(0, 500, Step::Upgrade);
+        }
+        // One disk a day, and no removals beside it: a quorum that loses the disks of half its voters is stuck for ever.
+        if let Some(node) = self.separate().pop().filter(|_| kind == 2) {
+            let back_ms = 1 + self.chance.below(500);
+            self.step(0, lasts_ms / 2, Step::ReplaceDisk { node, back_ms });
+        }
+        let mut at_ms = self.chance.below(every_ms / 2);
+        while at_ms < lasts_ms {
+            self.fault(at_ms);
+            if self.chance.below(2) == 0 {
+                self.step(at_ms.saturating_sub(20), 100, Step::CreateTopic);
+            }
+            for _ in 0..if changes_voters { self.chance.below(3) } else { 0 } {
+                let (node, back_ms) = (self.target(), self.chance.below(1_500));
+                let within_ms = any(&[30, 1_000], 30, &mut self.chance);
+                self.step(at_ms.saturating_sub(20), within_ms, Step::RemoveVoter { node, back_ms });
+            }
+            at_ms += 100 + self.chance.below(every_ms);
+        }
+    }
+
+    fn fault(&mut self, at_ms: u64) {
+        let (node, other) = (self.target(), any(&self.controllers, CONTROLLER, &mut self.chance));
+        // Mostly longer than the fetch timeout, so that an election follows.
+        let lasts_ms = 300 + self.chance.below(1_200);
+        let back_ms = any(&[1, 20, lasts_ms], 1, &mut self.chance);
+        let faults = match self.chance.below(11) {
+            0 => vec![What::Kill { node, back_ms }],
+            1 => vec![What::Pause { node, lasts_ms }],
+            2 => vec![What::ShutDown { node, back_ms }],
+            3 => vec![What::SlowLink { from: other, to: node, extra_ms: self.chance.below(600), lasts_ms }],
+            4 => vec![What::SlowDisk { node, each_ms: 1 + self.chance.below(40), lasts_ms }],
+            5 => vec![What::FullDisk { node, left: self.chance.below(300), lasts_ms }],
+            6 => vec![What::BrokenDisk { node, lasts_ms }],
+            7 => self.separate().into_iter().map(|node| What::PowerCut { node, back_ms }).collect(),
+            kind => {
+                self.step(at_ms, 1, Step::Isolate { node, sends: kind == 8, receives: kind == 9, lasts_ms });
+                Vec::new()
+            }
+        };
+        self.faults.extend(faults.into_iter().map(|what| Act { at_ms, what }));
+        if self.chance.below(3) == 0 {
+            let event = any(&CRITICAL, CRITICAL[0], &mut self.chance);
+            self.step(at_ms, 1, Step::CrashAfter { event, back_ms });
+        }
+    }
+
+    /// Adds a step at a random time in the `within_ms` from `from_ms` on.
+    fn step(&mut self, from_ms: u64, within_ms: u64, step: Step) {
+        self.steps.push(QuorumAct { at_ms: from_ms + self.chance.below(within_ms), step });
+    }
+
+    /// The active controller, or any one.
+    fn target(&mut self) -> NodeId {
+        if self.chance.below(2) == 0 { CONTROLLER } else { any(&self.controllers, CONTROLLER, &mut self.chance) }
+    }
+
+    /// The controllers that are not brokers.
+    fn separate(&self) -> Vec<NodeId> {
+        self.controllers.iter().copied().filter(|node| *node > BROKERS).collect()
+    }
+}
