@@ -52,7 +52,11 @@ impl Quorum {
     pub fn receive_fetch(&mut self, now: Millis, fetch: &LogFetch, fx: &mut Effects) {
         let (Ok(mismatch), LogFetch { replica, epoch, log, .. }) = (self.compare(fetch), *fetch) else { return };
         let end = self.log.flushed;
-        let Some(known) = self.track(now, replica) else { return };
+        let accepted = QuorumEffect::Trace(Event::QuorumFetch(QuorumFetch { replica, epoch, log }));
+        let Some(known) = self.track(now, replica) else {
+            // A controller without an entry is served all the same, and the trace must show that.
+            return fx.extend((mismatch.is_none() && !fetch.is_brokers()).then_some(accepted));
+        };
         let previous = std::mem::replace(&mut known.last_fetch, now);
         if mismatch.is_some() {
             return;
@@ -65,7 +69,7 @@ impl Quorum {
         known.end_then = end;
         if log.offset > known.log_end {
             known.log_end = log.offset;
-            fx.push(QuorumEffect::Trace(Event::QuorumFetch(QuorumFetch { replica, epoch, log })));
+            fx.push(accepted);
             self.commit(now, fx);
         }
     }
