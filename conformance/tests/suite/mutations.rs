@@ -213,7 +213,9 @@ fn swapped_lines_are_rejected_or_lead_to_the_same_state() {
                     [Event::Receive { follower: a, fetch_offset: x, .. }, Event::Respond { follower: b, fetch_offset: y, .. }]
                         if (a, x) == (b, y)
                 );
-                if !either && good.judged(&mutant).is_none() {
+                // The node could have sent a message in its previous role, but nobody has received one.
+                let unheard = matches!(involved, [Event::QuorumProspect(_), Event::QuorumStore(_)]);
+                if !either && !unheard && good.judged(&mutant).is_none() {
                     elsewhere.push(format!("{}:{}: {involved:?}", good.name, at + 2));
                 }
                 later += 1;

@@ -22,7 +22,7 @@ pub use group::{
 pub use ids::{NodeId, TopicId, TopicPartition};
 pub use quorum::{
     Election, LogEnd, QuorumAppend, QuorumEpoch, QuorumFetch, QuorumFetched, QuorumLearn, QuorumPrefix, QuorumRole,
-    QuorumStart, QuorumVote, QuorumWin, ReplicaKey,
+    QuorumStart, QuorumVote, QuorumVoters, QuorumWin, ReplicaKey,
 };
 pub use registry::{Invariant, Judge, Kind, Rule};
 pub use request::{FetchAnswer, FetchEffect, FetchRequest, ProducerBatch};

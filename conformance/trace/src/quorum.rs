@@ -97,6 +97,18 @@ pub struct QuorumStart {
     pub high_watermark: i64,
     /// The voters as of that snapshot, else those that it was formatted or configured with. May be empty.
     pub voters: Vec<ReplicaKey>,
+    /// The batches after that snapshot that name the voters, in order.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub changes: Vec<QuorumVoters>,
+}
+
+/// A batch that names the voters.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+pub struct QuorumVoters {
+    /// The offset after the batch.
+    pub end: i64,
+    /// The voters from that batch on.
+    pub voters: Vec<ReplicaKey>,
 }
 
 /// A step that needs no more than its epoch.
@@ -157,7 +169,7 @@ pub struct QuorumPrefix {
     pub log: LogEnd,
 }
 
-/// A leader accepts a controller's fetch, the first one or one from another offset, and notes how much it has.
+/// A leader accepts a controller's fetch, the first one or one from a higher offset, and notes how much it has.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct QuorumFetch {
     /// The sender, a voter or an observer.

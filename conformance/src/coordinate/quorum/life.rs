@@ -87,14 +87,18 @@ pub fn upgrade(c: &mut Controllers) {
     c.start_empty(2);
 }
 
-/// A run begins on the directories of an earlier one, whose logs differ.
+/// A run begins on the directories of an earlier one, whose logs and voters differ.
 pub fn inheritance(c: &mut Controllers) {
     c.found(3, true);
-    c.decide(1);
+    c.remove(1, 3);
     c.elect(2, &[3]);
-    c.replicate(2, &[3]);
+    c.start_empty(4);
+    c.replicate(2, &[3, 4]);
     c.snapshot(3);
-    c.decide(2);
+    c.add(2, 4);
+    c.replicate(2, &[3, 4]);
     c.lines.clear();
-    (1..=3).for_each(|id| c.start(id));
+    (1..=4).for_each(|id| c.start(id));
+    c.elect(4, &[2, 3]);
+    c.start(3);
 }

@@ -6,7 +6,7 @@ use bellwether_model::quorum::guards::{self, require};
 use bellwether_model::quorum::standing::Standing;
 use bellwether_trace::{Election, Invariant, LogEnd, QuorumRole, QuorumStart, Rule};
 
-use super::{Checked, History, Member, Message, Outcome, RULES, Step, Why, distinct, guard, invariant, need};
+use super::{Checked, History, Logs, Member, Message, Outcome, RULES, Step, Why, distinct, guard, invariant, need};
 
 /// A node's disk. An event comes before its write, so a crash may leave more than one state.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -30,6 +30,7 @@ impl Step<'_> {
         let due = self.me.standing.election();
         guard(guards::may_send_vote(RULES, election.voted == due.voted), "the stored vote is not the node's")?;
         need(election == due, "that is not the node's election state")?;
+        need(!self.me.disk.unstored.is_empty(), "that is stored already")?;
         self.all.note_leader(election)?;
         (self.me.disk.election, self.me.disk.unstored) = (election, Vec::new());
         Ok("")
@@ -37,7 +38,7 @@ impl Step<'_> {
 
     pub(super) fn flush(&mut self, log: LogEnd) -> Outcome {
         self.has(log)?;
-        need(log.offset >= self.me.disk.flushed.offset, "more than this is flushed already")?;
+        need(log.offset > self.me.disk.flushed.offset, "this much is flushed already")?;
         self.me.disk.flushed = log;
         self.me.disk.undone.clear();
         if self.me.standing.role == QuorumRole::Leader {
@@ -62,7 +63,7 @@ impl Step<'_> {
     pub(super) fn snapshot(&mut self, log: LogEnd) -> Outcome {
         guard(guards::may_snapshot(RULES, log.offset, self.me.high_watermark), "it ends above the high watermark")?;
         self.has(log)?;
-        need(self.me.disk.snapshots.last() <= Some(&log.offset), "the node has a later snapshot")?;
+        need(self.me.disk.snapshots.last() < Some(&log.offset), "the node has this snapshot or a later one")?;
         self.keep_snapshot(log.offset);
         Ok("")
     }
@@ -107,7 +108,7 @@ pub(super) fn recover(
     start: &QuorumStart,
     all: &mut History,
 ) -> Result<(Member, &'static str), Why> {
-    let &QuorumStart { replica, election, role, log, high_watermark, ref voters } = start;
+    let &QuorumStart { replica, election, role, log, high_watermark, ref voters, .. } = start;
     need(before.is_none_or(|before| !before.running), "the node is in the quorum already")?;
     need(all.logs.contains(log, log), "no log ends there")?;
     need((0..=log.offset).contains(&high_watermark), "the snapshot must end within the log")?;
@@ -123,21 +124,26 @@ pub(super) fn recover(
         Some(before) if is_empty && before.key != replica => "new-disk",
         Some(before) => {
             check_election(before, start)?;
-            check_log(before, start, all)?
+            let outcome = check_log(before, start, all)?;
+            check_voters(start, &all.logs)?;
+            outcome
         }
     };
     let standing = Standing::new(election, role);
     need(standing.restart(RULES, replica.id, log) == standing, "the role does not fit the election state and the log")?;
-    let listed = distinct(voters)?;
-    if let Some(change) = all.logs.last_change(all.logs.up_to(log, high_watermark)).filter(|_| before.is_some()) {
-        need(listed == distinct(&change.after)?, "the snapshot has other voters")?;
-    }
+    distinct(voters)?;
+    let ends = [high_watermark].into_iter().chain(start.changes.iter().map(|change| change.end));
+    let in_order = ends.is_sorted_by(|a, b| a < b) && start.changes.iter().all(|change| change.end <= log.offset);
+    need(in_order, "the changes of voters must be in order, between the snapshot and the end of the log")?;
     all.note_leader(election)?;
     if before.is_none() {
-        all.logs.inherit(high_watermark, voters);
+        all.logs.inherit(start);
         all.inherited_commit = all.inherited_commit.max(high_watermark);
         all.inherited_epoch = all.inherited_epoch.max(log.epoch);
     }
+    // A node that takes its epoch from its log may still store it.
+    let is_from_log = election == Election { epoch: log.epoch, leader: None, voted: None };
+    let unstored = Vec::from_iter(is_from_log.then_some(election));
     let mut member = Member {
         key: replica,
         running: true,
@@ -145,7 +151,7 @@ pub(super) fn recover(
         log,
         high_watermark,
         configured: voters.clone(),
-        disk: Disk { election, flushed: log, ..Disk::default() },
+        disk: Disk { election, unstored, flushed: log, ..Disk::default() },
         ..Member::default()
     };
     Step { me: &mut member, all }.keep_snapshot(high_watermark);
@@ -162,6 +168,19 @@ fn check_election(before: &Member, start: &QuorumStart) -> Checked {
     let forgets_leading = explained_by(RULES.without(Rule::QuorumVoteKept));
     let rule = if forgets_leading { Rule::QuorumVoteKept } else { Rule::QuorumVoteDurable };
     guard(require(RULES, rule, explained_by(RULES)), "the node has stored another election state")
+}
+
+/// Checks that a node finds the voters that its snapshot and its log name.
+fn check_voters(start: &QuorumStart, logs: &Logs) -> Checked {
+    if let Some(change) = logs.last_change(logs.up_to(start.log, start.high_watermark)) {
+        need(start.voters == change.after, "the snapshot has other voters")?;
+    }
+    let inherited = logs.epoch_end(start.log, 0).offset;
+    let found = start.changes.iter().rev().map(|change| (change.end, &change.voters));
+    let written = logs.changes(start.log).map(|change| (change.end, &change.after));
+    let is_same =
+        found.filter(|(end, _)| *end > inherited).eq(written.take_while(|(end, _)| *end > start.high_watermark));
+    need(is_same, "the log has other changes of voters")
 }
 
 /// Checks that a node starts with all that it has flushed, and with nothing that it has not written.

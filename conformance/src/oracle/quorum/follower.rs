@@ -12,8 +12,6 @@ impl Step<'_> {
         need((log, high_watermark) != (before, known), "the step changes nothing")?;
         need(logs.contains(logs.tip(epoch), log), "no batch of the leader's log ends there")?;
         invariant(Invariant::QuorumLogMatching, logs.contains(log, before), "the records do not continue this log")?;
-        let answer = Message::Answer { replica: self.me.key.id, epoch, log: before };
-        self.receive(answer, "the leader has accepted no fetch from the end of this log")?;
         if log != before {
             guard(guards::may_send(RULES, log.offset, term.flushed), "the leader has not flushed these records")?;
         }
@@ -63,6 +61,7 @@ impl Step<'_> {
         let snapshot = Message::Snapshot { node: self.me.standing.leader.unwrap_or(-1), offset: log.offset };
         self.receive(snapshot, "the leader has no such snapshot")?;
         need(high_watermark == log.offset, "the high watermark must be the end of the snapshot")?;
+        need(log != before, "the step changes nothing")?;
         // The leader may have counted the records that the follower has beyond the snapshot.
         let is_ahead =
             before.offset > log.offset && !logs.is_inherited(before) && logs.contains(logs.tip(epoch), before);
@@ -76,6 +75,8 @@ impl Step<'_> {
     fn answering(&self, epoch: i32) -> Result<&Term, Why> {
         guard(self.me.standing.takes_answer(RULES, epoch), "the answer is from another epoch")?;
         need(self.me.standing.role == QuorumRole::Follower, "the node is not a follower")?;
+        let fetch = Message::Fetch { replica: self.me.key, epoch, log: self.me.log };
+        self.receive(fetch, "the node has not fetched with this log")?;
         self.all.terms.get(&epoch).ok_or_else(|| Why::new("no node has led this epoch during the run"))
     }
 }

@@ -78,7 +78,6 @@ impl Step<'_> {
         self.has(log)?;
         let known = self.term().progress.entry(replica).or_default();
         *known = log.offset.max(*known);
-        self.all.messages.add(Message::Answer { replica: replica.id, epoch, log }, Ok(()));
         Ok(if is_among(self.voters(), replica) { "voter" } else { "observer" })
     }
 

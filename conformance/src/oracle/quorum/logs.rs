@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_trace::{LogEnd, ReplicaKey};
+use bellwether_trace::{LogEnd, QuorumStart, QuorumVoters, ReplicaKey};
 
 /// The batches of all epochs.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -11,8 +11,8 @@ pub(super) struct Logs {
     branches: BTreeMap<i32, Branch>,
     /// The batches that name voters, by their end.
     changes: BTreeMap<LogEnd, Change>,
-    /// The voters with directory ids in the latest snapshot that is older than the run.
-    inherited: Option<Change>,
+    /// The logs that are older than the run, by the end of their snapshot and their own, with their changes of voters.
+    inherited: BTreeMap<(i64, LogEnd), Vec<Change>>,
 }
 
 /// What the leader of an epoch has appended.
@@ -66,12 +66,18 @@ impl Logs {
         }
     }
 
-    /// Takes note of a snapshot that is older than the run.
-    pub fn inherit(&mut self, end: i64, voters: &[ReplicaKey]) {
-        let is_later = end > self.inherited.as_ref().map_or(0, |change| change.end);
-        if is_later && voters.iter().any(|voter| voter.directory != 0) {
-            self.inherited = Some(Change { end, before: Vec::new(), after: voters.to_vec() });
-        }
+    /// Takes note of a log that is older than the run.
+    pub fn inherit(&mut self, start: &QuorumStart) {
+        let mut current = start.voters.clone();
+        // Only voters with directory ids are part of a snapshot.
+        let is_recorded = start.high_watermark > 0 && current.iter().any(|voter| voter.directory != 0);
+        let snapshot = is_recorded.then(|| QuorumVoters { end: start.high_watermark, voters: current.clone() });
+        let changes = snapshot.iter().chain(&start.changes).map(|QuorumVoters { end, voters }| Change {
+            end: *end,
+            before: std::mem::replace(&mut current, voters.clone()),
+            after: voters.clone(),
+        });
+        self.inherited.insert((start.high_watermark, start.log), changes.collect());
     }
 
     /// Whether a log is empty or older than the run. Only the end of such a log is known.
@@ -119,11 +125,28 @@ impl Logs {
     /// The last batch in a log that names the voters.
     pub fn last_change(&self, log: LogEnd) -> Option<&Change> {
         let recorded = self.last_change_at(log).and_then(|at| self.changes.get(&at));
-        recorded.or(self.inherited.as_ref().filter(|change| change.end <= log.offset))
+        recorded.or_else(|| self.inherited_change(self.epoch_end(log, 0)))
+    }
+
+    /// The batches of this run that name the voters in a log, the last one first.
+    pub fn changes(&self, log: LogEnd) -> impl Iterator<Item = &Change> {
+        let previous = |at: &LogEnd| self.last_change_at(self.up_to(*at, at.offset - 1));
+        std::iter::successors(self.last_change_at(log), previous).filter_map(|at| self.changes.get(&at))
     }
 
     fn last_change_at(&self, log: LogEnd) -> Option<LogEnd> {
-        *self.branches.get(&log.epoch)?.batches.get(&log.offset)?
+        let branch = self.branches.get(&log.epoch)?;
+        let batch = branch.batches.range(..=log.offset).next_back();
+        batch.map_or_else(|| self.last_change_at(branch.base), |(_, change)| *change)
+    }
+
+    /// Looks in an inherited log that may contain this one. One that ends in the same epoch certainly does.
+    fn inherited_change(&self, log: LogEnd) -> Option<&Change> {
+        let covers =
+            |(snapshot, end): (i64, LogEnd)| end.epoch >= log.epoch && (snapshot..=end.offset).contains(&log.offset);
+        let (_, changes) =
+            self.inherited.iter().filter(|(key, _)| covers(**key)).min_by_key(|((_, end), _)| end.epoch)?;
+        changes.iter().rfind(|change| change.end <= log.offset)
     }
 }
 

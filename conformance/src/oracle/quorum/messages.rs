@@ -17,8 +17,6 @@ pub(super) enum Message {
     Grant { candidate: NodeId, voter: ReplicaKey, epoch: i32, pre_vote: bool },
     /// A fetch.
     Fetch { replica: ReplicaKey, epoch: i32, log: LogEnd },
-    /// A leader's answer to that fetch, with records or a high watermark.
-    Answer { replica: NodeId, epoch: i32, log: LogEnd },
     /// A snapshot that a node has taken or installed.
     Snapshot { node: NodeId, offset: i64 },
 }

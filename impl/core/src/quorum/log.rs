@@ -1,6 +1,6 @@
 //! What the quorum knows of the metadata log without reading it: epochs, voters and the latest snapshot.
 
-use bellwether_trace::LogEnd;
+use bellwether_trace::{LogEnd, QuorumVoters};
 use bellwether_wire::batch::{self, Batch, SnapshotFile};
 use bytes::Bytes;
 
@@ -84,6 +84,12 @@ impl QuorumLog {
     /// The end of the batch that names the latest voters, 0 if there is none.
     pub(super) fn last_change(&self) -> i64 {
         self.changes.last().map_or(0, |(end, _)| *end)
+    }
+
+    /// The batches beyond an offset that name the voters.
+    pub(super) fn changes_after(&self, offset: i64) -> Vec<QuorumVoters> {
+        let later = self.changes.iter().filter(|(end, _)| *end > offset);
+        later.map(|(end, voters)| QuorumVoters { end: *end, voters: voters.keys().collect() }).collect()
     }
 
     /// Where the log would end if it were cut at this offset.

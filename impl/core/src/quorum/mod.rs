@@ -173,7 +173,8 @@ impl Quorum {
         };
         let high_watermark = log.snapshot().map_or(0, |snapshot| snapshot.end.offset);
         let voters = log.voters_at(high_watermark).keys().collect();
-        let event = QuorumStart { replica: config.me, election, role, log: end, high_watermark, voters };
+        let changes = log.changes_after(high_watermark);
+        let event = QuorumStart { replica: config.me, election, role, log: end, high_watermark, voters, changes };
         fx.push(QuorumEffect::Trace(Event::QuorumStart(event)));
         let mut quorum = Quorum {
             config,
