@@ -39,8 +39,6 @@ fn assert_caught(rule: Rule) {
     println!("{rule}: {}", if by.is_empty() { "NOT CAUGHT".into() } else { by.join("\n    and ") });
     assert!(!by.is_empty(), "nobody noticed that {rule} is disabled");
     let named = by[0].contains(&format!("[{rule}]"))
-        // The model may have dropped the entry from before the registration, since no broker may apply it any more.
-        || rule == Rule::RegistrationCatchUp && by[0].contains("no such entry")
         // A broker that recognises no batch does not recognise copied ones either.
         || rule == Rule::IdempotenceWindow && by[0].contains("[idempotence.follower-state]");
     let by_oracle = by[0].starts_with("the oracle") && named;
@@ -68,7 +66,6 @@ caught! {
     a_broker_that_truncates_to_its_high_watermark_is_caught TruncateByEpoch;
     a_broker_that_adds_a_lagging_replica_to_the_isr_is_caught IsrExpandHighWatermark;
     a_controller_that_keeps_a_fenced_broker_in_the_isr_is_caught FencingLeavesIsr;
-    a_broker_that_accepts_a_role_from_before_its_registration_is_caught RegistrationCatchUp;
     a_follower_that_accepts_records_from_a_producer_is_caught ProduceLeader;
     a_broker_that_appends_duplicate_batches_is_caught IdempotenceWindow;
     a_broker_that_accepts_a_sequence_gap_is_caught IdempotenceSequence;

@@ -38,10 +38,13 @@ async fn kill_active(cluster: &mut Cluster, client: &Client) -> NodeId {
     active
 }
 
-/// Waits until every partition of a topic is led by a live broker, and exactly its live replicas are in sync.
+/// Waits until every partition of a topic is led by a live broker, and exactly its live replicas are in sync. A last
+/// live replica that was killed itself may wait for an eligible one instead (KIP-966).
 async fn settled(client: &Client, topic: &str, dead: &[NodeId]) -> BTreeMap<i32, Partition> {
-    let is_settled =
-        |p: &Partition| p.leader.is_some() && p.replicas.iter().all(|node| p.isr.contains(node) != dead.contains(node));
+    let is_settled = |p: &Partition| match p.leader {
+        Some(_) => p.replicas.iter().all(|node| p.isr.contains(node) != dead.contains(node)),
+        None => p.replicas.iter().filter(|node| dead.contains(node)).count() >= 2,
+    };
     let seen =
         client.wait_for_topic(topic, client.config().patience, |topic| topic.partitions.values().all(is_settled));
     seen.await.unwrap_or_else(|e| panic!("{e}: {:?}", client.metadata())).partitions
@@ -90,7 +93,7 @@ impl Spread {
         let live =
             Vec::from_iter((1..).zip(cluster.bootstrap()).filter(|(node, _)| !dead.contains(node)).map(|(_, at)| at));
         connect(&live).await.wait_until_known(&[value.to_owned()]).await.unwrap();
-        for (partition, _) in &too_few {
+        for (partition, _) in too_few.iter().filter(|(_, p)| p.leader.is_some()) {
             let batch = batch::build(&[(None, Some(value.into()), -1)], batch::NO_PRODUCER_ID, -1, -1);
             let error = client.produce_batch(Spread::TOPIC, *partition, Acks::All, batch).await.unwrap_err();
             assert_eq!(error.broker_error(), Some(ResponseError::NotEnoughReplicas), "{error}");

@@ -27,4 +27,10 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     ),
     (Rule::TxnCompleteOnce, "our brokers report each marker to its coordinator once, so none follows the completion"),
     (Rule::TxnExpireSilent, "no producer expires within a simulated day: producer.id.expiration.ms is 24 hours"),
+    (Rule::QuorumResignWithoutMajority, "every cut ends within seconds, and the oracle does not judge timeouts"),
+    (Rule::QuorumKeepCommitted, "no leader asks for such a truncation while the other rules hold"),
+    (
+        Rule::QuorumChangeAfterOwnEpoch,
+        "only the active controller changes voters, and quorum.active-after-replay makes it wait as long",
+    ),
 ];

@@ -141,3 +141,17 @@ fn a_broker_without_a_rule_is_detected_and_the_day_shrunk() {
     assert!(smaller.parts().len() < day.parts().len(), "{smaller:?}");
     assert_eq!(run(&smaller, Rules::all()).complaint(), None, "with the rule, the same day passes");
 }
+
+/// Real processes would show these only in some runs, since they depend on the order of two messages or of a message
+/// and a flush.
+#[cfg(feature = "mutants")]
+#[test]
+fn the_oracle_names_rules_that_only_a_race_breaks() {
+    use bellwether_trace::Rule;
+
+    for rule in [Rule::RegistrationCatchUp, Rule::QuorumVoteRound, Rule::QuorumFlushBeforeFetch] {
+        let named =
+            |seed| run_scenario(&Scenario::of_quorum(seed, 3_000), Rules::without(rule)).0.verdict.rejected_at?.id;
+        assert!((1..50).filter_map(named).any(|id| id == rule.id()), "{rule}");
+    }
+}
