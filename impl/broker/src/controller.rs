@@ -4,6 +4,7 @@
 mod admin;
 mod brokers;
 mod cluster;
+mod describe;
 mod log;
 mod peers;
 mod service;

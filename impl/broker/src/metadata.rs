@@ -3,6 +3,7 @@
 mod apply;
 mod brokers;
 mod controller_link;
+mod description;
 mod follow;
 mod forward;
 mod leaders;
@@ -27,6 +28,7 @@ use crate::runtime::Runtime;
 
 pub(crate) use brokers::BrokerLinks;
 pub(crate) use controller_link::ControllerLink;
+pub(crate) use description::{CLUSTER_OPERATIONS, EndpointType, cluster_description};
 pub(crate) use forward::for_controller;
 pub(crate) use leaders::Leaders;
 use producer_ids::ProducerIds;

@@ -7,6 +7,7 @@ mod replay;
 mod state_file;
 pub(crate) mod wire;
 
+use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -221,14 +222,15 @@ impl QuorumNode {
         self.with(|state| state.bells.add((), bell));
     }
 
-    /// The response to a fetch, and the start of the log.
-    pub(crate) fn answer_fetch(&self, fetch: &LogFetch) -> Option<(QuorumResponse, i64)> {
+    /// The response to a fetch, and the committed part of the log.
+    pub(crate) fn answer_fetch(&self, fetch: &LogFetch) -> Option<(QuorumResponse, Range<i64>)> {
         self.with(|State { machine, folder, .. }| {
             let unreadable = |error| {
                 tracing::error!(%error, "the metadata log cannot be read");
                 ResponseError::KafkaStorageError
             };
-            (machine.answer_fetch(fetch, |range| folder.read(range).map_err(unreadable)), folder.log.start_offset())
+            let response = machine.answer_fetch(fetch, |range| folder.read(range).map_err(unreadable));
+            (response, folder.log.start_offset()..machine.committed())
         })
     }
 

@@ -20,7 +20,7 @@ use bellwether_wire::{ResponseError, StrBytes, Uuid};
 
 use super::Api;
 use super::auto_create::auto_create;
-use crate::metadata::Metadata;
+use crate::metadata::{CLUSTER_OPERATIONS, EndpointType, Metadata, cluster_description};
 use crate::net::RequestContext;
 use crate::replica::INTERNAL_TOPICS;
 
@@ -29,8 +29,7 @@ const NO_OPERATIONS: i32 = i32::MIN;
 /// All operations on a topic, for clients without restrictions: bits for READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE,
 /// DESCRIBE_CONFIGS and ALTER_CONFIGS (`AclEntry.supportedOperations`, `AclOperation.code`).
 const TOPIC_OPERATIONS: i32 = 1 << 3 | 1 << 4 | 1 << 5 | 1 << 6 | 1 << 7 | 1 << 8 | 1 << 10 | 1 << 11;
-/// All cluster operations: CREATE, ALTER, DESCRIBE, CLUSTER_ACTION, DESCRIBE_CONFIGS, ALTER_CONFIGS, IDEMPOTENT_WRITE.
-const CLUSTER_OPERATIONS: i32 = 1 << 5 | 1 << 7 | 1 << 8 | 1 << 9 | 1 << 10 | 1 << 11 | 1 << 12;
+
 fn operations(asked: bool, all: i32) -> i32 {
     if asked { all } else { NO_OPERATIONS }
 }
@@ -211,37 +210,19 @@ pub(crate) fn describe_cluster(
     context: &RequestContext,
     request: &DescribeClusterRequest,
 ) -> DescribeClusterResponse {
-    let mut response = DescribeClusterResponse::default();
-    response.endpoint_type = request.endpoint_type;
-    let refused = match request.endpoint_type {
-        1 => None,
-        2 => {
-            let message =
-                "The request was sent to an endpoint of type BROKER, but we wanted an endpoint of type CONTROLLER";
-            Some((ResponseError::MismatchedEndpointType, message.to_owned()))
+    cluster_description(EndpointType::Broker, context.version, request, |response| {
+        let image = metadata.image.read();
+        response.cluster_id = text(image.cluster_id());
+        response.controller_id = any_broker(&image, metadata.runtime.node());
+        for (id, b) in image.brokers().iter().filter(|(_, b)| !b.fenced || request.include_fenced_brokers) {
+            let Some(endpoint) = b.listeners.get(&**context.listener()) else { continue };
+            let mut node = DescribeClusterBroker::default();
+            node.broker_id = BrokerId(*id);
+            (node.host, node.port, node.is_fenced) = (text(&endpoint.host), i32::from(endpoint.port), b.fenced);
+            node.rack = b.rack.clone().map(StrBytes::from);
+            response.brokers.push(node);
         }
-        other => Some((ResponseError::UnsupportedEndpointType, format!("Unsupported endpoint type {other}"))),
-    };
-    if let Some((error, message)) = refused {
-        (response.error_code, response.error_message) = (error.code(), Some(StrBytes::from(message)));
-        response.endpoint_type = 1;
-        response.controller_id = BrokerId(-1);
-        return response;
-    }
-    response.cluster_authorized_operations =
-        operations(request.include_cluster_authorized_operations, CLUSTER_OPERATIONS);
-    let image = metadata.image.read();
-    response.cluster_id = text(image.cluster_id());
-    response.controller_id = any_broker(&image, metadata.runtime.node());
-    for (id, b) in image.brokers().iter().filter(|(_, b)| !b.fenced || request.include_fenced_brokers) {
-        let Some(endpoint) = b.listeners.get(&**context.listener()) else { continue };
-        let mut node = DescribeClusterBroker::default();
-        node.broker_id = BrokerId(*id);
-        (node.host, node.port, node.is_fenced) = (text(&endpoint.host), i32::from(endpoint.port), b.fenced);
-        node.rack = b.rack.clone().map(StrBytes::from);
-        response.brokers.push(node);
-    }
-    response
+    })
 }
 
 /// DescribeTopicPartitions (KIP-966): topics by name, or all, sorted by name, up to a number of partitions. If there

@@ -49,17 +49,24 @@ impl ControllerNode {
 
     /// Answers a fetch, at once or when there is something new.
     pub(super) fn fetch(&self, context: RequestContext, fetch: LogFetch, max_wait_ms: i32) -> Answer {
+        let Ok(max_wait_ms) = u64::try_from(max_wait_ms) else {
+            let refusal = self.quorum.answer_fetch(&fetch).and_then(|(mut response, committed)| {
+                response.answer = Err(ResponseError::InvalidRequest);
+                context.encode(wire::encode_fetched(context.version, response, committed))
+            });
+            return refusal.into();
+        };
         let quorum = self.quorum.clone();
         if fetch.is_brokers() {
             self.observed(&fetch);
         } else {
             quorum.step(|machine, now, fx| machine.receive_fetch(now, &fetch, fx));
         }
-        let deadline = time::now() + Duration::from_millis(u64::try_from(max_wait_ms).unwrap_or(0));
+        let deadline = time::now() + Duration::from_millis(max_wait_ms);
         Answer::later(async move {
             let _ = time::timeout_at(deadline, quorum.until(|machine| machine.has_news(&fetch).then_some(()))).await;
-            let (response, log_start) = quorum.answer_fetch(&fetch)?;
-            context.encode(wire::encode_fetched(context.version, response, log_start))
+            let (response, committed) = quorum.answer_fetch(&fetch)?;
+            context.encode(wire::encode_fetched(context.version, response, committed))
         })
     }
 }

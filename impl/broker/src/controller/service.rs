@@ -33,6 +33,7 @@ const APIS: &[ApiKey] = &[
     ApiKey::AllocateProducerIds,
     ApiKey::AlterClientQuotas,
     ApiKey::AlterUserScramCredentials,
+    ApiKey::DescribeCluster,
     ApiKey::DescribeQuorum,
     ApiKey::UpdateFeatures,
     ApiKey::UnregisterBroker,
@@ -56,6 +57,7 @@ impl Service for ControllerNode {
                 let served = SUPPORTED.iter().chain(INTERNAL).filter(|range| APIS.contains(&range.key));
                 context.answer(api_versions_response(context.version, request, served, &self.image.read()))
             }
+            RequestKind::DescribeCluster(request) => context.answer(self.describe_cluster(&context, request)),
             RequestKind::DescribeQuorum(request) => context.answer(self.describe_quorum(context.version, request)),
             _ if APIS.contains(&context.api_key) => self.decide(context, body).await,
             _ => Answer::Close,

@@ -18,8 +18,9 @@ use crate::replica::METADATA_NAME;
 
 const NOT_LEADER: &str = "This controller is not the leader of the quorum.";
 
+/// The message is empty, as in Kafka.
 fn not_leader() -> ChangeRefused {
-    (ResponseError::NotLeaderOrFollower, NOT_LEADER.to_owned())
+    (ResponseError::NotLeaderOrFollower, String::new())
 }
 
 impl ControllerNode {

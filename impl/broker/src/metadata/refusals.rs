@@ -9,7 +9,7 @@ use bellwether_wire::messages::{
 };
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
 
-/// The message of responses that have one for each topic.
+/// The message that goes with NOT_CONTROLLER.
 const MESSAGE: &str = "The active controller was not reached. Electing one takes a majority of the voters.";
 
 /// NOT_CONTROLLER, in the form of the request's API.
@@ -33,8 +33,12 @@ pub(crate) fn not_controller(body: &RequestKind) -> Option<ResponseKind> {
         RequestKind::AddRaftVoter(_) => messages::AddRaftVoterResponse::default().with_error_code(error).into(),
         RequestKind::RemoveRaftVoter(_) => messages::RemoveRaftVoterResponse::default().with_error_code(error).into(),
         RequestKind::DescribeQuorum(_) => DescribeQuorumResponse::default().with_error_code(error).into(),
-        RequestKind::UpdateFeatures(_) => UpdateFeaturesResponse::default().with_error_code(error).into(),
-        RequestKind::UnregisterBroker(_) => UnregisterBrokerResponse::default().with_error_code(error).into(),
+        RequestKind::UpdateFeatures(_) => {
+            UpdateFeaturesResponse::default().with_error_code(error).with_error_message(message()).into()
+        }
+        RequestKind::UnregisterBroker(_) => {
+            UnregisterBrokerResponse::default().with_error_code(error).with_error_message(message()).into()
+        }
         RequestKind::AlterClientQuotas(request) => lost_quotas(request, error).into(),
         RequestKind::AlterUserScramCredentials(request) => lost_credentials(request, error).into(),
         RequestKind::ElectLeaders(request) => lost_elections(request, error).into(),

@@ -1,5 +1,7 @@
 //! The quorum's responses. Most of them name the leader that the responder knows, and its address.
 
+use std::ops::Range;
+
 use bellwether_core::{ChangeRefused, Endpoint, Leadership, QuorumAnswer, QuorumRequest, QuorumResponse, VoterChange};
 use bellwether_trace::LogEnd;
 use bellwether_wire::messages::{
@@ -70,11 +72,12 @@ pub(crate) fn encode_response(
 }
 
 /// The response to a fetch.
-pub(crate) fn encode_fetched(version: i16, response: QuorumResponse, log_start: i64) -> ResponseKind {
+pub(crate) fn encode_fetched(version: i16, response: QuorumResponse, committed: Range<i64>) -> ResponseKind {
     use fetch_response::{FetchableTopicResponse, PartitionData};
     let (mut part, known) = (PartitionData::default().with_error_code(code(&response)), &response.known);
     (part.current_leader.leader_id, part.current_leader.leader_epoch) = (leader_id(known), known.epoch);
-    (part.high_watermark, part.log_start_offset) = (-1, log_start);
+    part.log_start_offset = committed.start;
+    part.high_watermark = if response.answer.is_ok() { committed.end } else { -1 };
     match response.answer {
         Ok(QuorumAnswer::Records { records, high_watermark }) => {
             (part.records, part.high_watermark) = (Some(records), high_watermark);
