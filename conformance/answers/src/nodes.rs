@@ -14,6 +14,7 @@ use rustix::process::{Pid, Signal, kill_process};
 use tempfile::TempDir;
 
 use crate::ask;
+use crate::normal::Kept;
 use crate::value::Value;
 
 /// JVM flags for a process that answers a few hundred requests and exits.
@@ -81,6 +82,8 @@ pub struct Cluster {
     ports: BTreeMap<i32, u16>,
     processes: BTreeMap<i32, Child>,
     paused: BTreeSet<i32>,
+    /// Only for a controller without brokers: the address of the controllers that a script plays. Nothing answers there.
+    silent: Option<TcpListener>,
 }
 
 impl Cluster {
@@ -104,6 +107,7 @@ impl Cluster {
             ports: nodes.iter().copied().zip(ports[nodes.len()..].iter().copied()).collect(),
             processes: BTreeMap::new(),
             paused: BTreeSet::new(),
+            silent: None,
         };
         let mut formats = Vec::new();
         for node in nodes {
@@ -135,6 +139,41 @@ impl Cluster {
         }
         cluster.settle(shape.brokers())?;
         Ok(cluster)
+    }
+
+    /// Starts node 1 as a controller without brokers. It is the only voter, unless `properties` say otherwise; in them,
+    /// `$own` is its port and `$silent` that of the other controllers.
+    pub(crate) fn start_controller(system: &System, properties: &str) -> anyhow::Result<Cluster> {
+        let (silent, folder) = (TcpListener::bind(("127.0.0.1", 0))?, tempfile::tempdir()?);
+        let own = free_ports(1)?[0];
+        let text = format!(
+            "node.id=1\nprocess.roles=controller\ncontroller.quorum.voters=1@127.0.0.1:$own\n\
+             listeners=CONTROLLER://127.0.0.1:$own\ncontroller.listener.names=CONTROLLER\nlog.dirs={}\n{COMMON}{properties}",
+            folder.path().join("logs-1").display()
+        );
+        let text = text.replace("$own", &own.to_string()).replace("$silent", &silent.local_addr()?.port().to_string());
+        let mut cluster = Cluster {
+            system: system.clone(),
+            shape: Shape::One,
+            folder,
+            ports: BTreeMap::from([(1, own)]),
+            processes: BTreeMap::new(),
+            paused: BTreeSet::new(),
+            silent: Some(silent),
+        };
+        fs::write(cluster.properties(1), text)?;
+        if let System::Kafka(kafka) = system {
+            ensure!(kafka.format(JVM, &cluster.properties(1))?.wait()?.success(), "Kafka's storage tool failed");
+        }
+        cluster.act("start", 1)?;
+        Ok(cluster)
+    }
+
+    /// The values that a script has from its start: for a controller without brokers, the ports `$own` and `$silent`.
+    pub(crate) fn given(&self) -> anyhow::Result<Kept> {
+        let Some(silent) = &self.silent else { return Ok(Kept::new()) };
+        let ports = [("own", self.ports[&1]), ("silent", silent.local_addr()?.port())];
+        Ok(ports.map(|(name, port)| (name.into(), ("port".into(), Value::Int(port.into())))).into())
     }
 
     fn properties(&self, node: i32) -> PathBuf {
@@ -178,7 +217,7 @@ impl Cluster {
         self.folder.path().join(format!("log-{node}"))
     }
 
-    /// Waits until each of these brokers knows all of them.
+    /// Waits until each of these brokers knows all of them. A controller without brokers only has to answer.
     fn settle(&mut self, brokers: &[i32]) -> anyhow::Result<()> {
         let deadline = Instant::now() + PATIENCE;
         for node in brokers {
@@ -194,6 +233,9 @@ impl Cluster {
     }
 
     fn knows(&self, node: i32, brokers: &[i32]) -> bool {
+        if self.silent.is_some() {
+            return ask(&self.address(node), "ApiVersions", 3, &crate::software()).is_ok();
+        }
         let metadata =
             ask(&self.address(node), "Metadata", 12, &Value::Map(vec![("topics".into(), Value::List(Vec::new()))]));
         let Ok(metadata) = metadata else { return false };

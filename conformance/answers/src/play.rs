@@ -91,7 +91,7 @@ fn has_succeeded(answer: &Value) -> bool {
 
 /// Plays all steps. An error means that the environment or the script is at fault, and includes the last answers.
 pub fn play(script: &Script, cluster: &mut Cluster) -> anyhow::Result<Vec<Answer>> {
-    let mut player = Player { cluster, connections: BTreeMap::new(), kept: Kept::new(), answers: Vec::new() };
+    let mut player = Player { kept: cluster.given()?, cluster, connections: BTreeMap::new(), answers: Vec::new() };
     let played = player.play(script);
     let answers: Vec<_> = player.answers.into_iter().flatten().collect();
     played.with_context(|| {
@@ -147,8 +147,7 @@ impl<'a> Player<'a> {
                 std::thread::sleep(Duration::from_millis(20));
                 continue;
             }
-            let wanted = |(path, value): &(String, Value)| same(answer.at(path), value);
-            if ask.until.iter().all(wanted) {
+            if self.is_awaited(ask, version, &answer)? {
                 return Ok(());
             }
             if began.elapsed() > UNTIL {
@@ -156,6 +155,13 @@ impl<'a> Player<'a> {
             }
             std::thread::sleep(Duration::from_millis(20));
         }
+    }
+
+    /// Whether an answer has the values of the step's `until`.
+    fn is_awaited(&self, ask: &Ask, version: i16, answer: &Value) -> anyhow::Result<bool> {
+        ask.until
+            .iter()
+            .try_fold(true, |all, (path, value)| Ok(all && same(answer.at(path), &self.fill(value, version)?)))
     }
 
     fn send(&mut self, ask: &'a Ask, version: i16, connection: &str, place: usize) -> anyhow::Result<()> {
@@ -241,7 +247,9 @@ impl<'a> Player<'a> {
             decoded => decoded,
         };
         let full = decoded.map_err(|why| anyhow!("cannot decode the answer: {why}: {}", text_of(bytes)))?;
-        for (name, path) in &open.ask.keep {
+        // An answer that `until` does not accept may lack the values.
+        let is_awaited = self.is_awaited(open.ask, open.version, &full)?;
+        for (name, path) in open.ask.keep.iter().filter(|_| is_awaited) {
             let name = name.replace("$v", &open.version.to_string());
             let value = full.at(path).with_context(|| format!("no value at {path} in {full}"))?;
             let field = path.rsplit('.').next().unwrap_or_default().to_owned();

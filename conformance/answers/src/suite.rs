@@ -41,7 +41,7 @@ pub fn scripts(only: &[String]) -> anyhow::Result<Vec<Script>> {
 /// The files in `scripts/` with this extension, by names such as `one/fetch`.
 fn files(extension: &str) -> anyhow::Result<BTreeMap<String, PathBuf>> {
     let mut files = BTreeMap::new();
-    for shape in ["one", "three"] {
+    for shape in ["controller", "one", "three"] {
         for entry in fs::read_dir(folder().join("scripts").join(shape))? {
             let path = entry?.path();
             if path.extension().is_some_and(|found| found == extension) {
@@ -54,14 +54,18 @@ fn files(extension: &str) -> anyhow::Result<BTreeMap<String, PathBuf>> {
 
 /// Plays a script to a fresh cluster, configured by each `.properties` file whose name begins the script's name.
 pub fn play_fresh(system: &System, script: &Script) -> anyhow::Result<Vec<Answer>> {
-    let shape = Shape::of(&script.name).with_context(|| format!("{} is not in a known directory", script.name))?;
     let mut properties = Vec::new();
     for (name, path) in files("properties")? {
         if script.name.starts_with(&name) {
             properties.push(fs::read_to_string(path)?);
         }
     }
-    play(script, &mut Cluster::start_with(system, shape, &properties.join("\n"))?)
+    let properties = properties.join("\n");
+    if script.name.starts_with("controller/") {
+        return play(script, &mut Cluster::start_controller(system, &properties)?);
+    }
+    let shape = Shape::of(&script.name).with_context(|| format!("{} is not in a known directory", script.name))?;
+    play(script, &mut Cluster::start_with(system, shape, &properties)?)
 }
 
 fn path(of: &str, script: &str) -> PathBuf {

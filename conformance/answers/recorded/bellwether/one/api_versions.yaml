@@ -60,7 +60,7 @@
       {apiKey: 8, minVersion: 2, maxVersion: 9}, {apiKey: 80}, {apiKey: 81}, {apiKey: 9, minVersion: 1, maxVersion: 9}, {maxVersion: 13},
     ],
     supportedFeatures: [
-      {name: eligible.leader.replicas.version, maxVersion: 1}, {name: group.version, maxVersion: 1}, {name: kraft.version},
+      {name: eligible.leader.replicas.version, maxVersion: 1}, {name: group.version, maxVersion: 1}, {name: kraft.version, maxVersion: 1},
       {name: metadata.version, minVersion: 7, maxVersion: 27}, {name: share.version}, {name: transaction.version, maxVersion: 2},
     ],
     finalizedFeaturesEpoch: <epoch>,
