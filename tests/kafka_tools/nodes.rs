@@ -1,0 +1,155 @@
+//! Our processes, set up as an operator sets up Kafka: nodes 1 to 3 have both roles, and node 4 is only a broker.
+
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::net::TcpListener;
+use std::path::PathBuf;
+use std::process::{Child, Command};
+use std::time::{Duration, Instant};
+
+use bellwether_conformance::oracle::validate_files;
+use tempfile::TempDir;
+
+use crate::tools::{self, STORAGE};
+
+pub const CLUSTER_ID: &str = "YmVsbHdldGhlci10b29scw";
+
+/// Where the nodes learn who the voters are.
+pub enum Voters {
+    Configured,
+    Formatted,
+}
+
+/// Node 1 has the files `1.properties` and `data-1`, and so on. Dropping this kills the processes.
+pub struct Nodes {
+    dir: TempDir,
+    ports: Vec<u16>,
+    processes: BTreeMap<usize, Child>,
+    traces: Vec<PathBuf>,
+}
+
+impl Nodes {
+    /// Writes the configuration files, which end with `more`.
+    pub fn new(voters: Voters, more: &str) -> Nodes {
+        let sockets = [(); 8].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
+        let ports = sockets.iter().map(|socket| socket.local_addr().unwrap().port()).collect();
+        let nodes = Nodes { dir: tempfile::tempdir().unwrap(), ports, processes: BTreeMap::new(), traces: Vec::new() };
+        let (key, list) = match voters {
+            Voters::Configured => ("voters", [1, 2, 3].map(|id| format!("{id}@{}", nodes.controller(id)))),
+            Voters::Formatted => ("bootstrap.servers", [1, 2, 3].map(|id| nodes.controller(id))),
+        };
+        for id in 1..=4 {
+            let (roles, second) = match id {
+                4 => ("broker", String::new()),
+                _ => ("broker,controller", format!(",CONTROLLER://{}", nodes.controller(id))),
+            };
+            let text = format!(
+                "node.id={id}\nprocess.roles={roles}\nlisteners=PLAINTEXT://{}{second}\nlog.dirs={}\n\
+                 controller.listener.names=CONTROLLER\ncontroller.quorum.{key}={}\n{more}",
+                nodes.broker(id),
+                nodes.dir.path().join(format!("data-{id}")).display(),
+                list.join(",")
+            );
+            fs::write(nodes.dir.path().join(format!("{id}.properties")), text).unwrap();
+        }
+        nodes
+    }
+
+    fn broker(&self, id: usize) -> String {
+        format!("127.0.0.1:{}", self.ports[id - 1])
+    }
+
+    /// The address of a node's controller listener.
+    pub fn controller(&self, id: usize) -> String {
+        format!("127.0.0.1:{}", self.ports[id + 3])
+    }
+
+    /// The two options with which a tool reaches the cluster through this node: by its broker, and by its controller.
+    pub fn routes(&self, id: usize) -> [String; 2] {
+        [format!("--bootstrap-server {}", self.broker(id)), format!("--bootstrap-controller {}", self.controller(id))]
+    }
+
+    /// Runs one of Kafka's tools in the nodes' directory.
+    pub fn tool(&self, class: &str, arguments: &str) -> Result<String, String> {
+        tools::run(self.dir.path(), class, arguments)
+    }
+
+    pub fn format(&self, ids: &[usize], options: &str) {
+        for id in ids {
+            self.tool(STORAGE, &format!("format -t {CLUSTER_ID} -c {id}.properties {options}")).unwrap();
+        }
+    }
+
+    /// Starts these nodes, and waits until they are ready.
+    pub fn start(&mut self, ids: &[usize]) {
+        let out = |id| self.dir.path().join(format!("{id}.out"));
+        for id in ids {
+            let trace = self.dir.path().join(format!("{id}.ndjson"));
+            let mut node = Command::new(env!("CARGO_BIN_EXE_bellwether"));
+            node.args(["broker", "--config", &format!("{id}.properties"), "--trace"]).arg(&trace);
+            node.args(["-c", "bellwether.run.id=tools"]);
+            self.traces.push(trace);
+            node.current_dir(&self.dir).stdout(File::create(out(id)).unwrap());
+            self.processes.insert(*id, node.spawn().unwrap());
+        }
+        let is_ready = |id| fs::read_to_string(out(id)).unwrap().starts_with("ready ");
+        eventually("the nodes are ready", || ids.iter().all(is_ready).then_some(()));
+    }
+
+    /// Stops a node with SIGTERM.
+    pub fn stop(&mut self, id: usize) {
+        let process = self.processes.get_mut(&id).unwrap();
+        assert!(Command::new("kill").args(["-TERM", &process.id().to_string()]).status().unwrap().success());
+        assert!(eventually("the node stops", || process.try_wait().unwrap()).success());
+        self.processes.remove(&id);
+    }
+
+    /// The directory id that formatting has given a node.
+    pub fn directory_id(&self, id: usize) -> String {
+        let text = fs::read_to_string(self.dir.path().join(format!("data-{id}/meta.properties"))).unwrap();
+        text.lines().find_map(|line| line.strip_prefix("directory.id=")).unwrap().to_owned()
+    }
+
+    /// The files of a node's metadata log with this ending, oldest first.
+    pub fn metadata_files(&self, id: usize, ending: &str) -> Vec<String> {
+        let folder = format!("data-{id}/__cluster_metadata-0");
+        let entries = fs::read_dir(self.dir.path().join(&folder)).unwrap();
+        let paths = entries.map(|entry| format!("{folder}/{}", entry.unwrap().file_name().display()));
+        let mut paths: Vec<_> = paths.filter(|path| path.ends_with(ending)).collect();
+        paths.sort();
+        paths
+    }
+
+    /// Stops all nodes. The oracle must accept their traces.
+    pub fn finish(mut self) {
+        while let Some(id) = self.processes.keys().next_back().copied() {
+            self.stop(id);
+        }
+        for verdict in validate_files(&self.traces).unwrap() {
+            assert!(verdict.rejected_at.is_none() && verdict.events() > 0, "{:?}", verdict.rejected_at);
+        }
+    }
+}
+
+impl Drop for Nodes {
+    fn drop(&mut self) {
+        // A failed test leaves its files behind.
+        self.dir.disable_cleanup(std::thread::panicking());
+        for process in self.processes.values_mut() {
+            let _ = process.kill();
+            let _ = process.wait();
+        }
+    }
+}
+
+/// Repeats an attempt until it has a result.
+fn eventually<T>(what: &str, mut attempt: impl FnMut() -> Option<T>) -> T {
+    let deadline = Instant::now() + Duration::from_secs(60);
+    loop {
+        if let Some(result) = attempt() {
+            return result;
+        }
+        assert!(Instant::now() < deadline, "timed out waiting until {what}");
+        std::thread::sleep(Duration::from_millis(100));
+    }
+}
