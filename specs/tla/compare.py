@@ -197,8 +197,10 @@ TWINS = {
                 "quorum.vote-durable", "quorum.vote-kept", "quorum.flush-before-fetch", "quorum.flush-before-send",
             ],
             "quorum-snapshot": ["quorum.snapshot-committed", "quorum.keep-committed"],
-            "quorum-late": ["quorum.fetch-epoch", "quorum.response-epoch", "quorum.vote-round"],
-            "quorum-changes": ["quorum.count-voters-only", "quorum.one-change", "quorum.change-after-own-epoch"],
+            "quorum-late": ["quorum.fetch-epoch", "quorum.response-epoch"],
+            "quorum-late-vote": ["quorum.vote-round"],
+            "quorum-shrinks": ["quorum.one-change"],
+            "quorum-changes": ["quorum.count-voters-only", "quorum.change-after-own-epoch"],
             "quorum-joins": ["quorum.observer-flushes", "quorum.never-lead-again"],
             "quorum-epochs": ["quorum.own-epoch-first"],
         },
@@ -489,10 +491,11 @@ class Runner:
             run["depth"] = int(depth.group(1)) - 1 if depth else None
         return run
 
-    def run_engine(self, bound, symmetry, rule=None):
+    def run_engine(self, bound, symmetry, rule=None, breaks=None):
         command = [str(self.engine), "check", self.args.model, "--threads", "1", "--format", "json"]
         command += bound.engine_arguments() + ([] if symmetry else ["--no-symmetry"])
         command += ["--mutant", rule] if rule else []
+        command += ["--breaks", breaks] if breaks else []
         run = measured(command, self.args.limit)
         for _ in range(20 if run["seconds"] < 0.1 else 0):
             # It may be over before its memory was looked at, or looked at too early.
@@ -584,6 +587,11 @@ class Runner:
             self.say(f"without {rule:<32} in {bound.name:<10}: {caught}: {verdict}")
             return
         tlc = self.run_tlc(bound, always.values(), rule=rule)
+        if caught in NOT_IN_TWIN and tlc["broken"]:
+            # The engine stopped at a property that the twin does not have: let it go on to the one that TLC found.
+            engine = self.run_engine(bound, symmetry=False, rule=rule, breaks=ids[tlc["broken"]])
+            mutant = engine["model"]["mutants"][0]
+            caught = mutant["caught_by"]
         # Several may break at the same depth, and the two report different ones: then ask for the engine's.
         if caught in always and tlc["broken"] and ids[tlc["broken"]] != caught and tlc["depth"] == mutant["depth"]:
             tlc = self.run_tlc(bound, [always[caught]], rule=rule)
