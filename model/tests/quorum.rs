@@ -9,7 +9,7 @@ use bellwether_model::bound::Scope;
 use bellwether_model::check::{Mutants, Request, Verdict, run};
 use bellwether_model::engine::{Explore, Options, explore};
 use bellwether_model::quorum::mutants::mutant;
-use bellwether_model::quorum::properties::holds;
+use bellwether_model::quorum::properties::{holds, promised};
 use bellwether_model::quorum::scopes::{BASE, DIRECT, bounds};
 use bellwether_model::quorum::{Action, Bound, Call, Delivery, NAME, Quorum, State};
 use bellwether_model::rules::Fate;
@@ -49,6 +49,18 @@ fn request(mutants: Mutants) -> Request {
 
 fn successors(model: &Quorum, state: &State) -> Vec<(Action, State)> {
     model.next_steps(state).into_iter().filter(|(_, next)| model.within_boundary(next)).collect()
+}
+
+fn recovery(model: &Quorum, state: State) -> impl Iterator<Item = State> {
+    std::iter::successors(Some(state), |state| model.next_state(state, model.heal(state)?)).take(500)
+}
+
+fn call(from: u8, to: u8) -> Call {
+    Call { from, to, delivery: Delivery::Answered }
+}
+
+fn fetch(from: u8, to: u8, withheld: u8) -> Action {
+    Action::Fetch { call: call(from, to), withheld }
 }
 
 #[test]
@@ -95,11 +107,9 @@ fn the_full_protocol_holds_in_every_mutants_bound_that_no_scope_has() {
 
 #[test]
 fn five_voters_lose_a_committed_record_if_a_fetch_of_another_epoch_counts() {
-    let call = |from, to| Call { from, to, delivery: Delivery::Answered };
     let elect =
         |node| [Action::Prospect { node }, Action::Vote { call: call(node, 2) }, Action::Vote { call: call(node, 3) }];
     let announce = |from, to| Action::Announce { call: call(from, to) };
-    let fetch = |from, to, withheld| Action::Fetch { call: call(from, to), withheld };
     let steps = [
         &elect(0)[..],
         &[announce(0, 1), fetch(1, 0, 0), fetch(1, 0, 0), announce(0, 4)],
@@ -116,6 +126,27 @@ fn five_voters_lose_a_committed_record_if_a_fetch_of_another_epoch_counts() {
     assert_eq!(whole.next_state(&before, fetch(2, 0, 0)), None);
     let after = mutant.next_state(&before, fetch(2, 0, 0)).unwrap();
     assert!(!holds(Invariant::QuorumLeaderCompleteness, &after, &mutant));
+}
+
+#[test]
+fn an_interrupted_addition_blocks_elections_while_a_voter_is_away() {
+    let model = Quorum::new(Bound { observers: 1, changes: 1, stops: 1, ..DIRECT });
+    let elect = |node| [Action::Prospect { node }, Action::Vote { call: call(node, node + 1) }];
+    let steps = [
+        &elect(0)[..],
+        &[fetch(1, 0, 0), fetch(1, 0, 0), Action::Change { node: 0, voter: 3 }],
+        &elect(1),
+        &[fetch(3, 1, 0), fetch(3, 1, 0)],
+    ];
+    let before = steps.concat().into_iter().fold(State::default(), |state, a| model.next_state(&state, a).unwrap());
+    let stopped = model.next_state(&before, Action::Stop { node: 1 }).unwrap();
+    let mut stuck = recovery(&model, stopped).last().unwrap();
+    let convergence = Invariant::QuorumConvergence;
+    assert!(promised(convergence, &stopped, &model));
+    assert!(!holds(convergence, &stuck, &model) && !promised(convergence, &stuck, &model));
+    stuck.nodes[1] = before.nodes[1];
+    let restarted = model.next_state(&stuck, Action::Crash { node: 1, lost: 0 }).unwrap();
+    assert!(recovery(&model, restarted).any(|state| holds(convergence, &state, &model)));
 }
 
 #[test]
@@ -187,7 +218,6 @@ proptest! {
             model.pack(&state, &mut bytes);
             assert_eq!(model.unpack(&bytes), state);
         }
-        let recovery = std::iter::successors(Some(state), |state| model.next_state(state, model.heal(state)?));
-        assert!(recovery.take(500).any(|state| model.settled(&state)), "{state:?}");
+        assert!(recovery(&model, state).any(|state| model.settled(&state)), "{state:?}");
     }
 }

@@ -13,7 +13,9 @@ pub fn promised(invariant: Invariant, state: &State, model: &Quorum) -> bool {
         Invariant::QuorumHighWatermarkKept => true,
         // Without directory ids, nobody notices that a voter has forgotten its votes and records.
         _ if model.bound.static_voters && state.is_wiped() => false,
-        Invariant::QuorumConvergence => recovery::majority_talks(state, model),
+        Invariant::QuorumConvergence => {
+            recovery::majority_talks(state, model) && !recovery::is_blocked_by_observer(state, model)
+        }
         // Stops and cuts drop the history, and change nothing that was not judged before them.
         _ => !state.calm,
     }

@@ -21,6 +21,24 @@ pub(super) fn majority_talks(state: &State, model: &Quorum) -> bool {
     })
 }
 
+/// Whether recovery has ended without a leader at the protocol's known limit: a voter is out of reach, and the one that
+/// an uncommitted change adds has a more recent log without that change. That node neither grants its vote nor stands.
+pub(super) fn is_blocked_by_observer(state: &State, model: &Quorum) -> bool {
+    let blocked = |me| {
+        let (node, voters) = (state.node(me), model.voters(state, me));
+        let blocks = |n| {
+            let other = &state.node(n).log;
+            other.log_end() > node.log.log_end()
+                && node.log.changes().next().is_some_and(|(end, _)| end > node.log.common(other))
+                && !model.votes(state, n)
+                && !model.is_leaving(state, n)
+        };
+        let absent = |n| !state.talk(me, n) || !model.is_among(state, n, voters);
+        node.is(Role::Prospective) && voters.nodes.iter().any(blocks) && voters.nodes.iter().any(absent)
+    };
+    !state.nodes.iter().any(|node| node.is(Role::Leader)) && model.nodes().any(blocked) && next(state, model).is_none()
+}
+
 /// Whether there is one leader, it is active and will stay, and every node that can talk to it has all of its log as
 /// committed. The exception is an observer in a later epoch: it has to wait for the next election.
 pub(super) fn has_converged(state: &State, model: &Quorum) -> bool {
