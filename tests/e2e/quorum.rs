@@ -137,6 +137,8 @@ async fn five_voters_work_with_two_dead_and_wait_with_three_dead() {
         assert_eq!(&read(&client, Spread::TOPIC, *partition).await, values, "partition {partition}");
     }
     client.wait_until_known(&["none-dead", "two-dead", "one-back"].map(String::from)).await.unwrap();
+    let unknown = once.sibling().wait_until_known(&["never-created".into()]).await.unwrap_err();
+    assert_eq!(unknown.broker_error(), Some(ResponseError::UnknownTopicOrPartition));
     cluster.stop().await.unwrap();
     println!("nothing is lost, {} events accepted", assert_valid(cluster.traces()));
 }

@@ -36,7 +36,6 @@ fn verify_passes_and_reports_states_events_kills_and_records() {
     assert_eq!((report["command"].as_str(), report["ok"].as_bool()), (Some("verify"), Some(true)));
     assert_eq!((report["accepted"].as_bool(), number("kills")), (Some(true), 2));
     assert!(number("controller_kills") == 1 && report["controller_failovers_ms"][0].is_u64(), "{report:#}");
-    assert!(report["coverage"]["actions"]["quorum-lead"].as_u64() >= Some(2), "{report:#}");
     assert!(number("acknowledged") > 2_000 && number("acknowledged") == number("found"), "{report:#}");
     assert!(number("events") > 5_000, "{report:#}");
     for count in ["committed", "aborted", "exactly_once"] {
@@ -45,9 +44,12 @@ fn verify_passes_and_reports_states_events_kills_and_records() {
     let states: u64 =
         report["check"]["models"].as_array().unwrap().iter().map(|m| m["distinct"].as_u64().unwrap()).sum();
     assert!(states > 1_000_000, "{states}");
-    for trace in report["traces"].as_array().unwrap() {
-        assert!(Path::new(trace.as_str().unwrap()).exists(), "{trace}");
-    }
+    let traces = report["traces"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|path| std::fs::read_to_string(path.as_str().unwrap()).unwrap());
+    assert!(traces.filter(|trace| trace.contains("quorum-activate")).count() >= 2, "no other controller took over");
     assert_eq!(processes_of(dir.path()), Vec::<String>::new());
 
     // The directory holds evidence, so a second run must not write to it.

@@ -58,7 +58,7 @@ fn a_day_of_the_quorum_has_elections_and_is_repeatable() {
     let scenario = Scenario::of_quorum(1, 4_000);
     let (outcome, _) = run_scenario(&scenario, Rules::all());
     assert_eq!(outcome.complaint(), None);
-    assert!(outcome.verdict.coverage.actions["quorum-lead"] > 1);
+    assert!(outcome.verdict.coverage.outcomes["quorum-lead"] > 1);
     assert!(outcome.text() == run_scenario(&scenario, Rules::all()).0.text());
 }
 
