@@ -1,6 +1,7 @@
 //! The fuzz targets. A panic is a finding, and so is a failed assertion here.
 
 mod log;
+mod metadata;
 
 use std::path::PathBuf;
 
@@ -64,7 +65,7 @@ pub(crate) fn repair(bytes: &mut [u8]) {
 }
 
 /// Reads record batches of a producer or a leader, and admits them to a topic. The first byte selects the repairs and
-/// the topic's settings.
+/// the topic's settings. The batches are also read as metadata.
 pub fn batch(data: &[u8]) {
     let Some((&choice, data)) = data.split_first() else { return };
     let mut bytes = data.to_vec();
@@ -76,7 +77,9 @@ pub fn batch(data: &[u8]) {
         let Ok(batches) = batch::split(&bytes, check_crc) else { continue };
         assert_eq!(batches.iter().map(|b| b.bytes.len()).sum::<usize>(), bytes.len());
     }
-    for one in batch::split_fetched(&bytes).unwrap_or_default() {
+    let fetched = batch::split_fetched(&bytes).unwrap_or_default();
+    metadata::read(&fetched);
+    for one in fetched {
         let records = batch::records(&one);
         let _ = batch::first_at_or_after(&one, i64::from(choice), one.header.base_offset);
         if let Ok(records) = records {
