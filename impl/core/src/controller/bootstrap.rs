@@ -25,9 +25,6 @@ pub fn check_bootstrap(values: &[Bytes]) -> Result<(), String> {
 impl Controller {
     /// Founds a cluster that has no id yet: writes its feature levels, this id, and the settings among `values`.
     pub(super) fn bootstrap(&mut self, id: String, values: &[Bytes]) -> Decision<()> {
-        if !self.image.cluster_id().is_empty() {
-            return self.reply(());
-        }
         let (mut levels, mut settings) = (BTreeMap::new(), Vec::new());
         for record in values.iter().filter_map(|value| setting(KafkaRecord::decode(value).ok()?)) {
             if let MetadataRecord::Feature { name, level } = record {

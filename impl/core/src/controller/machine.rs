@@ -134,6 +134,17 @@ impl<R> ControllerMachine<R> {
         self.controller.image()
     }
 
+    /// Founds the cluster unless it has an id. Every step begins with this, because an earlier attempt may have failed.
+    fn found(&mut self) {
+        if self.image().cluster_id().is_empty() && !self.cluster_id.is_empty() {
+            let id = self.cluster_id.clone();
+            self.unwritten.push_back(match self.controller.in_quorum {
+                true => self.controller.bootstrap(id, &self.bootstrap),
+                false => self.controller.found(id),
+            });
+        }
+    }
+
     /// Writes the step's next decision. After the last one, the request waits for the commit.
     fn write_next(&mut self, fx: &mut Effects<R>) {
         while let Some(mut decision) = self.unwritten.pop_front() {
@@ -195,12 +206,7 @@ impl<R> Machine for ControllerMachine<R> {
             self.controller.image.skip_to(log_end);
         }
         self.written = self.controller.image().clone();
-        let id = std::mem::take(&mut self.cluster_id);
-        let founded = match self.controller.in_quorum {
-            true => self.controller.bootstrap(id, &self.bootstrap),
-            false => self.controller.found(id),
-        };
-        self.unwritten.push_back(founded);
+        self.found();
         self.write_next(fx);
     }
 
@@ -212,10 +218,11 @@ impl<R> Machine for ControllerMachine<R> {
         request: ControllerRequest<R>,
         fx: &mut Effects<R>,
     ) {
+        self.found();
         let mut decisions =
             Decisions { controller: &mut self.controller, now: at.now, made: Vec::new(), refused: None };
         let response = request(&mut decisions);
-        self.unwritten = decisions.made.into();
+        self.unwritten.extend(decisions.made);
         self.asked = Some(Asked { token, request, response });
         self.write_next(fx);
     }
@@ -257,7 +264,8 @@ impl<R> Machine for ControllerMachine<R> {
 
     fn tick(&mut self, at: &Moment<'_>, fx: &mut Effects<R>) {
         self.rests_until = at.now.saturating_add(1);
-        self.unwritten = self.controller.tick(at.now).into();
+        self.found();
+        self.unwritten.extend(self.controller.tick(at.now));
         self.write_next(fx);
     }
 

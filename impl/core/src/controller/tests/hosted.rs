@@ -38,9 +38,13 @@ pub(super) fn restored(image: &MetadataImage) -> MetadataImage {
 impl Hosted {
     /// A controller that becomes active with this image.
     pub fn start(now: Millis, image: MetadataImage, bootstrap: Vec<Bytes>) -> Hosted {
+        Hosted::on_disk(true, now, image, bootstrap)
+    }
+
+    pub fn on_disk(has_room: bool, now: Millis, image: MetadataImage, bootstrap: Vec<Bytes>) -> Hosted {
         let (controller, end) = (Controller::new(0, Rules::all(), ControllerConfig::default()), image.offset() + 1);
         let machine = ControllerMachine::in_quorum(controller, image.clone(), format!("founded at {now}"), bootstrap);
-        let mut hosted = Hosted { now, machine, replayed: image, records: vec![], events: vec![], has_room: true };
+        let mut hosted = Hosted { now, machine, replayed: image, records: vec![], events: vec![], has_room };
         hosted.step(|machine, at, fx| machine.loaded(at, end, end, fx));
         hosted
     }

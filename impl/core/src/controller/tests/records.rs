@@ -87,7 +87,10 @@ fn act(hosted: &mut Hosted, (kind, n, flag, nodes): (u8, NodeId, bool, Vec<NodeI
             hosted.replayed.set_kraft_version(1);
             hosted.step(|machine, _, _| machine.skip_to(control.header.next_offset(), 1))
         }
-        _ => return hosted.fail_over(),
+        _ => {
+            hosted.fail_over();
+            false
+        }
     };
 }
 
@@ -208,6 +211,14 @@ fn records_are_encoded_byte_for_byte_as_by_kafka() {
         types.insert(value[1]);
     }
     assert_eq!(Vec::from_iter(types), [0, 1, 2, 3, 4, 5, 9, 11, 12, 14, 15, 17, 22, 28]);
+}
+
+#[test]
+fn a_cluster_whose_first_batch_was_refused_is_founded_by_the_next_step() {
+    let mut hosted = Hosted::on_disk(false, 0, empty(), Vec::new());
+    hosted.has_room = true;
+    hosted.decide(|c, now| c.register(now, registration(1, 1)));
+    assert_eq!((hosted.replayed.cluster_id(), hosted.replayed.brokers().len()), ("founded at 0", 1));
 }
 
 #[test]
