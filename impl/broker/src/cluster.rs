@@ -25,7 +25,7 @@ pub struct Cluster {
 impl Cluster {
     /// Starts this many nodes, with the configuration of `config` except for ids, roles and addresses. Ids count up
     /// from node.id, which defaults to 1. Ports count up from that of `config`; port 0 gives each node a free one. With
-    /// several nodes, the data directory has a folder `node-<id>` for each.
+    /// several nodes, the data directory and metadata.log.dir have a folder `node-<id>` for each.
     pub async fn start(nodes: usize, config: &Config, sink: Arc<TraceSink>) -> Result<Cluster, StartError> {
         let node_id = Cluster::first_id(config, nodes);
         let first = Config { broker: true, controller: true, node_id, ..config.clone() };
@@ -46,6 +46,9 @@ impl Cluster {
                 node.voters.clone_from(&voters);
             }
             node.log_dir = node.log_dir.map(|dir| node_dir(dir, node.node_id, nodes));
+            if let Some(dir) = node.metadata_dir() {
+                node.set("metadata.log.dir", &node_dir(dir, node.node_id, nodes).to_string_lossy())?;
+            }
             cluster.nodes.push(Node::start_on(listeners, node, cluster.sink.clone()).await?);
         }
         Ok(cluster)

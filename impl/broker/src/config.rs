@@ -323,6 +323,11 @@ impl Config {
         self.given.get(name).map(String::as_str).or(row.and_then(|row| row.default)).unwrap_or_default()
     }
 
+    /// metadata.log.dir, if it is set.
+    pub(crate) fn metadata_dir(&self) -> Option<PathBuf> {
+        Some(self.text("metadata.log.dir")).filter(|dir| !dir.is_empty()).map(Into::into)
+    }
+
     /// The value of a broker configuration, if it was set.
     fn set_value(&self, name: &str) -> Option<String> {
         match Key::named(name) {

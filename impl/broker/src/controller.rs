@@ -18,6 +18,7 @@ mod voters;
 use std::sync::Arc;
 
 use bellwether_core::{ControllerMachine, MetadataImage, Observers, Quorum};
+use bellwether_env::time;
 use bellwether_trace::NodeId;
 use bellwether_wire::ResponseKind;
 use parking_lot::{Mutex, RwLock};
@@ -69,7 +70,23 @@ impl ControllerNode {
         }
         standby.catch_up().await.inspect_err(|_| controller.abort())?;
         controller.runtime.spawn(standby.run());
+        controller.runtime.spawn(controller.clone().warn_without_log());
         Ok(controller)
+    }
+
+    /// Tells the operator if a new controller finds no leader for several fetch timeouts.
+    async fn warn_without_log(self: Arc<Self>) {
+        let patience = 5 * self.runtime.config.duration("controller.quorum.fetch.timeout.ms");
+        let has_log = self.quorum.until(|quorum| (quorum.log().end().offset > 0).then_some(()));
+        if time::timeout(patience, has_log).await.is_ok() {
+            return;
+        }
+        let reason = self.quorum.look(|quorum| match quorum.log().voters().key(self.node) {
+            _ if !quorum.config().may_found => "its directory has been part of a cluster, so it founds no new one",
+            None => "it is not a voter: a new cluster needs controller.quorum.voters, or voters from kafka-storage.sh",
+            Some(_) => "a majority of the voters must be running",
+        });
+        tracing::warn!(node = self.node, reason, "this controller has no metadata log and finds no leader");
     }
 
     /// The active controller, if it is this node. A new leader is waited for until it has replayed its log.

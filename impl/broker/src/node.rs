@@ -42,7 +42,7 @@ impl Node {
     /// ready. Requires Tokio's multi-threaded runtime, because file operations block their thread.
     pub async fn start(config: Config, sink: Arc<TraceSink>) -> Result<Node, StartError> {
         config.check()?;
-        if config.controller && config.voters.len() > 1 && config.log_dir.is_none() {
+        if config.controller && config.voters.len() > 1 && config.log_dir.is_none() && config.metadata_dir().is_none() {
             tracing::warn!("this voter has no data directory: if it is restarted, the cluster may lose metadata");
         }
         let listeners = OpenListeners::open(&config.listeners()?).await?;

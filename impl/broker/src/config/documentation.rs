@@ -65,6 +65,7 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
     ("log.retention.minutes", "How long records are kept, in minutes; -1 means forever."),
     ("log.roll.hours", "The age at which a segment ends even if it is not full, in hours."),
     ("log.roll.jitter.hours", "How much earlier than its age limit a segment may end, at random, in hours."),
+    ("metadata.log.dir", "Where a controller keeps the metadata log, if not in the data directory."),
     ("metadata.log.max.record.bytes.between.snapshots", "How many bytes of metadata records lead to a new snapshot."),
     (
         "metadata.log.max.snapshot.interval.ms",

@@ -39,6 +39,7 @@ const BY_NAME: &[&str] = &[
     "log.cleaner.enable",
     "log.cleaner.io.max.bytes.per.second",
     "log.cleaner.threads",
+    "metadata.log.dir",
     "metadata.log.max.record.bytes.between.snapshots",
     "metadata.log.max.snapshot.interval.ms",
     "metadata.log.segment.bytes",

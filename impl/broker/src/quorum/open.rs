@@ -17,6 +17,9 @@ use crate::config::{Config, Voter};
 use crate::error::StartError;
 use crate::replica::{METADATA_NAME, Store};
 
+/// An empty file beside the folder: the node belonged to a cluster before it had the folder, so it never founds one.
+const NO_FOUNDER: &str = ".no-founder";
+
 /// What a controller has found on disk.
 pub(crate) struct Recovered {
     pub(super) config: QuorumConfig,
@@ -38,18 +41,21 @@ impl Recovered {
         };
         let (log, folder) = (QuorumLog::new(quorum.configured.clone()), Folder::new(None, Log::memory(log_config)));
         let mut recovered = Recovered { config: quorum, election: Election::default(), log, folder, bootstrap: None };
-        let Some(data) = &config.log_dir else { return Ok(recovered) };
+        let Some(data) = store.metadata_dir() else { return Ok(recovered) };
         let path = data.join("bootstrap.checkpoint");
         let values = |bytes| SnapshotFile::decode(&bytes).and_then(|f| check_bootstrap(&f.values).map(|()| f.values));
         let bootstrap = read(&path)?.map(values).transpose();
         let dir = data.join(format!("{METADATA_NAME}-0"));
+        let marker = data.join(NO_FOUNDER);
         if fs::is_dir(&dir) {
             recovered.election = state_file::read(&dir)?;
             recovered.read_snapshot(&dir)?;
-        } else {
+        } else if store.was_used() && store.cluster().is_some() {
             // A directory that was used without this folder was a broker's.
-            recovered.config.may_found = !store.was_used || store.cluster().is_none();
+            let marked = fs::write(&marker, "").and_then(|()| fs::File::open(data)?.sync_all());
+            marked.map_err(|error| StartError::DataDir(data.to_owned(), error))?;
         }
+        recovered.config.may_found = read(&marker)?.is_none();
         // The segments before the snapshot are not read.
         let opened =
             Log::open_at(&dir, log_config, Checkpoints { recovery_point: recovered.log.end().offset, log_start: 0 });
@@ -145,7 +151,8 @@ impl Recovered {
         if image_of(config, &snapshot).map_err(StartError::metadata)?.0 != image {
             return Err(StartError::metadata("its records cannot be converted without loss; nothing was changed"));
         }
-        let unwritten = |why| StartError::DataDir(config.log_dir.clone().unwrap_or_default(), io::Error::other(why));
+        let unwritten =
+            |why| StartError::DataDir(store.metadata_dir().map(Into::into).unwrap_or_default(), io::Error::other(why));
         self.folder.install(&snapshot).map_err(unwritten)?;
         self.log = QuorumLog::after(snapshot, &self.config.configured).map_err(StartError::metadata)?;
         tracing::info!(offset = end.offset, "converted the metadata log: this controller is the only voter");

@@ -1,5 +1,6 @@
 //! The data directory, in Kafka's layout: `meta.properties`, one folder for each partition, checkpoints.
 
+mod directory;
 mod text;
 
 use std::collections::BTreeSet;
@@ -8,8 +9,8 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use bellwether_core::Recovered;
-use bellwether_env::fs::{self, File, TryLockError};
-use bellwether_env::{chance, task};
+use bellwether_env::chance;
+use bellwether_env::fs;
 use bellwether_log::{Checkpoints, DELETED, EpochCache, Log, LogConfig, LogError, Recovery};
 use bellwether_trace::{NodeId, TopicPartition};
 use parking_lot::Mutex;
@@ -17,12 +18,12 @@ use parking_lot::Mutex;
 use crate::config::Config;
 use crate::error::StartError;
 use crate::net::raise_descriptors;
+use directory::Directory;
 pub(crate) use text::replace;
 
 /// The topic of the metadata log, whose folder belongs to the controller.
 pub(crate) const METADATA_NAME: &str = "__cluster_metadata";
 
-const LOCK: &str = ".lock";
 const META: &str = "meta.properties";
 const PARTITION: &str = "partition.metadata";
 /// The checkpoints of high watermarks, recovery points, log start offsets and the cleaner's progress.
@@ -37,17 +38,14 @@ const CLEAN: &str = ".kafka_cleanshutdown";
 
 /// The broker's storage: a directory, locked while the broker runs, or memory.
 pub(crate) struct Store {
-    dir: Option<PathBuf>,
+    data: Directory,
+    /// A controller's metadata.log.dir, if that is separate.
+    metadata: Option<Directory>,
     log_config: LogConfig,
     /// The checkpoints as last written, to skip writes that change nothing.
     written: Mutex<[String; 4]>,
     /// The checkpoints may describe deleted logs, and must not be applied to new ones with the same names.
     outdated: AtomicBool,
-    /// The content of `meta.properties`.
-    meta: Mutex<text::Meta>,
-    /// A process has run on this directory before.
-    pub(crate) was_used: bool,
-    _lock: Option<File>,
 }
 
 /// One partition's entries in the checkpoints.
@@ -81,50 +79,33 @@ pub(crate) fn owner(dir: &Path) -> Option<NodeId> {
 }
 
 impl Store {
-    /// Locks the data directory, and creates it if necessary.
+    /// Locks the node's directories, and creates them if necessary.
     pub(crate) fn open(config: &Config) -> Result<Store, StartError> {
         raise_descriptors();
         let log_config = LogConfig { segment_bytes: config.segment_bytes as u64, ..LogConfig::default() };
-        let Some(dir) = config.log_dir.clone() else {
-            let meta = Mutex::new(text::Meta::new(config.node_id));
-            return Ok(Store {
-                dir: None,
-                log_config,
-                written: Mutex::default(),
-                outdated: AtomicBool::new(false),
-                meta,
-                was_used: false,
-                _lock: None,
-            });
-        };
-        let io = |e| StartError::DataDir(dir.clone(), e);
-        fs::create_dir_all(&dir).map_err(io)?;
-        let was_used = fs::exists(dir.join(LOCK)).map_err(io)?;
-        let lock = File::create(dir.join(LOCK)).map_err(io)?;
-        lock.try_lock().map_err(|e| match e {
-            TryLockError::WouldBlock => io(io::Error::other("another process uses it")),
-            TryLockError::Error(e) => io(e),
-        })?;
-        let meta = Mutex::new(text::read_meta(&dir.join(META), config.node_id)?);
-        Ok(Store {
-            dir: Some(dir),
-            log_config,
-            written: Mutex::default(),
-            outdated: AtomicBool::new(false),
-            meta,
-            was_used,
-            _lock: Some(lock),
-        })
+        let metadata = Directory::for_metadata(config)?;
+        let data = Directory::open(config.log_dir.clone(), config.node_id)?;
+        Ok(Store { data, metadata, log_config, written: Mutex::default(), outdated: AtomicBool::new(false) })
     }
 
-    /// The id of the directory. It is on disk once the node has joined a cluster.
+    /// The directory for the metadata log, unless that is in memory.
+    pub(crate) fn metadata_dir(&self) -> Option<&Path> {
+        self.metadata.as_ref().unwrap_or(&self.data).path.as_deref()
+    }
+
+    /// The id of that directory. It is on disk once the node has joined a cluster.
     pub(crate) fn directory(&self) -> u128 {
-        self.meta.lock().directory.as_u128()
+        self.metadata.as_ref().unwrap_or(&self.data).id()
+    }
+
+    /// Whether a process has run on the data directory before.
+    pub(crate) fn was_used(&self) -> bool {
+        self.data.was_used
     }
 
     /// The cluster that this node has joined, if any.
     pub(crate) fn cluster(&self) -> Option<String> {
-        self.meta.lock().cluster.clone()
+        self.metadata.iter().chain([&self.data]).find_map(Directory::cluster)
     }
 
     /// The same, or a random id for a new cluster. Like Kafka's, it never starts like a command line option.
@@ -136,26 +117,12 @@ impl Store {
 
     /// Binds the node to this cluster permanently.
     pub(crate) fn join(&self, cluster: &str) -> Result<(), StartError> {
-        let path = self.dir.as_ref().map_or_else(|| PathBuf::from(META), |dir| dir.join(META));
-        let meta = &mut *self.meta.lock();
-        if let Some(other) = meta.cluster.as_ref().filter(|id| *id != cluster) {
-            let why = format!("it belongs to cluster {other}, and the controller's is cluster {cluster}");
-            return Err(StartError::Contents(path, why));
-        }
-        if !meta.is_written {
-            if let Some(dir) = &self.dir {
-                // With the directory, since a voter that loses its id loses its vote.
-                let write = || text::write_meta(&path, meta, cluster).and_then(|()| File::open(dir)?.sync_all());
-                task::block_in_place(write).map_err(|e| StartError::DataDir(path.clone(), e))?;
-            }
-            (meta.cluster, meta.is_written) = (Some(cluster.to_owned()), true);
-        }
-        Ok(())
+        self.metadata.iter().chain([&self.data]).try_for_each(|directory| directory.join(cluster))
     }
 
     /// Recovers every partition in the directory.
     pub(crate) fn recover(&self) -> Result<Vec<Found>, StartError> {
-        let Some(dir) = &self.dir else { return Ok(Vec::new()) };
+        let Some(dir) = &self.data.path else { return Ok(Vec::new()) };
         let [high_watermarks, recovery_points, log_starts, cleaned] = CHECKPOINTS.map(|name| dir.join(name));
         let high_watermarks = text::read_offsets(&high_watermarks)?;
         // Like Kafka's LogManager: without these, more is read and cleaned, and records that retention or DeleteRecords
@@ -214,7 +181,7 @@ impl Store {
 
     /// Creates the log of a new partition. Not allowed while [`Store::is_outdated`].
     pub(crate) fn create(&self, topic: &str, tp: TopicPartition) -> Result<(Log, Recovered), LogError> {
-        let Some(dir) = &self.dir else {
+        let Some(dir) = &self.data.path else {
             let log = Log::memory(self.log_config);
             let recovered = recovered(&log, &Recovery::default(), 0);
             return Ok((log, recovered));
@@ -250,7 +217,7 @@ impl Store {
     /// The broker epoch of the previous run, if that ended cleanly. Removes the marker, so that a later crash counts as
     /// one (KAFKA-10471).
     pub(crate) fn take_clean_epoch(&self) -> Result<Option<i64>, StartError> {
-        let Some(dir) = &self.dir else { return Ok(None) };
+        let Some(dir) = &self.data.path else { return Ok(None) };
         let path = dir.join(CLEAN);
         let text = match fs::read_to_string(&path) {
             Ok(text) => text,
@@ -267,14 +234,14 @@ impl Store {
 
     /// Writes the marker that everything is on disk.
     pub(crate) fn write_clean_epoch(&self, broker_epoch: i64) -> io::Result<()> {
-        let Some(dir) = &self.dir else { return Ok(()) };
+        let Some(dir) = &self.data.path else { return Ok(()) };
         let text = format!("{{\"version\":0,\"brokerEpoch\":{broker_epoch}}}");
         replace(&dir.join(CLEAN), text.as_bytes())
     }
 
     /// Writes the checkpoints.
     pub(crate) fn checkpoint(&self, partitions: &[Checkpoint<'_>]) -> Result<(), LogError> {
-        let Some(dir) = &self.dir else { return Ok(()) };
+        let Some(dir) = &self.data.path else { return Ok(()) };
         let all = |offset: fn(&Checkpoint<'_>) -> i64| {
             text::write_offsets(partitions.iter().map(|p| (p.topic, p.partition, offset(p))))
         };

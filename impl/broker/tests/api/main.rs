@@ -20,6 +20,7 @@ mod messages;
 mod offsets_topic;
 mod order;
 mod produce_fetch;
+mod quorum;
 mod throttles;
 mod tools;
 mod topics;

@@ -1,0 +1,95 @@
+//! A directory that belongs to this node: its lock and its `meta.properties`.
+
+use std::io;
+use std::path::{Path, PathBuf};
+
+use bellwether_env::fs::{self, File, TryLockError};
+use bellwether_env::task;
+use bellwether_trace::NodeId;
+use parking_lot::Mutex;
+
+use super::{META, METADATA_NAME, text};
+use crate::config::Config;
+use crate::error::StartError;
+
+const LOCK: &str = ".lock";
+
+pub(super) struct Directory {
+    /// None for a node in memory.
+    pub(super) path: Option<PathBuf>,
+    meta: Mutex<text::Meta>,
+    /// A process has run on it before.
+    pub(super) was_used: bool,
+    _lock: Option<File>,
+}
+
+impl Directory {
+    /// Locks the directory, and creates it if necessary.
+    pub(super) fn open(path: Option<PathBuf>, node: NodeId) -> Result<Directory, StartError> {
+        let Some(dir) = &path else {
+            return Ok(Directory { path, meta: Mutex::new(text::Meta::new(node)), was_used: false, _lock: None });
+        };
+        let io = |e| StartError::DataDir(dir.clone(), e);
+        fs::create_dir_all(dir).map_err(io)?;
+        let was_used = fs::exists(dir.join(LOCK)).map_err(io)?;
+        if !was_used {
+            // A start with the wrong node id must not make it look used.
+            text::read_meta(&dir.join(META), node)?;
+        }
+        let lock = File::create(dir.join(LOCK)).map_err(io)?;
+        lock.try_lock().map_err(|e| match e {
+            TryLockError::WouldBlock => io(io::Error::other("another process uses it")),
+            TryLockError::Error(e) => io(e),
+        })?;
+        let meta = Mutex::new(text::read_meta(&dir.join(META), node)?);
+        Ok(Directory { path, meta, was_used, _lock: Some(lock) })
+    }
+
+    /// Opens metadata.log.dir, unless the node has no metadata log or keeps it with its other data.
+    pub(super) fn for_metadata(config: &Config) -> Result<Option<Directory>, StartError> {
+        let Some(dir) = config.metadata_dir().filter(|_| config.controller) else { return Ok(None) };
+        let folder = |dir: &Path| dir.join(format!("{METADATA_NAME}-0"));
+        match &config.log_dir {
+            None if config.broker => tracing::warn!("metadata.log.dir is ignored, because this broker is in memory"),
+            Some(data) if std::path::absolute(data).ok() == std::path::absolute(&dir).ok() => {}
+            Some(data) if fs::is_dir(folder(data)) => {
+                let data = data.display();
+                // A folder that is only formatted has no election state.
+                if fs::metadata(folder(&dir).join("quorum-state")).is_ok() {
+                    let why = format!("{data} has a metadata log too: remove the one that is not in use");
+                    return Err(StartError::Contents(folder(&dir), why));
+                }
+                tracing::warn!("metadata.log.dir is ignored, because the metadata log is already in {data}");
+            }
+            _ => return Directory::open(Some(dir), config.node_id).map(Some),
+        }
+        Ok(None)
+    }
+
+    pub(super) fn id(&self) -> u128 {
+        self.meta.lock().directory.as_u128()
+    }
+
+    pub(super) fn cluster(&self) -> Option<String> {
+        self.meta.lock().cluster.clone()
+    }
+
+    /// Binds the directory to this cluster permanently.
+    pub(super) fn join(&self, cluster: &str) -> Result<(), StartError> {
+        let path = self.path.as_ref().map_or_else(|| PathBuf::from(META), |dir| dir.join(META));
+        let meta = &mut *self.meta.lock();
+        if let Some(other) = meta.cluster.as_ref().filter(|id| *id != cluster) {
+            let why = format!("it belongs to cluster {other}, and the controller's is cluster {cluster}");
+            return Err(StartError::Contents(path, why));
+        }
+        if !meta.is_written {
+            if let Some(dir) = &self.path {
+                // With the directory, since a voter that loses its id loses its vote.
+                let write = || text::write_meta(&path, meta, cluster).and_then(|()| File::open(dir)?.sync_all());
+                task::block_in_place(write).map_err(|e| StartError::DataDir(path.clone(), e))?;
+            }
+            (meta.cluster, meta.is_written) = (Some(cluster.to_owned()), true);
+        }
+        Ok(())
+    }
+}
