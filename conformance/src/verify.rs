@@ -117,7 +117,8 @@ pub async fn run_with_quorum(
     progress: impl Fn(&str),
 ) -> Result<QuorumReport, ClusterError> {
     // The coordinators' topics must be as durable as the output.
-    let config = TransactionLoad::BROKER_CONFIG.iter().chain(&[("min.insync.replicas", MIN_ISR)]);
+    let config =
+        TransactionLoad::BROKER_CONFIG.iter().chain(&[("min.insync.replicas", MIN_ISR)]).chain(quorum.config());
     spec.config.splice(0..0, config.map(|(name, value)| (name.to_string(), value.to_string())));
     start_and_drive(spec, plan, quorum, &plan.transactional_clients(), progress).await
 }

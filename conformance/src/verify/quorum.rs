@@ -35,6 +35,16 @@ impl QuorumPlan {
         QuorumPlan::new(&[CONTROLLER], 0)
     }
 
+    /// The brokers' configuration for the groups. A member that misses two answers to its join is fenced until its
+    /// session ends, so that must be soon.
+    pub(super) fn config(&self) -> &'static [(&'static str, &'static str)] {
+        if self.groups {
+            &[("group.consumer.session.timeout.ms", "2000"), ("group.consumer.heartbeat.interval.ms", "200")]
+        } else {
+            &[]
+        }
+    }
+
     /// Two members for each group.
     pub(super) fn members(&self) -> Vec<ClientPlan> {
         let groups = [("classic", Protocol::Classic), ("consumer", Protocol::Consumer)];
