@@ -18,6 +18,8 @@ pub(super) struct Directory {
     /// None for a node in memory.
     pub(super) path: Option<PathBuf>,
     meta: Mutex<text::Meta>,
+    /// Held while the file is written. Every request of the quorum reads `meta`, and must not wait for that.
+    joining: Mutex<()>,
     /// A process has run on it before.
     pub(super) was_used: bool,
     _lock: Option<File>,
@@ -27,7 +29,13 @@ impl Directory {
     /// Locks the directory, and creates it if necessary.
     pub(super) fn open(path: Option<PathBuf>, node: NodeId) -> Result<Directory, StartError> {
         let Some(dir) = &path else {
-            return Ok(Directory { path, meta: Mutex::new(text::Meta::new(node)), was_used: false, _lock: None });
+            return Ok(Directory {
+                path,
+                meta: Mutex::new(text::Meta::new(node)),
+                joining: Mutex::default(),
+                was_used: false,
+                _lock: None,
+            });
         };
         let io = |e| StartError::DataDir(dir.clone(), e);
         fs::create_dir_all(dir).map_err(io)?;
@@ -42,7 +50,7 @@ impl Directory {
             TryLockError::Error(e) => io(e),
         })?;
         let meta = Mutex::new(text::read_meta(&dir.join(META), node)?);
-        Ok(Directory { path, meta, was_used, _lock: Some(lock) })
+        Ok(Directory { path, meta, joining: Mutex::default(), was_used, _lock: Some(lock) })
     }
 
     /// Opens metadata.log.dir, unless the node has no metadata log or keeps it with its other data.
@@ -77,7 +85,8 @@ impl Directory {
     /// Binds the directory to this cluster permanently.
     pub(super) fn join(&self, cluster: &str) -> Result<(), StartError> {
         let path = self.path.as_ref().map_or_else(|| PathBuf::from(META), |dir| dir.join(META));
-        let meta = &mut *self.meta.lock();
+        let _joining = self.joining.lock();
+        let meta = self.meta.lock().clone();
         if let Some(other) = meta.cluster.as_ref().filter(|id| *id != cluster) {
             let why = format!("it belongs to cluster {other}, and the controller's is cluster {cluster}");
             return Err(StartError::Contents(path, why));
@@ -85,9 +94,10 @@ impl Directory {
         if !meta.is_written {
             if let Some(dir) = &self.path {
                 // With the directory, since a voter that loses its id loses its vote.
-                let write = || text::write_meta(&path, meta, cluster).and_then(|()| File::open(dir)?.sync_all());
+                let write = || text::write_meta(&path, &meta, cluster).and_then(|()| File::open(dir)?.sync_all());
                 task::block_in_place(write).map_err(|e| StartError::DataDir(path.clone(), e))?;
             }
+            let meta = &mut *self.meta.lock();
             (meta.cluster, meta.is_written) = (Some(cluster.to_owned()), true);
         }
         Ok(())

@@ -33,7 +33,7 @@ fn read(path: &Path) -> Result<Option<String>, StartError> {
 }
 
 /// The content of `meta.properties`, version 1 (MetaProperties.java).
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Meta {
     node: NodeId,
     /// None before the node has joined a cluster.
