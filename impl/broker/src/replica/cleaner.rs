@@ -164,11 +164,12 @@ async fn run(replicas: Arc<Replicas>) {
         if replicas.cleaner.end_if_surplus() {
             return;
         }
-        let cleaned = {
+        // A new broker has no logs, and starts sooner without a thread for them.
+        let cleaned = !replicas.all().is_empty() && {
             let replicas = replicas.clone();
-            task::spawn_blocking(move || replicas.cleaner.clean(&replicas)).await
+            task::spawn_blocking(move || replicas.cleaner.clean(&replicas)).await.unwrap_or(false)
         };
-        if !matches!(cleaned, Ok(true)) {
+        if !cleaned {
             let backoff = settings.borrow_and_update().backoff;
             let _ = time::timeout(backoff, settings.changed()).await;
         }
