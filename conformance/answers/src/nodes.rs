@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
 use bellwether_kafka::Kafka;
-use rustix::process::{Pid, Signal, kill_process};
+use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process, waitid};
 use tempfile::TempDir;
 
 use crate::ask;
@@ -258,6 +258,11 @@ impl Cluster {
         };
         kill_process(Pid::from_child(child), signal)?;
         if what == "pause" {
+            // Its other threads go on until one of them has taken the signal.
+            waitid(
+                WaitId::Pid(Pid::from_child(child)),
+                WaitIdOptions::STOPPED | WaitIdOptions::EXITED | WaitIdOptions::NOWAIT,
+            )?;
             self.paused.insert(node);
         } else {
             self.paused.remove(&node);
