@@ -15,7 +15,7 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::{Duration, Instant};
 
 use bellwether_trace::NodeId;
-use rustix::process::{Pid, Signal, kill_process};
+use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process, waitid};
 use tokio::sync::oneshot;
 
 /// The node id of the first controller that is not a broker.
@@ -195,7 +195,14 @@ impl Cluster {
 
     /// Pauses a node with SIGSTOP: it stays alive but does nothing until [`Cluster::resume`].
     pub fn pause(&mut self, node: NodeId) -> Result<(), ClusterError> {
-        self.signal(node, Signal::STOP)
+        self.signal(node, Signal::STOP)?;
+        // Its other threads go on until one of them has taken the signal.
+        let process = self.processes.get(&node).ok_or(ClusterError::NoSuchNode(node))?;
+        let options = WaitIdOptions::STOPPED | WaitIdOptions::EXITED | WaitIdOptions::NOWAIT;
+        let stopped = waitid(WaitId::Pid(Pid::from_child(&process.child)), options);
+        stopped
+            .map(drop)
+            .map_err(|e| ClusterError::Io { what: format!("cannot wait for node {node}"), source: e.into() })
     }
 
     /// Resumes a paused node.
@@ -491,7 +498,6 @@ mod tests {
             stat.rsplit_once(") ").unwrap().1.chars().next().unwrap()
         };
         cluster.pause(1).unwrap();
-        tokio::time::sleep(Duration::from_millis(20)).await;
         assert_eq!(state(&cluster), 'T');
         cluster.resume(1).unwrap();
         tokio::time::sleep(Duration::from_millis(20)).await;

@@ -39,7 +39,10 @@
 - step: It knows that it leads no longer
   Metadata all: {topics: [{name: followed}, {name: led}]}
   at: 3
-  until: {topics.name=led.partitions.0.leaderId: 1}
+  until:
+    topics.name=led.partitions.0.leaderId: 1
+    topics.name=led.partitions.0.isrNodes: [1, 2, 3]
+    topics.name=followed.partitions.0.isrNodes: [1, 3]
 - step: It takes no records as the old leader
   Produce all: {acks: 1, timeoutMs: 900, topicData: [{name: led, topicId: $led, partitionData: [{index: 0, records: {records: [x]}}]}]}
   at: 3

@@ -8,7 +8,7 @@ use std::time::Duration;
 use bellwether_broker::{Config, Node, TraceSink};
 use bellwether_wire::messages::describe_cluster_response::DescribeClusterBroker;
 use bellwether_wire::messages::{
-    ApiKey, ApiVersionsRequest, BrokerHeartbeatRequest, DescribeClusterRequest, FindCoordinatorRequest,
+    ApiKey, ApiVersionsRequest, BrokerHeartbeatRequest, DescribeClusterRequest, FindCoordinatorRequest, MetadataRequest,
 };
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
 
@@ -51,7 +51,7 @@ async fn clients_cannot_send_requests_to_the_controller() {
         panic!()
     };
     assert_eq!(answer.error_code, ResponseError::StaleBrokerEpoch.code());
-    let _ = controller.0.call(0, &RequestKind::from(DescribeClusterRequest::default())).await;
+    let _ = controller.0.call(12, &RequestKind::from(MetadataRequest::default())).await;
     assert!(controller.is_closed().await, "the controller's listener rejects clients");
     cluster.shutdown().await;
 }
