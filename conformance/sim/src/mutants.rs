@@ -9,7 +9,7 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
     (Rule::FetchRecordsEpoch, "our leaders never send records of a later epoch; other brokers did (KAFKA-18723)"),
     (
         Rule::AlterPartitionBrokerEpoch,
-        "a leader must register again while its request is on the way: about one day in a thousand, as with seed 1326",
+        "a leader must register again while its request is on the way: about one day in a thousand",
     ),
     (
         Rule::AlterPartitionRefusedEpoch,

@@ -8,8 +8,10 @@ use super::events::members;
 use super::names::Nodes;
 use super::partition::{PartitionOracle, Why};
 
-/// Maximum number of abandoned messages of each kind to keep, for each sender and receiver.
+/// Maximum number of abandoned fetches to keep, for each sender and receiver.
 const GIVEN_UP: usize = 4;
+/// The same for a sender's AlterPartition requests. Those to other controllers may overtake one for a long time.
+const ASKED: usize = 64;
 
 impl PartitionOracle {
     /// Handles the controller's decision on an AlterPartition request. The sender may have sent it again because the
@@ -34,7 +36,7 @@ impl PartitionOracle {
         let place = &mut self.state.brokers.get_mut(usize::from(sender))?.alter;
         *place = Some(Alter { status: AlterStatus::Sent, ..forgotten.or(present)? });
         if let Some(answered) = present.filter(|a| forgotten.is_none() && a.status != AlterStatus::Sent) {
-            remember(&mut self.asked, (sender, answered), |(b, _)| *b == sender);
+            remember(&mut self.asked, ASKED, (sender, answered), |(b, _)| *b == sender);
         }
         forgotten?;
         let result = self.follow(nodes, node, event);
@@ -68,7 +70,7 @@ impl PartitionOracle {
         if b.alter.map(sent) == Some(kept.1) || self.asked.contains(&kept) {
             return;
         }
-        remember(&mut self.asked, kept, |(b, _)| *b == sender);
+        remember(&mut self.asked, ASKED, kept, |(b, _)| *b == sender);
     }
 
     /// Takes a step with an abandoned fetch, if the event matches that one and not the current fetch.
@@ -135,13 +137,13 @@ impl PartitionOracle {
 
     pub(super) fn keep_given_up(&mut self, follower: BrokerId, flight: Flight<EpochRuns>) {
         let leader = flight.leader;
-        remember(&mut self.given_up, (follower, flight), |(f, o)| *f == follower && o.leader == leader);
+        remember(&mut self.given_up, GIVEN_UP, (follower, flight), |(f, o)| *f == follower && o.leader == leader);
     }
 }
 
 /// Keeps only the newest similar messages.
-fn remember<T>(kept: &mut Vec<T>, message: T, alike: impl Fn(&T) -> bool) {
-    if kept.iter().filter(|m| alike(m)).count() >= GIVEN_UP
+fn remember<T>(kept: &mut Vec<T>, most: usize, message: T, alike: impl Fn(&T) -> bool) {
+    if kept.iter().filter(|m| alike(m)).count() >= most
         && let Some(oldest) = kept.iter().position(&alike)
     {
         kept.remove(oldest);

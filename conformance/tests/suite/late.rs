@@ -126,6 +126,23 @@ fn a_returning_leader_may_propose_an_isr_while_its_old_request_is_undecided() {
     assert!(rejected(&lines).is_some());
 }
 
+/// The leader has repeated its request at the next controller, and the first copy arrives when the earlier one is back.
+#[test]
+fn many_isr_changes_may_overtake_a_request() {
+    let change = |isr: &[u8]| {
+        let propose = Action::ProposeIsr { broker: 0, isr: isr.iter().copied().collect() };
+        [propose, Action::AlterPartition { broker: 0, leader: None }, Action::LearnIsr { broker: 0 }]
+    };
+    let fetch = vec![Action::Fetch { follower: 1, leader: 0 }, Action::Receive { follower: 1, leader: 0, nth: 0 }];
+    let mut lines = script(&[fetch, [change(&[0]), change(&[0, 1])].concat().repeat(5)].concat()).lines().to_vec();
+    let mut first = lines.iter().find(|line| line.event.name() == "alter-partition").unwrap().event.clone();
+    if let Event::AlterPartition { error, metadata_offset, .. } = &mut first {
+        (*error, *metadata_offset) = (ErrorCode::InvalidUpdateVersion, None);
+    }
+    push(&mut lines, CONTROLLER, first);
+    assert_eq!(rejected(&lines), None);
+}
+
 /// Reassigns a partition to more brokers, one after the other, than the model has places.
 #[test]
 fn a_partition_can_move_across_any_number_of_brokers() {
