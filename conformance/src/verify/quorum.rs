@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use bellwether_env::time;
 use bellwether_trace::NodeId;
+use bellwether_wire::ResponseError;
 
 use super::{ClusterReport, Run, Stopped, TOPIC};
 use crate::client::{Client, Protocol};
@@ -92,8 +93,12 @@ impl<C: Processes> Run<'_, C> {
         self.cluster.kill(victim)?;
         let killed = time::now();
         self.report.kills += 1;
-        let created = client.request_topic(&topic_after(self.report.kills), 1, 2, &[]).await;
-        created.map_err(|e| Stopped(format!("no topic is created after controller {victim} was killed: {e}")))?;
+        match client.request_topic(&topic_after(self.report.kills), 1, 2, &[]).await {
+            // A broker repeats a request whose answer it has lost.
+            Err(e) if e.broker_error() == Some(ResponseError::TopicAlreadyExists) => {}
+            created => created
+                .map_err(|e| Stopped(format!("no topic is created after controller {victim} was killed: {e}")))?,
+        }
         self.report.failovers.push(killed.elapsed());
         self.cluster.restart(victim).await?;
         self.in_sync(client).await?;

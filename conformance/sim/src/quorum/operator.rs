@@ -87,8 +87,11 @@ impl Operator {
             }
             time::sleep(BACKOFF).await;
         }
-        let created = retry(client, || client.request_topic(&topics[0], 1, 1, &[])).await;
-        created.map_err(|e| format!("a healthy cluster creates no topic: {e}"))?;
+        match retry(client, || client.request_topic(&topics[0], 1, 1, &[])).await {
+            // A broker repeats a request whose answer it has lost.
+            Err(e) if e.broker_error() == Some(ResponseError::TopicAlreadyExists) => {}
+            created => created.map_err(|e| format!("a healthy cluster creates no topic: {e}"))?,
+        }
         client.wait_until_known(&topics).await.map_err(|e| format!("an acknowledged topic is missing: {e}"))
     }
 }
