@@ -1,0 +1,22 @@
+//! Why a request to the control address failed.
+
+/// An error, by what the caller can do about it. The text is for the user.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum Error {
+    /// The request is malformed.
+    #[error("{0}")]
+    Invalid(String),
+    /// It names a node, topic, group or fault that does not exist.
+    #[error("{0}")]
+    NotFound(String),
+    /// This cluster cannot do it, or not in its current state.
+    #[error("{0}")]
+    Refused(String),
+    /// A node did not answer. It may answer later.
+    #[error("{0}")]
+    Unavailable(String),
+    /// A condition was not met in time.
+    #[error("{0}")]
+    TimedOut(String),
+}

@@ -1,0 +1,12 @@
+//! Faults on request: the control address, its page, and the proxy.
+// Input from sockets must never cause a panic.
+#![cfg_attr(
+    not(test),
+    warn(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic, clippy::unreachable)
+)]
+
+mod error;
+mod target;
+
+pub use error::Error;
+pub use target::{NodeFault, NodeState, NodeView, Party, Pending, Target};

@@ -1,0 +1,96 @@
+//! The cluster behind a control address: nodes in this process, or any Kafka behind the proxy.
+
+use std::ops::RangeInclusive;
+use std::pin::Pin;
+use std::time::Duration;
+
+use bellwether_trace::NodeId;
+use bellwether_wire::{RequestKind, ResponseKind};
+
+use crate::Error;
+
+/// The result of an operation on a [`Target`].
+pub type Pending<'a, T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send + 'a>>;
+
+/// A cluster that faults apply to. It answers [`Error::Refused`] to what it cannot do.
+pub trait Target: Send + Sync + 'static {
+    /// Its brokers, sorted by id, including those that are down.
+    fn nodes(&self) -> Vec<NodeView>;
+
+    /// Sends a request to a broker, in the highest of these versions that it supports. Request faults and cuts from
+    /// clients do not apply. The caller limits the time.
+    fn ask(&self, node: NodeId, versions: RangeInclusive<i16>, request: RequestKind) -> Pending<'_, ResponseKind>;
+
+    /// Applies a fault. It is in effect when this returns.
+    fn apply(&self, node: NodeId, fault: NodeFault) -> Pending<'_, ()>;
+
+    /// Ends a fault, if it is in effect. After a stop or a kill this starts the node, without waiting until it is ready.
+    fn heal(&self, node: NodeId, fault: NodeFault) -> Pending<'_, ()>;
+
+    /// Moves the clocks of retention, groups and transactions ahead.
+    fn jump(&self, by: Duration) -> Pending<'_, ()>;
+
+    /// Ends all node faults. Nodes in this process are also emptied, and are ready when this returns.
+    fn reset(&self) -> Pending<'_, ()>;
+
+    /// Whether the cluster has kept its promises since its start or the last reset.
+    fn verdict(&self) -> Pending<'_, serde_json::Value>;
+}
+
+/// A broker.
+#[derive(Clone, PartialEq, Eq, Debug, serde::Serialize)]
+#[non_exhaustive]
+pub struct NodeView {
+    /// Its node.id.
+    pub id: NodeId,
+    /// Where clients connect to it.
+    pub address: String,
+    /// Whether it runs.
+    pub state: NodeState,
+}
+
+/// Whether a node runs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum NodeState {
+    /// It runs, but does not serve clients yet.
+    Starting,
+    /// It serves clients.
+    Running,
+    /// Its connections stay open, but it does nothing.
+    Paused,
+    /// It was stopped or killed.
+    Down,
+}
+
+/// What can happen to a node.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum NodeFault {
+    /// A controlled shutdown.
+    Stop,
+    /// SIGKILL.
+    Kill,
+    /// A kill that also loses what was not flushed.
+    PowerCut,
+    /// SIGSTOP.
+    Pause,
+    /// Nothing from this party reaches the node.
+    CutFrom(Party),
+    /// Nothing from the node reaches this party.
+    CutTo(Party),
+    /// Writes fail for lack of space.
+    DiskFull,
+    /// Each write and each flush takes this long.
+    DiskSlow(Duration),
+}
+
+/// The other end of a node's connections.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Party {
+    /// All clients.
+    Clients,
+    /// Another node.
+    Node(NodeId),
+}

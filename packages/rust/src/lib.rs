@@ -1,0 +1,1 @@
+//! A Kafka broker for your tests, which fails when you tell it to.
