@@ -1,9 +1,11 @@
 //! The project's own commands: `cargo xtask ci` (checks everything, changes nothing), `cargo xtask deep` (slow checks),
 //! `cargo xtask bench` (compares our broker with others), `cargo xtask clients` (tests all clients),
 //! `cargo xtask answers` (compares our answers with Apache Kafka's), `cargo xtask fuzz`, `cargo xtask schemas` (the
-//! formats of Kafka's messages) and `cargo xtask fix`.
+//! formats of Kafka's messages), `cargo xtask dist` and `image` (what users install) and `cargo xtask fix`.
 
+mod dist;
 mod fuzz;
+mod image;
 mod schemas;
 
 use std::path::{Path, PathBuf};
@@ -22,6 +24,10 @@ cargo xtask bench --baseline FILE
 cargo xtask clients …    test all clients against the broker, and print a table; see `--help`
 cargo xtask answers …    compare our broker's answers with Apache Kafka's; `--record` records Kafka's again; see
                          `--help`
+cargo xtask dist         build the static binary target/dist/bellwether and check its size; `--target TARGET` builds for
+                         another platform, `--quick` links a larger one from the tests' build
+cargo xtask image        write the container image, from that binary, from `--quick` or from each `--binary FILE`;
+                         `--test` tests it. Needs apt-get
 cargo xtask fix          format the code and apply clippy's suggestions
 cargo xtask fuzz 30s     run each fuzz target for this long; a plain number is a total number of inputs; `--build` only
                          builds them
@@ -29,7 +35,7 @@ cargo xtask schemas      regenerate the code for Kafka's messages and records fr
                          compares it. Needs a JDK, and Maven for the first run
 
 Steps of deep: standard, scope, guarantees, oracle, twin, twin-of-groups, twin-of-transactions, twin-of-quorum, sigkill, hostile, tools, fuzz, leader
-Steps of ci: fmt, schemas, test, check, verify, sim, clients, clippy, doc, loom, seeded, fuzz-build, fuzz";
+Steps of ci: fmt, schemas, test, check, verify, sim, clients, static, clippy, doc, loom, seeded, fuzz-build, fuzz";
 
 /// One step of the gate: its name, and the command line that it runs.
 struct Step {
@@ -49,6 +55,8 @@ fn main() -> ExitCode {
         ["bench", args @ ..] => bench(args),
         ["clients", options @ ..] => clients(options),
         ["answers", options @ ..] => answers(options),
+        ["dist", options @ ..] => dist::dist(&root(), options),
+        ["image", options @ ..] => image::image(&root(), options),
         ["fix"] => fix(),
         ["fuzz", "--build"] => fuzz::build(&root(), fuzz::Amount::Seconds(0)),
         ["fuzz", amount] => match fuzz::Amount::parse(amount) {
@@ -112,6 +120,7 @@ fn steps(readme: &str) -> Result<Vec<Step>, String> {
         ),
         ours("sim", "conform --level sim --seeds 100 --twice --lasts 4000"),
         step("clients", "cargo xtask clients --ci"),
+        step("static", "cargo xtask dist --quick"),
         background("clippy", "cargo clippy --workspace --all-targets --features mutants -- -D warnings"),
         // The documentation is for people who work on this code, so it includes private items, which may be linked to.
         Step {
