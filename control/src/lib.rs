@@ -5,8 +5,10 @@
     warn(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic, clippy::unreachable)
 )]
 
+pub mod admin;
 mod error;
 mod target;
 
+pub use admin::{Admin, NewTopic};
 pub use error::Error;
 pub use target::{NodeFault, NodeState, NodeView, Party, Pending, Target};

@@ -1,0 +1,173 @@
+//! What the control address does through Kafka's protocol, so that it works on any cluster.
+
+mod elect;
+mod groups;
+mod records;
+mod sessions;
+mod state;
+mod survey;
+mod topics;
+mod unclean;
+mod views;
+mod wait;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use bellwether_trace::NodeId;
+use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes, messages};
+use tokio::time::{Instant, sleep, timeout, timeout_at};
+
+use crate::{Error, NodeState, Target};
+
+pub use groups::Key;
+pub use records::MAX_RECORDS;
+pub use sessions::Members;
+pub use topics::NewTopic;
+pub use views::{
+    Assigned, BrokerView, Data, GroupView, HeaderView, MemberView, OffsetView, PartitionView, RecordView, Records,
+    State, TopicView,
+};
+pub use wait::Until;
+
+/// How long a node may take to answer from its memory.
+const QUICK: Duration = Duration::from_secs(2);
+/// How long a node may take to answer when it needs its disk or other nodes.
+const SLOW: Duration = Duration::from_secs(15);
+/// How long one step of a change may take. Enough for a new controller to end a broker's session, by Kafka's defaults.
+const STEP: Duration = Duration::from_secs(30);
+
+/// An admin client of a [`Target`]. Every call limits its own time.
+#[derive(Clone)]
+pub struct Admin {
+    target: Arc<dyn Target>,
+}
+
+impl Admin {
+    /// An admin client of this cluster.
+    pub fn new(target: Arc<dyn Target>) -> Admin {
+        Admin { target }
+    }
+
+    async fn ask<Q: Question>(&self, node: NodeId, request: Q) -> Result<Q::Answer, Error> {
+        let asked = self.target.ask(node, Q::VERSIONS, request.into());
+        let silent = |_| Error::Unavailable(format!("node {node} does not answer"));
+        let response = timeout(Q::PATIENCE, asked).await.map_err(silent)??;
+        Q::answer(response).ok_or_else(|| Error::Unavailable(format!("node {node} answered another request")))
+    }
+
+    /// The nodes that serve clients.
+    fn running(&self) -> Vec<NodeId> {
+        self.target.nodes().iter().filter(|node| node.state == NodeState::Running).map(|node| node.id).collect()
+    }
+
+    fn ids(&self) -> Vec<NodeId> {
+        self.target.nodes().iter().map(|node| node.id).collect()
+    }
+
+    fn check_node(&self, node: NodeId) -> Result<(), Error> {
+        match self.ids() {
+            ids if ids.contains(&node) => Ok(()),
+            ids => Err(Error::NotFound(format!("there is no node {node}; the nodes are {ids:?}"))),
+        }
+    }
+}
+
+/// A request, with the versions in which its fields mean what this module expects.
+trait Question: Into<RequestKind> {
+    type Answer;
+    const VERSIONS: std::ops::RangeInclusive<i16>;
+    const PATIENCE: Duration;
+    fn answer(response: ResponseKind) -> Option<Self::Answer>;
+}
+
+macro_rules! questions {
+    ($($key:ident $request:ident $response:ident $versions:expr, $patience:expr;)*) => {$(
+        impl Question for messages::$request {
+            type Answer = messages::$response;
+            const VERSIONS: std::ops::RangeInclusive<i16> = $versions;
+            const PATIENCE: Duration = $patience;
+            fn answer(response: ResponseKind) -> Option<Self::Answer> {
+                if let ResponseKind::$key(answer) = response { Some(answer) } else { None }
+            }
+        }
+    )*};
+}
+
+questions! {
+    AlterPartitionReassignments AlterPartitionReassignmentsRequest AlterPartitionReassignmentsResponse 0..=0, SLOW;
+    ConsumerGroupDescribe ConsumerGroupDescribeRequest ConsumerGroupDescribeResponse 0..=1, QUICK;
+    CreateTopics CreateTopicsRequest CreateTopicsResponse 2..=7, SLOW;
+    DescribeGroups DescribeGroupsRequest DescribeGroupsResponse 0..=5, QUICK;
+    DescribeLogDirs DescribeLogDirsRequest DescribeLogDirsResponse 1..=4, QUICK;
+    DescribeQuorum DescribeQuorumRequest DescribeQuorumResponse 0..=1, QUICK;
+    DescribeTransactions DescribeTransactionsRequest DescribeTransactionsResponse 0..=0, QUICK;
+    ElectLeaders ElectLeadersRequest ElectLeadersResponse 1..=2, SLOW;
+    Fetch FetchRequest FetchResponse 4..=12, SLOW;
+    FindCoordinator FindCoordinatorRequest FindCoordinatorResponse 1..=3, SLOW;
+    LeaveGroup LeaveGroupRequest LeaveGroupResponse 3..=5, SLOW;
+    ListGroups ListGroupsRequest ListGroupsResponse 0..=5, QUICK;
+    ListOffsets ListOffsetsRequest ListOffsetsResponse 1..=7, QUICK;
+    ListPartitionReassignments ListPartitionReassignmentsRequest ListPartitionReassignmentsResponse 0..=0, QUICK;
+    Metadata MetadataRequest MetadataResponse 7..=12, QUICK;
+    OffsetFetch OffsetFetchRequest OffsetFetchResponse 8..=8, QUICK;
+}
+
+/// Repeats an attempt while it fails with [`Error::Unavailable`]. The first is completed even if `limit` is zero.
+async fn retry<T, F>(limit: Duration, attempt: impl Fn() -> F) -> Result<T, Error>
+where
+    F: Future<Output = Result<T, Error>>,
+{
+    /// Attempts without a pause. A sleep takes at least 1 ms, and nodes in this process usually agree sooner.
+    const EAGER: u64 = 8;
+    const LONGEST_PAUSE_MS: u64 = 25;
+    let deadline = Instant::now() + limit;
+    let mut outcome = attempt().await;
+    let mut attempts = 1;
+    while let Err(Error::Unavailable(seen)) = outcome {
+        let timed_out = || Error::TimedOut(format!("after {} ms, {seen}", limit.as_millis()));
+        if Instant::now() >= deadline {
+            return Err(timed_out());
+        }
+        attempts += 1;
+        match u64::saturating_sub(attempts, EAGER) {
+            0 => tokio::task::yield_now().await,
+            ms => sleep(Duration::from_millis(ms.min(LONGEST_PAUSE_MS))).await,
+        }
+        outcome = timeout_at(deadline, attempt()).await.map_err(|_| timed_out())?;
+    }
+    outcome
+}
+
+/// Fails with what is seen instead, unless a condition that may still come true holds.
+fn require(holds: bool, seen: impl FnOnce() -> String) -> Result<(), Error> {
+    if holds { Ok(()) } else { Err(Error::Unavailable(seen())) }
+}
+
+/// For something that is missing but may still appear.
+fn not_yet(error: Error) -> Error {
+    match error {
+        Error::NotFound(why) => Error::Unavailable(why),
+        other => other,
+    }
+}
+
+/// Turns Kafka's error code for `what` into a result.
+fn succeeded(what: &str, code: i16, message: Option<&str>) -> Result<(), Error> {
+    use ResponseError::{InvalidConfig, InvalidPartitions, InvalidRequest, InvalidTopicException};
+    let Some(error) = ResponseError::try_from_code(code) else { return Ok(()) };
+    let why = match message.filter(|message| !message.is_empty()) {
+        Some(message) => format!("{what} failed: {}", message.trim_end_matches('.')),
+        None => format!("{what} failed: {error:?}"),
+    };
+    Err(match error {
+        InvalidConfig | InvalidPartitions | InvalidRequest | InvalidTopicException => Error::Invalid(why),
+        _ if error.is_retriable() => Error::Unavailable(why),
+        _ => Error::Refused(why),
+    })
+}
+
+/// A name as one of the protocol's string types.
+fn text<T: From<StrBytes>>(name: &str) -> T {
+    StrBytes::from(name.to_owned()).into()
+}

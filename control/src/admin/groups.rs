@@ -1,0 +1,231 @@
+//! Finds coordinators, and describes groups of both protocols.
+
+use std::collections::BTreeMap;
+
+use bellwether_core::partition_for;
+use bellwether_trace::NodeId;
+use bellwether_wire::coordinator::ConsumerAssignment;
+use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
+use bellwether_wire::messages::{
+    ConsumerGroupDescribeRequest, DescribeGroupsRequest, DescribeTransactionsRequest, FindCoordinatorRequest, GroupId,
+    ListGroupsRequest, OffsetFetchRequest, consumer_group_describe_response, describe_groups_response,
+};
+use bellwether_wire::{LONGEST_STRING, ResponseError};
+
+use super::state::Numbers;
+use super::{
+    Admin, Assigned, GroupView, MemberView, OffsetView, PartitionView, SLOW, TopicView, not_yet, retry, succeeded, text,
+};
+use crate::Error;
+
+pub(super) const OFFSETS_TOPIC: &str = "__consumer_offsets";
+
+/// Something that has a coordinator.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Key {
+    /// A group id.
+    Group(String),
+    /// A transactional id.
+    Transaction(String),
+}
+
+impl Key {
+    pub(super) fn topic(&self) -> &'static str {
+        match self {
+            Key::Group(_) => OFFSETS_TOPIC,
+            Key::Transaction(_) => "__transaction_state",
+        }
+    }
+
+    fn id(&self) -> &str {
+        let (Key::Group(id) | Key::Transaction(id)) = self;
+        id
+    }
+}
+
+impl Admin {
+    /// The coordinator of a group or transactional id, which need not exist yet.
+    pub async fn coordinator(&self, key: &Key) -> Result<NodeId, Error> {
+        self.home(key).await?.led(key.topic())
+    }
+
+    /// The partition that stores a key. Has the cluster create the coordinators' topic, as the first client would.
+    pub(super) async fn home(&self, key: &Key) -> Result<PartitionView, Error> {
+        match self.existing_home(key).await {
+            Err(Error::NotFound(_)) => self.check_controller().await?,
+            found => return found,
+        }
+        let kind = i8::from(matches!(key, Key::Transaction(_)));
+        let request = FindCoordinatorRequest::default().with_key(text(key.id())).with_key_type(kind);
+        retry(SLOW, || async {
+            let answer = self.ask(self.any_node().await?, request.clone()).await?;
+            succeeded("finding the coordinator", answer.error_code, None)?;
+            self.served(key.topic(), None).await?;
+            self.existing_home(key).await.map_err(not_yet)
+        })
+        .await
+    }
+
+    async fn existing_home(&self, key: &Key) -> Result<PartitionView, Error> {
+        if !(1..=LONGEST_STRING).contains(&key.id().len()) {
+            return Err(Error::Invalid(format!("a group or transactional id has 1 to {LONGEST_STRING} bytes")));
+        }
+        let topic = self.survey(Some(&[key.topic()])).await.topic(key.topic())?;
+        let home = home_in(&topic, key.id()).cloned();
+        home.ok_or_else(|| Error::Unavailable(format!("{} has no partitions", topic.name)))
+    }
+
+    /// The running coordinator of a group, or `None` if the cluster has never had a group.
+    async fn group_coordinator(&self, group: &str) -> Result<Option<NodeId>, Error> {
+        let node = match self.existing_home(&Key::Group(group.into())).await {
+            Err(Error::NotFound(_)) => return Ok(None),
+            home => home?.led(OFFSETS_TOPIC)?,
+        };
+        let runs = self.running().contains(&node);
+        super::require(runs, || format!("node {node}, the coordinator of group {group:?}, is not running"))?;
+        Ok(Some(node))
+    }
+
+    /// Succeeds if this node has loaded the key's partition as its coordinator.
+    pub(super) async fn coordinates(&self, node: NodeId, key: &Key) -> Result<(), Error> {
+        let Key::Transaction(id) = key else { return self.committed(node, vec![text(key.id())]).await.map(drop) };
+        let answer =
+            self.ask(node, DescribeTransactionsRequest::default().with_transactional_ids(vec![text(id)])).await?;
+        let codes = answer.transaction_states.iter().map(|state| state.error_code);
+        let mut codes = codes.filter(|code| *code != ResponseError::TransactionalIdNotFound.code());
+        codes.try_for_each(|code| succeeded("describing the transaction", code, None))
+    }
+
+    /// A group without its offsets.
+    pub(super) async fn group(&self, id: &str) -> Result<GroupView, Error> {
+        let missing = || Error::NotFound(format!("there is no group {id:?}"));
+        let node = self.group_coordinator(id).await?.ok_or_else(missing)?;
+        self.describe(node, vec![text(id)]).await?.pop().ok_or_else(missing)
+    }
+
+    /// The committed offsets of a group.
+    pub(super) async fn offsets(&self, group: &str) -> Result<Numbers, Error> {
+        let Some(node) = self.group_coordinator(group).await? else { return Ok(Numbers::new()) };
+        Ok(self.committed(node, vec![text(group)]).await?.remove(group).unwrap_or_default())
+    }
+
+    /// The groups that a node coordinates, without their lags.
+    pub(super) async fn groups_of(&self, node: NodeId, offsets: &TopicView) -> Result<Vec<GroupView>, Error> {
+        let listed = self.ask(node, ListGroupsRequest::default()).await?.groups;
+        let mut ids: Vec<_> = listed.into_iter().map(|group| group.group_id).collect();
+        // A node that is cut off still lists the groups that have moved.
+        ids.retain(|id| home_in(offsets, id).is_some_and(|home| home.leader == Some(node)));
+        if ids.is_empty() {
+            return Ok(Vec::new());
+        }
+        let (groups, committed) = tokio::join!(self.describe(node, ids.clone()), self.committed(node, ids.clone()));
+        let (mut groups, mut committed) = (groups?, committed.ok());
+        if let Some(committed) = &mut committed {
+            for group in &mut groups {
+                group.offsets = positions(&group.members, &committed.remove(&group.id).unwrap_or_default());
+            }
+        }
+        Ok(groups)
+    }
+
+    /// Describes those of the groups that exist.
+    async fn describe(&self, node: NodeId, ids: Vec<GroupId>) -> Result<Vec<GroupView>, Error> {
+        let (mut groups, mut others) = (Vec::new(), Vec::new());
+        for group in self.ask(node, DescribeGroupsRequest::default().with_groups(ids)).await?.groups {
+            succeeded("describing the group", group.error_code, None)?;
+            match group.group_state.as_str() {
+                "Dead" => others.push(group.group_id),
+                _ => groups.push(classic(node, &group)),
+            }
+        }
+        if others.is_empty() {
+            return Ok(groups);
+        }
+        let answer = match self.ask(node, ConsumerGroupDescribeRequest::default().with_group_ids(others)).await {
+            // The cluster has only the classic protocol.
+            Err(Error::Refused(_)) => return Ok(groups),
+            answer => answer?,
+        };
+        let absent = [ResponseError::GroupIdNotFound.code(), ResponseError::UnsupportedVersion.code()];
+        for group in answer.groups.iter().filter(|group| !absent.contains(&group.error_code)) {
+            succeeded("describing the group", group.error_code, None)?;
+            groups.push(consumer(node, group));
+        }
+        Ok(groups)
+    }
+
+    async fn committed(&self, node: NodeId, ids: Vec<GroupId>) -> Result<BTreeMap<String, Numbers>, Error> {
+        let all_of = |id| OffsetFetchRequestGroup::default().with_group_id(id).with_topics(None);
+        let request = OffsetFetchRequest::default().with_groups(ids.into_iter().map(all_of).collect());
+        let mut groups = BTreeMap::new();
+        for group in self.ask(node, request).await?.groups {
+            if group.error_code != ResponseError::GroupIdNotFound.code() {
+                succeeded("fetching the committed offsets", group.error_code, None)?;
+            }
+            let topics = group.topics.iter().map(|topic| {
+                let known = topic.partitions.iter().filter(|p| p.error_code == 0 && p.committed_offset >= 0);
+                (topic.name.to_string(), known.map(|p| (p.partition_index, p.committed_offset)).collect())
+            });
+            groups.insert(group.group_id.to_string(), topics.collect());
+        }
+        Ok(groups)
+    }
+}
+
+fn home_in<'a>(topic: &'a TopicView, id: &str) -> Option<&'a PartitionView> {
+    topic.partitions.get(partition_for(id, topic.partitions.len() as i32) as usize)
+}
+
+fn positions(members: &[MemberView], committed: &Numbers) -> Vec<OffsetView> {
+    let mut all = BTreeMap::new();
+    for Assigned { topic, partitions } in members.iter().flat_map(|member| &member.assignment) {
+        all.extend(partitions.iter().map(|partition| ((topic, *partition), None)));
+    }
+    for (topic, offsets) in committed {
+        all.extend(offsets.iter().map(|(partition, offset)| ((topic, *partition), Some(*offset))));
+    }
+    all.into_iter()
+        .map(|((topic, partition), committed)| OffsetView { topic: topic.clone(), partition, committed, lag: None })
+        .collect()
+}
+
+fn classic(node: NodeId, group: &describe_groups_response::DescribedGroup) -> GroupView {
+    // Other kinds of members, such as Connect's workers, encode their assignments differently.
+    let consumers = group.protocol_type.as_str() == "consumer";
+    let members = group.members.iter().map(|member| {
+        let decoded = ConsumerAssignment::decode(&member.member_assignment).ok().filter(|_| consumers);
+        let topics = decoded.unwrap_or_default().partitions.into_iter();
+        MemberView {
+            id: member.member_id.to_string(),
+            instance_id: member.group_instance_id.as_deref().map(String::from),
+            client_id: member.client_id.to_string(),
+            host: member.client_host.to_string(),
+            assignment: topics.map(|(topic, own)| Assigned { topic, partitions: own.into_iter().collect() }).collect(),
+        }
+    });
+    view(node, &group.group_id, "classic", &group.group_state, members.collect())
+}
+
+fn consumer(node: NodeId, group: &consumer_group_describe_response::DescribedGroup) -> GroupView {
+    let members = group.members.iter().map(|member| {
+        let topics = member.assignment.topic_partitions.iter();
+        let topics = topics.map(|t| Assigned { topic: t.topic_name.to_string(), partitions: t.partitions.clone() });
+        let mut assignment: Vec<_> = topics.collect();
+        assignment.iter_mut().for_each(|topic| topic.partitions.sort_unstable());
+        assignment.sort();
+        MemberView {
+            id: member.member_id.to_string(),
+            instance_id: member.instance_id.as_deref().map(String::from),
+            client_id: member.client_id.to_string(),
+            host: member.client_host.to_string(),
+            assignment,
+        }
+    });
+    view(node, &group.group_id, "consumer", &group.group_state, members.collect())
+}
+
+fn view(coordinator: NodeId, id: &str, protocol: &'static str, state: &str, mut members: Vec<MemberView>) -> GroupView {
+    members.sort_by(|a, b| a.id.cmp(&b.id));
+    GroupView { id: id.into(), protocol, state: state.into(), coordinator, members, offsets: Vec::new(), lag: 0 }
+}

@@ -1,0 +1,233 @@
+//! Reads the end of a partition, within a budget of bytes.
+
+use std::collections::{BTreeSet, VecDeque};
+use std::ops::Range;
+
+use bellwether_trace::NodeId;
+use bellwether_wire::batch::{self, HEADER_LEN};
+use bellwether_wire::compression::decompress;
+use bellwether_wire::messages::FetchRequest;
+use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
+use bellwether_wire::messages::fetch_response::AbortedTransaction;
+use bellwether_wire::varint::{take_i32, take_i64};
+use bellwether_wire::{Batch, ResponseError};
+
+use super::state::Measure;
+use super::{Admin, Data, HeaderView, PartitionView, RecordView, Records, TopicView, require, succeeded, text, topics};
+use crate::Error;
+
+/// The most records that [`Admin::records`] returns.
+pub const MAX_RECORDS: usize = 200;
+/// The bytes that one call may fetch and decompress.
+const BUDGET: usize = 32 << 20;
+/// The bytes that one fetch asks for. A larger batch comes whole.
+const FETCH_BYTES: i32 = 128 << 10;
+/// The bytes shown of a key or value.
+const SHOWN: usize = 4096;
+/// The number of headers shown of a record, and the bytes shown of their keys and values.
+const HEADERS: i32 = 32;
+const SHOWN_OF_HEADER: usize = 256;
+
+/// A range of a leader's log.
+pub(super) struct Log<'a> {
+    admin: &'a Admin,
+    topic: &'a str,
+    partition: i32,
+    leader: NodeId,
+    pub(super) offsets: Range<i64>,
+}
+
+impl Admin {
+    /// The last `limit` records below the high watermark, including markers and aborted records.
+    pub async fn records(&self, topic: &str, partition: i32, limit: usize) -> Result<Records, Error> {
+        topics::check_name(topic)?;
+        if !(1..=MAX_RECORDS).contains(&limit) {
+            return Err(Error::Invalid(format!("the limit must be between 1 and {MAX_RECORDS}")));
+        }
+        let survey = self.survey(Some(&[topic])).await;
+        let found = survey.partition(topic, partition)?;
+        let mut topics = [TopicView { partitions: vec![found.clone()], ..survey.topic(topic)? }];
+        self.measure(&survey, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
+        let [TopicView { partitions, .. }] = topics;
+        self.log(topic, partitions.first().unwrap_or(&found))?.last(limit).await
+    }
+
+    /// The committed part of a partition whose offsets have been measured.
+    pub(super) fn log<'a>(&'a self, topic: &'a str, p: &PartitionView) -> Result<Log<'a>, Error> {
+        let (leader, partition) = (p.led(topic)?, p.partition);
+        let silent = || Error::Unavailable(format!("node {leader} does not report the offsets of {topic}-{partition}"));
+        let (start, end) = p.log_start.zip(p.high_watermark).ok_or_else(silent)?;
+        Ok(Log { admin: self, topic, partition, leader, offsets: start..end })
+    }
+}
+
+impl Log<'_> {
+    /// Reads backwards in growing steps: records may be huge, and compaction leaves gaps of any length.
+    async fn last(&self, limit: usize) -> Result<Records, Error> {
+        let Range { start, end: high_watermark } = self.offsets;
+        let mut tail = Tail { records: VecDeque::new(), limit, start, budget: BUDGET, truncated: false };
+        let (mut end, mut step) = (high_watermark, 1_i64);
+        while end > start && tail.wants_more() {
+            let from = start.max(end - step);
+            let Some(batches) = self.batches(from..end, &mut tail.budget).await? else {
+                tail.truncated = true;
+                break;
+            };
+            end = batches.first().map_or(from, |batch| batch.header.base_offset.min(from));
+            step = step.saturating_mul(2);
+            let decoded = tokio::task::spawn_blocking(move || tail.preceded_by(&batches)).await;
+            tail = decoded.map_err(|error| Error::Unavailable(format!("reading the records failed: {error}")))?;
+        }
+        Ok(Records {
+            topic: self.topic.into(),
+            partition: self.partition,
+            log_start: start,
+            high_watermark,
+            records: tail.records.into(),
+            truncated: tail.truncated,
+        })
+    }
+
+    /// The batches with these offsets, or `None` if the budget ends first.
+    async fn batches(&self, mut offsets: Range<i64>, budget: &mut usize) -> Result<Option<Vec<Batch>>, Error> {
+        let mut all = Vec::new();
+        while !offsets.is_empty() {
+            if *budget == 0 {
+                return Ok(None);
+            }
+            let (batches, _) = self.fetch(offsets.start, false).await?;
+            let Some(last) = batches.last() else { break };
+            offsets.start = last.header.next_offset();
+            *budget = budget.saturating_sub(batches.iter().map(|batch| batch.bytes.len()).sum());
+            all.extend(batches.into_iter().filter(|batch| batch.header.base_offset < offsets.end));
+        }
+        Ok(Some(all))
+    }
+
+    /// Whether the range has only markers and aborted records. Many consumers never commit an offset beyond those.
+    pub(super) async fn has_nothing_to_deliver(&self) -> Result<bool, Error> {
+        let (mut from, mut read) = (self.offsets.start, 0);
+        while from < self.offsets.end {
+            let (batches, mut aborted) = self.fetch(from, true).await?;
+            if batches.is_empty() || read > BUDGET {
+                return Ok(false);
+            }
+            let mut aborting = BTreeSet::new();
+            for Batch { header, bytes } in batches {
+                let begun = aborted.extract_if(.., |transaction| transaction.first_offset <= header.last_offset());
+                aborting.extend(begun.map(|transaction| transaction.producer_id.0));
+                if header.is_control() {
+                    aborting.remove(&header.producer_id);
+                } else if header.record_count > 0 && !aborting.contains(&header.producer_id) {
+                    return Ok(false);
+                }
+                (from, read) = (header.next_offset(), read + bytes.len());
+            }
+        }
+        Ok(true)
+    }
+
+    async fn fetch(&self, from: i64, read_committed: bool) -> Result<(Vec<Batch>, Vec<AbortedTransaction>), Error> {
+        let partition = FetchPartition::default().with_partition(self.partition).with_fetch_offset(from);
+        let topic = FetchTopic::default()
+            .with_topic(text(self.topic))
+            .with_partitions(vec![partition.with_partition_max_bytes(FETCH_BYTES)]);
+        let request = FetchRequest::default().with_isolation_level(read_committed.into()).with_topics(vec![topic]);
+        let answer = self.admin.ask(self.leader, request).await?;
+        let what = format!("reading {}-{}", self.topic, self.partition);
+        succeeded(&what, answer.error_code, None)?;
+        let data = answer.responses.into_iter().flat_map(|topic| topic.partitions).next().unwrap_or_default();
+        require(data.error_code != ResponseError::OffsetOutOfRange.code(), || format!("the log changed while {what}"))?;
+        succeeded(&what, data.error_code, None)?;
+        let batches = batch::split_fetched(&data.records.unwrap_or_default());
+        let mut batches = batches.map_err(|error| Error::Refused(format!("{what} failed: {error}")))?;
+        batches.retain(|batch| batch.header.next_offset() > from);
+        Ok((batches, data.aborted_transactions.unwrap_or_default()))
+    }
+}
+
+/// The records found so far, which reach to the end of the log.
+struct Tail {
+    records: VecDeque<RecordView>,
+    limit: usize,
+    /// The log's start, which may lie inside a batch.
+    start: i64,
+    budget: usize,
+    truncated: bool,
+}
+
+impl Tail {
+    fn wants_more(&self) -> bool {
+        self.records.len() < self.limit && !self.truncated
+    }
+
+    fn preceded_by(mut self, batches: &[Batch]) -> Tail {
+        for batch in batches.iter().rev().filter(|batch| batch.header.record_count > 0) {
+            if self.wants_more() {
+                self.truncated = self.prepend(batch).is_none();
+            }
+        }
+        self
+    }
+
+    /// Decodes only what is shown: a small batch can hold millions of records or headers.
+    fn prepend(&mut self, batch: &Batch) -> Option<()> {
+        let mut rest = batch.bytes.get(HEADER_LEN..)?;
+        let plain;
+        if batch.header.compression() != 0 {
+            plain = decompress(batch.header.compression(), rest, self.budget).ok()?;
+            self.budget = self.budget.saturating_sub(plain.len());
+            rest = &plain;
+        }
+        let count = usize::try_from(batch.header.record_count).ok()?;
+        let skipped = count.saturating_sub(self.limit - self.records.len());
+        let mut found = Vec::new();
+        for nth in 0..count {
+            let body = field(&mut rest)??;
+            if nth >= skipped {
+                found.push(record(batch, body)?);
+            }
+        }
+        found.into_iter().rev().filter(|r| r.offset >= self.start).for_each(|r| self.records.push_front(r));
+        Some(())
+    }
+}
+
+fn record(batch: &Batch, body: &[u8]) -> Option<RecordView> {
+    let header = &batch.header;
+    let (_attributes, mut body) = body.split_first()?;
+    let created = header.base_timestamp.wrapping_add(take_i64(&mut body)?);
+    let timestamp = if header.is_log_append_time() { header.max_timestamp } else { created };
+    let offset = header.base_offset.saturating_add(take_i32(&mut body)?.into());
+    let mut record = RecordView { offset, timestamp, key: None, value: None, headers: Vec::new(), marker: None };
+    if header.is_control() {
+        record.marker = Some(batch::marker(batch).map_or("control", |m| if m.commit { "commit" } else { "abort" }));
+        return Some(record);
+    }
+    record.key = field(&mut body)?.map(|key| data(key, SHOWN));
+    record.value = field(&mut body)?.map(|value| data(value, SHOWN));
+    for _ in 0..take_i32(&mut body)?.min(HEADERS) {
+        let key = data(field(&mut body)??, SHOWN_OF_HEADER).text;
+        record.headers.push(HeaderView { key, value: field(&mut body)?.map(|value| data(value, SHOWN_OF_HEADER)) });
+    }
+    Some(record)
+}
+
+/// Takes a length and that many bytes off the front. A negative length means null.
+fn field<'a>(input: &mut &'a [u8]) -> Option<Option<&'a [u8]>> {
+    let Ok(size) = usize::try_from(take_i32(input)?) else { return Some(None) };
+    input.split_off(..size).map(Some)
+}
+
+fn data(bytes: &[u8], limit: usize) -> Data {
+    let shown = bytes.get(..limit).unwrap_or(bytes);
+    let truncated = shown.len() < bytes.len();
+    let text = match std::str::from_utf8(shown) {
+        // The limit fell inside a character.
+        Err(error) if truncated && error.error_len().is_none() => shown.utf8_chunks().next().map(|chunk| chunk.valid()),
+        text => text.ok(),
+    };
+    let text = text.filter(|text| text.chars().all(|c| !c.is_control() || c.is_ascii_whitespace()));
+    let hex = || shown.iter().flat_map(|b| [b >> 4, b & 15]).filter_map(|d| char::from_digit(d.into(), 16)).collect();
+    Data { binary: text.is_none(), text: text.map_or_else(hex, String::from), size: bytes.len(), truncated }
+}

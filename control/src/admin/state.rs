@@ -1,0 +1,132 @@
+//! The state of a cluster, from at most nine requests to each node, none of which changes anything.
+
+use std::collections::BTreeMap;
+
+use bellwether_trace::NodeId;
+use bellwether_wire::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
+use bellwether_wire::messages::{BrokerId, DescribeLogDirsRequest, ListOffsetsRequest};
+use futures_util::future::join_all;
+
+use super::groups::OFFSETS_TOPIC;
+use super::survey::Survey;
+use super::{Admin, BrokerView, GroupView, PartitionView, State, TopicView, text};
+
+/// A number for each partition, by topic.
+pub(super) type Numbers = BTreeMap<String, BTreeMap<i32, i64>>;
+
+/// What a leader can tell about its log.
+#[derive(Clone, Copy)]
+pub(super) enum Measure {
+    LogStart,
+    HighWatermark,
+    Size,
+}
+
+impl Admin {
+    /// The state of the cluster, as far as its running nodes know it.
+    pub async fn state(&self) -> State {
+        let (state, quorum) = tokio::join!(self.state_of_brokers(), self.quorum());
+        State { controller: quorum.ok().map(|quorum| quorum.leader), ..state }
+    }
+
+    async fn state_of_brokers(&self) -> State {
+        let survey = self.survey(None).await;
+        let mut topics = survey.topics();
+        let measured = self.measure(&survey, &mut topics, &[Measure::LogStart, Measure::HighWatermark, Measure::Size]);
+        let ((), mut groups) = tokio::join!(measured, self.groups(&survey));
+        for group in &mut groups {
+            for offset in &mut group.offsets {
+                let topic = topics.binary_search_by(|t| t.name.cmp(&offset.topic)).ok().and_then(|at| topics.get(at));
+                offset.lag = topic.and_then(|t| t.partitions.get(offset.partition as usize)?.lag(offset.committed));
+            }
+            group.lag = group.offsets.iter().filter_map(|offset| offset.lag).fold(0, i64::saturating_add);
+        }
+        let brokers = self.target.nodes().into_iter().map(|node| BrokerView {
+            answers: survey.answers.contains_key(&node.id),
+            fenced: survey.fenced(node.id),
+            id: node.id,
+            address: node.address,
+            state: node.state,
+        });
+        let cluster_id = survey.answers.values().find_map(|known| known.cluster_id.clone());
+        State { cluster_id, controller: None, brokers: brokers.collect(), topics, groups }
+    }
+
+    async fn groups(&self, survey: &Survey) -> Vec<GroupView> {
+        let Ok(offsets) = survey.topic(OFFSETS_TOPIC) else { return Vec::new() };
+        let found = join_all(survey.answers.keys().map(|node| self.groups_of(*node, &offsets))).await;
+        let mut groups: Vec<_> = found.into_iter().flatten().flatten().collect();
+        groups.sort_by(|a, b| a.id.cmp(&b.id));
+        groups
+    }
+
+    /// Fills in what the leaders say, with one request for each leader and measure.
+    pub(super) async fn measure(&self, survey: &Survey, topics: &mut [TopicView], measures: &[Measure]) {
+        let mut questions = Vec::new();
+        for node in survey.answers.keys() {
+            if topics.iter().flat_map(|topic| &topic.partitions).any(|p| p.leader == Some(*node)) {
+                questions.extend(measures.iter().map(|measure| (*node, *measure)));
+            }
+        }
+        let answers = join_all(questions.iter().map(|(node, measure)| self.numbers(*node, topics, *measure))).await;
+        for ((node, measure), numbers) in questions.into_iter().zip(answers) {
+            for topic in topics.iter_mut() {
+                let Some(numbers) = numbers.get(&topic.name) else { continue };
+                for p in topic.partitions.iter_mut().filter(|p| p.leader == Some(node)) {
+                    let field = match measure {
+                        Measure::LogStart => &mut p.log_start,
+                        Measure::HighWatermark => &mut p.high_watermark,
+                        Measure::Size => &mut p.size,
+                    };
+                    *field = numbers.get(&p.partition).copied();
+                }
+            }
+        }
+    }
+
+    async fn numbers(&self, node: NodeId, topics: &[TopicView], measure: Measure) -> Numbers {
+        const EARLIEST: i64 = -2;
+        const LATEST: i64 = -1;
+        let request = match measure {
+            Measure::LogStart => list_offsets(node, topics, EARLIEST),
+            Measure::HighWatermark => list_offsets(node, topics, LATEST),
+            Measure::Size => return self.sizes(node).await,
+        };
+        let mut numbers = Numbers::new();
+        for topic in self.ask(node, request).await.unwrap_or_default().topics {
+            let known = topic.partitions.iter().filter(|p| p.error_code == 0 && p.offset >= 0);
+            numbers.entry(topic.name.to_string()).or_default().extend(known.map(|p| (p.partition_index, p.offset)));
+        }
+        numbers
+    }
+
+    async fn sizes(&self, node: NodeId) -> Numbers {
+        let answer = self.ask(node, DescribeLogDirsRequest::default().with_topics(None)).await.unwrap_or_default();
+        let mut numbers = Numbers::new();
+        for topic in answer.results.iter().flat_map(|dir| &dir.topics) {
+            let sizes =
+                topic.partitions.iter().filter(|p| !p.is_future_key).map(|p| (p.partition_index, p.partition_size));
+            numbers.entry(topic.name.to_string()).or_default().extend(sizes);
+        }
+        numbers
+    }
+}
+
+/// Asks, as a consumer, about the partitions that a node leads.
+fn list_offsets(node: NodeId, topics: &[TopicView], timestamp: i64) -> ListOffsetsRequest {
+    let topics = topics.iter().map(|topic| {
+        let led = topic.partitions.iter().filter(|p| p.leader == Some(node));
+        let led =
+            led.map(|p| ListOffsetsPartition::default().with_partition_index(p.partition).with_timestamp(timestamp));
+        ListOffsetsTopic::default().with_name(text(&topic.name)).with_partitions(led.collect())
+    });
+    let topics = topics.filter(|topic| !topic.partitions.is_empty()).collect();
+    ListOffsetsRequest::default().with_replica_id(BrokerId(-1)).with_topics(topics)
+}
+
+impl PartitionView {
+    /// The number of offsets that a group with this committed offset has yet to read.
+    pub(super) fn lag(&self, committed: Option<i64>) -> Option<i64> {
+        Some((self.high_watermark? - self.log_start?.max(committed.unwrap_or(0))).max(0))
+    }
+}

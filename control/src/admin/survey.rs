@@ -1,0 +1,218 @@
+//! The metadata of all running nodes, merged. A node that is cut off keeps answering with what it last knew.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use bellwether_trace::NodeId;
+use bellwether_wire::messages::describe_quorum_request::{PartitionData, TopicData};
+use bellwether_wire::messages::metadata_request::MetadataRequestTopic;
+use bellwether_wire::messages::metadata_response::MetadataResponsePartition;
+use bellwether_wire::messages::{DescribeQuorumRequest, MetadataRequest, MetadataResponse};
+use futures_util::future::{join_all, select_ok};
+
+use super::{Admin, PartitionView, QUICK, TopicView, require, succeeded, text, topics};
+use crate::Error;
+
+/// How long to wait for a controller that probably does not exist.
+const DOUBTFUL: Duration = Duration::from_millis(250);
+
+/// What the running nodes know.
+pub(super) struct Survey {
+    running: Vec<NodeId>,
+    pub(super) answers: BTreeMap<NodeId, Known>,
+}
+
+/// What one node knows.
+pub(super) struct Known {
+    pub(super) cluster_id: Option<String>,
+    pub(super) brokers: BTreeSet<NodeId>,
+    topics: BTreeMap<String, TopicView>,
+}
+
+/// The controllers.
+pub(super) struct Quorum {
+    pub(super) leader: NodeId,
+    pub(super) voters: Vec<NodeId>,
+}
+
+impl Admin {
+    /// The leader of a partition, even if it is down and the cluster has yet to notice.
+    pub async fn leader(&self, topic: &str, partition: i32) -> Result<NodeId, Error> {
+        topics::check_name(topic)?;
+        self.survey(Some(&[topic])).await.partition(topic, partition)?.led(topic)
+    }
+
+    /// Asks every running node about these topics, or about all. Creates none.
+    pub(super) async fn survey(&self, topics: Option<&[&str]>) -> Survey {
+        let named = |name: &&str| MetadataRequestTopic::default().with_name(Some(text(name)));
+        let request = MetadataRequest::default()
+            .with_topics(topics.map(|topics| topics.iter().map(named).collect()))
+            .with_allow_auto_topic_creation(false);
+        let running = self.running();
+        let answers = join_all(running.iter().map(|node| self.ask(*node, request.clone()))).await;
+        let answers = running.iter().zip(answers).filter_map(|(node, answer)| Some((*node, Known::of(answer.ok()?))));
+        Survey { answers: answers.collect(), running }
+    }
+
+    /// The quorum, from the first node that reaches its leader.
+    pub(super) async fn quorum(&self) -> Result<Quorum, Error> {
+        let running = self.running();
+        require(!running.is_empty(), || "no node is running".into())?;
+        let patience = if self.most_run() { QUICK } else { DOUBTFUL };
+        let first = select_ok(running.into_iter().map(|node| Box::pin(self.quorum_through(node))));
+        match tokio::time::timeout(patience, first).await {
+            Ok(answer) => answer.map(|(quorum, _)| quorum),
+            Err(_) => Err(Error::Unavailable("there is no active controller".into())),
+        }
+    }
+
+    async fn quorum_through(&self, node: NodeId) -> Result<Quorum, Error> {
+        let log = TopicData::default().with_topic_name(text("__cluster_metadata"));
+        let log = log.with_partitions(vec![PartitionData::default()]);
+        let answer = self.ask(node, DescribeQuorumRequest::default().with_topics(vec![log])).await?;
+        succeeded("finding the controller", answer.error_code, None)?;
+        let log = answer.topics.iter().flat_map(|topic| &topic.partitions).find(|log| log.error_code == 0);
+        let log = log.ok_or_else(|| Error::Unavailable("there is no active controller".into()))?;
+        Ok(Quorum { leader: log.leader_id.0, voters: log.current_voters.iter().map(|v| v.replica_id.0).collect() })
+    }
+
+    fn most_run(&self) -> bool {
+        use crate::NodeState::{Running, Starting};
+        let nodes = self.target.nodes();
+        2 * nodes.iter().filter(|node| matches!(node.state, Running | Starting)).count() > nodes.len()
+    }
+
+    /// Refuses a change that no controller can commit, instead of waiting for one.
+    pub(super) async fn check_controller(&self) -> Result<(), Error> {
+        if self.most_run() || self.quorum().await.is_ok_and(|quorum| quorum.survives(&self.idle())) {
+            return Ok(());
+        }
+        Err(Error::Refused(format!("the controllers have no majority: nodes {:?} are not running", self.idle())))
+    }
+
+    /// The nodes that do not serve clients.
+    pub(super) fn idle(&self) -> Vec<NodeId> {
+        let running = self.running();
+        self.ids().into_iter().filter(|node| !running.contains(node)).collect()
+    }
+
+    /// A node to send a change to.
+    pub(super) async fn any_node(&self) -> Result<NodeId, Error> {
+        if let [only] = self.running().as_slice() {
+            return Ok(*only);
+        }
+        self.survey(Some(&[])).await.current().next().map(|(node, _)| node).ok_or_else(nobody)
+    }
+}
+
+impl Quorum {
+    /// Whether a majority is left without these nodes.
+    pub(super) fn survives(&self, without: &[NodeId]) -> bool {
+        2 * self.voters.iter().filter(|voter| !without.contains(voter)).count() > self.voters.len()
+    }
+}
+
+impl Survey {
+    /// Whether at least half of the nodes that answered leave this one out.
+    pub(super) fn fenced(&self, node: NodeId) -> bool {
+        let listed = self.answers.values().filter(|known| known.brokers.contains(&node)).count();
+        !self.answers.is_empty() && 2 * listed <= self.answers.len()
+    }
+
+    /// The answers of the nodes that are not fenced. If all are, those are the best there is.
+    pub(super) fn current(&self) -> impl Iterator<Item = (NodeId, &Known)> {
+        let all = self.answers.keys().all(|node| self.fenced(*node));
+        self.answers.iter().map(|(node, known)| (*node, known)).filter(move |(node, _)| all || !self.fenced(*node))
+    }
+
+    /// All topics that were asked for and exist.
+    pub(super) fn topics(&self) -> Vec<TopicView> {
+        let names: BTreeSet<_> = self.current().flat_map(|(_, known)| known.topics.keys()).collect();
+        names.into_iter().filter_map(|name| self.topic(name).ok()).collect()
+    }
+
+    /// A topic, with each partition in its latest epoch, and as its leader sees it if that answered.
+    pub(super) fn topic(&self, name: &str) -> Result<TopicView, Error> {
+        let views: Vec<_> = self.current().filter_map(|(node, known)| Some((node, known.topics.get(name)?))).collect();
+        let Some((_, widest)) = views.iter().max_by_key(|(_, topic)| topic.partitions.len()) else {
+            let missing = Error::NotFound(format!("there is no topic {name:?}"));
+            return Err(if self.answers.is_empty() { nobody() } else { missing });
+        };
+        let latest = |at| {
+            let seen = views.iter().filter_map(|(node, topic)| Some((*node, topic.partitions.get::<usize>(at)?)));
+            seen.max_by_key(|(node, p)| (p.leader_epoch, p.leader == Some(*node))).map(|(_, p)| p.clone())
+        };
+        let partitions = (0..widest.partitions.len()).filter_map(latest).collect();
+        Ok(TopicView { name: name.into(), internal: widest.internal, partitions })
+    }
+
+    pub(super) fn partition(&self, topic: &str, partition: i32) -> Result<PartitionView, Error> {
+        let partitions = self.topic(topic)?.partitions;
+        let count = partitions.len();
+        let missing = || Error::NotFound(format!("topic {topic:?} has no partition {partition}; it has {count}"));
+        partitions.into_iter().find(|p| p.partition == partition).ok_or_else(missing)
+    }
+
+    /// A topic with one partition or all, if their leaders run and every unfenced node knows the same about them.
+    pub(super) fn agreed(&self, name: &str, partition: Option<i32>) -> Result<TopicView, Error> {
+        let mut topic = self.topic(name)?;
+        if let Some(partition) = partition {
+            topic.partitions = vec![self.partition(name, partition)?];
+        }
+        for p in &topic.partitions {
+            let leader = p.led(name)?;
+            let runs = self.answers.contains_key(&leader);
+            require(runs, || format!("node {leader}, the leader of {name}-{}, does not answer", p.partition))?;
+        }
+        for node in self.running.iter().filter(|node| !self.fenced(**node)) {
+            require(self.answers.contains_key(node), || format!("node {node} does not answer"))?;
+            let known = self.answers.get(node).and_then(|known| known.topics.get(name));
+            for p in &topic.partitions {
+                let same = known.and_then(|known| known.partitions.get(p.partition as usize)) == Some(p);
+                require(same, || format!("node {node} has other metadata for {name}-{}", p.partition))?;
+            }
+        }
+        Ok(topic)
+    }
+}
+
+impl Known {
+    fn of(response: MetadataResponse) -> Known {
+        let topics = response.topics.iter().filter(|topic| topic.error_code == 0).filter_map(|topic| {
+            let name = topic.name.as_ref()?.to_string();
+            let mut partitions: Vec<_> = topic.partitions.iter().map(PartitionView::of).collect();
+            partitions.sort_by_key(|p| p.partition);
+            Some((name.clone(), TopicView { name, internal: topic.is_internal, partitions }))
+        });
+        Known {
+            topics: topics.collect(),
+            brokers: response.brokers.iter().map(|broker| broker.node_id.0).collect(),
+            cluster_id: response.cluster_id.map(|id| id.to_string()),
+        }
+    }
+}
+
+impl PartitionView {
+    fn of(partition: &MetadataResponsePartition) -> PartitionView {
+        let mut isr: Vec<_> = partition.isr_nodes.iter().map(|node| node.0).collect();
+        isr.sort_unstable();
+        PartitionView {
+            partition: partition.partition_index,
+            leader: Some(partition.leader_id.0).filter(|leader| *leader >= 0),
+            leader_epoch: partition.leader_epoch,
+            replicas: partition.replica_nodes.iter().map(|node| node.0).collect(),
+            isr,
+            log_start: None,
+            high_watermark: None,
+            size: None,
+        }
+    }
+
+    pub(super) fn led(&self, topic: &str) -> Result<NodeId, Error> {
+        self.leader.ok_or_else(|| Error::Unavailable(format!("{topic}-{} has no leader", self.partition)))
+    }
+}
+
+fn nobody() -> Error {
+    Error::Unavailable("no node answers".into())
+}

@@ -1,0 +1,128 @@
+//! Creates topics, and waits until clients can use them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::str::FromStr;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use bellwether_wire::messages::CreateTopicsRequest;
+use bellwether_wire::messages::create_topics_request::{CreatableTopic, CreatableTopicConfig};
+use bellwether_wire::{LONGEST_STRING, ResponseError};
+
+use super::{Admin, SLOW, STEP, TopicView, retry, succeeded, text};
+use crate::Error;
+
+/// The most partitions that a controller creates at once.
+const MAX_PARTITIONS: i32 = 10_000;
+/// The number of replicas by default, if there are that many nodes.
+const REPLICAS: usize = 3;
+
+/// A topic to create. Its text form is `NAME[:PARTITIONS[:REPLICAS]]`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct NewTopic {
+    /// Its name.
+    pub name: String,
+    /// The number of partitions.
+    pub partitions: i32,
+    /// The replication factor. By default 3, or the number of nodes if that is less.
+    pub replicas: Option<i16>,
+    /// Configurations under Kafka's names.
+    pub configs: BTreeMap<String, String>,
+}
+
+impl NewTopic {
+    /// A topic with one partition.
+    pub fn new(name: impl Into<String>) -> NewTopic {
+        NewTopic { name: name.into(), partitions: 1, replicas: None, configs: BTreeMap::new() }
+    }
+
+    /// Checks what can be checked without a cluster.
+    pub fn check(&self) -> Result<(), Error> {
+        check_name(&self.name)?;
+        let why = if !(1..=MAX_PARTITIONS).contains(&self.partitions) {
+            format!("a topic has 1 to {MAX_PARTITIONS} partitions, not {}", self.partitions)
+        } else if let Some(replicas @ ..1) = self.replicas {
+            format!("a topic has at least 1 replica, not {replicas}")
+        } else if self.configs.iter().any(|(name, value)| name.len().max(value.len()) > LONGEST_STRING) {
+            format!("the name and the value of a configuration have at most {LONGEST_STRING} bytes each")
+        } else {
+            return Ok(());
+        };
+        Err(Error::Invalid(why))
+    }
+
+    fn creatable(&self, nodes: usize) -> CreatableTopic {
+        let configs = self.configs.iter();
+        let configs =
+            configs.map(|(k, v)| CreatableTopicConfig::default().with_name(text(k)).with_value(Some(text(v))));
+        CreatableTopic::default()
+            .with_name(text(&self.name))
+            .with_num_partitions(self.partitions)
+            .with_replication_factor(self.replicas.unwrap_or(nodes.clamp(1, REPLICAS) as i16))
+            .with_configs(configs.collect())
+    }
+}
+
+impl FromStr for NewTopic {
+    type Err = Error;
+
+    fn from_str(text: &str) -> Result<NewTopic, Error> {
+        let malformed = |_| Error::Invalid(format!("{text:?} is not NAME[:PARTITIONS[:REPLICAS]]"));
+        let mut parts = text.splitn(3, ':');
+        let mut topic = NewTopic::new(parts.next().unwrap_or_default());
+        topic.partitions = parts.next().map_or(Ok(1), str::parse).map_err(malformed)?;
+        topic.replicas = parts.next().map(str::parse).transpose().map_err(malformed)?;
+        topic.check()?;
+        Ok(topic)
+    }
+}
+
+impl Admin {
+    /// Creates topics, and returns them when they are usable. Refuses a topic that exists.
+    pub async fn create_topics(&self, topics: &[NewTopic]) -> Result<Vec<TopicView>, Error> {
+        self.create(topics, false).await
+    }
+
+    /// Like [`Admin::create_topics`], but leaves a topic that exists as it is.
+    pub async fn ensure_topics(&self, topics: &[NewTopic]) -> Result<Vec<TopicView>, Error> {
+        self.create(topics, true).await
+    }
+
+    async fn create(&self, topics: &[NewTopic], may_exist: bool) -> Result<Vec<TopicView>, Error> {
+        let mut distinct = BTreeSet::new();
+        for topic in topics {
+            topic.check()?;
+            if !distinct.insert(&topic.name) {
+                return Err(Error::Invalid(format!("topic {:?} is given twice", topic.name)));
+            }
+        }
+        if topics.is_empty() {
+            return Ok(Vec::new());
+        }
+        self.check_controller().await?;
+        let nodes = self.ids().len();
+        let request = CreateTopicsRequest::default()
+            .with_topics(topics.iter().map(|topic| topic.creatable(nodes)).collect())
+            .with_timeout_ms(SLOW.as_millis() as i32);
+        let may_exist = AtomicBool::new(may_exist);
+        retry(STEP, || async {
+            let node = self.any_node().await?;
+            // An attempt that fails may have created them all the same.
+            let may_exist = may_exist.swap(true, Ordering::Relaxed);
+            for topic in self.ask(node, request.clone()).await?.topics {
+                if !(may_exist && topic.error_code == ResponseError::TopicAlreadyExists.code()) {
+                    let what = format!("creating topic {:?}", topic.name.as_str());
+                    succeeded(&what, topic.error_code, topic.error_message.as_deref())?;
+                }
+            }
+            Ok(())
+        })
+        .await?;
+        let names: Vec<_> = topics.iter().map(|topic| topic.name.as_str()).collect();
+        retry(STEP, || self.all_served(&names, None)).await
+    }
+}
+
+pub(super) fn check_name(name: &str) -> Result<(), Error> {
+    bellwether_core::check_topic_name(name).map_err(|error| Error::Invalid(error.message))
+}

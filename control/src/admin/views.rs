@@ -1,0 +1,192 @@
+//! What a cluster reports about itself. A value is `None` if the node that knows it did not answer.
+
+use bellwether_trace::NodeId;
+use serde::Serialize;
+
+use crate::NodeState;
+
+/// The state of a cluster.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
+#[non_exhaustive]
+pub struct State {
+    /// Its id.
+    pub cluster_id: Option<String>,
+    /// The active controller.
+    pub controller: Option<NodeId>,
+    /// Its brokers, sorted by id.
+    pub brokers: Vec<BrokerView>,
+    /// Its topics, sorted by name.
+    pub topics: Vec<TopicView>,
+    /// The groups whose coordinators answered, sorted by id.
+    pub groups: Vec<GroupView>,
+}
+
+/// A broker.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct BrokerView {
+    /// Its node.id.
+    pub id: NodeId,
+    /// Where clients connect to it.
+    pub address: String,
+    /// Whether it runs.
+    pub state: NodeState,
+    /// Whether it answered in time.
+    pub answers: bool,
+    /// Whether the cluster leaves it out of the metadata for clients.
+    pub fenced: bool,
+}
+
+/// A topic.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct TopicView {
+    /// Its name.
+    pub name: String,
+    /// Whether it belongs to the coordinators.
+    pub internal: bool,
+    /// Its partitions, in order.
+    pub partitions: Vec<PartitionView>,
+}
+
+/// A partition.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct PartitionView {
+    /// Its number.
+    pub partition: i32,
+    /// Its leader, if it has one.
+    pub leader: Option<NodeId>,
+    /// Its leader epoch.
+    pub leader_epoch: i32,
+    /// Its replicas. The first is the preferred leader.
+    pub replicas: Vec<NodeId>,
+    /// Its in-sync replicas, sorted.
+    pub isr: Vec<NodeId>,
+    /// The first offset of the leader's log.
+    pub log_start: Option<i64>,
+    /// The leader's high watermark.
+    pub high_watermark: Option<i64>,
+    /// The size of the leader's log in bytes.
+    pub size: Option<i64>,
+}
+
+/// A group.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct GroupView {
+    /// Its id.
+    pub id: String,
+    /// `classic` or `consumer` (KIP-848).
+    pub protocol: &'static str,
+    /// Kafka's name of its state, such as `Stable`.
+    pub state: String,
+    /// Its coordinator.
+    pub coordinator: NodeId,
+    /// Its members, sorted by id.
+    pub members: Vec<MemberView>,
+    /// The partitions that are assigned or have a committed offset, sorted.
+    pub offsets: Vec<OffsetView>,
+    /// The sum of the lags that are known.
+    pub lag: i64,
+}
+
+/// A member of a group.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct MemberView {
+    /// Its member id.
+    pub id: String,
+    /// The group.instance.id of a static member.
+    pub instance_id: Option<String>,
+    /// Its client.id.
+    pub client_id: String,
+    /// Where it connects from.
+    pub host: String,
+    /// Its partitions, sorted by topic.
+    pub assignment: Vec<Assigned>,
+}
+
+/// A member's partitions of one topic.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Assigned {
+    /// The topic.
+    pub topic: String,
+    /// The partitions, sorted.
+    pub partitions: Vec<i32>,
+}
+
+/// A group's position in a partition.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct OffsetView {
+    /// The topic.
+    pub topic: String,
+    /// The partition.
+    pub partition: i32,
+    /// The committed offset, if there is one.
+    pub committed: Option<i64>,
+    /// The distance to the high watermark from the committed offset, or from the log's start if that is later.
+    pub lag: Option<i64>,
+}
+
+/// The last committed records of a partition.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Records {
+    /// The topic.
+    pub topic: String,
+    /// The partition.
+    pub partition: i32,
+    /// The first offset of the log.
+    pub log_start: i64,
+    /// The high watermark.
+    pub high_watermark: i64,
+    /// The records, oldest first.
+    pub records: Vec<RecordView>,
+    /// Whether records are missing because they were too large to read.
+    pub truncated: bool,
+}
+
+/// A record, or the marker that ends a transaction.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct RecordView {
+    /// Its offset.
+    pub offset: i64,
+    /// Its time, in milliseconds since 1970.
+    pub timestamp: i64,
+    /// Its key, unless that is null.
+    pub key: Option<Data>,
+    /// Its value, unless that is null.
+    pub value: Option<Data>,
+    /// Its first headers.
+    pub headers: Vec<HeaderView>,
+    /// For a marker: `commit`, `abort`, or `control` if it is neither.
+    pub marker: Option<&'static str>,
+}
+
+/// A header of a record.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct HeaderView {
+    /// Its key.
+    pub key: String,
+    /// Its value, unless that is null.
+    pub value: Option<Data>,
+}
+
+/// The start of a key or value.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Data {
+    /// The bytes as text, or in hexadecimal if they are binary.
+    pub text: String,
+    /// Whether the bytes are not printable UTF-8.
+    pub binary: bool,
+    /// The full length in bytes.
+    pub size: usize,
+    /// Whether `text` shows only the start.
+    pub truncated: bool,
+}

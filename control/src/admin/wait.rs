@@ -1,0 +1,178 @@
+//! Waits until a cluster is in a certain state.
+
+use std::time::Duration;
+
+use bellwether_trace::NodeId;
+use serde_json::{Value, json};
+
+use super::state::Measure;
+use super::{Admin, PartitionView, TopicView, not_yet, require, retry, topics};
+use crate::Error;
+
+/// The longest wait.
+const LONGEST: Duration = Duration::from_secs(24 * 3600);
+
+/// A condition to wait for. Its topic or group need not exist yet.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Until {
+    /// A group has finished rebalancing.
+    Stable {
+        /// The group.
+        group: String,
+        /// Exactly this many members. By default at least one.
+        members: Option<usize>,
+    },
+    /// Every partition of a topic has a leader that serves it, and that every running node knows.
+    Topic {
+        /// The topic.
+        topic: String,
+    },
+    /// The ISR has a certain size.
+    InSync {
+        /// The topic.
+        topic: String,
+        /// The partition. By default all.
+        partition: Option<i32>,
+        /// Exactly this many replicas. By default all.
+        replicas: Option<usize>,
+    },
+    /// A partition has a leader that serves it, and that every running node knows.
+    Leader {
+        /// The topic.
+        topic: String,
+        /// The partition. By default all.
+        partition: Option<i32>,
+        /// The leader. By default any.
+        node: Option<NodeId>,
+    },
+    /// Only markers and aborted records follow a group's committed offsets.
+    Consumed {
+        /// The group.
+        group: String,
+        /// The topic.
+        topic: String,
+    },
+    /// A node serves clients, and the others list it.
+    Ready {
+        /// The node. By default all.
+        node: Option<NodeId>,
+    },
+}
+
+impl Admin {
+    /// Waits for a condition, and returns what was seen as a JSON object.
+    pub async fn wait(&self, until: &Until, limit: Duration) -> Result<Value, Error> {
+        if let Until::Leader { node: Some(node), .. } | Until::Ready { node: Some(node) } = until {
+            self.check_node(*node)?;
+        }
+        retry(limit.min(LONGEST), || async { self.observe(until).await.map_err(not_yet) }).await
+    }
+
+    async fn observe(&self, until: &Until) -> Result<Value, Error> {
+        match until {
+            Until::Stable { group, members } => self.stable(group, *members).await,
+            Until::Topic { topic } => Ok(seen(topic, &self.served(topic, None).await?)),
+            Until::InSync { topic, partition, replicas } => self.in_sync(topic, *partition, *replicas).await,
+            Until::Leader { topic, partition, node } => self.leads(topic, *partition, *node).await,
+            Until::Consumed { group, topic } => self.consumed(group, topic).await,
+            Until::Ready { node } => {
+                let nodes = node.map_or_else(|| self.ids(), |node| vec![node]);
+                self.ready(&nodes).await.map(|()| json!({ "nodes": nodes }))
+            }
+        }
+    }
+
+    /// One partition of a topic or all, if clients can use them through any node.
+    pub(super) async fn served(&self, topic: &str, partition: Option<i32>) -> Result<Vec<PartitionView>, Error> {
+        topics::check_name(topic)?;
+        Ok(self.all_served(&[topic], partition).await?.into_iter().flat_map(|topic| topic.partitions).collect())
+    }
+
+    pub(super) async fn all_served(&self, names: &[&str], partition: Option<i32>) -> Result<Vec<TopicView>, Error> {
+        let survey = self.survey(Some(names)).await;
+        let topics: Result<Vec<_>, _> = names.iter().map(|name| survey.agreed(name, partition)).collect();
+        let mut topics = topics.map_err(not_yet)?;
+        // A broker shows new metadata before its replicas have acted on it. Unlike the high watermark, the log's start
+        // is available from a new leader with too few replicas in sync.
+        self.measure(&survey, &mut topics, &[Measure::LogStart]).await;
+        for TopicView { name, partitions, .. } in &topics {
+            for p in partitions {
+                require(p.log_start.is_some(), || format!("the leader of {name}-{} does not serve it", p.partition))?;
+            }
+        }
+        Ok(topics)
+    }
+
+    pub(super) async fn leads(
+        &self,
+        topic: &str,
+        partition: Option<i32>,
+        node: Option<NodeId>,
+    ) -> Result<Value, Error> {
+        let partitions = self.served(topic, partition).await?;
+        for p in &partitions {
+            let leader = p.led(topic)?;
+            require(node.is_none_or(|node| node == leader), || format!("node {leader} leads {topic}-{}", p.partition))?;
+        }
+        Ok(seen(topic, &partitions))
+    }
+
+    async fn in_sync(&self, topic: &str, partition: Option<i32>, count: Option<usize>) -> Result<Value, Error> {
+        let partitions = self.served(topic, partition).await?;
+        let idle = self.idle();
+        for PartitionView { partition, replicas, isr, .. } in &partitions {
+            let shown = || format!("{topic}-{partition} has the replicas {replicas:?} and the ISR {isr:?}");
+            require(isr.len() == count.unwrap_or(replicas.len()), shown)?;
+            // A killed node stays in the ISR until its session ends.
+            for node in isr {
+                require(!idle.contains(node), || format!("{}, but node {node} is not running", shown()))?;
+            }
+        }
+        Ok(seen(topic, &partitions))
+    }
+
+    async fn stable(&self, id: &str, members: Option<usize>) -> Result<Value, Error> {
+        let group = match self.group(id).await {
+            Err(Error::NotFound(_)) if members == Some(0) => return Ok(json!({ "group": id, "members": [] })),
+            group => group?,
+        };
+        let count = group.members.len();
+        let state = if members == Some(0) { "Empty" } else { "Stable" };
+        let holds = group.state == state && members.is_none_or(|members| members == count);
+        require(holds, || format!("group {id:?} is {} with {count} member(s)", group.state))?;
+        Ok(json!({ "group": id, "members": group.members }))
+    }
+
+    async fn consumed(&self, group: &str, topic: &str) -> Result<Value, Error> {
+        topics::check_name(topic)?;
+        let committed = self.offsets(group).await?.remove(topic).unwrap_or_default();
+        let survey = self.survey(Some(&[topic])).await;
+        let mut topics = [survey.topic(topic)?];
+        self.measure(&survey, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
+        let [TopicView { partitions, .. }] = topics;
+        for p in partitions {
+            let mut log = self.log(topic, &p)?;
+            let lag = p.lag(committed.get(&p.partition).copied()).unwrap_or_default();
+            log.offsets.start = log.offsets.end - lag;
+            let done = log.has_nothing_to_deliver().await?;
+            require(done, || format!("group {group:?} has a lag of {lag} in {topic}-{}", p.partition))?;
+        }
+        Ok(json!({ "group": group, "topic": topic, "committed": committed }))
+    }
+
+    pub(super) async fn ready(&self, nodes: &[NodeId]) -> Result<(), Error> {
+        let survey = self.survey(Some(&[])).await;
+        for node in nodes {
+            require(survey.answers.contains_key(node), || format!("node {node} does not serve clients"))?;
+            let listed = survey.current().all(|(_, known)| known.brokers.contains(node));
+            require(listed, || format!("node {node} is fenced"))?;
+        }
+        Ok(())
+    }
+}
+
+fn seen(topic: &str, partitions: &[PartitionView]) -> Value {
+    let shown = |p: &PartitionView| json!({ "partition": p.partition, "leader": p.leader, "isr": p.isr });
+    json!({ "topic": topic, "partitions": partitions.iter().map(shown).collect::<Vec<_>>() })
+}
