@@ -121,9 +121,9 @@ pub fn read_runs(paths: &[PathBuf]) -> Result<Vec<Result<Run, BadRun>>, ReadErro
 pub fn runs_of(texts: &[(PathBuf, Vec<u8>)]) -> Vec<Result<Run, BadRun>> {
     let mut ids: Vec<String> = Vec::new();
     let mut runs: BTreeMap<String, Vec<Parsed>> = BTreeMap::new();
-    for (path, text) in texts {
-        let (id, file) = parse_file(path, text);
-        if !ids.contains(&id) {
+    for (path, text) in texts.iter().flat_map(|(path, text)| parts(path, text)) {
+        let (id, file) = parse_file(&path, text);
+        if !runs.contains_key(&id) {
             ids.push(id.clone());
         }
         runs.entry(id).or_default().push(file);
@@ -150,6 +150,22 @@ pub fn runs_of(texts: &[(PathBuf, Vec<u8>)]) -> Vec<Result<Run, BadRun>> {
         });
     }
     out
+}
+
+/// Splits a file where a header follows an `end`, as after a reset. Each part counts as a file: `FILE`, `FILE#2`, …
+fn parts<'a>(path: &Path, text: &'a [u8]) -> Vec<(PathBuf, &'a [u8])> {
+    let is_end = |row| parse_line(&String::from_utf8_lossy(row)).is_ok_and(|l| matches!(l.event, Event::End { .. }));
+    let (mut parts, mut name) = (Vec::new(), path.to_path_buf());
+    let (mut start, mut at, mut previous) = (0, 0, &text[..0]);
+    for row in text.split_inclusive(|b| *b == b'\n') {
+        if row.starts_with(br#"{"format":"#) && is_end(previous) {
+            parts.push((name, &text[start..at]));
+            (name, start) = (format!("{}#{}", path.display(), parts.len() + 1).into(), at);
+        }
+        (at, previous) = (at + row.len(), row);
+    }
+    parts.push((name, &text[start..]));
+    parts
 }
 
 /// Parses one file. Always returns a run id, so that a malformed file only affects its own run.

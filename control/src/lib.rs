@@ -8,7 +8,9 @@
 pub mod admin;
 mod error;
 mod target;
+mod verdict;
 
 pub use admin::{Admin, NewTopic};
 pub use error::Error;
 pub use target::{NodeFault, NodeState, NodeView, Party, Pending, Target};
+pub use verdict::Recorder;

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::{Event, LogEnd, NodeId, TopicPartition};
+use bellwether_trace::{Event, Line, LogEnd, NodeId, TopicPartition};
 
 use super::quorum::{self, Quorum};
 use crate::reader::Run;
@@ -16,28 +16,66 @@ pub(super) fn decisions(run: &Run) -> BTreeSet<usize> {
 
 /// The decisions of a quorum whose batch is not committed by the end of the run, or by the quorum's first wrong step.
 fn uncommitted(run: &Run) -> BTreeSet<usize> {
-    let (mut quorum, mut lost) = (Quorum::default(), BTreeSet::new());
-    // Decisions by their leader until they are appended, then by the end of their batch.
-    let mut waiting: BTreeMap<NodeId, Vec<usize>> = BTreeMap::new();
-    let mut batches: BTreeMap<LogEnd, Vec<usize>> = BTreeMap::new();
-    for (nth, (_, line)) in run.lines().enumerate() {
-        let (node, event) = (line.n, &line.event);
-        let checked =
-            if quorum::judges(event) { quorum.step(node, event).map(drop) } else { quorum.observe(node, event) };
+    let mut fates = Fates::default();
+    run.lines().enumerate().for_each(|(nth, (_, line))| fates.follow(nth, line));
+    fates.uncommitted
+}
+
+/// What has become of a quorum's decisions so far. Each is known by its position in the run.
+#[derive(Debug, Default)]
+pub(super) struct Fates {
+    quorum: Quorum,
+    /// Whether the quorum has taken a wrong step.
+    broken: bool,
+    /// The epoch of each leader's last batch, and its decisions since.
+    waiting: BTreeMap<NodeId, (i32, Vec<usize>)>,
+    /// The decisions of the batches that may still be committed, by the end of the batch.
+    batches: BTreeMap<LogEnd, Vec<usize>>,
+    pub uncommitted: BTreeSet<usize>,
+}
+
+impl Fates {
+    /// Takes the event at this position.
+    pub fn follow(&mut self, nth: usize, &Line { n: node, ref event, .. }: &Line) {
+        let Fates { quorum, broken, waiting, batches, uncommitted } = self;
+        *broken = *broken
+            || if quorum::judges(event) {
+                quorum.step(node, event).is_err()
+            } else {
+                quorum.observe(node, event).is_err()
+            };
         match event {
-            _ if checked.is_err() => break,
+            _ if *broken => {}
             Event::QuorumLead(_) => drop(waiting.remove(&node)),
-            // This replaces a refused batch with the same end.
-            Event::QuorumAppend(batch) => drop(batches.insert(batch.log, waiting.remove(&node).unwrap_or_default())),
+            Event::QuorumAppend(batch) => {
+                let (_, decisions) = waiting.insert(node, (batch.log.epoch, Vec::new())).unwrap_or_default();
+                // This replaces a refused batch with the same end.
+                batches.insert(batch.log, decisions);
+            }
+            // What a commit passes without including it can never be committed.
+            Event::QuorumCommit(_) => {
+                let last = quorum.last_commit();
+                waiting.retain(|_, (epoch, _)| *epoch >= last.epoch);
+                while let Some(batch) = batches.first_entry().filter(|batch| *batch.key() <= last) {
+                    let (end, decisions) = batch.remove_entry();
+                    for decision in decisions.iter().filter(|_| quorum.is_committed(end)) {
+                        uncommitted.remove(decision);
+                    }
+                }
+            }
             _ if last_record(event).is_some() && quorum.committed().is_some() => {
-                waiting.entry(node).or_default().extend(quorum.is_active(node).then_some(nth));
-                lost.insert(nth);
+                waiting.entry(node).or_default().1.extend(quorum.is_active(node).then_some(nth));
+                uncommitted.insert(nth);
             }
             _ => {}
         }
     }
-    let committed = batches.into_iter().filter(|(end, _)| quorum.is_committed(*end));
-    &lost - &committed.flat_map(|(_, decisions)| decisions).collect()
+
+    /// Whether the event at this position is a decision that may still be committed.
+    pub fn is_open(&self, nth: usize) -> bool {
+        let mut open = self.waiting.values().map(|(_, decisions)| decisions).chain(self.batches.values());
+        !self.broken && self.uncommitted.contains(&nth) && open.any(|decisions| decisions.binary_search(&nth).is_ok())
+    }
 }
 
 /// The decisions that a fixed controller lost in a power failure: those beyond the log end found at recovery.

@@ -12,6 +12,7 @@ mod explain;
 mod groups;
 mod late;
 mod ledger;
+mod live;
 mod lost;
 mod names;
 mod partition;
@@ -20,6 +21,7 @@ mod registration;
 mod starts;
 mod transactions;
 mod untold;
+mod usage;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::path::PathBuf;
@@ -36,10 +38,12 @@ pub use coverage::{BESIDE, Coverage, OF_GROUPS, OF_QUORUM, OF_TRANSACTIONS, OUTC
 pub(crate) use events::decided;
 pub use events::{action_of, event_of};
 pub use explain::Shown;
+pub use live::{Interim, LiveOracle};
 pub use names::{Names, Nodes};
 pub use partition::PartitionOracle;
 pub(crate) use partition::assignments;
 pub use untold::{UNTOLD, untold};
+pub use usage::PartitionUsage;
 
 use coverage::Seen;
 use groups::{Coordinators, OFFSETS_TOPIC};

@@ -10,7 +10,7 @@ use bellwether_sync::Lamport;
 use bellwether_trace::{Event, Header, Line, NodeId, write_header, write_line};
 use parking_lot::Mutex;
 
-/// The trace of one process, shared by its nodes: off, in memory (for tests), or an NDJSON file.
+/// The trace of one process, shared by its nodes: off, in memory (for tests), an NDJSON file, or a function.
 ///
 /// Events are passed to the operating system (not synced) before [`TraceSink::record`] returns. So nothing that a step
 /// sends afterwards can be seen without them, even after SIGKILL.
@@ -33,6 +33,15 @@ struct Out {
 enum To {
     Memory(Vec<Line>),
     File(File),
+    Forward(Receiver),
+}
+
+struct Receiver(Box<dyn FnMut(Vec<Line>) + Send>);
+
+impl std::fmt::Debug for Receiver {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Receiver")
+    }
 }
 
 impl TraceSink {
@@ -53,6 +62,11 @@ impl TraceSink {
         write_header(&mut line, header);
         file.write_all(&line)?;
         Ok(TraceSink::to(To::File(file)))
+    }
+
+    /// A trace that is passed to `receive` step by step, in order. Nodes wait while it runs.
+    pub fn forward(receive: impl FnMut(Vec<Line>) + Send + 'static) -> TraceSink {
+        TraceSink::to(To::Forward(Receiver(Box::new(receive))))
     }
 
     fn to(to: To) -> TraceSink {
@@ -81,6 +95,7 @@ impl TraceSink {
         let Some(out) = &self.out else { return };
         let mut out = out.lock();
         let Out { next, buffer, to } = &mut *out;
+        let mut step = Vec::new();
         for event in events {
             // The clock advances under the lock, so that it grows with the event numbers within a file.
             let (s, l) = (*next, self.clock.tick(wall_us()));
@@ -88,7 +103,13 @@ impl TraceSink {
             match to {
                 To::Memory(lines) => lines.push(Line { n, s, l, event }),
                 To::File(_) => write_line(buffer, n, s, l, &event),
+                To::Forward(_) => step.push(Line { n, s, l, event }),
             }
+        }
+        if let To::Forward(Receiver(receive)) = to
+            && !step.is_empty()
+        {
+            receive(step);
         }
         self.write_out(buffer, to);
     }
@@ -121,7 +142,7 @@ impl TraceSink {
         match self.out.as_ref().map(|out| out.lock()) {
             Some(mut out) => match &mut out.to {
                 To::Memory(lines) => std::mem::take(lines),
-                To::File(_) => Vec::new(),
+                To::File(_) | To::Forward(_) => Vec::new(),
             },
             None => Vec::new(),
         }

@@ -165,7 +165,8 @@ impl Quorum {
         self.history.logs.contains(self.last_commit(), batch)
     }
 
-    fn last_commit(&self) -> LogEnd {
+    /// The end of the last committed batch.
+    pub fn last_commit(&self) -> LogEnd {
         self.history.commits.values().next_back().copied().unwrap_or_default()
     }
 

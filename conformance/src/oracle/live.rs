@@ -1,0 +1,90 @@
+//! Judges a run while it goes on, without keeping its events.
+//!
+//! Whether a controller's decision counts is known only when it is committed or overwritten. So the oracle stays behind
+//! the oldest decision that is still open, and a verdict is taken from a copy that treats the open ones as lost.
+
+use std::collections::VecDeque;
+use std::path::PathBuf;
+
+use bellwether_trace::Line;
+
+use super::lost::Fates;
+use super::usage::{PartitionUsage, Usage};
+use super::{Oracle, RejectedAt};
+
+/// An oracle for the events of a cluster that started empty, in an order in which causes precede their effects.
+#[derive(Debug, Default)]
+pub struct LiveOracle {
+    fates: Fates,
+    /// The events from the oldest open decision on.
+    held: VecDeque<Line>,
+    judged: Judged,
+}
+
+/// The result for a run so far.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Interim {
+    /// The first event that the model does not explain.
+    pub rejected_at: Option<RejectedAt>,
+    /// How each existing partition was used, up to that event.
+    pub partitions: Vec<PartitionUsage>,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Judged {
+    events: usize,
+    oracle: Oracle,
+    usage: Usage,
+    rejected_at: Option<RejectedAt>,
+}
+
+impl LiveOracle {
+    /// Takes the next event. Those after a rejection are ignored.
+    pub fn push(&mut self, line: Line) {
+        if self.judged.rejected_at.is_some() {
+            return;
+        }
+        self.fates.follow(self.judged.events + self.held.len(), &line);
+        self.held.push_back(line);
+        while !self.fates.is_open(self.judged.events)
+            && let Some(line) = self.held.pop_front()
+        {
+            self.judged.step(&line, &self.fates);
+        }
+    }
+
+    /// The number of events that wait for the outcome of a decision.
+    pub fn held(&self) -> usize {
+        self.held.len()
+    }
+
+    /// Judges the run as if it ended here.
+    pub fn interim(&self) -> Interim {
+        if self.held.is_empty() {
+            return self.judged.interim();
+        }
+        let mut judged = self.judged.clone();
+        self.held.iter().for_each(|line| judged.step(line, &self.fates));
+        judged.interim()
+    }
+}
+
+impl Judged {
+    fn step(&mut self, line: &Line, fates: &Fates) {
+        let lost = fates.uncommitted.contains(&self.events);
+        self.events += 1;
+        if self.rejected_at.is_some() {
+            return;
+        }
+        match self.oracle.step_unless_lost(0, line, lost) {
+            Ok(()) if lost => {}
+            Ok(()) => self.usage.follow(&self.oracle, line),
+            Err(rejection) => self.rejected_at = Some(self.oracle.report(PathBuf::new(), 1, 0, line, rejection)),
+        }
+    }
+
+    fn interim(&self) -> Interim {
+        Interim { rejected_at: self.rejected_at.clone(), partitions: self.usage.partitions(&self.oracle) }
+    }
+}

@@ -1,0 +1,158 @@
+//! Notes how partitions are configured and written to, and counts the acknowledged records that they have lost.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use bellwether_model::replication::{Epoch, EpochRuns, Log, Offset, promised};
+use bellwether_trace::{ErrorCode, Event, Invariant, Line, TopicPartition};
+
+use super::{Oracle, PartitionOracle};
+
+const ALL: i16 = -1;
+
+/// What decides the promises for a partition, and what became of its records.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct PartitionUsage {
+    /// The topic's name.
+    pub topic: String,
+    /// The partition's number.
+    pub partition: i32,
+    /// The number of replicas.
+    pub replicas: u32,
+    /// The lowest min.insync.replicas that was in effect.
+    pub min_isr: u32,
+    /// Whether it has eligible leader replicas.
+    pub elr: bool,
+    /// Whether unclean.leader.election.enable was ever true.
+    pub unclean_allowed: bool,
+    /// Whether it has had an unclean election.
+    pub unclean_elected: bool,
+    /// Whether the model still promises [`Invariant::AckedAllIsDurable`] after the faults so far.
+    pub durable: bool,
+    /// The values of acks that producers used.
+    pub acks: BTreeSet<i16>,
+    /// Whether a producer that may retry wrote without idempotence.
+    pub without_idempotence: bool,
+    /// By acks, the number of acknowledged records that the leader lacks, or all replicas if there is no leader. With
+    /// acks=0, a record counts once it is appended.
+    pub lost: BTreeMap<i16, u64>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Usage(BTreeMap<TopicPartition, Written>);
+
+#[derive(Clone, Debug, Default)]
+struct Written {
+    usage: PartitionUsage,
+    /// Whether the next batch is a transaction's marker.
+    marker: bool,
+    /// The first offsets of the batches with acks=all that are not acknowledged, by epoch and end.
+    waiting: BTreeMap<(Epoch, Offset), Offset>,
+    /// Runs of acknowledged records, each with its acks and epoch.
+    acknowledged: Vec<(i16, Epoch, Range<Offset>)>,
+}
+
+impl Usage {
+    /// Takes an event that the oracle has just accepted.
+    pub fn follow(&mut self, oracle: &Oracle, line: &Line) {
+        match &line.event {
+            Event::Create { tp, topic, unclean, elr, .. } => {
+                let usage = &mut self.0.entry(*tp).or_default().usage;
+                (usage.topic, usage.partition) = (topic.clone(), tp.partition);
+                (usage.unclean_allowed, usage.elr) = (*unclean, *elr);
+            }
+            Event::Configure { topic, unclean: true, .. } => {
+                let partitions = self.0.iter_mut().filter(|(tp, _)| tp.topic == *topic);
+                partitions.for_each(|(_, written)| written.usage.unclean_allowed = true);
+            }
+            Event::DeleteTopic { topic, .. } => self.0.retain(|tp, _| tp.topic != *topic),
+            event => {
+                if let Some(tp) = event.partition()
+                    && let (Some(written), Some(partition)) = (self.0.get_mut(&tp), oracle.partition(tp))
+                {
+                    written.follow(partition, line);
+                }
+            }
+        }
+    }
+
+    /// All partitions, by topic and number.
+    pub fn partitions(&self, oracle: &Oracle) -> Vec<PartitionUsage> {
+        let all = self.0.iter().filter_map(|(tp, written)| Some(written.usage(oracle.partition(*tp)?)));
+        let mut all: Vec<_> = all.collect();
+        all.sort_by(|a, b| (&a.topic, a.partition).cmp(&(&b.topic, b.partition)));
+        all
+    }
+}
+
+impl Written {
+    fn follow(&mut self, partition: &PartitionOracle, line: &Line) {
+        let marker = std::mem::replace(&mut self.marker, matches!(line.event, Event::TxnMarker(_)));
+        match line.event {
+            Event::Produce { producer: None, acks: ALL, .. } if marker => {}
+            Event::Produce { leader_epoch, base_offset, log_end, acks, producer, .. } => {
+                self.usage.acks.insert(acks);
+                self.usage.without_idempotence |= acks != 0 && producer.is_none();
+                let (epoch, base, end) = (leader_epoch as Epoch, base_offset as Offset, log_end as Offset);
+                if acks == ALL {
+                    self.waiting.insert((epoch, end), base);
+                } else {
+                    self.acknowledge(acks, epoch, base..end);
+                }
+            }
+            // A later leader may acknowledge the batch, when its producer retries.
+            Event::Ack { end, error: ErrorCode::None, .. } => {
+                let end = end as Offset;
+                let leader = partition.names.replica(line.n).and_then(|b| partition.state.broker(b));
+                if let Some(last) = leader.and_then(|leader| leader.log.record(end.checked_sub(1)?))
+                    && let Some(base) = self.waiting.remove(&(last.epoch, end))
+                {
+                    self.acknowledge(ALL, last.epoch, base..end);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn acknowledge(&mut self, acks: i16, epoch: Epoch, offsets: Range<Offset>) {
+        match self.acknowledged.last_mut() {
+            Some((a, e, run)) if (*a, *e, run.end) == (acks, epoch, offsets.start) => run.end = offsets.end,
+            _ => self.acknowledged.push((acks, epoch, offsets)),
+        }
+    }
+
+    fn usage(&self, PartitionOracle { state, config, .. }: &PartitionOracle) -> PartitionUsage {
+        let leader = state.current_leader();
+        let holders: Vec<_> =
+            state.ids().filter(|b| leader.is_none_or(|l| l == *b)).filter_map(|b| state.broker(b)).collect();
+        let mut lost = BTreeMap::new();
+        for (acks, epoch, run) in &self.acknowledged {
+            if let Some(count @ 1..) = holders.iter().map(|b| missing(&b.log, *epoch, run)).min() {
+                *lost.entry(*acks).or_default() += u64::from(count);
+            }
+        }
+        PartitionUsage {
+            replicas: state.controller().replicas.len(),
+            min_isr: state.used.min_isr,
+            unclean_elected: state.used.unclean > 0,
+            durable: promised(Invariant::AckedAllIsDurable, state, config),
+            lost,
+            ..self.usage.clone()
+        }
+    }
+}
+
+/// The number of records of a run that a log lacks. By log matching, those that it has come first.
+fn missing(log: &EpochRuns, epoch: Epoch, run: &Range<Offset>) -> Offset {
+    let Range { mut start, mut end } = *run;
+    while start < end {
+        let middle = start.midpoint(end);
+        if log.record(middle).is_some_and(|record| record.epoch == epoch) {
+            start = middle + 1;
+        } else {
+            end = middle;
+        }
+    }
+    run.end - start
+}

@@ -1,0 +1,50 @@
+//! The verdict as JSON.
+
+use std::collections::BTreeSet;
+
+use bellwether_conformance::oracle::RejectedAt;
+use serde_json::{Value, json};
+
+use super::checker::Findings;
+use super::promises::not_promised;
+
+/// Stands for the id of a violation that no single rule explains.
+const UNEXPLAINED: &str = "unexplained";
+
+pub(super) fn of(findings: &Findings, flushed: &BTreeSet<String>) -> Value {
+    let Findings { interim, events, incomplete } = findings;
+    let violations = interim.rejected_at.iter().map(|rejected| {
+        json!({ "id": id(rejected), "why": rejected.why, "event": rejected.shown, "exchange": rejected.exchange })
+    });
+    let lost = interim.partitions.iter().flat_map(|p| {
+        p.lost.iter().map(|(acks, n)| json!({ "topic": p.topic, "partition": p.partition, "acks": acks, "records": n }))
+    });
+    json!({
+        "ok": interim.rejected_at.is_none() && incomplete.is_none(),
+        "complete": incomplete.is_none(),
+        "events": events,
+        "violations": Vec::from_iter(violations),
+        "not_promised": not_promised(&interim.partitions, flushed),
+        "lost": Vec::from_iter(lost),
+        "summary": summary(findings),
+    })
+}
+
+fn id(rejected: &RejectedAt) -> &str {
+    rejected.id.as_deref().unwrap_or(UNEXPLAINED)
+}
+
+fn summary(Findings { interim, events, incomplete }: &Findings) -> String {
+    if let Some(rejected) = &interim.rejected_at {
+        return format!("The broker broke a promise ({}). {}", id(rejected), rejected.why);
+    }
+    if let Some(why) = incomplete {
+        return format!("The verdict is incomplete: {why}. Only the first {events} events were checked.");
+    }
+    let lost = match interim.partitions.iter().flat_map(|p| p.lost.values()).sum::<u64>() {
+        0 => "No acknowledged record was lost.".into(),
+        1 => "It lost 1 acknowledged record that it had not promised to keep.".into(),
+        n => format!("It lost {n} acknowledged records that it had not promised to keep."),
+    };
+    format!("The broker kept its promises: the model explains all {events} events. {lost}")
+}
