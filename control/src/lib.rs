@@ -7,10 +7,12 @@
 
 pub mod admin;
 mod error;
+pub mod requests;
 mod target;
 mod verdict;
 
 pub use admin::{Admin, NewTopic};
 pub use error::Error;
+pub use requests::Requests;
 pub use target::{NodeFault, NodeState, NodeView, Party, Pending, Target};
 pub use verdict::Recorder;

@@ -29,8 +29,9 @@ use std::sync::Arc;
 
 use bellwether_core::{FetchSessions, TelemetryClients};
 use bellwether_sync::Budget;
+use bellwether_trace::TopicId;
 use bellwether_wire::messages::TopicName;
-use bellwether_wire::{RequestKind, ResponseKind, SUPPORTED};
+use bellwether_wire::{RequestKind, ResponseKind, SUPPORTED, Uuid};
 use parking_lot::Mutex;
 
 use crate::host::{Groups, Transactions};
@@ -109,6 +110,10 @@ impl Api {
 }
 
 impl Service for Api {
+    fn topic_name(&self, id: Uuid) -> Option<String> {
+        self.metadata.image.read().topic(TopicId(id.as_u128())).map(|topic| topic.name.to_string())
+    }
+
     async fn call(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Answer {
         let (api, version) = (self, context.version);
         if let RequestKind::ApiVersions(request) = &body {

@@ -44,6 +44,7 @@ pub use bellwether_core::Rules;
 pub use cluster::Cluster;
 pub use config::{Config, ConfigError, HostPort, Listener, Voter};
 pub use error::StartError;
+pub use net::tap::{self, Tap};
 pub use net::{Peer, PeerError};
 pub use node::Node;
 pub use sink::TraceSink;

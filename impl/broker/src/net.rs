@@ -8,6 +8,7 @@ mod listeners;
 mod peer;
 mod server;
 mod session;
+pub mod tap;
 mod versions;
 
 pub(crate) use fetch_response::{FetchResponse, fail, topic_of};

@@ -87,7 +87,7 @@ impl Node {
             // Separate limits, so that brokers can reach the controller whatever clients do.
             let bound_listeners = listeners.controller.into_iter().map(bound).collect();
             let limits = Arc::new(Limits::of(&config).await);
-            tasks.push(task::spawn(serve(bound_listeners, controller.clone(), limits, sink.clone())));
+            tasks.push(task::spawn(serve(bound_listeners, controller.clone(), limits, sink.clone(), None)));
         }
         let broker = broker.map(Broker::run);
         if let Some(api) = &broker {
@@ -100,7 +100,7 @@ impl Node {
             let bound_listeners = listeners.broker.into_iter().map(bound).collect();
             let limits = Arc::new(Limits::of(&config).await);
             tasks.push(task::spawn(follow_limits(limits.clone(), api.runtime.configured())));
-            tasks.push(task::spawn(serve(bound_listeners, api.clone(), limits, sink)));
+            tasks.push(task::spawn(serve(bound_listeners, api.clone(), limits, sink, None)));
         }
         Ok(Node { id, address, voter, broker, controller, tasks, _store: store })
     }

@@ -104,7 +104,7 @@ impl Walker<'_> {
     }
 
     fn has(&self, field: &Field) -> bool {
-        (field.first..=field.last).contains(&self.version)
+        field.is_in(self.version)
     }
 
     fn value(&mut self, name: &'static str, kind: &Kind) -> Result<(), BoundError> {

@@ -211,7 +211,7 @@ pub(crate) fn encode_error(api_key: ApiKey, version: i16, why: String) -> WireEr
     WireError::Encode { api_key, version, why }
 }
 
-fn tagged_response_header(api_key: ApiKey, version: i16) -> bool {
+pub(crate) fn tagged_response_header(api_key: ApiKey, version: i16) -> bool {
     api_key != ApiKey::ApiVersions && flexible(api_key, version)
 }
 

@@ -23,6 +23,7 @@ pub mod sample;
 mod schema;
 #[cfg(test)]
 mod tests;
+pub mod tree;
 pub mod varint;
 
 pub use api::{INTERNAL, RequestKind, ResponseKind, SUPPORTED, VersionRange, served};

@@ -27,11 +27,30 @@ fn schema(message: &Message<'_>, fields: &Value) -> Result<String, String> {
 fn row(message: &Message<'_>, field: &Field<'_>, versions: Versions) -> Result<String, String> {
     let kind = kind(message, field.kind, field)?;
     let name = &field.name;
-    Ok(match versions {
+    let row = match versions {
         Versions::ALL => format!("all(\"{name}\", {kind})"),
         Versions { first, last: i16::MAX } => format!("since({first}, \"{name}\", {kind})"),
         Versions { first, last } => format!("within({first}, {last}, \"{name}\", {kind})"),
-    })
+    };
+    let entity = match field.definition["entityType"].as_str() {
+        Some("topicName") => ".names(Role::Topic)",
+        Some("groupId") => ".names(Role::Group)",
+        Some("transactionalId") => ".names(Role::TransactionalId)",
+        _ => "",
+    };
+    Ok(format!("{row}{entity}{}", default(field)))
+}
+
+/// The call that sets a field's default, unless that is zero or empty.
+fn default(field: &Field<'_>) -> String {
+    let value = &field.definition["default"];
+    match value.as_str().map_or_else(|| value.as_i64().unwrap_or(0).to_string(), str::to_owned).as_str() {
+        "true" => ".or(1)".into(),
+        _ if *value == true => ".or(1)".into(),
+        "" | "0" | "false" => String::new(),
+        "null" => ".or(NULL)".into(),
+        number => format!(".or({number})"),
+    }
 }
 
 fn kind(message: &Message<'_>, kind: &str, field: &Field<'_>) -> Result<String, String> {
@@ -60,7 +79,9 @@ fn table(definition: &Value) -> Result<Option<String>, String> {
         return Ok(None);
     }
     let body = schema(&message, message.body)?;
-    Ok(Some(format!("Message {{ flexible: {}, body: &{body} }}", message.first_flexible())))
+    let (first, last) =
+        (message.valid.first, message.valid.last - i16::from(definition["latestVersionUnstable"] == true));
+    Ok(Some(format!("Message {{ versions: {first}..={last}, flexible: {}, body: &{body} }}", message.first_flexible())))
 }
 
 /// All files of the tables, by their names.
@@ -115,17 +136,17 @@ mod tests {
                 { "name": "Left", "type": "int32", "versions": "0+" }]}],
               "fields": [ // What is asked.
                 { "name": "TopicId", "type": "uuid", "versions": "2+", "about": "see https://host" },
-                { "name": "Old", "type": "[]string", "versions": "0-2" },
+                { "name": "Old", "type": "[]string", "versions": "0-2", "entityType": "groupId" },
                 { "name": "Gone", "type": "int8", "versions": "0" },
                 { "name": "Pairs", "type": "[]Pair", "versions": "0+" },
                 { "name": "Cursor", "type": "Cursor", "versions": "1+", "nullableVersions": "1+", "fields": [
-                  { "name": "At", "type": "int64", "versions": "1+" }]},
+                  { "name": "At", "type": "int64", "versions": "1+", "default": "-1" }]},
                 { "name": "Rack", "type": "string", "versions": "1+", "taggedVersions": "4+", "tag": 7 }]}"#;
-        let expected = "Message { flexible: 3, body: &Schema { fields: &[\
+        let expected = "Message { versions: 1..=4, flexible: 3, body: &Schema { fields: &[\
             since(2, \"topic_id\", Fixed(16)),\
-            within(0, 2, \"old\", Array(&Str)),\
+            within(0, 2, \"old\", Array(&Str)).names(Role::Group),\
             all(\"pairs\", Array(&Struct(&plain(&[all(\"left\", Fixed(4)),])))),\
-            all(\"cursor\", NullableStruct(&plain(&[all(\"at\", Fixed(8)),]))),\
+            all(\"cursor\", NullableStruct(&plain(&[all(\"at\", Fixed(8)).or(-1),]))),\
             within(0, 3, \"rack\", Str),\
             ], tagged: &[(7, since(4, \"rack\", Str)),] } }";
         assert_eq!(table(&parse(definition).unwrap()).unwrap().as_deref(), Some(expected));
@@ -141,7 +162,10 @@ mod tests {
         };
         assert_eq!(table("none", false), None);
         assert_eq!(table("0", true), None);
-        assert_eq!(table("0-1", true).as_deref(), Some("Message { flexible: i16::MAX, body: &plain(&[]) }"));
+        assert_eq!(
+            table("0-1", true).as_deref(),
+            Some("Message { versions: 0..=0, flexible: i16::MAX, body: &plain(&[]) }")
+        );
     }
 
     #[test]

@@ -18,13 +18,14 @@ use bellwether_env::task::JoinSet;
 use bellwether_env::time;
 use bellwether_sync::{Budget, Charge};
 use bellwether_wire::messages::ApiKey;
-use bellwether_wire::{RequestKind, WireError, decode_request};
+use bellwether_wire::{RequestKind, Uuid, WireError, decode_request};
 use bytes::Bytes;
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use super::frames::{Active, FrameReader, Pace, write_all};
 use super::limits::{Connections, Limits};
 use super::session::{Principal, RequestContext, Session};
+use super::tap::{self, ConnectionTap, Next, Tap};
 use super::versions;
 use crate::sink::TraceSink;
 use queue::{Answers, Overlap, Queued};
@@ -62,6 +63,11 @@ impl From<Option<Vec<Bytes>>> for Answer {
 /// Handles requests. Called in order of arrival on a connection, one at a time unless [`Overlap`] allows more.
 pub(crate) trait Service: Send + Sync + 'static {
     fn call(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> impl Future<Output = Answer> + Send;
+
+    /// The name of the topic with this id, for a [`Tap`].
+    fn topic_name(&self, _id: Uuid) -> Option<String> {
+        None
+    }
 }
 
 /// Ready responses are written together, up to about this many bytes.
@@ -86,6 +92,7 @@ pub(crate) async fn serve<S: Service>(
     service: Arc<S>,
     limits: Arc<Limits>,
     sink: Arc<TraceSink>,
+    tap: Option<Arc<dyn Tap>>,
 ) {
     let mut quota = limits.quota.subscribe();
     let counted = Connections::new();
@@ -110,9 +117,10 @@ pub(crate) async fn serve<S: Service>(
                             peer: peer.ip().to_canonical(),
                             sink: sink.clone(),
                         };
+                        let tap = tap.as_ref().map(|tap| tap.connect());
                         connections.spawn(async move {
                             let _place = place;
-                            connection(stream, Arc::new(session), service, &limits).await;
+                            connection(stream, Arc::new(session), service, &limits, tap).await;
                         });
                     }
                     None => tracing::info!(%peer, "too many connections"),
@@ -147,13 +155,19 @@ async fn accept<'a>(
     .await
 }
 
-async fn connection<S: Service>(stream: TcpStream, session: Arc<Session>, service: Arc<S>, limits: &Limits) {
+async fn connection<S: Service>(
+    stream: TcpStream,
+    session: Arc<Session>,
+    service: Arc<S>,
+    limits: &Limits,
+    tap: Option<Box<dyn ConnectionTap>>,
+) {
     let peer = session.peer;
     if let Err(error) = stream.set_nodelay(true) {
         tracing::debug!(%peer, %error, "set_nodelay");
     }
     let (read, write) = stream.into_split();
-    if let Err(error) = serve_connection(read, write, session, service, limits).await {
+    if let Err(error) = serve_connection(read, write, session, service, limits, tap).await {
         tracing::debug!(%peer, %error, "connection closed");
     }
 }
@@ -165,9 +179,10 @@ async fn serve_connection<S: Service>(
     session: Arc<Session>,
     service: Arc<S>,
     limits: &Limits,
+    tap: Option<Box<dyn ConnectionTap>>,
 ) -> io::Result<()> {
     let (answers, active) = (Answers::default(), Arc::new(Active::new()));
-    let reading = std::pin::pin!(read_requests(read, &session, &service, &answers, limits, &active));
+    let reading = std::pin::pin!(read_requests(read, &session, &service, &answers, limits, &active, tap));
     let mut writing = std::pin::pin!(write_answers(&mut write, &answers, limits, &active));
     tokio::select! {
         biased;
@@ -191,6 +206,7 @@ async fn read_requests<S: Service>(
     answers: &Answers,
     limits: &Limits,
     active: &Arc<Active>,
+    mut tap: Option<Box<dyn ConnectionTap>>,
 ) -> io::Result<()> {
     let mut frames = FrameReader::new(read, limits.max_frame).paced(limits.pace, active.clone());
     let untaken = Budget::new(UNTAKEN, false);
@@ -209,6 +225,8 @@ async fn read_requests<S: Service>(
         let mut taken = frame.as_ref().map_or(0, Bytes::len);
         let mut answer_held = untaken.charge();
         let mut overlap = Overlap::None;
+        let mut next = Next::AsUsual;
+        let tapped = tap.as_deref_mut().and_then(|tap| Some((tap, frame.as_ref().ok()?.clone())));
         let answer = match frame.map(decode_request) {
             Ok(Ok(request)) => {
                 taken += request.memory;
@@ -216,8 +234,21 @@ async fn read_requests<S: Service>(
                 answer_held.room().await;
                 overlap = Overlap::of(&request);
                 answers.turn(overlap).await;
-                let (context, body) = RequestContext::new(request, session.clone());
-                service.call(context, body).await
+                match tapped.filter(|_| overlap != Overlap::Peers) {
+                    None => {
+                        let (context, body) = RequestContext::new(request, session.clone());
+                        service.call(context, body).await
+                    }
+                    Some((tap, frame)) => {
+                        let answer;
+                        // Boxed, so that connections without a tap need no memory for it.
+                        (answer, next) = Box::pin(tap::call(tap, frame, request, session, service)).await;
+                        if next != Next::AsUsual {
+                            overlap = Overlap::None;
+                        }
+                        answer
+                    }
+                }
             }
             Ok(Err(WireError::UnsupportedVersion { api_key: ApiKey::ApiVersions, correlation_id, .. })) => {
                 versions::unsupported(correlation_id)
@@ -226,8 +257,8 @@ async fn read_requests<S: Service>(
             Err(error) => refuse(session.peer, &error),
         };
         match &answer {
-            Answer::Nothing => continue,
-            Answer::Close => {}
+            Answer::Nothing if next != Next::Never => continue,
+            Answer::Nothing | Answer::Close => {}
             Answer::Now(pieces) => answer_held.set(pieces.iter().map(Bytes::len).sum()),
             Answer::Later(_, held) => request_held.set(taken + held),
         }
@@ -236,6 +267,11 @@ async fn read_requests<S: Service>(
         if closes {
             // The writing half first sends the pending responses, and then ends the connection.
             return std::future::pending().await;
+        }
+        if next == Next::Never {
+            // Keep reading, to notice when the client gives up.
+            while frames.next_charged(Some(&mut limits.requests.charge())).await?.is_some() {}
+            return Ok(());
         }
     }
 }

@@ -38,10 +38,9 @@ async fn connect(service: &Arc<Slow>) -> (DuplexStream, bellwether_env::task::Jo
         sink: Arc::new(TraceSink::off()),
     };
     let (service, limits) = (service.clone(), Limits::of(&Config::default()).await);
-    let served =
-        bellwether_env::task::spawn(
-            async move { serve_connection(read, write, Arc::new(session), service, &limits).await },
-        );
+    let served = bellwether_env::task::spawn(async move {
+        serve_connection(read, write, Arc::new(session), service, &limits, None).await
+    });
     (client, served)
 }
 

@@ -2,10 +2,14 @@
 
 use crate::schema::*;
 
-pub(super) static REQUEST: Message =
-    Message { flexible: 0, body: &plain(&[all("broker_id", Fixed(4)), all("broker_epoch", Fixed(8))]) };
+pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
+    flexible: 0,
+    body: &plain(&[all("broker_id", Fixed(4)), all("broker_epoch", Fixed(8)).or(-1)]),
+};
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),

@@ -3,6 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=2,
     flexible: 2,
     body: &plain(&[
         all(
@@ -18,6 +19,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=2,
     flexible: 2,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),

@@ -3,10 +3,11 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 2..=3,
     flexible: 0,
     body: &plain(&[
         all("broker_id", Fixed(4)),
-        all("broker_epoch", Fixed(8)),
+        all("broker_epoch", Fixed(8)).or(-1),
         all(
             "topics",
             Array(&Struct(&plain(&[
@@ -22,7 +23,7 @@ pub(super) static REQUEST: Message = Message {
                             "new_isr_with_epochs",
                             Array(&Struct(&plain(&[
                                 since(3, "broker_id", Fixed(4)),
-                                since(3, "broker_epoch", Fixed(8)),
+                                since(3, "broker_epoch", Fixed(8)).or(-1),
                             ]))),
                         ),
                         all("leader_recovery_state", Fixed(1)),
@@ -35,6 +36,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 2..=3,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),

@@ -3,17 +3,21 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=1,
     flexible: 0,
     body: &plain(&[
-        all("timeout_ms", Fixed(4)),
-        since(1, "allow_replication_factor_change", Fixed(1)),
+        all("timeout_ms", Fixed(4)).or(60000),
+        since(1, "allow_replication_factor_change", Fixed(1)).or(1),
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("name", Str),
+                all("name", Str).names(Role::Topic),
                 all(
                     "partitions",
-                    Array(&Struct(&plain(&[all("partition_index", Fixed(4)), all("replicas", Array(&Fixed(4)))]))),
+                    Array(&Struct(&plain(&[
+                        all("partition_index", Fixed(4)),
+                        all("replicas", Array(&Fixed(4))).or(NULL),
+                    ]))),
                 ),
             ]))),
         ),
@@ -21,16 +25,17 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=1,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
-        since(1, "allow_replication_factor_change", Fixed(1)),
+        since(1, "allow_replication_factor_change", Fixed(1)).or(1),
         all("error_code", Fixed(2)),
         all("error_message", Str),
         all(
             "responses",
             Array(&Struct(&plain(&[
-                all("name", Str),
+                all("name", Str).names(Role::Topic),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[

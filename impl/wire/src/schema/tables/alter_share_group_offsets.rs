@@ -3,13 +3,14 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
-        all("group_id", Str),
+        all("group_id", Str).names(Role::Group),
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("topic_name", Str),
+                all("topic_name", Str).names(Role::Topic),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[all("partition_index", Fixed(4)), all("start_offset", Fixed(8))]))),
@@ -20,22 +21,23 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
         all("error_code", Fixed(2)),
-        all("error_message", Str),
+        all("error_message", Str).or(NULL),
         all(
             "responses",
             Array(&Struct(&plain(&[
-                all("topic_name", Str),
+                all("topic_name", Str).names(Role::Topic),
                 all("topic_id", Fixed(16)),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[
                         all("partition_index", Fixed(4)),
                         all("error_code", Fixed(2)),
-                        all("error_message", Str),
+                        all("error_message", Str).or(NULL),
                     ]))),
                 ),
             ]))),

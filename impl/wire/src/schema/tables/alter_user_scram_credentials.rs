@@ -3,6 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("deletions", Array(&Struct(&plain(&[all("name", Str), all("mechanism", Fixed(1))])))),
@@ -20,6 +21,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),

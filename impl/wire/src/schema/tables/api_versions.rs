@@ -3,11 +3,13 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=4,
     flexible: 3,
     body: &plain(&[since(3, "client_software_name", Str), since(3, "client_software_version", Str)]),
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=4,
     flexible: 3,
     body: &Schema {
         fields: &[
@@ -35,7 +37,7 @@ pub(super) static RESPONSE: Message = Message {
                     ]))),
                 ),
             ),
-            (1, since(3, "finalized_features_epoch", Fixed(8))),
+            (1, since(3, "finalized_features_epoch", Fixed(8)).or(-1)),
             (
                 2,
                 since(

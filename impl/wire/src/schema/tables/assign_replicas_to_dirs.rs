@@ -3,10 +3,11 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("broker_id", Fixed(4)),
-        all("broker_epoch", Fixed(8)),
+        all("broker_epoch", Fixed(8)).or(-1),
         all(
             "directories",
             Array(&Struct(&plain(&[
@@ -24,6 +25,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),

@@ -3,14 +3,15 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=1,
     flexible: 1,
     body: &plain(&[
-        all("cluster_id", Str),
-        since(1, "voter_id", Fixed(4)),
+        all("cluster_id", Str).or(NULL),
+        since(1, "voter_id", Fixed(4)).or(-1),
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("topic_name", Str),
+                all("topic_name", Str).names(Role::Topic),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[
@@ -31,6 +32,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=1,
     flexible: 1,
     body: &Schema {
         fields: &[
@@ -38,7 +40,7 @@ pub(super) static RESPONSE: Message = Message {
             all(
                 "topics",
                 Array(&Struct(&plain(&[
-                    all("topic_name", Str),
+                    all("topic_name", Str).names(Role::Topic),
                     all(
                         "partitions",
                         Array(&Struct(&plain(&[

@@ -3,11 +3,12 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=1,
     flexible: 0,
     body: &Schema {
         fields: &[
             all("broker_id", Fixed(4)),
-            all("broker_epoch", Fixed(8)),
+            all("broker_epoch", Fixed(8)).or(-1),
             all("current_metadata_offset", Fixed(8)),
             all("want_fence", Fixed(1)),
             all("want_shut_down", Fixed(1)),
@@ -17,12 +18,13 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=1,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
         all("error_code", Fixed(2)),
         all("is_caught_up", Fixed(1)),
-        all("is_fenced", Fixed(1)),
+        all("is_fenced", Fixed(1)).or(1),
         all("should_shut_down", Fixed(1)),
     ]),
 };

@@ -3,6 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=4,
     flexible: 0,
     body: &plain(&[
         all("broker_id", Fixed(4)),
@@ -28,11 +29,16 @@ pub(super) static REQUEST: Message = Message {
         all("rack", Str),
         since(1, "is_migrating_zk_broker", Fixed(1)),
         since(2, "log_dirs", Array(&Fixed(16))),
-        since(3, "previous_broker_epoch", Fixed(8)),
+        since(3, "previous_broker_epoch", Fixed(8)).or(-1),
     ]),
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=4,
     flexible: 0,
-    body: &plain(&[all("throttle_time_ms", Fixed(4)), all("error_code", Fixed(2)), all("broker_epoch", Fixed(8))]),
+    body: &plain(&[
+        all("throttle_time_ms", Fixed(4)),
+        all("error_code", Fixed(2)),
+        all("broker_epoch", Fixed(8)).or(-1),
+    ]),
 };

@@ -3,31 +3,34 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=1,
     flexible: 0,
     body: &plain(&[
-        all("group_id", Str),
+        all("group_id", Str).names(Role::Group),
         all("member_id", Str),
         all("member_epoch", Fixed(4)),
-        all("instance_id", Str),
-        all("rack_id", Str),
-        all("rebalance_timeout_ms", Fixed(4)),
-        all("subscribed_topic_names", Array(&Str)),
-        since(1, "subscribed_topic_regex", Str),
-        all("server_assignor", Str),
+        all("instance_id", Str).or(NULL),
+        all("rack_id", Str).or(NULL),
+        all("rebalance_timeout_ms", Fixed(4)).or(-1),
+        all("subscribed_topic_names", Array(&Str)).names(Role::Topic).or(NULL),
+        since(1, "subscribed_topic_regex", Str).or(NULL),
+        all("server_assignor", Str).or(NULL),
         all(
             "topic_partitions",
             Array(&Struct(&plain(&[all("topic_id", Fixed(16)), all("partitions", Array(&Fixed(4)))]))),
-        ),
+        )
+        .or(NULL),
     ]),
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=1,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
         all("error_code", Fixed(2)),
-        all("error_message", Str),
-        all("member_id", Str),
+        all("error_message", Str).or(NULL),
+        all("member_id", Str).or(NULL),
         all("member_epoch", Fixed(4)),
         all("heartbeat_interval_ms", Fixed(4)),
         all(
@@ -36,6 +39,7 @@ pub(super) static RESPONSE: Message = Message {
                 "topic_partitions",
                 Array(&Struct(&plain(&[all("topic_id", Fixed(16)), all("partitions", Array(&Fixed(4)))]))),
             )])),
-        ),
+        )
+        .or(NULL),
     ]),
 };

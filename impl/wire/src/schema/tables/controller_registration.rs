@@ -3,6 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("controller_id", Fixed(4)),
@@ -29,6 +30,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[all("throttle_time_ms", Fixed(4)), all("error_code", Fixed(2)), all("error_message", Str)]),
 };

@@ -3,13 +3,14 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 1..=3,
     flexible: 2,
     body: &plain(&[all(
         "creations",
         Array(&Struct(&plain(&[
             all("resource_type", Fixed(1)),
             all("resource_name", Str),
-            all("resource_pattern_type", Fixed(1)),
+            all("resource_pattern_type", Fixed(1)).or(3),
             all("principal", Str),
             all("host", Str),
             all("operation", Fixed(1)),
@@ -19,6 +20,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 1..=3,
     flexible: 2,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),

@@ -3,6 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 1..=3,
     flexible: 2,
     body: &plain(&[
         since(3, "owner_principal_type", Str),
@@ -13,6 +14,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 1..=3,
     flexible: 2,
     body: &plain(&[
         all("error_code", Fixed(2)),

@@ -3,12 +3,13 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=3,
     flexible: 2,
     body: &plain(&[
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("name", Str),
+                all("name", Str).names(Role::Topic),
                 all("count", Fixed(4)),
                 all("assignments", Array(&Struct(&plain(&[all("broker_ids", Array(&Fixed(4)))])))),
             ]))),
@@ -19,12 +20,17 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=3,
     flexible: 2,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
         all(
             "results",
-            Array(&Struct(&plain(&[all("name", Str), all("error_code", Fixed(2)), all("error_message", Str)]))),
+            Array(&Struct(&plain(&[
+                all("name", Str).names(Role::Topic),
+                all("error_code", Fixed(2)),
+                all("error_message", Str).or(NULL),
+            ]))),
         ),
     ]),
 };

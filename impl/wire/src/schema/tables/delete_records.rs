@@ -3,12 +3,13 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=2,
     flexible: 2,
     body: &plain(&[
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("name", Str),
+                all("name", Str).names(Role::Topic),
                 all("partitions", Array(&Struct(&plain(&[all("partition_index", Fixed(4)), all("offset", Fixed(8))])))),
             ]))),
         ),
@@ -17,13 +18,14 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=2,
     flexible: 2,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("name", Str),
+                all("name", Str).names(Role::Topic),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[

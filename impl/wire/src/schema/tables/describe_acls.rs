@@ -3,11 +3,12 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 1..=3,
     flexible: 2,
     body: &plain(&[
         all("resource_type_filter", Fixed(1)),
         all("resource_name_filter", Str),
-        all("pattern_type_filter", Fixed(1)),
+        all("pattern_type_filter", Fixed(1)).or(3),
         all("principal_filter", Str),
         all("host_filter", Str),
         all("operation", Fixed(1)),
@@ -16,6 +17,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 1..=3,
     flexible: 2,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
@@ -26,7 +28,7 @@ pub(super) static RESPONSE: Message = Message {
             Array(&Struct(&plain(&[
                 all("resource_type", Fixed(1)),
                 all("resource_name", Str),
-                all("pattern_type", Fixed(1)),
+                all("pattern_type", Fixed(1)).or(3),
                 all(
                     "acls",
                     Array(&Struct(&plain(&[

@@ -3,6 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 1..=4,
     flexible: 4,
     body: &plain(&[
         all(
@@ -19,6 +20,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 1..=4,
     flexible: 4,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
@@ -35,7 +37,7 @@ pub(super) static RESPONSE: Message = Message {
                         all("name", Str),
                         all("value", Str),
                         all("read_only", Fixed(1)),
-                        all("config_source", Fixed(1)),
+                        all("config_source", Fixed(1)).or(-1),
                         all("is_sensitive", Fixed(1)),
                         all(
                             "synonyms",

@@ -3,11 +3,13 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 1..=3,
     flexible: 2,
     body: &plain(&[all("owners", Array(&Struct(&plain(&[all("principal_type", Str), all("principal_name", Str)]))))]),
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 1..=3,
     flexible: 2,
     body: &plain(&[
         all("error_code", Fixed(2)),

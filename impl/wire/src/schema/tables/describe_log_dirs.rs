@@ -3,11 +3,16 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 1..=4,
     flexible: 2,
-    body: &plain(&[all("topics", Array(&Struct(&plain(&[all("topic", Str), all("partitions", Array(&Fixed(4)))]))))]),
+    body: &plain(&[all(
+        "topics",
+        Array(&Struct(&plain(&[all("topic", Str).names(Role::Topic), all("partitions", Array(&Fixed(4)))]))),
+    )]),
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 1..=4,
     flexible: 2,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
@@ -20,7 +25,7 @@ pub(super) static RESPONSE: Message = Message {
                 all(
                     "topics",
                     Array(&Struct(&plain(&[
-                        all("name", Str),
+                        all("name", Str).names(Role::Topic),
                         all(
                             "partitions",
                             Array(&Struct(&plain(&[
@@ -32,8 +37,8 @@ pub(super) static RESPONSE: Message = Message {
                         ),
                     ]))),
                 ),
-                since(4, "total_bytes", Fixed(8)),
-                since(4, "usable_bytes", Fixed(8)),
+                since(4, "total_bytes", Fixed(8)).or(-1),
+                since(4, "usable_bytes", Fixed(8)).or(-1),
             ]))),
         ),
     ]),

@@ -3,17 +3,19 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=2,
     flexible: 0,
     body: &plain(&[all(
         "topics",
         Array(&Struct(&plain(&[
-            all("topic_name", Str),
+            all("topic_name", Str).names(Role::Topic),
             all("partitions", Array(&Struct(&plain(&[all("partition_index", Fixed(4))])))),
         ]))),
     )]),
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=2,
     flexible: 0,
     body: &plain(&[
         all("error_code", Fixed(2)),
@@ -21,7 +23,7 @@ pub(super) static RESPONSE: Message = Message {
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("topic_name", Str),
+                all("topic_name", Str).names(Role::Topic),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[
@@ -37,8 +39,8 @@ pub(super) static RESPONSE: Message = Message {
                                 all("replica_id", Fixed(4)),
                                 since(2, "replica_directory_id", Fixed(16)),
                                 all("log_end_offset", Fixed(8)),
-                                since(1, "last_fetch_timestamp", Fixed(8)),
-                                since(1, "last_caught_up_timestamp", Fixed(8)),
+                                since(1, "last_fetch_timestamp", Fixed(8)).or(-1),
+                                since(1, "last_caught_up_timestamp", Fixed(8)).or(-1),
                             ]))),
                         ),
                         all(
@@ -47,8 +49,8 @@ pub(super) static RESPONSE: Message = Message {
                                 all("replica_id", Fixed(4)),
                                 since(2, "replica_directory_id", Fixed(16)),
                                 all("log_end_offset", Fixed(8)),
-                                since(1, "last_fetch_timestamp", Fixed(8)),
-                                since(1, "last_caught_up_timestamp", Fixed(8)),
+                                since(1, "last_fetch_timestamp", Fixed(8)).or(-1),
+                                since(1, "last_caught_up_timestamp", Fixed(8)).or(-1),
                             ]))),
                         ),
                     ]))),

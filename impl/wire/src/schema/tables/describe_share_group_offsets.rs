@@ -3,28 +3,36 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[all(
         "groups",
         Array(&Struct(&plain(&[
-            all("group_id", Str),
-            all("topics", Array(&Struct(&plain(&[all("topic_name", Str), all("partitions", Array(&Fixed(4)))])))),
+            all("group_id", Str).names(Role::Group),
+            all(
+                "topics",
+                Array(&Struct(&plain(&[
+                    all("topic_name", Str).names(Role::Topic),
+                    all("partitions", Array(&Fixed(4))),
+                ]))),
+            ),
         ]))),
     )]),
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
         all(
             "groups",
             Array(&Struct(&plain(&[
-                all("group_id", Str),
+                all("group_id", Str).names(Role::Group),
                 all(
                     "topics",
                     Array(&Struct(&plain(&[
-                        all("topic_name", Str),
+                        all("topic_name", Str).names(Role::Topic),
                         all("topic_id", Fixed(16)),
                         all(
                             "partitions",
@@ -33,13 +41,13 @@ pub(super) static RESPONSE: Message = Message {
                                 all("start_offset", Fixed(8)),
                                 all("leader_epoch", Fixed(4)),
                                 all("error_code", Fixed(2)),
-                                all("error_message", Str),
+                                all("error_message", Str).or(NULL),
                             ]))),
                         ),
                     ]))),
                 ),
                 all("error_code", Fixed(2)),
-                all("error_message", Str),
+                all("error_message", Str).or(NULL),
             ]))),
         ),
     ]),

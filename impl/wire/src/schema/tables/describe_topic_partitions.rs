@@ -3,15 +3,21 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
-        all("topics", Array(&Struct(&plain(&[all("name", Str)])))),
-        all("response_partition_limit", Fixed(4)),
-        all("cursor", NullableStruct(&plain(&[all("topic_name", Str), all("partition_index", Fixed(4))]))),
+        all("topics", Array(&Struct(&plain(&[all("name", Str).names(Role::Topic)])))),
+        all("response_partition_limit", Fixed(4)).or(2000),
+        all(
+            "cursor",
+            NullableStruct(&plain(&[all("topic_name", Str).names(Role::Topic), all("partition_index", Fixed(4))])),
+        )
+        .or(NULL),
     ]),
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
@@ -19,7 +25,7 @@ pub(super) static RESPONSE: Message = Message {
             "topics",
             Array(&Struct(&plain(&[
                 all("error_code", Fixed(2)),
-                all("name", Str),
+                all("name", Str).names(Role::Topic),
                 all("topic_id", Fixed(16)),
                 all("is_internal", Fixed(1)),
                 all(
@@ -28,17 +34,21 @@ pub(super) static RESPONSE: Message = Message {
                         all("error_code", Fixed(2)),
                         all("partition_index", Fixed(4)),
                         all("leader_id", Fixed(4)),
-                        all("leader_epoch", Fixed(4)),
+                        all("leader_epoch", Fixed(4)).or(-1),
                         all("replica_nodes", Array(&Fixed(4))),
                         all("isr_nodes", Array(&Fixed(4))),
-                        all("eligible_leader_replicas", Array(&Fixed(4))),
-                        all("last_known_elr", Array(&Fixed(4))),
+                        all("eligible_leader_replicas", Array(&Fixed(4))).or(NULL),
+                        all("last_known_elr", Array(&Fixed(4))).or(NULL),
                         all("offline_replicas", Array(&Fixed(4))),
                     ]))),
                 ),
-                all("topic_authorized_operations", Fixed(4)),
+                all("topic_authorized_operations", Fixed(4)).or(-2147483648),
             ]))),
         ),
-        all("next_cursor", NullableStruct(&plain(&[all("topic_name", Str), all("partition_index", Fixed(4))]))),
+        all(
+            "next_cursor",
+            NullableStruct(&plain(&[all("topic_name", Str).names(Role::Topic), all("partition_index", Fixed(4))])),
+        )
+        .or(NULL),
     ]),
 };

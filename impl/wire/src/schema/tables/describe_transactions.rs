@@ -2,9 +2,14 @@
 
 use crate::schema::*;
 
-pub(super) static REQUEST: Message = Message { flexible: 0, body: &plain(&[all("transactional_ids", Array(&Str))]) };
+pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
+    flexible: 0,
+    body: &plain(&[all("transactional_ids", Array(&Str)).names(Role::TransactionalId)]),
+};
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
@@ -12,13 +17,19 @@ pub(super) static RESPONSE: Message = Message {
             "transaction_states",
             Array(&Struct(&plain(&[
                 all("error_code", Fixed(2)),
-                all("transactional_id", Str),
+                all("transactional_id", Str).names(Role::TransactionalId),
                 all("transaction_state", Str),
                 all("transaction_timeout_ms", Fixed(4)),
                 all("transaction_start_time_ms", Fixed(8)),
                 all("producer_id", Fixed(8)),
                 all("producer_epoch", Fixed(2)),
-                all("topics", Array(&Struct(&plain(&[all("topic", Str), all("partitions", Array(&Fixed(4)))])))),
+                all(
+                    "topics",
+                    Array(&Struct(&plain(&[
+                        all("topic", Str).names(Role::Topic),
+                        all("partitions", Array(&Fixed(4))),
+                    ]))),
+                ),
             ]))),
         ),
     ]),

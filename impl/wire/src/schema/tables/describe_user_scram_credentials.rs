@@ -2,10 +2,14 @@
 
 use crate::schema::*;
 
-pub(super) static REQUEST: Message =
-    Message { flexible: 0, body: &plain(&[all("users", Array(&Struct(&plain(&[all("name", Str)]))))]) };
+pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
+    flexible: 0,
+    body: &plain(&[all("users", Array(&Struct(&plain(&[all("name", Str)]))))]),
+};
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),

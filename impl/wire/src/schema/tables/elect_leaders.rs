@@ -3,15 +3,20 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=2,
     flexible: 2,
     body: &plain(&[
         since(1, "election_type", Fixed(1)),
-        all("topic_partitions", Array(&Struct(&plain(&[all("topic", Str), all("partitions", Array(&Fixed(4)))])))),
-        all("timeout_ms", Fixed(4)),
+        all(
+            "topic_partitions",
+            Array(&Struct(&plain(&[all("topic", Str).names(Role::Topic), all("partitions", Array(&Fixed(4)))]))),
+        ),
+        all("timeout_ms", Fixed(4)).or(60000),
     ]),
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=2,
     flexible: 2,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
@@ -19,7 +24,7 @@ pub(super) static RESPONSE: Message = Message {
         all(
             "replica_election_results",
             Array(&Struct(&plain(&[
-                all("topic", Str),
+                all("topic", Str).names(Role::Topic),
                 all(
                     "partition_result",
                     Array(&Struct(&plain(&[

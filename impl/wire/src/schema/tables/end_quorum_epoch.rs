@@ -3,13 +3,14 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=1,
     flexible: 1,
     body: &plain(&[
-        all("cluster_id", Str),
+        all("cluster_id", Str).or(NULL),
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("topic_name", Str),
+                all("topic_name", Str).names(Role::Topic),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[
@@ -38,6 +39,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=1,
     flexible: 1,
     body: &Schema {
         fields: &[
@@ -45,7 +47,7 @@ pub(super) static RESPONSE: Message = Message {
             all(
                 "topics",
                 Array(&Struct(&plain(&[
-                    all("topic_name", Str),
+                    all("topic_name", Str).names(Role::Topic),
                     all(
                         "partitions",
                         Array(&Struct(&plain(&[

@@ -3,9 +3,13 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[all("request_data", Bytes), all("request_principal", Bytes), all("client_host_address", Bytes)]),
 };
 
-pub(super) static RESPONSE: Message =
-    Message { flexible: 0, body: &plain(&[all("response_data", Bytes), all("error_code", Fixed(2))]) };
+pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
+    flexible: 0,
+    body: &plain(&[all("response_data", Bytes).or(NULL), all("error_code", Fixed(2))]),
+};

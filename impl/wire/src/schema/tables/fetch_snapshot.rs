@@ -3,15 +3,16 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=1,
     flexible: 0,
     body: &Schema {
         fields: &[
-            all("replica_id", Fixed(4)),
-            all("max_bytes", Fixed(4)),
+            all("replica_id", Fixed(4)).or(-1),
+            all("max_bytes", Fixed(4)).or(0x7fffffff),
             all(
                 "topics",
                 Array(&Struct(&plain(&[
-                    all("name", Str),
+                    all("name", Str).names(Role::Topic),
                     all(
                         "partitions",
                         Array(&Struct(&Schema {
@@ -30,11 +31,12 @@ pub(super) static REQUEST: Message = Message {
                 ]))),
             ),
         ],
-        tagged: &[(0, all("cluster_id", Str))],
+        tagged: &[(0, all("cluster_id", Str).or(NULL))],
     },
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=1,
     flexible: 0,
     body: &Schema {
         fields: &[
@@ -43,7 +45,7 @@ pub(super) static RESPONSE: Message = Message {
             all(
                 "topics",
                 Array(&Struct(&plain(&[
-                    all("name", Str),
+                    all("name", Str).names(Role::Topic),
                     all(
                         "partitions",
                         Array(&Struct(&Schema {

@@ -3,6 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=6,
     flexible: 3,
     body: &plain(&[
         within(0, 3, "key", Str),
@@ -12,6 +13,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=6,
     flexible: 3,
     body: &plain(&[
         since(1, "throttle_time_ms", Fixed(4)),

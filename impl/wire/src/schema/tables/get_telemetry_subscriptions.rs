@@ -2,9 +2,11 @@
 
 use crate::schema::*;
 
-pub(super) static REQUEST: Message = Message { flexible: 0, body: &plain(&[all("client_instance_id", Fixed(16))]) };
+pub(super) static REQUEST: Message =
+    Message { versions: 0..=0, flexible: 0, body: &plain(&[all("client_instance_id", Fixed(16))]) };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),

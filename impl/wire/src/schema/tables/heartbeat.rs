@@ -3,14 +3,18 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=4,
     flexible: 4,
     body: &plain(&[
-        all("group_id", Str),
+        all("group_id", Str).names(Role::Group),
         all("generation_id", Fixed(4)),
         all("member_id", Str),
-        since(3, "group_instance_id", Str),
+        since(3, "group_instance_id", Str).or(NULL),
     ]),
 };
 
-pub(super) static RESPONSE: Message =
-    Message { flexible: 4, body: &plain(&[since(1, "throttle_time_ms", Fixed(4)), all("error_code", Fixed(2))]) };
+pub(super) static RESPONSE: Message = Message {
+    versions: 0..=4,
+    flexible: 4,
+    body: &plain(&[since(1, "throttle_time_ms", Fixed(4)), all("error_code", Fixed(2))]),
+};

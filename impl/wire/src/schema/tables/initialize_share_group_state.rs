@@ -3,6 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("group_id", Str),
@@ -24,6 +25,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[all(
         "results",
@@ -34,7 +36,7 @@ pub(super) static RESPONSE: Message = Message {
                 Array(&Struct(&plain(&[
                     all("partition", Fixed(4)),
                     all("error_code", Fixed(2)),
-                    all("error_message", Str),
+                    all("error_message", Str).or(NULL),
                 ]))),
             ),
         ]))),

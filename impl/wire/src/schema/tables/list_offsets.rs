@@ -3,6 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 1..=10,
     flexible: 6,
     body: &plain(&[
         all("replica_id", Fixed(4)),
@@ -10,12 +11,12 @@ pub(super) static REQUEST: Message = Message {
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("name", Str),
+                all("name", Str).names(Role::Topic),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[
                         all("partition_index", Fixed(4)),
-                        since(4, "current_leader_epoch", Fixed(4)),
+                        since(4, "current_leader_epoch", Fixed(4)).or(-1),
                         all("timestamp", Fixed(8)),
                     ]))),
                 ),
@@ -26,21 +27,22 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 1..=10,
     flexible: 6,
     body: &plain(&[
         since(2, "throttle_time_ms", Fixed(4)),
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("name", Str),
+                all("name", Str).names(Role::Topic),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[
                         all("partition_index", Fixed(4)),
                         all("error_code", Fixed(2)),
-                        all("timestamp", Fixed(8)),
-                        all("offset", Fixed(8)),
-                        since(4, "leader_epoch", Fixed(4)),
+                        all("timestamp", Fixed(8)).or(-1),
+                        all("offset", Fixed(8)).or(-1),
+                        since(4, "leader_epoch", Fixed(4)).or(-1),
                     ]))),
                 ),
             ]))),

@@ -3,14 +3,20 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
-        all("timeout_ms", Fixed(4)),
-        all("topics", Array(&Struct(&plain(&[all("name", Str), all("partition_indexes", Array(&Fixed(4)))])))),
+        all("timeout_ms", Fixed(4)).or(60000),
+        all(
+            "topics",
+            Array(&Struct(&plain(&[all("name", Str).names(Role::Topic), all("partition_indexes", Array(&Fixed(4)))]))),
+        )
+        .or(NULL),
     ]),
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
@@ -19,7 +25,7 @@ pub(super) static RESPONSE: Message = Message {
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("name", Str),
+                all("name", Str).names(Role::Topic),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[

@@ -3,13 +3,14 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
     flexible: i16::MAX,
     body: &plain(&[
-        all("group_id", Str),
+        all("group_id", Str).names(Role::Group),
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("name", Str),
+                all("name", Str).names(Role::Topic),
                 all("partitions", Array(&Struct(&plain(&[all("partition_index", Fixed(4))])))),
             ]))),
         ),
@@ -17,6 +18,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: i16::MAX,
     body: &plain(&[
         all("error_code", Fixed(2)),
@@ -24,7 +26,7 @@ pub(super) static RESPONSE: Message = Message {
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("name", Str),
+                all("name", Str).names(Role::Topic),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[all("partition_index", Fixed(4)), all("error_code", Fixed(2))]))),

@@ -3,6 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("client_instance_id", Fixed(16)),
@@ -13,5 +14,8 @@ pub(super) static REQUEST: Message = Message {
     ]),
 };
 
-pub(super) static RESPONSE: Message =
-    Message { flexible: 0, body: &plain(&[all("throttle_time_ms", Fixed(4)), all("error_code", Fixed(2))]) };
+pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
+    flexible: 0,
+    body: &plain(&[all("throttle_time_ms", Fixed(4)), all("error_code", Fixed(2))]),
+};

@@ -3,9 +3,10 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message =
-    Message { flexible: 2, body: &plain(&[all("hmac", Bytes), all("renew_period_ms", Fixed(8))]) };
+    Message { versions: 1..=2, flexible: 2, body: &plain(&[all("hmac", Bytes), all("renew_period_ms", Fixed(8))]) };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 1..=2,
     flexible: 2,
     body: &plain(&[
         all("error_code", Fixed(2)),

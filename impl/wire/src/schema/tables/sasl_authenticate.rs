@@ -2,9 +2,11 @@
 
 use crate::schema::*;
 
-pub(super) static REQUEST: Message = Message { flexible: 2, body: &plain(&[all("auth_bytes", Bytes)]) };
+pub(super) static REQUEST: Message =
+    Message { versions: 0..=2, flexible: 2, body: &plain(&[all("auth_bytes", Bytes)]) };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=2,
     flexible: 2,
     body: &plain(&[
         all("error_code", Fixed(2)),

@@ -2,7 +2,11 @@
 
 use crate::schema::*;
 
-pub(super) static REQUEST: Message = Message { flexible: i16::MAX, body: &plain(&[all("mechanism", Str)]) };
+pub(super) static REQUEST: Message =
+    Message { versions: 0..=1, flexible: i16::MAX, body: &plain(&[all("mechanism", Str)]) };
 
-pub(super) static RESPONSE: Message =
-    Message { flexible: i16::MAX, body: &plain(&[all("error_code", Fixed(2)), all("mechanisms", Array(&Str))]) };
+pub(super) static RESPONSE: Message = Message {
+    versions: 0..=1,
+    flexible: i16::MAX,
+    body: &plain(&[all("error_code", Fixed(2)), all("mechanisms", Array(&Str))]),
+};

@@ -3,14 +3,15 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 1..=1,
     flexible: 0,
     body: &plain(&[
-        all("group_id", Str),
+        all("group_id", Str).names(Role::Group).or(NULL),
         all("member_id", Str),
         all("share_session_epoch", Fixed(4)),
         all("max_wait_ms", Fixed(4)),
         all("min_bytes", Fixed(4)),
-        all("max_bytes", Fixed(4)),
+        all("max_bytes", Fixed(4)).or(0x7fffffff),
         all("max_records", Fixed(4)),
         all("batch_size", Fixed(4)),
         all(
@@ -41,11 +42,12 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 1..=1,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
         all("error_code", Fixed(2)),
-        all("error_message", Str),
+        all("error_message", Str).or(NULL),
         all("acquisition_lock_timeout_ms", Fixed(4)),
         all(
             "responses",
@@ -56,9 +58,9 @@ pub(super) static RESPONSE: Message = Message {
                     Array(&Struct(&plain(&[
                         all("partition_index", Fixed(4)),
                         all("error_code", Fixed(2)),
-                        all("error_message", Str),
+                        all("error_message", Str).or(NULL),
                         all("acknowledge_error_code", Fixed(2)),
-                        all("acknowledge_error_message", Str),
+                        all("acknowledge_error_message", Str).or(NULL),
                         all(
                             "current_leader",
                             Struct(&plain(&[all("leader_id", Fixed(4)), all("leader_epoch", Fixed(4))])),
@@ -82,7 +84,7 @@ pub(super) static RESPONSE: Message = Message {
                 all("node_id", Fixed(4)),
                 all("host", Str),
                 all("port", Fixed(4)),
-                all("rack", Str),
+                all("rack", Str).or(NULL),
             ]))),
         ),
     ]),

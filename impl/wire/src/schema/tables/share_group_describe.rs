@@ -3,11 +3,13 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 1..=1,
     flexible: 0,
-    body: &plain(&[all("group_ids", Array(&Str)), all("include_authorized_operations", Fixed(1))]),
+    body: &plain(&[all("group_ids", Array(&Str)).names(Role::Group), all("include_authorized_operations", Fixed(1))]),
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 1..=1,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
@@ -15,8 +17,8 @@ pub(super) static RESPONSE: Message = Message {
             "groups",
             Array(&Struct(&plain(&[
                 all("error_code", Fixed(2)),
-                all("error_message", Str),
-                all("group_id", Str),
+                all("error_message", Str).or(NULL),
+                all("group_id", Str).names(Role::Group),
                 all("group_state", Str),
                 all("group_epoch", Fixed(4)),
                 all("assignment_epoch", Fixed(4)),
@@ -25,25 +27,25 @@ pub(super) static RESPONSE: Message = Message {
                     "members",
                     Array(&Struct(&plain(&[
                         all("member_id", Str),
-                        all("rack_id", Str),
+                        all("rack_id", Str).or(NULL),
                         all("member_epoch", Fixed(4)),
                         all("client_id", Str),
                         all("client_host", Str),
-                        all("subscribed_topic_names", Array(&Str)),
+                        all("subscribed_topic_names", Array(&Str)).names(Role::Topic),
                         all(
                             "assignment",
                             Struct(&plain(&[all(
                                 "topic_partitions",
                                 Array(&Struct(&plain(&[
                                     all("topic_id", Fixed(16)),
-                                    all("topic_name", Str),
+                                    all("topic_name", Str).names(Role::Topic),
                                     all("partitions", Array(&Fixed(4))),
                                 ]))),
                             )])),
                         ),
                     ]))),
                 ),
-                all("authorized_operations", Fixed(4)),
+                all("authorized_operations", Fixed(4)).or(-2147483648),
             ]))),
         ),
     ]),

@@ -3,25 +3,26 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=5,
     flexible: 3,
     body: &plain(&[
-        all("transactional_id", Str),
-        all("group_id", Str),
+        all("transactional_id", Str).names(Role::TransactionalId),
+        all("group_id", Str).names(Role::Group),
         all("producer_id", Fixed(8)),
         all("producer_epoch", Fixed(2)),
-        since(3, "generation_id", Fixed(4)),
+        since(3, "generation_id", Fixed(4)).or(-1),
         since(3, "member_id", Str),
-        since(3, "group_instance_id", Str),
+        since(3, "group_instance_id", Str).or(NULL),
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("name", Str),
+                all("name", Str).names(Role::Topic),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[
                         all("partition_index", Fixed(4)),
                         all("committed_offset", Fixed(8)),
-                        since(2, "committed_leader_epoch", Fixed(4)),
+                        since(2, "committed_leader_epoch", Fixed(4)).or(-1),
                         all("committed_metadata", Str),
                     ]))),
                 ),
@@ -31,13 +32,14 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=5,
     flexible: 3,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("name", Str),
+                all("name", Str).names(Role::Topic),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[all("partition_index", Fixed(4)), all("error_code", Fixed(2))]))),

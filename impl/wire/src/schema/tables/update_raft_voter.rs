@@ -3,6 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("cluster_id", Str),
@@ -18,6 +19,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &Schema {
         fields: &[all("throttle_time_ms", Fixed(4)), all("error_code", Fixed(2))],
@@ -26,8 +28,8 @@ pub(super) static RESPONSE: Message = Message {
             all(
                 "current_leader",
                 Struct(&plain(&[
-                    all("leader_id", Fixed(4)),
-                    all("leader_epoch", Fixed(4)),
+                    all("leader_id", Fixed(4)).or(-1),
+                    all("leader_epoch", Fixed(4)).or(-1),
                     all("host", Str),
                     all("port", Fixed(4)),
                 ])),

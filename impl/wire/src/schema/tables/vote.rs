@@ -3,14 +3,15 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=2,
     flexible: 0,
     body: &plain(&[
-        all("cluster_id", Str),
-        since(1, "voter_id", Fixed(4)),
+        all("cluster_id", Str).or(NULL),
+        since(1, "voter_id", Fixed(4)).or(-1),
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("topic_name", Str),
+                all("topic_name", Str).names(Role::Topic),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[
@@ -30,6 +31,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=2,
     flexible: 0,
     body: &Schema {
         fields: &[
@@ -37,7 +39,7 @@ pub(super) static RESPONSE: Message = Message {
             all(
                 "topics",
                 Array(&Struct(&plain(&[
-                    all("topic_name", Str),
+                    all("topic_name", Str).names(Role::Topic),
                     all(
                         "partitions",
                         Array(&Struct(&plain(&[

@@ -3,6 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[
         all("group_id", Str),
@@ -34,6 +35,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 0..=0,
     flexible: 0,
     body: &plain(&[all(
         "results",
@@ -44,7 +46,7 @@ pub(super) static RESPONSE: Message = Message {
                 Array(&Struct(&plain(&[
                     all("partition", Fixed(4)),
                     all("error_code", Fixed(2)),
-                    all("error_message", Str),
+                    all("error_message", Str).or(NULL),
                 ]))),
             ),
         ]))),

@@ -3,6 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
+    versions: 1..=1,
     flexible: 1,
     body: &plain(&[all(
         "markers",
@@ -10,13 +11,20 @@ pub(super) static REQUEST: Message = Message {
             all("producer_id", Fixed(8)),
             all("producer_epoch", Fixed(2)),
             all("transaction_result", Fixed(1)),
-            all("topics", Array(&Struct(&plain(&[all("name", Str), all("partition_indexes", Array(&Fixed(4)))])))),
+            all(
+                "topics",
+                Array(&Struct(&plain(&[
+                    all("name", Str).names(Role::Topic),
+                    all("partition_indexes", Array(&Fixed(4))),
+                ]))),
+            ),
             all("coordinator_epoch", Fixed(4)),
         ]))),
     )]),
 };
 
 pub(super) static RESPONSE: Message = Message {
+    versions: 1..=1,
     flexible: 1,
     body: &plain(&[all(
         "markers",
@@ -25,7 +33,7 @@ pub(super) static RESPONSE: Message = Message {
             all(
                 "topics",
                 Array(&Struct(&plain(&[
-                    all("name", Str),
+                    all("name", Str).names(Role::Topic),
                     all(
                         "partitions",
                         Array(&Struct(&plain(&[all("partition_index", Fixed(4)), all("error_code", Fixed(2))]))),

@@ -1,0 +1,86 @@
+//! Faults for the requests of clients. One engine works on frames, inside our nodes and in the proxy.
+
+mod armed;
+mod connection;
+mod failure;
+mod fault;
+mod journal;
+mod names;
+mod record;
+mod topics;
+
+use std::sync::Arc;
+
+use bellwether_broker::tap::{ConnectionTap, Tap};
+use bellwether_trace::NodeId;
+use parking_lot::Mutex;
+
+use crate::Error;
+pub use armed::Armed;
+use connection::Connection;
+pub use fault::{Action, LONGEST_DELAY, RequestFault, Selector, When};
+use journal::Journal;
+pub use journal::{Counters, LoggedRequest, Outcome, RequestCounters, TopicCounters};
+pub use names::{api_name, apis, error_codes, error_name, parse_api, parse_error};
+use topics::Topics;
+
+/// The request faults of a cluster, and the record of its clients' requests.
+#[derive(Default)]
+pub struct Requests {
+    /// Oldest first.
+    faults: Mutex<Vec<Arc<Armed>>>,
+    topics: Mutex<Topics>,
+    journal: Mutex<Journal>,
+}
+
+impl Requests {
+    /// Starts without faults.
+    pub fn new() -> Arc<Requests> {
+        Arc::default()
+    }
+
+    /// The hook for a node's connections.
+    pub fn tap(self: &Arc<Self>, node: NodeId) -> Arc<dyn Tap> {
+        Arc::new(NodeTap { requests: self.clone(), node })
+    }
+
+    /// Puts a fault into effect, under an id that the caller keeps unique. The result counts its strikes.
+    pub fn add(&self, id: u64, fault: RequestFault) -> Result<Arc<Armed>, Error> {
+        fault.check()?;
+        let armed = Arc::new(Armed::new(id, fault));
+        self.faults.lock().push(armed.clone());
+        Ok(armed)
+    }
+
+    /// Ends a fault, if it exists. Requests that it delays proceed, and connections that it hangs are closed.
+    pub fn remove(&self, id: u64) {
+        self.faults.lock().extract_if(.., |armed| armed.id == id).for_each(|armed| armed.end());
+    }
+
+    /// Ends all faults, and clears the log and the counters.
+    pub fn reset(&self) {
+        self.journal.lock().reset();
+        self.faults.lock().drain(..).for_each(|armed| armed.end());
+    }
+
+    /// The recent requests with a `seq` above `after`, oldest first.
+    pub fn log(&self, after: u64) -> Vec<LoggedRequest> {
+        self.journal.lock().log.iter().filter(|request| request.seq > after).cloned().collect()
+    }
+
+    /// The totals since the start or the last reset.
+    pub fn counters(&self) -> Counters {
+        self.journal.lock().counters.clone()
+    }
+}
+
+struct NodeTap {
+    requests: Arc<Requests>,
+    node: NodeId,
+}
+
+impl Tap for NodeTap {
+    fn connect(&self) -> Box<dyn ConnectionTap> {
+        Box::new(Connection::new(self.requests.clone(), self.node))
+    }
+}

@@ -1,0 +1,110 @@
+//! A request fault in effect: which of its matches it strikes, and how often it has struck.
+
+use std::sync::Arc;
+
+use parking_lot::Mutex;
+use tokio::sync::watch;
+use tokio::time::{Instant, timeout_at};
+
+use super::fault::RequestFault;
+
+/// A request fault that was added. It keeps its count after it is removed.
+#[derive(Debug)]
+pub struct Armed {
+    pub(super) id: u64,
+    pub(super) fault: RequestFault,
+    tally: Mutex<Tally>,
+    struck: watch::Sender<u64>,
+    ended: watch::Sender<bool>,
+}
+
+#[derive(Default, Debug)]
+struct Tally {
+    matched: u64,
+    claimed: u64,
+}
+
+/// One of a fault's `times`, reserved for a request. It is given back if the connection ends before the fault strikes.
+pub(super) struct Claim {
+    pub(super) armed: Arc<Armed>,
+    used: bool,
+}
+
+impl Armed {
+    pub(super) fn new(id: u64, fault: RequestFault) -> Armed {
+        Armed { id, fault, tally: Mutex::default(), struck: watch::Sender::new(0), ended: watch::Sender::new(false) }
+    }
+
+    /// The number of requests that it has struck. With `after`, a request counts once it has taken effect.
+    pub fn struck(&self) -> u64 {
+        *self.struck.borrow()
+    }
+
+    /// Whether it can strike again.
+    pub fn is_active(&self) -> bool {
+        !*self.ended.borrow() && self.fault.times.is_none_or(|times| self.struck() < times)
+    }
+
+    /// Waits until it has struck this often. Returns false as soon as it is inactive with fewer strikes.
+    pub async fn until_struck(&self, times: u64) -> bool {
+        let (mut struck, most) = (self.struck.subscribe(), self.fault.times.unwrap_or(u64::MAX));
+        tokio::select! {
+            biased;
+            _ = struck.wait_for(|struck| *struck >= times.min(most)) => {}
+            () = self.until_ended() => {}
+        }
+        self.struck() >= times
+    }
+
+    /// Counts a match, and decides whether to strike it.
+    pub(super) fn claim(self: &Arc<Self>) -> Option<Claim> {
+        let RequestFault { times, from_request, probability, seed, .. } = self.fault;
+        let mut tally = self.tally.lock();
+        tally.matched += 1;
+        let due = tally.matched >= from_request && times.is_none_or(|times| tally.claimed < times);
+        (due && draw(seed, tally.matched) < probability).then(|| {
+            tally.claimed += 1;
+            Claim { armed: self.clone(), used: false }
+        })
+    }
+
+    pub(super) fn end(&self) {
+        self.ended.send_replace(true);
+    }
+
+    pub(super) async fn until_ended(&self) {
+        let _ = self.ended.subscribe().wait_for(|ended| *ended).await;
+    }
+
+    /// Waits until this time, or until the fault is removed.
+    pub(super) async fn hold(&self, until: Instant) {
+        let _ = timeout_at(until, self.until_ended()).await;
+    }
+}
+
+impl Claim {
+    /// Counts the strike, once. Returns false if the fault was removed before it struck.
+    pub(super) fn strike(&mut self) -> bool {
+        if !self.used && !*self.armed.ended.borrow() {
+            self.used = true;
+            self.armed.struck.send_modify(|struck| *struck += 1);
+        }
+        self.used
+    }
+}
+
+impl Drop for Claim {
+    fn drop(&mut self) {
+        if !self.used {
+            self.armed.tally.lock().claimed -= 1;
+        }
+    }
+}
+
+/// The `n`-th number of a seed's sequence, from 0 up to but excluding 1 (SplitMix64).
+fn draw(seed: u64, n: u64) -> f64 {
+    let mut bits = seed.wrapping_add(n.wrapping_mul(0x9e37_79b9_7f4a_7c15));
+    bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+    ((bits ^ (bits >> 31)) >> 11) as f64 / (1u64 << 53) as f64
+}

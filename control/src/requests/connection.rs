@@ -1,0 +1,222 @@
+//! The way of a request through the faults: what happens before the broker gets it, and what happens to the reply.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use bellwether_broker::tap::{ConnectionTap, Forward, Next, Reply, Step, Tapped, TopicName};
+use bellwether_trace::NodeId;
+use bellwether_wire::ApiKey;
+use bellwether_wire::tree::{Part, RequestTree, ResponseTree};
+use bytes::Bytes;
+use parking_lot::Mutex;
+use tokio::time::Instant;
+
+use super::armed::{Armed, Claim};
+use super::failure::Failures;
+use super::record::Record;
+use super::{Action, Outcome, Requests, When};
+
+/// A client's connection to a node.
+#[derive(Clone)]
+pub(super) struct Connection {
+    requests: Arc<Requests>,
+    node: NodeId,
+    throttled: Arc<Mutex<Throttled>>,
+}
+
+#[derive(Default)]
+struct Throttled {
+    /// The faults that mute the connection, and until when.
+    muted: Vec<(Arc<Armed>, Instant)>,
+    /// The last fetch was emptied. The client has waited for its quota, so the next one passes.
+    fetch: bool,
+}
+
+/// A request on its way, with the faults that chose it.
+struct Passage {
+    connection: Connection,
+    request: RequestTree,
+    parts: Vec<Part>,
+    record: Record,
+    delays: Vec<(Claim, Duration)>,
+    throttles: Vec<(Claim, Duration)>,
+    failures: Failures,
+    /// A drop or a hang.
+    ending: Option<Claim>,
+    forwarded: bool,
+}
+
+impl Connection {
+    pub(super) fn new(requests: Arc<Requests>, node: NodeId) -> Connection {
+        Connection { requests, node, throttled: Arc::default() }
+    }
+}
+
+impl ConnectionTap for Connection {
+    fn request<'a>(&'a mut self, frame: Bytes, topic_name: TopicName<'a>) -> Step<'a, Tapped> {
+        Box::pin(async move {
+            let muted = std::mem::take(&mut self.throttled.lock().muted);
+            for (armed, until) in muted {
+                armed.hold(until).await;
+            }
+            match RequestTree::read(&frame) {
+                Ok(request) => Passage::new(self.clone(), request, topic_name).before().await,
+                Err(error) => {
+                    tracing::warn!(%error, "faults cannot apply to a request");
+                    Tapped {
+                        forward: Forward::Unchanged,
+                        finish: Box::new(|reply| Box::pin(async { reply })),
+                        next: Next::AsUsual,
+                    }
+                }
+            }
+        })
+    }
+}
+
+impl Passage {
+    /// Offers the request to each fault, oldest first.
+    fn new(connection: Connection, request: RequestTree, topic_name: TopicName<'_>) -> Passage {
+        let (Connection { requests, node, throttled }, exchange) = (&connection, request.exchange);
+        let parts = requests.topics.lock().parts(*node, &request, topic_name);
+        let mut record = Record::new(requests.clone(), *node, &request, &parts);
+        let has_waited = exchange.api == ApiKey::Fetch && std::mem::take(&mut throttled.lock().fetch);
+        let (mut delays, mut throttles, mut failures, mut ending) = (Vec::new(), Vec::new(), Failures::default(), None);
+        let faults = requests.faults.lock().clone();
+        for armed in &faults {
+            let selector = &armed.fault.selector;
+            if !selector.matches_sender(*node, exchange.api, &request.client_id)
+                || !parts.iter().any(|part| selector.matches(part))
+            {
+                continue;
+            }
+            match armed.fault.action {
+                Action::Count if armed.claim().is_some_and(|mut claim| claim.strike()) => {
+                    record.entry.fault = Some(armed.id)
+                }
+                Action::Delay(time, _) => delays.extend(armed.claim().map(|claim| (claim, time))),
+                Action::Throttle(time) if !has_waited => throttles.extend(armed.claim().map(|claim| (claim, time))),
+                Action::Error(code, _) if ending.is_none() => failures.offer(armed, code, exchange, &parts),
+                Action::Drop(_) | Action::Hang(_) if ending.is_none() && failures.is_empty() => ending = armed.claim(),
+                _ => {}
+            }
+        }
+        Passage { connection, request, parts, record, delays, throttles, failures, ending, forwarded: false }
+    }
+
+    async fn before(mut self) -> Tapped {
+        self.delay(When::Before).await;
+        let forward = if self.ends(When::Before) {
+            Forward::Nothing
+        } else {
+            self.record.entry.fault = self.failures.strike(When::Before).or(self.record.entry.fault);
+            self.failures.withhold(&mut self.request, &self.parts)
+        };
+        self.forwarded = forward != Forward::Nothing;
+        let next = if self.ending.is_some() || (!self.failures.is_empty() && !self.request.expects_response()) {
+            Next::Never
+        } else if self.delays.is_empty() && self.throttles.is_empty() {
+            Next::AsUsual
+        } else {
+            Next::AfterReply
+        };
+        Tapped { forward, finish: Box::new(move |reply| Box::pin(self.after(reply, next))), next }
+    }
+
+    async fn after(mut self, mut reply: Reply, next: Next) -> Reply {
+        let exchange = self.request.exchange;
+        let mut response = match &reply {
+            Reply::Close => return reply,
+            Reply::Nothing => self.request.expects_response().then(|| ResponseTree::blank(exchange)),
+            Reply::Frame(frame) => match ResponseTree::read(exchange, frame) {
+                Ok(response) => Some(response),
+                Err(error) => {
+                    tracing::warn!(%error, "closing a connection, because a response cannot be read");
+                    return Reply::Close;
+                }
+            },
+        };
+        if self.forwarded {
+            self.record.handled(&self.request, &self.parts, response.as_ref());
+            if let Some(response) = &response {
+                self.connection.requests.topics.lock().learn(self.connection.node, &self.request, &response.body);
+            }
+        }
+        if !self.ends(When::Before) {
+            self.delay(When::After).await;
+        }
+        let throttled = next != Next::Never && self.throttle();
+        let failed = self.failures.strike(When::After).or(self.failures.strike(When::Before));
+        self.record.entry.fault = failed.or(self.record.entry.fault);
+        if next == Next::Never {
+            return self.end().await;
+        }
+        if throttled || failed.is_some() {
+            response = response.map(|response| self.changed(response));
+            reply = response.as_ref().map_or(Reply::Nothing, |response| Reply::Frame(response.write()));
+        }
+        self.record.entry.outcome = if response.is_some() { Outcome::Answered } else { Outcome::OneWay };
+        if let Some(response) = &response {
+            self.record.answered(exchange.api, &self.parts, response);
+        }
+        reply
+    }
+
+    async fn delay(&mut self, when: When) {
+        for (claim, time) in &mut self.delays {
+            if claim.armed.fault.action.when() == when && claim.strike() {
+                self.record.entry.fault = Some(claim.armed.id);
+                claim.armed.hold(Instant::now() + *time).await;
+            }
+        }
+    }
+
+    /// Whether a drop or a hang strikes at this point.
+    fn ends(&mut self, when: When) -> bool {
+        let is_due = |claim: &Claim| claim.armed.fault.action.when() == when;
+        self.ending.take_if(|claim| is_due(claim) && !claim.strike());
+        let struck = self.ending.as_ref().filter(|claim| is_due(claim)).map(|claim| claim.armed.id);
+        self.record.entry.fault = struck.or(self.record.entry.fault);
+        struck.is_some()
+    }
+
+    /// Ends the connection: for a drop, after a hang, or to report an error under acks=0, as Kafka does.
+    async fn end(mut self) -> Reply {
+        self.ends(When::After);
+        if let Some(claim) = self.ending.take_if(|claim| matches!(claim.armed.fault.action, Action::Hang(_))) {
+            self.record.entry.outcome = Outcome::Hung;
+            drop(self);
+            claim.armed.until_ended().await;
+        }
+        Reply::Close
+    }
+
+    /// Mutes the connection. Returns whether a throttle struck.
+    fn throttle(&mut self) -> bool {
+        self.throttles.retain_mut(|(claim, _)| claim.strike());
+        for (claim, time) in &self.throttles {
+            self.record.entry.fault = Some(claim.armed.id);
+            let mut throttled = self.connection.throttled.lock();
+            throttled.muted.push((claim.armed.clone(), Instant::now() + *time));
+            throttled.fetch |= self.request.exchange.api == ApiKey::Fetch;
+        }
+        !self.throttles.is_empty()
+    }
+
+    /// The response with its errors and its throttle time.
+    fn changed(&self, response: ResponseTree) -> ResponseTree {
+        let mut response = self.failures.apply(&self.request, &self.parts, response);
+        if let Some(ms) = self.throttles.iter().map(|(_, time)| time.as_millis() as i64).max() {
+            let body = &mut response.body;
+            body.set_int("throttle_time_ms", ms.max(body.int("throttle_time_ms").unwrap_or(0)));
+            // A throttled fetch returns nothing, and opens no session (`FetchContext.getThrottledResponse`).
+            if self.request.exchange.api == ApiKey::Fetch && self.failures.is_empty() {
+                body.retain("responses", |_| false);
+                if self.request.body.int("session_epoch") == Some(0) {
+                    body.set_int("session_id", 0);
+                }
+            }
+        }
+        response
+    }
+}

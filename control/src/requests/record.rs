@@ -1,0 +1,105 @@
+//! Collects the log entry and the traffic of one request.
+
+use std::collections::{BTreeSet, HashMap};
+use std::sync::Arc;
+use std::time::{Instant, SystemTime};
+
+use bellwether_trace::NodeId;
+use bellwether_wire::tree::{Part, RequestTree, ResponseTree, Role, Struct};
+use bellwether_wire::{ApiKey, Uuid, batch};
+use bytes::Bytes;
+
+use super::journal::{LISTED, LoggedRequest, Outcome, TopicCounters, shortened};
+use super::topics::key_in;
+use super::{Requests, api_name, error_name};
+
+/// Goes into the journal when it is dropped, so that a request whose connection ends is recorded too.
+pub(super) struct Record {
+    pub(super) entry: LoggedRequest,
+    traffic: Vec<(String, TopicCounters)>,
+    requests: Arc<Requests>,
+    began: Instant,
+    resets: u64,
+}
+
+impl Record {
+    pub(super) fn new(requests: Arc<Requests>, node: NodeId, request: &RequestTree, parts: &[Part]) -> Record {
+        let names = |role| parts.iter().filter_map(move |part| part.text(role));
+        let mut seen = BTreeSet::new();
+        let entry = LoggedRequest {
+            seq: 0,
+            time_ms: SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as u64,
+            node,
+            client_id: shortened(&request.client_id),
+            api: api_name(request.exchange.api),
+            version: request.exchange.version,
+            topics: names(Role::Topic).filter(|name| seen.insert(*name)).take(LISTED).map(shortened).collect(),
+            group: names(Role::Group).next().map(shortened),
+            transactional_id: names(Role::TransactionalId).next().map(shortened),
+            duration_ms: 0.0,
+            errors: Vec::new(),
+            fault: None,
+            outcome: Outcome::Closed,
+        };
+        let resets = requests.journal.lock().resets;
+        Record { entry, traffic: Vec::new(), requests, began: Instant::now(), resets }
+    }
+
+    /// Counts the batches of a request that the broker got, except those that its response rejects.
+    pub(super) fn handled(&mut self, request: &RequestTree, parts: &[Part], response: Option<&ResponseTree>) {
+        if request.exchange.api != ApiKey::Produce {
+            return;
+        }
+        let key = |topic, partition: &Struct| key_in(topic, partition.int("index")?);
+        let mut rejected = BTreeSet::new();
+        for topic in response.iter().flat_map(|response| response.body.structs("responses")) {
+            let failed = topic.structs("partition_responses").filter(|one| one.int("error_code") != Some(0));
+            rejected.extend(failed.map(|partition| key(topic, partition)));
+        }
+        let names = names_by_id(parts);
+        for topic in request.body.structs("topic_data") {
+            let mut traffic = TopicCounters::default();
+            let accepted = topic.structs("partition_data").filter(|one| !rejected.contains(&key(topic, one)));
+            // Kafka accepts exactly one batch for each partition.
+            for records in accepted.flat_map(|partition| partition.bytes("records")) {
+                traffic.bytes_in += records.len() as u64;
+                traffic.messages_in += batch::parse_header(records).map_or(0, |header| header.record_count as u64);
+            }
+            self.count(topic, &names, traffic);
+        }
+    }
+
+    /// Notes the response that the client gets.
+    pub(super) fn answered(&mut self, api: ApiKey, parts: &[Part], response: &ResponseTree) {
+        self.entry.errors = response.errors().into_iter().take(LISTED).map(error_name).collect();
+        if matches!(api, ApiKey::Fetch | ApiKey::ShareFetch) {
+            let names = names_by_id(parts);
+            for topic in response.body.structs("responses") {
+                let records = topic.structs("partitions").flat_map(|partition| partition.bytes("records"));
+                let bytes_out = records.map(Bytes::len).sum::<usize>() as u64;
+                self.count(topic, &names, TopicCounters { bytes_out, ..TopicCounters::default() });
+            }
+        }
+    }
+
+    fn count(&mut self, topic: &Struct, names: &HashMap<Uuid, &str>, traffic: TopicCounters) {
+        let name = topic.text("name").or(topic.text("topic")).or_else(|| names.get(&topic.id("topic_id")?).copied());
+        if let Some(name) = name.filter(|_| traffic != TopicCounters::default()) {
+            self.traffic.push((shortened(name), traffic));
+        }
+    }
+}
+
+impl Drop for Record {
+    fn drop(&mut self) {
+        let entry = LoggedRequest { duration_ms: self.began.elapsed().as_micros() as f64 / 1e3, ..self.entry.clone() };
+        let mut journal = self.requests.journal.lock();
+        if journal.resets == self.resets {
+            journal.record(entry, std::mem::take(&mut self.traffic));
+        }
+    }
+}
+
+fn names_by_id(parts: &[Part]) -> HashMap<Uuid, &str> {
+    parts.iter().filter_map(|part| Some((part.topic_id()?, part.text(Role::Topic)?))).collect()
+}

@@ -1,0 +1,158 @@
+//! Finds the topics that a request does not spell out: those given by id, and those of its fetch session (KIP-227).
+
+use std::collections::{BTreeMap, HashMap};
+
+use bellwether_broker::tap::TopicName;
+use bellwether_trace::NodeId;
+use bellwether_wire::tree::{Part, RequestTree, Role, Struct};
+use bellwether_wire::{ApiKey, Uuid};
+use bytes::Bytes;
+
+/// Number of topic names in each of two generations. The older one is forgotten when the newer one is full.
+const NAMES: usize = 100_000;
+/// Limits on the fetch sessions that are followed, and on the partitions of all of them. The least recently used go.
+const SESSIONS: usize = 10_000;
+const SESSION_PARTITIONS: usize = 500_000;
+const LONGEST_TOPIC: usize = 249;
+
+#[derive(Default)]
+pub(super) struct Topics {
+    names: HashMap<Uuid, Bytes>,
+    older_names: HashMap<Uuid, Bytes>,
+    sessions: HashMap<(NodeId, SessionId), Session>,
+    /// The partitions of all sessions.
+    partitions: usize,
+    uses: u64,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash)]
+enum SessionId {
+    Fetch(i64),
+    /// A member of a share group.
+    Share(String),
+}
+
+#[derive(Default)]
+struct Session {
+    parts: BTreeMap<PartitionKey, Part>,
+    used: u64,
+}
+
+/// A topic's id or else its name, and a partition's index.
+pub(super) type PartitionKey = (Option<Uuid>, String, i64);
+
+impl Topics {
+    /// The parts of a request with the names of their topics. An incremental fetch has all parts of its session.
+    pub(super) fn parts(&mut self, node: NodeId, request: &RequestTree, topic_name: TopicName<'_>) -> Vec<Part> {
+        let mut parts = request.parts();
+        if let Some((id, epoch)) = session_of(request) {
+            let known = self.take(&(node, id.clone()));
+            let session = if epoch == 0 && matches!(id, SessionId::Share(_)) {
+                Some(Session::default())
+            } else {
+                known.filter(|_| epoch > 0)
+            };
+            if let Some(mut session) = session {
+                session.update(&parts, &request.body);
+                if !session.parts.is_empty() {
+                    parts = session.parts.values().cloned().collect();
+                }
+                self.keep((node, id), session);
+            }
+        }
+        for part in &mut parts {
+            let Some(id) = part.topic_id().filter(|id| !id.is_nil()) else { continue };
+            if let Some(name) = self.names.get(&id) {
+                part.set_topic(name.clone());
+            } else if let Some(name) = self.older_names.remove(&id).or_else(|| topic_name(id).map(Bytes::from)) {
+                part.set_topic(name.clone());
+                self.remember(id, name);
+            }
+        }
+        parts
+    }
+
+    /// Learns topic ids and new fetch sessions from the broker's response.
+    pub(super) fn learn(&mut self, node: NodeId, request: &RequestTree, response: &Struct) {
+        match request.exchange.api {
+            ApiKey::Metadata | ApiKey::CreateTopics | ApiKey::DescribeTopicPartitions => {
+                for topic in response.structs("topics") {
+                    let name = topic.text("name").filter(|name| (1..=LONGEST_TOPIC).contains(&name.len()));
+                    if let (Some(id), Some(name)) = (topic.id("topic_id"), name) {
+                        self.remember(id, name.to_owned().into());
+                    }
+                }
+            }
+            ApiKey::Fetch if request.body.int("session_epoch") == Some(0) => {
+                if let Some(id) = response.int("session_id").filter(|id| *id != 0) {
+                    let mut session = Session::default();
+                    session.update(&request.parts(), &request.body);
+                    self.keep((node, SessionId::Fetch(id)), session);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn remember(&mut self, id: Uuid, name: Bytes) {
+        if self.names.len() >= NAMES {
+            self.older_names = std::mem::take(&mut self.names);
+        }
+        self.names.insert(id, name);
+    }
+
+    fn take(&mut self, id: &(NodeId, SessionId)) -> Option<Session> {
+        let session = self.sessions.remove(id)?;
+        self.partitions -= session.parts.len();
+        Some(session)
+    }
+
+    fn keep(&mut self, id: (NodeId, SessionId), session: Session) {
+        self.take(&id);
+        self.uses += 1;
+        self.partitions += session.parts.len();
+        self.sessions.insert(id, Session { used: self.uses, ..session });
+        while self.sessions.len() > SESSIONS || self.partitions > SESSION_PARTITIONS {
+            let Some((oldest, _)) = self.sessions.iter().min_by_key(|(_, session)| session.used) else { break };
+            self.take(&oldest.clone());
+        }
+    }
+}
+
+impl Session {
+    fn update(&mut self, listed: &[Part], request: &Struct) {
+        self.parts.extend(listed.iter().filter_map(|part| Some((key_of(part)?, part.clone()))));
+        for topic in request.structs("forgotten_topics_data") {
+            for key in topic.ints("partitions").filter_map(|index| key_in(topic, index)) {
+                self.parts.remove(&key);
+            }
+        }
+    }
+}
+
+/// The key of a part that is a partition.
+pub(super) fn key_of(part: &Part) -> Option<PartitionKey> {
+    key(part.topic_id(), part.text(Role::Topic), part.partition()?.into())
+}
+
+/// The key of a partition that is listed below this topic.
+pub(super) fn key_in(topic: &Struct, index: i64) -> Option<PartitionKey> {
+    key(topic.id("topic_id"), topic.text("topic").or(topic.text("name")), index)
+}
+
+fn key(id: Option<Uuid>, name: Option<&str>, index: i64) -> Option<PartitionKey> {
+    let name = if id.is_some() { "" } else { name.filter(|name| name.len() <= LONGEST_TOPIC)? };
+    Some((id, name.to_owned(), index))
+}
+
+/// The session that a request refers to, and its epoch: 0 starts afresh, and -1 closes it.
+fn session_of(request: &RequestTree) -> Option<(SessionId, i64)> {
+    let body = &request.body;
+    match request.exchange.api {
+        ApiKey::Fetch => Some((SessionId::Fetch(body.int("session_id")?), body.int("session_epoch")?)),
+        ApiKey::ShareFetch => {
+            Some((SessionId::Share(body.text("member_id")?.into()), body.int("share_session_epoch")?))
+        }
+        _ => None,
+    }
+}

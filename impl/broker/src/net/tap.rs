@@ -1,0 +1,119 @@
+//! A hook between clients and the request handlers, which may watch, hold back or change each frame.
+
+use std::pin::Pin;
+use std::sync::Arc;
+use std::task::{Context, Poll, Waker};
+
+use bellwether_wire::{Request, Uuid, decode_request};
+use bytes::Bytes;
+
+use super::server::{Answer, Service};
+use super::session::{RequestContext, Session};
+
+/// Sees the requests of a node's clients. It does not see those of other nodes, which carry a Lamport time.
+pub trait Tap: Send + Sync + 'static {
+    /// Called for each new connection.
+    fn connect(&self) -> Box<dyn ConnectionTap>;
+}
+
+/// Sees the requests of one connection, in order.
+pub trait ConnectionTap: Send {
+    /// Decides what happens to a request frame, given without its length prefix. Later requests wait for the decision.
+    fn request<'a>(&'a mut self, frame: Bytes, topic_name: TopicName<'a>) -> Step<'a, Tapped>;
+}
+
+/// Work that may take time.
+pub type Step<'a, T> = Pin<Box<dyn Future<Output = T> + Send + 'a>>;
+
+/// Looks up the name of a topic by its id.
+pub type TopicName<'a> = &'a (dyn Fn(Uuid) -> Option<String> + Sync);
+
+/// A tap's decision about a request.
+pub struct Tapped {
+    /// What the broker gets.
+    pub forward: Forward,
+    /// Turns the broker's reply into the one for the client. Dropped if the connection ends first.
+    pub finish: Box<dyn FnOnce(Reply) -> Step<'static, Reply> + Send>,
+    /// When the connection's next request may start.
+    pub next: Next,
+}
+
+/// What the broker gets of a request.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Forward {
+    /// The request as it is.
+    Unchanged,
+    /// This frame instead, without a length prefix.
+    Changed(Bytes),
+    /// Nothing. Its reply counts as [`Reply::Nothing`].
+    Nothing,
+}
+
+/// When a connection's next request may start.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Next {
+    /// As without a tap.
+    AsUsual,
+    /// Once the reply to this one is finished.
+    AfterReply,
+    /// Never: further requests are discarded.
+    Never,
+}
+
+/// The outcome of a request.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Reply {
+    /// A response frame with its length prefix, in pieces.
+    Frame(Vec<Bytes>),
+    /// No response (acks=0).
+    Nothing,
+    /// The connection is closed.
+    Close,
+}
+
+/// Handles a request through a tap. `request` was decoded from `frame`.
+pub(super) async fn call<S: Service>(
+    tap: &mut dyn ConnectionTap,
+    frame: Bytes,
+    request: Request,
+    session: &Arc<Session>,
+    service: &Arc<S>,
+) -> (Answer, Next) {
+    let Tapped { forward, finish, next } = tap.request(frame, &|id| service.topic_name(id)).await;
+    let request = match forward {
+        Forward::Unchanged => Ok(request),
+        Forward::Changed(frame) => decode_request(frame).map_err(|_| Answer::Close),
+        Forward::Nothing => Err(Answer::Nothing),
+    };
+    let answer = match request {
+        Ok(request) => {
+            let (context, body) = RequestContext::new(request, session.clone());
+            service.call(context, body).await
+        }
+        Err(answer) => answer,
+    };
+    let mut finishing = match answer {
+        Answer::Now(pieces) => finish(Reply::Frame(pieces)),
+        Answer::Nothing => finish(Reply::Nothing),
+        Answer::Close => finish(Reply::Close),
+        Answer::Later(later, held) => {
+            let finishing = async move { pieces_of(finish(later.await.map_or(Reply::Close, Reply::Frame)).await) };
+            return (Answer::Later(Box::pin(finishing), held), next);
+        }
+    };
+    // A response that the tap does not hold back stays ready, so that it can be written together with others.
+    let answer = match finishing.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+        Poll::Ready(Reply::Nothing) => Answer::Nothing,
+        Poll::Ready(reply) => pieces_of(reply).into(),
+        Poll::Pending => Answer::later(async move { pieces_of(finishing.await) }),
+    };
+    (answer, next)
+}
+
+fn pieces_of(reply: Reply) -> Option<Vec<Bytes>> {
+    match reply {
+        Reply::Frame(pieces) => Some(pieces),
+        Reply::Nothing => Some(Vec::new()),
+        Reply::Close => None,
+    }
+}
