@@ -13,6 +13,7 @@ pub use std::fs::TryLockError;
 use rustix::fs::FallocateFlags;
 
 use crate::sim;
+use crate::spare::opening;
 
 /// An open file or directory.
 #[derive(Debug)]
@@ -89,7 +90,7 @@ impl OpenOptions {
                 let mut real = std::fs::OpenOptions::new();
                 real.read(self.read).write(self.write).append(self.append);
                 real.truncate(self.truncate).create(self.create).create_new(self.create_new);
-                real.open(path).map(|file| File(Handle::Real(file)))
+                opening(|| real.open(path)).map(|file| File(Handle::Real(file)))
             }
         }
     }
@@ -375,7 +376,7 @@ impl DirEntry {
 
 /// Reads a whole file.
 pub fn read(path: impl AsRef<Path>) -> io::Result<Vec<u8>> {
-    let Some(disk) = sim::disk() else { return std::fs::read(path) };
+    let Some(disk) = sim::disk() else { return opening(|| std::fs::read(path)) };
     let file = disk.open(path.as_ref(), OpenOptions::new().read(true))?;
     let mut bytes = vec![0; usize::try_from(file.metadata()?.len()).unwrap_or_default()];
     let read = file.read_at(&mut bytes, 0)?;
@@ -388,7 +389,7 @@ pub fn read_to_string(path: impl AsRef<Path>) -> io::Result<String> {
     if sim::World::is_here() {
         return String::from_utf8(read(path)?).map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error));
     }
-    std::fs::read_to_string(path)
+    opening(|| std::fs::read_to_string(path))
 }
 
 /// Writes a file, replacing its old content.
@@ -441,7 +442,7 @@ pub fn remove_file(path: impl AsRef<Path>) -> io::Result<()> {
 pub fn remove_dir_all(path: impl AsRef<Path>) -> io::Result<()> {
     match sim::disk() {
         Some(disk) => disk.remove_dir_all(path.as_ref()),
-        None => std::fs::remove_dir_all(path),
+        None => opening(|| std::fs::remove_dir_all(path)),
     }
 }
 
@@ -449,7 +450,7 @@ pub fn remove_dir_all(path: impl AsRef<Path>) -> io::Result<()> {
 pub fn read_dir(path: impl AsRef<Path>) -> io::Result<ReadDir> {
     Ok(ReadDir(match sim::disk() {
         Some(disk) => Entries::Sim(path.as_ref().to_owned(), disk.read_dir(path.as_ref())?.into_iter()),
-        None => Entries::Real(std::fs::read_dir(path)?),
+        None => Entries::Real(opening(|| std::fs::read_dir(path))?),
     }))
 }
 

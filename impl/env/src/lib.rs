@@ -11,5 +11,6 @@ pub mod chance;
 pub mod fs;
 pub mod net;
 pub mod sim;
+pub mod spare;
 pub mod task;
 pub mod time;

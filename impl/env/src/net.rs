@@ -1,14 +1,16 @@
 //! The part of TCP that nodes and clients use. Each type is a real socket or a simulated one.
 
+use std::future::poll_fn;
 use std::io::{self, IoSlice};
 use std::net::{IpAddr, SocketAddr};
-use std::pin::Pin;
+use std::pin::{Pin, pin};
 use std::task::{Context, Poll};
 
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::tcp;
 
 use crate::sim::{self, World};
+use crate::spare::opening;
 
 /// Accepts connections.
 #[derive(Debug)]
@@ -102,7 +104,7 @@ impl TcpListener {
     pub fn poll_accept(&self, context: &mut Context<'_>) -> Poll<io::Result<(TcpStream, SocketAddr)>> {
         match &self.0 {
             Listening::Real(socket) => {
-                socket.poll_accept(context).map_ok(|(stream, peer)| (TcpStream(Stream::Real(stream)), peer))
+                opening(|| socket.poll_accept(context)).map_ok(|(stream, peer)| (TcpStream(Stream::Real(stream)), peer))
             }
             Listening::Sim(socket) => {
                 socket.poll_accept(context).map(|(read, write, peer)| Ok((TcpStream(Stream::Sim(read, write)), peer)))
@@ -137,7 +139,10 @@ impl TcpStream {
     pub async fn connect((host, port): (&str, u16)) -> io::Result<TcpStream> {
         match World::here() {
             Some(world) => world.connect(host, port).await.map(|(read, write)| Stream::Sim(read, write)),
-            None => tokio::net::TcpStream::connect((host, port)).await.map(Stream::Real),
+            None => {
+                let mut connect = pin!(tokio::net::TcpStream::connect((host, port)));
+                poll_fn(|context| opening(|| connect.as_mut().poll(context))).await.map(Stream::Real)
+            }
         }
         .map(TcpStream)
     }

@@ -5,8 +5,7 @@ use std::io;
 use std::path::Path;
 
 use bellwether_env::fs;
-
-use crate::spare::with_spare_fd;
+use bellwether_env::spare::with_spare_fd;
 
 /// Kafka's name for the file with the epoch cache.
 pub(crate) const EPOCHS: &str = "leader-epoch-checkpoint";

@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 
 use bellwether_env::chance;
 use bellwether_env::fs::{self, File};
+use bellwether_env::spare::{self, with_spare_fd};
 use bellwether_wire::batch::{HEADER_LEN, marker, parse_header};
 use bellwether_wire::{Batch, BatchError, BatchHeader};
 use bytes::Bytes;
@@ -22,7 +23,6 @@ use crate::index::time_of;
 use crate::log::{Extent, Limit, LogConfig};
 use crate::segment::Segment;
 use crate::snapshot;
-use crate::spare::{self, with_spare_fd};
 use bellwether_state::ProducerStates;
 
 /// Prefix of the directory names of deleted logs. The next start must remove those that a crash left behind.

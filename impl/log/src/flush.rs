@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use bellwether_env::fs::File;
+use bellwether_env::spare::with_spare_fd;
 
 use crate::error::LogError;
-use crate::spare::with_spare_fd;
 
 /// Files to flush to disk, without access to the log ([`crate::Log::flush_job`], [`crate::Log::sync_job`]).
 #[derive(Debug)]

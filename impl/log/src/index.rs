@@ -9,11 +9,11 @@ use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 
 use bellwether_env::fs::{self, File, OpenOptions};
+use bellwether_env::spare::with_spare_fd;
 use bellwether_wire::BatchHeader;
 
 use crate::error::is_out_of_descriptors;
 use crate::segment::is_due;
-use crate::spare::with_spare_fd;
 
 /// Number of entries that a scan reads at a time.
 const SCAN_ENTRIES: usize = 128;

@@ -22,7 +22,6 @@ mod memory;
 mod recovery;
 mod segment;
 mod snapshot;
-mod spare;
 mod walk;
 
 pub use bellwether_state::{

@@ -6,13 +6,13 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use bellwether_env::fs::{self, File, OpenOptions};
+use bellwether_env::spare::with_spare_fd;
 use bellwether_state::AbortedTransaction;
 use bellwether_wire::BatchHeader;
 use bellwether_wire::batch::HEADER_LEN;
 
 use crate::aborted;
 use crate::index::{Index, OffsetEntry, TimeEntry};
-use crate::spare::with_spare_fd;
 use crate::walk::{self, Walk};
 
 /// The file's extension.

@@ -6,9 +6,9 @@ use std::ops::RangeBounds;
 use std::path::{Path, PathBuf};
 
 use bellwether_env::fs::{self, File};
+use bellwether_env::spare::with_spare_fd;
 
 use crate::segment;
-use crate::spare::with_spare_fd;
 use bellwether_state::{ProducerStates, SnapshotEntry};
 
 /// The file's extension.

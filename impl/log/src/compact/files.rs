@@ -10,6 +10,7 @@ use std::io::{self, BufWriter, Write};
 use std::path::{Path, PathBuf};
 
 use bellwether_env::fs::{self, File};
+use bellwether_env::spare::with_spare_fd;
 use bellwether_state::AbortedTransaction;
 use bellwether_wire::BatchHeader;
 
@@ -19,7 +20,6 @@ use crate::fault;
 use crate::index::{Entries, IndexEntry, OffsetEntry, TimeEntry};
 use crate::segment::{self, Segment};
 use crate::snapshot;
-use crate::spare::with_spare_fd;
 use crate::walk::{self, Walk};
 
 /// Suffix of files that are ignored. The run's number comes before it, so that the cleaner of a deleted log does not
