@@ -15,7 +15,7 @@ const MAX_PROSE: usize = 200;
 const LONG: &[(&str, &str)] = &[];
 
 /// The modules of the broker's shell, from the ground up. Each imports only from those before it.
-const LAYERS: [&str; 16] = [
+const LAYERS: [&str; 17] = [
     "config",
     "clock",
     "error",
@@ -31,6 +31,7 @@ const LAYERS: [&str; 16] = [
     "api",
     "node",
     "cluster",
+    "control",
     "testing",
 ];
 

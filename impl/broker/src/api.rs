@@ -49,8 +49,8 @@ pub(crate) struct Api {
     pub(crate) replicas: Arc<Replicas>,
     pub(crate) metadata: Arc<Metadata>,
     replication: Arc<Replication>,
-    groups: Arc<Groups>,
-    transactions: Arc<Transactions>,
+    pub(crate) groups: Arc<Groups>,
+    pub(crate) transactions: Arc<Transactions>,
     fetch_sessions: Mutex<FetchSessions>,
     /// Memory for records in responses that consumers have not read yet: bellwether.answers.max.bytes without the
     /// followers' share.

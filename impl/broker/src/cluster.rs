@@ -9,12 +9,12 @@ use bellwether_trace::NodeId;
 use crate::config::Config;
 use crate::error::StartError;
 use crate::net::OpenListeners;
-use crate::node::Node;
+use crate::node::{Node, UnderTest};
 use crate::sink::TraceSink;
 
 /// The number of voters. It does not grow with the cluster, so that a data directory can be opened with more or fewer
 /// nodes, and new voters are never a majority.
-const VOTERS: usize = 3;
+pub(crate) const VOTERS: usize = 3;
 
 /// A running cluster.
 pub struct Cluster {
@@ -27,15 +27,9 @@ impl Cluster {
     /// from node.id, which defaults to 1. Ports count up from that of `config`; port 0 gives each node a free one. With
     /// several nodes, the data directory and metadata.log.dir have a folder `node-<id>` for each.
     pub async fn start(nodes: usize, config: &Config, sink: Arc<TraceSink>) -> Result<Cluster, StartError> {
-        let node_id = Cluster::first_id(config, nodes);
-        let first = Config { broker: true, controller: true, node_id, ..config.clone() };
-        first.check()?;
-        let ids = first.node_ids(nodes)?;
         // Opens all listeners first, to find occupied ports before anything runs.
-        let opened = OpenListeners::open(&first.listeners()?).await?;
-        let mut ready = vec![(first.clone(), opened)];
-        for id in ids.skip(1) {
-            let node = first.of_node(id, ready.len() < VOTERS);
+        let mut ready = Vec::new();
+        for node in configs(nodes, config)? {
             let opened = OpenListeners::open(&node.listeners()?).await?;
             ready.push((node, opened));
         }
@@ -45,11 +39,7 @@ impl Cluster {
             if nodes > 1 {
                 node.voters.clone_from(&voters);
             }
-            node.log_dir = node.log_dir.map(|dir| node_dir(dir, node.node_id, nodes));
-            if let Some(dir) = node.metadata_dir() {
-                node.set("metadata.log.dir", &node_dir(dir, node.node_id, nodes).to_string_lossy())?;
-            }
-            cluster.nodes.push(Node::start_on(listeners, node, cluster.sink.clone()).await?);
+            cluster.nodes.push(Node::start_on(listeners, node, cluster.sink.clone(), UnderTest::default()).await?);
         }
         Ok(cluster)
     }
@@ -105,6 +95,23 @@ impl Cluster {
         }
         self.sink.end(first);
     }
+}
+
+/// The configuration of each node, without the voters.
+pub(crate) fn configs(nodes: usize, config: &Config) -> Result<Vec<Config>, StartError> {
+    let node_id = Cluster::first_id(config, nodes);
+    let first = Config { broker: true, controller: true, node_id, ..config.clone() };
+    first.check()?;
+    let others = first.node_ids(nodes)?.enumerate().skip(1).map(|(place, id)| first.of_node(id, place < VOTERS));
+    let mut configs = Vec::with_capacity(nodes);
+    for mut node in std::iter::once(first.clone()).chain(others) {
+        node.log_dir = node.log_dir.map(|dir| node_dir(dir, node.node_id, nodes));
+        if let Some(dir) = node.metadata_dir() {
+            node.set("metadata.log.dir", &node_dir(dir, node.node_id, nodes).to_string_lossy())?;
+        }
+        configs.push(node);
+    }
+    Ok(configs)
 }
 
 fn node_dir(dir: PathBuf, id: NodeId, nodes: usize) -> PathBuf {

@@ -347,6 +347,9 @@ impl Config {
     }
 }
 
+/// The id for a new cluster.
+pub(crate) const CLUSTER_ID: &str = "bellwether.cluster.id";
+
 /// How long a new group waits for further members in Kafka.
 const REBALANCE_DELAY: &str = "group.initial.rebalance.delay.ms";
 

@@ -44,6 +44,12 @@ pub(crate) fn run(
     metadata.runtime.spawn(topic::grow(metadata.clone()));
 }
 
+/// Runs the coordinators' timers that a jump in time has made due.
+pub(crate) fn expire(groups: &Groups, transactions: &Transactions) {
+    transactions.host.shards().iter().for_each(|shard| shard.expire());
+    groups.host.shards().iter().for_each(|shard| shard.expire());
+}
+
 /// Creates a partition's machine for a leader epoch.
 type New<M> = Box<dyn Fn(TopicPartition, i32) -> M + Send + Sync>;
 

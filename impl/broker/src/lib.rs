@@ -4,6 +4,7 @@
 //! Each layer imports only from those below it (checked by `tests/tidy.rs`):
 //!
 //! ```text
+//! control         nodes that fail on request
 //! node, cluster   put the others together
 //! api             a handler for each client request            controller   the active controller, and its listener
 //! host            group coordinators, on the partitions that this broker leads
@@ -25,6 +26,7 @@ mod api;
 mod clock;
 mod cluster;
 mod config;
+mod control;
 mod controller;
 mod error;
 mod host;
@@ -43,6 +45,7 @@ pub use api::install_root_logger;
 pub use bellwether_core::Rules;
 pub use cluster::Cluster;
 pub use config::{Config, ConfigError, HostPort, Listener, Voter};
+pub use control::{ControlError, ControlledCluster, ControlledNode, NodeStatus, Observer};
 pub use error::StartError;
 pub use net::tap::{self, Tap};
 pub use net::{Peer, PeerError};

@@ -7,6 +7,9 @@ use bellwether_core::{LifecycleInput, MetadataImage};
 use bellwether_env::task::{self, JoinHandle};
 use bellwether_env::time;
 use bellwether_trace::{Event, NodeId};
+use bellwether_wire::{RequestKind, ResponseKind, decode_response};
+use bytes::Bytes;
+use parking_lot::Mutex;
 use tokio::sync::watch;
 
 use crate::api::Api;
@@ -16,7 +19,10 @@ use crate::controller::ControllerNode;
 use crate::error::StartError;
 use crate::host::{self, Groups, Transactions};
 use crate::metadata::{ControllerLink, Metadata, Registration, Signals};
-use crate::net::{BoundListener, Limits, OpenListener, OpenListeners, follow_limits, serve};
+use crate::net::tap::Tap;
+use crate::net::{
+    Answer, BoundListener, Limits, OpenListener, OpenListeners, RequestContext, Service, follow_limits, serve,
+};
 use crate::quorum::Recovered;
 use crate::replica::{Inboxes, Outbox, Replicas, Store};
 use crate::replication::Replication;
@@ -26,14 +32,23 @@ use crate::sink::TraceSink;
 /// Timeout for the controller to complete a broker's controlled shutdown.
 const SHUTDOWN_PATIENCE: Duration = Duration::from_millis(1500);
 
+/// What differs for a node that a test controls.
+#[derive(Default)]
+pub(crate) struct UnderTest {
+    pub(crate) tap: Option<Arc<dyn Tap>>,
+    pub(crate) first_producer_id: i64,
+}
+
 /// A running node.
 pub struct Node {
     id: NodeId,
     address: HostPort,
+    /// The name of the listener at that address.
+    listener: Arc<str>,
     voter: Option<Voter>,
     broker: Option<Arc<Api>>,
     controller: Option<Arc<ControllerNode>>,
-    tasks: Vec<JoinHandle<()>>,
+    tasks: Mutex<Vec<JoinHandle<()>>>,
     _store: Arc<Store>,
 }
 
@@ -46,18 +61,23 @@ impl Node {
             tracing::warn!("this voter has no data directory: if it is restarted, the cluster may lose metadata");
         }
         let listeners = OpenListeners::open(&config.listeners()?).await?;
-        Node::start_on(listeners, config, sink).await
+        Node::start_on(listeners, config, sink, UnderTest::default()).await
     }
 
     pub(crate) async fn start_on(
         listeners: OpenListeners,
         config: Config,
         sink: Arc<TraceSink>,
+        test: UnderTest,
     ) -> Result<Node, StartError> {
         let id = config.node_id;
         let voter = listeners.voter(id);
-        let mut reached = listeners.broker.iter().chain(&listeners.controller).filter_map(|open| open.address.clone());
-        let address = reached.next().ok_or_else(|| ConfigError("listeners: there is none".into()))?;
+        let mut reached = listeners
+            .broker
+            .iter()
+            .chain(&listeners.controller)
+            .filter_map(|open| Some((open.name.clone(), open.address.clone()?)));
+        let (listener, address) = reached.next().ok_or_else(|| ConfigError("listeners: there is none".into()))?;
         let clock = Clock::start();
         // Locks the data directory first, so that no other process uses it from here on.
         let store = Arc::new(Store::open(&config)?);
@@ -91,6 +111,7 @@ impl Node {
         }
         let broker = broker.map(Broker::run);
         if let Some(api) = &broker {
+            api.metadata.count_producer_ids_from(test.first_producer_id);
             let several = listeners.broker.len() > 1;
             let inter_broker = listeners.inter_broker;
             let bound = |OpenListener { name, socket, .. }| {
@@ -100,9 +121,9 @@ impl Node {
             let bound_listeners = listeners.broker.into_iter().map(bound).collect();
             let limits = Arc::new(Limits::of(&config).await);
             tasks.push(task::spawn(follow_limits(limits.clone(), api.runtime.configured())));
-            tasks.push(task::spawn(serve(bound_listeners, api.clone(), limits, sink, None)));
+            tasks.push(task::spawn(serve(bound_listeners, api.clone(), limits, sink, test.tap)));
         }
-        Ok(Node { id, address, voter, broker, controller, tasks, _store: store })
+        Ok(Node { id, address, listener, voter, broker, controller, tasks: Mutex::new(tasks), _store: store })
     }
 
     /// The node's id.
@@ -139,11 +160,41 @@ impl Node {
     /// Shuts down cleanly: the controller moves the broker's leaderships, if it responds in time, and the leader of the
     /// quorum hands over. Then the node stops serving, and closes its logs.
     pub async fn shutdown(self) {
+        self.hand_over().await;
+        self.close().await;
+    }
+
+    /// Hands the leadership of its partitions and of the quorum to other nodes.
+    pub(crate) async fn hand_over(&self) {
         self.leave().await;
         if let Some(controller) = &self.controller {
             controller.quorum.leave().await;
         }
-        self.close().await;
+    }
+
+    /// How many brokers are registered.
+    pub(crate) fn brokers(&self) -> usize {
+        self.broker.as_ref().map_or(0, |api| api.metadata.image.read().brokers().len())
+    }
+
+    /// Passes a request to the broker without a connection.
+    pub(crate) async fn ask(&self, version: i16, request: RequestKind) -> Option<ResponseKind> {
+        let key = request.api_key();
+        let context = RequestContext::local(self.listener.clone(), "bellwether-control", key, version);
+        let pieces = match self.broker.as_ref()?.call(context, request).await {
+            Answer::Now(pieces) => pieces,
+            Answer::Later(pieces, _) => pieces.await?,
+            Answer::Nothing | Answer::Close => return None,
+        };
+        let after_length = Bytes::from(pieces.concat()).slice(size_of::<i32>()..);
+        decode_response(key, version, after_length).ok().map(|(.., response)| response)
+    }
+
+    /// Removes what has expired in a jump in time.
+    pub(crate) async fn expire(&self) {
+        let Some(api) = self.broker.clone() else { return };
+        host::expire(&api.groups, &api.transactions);
+        let _ = task::spawn_blocking(move || api.replicas.expire()).await;
     }
 
     /// Requests a controlled shutdown from the controller.
@@ -156,8 +207,9 @@ impl Node {
         }
     }
 
-    pub(crate) async fn close(mut self) {
-        for task in self.tasks.drain(..) {
+    pub(crate) async fn close(&self) {
+        let tasks = std::mem::take(&mut *self.tasks.lock());
+        for task in tasks {
             task.abort();
             let _ = task.await;
         }
@@ -174,7 +226,7 @@ impl Node {
 
 impl Drop for Node {
     fn drop(&mut self) {
-        self.tasks.iter().for_each(JoinHandle::abort);
+        self.tasks.get_mut().iter().for_each(JoinHandle::abort);
         if let Some(api) = &self.broker {
             api.replicas.stop_cleaning();
             api.runtime.abort();

@@ -42,7 +42,7 @@ use flush::Flush;
 pub(crate) use outbox::{Inboxes, IsrRequest, Outbox, Outgoing};
 pub(crate) use replicas::Replicas;
 pub(crate) use settings::TopicSettings;
-pub(crate) use store::{METADATA_NAME, Store, owner, replace};
+pub(crate) use store::{METADATA_NAME, Store, new_cluster_id, owner, replace};
 use throttle::Throttled;
 pub(crate) use throttle::{Throttle, Throttles};
 

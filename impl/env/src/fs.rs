@@ -10,14 +10,13 @@ use std::time::SystemTime;
 
 pub use std::fs::TryLockError;
 
-use rustix::fs::FallocateFlags;
-
+use crate::hosted::{Watched, with_life};
 use crate::sim;
 use crate::spare::opening;
 
 /// An open file or directory.
 #[derive(Debug)]
-pub struct File(Handle);
+pub struct File(Handle, Option<Box<Watched>>);
 
 #[derive(Debug)]
 enum Handle {
@@ -81,16 +80,22 @@ impl OpenOptions {
 
     /// Opens a file with these options.
     pub fn open(&self, path: impl AsRef<Path>) -> io::Result<File> {
-        match sim::disk() {
+        let mut file = self.open_on(sim::disk(), path.as_ref())?;
+        file.1 = Watched::new(&file, path.as_ref(), self)?;
+        Ok(file)
+    }
+
+    pub(crate) fn open_on(&self, disk: Option<sim::Mounted>, path: &Path) -> io::Result<File> {
+        match disk {
             Some(disk) => {
                 self.check()?;
-                disk.open(path.as_ref(), self).map(|opened| File(Handle::Sim(Box::new(opened))))
+                disk.open(path, self).map(|opened| File(Handle::Sim(Box::new(opened)), None))
             }
             None => {
                 let mut real = std::fs::OpenOptions::new();
                 real.read(self.read).write(self.write).append(self.append);
                 real.truncate(self.truncate).create(self.create).create_new(self.create_new);
-                opening(|| real.open(path)).map(|file| File(Handle::Real(file)))
+                opening(|| real.open(path)).map(|file| File(Handle::Real(file), None))
             }
         }
     }
@@ -143,6 +148,7 @@ impl File {
 
     /// Writes at a position, as much as one system call accepts.
     pub fn write_at(&self, from: &[u8], at: u64) -> io::Result<usize> {
+        self.before_write()?;
         match &self.0 {
             Handle::Real(file) => file.write_at(from, at),
             Handle::Sim(file) => file.write_at(from, at),
@@ -151,6 +157,7 @@ impl File {
 
     /// Writes all of it at a position.
     pub fn write_all_at(&self, mut from: &[u8], mut at: u64) -> io::Result<()> {
+        self.before_write()?;
         match &self.0 {
             Handle::Real(file) => file.write_all_at(from, at),
             Handle::Sim(file) => {
@@ -165,22 +172,32 @@ impl File {
 
     /// Flushes the file to disk.
     pub fn sync_all(&self) -> io::Result<()> {
-        match &self.0 {
-            Handle::Real(file) => file.sync_all(),
-            Handle::Sim(file) => file.sync(),
-        }
+        self.sync(std::fs::File::sync_all)
     }
 
     /// Flushes its data to disk, and only the metadata that is needed to read it.
     pub fn sync_data(&self) -> io::Result<()> {
-        match &self.0 {
-            Handle::Real(file) => file.sync_data(),
+        self.sync(std::fs::File::sync_data)
+    }
+
+    fn sync(&self, real: fn(&std::fs::File) -> io::Result<()>) -> io::Result<()> {
+        let sync = || match &self.0 {
+            Handle::Real(file) => real(file),
             Handle::Sim(file) => file.sync(),
+        };
+        match &self.1 {
+            Some(watched) => watched.flush(self.metadata()?.len(), sync),
+            None => sync(),
         }
+    }
+
+    fn before_write(&self) -> io::Result<()> {
+        self.1.as_deref().map_or(Ok(()), Watched::before_write)
     }
 
     /// Truncates the file, or extends it with zeros.
     pub fn set_len(&self, len: u64) -> io::Result<()> {
+        self.1.iter().for_each(|watched| watched.resized(len));
         match &self.0 {
             Handle::Real(file) => file.set_len(len),
             Handle::Sim(file) => file.set_len(len),
@@ -189,8 +206,12 @@ impl File {
 
     /// Reserves disk space for `len` bytes from a position on. The length of the file does not change.
     pub fn reserve(&self, from: u64, len: u64) -> io::Result<()> {
+        self.1.iter().for_each(|watched| watched.reserved());
         match &self.0 {
-            Handle::Real(file) => Ok(rustix::fs::fallocate(file, FallocateFlags::KEEP_SIZE, from, len)?),
+            #[cfg(target_os = "linux")]
+            Handle::Real(file) => Ok(rustix::fs::fallocate(file, rustix::fs::FallocateFlags::KEEP_SIZE, from, len)?),
+            #[cfg(not(target_os = "linux"))]
+            Handle::Real(_) => Err(io::ErrorKind::Unsupported.into()),
             Handle::Sim(file) => file.reserve(from, len),
         }
     }
@@ -227,6 +248,7 @@ impl Read for &File {
 
 impl Write for &File {
     fn write(&mut self, from: &[u8]) -> io::Result<usize> {
+        self.before_write()?;
         match &self.0 {
             Handle::Real(file) => (&mut &*file).write(from),
             Handle::Sim(file) => file.write(&[IoSlice::new(from)]),
@@ -234,6 +256,7 @@ impl Write for &File {
     }
 
     fn write_vectored(&mut self, from: &[IoSlice<'_>]) -> io::Result<usize> {
+        self.before_write()?;
         match &self.0 {
             Handle::Real(file) => (&mut &*file).write_vectored(from),
             Handle::Sim(file) => file.write(from),
@@ -386,7 +409,7 @@ pub fn read(path: impl AsRef<Path>) -> io::Result<Vec<u8>> {
 
 /// Reads a whole text file.
 pub fn read_to_string(path: impl AsRef<Path>) -> io::Result<String> {
-    if sim::World::is_here() {
+    if sim::disk().is_some() {
         return String::from_utf8(read(path)?).map_err(|error| io::Error::new(io::ErrorKind::InvalidData, error));
     }
     opening(|| std::fs::read_to_string(path))
@@ -426,24 +449,31 @@ pub fn create_dir_all(path: impl AsRef<Path>) -> io::Result<()> {
 pub fn rename(from: impl AsRef<Path>, to: impl AsRef<Path>) -> io::Result<()> {
     match sim::disk() {
         Some(disk) => disk.rename(from.as_ref(), to.as_ref()),
-        None => std::fs::rename(from, to),
+        None => std::fs::rename(&from, &to),
     }
+    .inspect(|()| moved(from.as_ref(), Some(to.as_ref())))
 }
 
 /// Removes a file.
 pub fn remove_file(path: impl AsRef<Path>) -> io::Result<()> {
     match sim::disk() {
         Some(disk) => disk.remove_file(path.as_ref()),
-        None => std::fs::remove_file(path),
+        None => std::fs::remove_file(&path),
     }
+    .inspect(|()| moved(path.as_ref(), None))
 }
 
 /// Removes a directory and everything in it.
 pub fn remove_dir_all(path: impl AsRef<Path>) -> io::Result<()> {
     match sim::disk() {
         Some(disk) => disk.remove_dir_all(path.as_ref()),
-        None => opening(|| std::fs::remove_dir_all(path)),
+        None => opening(|| std::fs::remove_dir_all(&path)),
     }
+    .inspect(|()| moved(path.as_ref(), None))
+}
+
+fn moved(from: &Path, to: Option<&Path>) {
+    with_life(|life| life.host.disk().moved(from, to));
 }
 
 /// The entries of a directory. In a simulation they are sorted by name.

@@ -2,13 +2,15 @@
 
 use std::future::poll_fn;
 use std::io::{self, IoSlice};
-use std::net::{IpAddr, SocketAddr};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::pin::{Pin, pin};
-use std::task::{Context, Poll};
+use std::sync::Arc;
+use std::task::{Context, Poll, ready};
 
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::tcp;
 
+use crate::hosted::{self, Direction, Link};
 use crate::sim::{self, World};
 use crate::spare::opening;
 
@@ -28,7 +30,7 @@ pub struct TcpStream(Stream);
 
 #[derive(Debug)]
 enum Stream {
-    Real(tokio::net::TcpStream),
+    Real(tokio::net::TcpStream, Option<Arc<Link>>),
     Sim(sim::Reader, sim::Writer),
 }
 
@@ -38,7 +40,7 @@ pub struct OwnedReadHalf(Reading);
 
 #[derive(Debug)]
 enum Reading {
-    Real(tcp::OwnedReadHalf),
+    Real(tcp::OwnedReadHalf, Option<Arc<Link>>),
     Sim(sim::Reader),
 }
 
@@ -48,7 +50,7 @@ pub struct OwnedWriteHalf(Writing);
 
 #[derive(Debug)]
 enum Writing {
-    Real(tcp::OwnedWriteHalf),
+    Real(tcp::OwnedWriteHalf, Option<Arc<Link>>),
     Sim(sim::Writer),
 }
 
@@ -78,7 +80,7 @@ impl TcpListener {
     pub async fn bind((host, port): (&str, u16)) -> io::Result<TcpListener> {
         match World::here() {
             Some(world) => world.listen(port).map(Listening::Sim),
-            None => tokio::net::TcpListener::bind((host, port)).await.map(Listening::Real),
+            None => tokio::net::TcpListener::bind((host, hosted::port_for(port)?)).await.map(Listening::Real),
         }
         .map(TcpListener)
     }
@@ -87,7 +89,7 @@ impl TcpListener {
     pub async fn bind_all(port: u16) -> io::Result<TcpListener> {
         match World::here() {
             Some(world) => world.listen(port).map(Listening::Sim),
-            None => everywhere(port).await.map(Listening::Real),
+            None => everywhere(hosted::port_for(port)?).await.map(Listening::Real),
         }
         .map(TcpListener)
     }
@@ -104,7 +106,9 @@ impl TcpListener {
     pub fn poll_accept(&self, context: &mut Context<'_>) -> Poll<io::Result<(TcpStream, SocketAddr)>> {
         match &self.0 {
             Listening::Real(socket) => {
-                opening(|| socket.poll_accept(context)).map_ok(|(stream, peer)| (TcpStream(Stream::Real(stream)), peer))
+                let (stream, peer) = ready!(opening(|| socket.poll_accept(context)))?;
+                let link = Link::accepted(&stream, peer)?;
+                Poll::Ready(Ok((TcpStream(Stream::Real(stream, link)), peer)))
             }
             Listening::Sim(socket) => {
                 socket.poll_accept(context).map(|(read, write, peer)| Ok((TcpStream(Stream::Sim(read, write)), peer)))
@@ -117,16 +121,16 @@ impl TcpListener {
 const BACKLOG: u32 = 1024;
 
 /// One socket for IPv4 and IPv6, as in Java.
+pub(crate) fn bind_both(port: u16) -> io::Result<tokio::net::TcpSocket> {
+    let socket = tokio::net::TcpSocket::new_v6()?;
+    rustix::net::sockopt::set_ipv6_v6only(&socket, false)?;
+    socket.set_reuseaddr(true)?;
+    socket.bind((Ipv6Addr::UNSPECIFIED, port).into())?;
+    Ok(socket)
+}
+
 async fn everywhere(port: u16) -> io::Result<tokio::net::TcpListener> {
-    use std::net::{Ipv4Addr, Ipv6Addr};
-    let both = || {
-        let socket = tokio::net::TcpSocket::new_v6()?;
-        rustix::net::sockopt::set_ipv6_v6only(&socket, false)?;
-        socket.set_reuseaddr(true)?;
-        socket.bind((Ipv6Addr::UNSPECIFIED, port).into())?;
-        socket.listen(BACKLOG)
-    };
-    match both() {
+    match bind_both(port).and_then(|socket| socket.listen(BACKLOG)) {
         Err(error) if error.kind() != io::ErrorKind::AddrInUse => {
             tokio::net::TcpListener::bind((Ipv4Addr::UNSPECIFIED, port)).await
         }
@@ -141,7 +145,9 @@ impl TcpStream {
             Some(world) => world.connect(host, port).await.map(|(read, write)| Stream::Sim(read, write)),
             None => {
                 let mut connect = pin!(tokio::net::TcpStream::connect((host, port)));
-                poll_fn(|context| opening(|| connect.as_mut().poll(context))).await.map(Stream::Real)
+                poll_fn(|context| opening(|| connect.as_mut().poll(context)))
+                    .await
+                    .and_then(|stream| Link::opened(&stream).map(|link| Stream::Real(stream, link)))
             }
         }
         .map(TcpStream)
@@ -150,7 +156,7 @@ impl TcpStream {
     /// Sends small writes without waiting for more.
     pub fn set_nodelay(&self, on: bool) -> io::Result<()> {
         match &self.0 {
-            Stream::Real(stream) => stream.set_nodelay(on),
+            Stream::Real(stream, _) => stream.set_nodelay(on),
             Stream::Sim(..) => Ok(()),
         }
     }
@@ -158,19 +164,26 @@ impl TcpStream {
     /// Splits the connection into its two directions.
     pub fn into_split(self) -> (OwnedReadHalf, OwnedWriteHalf) {
         match self.0 {
-            Stream::Real(stream) => {
+            Stream::Real(stream, link) => {
                 let (read, write) = stream.into_split();
-                (OwnedReadHalf(Reading::Real(read)), OwnedWriteHalf(Writing::Real(write)))
+                (OwnedReadHalf(Reading::Real(read, link.clone())), OwnedWriteHalf(Writing::Real(write, link)))
             }
             Stream::Sim(read, write) => (OwnedReadHalf(Reading::Sim(read)), OwnedWriteHalf(Writing::Sim(write))),
         }
     }
 }
 
+fn poll_open(link: Option<&Link>, direction: Direction, context: &Context<'_>) -> Poll<()> {
+    link.map_or(Poll::Ready(()), |link| link.poll_open(direction, context))
+}
+
 impl AsyncRead for OwnedReadHalf {
     fn poll_read(self: Pin<&mut Self>, context: &mut Context<'_>, to: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         match &mut self.get_mut().0 {
-            Reading::Real(read) => Pin::new(read).poll_read(context, to),
+            Reading::Real(read, link) => {
+                ready!(poll_open(link.as_deref(), Direction::In, context));
+                Pin::new(read).poll_read(context, to)
+            }
             Reading::Sim(read) => read.poll_read(context, to),
         }
     }
@@ -179,7 +192,10 @@ impl AsyncRead for OwnedReadHalf {
 impl AsyncWrite for OwnedWriteHalf {
     fn poll_write(self: Pin<&mut Self>, context: &mut Context<'_>, from: &[u8]) -> Poll<io::Result<usize>> {
         match &mut self.get_mut().0 {
-            Writing::Real(write) => Pin::new(write).poll_write(context, from),
+            Writing::Real(write, link) => {
+                ready!(poll_open(link.as_deref(), Direction::Out, context));
+                Pin::new(write).poll_write(context, from)
+            }
             Writing::Sim(write) => write.poll_write(context, &[IoSlice::new(from)]),
         }
     }
@@ -190,7 +206,10 @@ impl AsyncWrite for OwnedWriteHalf {
         from: &[IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
         match &mut self.get_mut().0 {
-            Writing::Real(write) => Pin::new(write).poll_write_vectored(context, from),
+            Writing::Real(write, link) => {
+                ready!(poll_open(link.as_deref(), Direction::Out, context));
+                Pin::new(write).poll_write_vectored(context, from)
+            }
             Writing::Sim(write) => write.poll_write(context, from),
         }
     }
@@ -201,14 +220,14 @@ impl AsyncWrite for OwnedWriteHalf {
 
     fn poll_flush(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
         match &mut self.get_mut().0 {
-            Writing::Real(write) => Pin::new(write).poll_flush(context),
+            Writing::Real(write, _) => Pin::new(write).poll_flush(context),
             Writing::Sim(_) => Poll::Ready(Ok(())),
         }
     }
 
     fn poll_shutdown(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
         match &mut self.get_mut().0 {
-            Writing::Real(write) => Pin::new(write).poll_shutdown(context),
+            Writing::Real(write, _) => Pin::new(write).poll_shutdown(context),
             Writing::Sim(write) => {
                 write.end();
                 Poll::Ready(Ok(()))

@@ -3,9 +3,10 @@
 use std::fmt;
 use std::future::Future;
 use std::pin::Pin;
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 use std::task::{Context, Poll};
 
+use crate::hosted::with_life;
 use crate::sim::{self, World};
 
 /// A task ended without a result: it was aborted, it panicked, or its process is gone.
@@ -31,6 +32,10 @@ enum Handle<T> {
 }
 
 impl<T> JoinHandle<T> {
+    pub(crate) fn real(task: tokio::task::JoinHandle<T>) -> JoinHandle<T> {
+        JoinHandle(Handle::Real(task))
+    }
+
     pub(crate) fn simulated(task: sim::Joined<T>) -> JoinHandle<T> {
         JoinHandle(Handle::Sim(task))
     }
@@ -90,7 +95,11 @@ pub fn spawn_blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'stat
 
 /// Runs blocking work on this thread, while its other tasks continue elsewhere.
 pub fn block_in_place<T>(work: impl FnOnce() -> T) -> T {
-    if World::is_here() { work() } else { tokio::task::block_in_place(work) }
+    match with_life(Arc::clone) {
+        Some(life) => life.block_in_place(work),
+        None if World::is_here() => work(),
+        None => tokio::task::block_in_place(work),
+    }
 }
 
 /// How many threads can run in parallel.

@@ -5,6 +5,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 pub use tokio::time::{Instant, Interval, MissedTickBehavior, Sleep, Timeout, error::Elapsed};
 
+use crate::hosted::with_life;
 use crate::sim::World;
 
 /// The monotonic clock.
@@ -14,15 +15,17 @@ pub fn now() -> Instant {
 
 /// The wall-clock time since 1970. Unlike [`now`] it may jump, in both directions.
 pub fn wall() -> Duration {
-    match World::with(World::wall) {
-        Some(wall) => wall,
-        None => SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default(),
-    }
+    World::with(World::wall).unwrap_or_else(|| stamp() + skipped())
 }
 
-/// The wall-clock time for traces, which are merged by it. No fault in a simulation makes it jump.
+/// The wall-clock time for traces, which are merged by it. No fault makes it jump.
 pub fn stamp() -> Duration {
-    World::with(World::true_wall).unwrap_or_else(wall)
+    World::with(World::true_wall).unwrap_or_else(|| SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default())
+}
+
+/// How far a test has [jumped ahead](crate::hosted::Hosts::skip). [`wall`] includes it, and [`now`] does not.
+pub fn skipped() -> Duration {
+    with_life(|life| life.host.hosts().skipped()).unwrap_or_default()
 }
 
 /// Waits for this long.

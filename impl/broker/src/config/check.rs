@@ -22,6 +22,10 @@ impl Config {
     pub fn check(&self) -> Result<(), ConfigError> {
         self.check_controllers()?;
         self.check_values()?;
+        let cluster = self.text(super::CLUSTER_ID);
+        if cluster.len() > 255 || cluster.contains(|c: char| c.is_control() || c == '\\') {
+            return self.refuse(super::CLUSTER_ID, "at most 255 bytes, without backslashes and control characters");
+        }
         self.listeners().map(|_| ())
     }
 

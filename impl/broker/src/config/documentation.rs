@@ -14,6 +14,7 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
     ("auto.create.topics.enable", "Whether a Metadata request may create a missing topic."),
     ("auto.leader.rebalance.enable", "Whether leadership regularly returns to the preferred leaders."),
     ("bellwether.answers.max.bytes", "Memory for records in responses that clients have not read yet, in bytes."),
+    ("bellwether.cluster.id", "The id of the cluster, if it has none yet. By default it is random."),
     (
         "bellwether.connection.stall.ms",
         "How long a client may take to finish sending a request or to read a response, in milliseconds.",

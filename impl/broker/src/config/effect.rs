@@ -20,6 +20,7 @@ pub(super) const WITHOUT_EFFECT: &[&str] = &[
 const BY_NAME: &[&str] = &[
     "add.partitions.to.txn.retry.backoff.max.ms",
     "add.partitions.to.txn.retry.backoff.ms",
+    "bellwether.cluster.id",
     "controller.quorum.auto.join.enable",
     "controller.quorum.election.backoff.max.ms",
     "controller.quorum.election.timeout.ms",

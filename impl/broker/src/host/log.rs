@@ -14,6 +14,9 @@ use crate::replica::Replica;
 
 /// A machine's log.
 pub(crate) trait MachineLog: Send + Sync + 'static {
+    /// Whether the machine's timers follow a test's jump in time. The controller's must not: it would fence all brokers.
+    const JUMPS: bool = false;
+
     /// The partition.
     fn tp(&self) -> TopicPartition;
 
@@ -49,6 +52,8 @@ pub(super) struct Led {
 }
 
 impl MachineLog for Led {
+    const JUMPS: bool = true;
+
     fn tp(&self) -> TopicPartition {
         self.replica.tp
     }

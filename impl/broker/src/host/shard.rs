@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use bellwether_core::{HostEffect, Machine, Millis, Moment, Permit, Token};
@@ -48,6 +49,8 @@ pub(crate) struct Shard<M: Machine, L> {
     sooner: Notify,
     /// Notified when the task has fed the machine.
     caught_up: Notify,
+    /// The machine has read its log.
+    is_loaded: AtomicBool,
 }
 
 enum State<M: Machine> {
@@ -63,7 +66,15 @@ where
 {
     pub(crate) fn new(runtime: Arc<Runtime>, log: L, epoch: i32, machine: M) -> Shard<M, L> {
         let state = State::Active(Box::new(machine), HashMap::default());
-        Shard { runtime, log, epoch, state: Mutex::new(state), sooner: Notify::new(), caught_up: Notify::new() }
+        Shard {
+            runtime,
+            log,
+            epoch,
+            state: Mutex::new(state),
+            sooner: Notify::new(),
+            caught_up: Notify::new(),
+            is_loaded: AtomicBool::new(false),
+        }
     }
 
     /// Looks at the machine between its steps, when the trace has the events of everything in its log. `None` if it has
@@ -154,6 +165,7 @@ where
             *self.state.lock() = State::Over;
             return;
         }
+        self.is_loaded.store(true, Ordering::Release);
         self.follow().await;
     }
 
@@ -166,7 +178,7 @@ where
             self.caught_up.notify_waiters();
             let timer = async {
                 match next {
-                    Some(at) => time::sleep_until(self.runtime.clock.instant(at)).await,
+                    Some(at) => time::sleep_until(self.runtime.clock.instant(at.saturating_sub(Self::skipped()))).await,
                     None => std::future::pending().await,
                 }
             };
@@ -180,6 +192,26 @@ where
         self.resign();
     }
 
+    /// Runs the timers that a jump in time has made due.
+    pub(super) fn expire(&self) {
+        if self.is_loaded.load(Ordering::Acquire)
+            && let Some((_, _, high_watermark)) = self.log.watch(self.epoch, None)
+            && self.catch_up(high_watermark).is_none()
+        {
+            self.resign();
+        }
+        self.sooner.notify_one();
+    }
+
+    /// The machine's time.
+    fn now(&self) -> Millis {
+        self.runtime.clock.now() + Self::skipped()
+    }
+
+    fn skipped() -> Millis {
+        if L::JUMPS { time::skipped().as_millis() as Millis } else { 0 }
+    }
+
     /// Runs due timers. Returns the time of the next one, or `None` if the machine has ended.
     fn catch_up(&self, high_watermark: i64) -> Option<Option<Millis>> {
         let state = &mut *self.state.lock();
@@ -187,7 +219,7 @@ where
         let mut stepped =
             self.step(machine, waiting, None, |machine, at, fx| machine.high_watermark(at, high_watermark, fx));
         // Timers that become due meanwhile wait for the next call, since requests are waiting for the lock.
-        let now = self.runtime.clock.now();
+        let now = self.now();
         while stepped != Err(ResponseError::KafkaStorageError) && machine.next_timer().is_some_and(|due| due <= now) {
             stepped = self.step(machine, waiting, None, |machine, at, fx| machine.tick(at, fx));
             // The controller's log reports its errors itself, once.
@@ -311,7 +343,7 @@ where
     /// Gives the machine access to the clocks and the metadata. The metadata is locked for that time only, not while
     /// the log is written.
     fn at_this_moment(&self, look: impl FnOnce(&Moment<'_>)) {
-        let now = self.runtime.clock.now();
+        let now = self.now();
         look(&Moment { now, wall: wall_ms(), topics: &*self.log.image() });
     }
 

@@ -30,7 +30,7 @@ pub(crate) struct Transactions {
     metadata: Arc<Metadata>,
     groups: Arc<Groups>,
     config: TransactionConfig,
-    host: Host<TransactionCoordinator>,
+    pub(super) host: Host<TransactionCoordinator>,
     to_coordinators: BrokerLinks,
     /// Markers have their own connections, because the requests to coordinators may wait for them.
     to_leaders: BrokerLinks,

@@ -1,6 +1,7 @@
 //! Producer ids, which the controller allocates in blocks.
 
 use std::ops::Range;
+use std::sync::atomic::{AtomicI64, Ordering};
 
 use bellwether_wire::messages::AllocateProducerIdsRequest;
 use bellwether_wire::{ResponseError, ResponseKind};
@@ -8,14 +9,23 @@ use tokio::sync::Mutex;
 
 use super::Metadata;
 
-/// The unused part of the last block.
 #[derive(Default)]
-pub(super) struct ProducerIds(Mutex<Range<i64>>);
+pub(super) struct ProducerIds {
+    /// The unused part of the last block.
+    block: Mutex<Range<i64>>,
+    /// Added to each block.
+    base: AtomicI64,
+}
 
 impl Metadata {
+    /// Counts producer ids from this one, not from 0. All brokers of the cluster must do the same.
+    pub(crate) fn count_producer_ids_from(&self, first: i64) {
+        self.producer_ids.base.store(first, Ordering::Relaxed);
+    }
+
     /// The next producer id, from the current block or a new one.
     pub(crate) async fn next_producer_id(&self) -> Result<i64, ResponseError> {
-        let mut ids = self.producer_ids.0.lock().await;
+        let mut ids = self.producer_ids.block.lock().await;
         if let Some(id) = ids.next() {
             return Ok(id);
         }
@@ -24,7 +34,7 @@ impl Metadata {
         body.broker_epoch = self.registration.epoch();
         match self.controller.call(0, body).await {
             Ok(ResponseKind::AllocateProducerIds(response)) if response.error_code == 0 => {
-                let first = response.producer_id_start.0;
+                let first = response.producer_id_start.0.saturating_add(self.producer_ids.base.load(Ordering::Relaxed));
                 *ids = first..first.saturating_add(i64::from(response.producer_id_len));
                 ids.next().ok_or(ResponseError::UnknownServerError)
             }

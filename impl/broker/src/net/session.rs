@@ -57,16 +57,20 @@ impl RequestContext {
         (RequestContext { session, api_key, version, correlation_id, client_id, lamport }, body)
     }
 
-    /// A request without a connection.
     #[cfg(test)]
     pub(crate) fn of(api_key: ApiKey, version: i16) -> RequestContext {
+        RequestContext::local("PLAINTEXT".into(), "test", api_key, version)
+    }
+
+    /// A request without a connection.
+    pub(crate) fn local(listener: Arc<str>, client_id: &str, api_key: ApiKey, version: i16) -> RequestContext {
         let session = Session {
-            listener: "PLAINTEXT".into(),
+            listener,
             principal: Principal::anonymous(),
             peer: std::net::Ipv4Addr::LOCALHOST.into(),
             sink: Arc::new(TraceSink::off()),
         };
-        let (client_id, lamport) = ("test".to_owned(), None);
+        let (client_id, lamport) = (client_id.to_owned(), None);
         RequestContext { session: Arc::new(session), api_key, version, correlation_id: 0, client_id, lamport }
     }
 

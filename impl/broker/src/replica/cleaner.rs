@@ -11,7 +11,7 @@ use tokio::sync::watch;
 
 use super::Replicas;
 use super::compact::CompactionPass;
-use crate::clock::wall_ms;
+use crate::clock::clients_ms;
 use crate::config::Config;
 
 /// Minimum memory for keys, for each thread.
@@ -100,17 +100,27 @@ impl Cleaner {
         drop(self.busy.write());
     }
 
+    /// Cleans the logs that are dirty enough, unless the cleaner is disabled.
+    pub(super) fn catch_up(&self, replicas: &Replicas, now: i64) {
+        // Bounded, because producers may keep logs dirty.
+        for _ in replicas.all() {
+            if self.settings().threads == 0 || !self.clean(replicas, now) {
+                break;
+            }
+        }
+    }
+
     /// Cleans the dirtiest log, then applies retention to all `compact,delete` logs. False if no log is dirty enough.
-    fn clean(&self, replicas: &Replicas) -> bool {
+    fn clean(&self, replicas: &Replicas, now: i64) -> bool {
         let _busy = self.busy.read();
-        let (now, replicas) = (wall_ms(), replicas.all());
+        let replicas = replicas.all();
         let dirty = replicas.iter().filter_map(|r| Some((r.dirtiness(now)?, r)));
         let mut pace = |bytes| self.pace(bytes);
         let cleaned = dirty.max_by(|(a, _), (b, _)| a.total_cmp(b)).is_some_and(|(_, replica)| {
             replica.compact(CompactionPass { now, key_bytes: self.settings().key_bytes, pace: &mut pace })
         });
         for replica in replicas.iter().take_while(|_| !self.stopped.load(Ordering::Acquire)) {
-            replica.clean(wall_ms(), true);
+            replica.clean(now, true);
         }
         cleaned
     }
@@ -167,7 +177,7 @@ async fn run(replicas: Arc<Replicas>) {
         // A new broker has no logs, and starts sooner without a thread for them.
         let cleaned = !replicas.all().is_empty() && {
             let replicas = replicas.clone();
-            task::spawn_blocking(move || replicas.cleaner.clean(&replicas)).await.unwrap_or(false)
+            task::spawn_blocking(move || replicas.cleaner.clean(&replicas, clients_ms())).await.unwrap_or(false)
         };
         if !cleaned {
             let backoff = settings.borrow_and_update().backoff;

@@ -15,7 +15,7 @@ use bellwether_log::{Checkpoints, DELETED, EpochCache, Log, LogConfig, LogError,
 use bellwether_trace::{NodeId, TopicPartition};
 use parking_lot::Mutex;
 
-use crate::config::Config;
+use crate::config::{CLUSTER_ID, Config};
 use crate::error::StartError;
 use crate::net::raise_descriptors;
 use directory::Directory;
@@ -41,6 +41,8 @@ pub(crate) struct Store {
     data: Directory,
     /// A controller's metadata.log.dir, if that is separate.
     metadata: Option<Directory>,
+    /// bellwether.cluster.id.
+    configured_cluster: Option<String>,
     log_config: LogConfig,
     /// The checkpoints as last written, to skip writes that change nothing.
     written: Mutex<[String; 4]>,
@@ -78,6 +80,11 @@ pub(crate) fn owner(dir: &Path) -> Option<NodeId> {
     text::node_of(&dir.join(META))
 }
 
+/// A random id for a new cluster. Like Kafka's, it never starts like a command line option.
+pub(crate) fn new_cluster_id() -> String {
+    std::iter::repeat_with(|| text::base64(chance::uuid())).find(|id| !id.starts_with('-')).unwrap_or_default()
+}
+
 impl Store {
     /// Locks the node's directories, and creates them if necessary.
     pub(crate) fn open(config: &Config) -> Result<Store, StartError> {
@@ -85,7 +92,15 @@ impl Store {
         let log_config = LogConfig { segment_bytes: config.segment_bytes as u64, ..LogConfig::default() };
         let metadata = Directory::for_metadata(config)?;
         let data = Directory::open(config.log_dir.clone(), config.node_id)?;
-        Ok(Store { data, metadata, log_config, written: Mutex::default(), outdated: AtomicBool::new(false) })
+        let configured_cluster = Some(config.text(CLUSTER_ID).to_owned()).filter(|id| !id.is_empty());
+        Ok(Store {
+            data,
+            metadata,
+            configured_cluster,
+            log_config,
+            written: Mutex::default(),
+            outdated: AtomicBool::new(false),
+        })
     }
 
     /// The directory for the metadata log, unless that is in memory.
@@ -108,11 +123,9 @@ impl Store {
         self.metadata.iter().chain([&self.data]).find_map(Directory::cluster)
     }
 
-    /// The same, or a random id for a new cluster. Like Kafka's, it never starts like a command line option.
+    /// The same, or the id for a new cluster.
     pub(crate) fn cluster_or_new(&self) -> String {
-        let random = || text::base64(chance::uuid());
-        let new = || std::iter::repeat_with(random).find(|id| !id.starts_with('-')).unwrap_or_default();
-        self.cluster().unwrap_or_else(new)
+        self.cluster().or_else(|| self.configured_cluster.clone()).unwrap_or_else(new_cluster_id)
     }
 
     /// Binds the node to this cluster permanently.

@@ -9,7 +9,7 @@ use tokio::sync::mpsc::UnboundedReceiver;
 
 use super::outbox::Upkeep;
 use super::{Replicas, TopicSettings, cleaner};
-use crate::clock::wall_ms;
+use crate::clock::{clients_ms, wall_ms};
 
 impl Replicas {
     /// Starts the background tasks, which run until the broker stops.
@@ -24,6 +24,24 @@ impl Replicas {
         if runtime.config.log_dir.is_some() {
             runtime.spawn(flush(self.clone()));
         }
+    }
+
+    /// Applies retention, compacts logs and forgets idle producers, after a jump in time. Blocks.
+    pub(crate) fn expire(&self) {
+        let now = wall_ms();
+        self.apply_retention(now);
+        self.cleaner.catch_up(self, now);
+        self.expire_producers(now);
+    }
+
+    fn apply_retention(&self, now: i64) {
+        self.all().iter().for_each(|r| r.clean(now, false));
+    }
+
+    fn expire_producers(&self, now: i64) {
+        let idle = i64::try_from(self.runtime.live().producer_expiration_ms).unwrap_or(i64::MAX);
+        let before = now.saturating_sub(idle);
+        self.all().iter().for_each(|r| r.expire_producers(before));
     }
 }
 
@@ -67,9 +85,9 @@ async fn apply_retention(replicas: Arc<Replicas>) {
     let mut interval = every(config.retention_check_ms);
     loop {
         interval.tick().await;
-        let (now, all) = (wall_ms(), replicas.all());
+        let replicas = replicas.clone();
         // Deletes files, so it gets a thread of its own.
-        let _ = task::spawn_blocking(move || all.iter().for_each(|r| r.clean(now, false))).await;
+        let _ = task::spawn_blocking(move || replicas.apply_retention(clients_ms())).await;
     }
 }
 
@@ -79,9 +97,7 @@ async fn expire_producers(replicas: Arc<Replicas>) {
     interval.tick().await;
     loop {
         interval.tick().await;
-        let idle = i64::try_from(replicas.runtime.live().producer_expiration_ms).unwrap_or(i64::MAX);
-        let before = wall_ms().saturating_sub(idle);
-        replicas.all().iter().for_each(|r| r.expire_producers(before));
+        replicas.expire_producers(clients_ms());
     }
 }
 

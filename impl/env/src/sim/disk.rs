@@ -69,18 +69,19 @@ impl Default for Disk {
 type Lock = (Weak<()>, u32);
 
 /// A disk as a process sees it.
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 pub(crate) struct Mounted {
     disk: Arc<Disk>,
     life: u32,
 }
 
-/// The disk of the current process, if this is a simulation.
+/// The disk of the current process, if it is in memory.
 pub(crate) fn disk() -> Option<Mounted> {
     World::with(|world| {
         let Process { host, life } = process();
         Mounted { disk: world.disk(host), life }
     })
+    .or_else(|| crate::hosted::with_life(|life| life.host.disk().mounted())?)
 }
 
 impl World {

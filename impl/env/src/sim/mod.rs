@@ -20,7 +20,7 @@ use std::time::Duration;
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
-pub(crate) use disk::{Opened, disk};
+pub(crate) use disk::{Mounted, Opened, disk};
 use hosts::{Gate, Hosts};
 pub use hosts::{HostId, Process};
 pub use link::Latency;

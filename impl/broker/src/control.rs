@@ -1,0 +1,174 @@
+//! Nodes that fail on request. Each runs as a process on a host of its own, so the layers below need no code for faults.
+
+mod member;
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use bellwether_env::hosted::{Disk, Hosts};
+use bellwether_env::sim::HostId;
+use bellwether_env::task::JoinSet;
+use bellwether_trace::NodeId;
+use parking_lot::Mutex;
+
+use crate::cluster;
+use crate::config::{CLUSTER_ID, Config};
+use crate::error::StartError;
+use crate::net::tap::Tap;
+use crate::replica::new_cluster_id;
+use crate::sink::TraceSink;
+pub use member::{ControlledNode, NodeStatus};
+
+/// The data directory on a disk in memory.
+const IN_MEMORY: &str = "/memory";
+
+/// Supplies what a node needs at each of its starts.
+pub trait Observer: Send + Sync + 'static {
+    /// The trace of the node's new process.
+    fn sink(&self, node: NodeId) -> Arc<TraceSink>;
+
+    /// Sees the requests of its clients.
+    fn tap(&self, node: NodeId) -> Arc<dyn Tap>;
+}
+
+/// Why a node could not be started or changed.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum ControlError {
+    /// The node does not start.
+    #[error(transparent)]
+    Start(#[from] StartError),
+    /// The system has refused threads or a file.
+    #[error(transparent)]
+    System(#[from] std::io::Error),
+    /// The node does not run.
+    #[error("node {0} is down")]
+    Down(NodeId),
+}
+
+/// Nodes that fail on request. Calls that start or end nodes must not overlap, and must be awaited to their end.
+pub struct ControlledCluster {
+    hosts: Arc<Hosts>,
+    nodes: Vec<Arc<ControlledNode>>,
+    /// No node in another program is known to belong to the cluster.
+    is_whole: AtomicBool,
+    resets: Mutex<i32>,
+}
+
+impl ControlledCluster {
+    /// Starts this many nodes, as [`cluster::Cluster::start`] does, or with `None` the one node that `config` describes.
+    /// Without a data directory, each has a disk in memory.
+    pub async fn start(
+        nodes: Option<usize>,
+        config: &Config,
+        observer: Arc<dyn Observer>,
+    ) -> Result<ControlledCluster, ControlError> {
+        let mut config = config.clone();
+        config.check().map_err(StartError::from)?;
+        // A reset keeps the id, because clients refuse to follow a change.
+        config.given.entry(CLUSTER_ID).or_insert_with(new_cluster_id);
+        let is_alone = config.controller && config.voters.len() <= 1 && config.bootstrap_servers.len() <= 1;
+        let is_whole = nodes.is_some() || (is_alone && config.broker);
+        let configs = match nodes {
+            Some(nodes) => cluster::configs(nodes, &config)?,
+            None => vec![config],
+        };
+        let hosts = Arc::new(Hosts::default());
+        let node = |mut config: Config| {
+            let mut disk = Disk::real();
+            if config.log_dir.is_none() && (config.broker || config.metadata_dir().is_none()) {
+                (disk, config.log_dir) = (Disk::in_memory(), Some(IN_MEMORY.into()));
+            }
+            let host = hosts.add(HostId(config.node_id.unsigned_abs()), disk);
+            Arc::new(ControlledNode::new(host, config, observer.clone()))
+        };
+        let nodes = configs.into_iter().map(node).collect();
+        let cluster = ControlledCluster { hosts, nodes, is_whole: is_whole.into(), resets: Mutex::new(0) };
+        cluster.start_all().await?;
+        Ok(cluster)
+    }
+
+    /// Opens all listeners first, so that no node has to wait for another one's.
+    async fn start_all(&self) -> Result<(), ControlError> {
+        let mut opened = Vec::with_capacity(self.nodes.len());
+        for node in &self.nodes {
+            opened.push((node, node.listen().await?));
+        }
+        let voters: Vec<_> = opened.iter().filter_map(|(node, (_, listeners))| listeners.voter(node.id())).collect();
+        let resets = *self.resets.lock();
+        for (node, (process, listeners)) in opened {
+            node.join((self.nodes.len() > 1).then_some(voters.as_slice()), resets);
+            node.run(process, listeners).await?;
+        }
+        Ok(())
+    }
+
+    /// The nodes, sorted by id.
+    pub fn nodes(&self) -> &[Arc<ControlledNode>] {
+        &self.nodes
+    }
+
+    /// Their network and their wall clock.
+    pub fn hosts(&self) -> &Hosts {
+        &self.hosts
+    }
+
+    /// Whether all nodes of the cluster are in this program, going by the configuration and the registered brokers.
+    pub fn is_whole(&self) -> bool {
+        let has_others = self.nodes.iter().any(|node| node.brokers() > self.nodes.len());
+        self.is_whole.fetch_and(!has_others, Ordering::Relaxed) && !has_others
+    }
+
+    /// Waits until every broker is unfenced, and known to all others.
+    pub async fn ready(&self) -> Result<(), ControlError> {
+        let brokers = self.nodes.len();
+        for node in &self.nodes {
+            node.inside(move |node| async move { node.ready(brokers).await }).await?;
+            node.set_ready();
+        }
+        Ok(())
+    }
+
+    /// Lets logs, producers, groups and transactions age by this much. The timers between nodes are not affected.
+    /// Returns when the nodes that run have removed what has expired.
+    pub async fn jump(&self, by: Duration) {
+        self.hosts.skip(u64::try_from(by.as_millis()).unwrap_or(u64::MAX));
+        for node in &self.nodes {
+            // A paused node does this when it resumes.
+            let expired = node.inside(|node| async move { node.expire().await });
+            if node.status() != NodeStatus::Paused {
+                let _ = expired.await;
+            }
+        }
+    }
+
+    /// Kills all nodes at the same time.
+    pub async fn kill(&self) {
+        for ended in self.nodes.iter().map(|node| node.kill()).collect::<Vec<_>>() {
+            ended.await;
+        }
+    }
+
+    /// Starts a new cluster at the same addresses, after [`ControlledCluster::kill`]. Disks in memory are erased.
+    pub async fn start_anew(&self) -> Result<(), ControlError> {
+        self.hosts.reset_clock();
+        self.nodes.iter().for_each(|node| node.host().disk().erase());
+        *self.resets.lock() += 1;
+        self.start_all().await
+    }
+
+    /// Shuts all nodes down cleanly, the controllers last.
+    pub async fn shutdown(&self) {
+        let mut leaving = JoinSet::new();
+        // Without a quorum, a controlled shutdown could only time out.
+        let running = self.nodes.iter().take(cluster::VOTERS).filter(|node| node.status() != NodeStatus::Down).count();
+        for node in self.nodes.iter().rev().filter(|_| 2 * running > self.nodes.len().min(cluster::VOTERS)) {
+            leaving.spawn(node.inside(|node| async move { node.leave().await }));
+        }
+        leaving.join_all().await;
+        for node in self.nodes.iter().rev() {
+            if self.is_whole() { node.close().await } else { node.stop().await }
+        }
+    }
+}

@@ -1,0 +1,227 @@
+//! One node under control, through all its starts.
+
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Weak};
+
+use bellwether_env::hosted::{Host, Process};
+use bellwether_env::task;
+use bellwether_trace::NodeId;
+use bellwether_wire::{RequestKind, ResponseKind};
+use parking_lot::Mutex;
+
+use super::{ControlError, Observer};
+use crate::config::{Config, HostPort, Voter};
+use crate::error::StartError;
+use crate::net::OpenListeners;
+use crate::node::{Node, UnderTest};
+use crate::sink::TraceSink;
+
+/// Whether a node runs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum NodeStatus {
+    /// It runs, but has not been ready yet.
+    Starting,
+    /// It has been ready since its start.
+    Running,
+    /// Its connections stay open, but it does nothing.
+    Paused,
+    /// It was stopped or killed.
+    Down,
+}
+
+/// A node of a [`super::ControlledCluster`]. A slow disk does not delay its starts and stops, which other faults wait for.
+pub struct ControlledNode {
+    id: NodeId,
+    host: Arc<Host>,
+    observer: Arc<dyn Observer>,
+    state: Mutex<State>,
+}
+
+struct State {
+    /// As configured. The voters of a cluster in one program are known only once they listen.
+    config: Config,
+    voters: Option<Vec<Voter>>,
+    resets: i32,
+    /// Known from the first start on.
+    address: Option<HostPort>,
+    running: Option<Running>,
+}
+
+struct Running {
+    process: Process,
+    /// Only the process's tasks own the node, so that its files are closed when they end.
+    node: Weak<Node>,
+    sink: Arc<TraceSink>,
+    was_ready: Arc<AtomicBool>,
+}
+
+impl ControlledNode {
+    pub(super) fn new(host: Arc<Host>, config: Config, observer: Arc<dyn Observer>) -> ControlledNode {
+        let id = config.node_id;
+        ControlledNode {
+            id,
+            host,
+            observer,
+            state: Mutex::new(State { config, voters: None, resets: 0, address: None, running: None }),
+        }
+    }
+
+    /// The node's id.
+    pub fn id(&self) -> NodeId {
+        self.id
+    }
+
+    /// Its host, which has its disk.
+    pub fn host(&self) -> &Host {
+        &self.host
+    }
+
+    /// The address for clients. It stays the same while the node is down, and after that.
+    pub fn address(&self) -> String {
+        self.state.lock().address.as_ref().map(HostPort::to_string).unwrap_or_default()
+    }
+
+    /// Whether it runs.
+    pub fn status(&self) -> NodeStatus {
+        match &self.state.lock().running {
+            None => NodeStatus::Down,
+            Some(running) if running.process.is_paused() => NodeStatus::Paused,
+            Some(running) if running.was_ready.load(Ordering::Acquire) => NodeStatus::Running,
+            Some(_) => NodeStatus::Starting,
+        }
+    }
+
+    /// Starts the node if it is down. Does not wait until it is ready.
+    pub async fn start(&self) -> Result<(), ControlError> {
+        if self.status() != NodeStatus::Down {
+            return Ok(());
+        }
+        let _quick = self.host.disk().without_delay();
+        let (process, listeners) = self.listen().await?;
+        self.run(process, listeners).await
+    }
+
+    /// Shuts the node down cleanly, even if it is paused.
+    pub async fn stop(&self) {
+        let _quick = self.host.disk().without_delay();
+        self.resume();
+        let _ = self.inside(|node| async move { node.hand_over().await }).await;
+        self.close().await;
+    }
+
+    /// Kills the node at once. The result is ready when it can be started again.
+    pub fn kill(&self) -> impl Future<Output = ()> + use<> {
+        let ended = self.state.lock().running.take().map(|running| running.process.kill());
+        async {
+            if let Some(ended) = ended {
+                let _ = ended.await;
+            }
+        }
+    }
+
+    /// Pauses the node.
+    pub fn pause(&self) -> Result<(), ControlError> {
+        self.state.lock().running.as_ref().map(|running| running.process.pause()).ok_or(ControlError::Down(self.id))
+    }
+
+    /// Resumes the node if it is paused.
+    pub fn resume(&self) {
+        self.state.lock().running.iter().for_each(|running| running.process.resume());
+    }
+
+    /// Passes a request to the broker without a connection. `None` if it has no response to it.
+    pub async fn ask(&self, version: i16, request: RequestKind) -> Result<Option<ResponseKind>, ControlError> {
+        // Ends the request if the caller gives up.
+        let (_waits, gave_up) = tokio::sync::oneshot::channel::<()>();
+        self.inside(move |node| async move {
+            tokio::select! {
+                biased;
+                _ = gave_up => None,
+                response = node.ask(version, request) => response,
+            }
+        })
+        .await
+    }
+
+    /// Starts `act` as a task of the node's process.
+    pub(super) fn inside<A, F>(&self, act: A) -> impl Future<Output = Result<F::Output, ControlError>> + use<A, F>
+    where
+        A: FnOnce(Arc<Node>) -> F + Send + 'static,
+        F: Future<Output: Send + 'static> + Send + 'static,
+    {
+        let task = self.state.lock().running.as_ref().map(|running| {
+            let node = running.node.clone();
+            running.process.spawn(async move { Some(act(node.upgrade()?).await) })
+        });
+        let id = self.id;
+        async move { task.ok_or(ControlError::Down(id))?.await.ok().flatten().ok_or(ControlError::Down(id)) }
+    }
+
+    /// How many brokers the node knows of.
+    pub(super) fn brokers(&self) -> usize {
+        // Under the lock, so that the node is not kept alive beyond a kill.
+        let state = self.state.lock();
+        state.running.as_ref().and_then(|running| running.node.upgrade()).map_or(0, |node| node.brokers())
+    }
+
+    /// Records that the node has been seen ready, which its own task may not have noticed yet.
+    pub(super) fn set_ready(&self) {
+        self.state.lock().running.iter().for_each(|running| running.was_ready.store(true, Ordering::Release));
+    }
+
+    /// Makes the node part of the cluster that follows this many resets.
+    pub(super) fn join(&self, voters: Option<&[Voter]>, resets: i32) {
+        let state = &mut *self.state.lock();
+        (state.voters, state.resets) = (voters.map(<[Voter]>::to_vec), resets);
+    }
+
+    /// Starts a process, and opens the node's listeners in it.
+    pub(super) async fn listen(&self) -> Result<(Process, OpenListeners), ControlError> {
+        let listeners = self.state.lock().config.listeners().map_err(StartError::from)?;
+        let process = Process::start(&self.host)?;
+        let opened = process.spawn(async move { OpenListeners::open(&listeners).await }).await;
+        Ok((process, opened.map_err(|_| ControlError::Down(self.id))??))
+    }
+
+    /// Starts the node in that process.
+    pub(super) async fn run(&self, process: Process, listeners: OpenListeners) -> Result<(), ControlError> {
+        let (config, resets) = {
+            let state = self.state.lock();
+            let voters = state.voters.as_ref().unwrap_or(&state.config.voters).clone();
+            (Config { voters, ..state.config.clone() }, state.resets)
+        };
+        let (sink, was_ready) = (self.observer.sink(self.id), Arc::new(AtomicBool::new(false)));
+        // A producer from before a reset keeps its id. If a new one got the same, its records would count as repeated.
+        let test = UnderTest { tap: Some(self.observer.tap(self.id)), first_producer_id: i64::from(resets) << 32 };
+        let (start, is_ready) = (Node::start_on(listeners, config, sink.clone(), test), was_ready.clone());
+        let started = process.spawn(async move {
+            let node = Arc::new(start.await?);
+            let started = (Arc::downgrade(&node), node.address().clone());
+            task::spawn(async move {
+                node.ready(1).await;
+                is_ready.store(true, Ordering::Release);
+                std::future::pending::<()>().await;
+            });
+            Ok(started)
+        });
+        match started.await.unwrap_or(Err(ControlError::Down(self.id))) {
+            Ok((node, address)) => {
+                let state = &mut *self.state.lock();
+                (state.address, state.running) = (Some(address), Some(Running { process, node, sink, was_ready }));
+                Ok(())
+            }
+            Err(error) => {
+                let _ = process.kill().await;
+                Err(error)
+            }
+        }
+    }
+
+    /// Closes the node's logs, and ends its process and its trace.
+    pub(super) async fn close(&self) {
+        let Some(sink) = self.state.lock().running.as_ref().map(|running| running.sink.clone()) else { return };
+        let _ = self.inside(|node| async move { node.close().await }).await;
+        self.kill().await;
+        sink.end(self.id);
+    }
+}

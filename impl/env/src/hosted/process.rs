@@ -1,0 +1,132 @@
+//! A process on a host: a runtime of its own, whose threads know which host they belong to.
+
+use std::cell::OnceCell;
+use std::io;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::time::Duration;
+
+use parking_lot::{Condvar, Mutex, RwLock};
+use tokio::runtime::{Builder, Handle, Runtime};
+
+use super::Host;
+use crate::task::{self, JoinHandle};
+
+thread_local! {
+    static LIFE: OnceCell<Arc<Life>> = const { OnceCell::new() };
+}
+
+/// Calls `ask` with the process of this thread, if it belongs to one.
+pub(crate) fn with_life<T>(ask: impl FnOnce(&Arc<Life>) -> T) -> Option<T> {
+    LIFE.with(|life| life.get().map(ask))
+}
+
+/// A running process. Dropping it kills it without waiting.
+#[derive(Debug)]
+pub struct Process {
+    life: Arc<Life>,
+    handle: Handle,
+    runtime: Mutex<Option<Runtime>>,
+}
+
+/// What the threads of a process share.
+#[derive(Debug)]
+pub(crate) struct Life {
+    pub(crate) host: Arc<Host>,
+    /// How many free ports the process has asked for.
+    pub(super) ports: AtomicUsize,
+    paused: AtomicBool,
+    killed: AtomicBool,
+    /// Notified when one of the two is changed.
+    changed: (Mutex<()>, Condvar),
+    /// Locked for reading by tasks that block outside the worker thread. The runtime must outlive them.
+    blocking: RwLock<()>,
+}
+
+impl Process {
+    /// Starts a process without tasks. The host's previous process must have been killed.
+    pub fn start(host: &Arc<Host>) -> io::Result<Process> {
+        let (ports, paused, killed, changed, blocking) = Default::default();
+        let life = Arc::new(Life { host: host.clone(), ports, paused, killed, changed, blocking });
+        let shared = life.clone();
+        // With one worker, a task that blocks it pauses all tasks and timers.
+        let runtime = Builder::new_multi_thread()
+            .worker_threads(1)
+            .thread_name(host.id.name())
+            .on_thread_start(move || LIFE.with(|life| drop(life.set(shared.clone()))))
+            .enable_all()
+            .build()?;
+        Ok(Process { life, handle: runtime.handle().clone(), runtime: Mutex::new(Some(runtime)) })
+    }
+
+    /// Starts a task in this process.
+    pub fn spawn<F: Future<Output: Send + 'static> + Send + 'static>(&self, future: F) -> JoinHandle<F::Output> {
+        JoinHandle::real(self.handle.spawn(future))
+    }
+
+    /// Pauses the process (SIGSTOP). Its sockets are silent from now on. Disk operations that have begun still finish.
+    pub fn pause(&self) {
+        self.life.set(&self.life.paused, true);
+        let life = self.life.clone();
+        self.handle.spawn(async move {
+            let (lock, changed) = &life.changed;
+            changed.wait_while(&mut lock.lock(), |()| life.is_silent() && !life.is_killed());
+        });
+    }
+
+    /// Resumes a paused process (SIGCONT).
+    pub fn resume(&self) {
+        self.life.set(&self.life.paused, false);
+        self.life.host.hosts.network.wake();
+    }
+
+    /// Whether the process is paused.
+    pub fn is_paused(&self) -> bool {
+        self.life.paused.load(Ordering::Acquire)
+    }
+
+    /// Kills the process (SIGKILL). Its sockets are silent from now on. The result is ready when its threads have ended,
+    /// and its sockets and files are closed.
+    pub fn kill(&self) -> JoinHandle<()> {
+        self.life.set(&self.life.killed, true);
+        let (life, runtime) = (self.life.clone(), self.runtime.lock().take());
+        task::spawn_blocking(move || {
+            drop(life.blocking.write());
+            drop(runtime);
+        })
+    }
+}
+
+impl Drop for Process {
+    fn drop(&mut self) {
+        if let Some(runtime) = self.runtime.get_mut().take() {
+            self.life.set(&self.life.killed, true);
+            runtime.shutdown_background();
+        }
+    }
+}
+
+impl Life {
+    fn set(&self, flag: &AtomicBool, on: bool) {
+        let _lock = self.changed.0.lock();
+        flag.store(on, Ordering::Release);
+        self.changed.1.notify_all();
+    }
+
+    pub(super) fn is_killed(&self) -> bool {
+        self.killed.load(Ordering::Acquire)
+    }
+
+    /// Whether the process must neither send nor receive.
+    pub(super) fn is_silent(&self) -> bool {
+        self.paused.load(Ordering::Acquire) || self.is_killed()
+    }
+
+    /// [`task::block_in_place`] for this process.
+    pub(crate) fn block_in_place<T>(&self, work: impl FnOnce() -> T) -> T {
+        let _blocking = self.blocking.read_recursive();
+        // Handing the other tasks to a new thread takes longer than any work on a disk in memory.
+        let is_quick = self.host.disk.is_in_memory() && self.host.disk.delay() == Duration::ZERO;
+        if is_quick || self.is_killed() { work() } else { tokio::task::block_in_place(work) }
+    }
+}
