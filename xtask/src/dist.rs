@@ -10,7 +10,8 @@ const MAX_BYTES: usize = 20_000_000;
 const MAX_GZIP_BYTES: usize = 8_000_000;
 
 /// Only the last crate needs these, so its dependencies can come from any build.
-const STATIC_GLIBC: [&str; 2] = ["-Ctarget-feature=+crt-static", "-Clink-arg=xtask/src/dist/lookup.c"];
+const STATIC_GLIBC: [&str; 3] =
+    ["-Ctarget-feature=+crt-static", "-Clink-args=-fPIE -Wl,--wrap=dlsym", "-Clink-arg=xtask/src/dist/glibc.c"];
 
 /// Builds the binary and prints its sizes. False if it is too large.
 pub(crate) fn dist(root: &Path, options: &[&str]) -> Result<bool, String> {
@@ -70,7 +71,7 @@ pub(crate) fn quick(root: &Path) -> Result<PathBuf, String> {
     let folder = root.join("target/dist/quick");
     let path = folder.join("bellwether");
     let modified = |path: &Path| fs::metadata(path).and_then(|file| file.modified()).ok();
-    let inputs = ["target/debug/bellwether", "xtask/src/dist.rs", "xtask/src/dist/lookup.c"];
+    let inputs = ["target/debug/bellwether", "xtask/src/dist.rs", "xtask/src/dist/glibc.c"];
     if inputs.iter().all(|input| modified(&root.join(input)) < modified(&path)) {
         return Ok(path);
     }
