@@ -1,6 +1,6 @@
 //! `cargo xtask image`: writes the container image as an OCI archive, without a container engine.
 
-mod elf;
+pub(crate) mod elf;
 mod layer;
 
 use std::fs;

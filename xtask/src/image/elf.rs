@@ -4,7 +4,7 @@
 const PT_INTERP: usize = 3;
 
 /// The architecture of a static program. OCI and Debian use the same names for these.
-pub(super) fn architecture(file: &[u8]) -> Result<&'static str, &'static str> {
+pub(crate) fn architecture(file: &[u8]) -> Result<&'static str, &'static str> {
     const OTHER: &str = "this is not a Linux program for x86-64 or AArch64";
     let number = |at: usize, len: usize| {
         let bytes = file.get(at..at.saturating_add(len)).ok_or(OTHER);
