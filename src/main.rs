@@ -3,6 +3,7 @@
 mod broker;
 mod check;
 mod conform;
+mod fault;
 mod guarantees;
 mod spec;
 mod validate;
@@ -31,6 +32,7 @@ enum Command {
     Broker(broker::Args),
     Check(check::Args),
     Conform(conform::Args),
+    Fault(fault::Args),
     Guarantees(guarantees::Args),
     Spec(spec::Args),
     Validate(validate::Args),
@@ -42,6 +44,7 @@ fn main() -> ExitCode {
         Command::Broker(args) => broker::run(args),
         Command::Check(args) => check::run(args),
         Command::Conform(args) => conform::run(args),
+        Command::Fault(args) => fault::run(args),
         Command::Guarantees(args) => guarantees::run(args),
         Command::Spec(args) => spec::run(args),
         Command::Validate(args) => validate::run(args),

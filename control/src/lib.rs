@@ -6,12 +6,17 @@
 )]
 
 pub mod admin;
+mod door;
 mod error;
+mod faults;
+pub mod fields;
+mod http;
 pub mod requests;
 mod target;
 mod verdict;
 
 pub use admin::{Admin, NewTopic};
+pub use door::Door;
 pub use error::Error;
 pub use requests::Requests;
 pub use target::{NodeFault, NodeState, NodeView, Party, Pending, Target};

@@ -1,0 +1,113 @@
+//! What the control address does, apart from HTTP: faults, waits, topics and resets, and which may run together.
+
+mod inject;
+mod topics;
+mod wait;
+
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+use tokio::net::TcpListener;
+use tokio::sync::{RwLock, Semaphore, watch};
+
+use crate::admin::{Admin, NewTopic};
+use crate::faults::{Faults, finish};
+use crate::fields::Values;
+use crate::requests::Requests;
+use crate::{Error, NodeState, Target, http};
+
+/// Calls in progress. Together they leave connections free for the calls that answer at once.
+const MAX_CHANGES: usize = 64;
+const MAX_WAITS: usize = 128;
+
+/// The control address of a cluster.
+pub struct Door {
+    pub(crate) faults: Faults,
+    pub(crate) admin: Admin,
+    pub(crate) requests: Arc<Requests>,
+    /// The topics that exist at the start and after each reset.
+    topics: Vec<NewTopic>,
+    /// Shared by changes, exclusive for a reset.
+    access: RwLock<()>,
+    /// The number of resets that wait for `access`.
+    resets_waiting: watch::Sender<usize>,
+    changes: Semaphore,
+    waits: Semaphore,
+}
+
+impl Door {
+    /// A control address for this cluster. `topics` are created by [`Door::prepare`] and after each reset.
+    pub fn new(target: Arc<dyn Target>, requests: Arc<Requests>, topics: Vec<NewTopic>) -> Arc<Door> {
+        let faults = Faults::new(target, requests.clone());
+        Arc::new(Door {
+            admin: Admin::new(Arc::new(faults.clone())),
+            faults,
+            requests,
+            topics,
+            access: RwLock::default(),
+            resets_waiting: watch::Sender::new(0),
+            changes: Semaphore::new(MAX_CHANGES),
+            waits: Semaphore::new(MAX_WAITS),
+        })
+    }
+
+    /// Creates the topics, unless they exist.
+    pub async fn prepare(&self) -> Result<(), Error> {
+        self.admin.ensure_topics(&self.topics).await.map(drop)
+    }
+
+    /// Serves HTTP until the future is dropped. Public host names must be listed in `BELLWETHER_CONTROL_HOSTS`.
+    pub async fn serve(self: Arc<Self>, listener: TcpListener) {
+        http::serve(listener, http::routes(self)).await;
+    }
+
+    /// Runs a change to its end even if its client hangs up. Only a reset interrupts it, so that nothing begun by one
+    /// test delays or disturbs the next.
+    pub(crate) async fn change<F>(self: Arc<Self>, change: impl FnOnce(Arc<Door>) -> F) -> Result<Value, Error>
+    where
+        F: Future<Output = Result<Value, Error>> + Send + 'static,
+    {
+        let change = change(self.clone());
+        finish(async move {
+            let busy = |_| Error::Unavailable(format!("{MAX_CHANGES} changes are in progress already"));
+            let _place = self.changes.try_acquire().map_err(busy)?;
+            let _access = self.access.read().await;
+            let mut resets = self.resets_waiting.subscribe();
+            tokio::select! {
+                biased;
+                outcome = change => outcome,
+                _ = resets.wait_for(|waiting| *waiting > 0) => Err(Error::Refused("a reset interrupted this call".into())),
+            }
+        })
+        .await
+    }
+
+    pub(crate) async fn create_topic(self: Arc<Self>, values: Values) -> Result<Value, Error> {
+        let created = self.admin.create_topics(&[topics::from_fields(&values)?]).await?;
+        Ok(json!(created.first()))
+    }
+
+    pub(crate) async fn reset(self: Arc<Self>, values: Values) -> Result<Value, Error> {
+        let topics = topics::after_reset(&values, &self.topics, self.faults.nodes().len())?;
+        finish(async move {
+            self.resets_waiting.send_modify(|waiting| *waiting += 1);
+            let _access = self.access.write().await;
+            self.resets_waiting.send_modify(|waiting| *waiting -= 1);
+            self.faults.reset().await?;
+            Ok(json!({"topics": self.admin.ensure_topics(&topics).await?}))
+        })
+        .await
+    }
+
+    /// Nodes that fail on request are healthy: a container must not be replaced in the middle of a test.
+    pub(crate) fn health(&self) -> Result<Value, Error> {
+        let nodes = self.faults.nodes();
+        let changing = self.changes.available_permits() < MAX_CHANGES || self.access.try_read().is_err();
+        match nodes.iter().find(|node| node.state == NodeState::Down) {
+            Some(node) if !changing && !self.faults.any_on_nodes() => {
+                Err(Error::Unavailable(format!("node {} is down, and no fault explains it", node.id)))
+            }
+            _ => Ok(json!({"ok": true, "nodes": nodes})),
+        }
+    }
+}

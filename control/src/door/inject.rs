@@ -1,0 +1,192 @@
+//! `POST /faults`: what each kind does with its fields.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use bellwether_trace::NodeId;
+use serde_json::Value;
+
+use super::Door;
+use crate::admin::{Key, Members, Until};
+use crate::fields::{Kind, OnCluster, OnNode, OnRequest, Values};
+use crate::requests::{Action, RequestFault, Selector, When, parse_api, parse_error};
+use crate::{Error, NodeFault, Party, Target as _};
+
+/// A killed broker can register again only when its old session has ended, which may need a new controller first.
+const RESTART_TIMEOUT: Duration = Duration::from_secs(30);
+
+impl Door {
+    pub(crate) async fn inject(self: Arc<Self>, kind: Kind, mut values: Values) -> Result<Value, Error> {
+        if let Some(node) = values.get("node") {
+            self.check_node(node)?;
+        }
+        match kind {
+            Kind::Request(kind) => return self.faults.add_on_requests(request_fault(kind, &values)?, values),
+            Kind::Node(kind) => {
+                let node = self.choose_node(&mut values).await?;
+                return self.faults.add_on_node(node, self.parts(kind, node, &values)?, values).await;
+            }
+            Kind::Restart => {
+                let node = self.choose_node(&mut values).await?;
+                self.faults.apply(node, NodeFault::Stop).await?;
+                self.faults.heal(node, NodeFault::Stop).await?;
+                let limit = values.duration("timeout_ms").unwrap_or(RESTART_TIMEOUT);
+                self.admin.wait(&Until::Ready { node: Some(node) }, limit).await?;
+            }
+            Kind::Resume => self.faults.heal(self.choose_node(&mut values).await?, NodeFault::Pause).await?,
+            Kind::Cluster(kind) => self.on_cluster(kind, &mut values).await?,
+        }
+        Ok(self.faults.happened(values))
+    }
+
+    fn node_ids(&self) -> Vec<NodeId> {
+        self.faults.nodes().iter().map(|node| node.id).collect()
+    }
+
+    fn check_node(&self, node: NodeId) -> Result<(), Error> {
+        match self.node_ids() {
+            ids if ids.contains(&node) => Ok(()),
+            ids => Err(Error::NotFound(format!("there is no node {node}; the nodes are {ids:?}"))),
+        }
+    }
+
+    /// Finds the node that the fields choose, and adds it to them.
+    async fn choose_node(&self, values: &mut Values) -> Result<NodeId, Error> {
+        values.at_most_one_of(&["node", "topic", "group", "transactional_id"])?;
+        values.only_with("partition", "topic")?;
+        let ids = self.node_ids();
+        let only = ids.first().copied().filter(|_| ids.len() == 1);
+        let found = if let Some(topic) = values.text("topic") {
+            self.leader_or_first_replica(topic, values.get("partition").unwrap_or(0)).await
+        } else if let Some(key) = key(values).filter(|_| only.is_none()) {
+            self.admin.coordinator(&key).await
+        } else {
+            let choose = format!("choose one of the nodes {ids:?} with 'node', 'topic', 'group' or 'transactional_id'");
+            values.get("node").or(only).ok_or(Error::Invalid(choose))
+        };
+        let node = match (found, only) {
+            // It cannot be asked while it is down.
+            (Err(Error::Unavailable(_)), Some(only)) => only,
+            (found, _) => found?,
+        };
+        values.set("node", node);
+        Ok(node)
+    }
+
+    async fn leader_or_first_replica(&self, topic: &str, partition: i32) -> Result<NodeId, Error> {
+        match self.admin.leader(topic, partition).await {
+            Err(leaderless @ Error::Unavailable(_)) => {
+                let topics = self.admin.state().await.topics.into_iter().filter(|view| view.name == topic);
+                let found = topics.flat_map(|view| view.partitions).find(|view| view.partition == partition);
+                found.and_then(|view| view.leader.or(view.replicas.first().copied())).ok_or(leaderless)
+            }
+            leader => leader,
+        }
+    }
+
+    fn parts(&self, kind: OnNode, node: NodeId, values: &Values) -> Result<Vec<NodeFault>, Error> {
+        Ok(match kind {
+            OnNode::Stop => vec![NodeFault::Stop],
+            OnNode::Kill if values.flag("lose_unflushed") => vec![NodeFault::PowerCut],
+            OnNode::Kill => vec![NodeFault::Kill],
+            OnNode::Pause => vec![NodeFault::Pause],
+            OnNode::DiskFull => vec![NodeFault::DiskFull],
+            OnNode::DiskSlow => vec![NodeFault::DiskSlow(ms(values)?)],
+            OnNode::Cut => {
+                let cuts = |party| match values.text("direction") {
+                    Some("in") => vec![NodeFault::CutFrom(party)],
+                    Some("out") => vec![NodeFault::CutTo(party)],
+                    _ => vec![NodeFault::CutFrom(party), NodeFault::CutTo(party)],
+                };
+                self.parties(node, values)?.into_iter().flat_map(cuts).collect()
+            }
+        })
+    }
+
+    fn parties(&self, node: NodeId, values: &Values) -> Result<Vec<Party>, Error> {
+        if let Some(ids) = values.get::<BTreeSet<NodeId>>("from") {
+            if ids.contains(&node) {
+                return Err(Error::Invalid(format!("node {node} cannot be cut from itself")));
+            }
+            return ids.into_iter().map(|id| self.check_node(id).map(|()| Party::Node(id))).collect();
+        }
+        let others: Vec<_> = self.node_ids().into_iter().filter(|id| *id != node).map(Party::Node).collect();
+        match values.text("from") {
+            Some("nodes") if others.is_empty() => Err(Error::Refused("there are no other nodes to cut from".into())),
+            Some("nodes") => Ok(others),
+            Some("all") => Ok([others, vec![Party::Clients]].concat()),
+            _ => Ok(vec![Party::Clients]),
+        }
+    }
+
+    /// Adds the result to the fields.
+    async fn on_cluster(&self, kind: OnCluster, values: &mut Values) -> Result<(), Error> {
+        match kind {
+            OnCluster::Elect => {
+                let (topic, partition) = (values.need::<String>("topic")?, values.get("partition").unwrap_or(0));
+                let leader = self.admin.elect(&topic, partition, values.get("leader"), values.flag("unclean")).await?;
+                values.set("leader", leader);
+                values.set("node", leader);
+            }
+            OnCluster::MoveCoordinator => {
+                values.at_most_one_of(&["group", "transactional_id"])?;
+                let missing = || Error::Invalid("move-coordinator needs 'group' or 'transactional_id'".into());
+                let to = self.admin.move_coordinator(&key(values).ok_or_else(missing)?, values.get("to")).await?;
+                values.set("to", to);
+                values.set("node", to);
+            }
+            OnCluster::EndSession => self.end_session(values).await?,
+            OnCluster::Jump => self.faults.jump(ms(values)?).await?,
+        }
+        Ok(())
+    }
+
+    async fn end_session(&self, values: &mut Values) -> Result<(), Error> {
+        values.at_most_one_of(&["group", "node"])?;
+        values.at_most_one_of(&["member", "client_id", "node"])?;
+        if let Some(node) = values.get("node") {
+            return self.admin.end_broker_session(node).await;
+        }
+        let group = values.text("group").ok_or_else(|| Error::Invalid("end-session needs 'group' or 'node'".into()))?;
+        let chosen = values.get("member").map(Members::Id).or(values.get("client_id").map(Members::Client));
+        let ended = self.admin.end_sessions(group, &chosen.unwrap_or(Members::All)).await?;
+        values.set("members", ended);
+        Ok(())
+    }
+}
+
+fn request_fault(kind: OnRequest, values: &Values) -> Result<RequestFault, Error> {
+    let when = if values.text("when") == Some("after") { When::After } else { When::Before };
+    Ok(RequestFault {
+        action: match kind {
+            OnRequest::Error => Action::Error(parse_error(&values.need::<String>("error")?)?, when),
+            OnRequest::Delay => Action::Delay(ms(values)?, when),
+            OnRequest::Throttle => Action::Throttle(ms(values)?),
+            OnRequest::Drop => Action::Drop(when),
+            OnRequest::Hang => Action::Hang(when),
+            OnRequest::Count => Action::Count,
+        },
+        selector: Selector {
+            api: values.text("api").map(parse_api).transpose()?,
+            client_id: values.get("client_id"),
+            topic: values.get("topic"),
+            partition: values.get("partition"),
+            group: values.get("group"),
+            transactional_id: values.get("transactional_id"),
+            node: values.get("node"),
+        },
+        times: values.get("times"),
+        from_request: values.get("from_request").unwrap_or(1),
+        probability: values.get("probability").unwrap_or(1.0),
+        seed: values.get("seed").unwrap_or(0),
+    })
+}
+
+fn key(values: &Values) -> Option<Key> {
+    values.get("group").map(Key::Group).or(values.get("transactional_id").map(Key::Transaction))
+}
+
+fn ms(values: &Values) -> Result<Duration, Error> {
+    values.need("ms").map(Duration::from_millis)
+}

@@ -1,0 +1,48 @@
+//! The topics that a call asks for.
+
+use std::collections::BTreeMap;
+
+use bellwether_core::{TOPIC_CONFIGS, TopicConfig};
+
+use crate::fields::{MAX_PARTITIONS, Values, quote, unknown};
+use crate::{Error, NewTopic};
+
+pub(super) fn from_fields(values: &Values) -> Result<NewTopic, Error> {
+    let topic = NewTopic {
+        name: values.need("name")?,
+        partitions: values.get("partitions").unwrap_or(1),
+        replicas: values.get("replicas"),
+        configs: values.get("configs").unwrap_or_default(),
+    };
+    topic.check()?;
+    for (name, value) in &topic.configs {
+        let misspelt = || unknown("topic configuration", name, TOPIC_CONFIGS.iter().map(|config| config.name));
+        let config = TopicConfig::named(name).ok_or_else(misspelt).map_err(Error::Invalid)?;
+        config.kind.check(value).map_err(|why| Error::Invalid(format!("{name} cannot be {}: {why}", quote(value))))?;
+    }
+    Ok(topic)
+}
+
+/// The topics of a reset, and the standing ones that they do not replace. The controller would find mistakes in them
+/// only after everything has been deleted.
+pub(super) fn after_reset(values: &Values, standing: &[NewTopic], nodes: usize) -> Result<Vec<NewTopic>, Error> {
+    let given = values.get::<Vec<_>>("topics").unwrap_or_default().into_iter();
+    let given: Vec<_> = given.map(|fields| from_fields(&Values(fields))).collect::<Result<_, _>>()?;
+    let kept = standing.iter().filter(|topic| given.iter().all(|other| other.name != topic.name));
+    let topics: Vec<_> = given.iter().chain(kept).cloned().collect();
+    let mut names = BTreeMap::new();
+    for NewTopic { name, replicas, .. } in &topics {
+        match names.insert(name.replace('.', "_"), name) {
+            Some(other) if other == name => return Err(Error::Invalid(format!("topic '{name}' appears twice"))),
+            Some(other) => return Err(Error::Invalid(format!("topic '{name}' collides with '{other}'"))),
+            None => {}
+        }
+        if let Some(replicas) = replicas.filter(|replicas| *replicas as usize > nodes) {
+            return Err(Error::Refused(format!("topic '{name}' cannot have {replicas} replicas on {nodes} node(s)")));
+        }
+    }
+    if topics.iter().map(|topic| topic.partitions as u64).sum::<u64>() > MAX_PARTITIONS {
+        return Err(Error::Invalid(format!("a reset creates at most {MAX_PARTITIONS} partitions")));
+    }
+    Ok(topics)
+}

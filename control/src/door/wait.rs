@@ -1,0 +1,52 @@
+//! `POST /wait`. A wait holds no lock, and ends when its client hangs up.
+
+use std::time::Duration;
+
+use serde_json::Value;
+
+use super::{Door, MAX_WAITS};
+use crate::Error;
+use crate::admin::Until;
+use crate::fields::{Condition, Values};
+
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
+
+impl Door {
+    /// Returns the call's fields, and what was seen.
+    pub(crate) async fn wait(&self, condition: Condition, mut values: Values) -> Result<Value, Error> {
+        let busy = |_| Error::Unavailable(format!("{MAX_WAITS} calls are waiting already"));
+        let _place = self.waits.try_acquire().map_err(busy)?;
+        let limit = values.duration("timeout_ms").unwrap_or(DEFAULT_TIMEOUT);
+        let (topic, group) = (values.need("topic"), values.need("group"));
+        let (partition, node) = (values.get("partition"), values.get("node"));
+        let until = match condition {
+            Condition::Struck => return self.until_struck(values, limit).await,
+            Condition::Stable => Until::Stable { group: group?, members: values.get("members") },
+            Condition::Topic => Until::Topic { topic: topic? },
+            Condition::InSync => Until::InSync { topic: topic?, partition, replicas: values.get("replicas") },
+            Condition::Leader => Until::Leader { topic: topic?, partition, node },
+            Condition::Consumed => Until::Consumed { group: group?, topic: topic? },
+            Condition::Ready => Until::Ready { node },
+        };
+        if let Value::Object(seen) = self.admin.wait(&until, limit).await? {
+            values.0.extend(seen);
+        }
+        Ok(values.0.into())
+    }
+
+    async fn until_struck(&self, mut values: Values, limit: Duration) -> Result<Value, Error> {
+        let (id, armed) = self.faults.armed(values.get("fault"))?;
+        let times = values.get("times").unwrap_or(1);
+        let outcome = tokio::time::timeout(limit, armed.until_struck(times)).await;
+        let seen = format!("fault {id} has struck {} of {times} times", armed.struck());
+        match outcome {
+            Ok(true) => {
+                values.set("fault", id);
+                values.set("struck", armed.struck());
+                Ok(values.0.into())
+            }
+            Ok(false) => Err(Error::TimedOut(format!("{seen}, and has ended"))),
+            Err(_) => Err(Error::TimedOut(format!("after {} ms, {seen}", limit.as_millis()))),
+        }
+    }
+}

@@ -1,0 +1,241 @@
+//! Puts lasting faults into effect and ends them, so that their list always matches the cluster.
+//!
+//! Changes to nodes take turns. Once begun, each runs to its end in a task of its own.
+
+mod list;
+
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+use std::sync::Arc;
+use std::time::Duration;
+
+use bellwether_trace::NodeId;
+use bellwether_wire::{RequestKind, ResponseKind};
+use parking_lot::Mutex;
+use serde_json::{Value, json};
+use tokio::sync::Mutex as Turn;
+
+use crate::fields::Values;
+use crate::requests::{Armed, RequestFault, Requests};
+use crate::{Error, NodeFault, NodeView, Pending, Target};
+use list::{Effect, Entry, List, is_down, stronger};
+
+/// The faults of a cluster. Everything else reaches the cluster through this [`Target`], so the list also notices
+/// when a restart or an election ends a fault.
+#[derive(Clone)]
+pub(crate) struct Faults {
+    target: Arc<dyn Target>,
+    requests: Arc<Requests>,
+    list: Arc<Mutex<List>>,
+    turn: Arc<Turn<()>>,
+}
+
+/// Runs work to its end, even if the caller stops waiting for it.
+pub(crate) async fn finish<T: Send + 'static>(
+    work: impl Future<Output = Result<T, Error>> + Send + 'static,
+) -> Result<T, Error> {
+    tokio::spawn(work).await.map_err(|error| Error::Unavailable(format!("the call did not finish: {error}")))?
+}
+
+impl Faults {
+    pub(crate) fn new(target: Arc<dyn Target>, requests: Arc<Requests>) -> Faults {
+        Faults { target, requests, list: Arc::default(), turn: Arc::default() }
+    }
+
+    /// Oldest first.
+    pub(crate) fn all(&self) -> Vec<Value> {
+        self.list.lock().entries.iter().map(|(id, entry)| entry.show(*id)).collect()
+    }
+
+    pub(crate) fn get(&self, id: u64) -> Result<Value, Error> {
+        Ok(self.list.lock().get(id)?.show(id))
+    }
+
+    /// A fault on requests with its id; by default the newest.
+    pub(crate) fn armed(&self, id: Option<u64>) -> Result<(u64, Arc<Armed>), Error> {
+        let list = self.list.lock();
+        let newest = list.entries.iter().rfind(|(_, entry)| matches!(entry.effect, Effect::Requests(_)));
+        let id = id.or(newest.map(|(id, _)| *id));
+        let id = id.ok_or_else(|| Error::NotFound("there is no fault on requests".into()))?;
+        match &list.get(id)?.effect {
+            Effect::Requests(armed) => Ok((id, armed.clone())),
+            Effect::Node(..) => Err(Error::Refused(format!("fault {id} is on a node; only faults on requests strike"))),
+        }
+    }
+
+    pub(crate) fn any_on_nodes(&self) -> bool {
+        let on_node = |entry: &Entry| matches!(&entry.effect, Effect::Node(_, parts) if !parts.is_empty());
+        self.list.lock().entries.values().any(on_node)
+    }
+
+    /// The answer for a one-off fault, which is not listed.
+    pub(crate) fn happened(&self, values: Values) -> Value {
+        list::show(self.list.lock().take_id(), values, 0, false)
+    }
+
+    pub(crate) fn add_on_requests(&self, fault: RequestFault, values: Values) -> Result<Value, Error> {
+        let mut list = self.list.lock();
+        list.check_room()?;
+        let armed = self.requests.add(list.next_id(), fault)?;
+        Ok(self.insert(&mut list, Effect::Requests(armed), values))
+    }
+
+    /// Applies all parts or none.
+    pub(crate) async fn add_on_node(
+        &self,
+        node: NodeId,
+        parts: Vec<NodeFault>,
+        values: Values,
+    ) -> Result<Value, Error> {
+        self.in_turn(|this| async move {
+            this.list.lock().check_room()?;
+            for (applied, part) in parts.iter().enumerate() {
+                if let Err(error) = this.impose(node, *part).await {
+                    for part in parts.iter().take(applied) {
+                        this.lift(node, *part, None).await?;
+                    }
+                    return Err(error);
+                }
+            }
+            Ok(this.insert(&mut this.list.lock(), Effect::Node(node, parts), values))
+        })
+        .await
+    }
+
+    /// Ends a fault and removes it from the list. Doing so twice, or after a reset, is not an error.
+    pub(crate) async fn clear(&self, id: u64) -> Result<Value, Error> {
+        if !self.list.lock().has_issued(id) {
+            return Err(Error::NotFound(format!("there is no fault {id}")));
+        }
+        self.end(id).await?;
+        let entry = self.list.lock().entries.remove(&id);
+        Ok(entry.map_or_else(|| json!({"id": id, "active": false}), |entry| entry.show(id)))
+    }
+
+    /// A fault that cannot be ended stays listed, and does not keep the others from ending.
+    pub(crate) async fn clear_all(&self) -> Result<Vec<Value>, Error> {
+        // Nodes start last, when their disks and links work.
+        let mut order: Vec<_> = self.list.lock().entries.iter().map(|(id, entry)| (entry.takes_down(), *id)).collect();
+        order.sort_unstable();
+        let mut cleared = BTreeMap::new();
+        for (_, id) in order {
+            cleared.insert(id, self.clear(id).await);
+        }
+        cleared.into_values().collect()
+    }
+
+    fn insert(&self, list: &mut List, effect: Effect, values: Values) -> Value {
+        if let Some(removed) = list.make_room() {
+            self.requests.remove(removed);
+        }
+        let id = list.take_id();
+        let timer = values.duration("for_ms").map(|time| tokio::spawn(self.clone().end_after(id, time)).abort_handle());
+        list.entries.entry(id).or_insert(Entry { values, effect, timer }).show(id)
+    }
+
+    async fn end_after(self, id: u64, time: Duration) {
+        tokio::time::sleep(time).await;
+        if let Err(error) = self.end(id).await {
+            tracing::warn!("fault {id} is due to end, but stays in effect: {error}");
+        }
+    }
+
+    fn effect(&self, id: u64) -> Option<Effect> {
+        self.list.lock().entries.get(&id).map(|entry| entry.effect.clone())
+    }
+
+    async fn end(&self, id: u64) -> Result<(), Error> {
+        let Some(Effect::Node(node, _)) = self.effect(id) else {
+            self.requests.remove(id);
+            return Ok(());
+        };
+        self.in_turn(|this| async move {
+            // The change whose turn came before may have ended it.
+            let Some(Effect::Node(_, parts)) = this.effect(id) else { return Ok(()) };
+            for part in parts {
+                this.lift(node, part, Some(id)).await?;
+            }
+            if let Some(entry) = this.list.lock().entries.get_mut(&id) {
+                entry.effect = Effect::Node(node, Vec::new());
+            }
+            Ok(())
+        })
+        .await
+    }
+
+    async fn impose(&self, node: NodeId, part: NodeFault) -> Result<(), Error> {
+        let cover = self.list.lock().cover(node, part, None);
+        self.target.apply(node, cover.map_or(part, |cover| stronger(cover, part))).await?;
+        if is_down(part) {
+            self.list.lock().healed(node, NodeFault::Pause);
+        }
+        Ok(())
+    }
+
+    /// Heals a part of fault `id`, as far as no other fault needs it.
+    async fn lift(&self, node: NodeId, part: NodeFault, id: Option<u64>) -> Result<(), Error> {
+        let cover = self.list.lock().cover(node, part, id);
+        match cover {
+            Some(remaining @ NodeFault::DiskSlow(_)) => self.target.apply(node, remaining).await,
+            Some(_) => Ok(()),
+            None => self.target.heal(node, part).await,
+        }
+    }
+
+    async fn in_turn<T, F>(&self, change: impl FnOnce(Faults) -> F) -> Result<T, Error>
+    where
+        T: Send + 'static,
+        F: Future<Output = Result<T, Error>> + Send + 'static,
+    {
+        let turn = self.turn.clone().lock_owned().await;
+        let change = change(self.clone());
+        finish(async move {
+            let _turn = turn;
+            change.await
+        })
+        .await
+    }
+}
+
+impl Target for Faults {
+    fn nodes(&self) -> Vec<NodeView> {
+        self.target.nodes()
+    }
+
+    fn ask(&self, node: NodeId, versions: RangeInclusive<i16>, request: RequestKind) -> Pending<'_, ResponseKind> {
+        self.target.ask(node, versions, request)
+    }
+
+    fn apply(&self, node: NodeId, fault: NodeFault) -> Pending<'_, ()> {
+        Box::pin(self.in_turn(move |this| async move { this.impose(node, fault).await }))
+    }
+
+    fn heal(&self, node: NodeId, fault: NodeFault) -> Pending<'_, ()> {
+        Box::pin(self.in_turn(move |this| async move {
+            this.target.heal(node, fault).await?;
+            this.list.lock().healed(node, fault);
+            Ok(())
+        }))
+    }
+
+    fn jump(&self, by: Duration) -> Pending<'_, ()> {
+        self.target.jump(by)
+    }
+
+    /// The caller keeps new faults away until this returns.
+    fn reset(&self) -> Pending<'_, ()> {
+        Box::pin(async {
+            let _turn = self.turn.lock().await;
+            // The cluster goes first, so that a delayed request does not reach the emptied one. Its faults end even
+            // if it is then not ready in time.
+            let outcome = self.target.reset().await;
+            self.list.lock().entries.clear();
+            self.requests.reset();
+            outcome
+        })
+    }
+
+    fn verdict(&self) -> Pending<'_, Value> {
+        self.target.verdict()
+    }
+}

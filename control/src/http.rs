@@ -1,0 +1,174 @@
+//! The routes of the control address.
+
+mod guards;
+mod server;
+
+use std::sync::Arc;
+
+use axum::Router;
+use axum::body::Bytes;
+use axum::extract::{Request, State};
+use axum::http::{Method, StatusCode, Uri, header};
+use axum::middleware::map_request;
+use axum::response::{IntoResponse, Response};
+use axum::routing::{get, post};
+use serde_json::{Value, json};
+
+use crate::faults::finish;
+use crate::fields::{self, KINDS, RECORDS, REQUESTS, RESET, TOPIC, WAITS, quote, unknown};
+use crate::{Door, Error, Target as _};
+
+pub(crate) use server::serve;
+
+const DEFAULT_RECORDS: usize = 20;
+
+/// The paths and their methods, for error messages.
+const PATHS: [(&str, &str); 12] = [
+    ("/faults", "GET, POST or DELETE"),
+    ("/faults/ID", "GET or DELETE"),
+    ("/wait", "POST"),
+    ("/topics", "POST"),
+    ("/reset", "POST"),
+    ("/verdict", "GET"),
+    ("/state", "GET"),
+    ("/records", "GET"),
+    ("/requests", "GET"),
+    ("/kinds", "GET"),
+    ("/metrics", "GET"),
+    ("/health", "GET"),
+];
+
+type Shared = State<Arc<Door>>;
+type Answer = Result<Json, Error>;
+
+struct Json(Value);
+
+impl IntoResponse for Json {
+    fn into_response(self) -> Response {
+        ([(header::CONTENT_TYPE, "application/json")], format!("{}\n", self.0)).into_response()
+    }
+}
+
+impl IntoResponse for Error {
+    fn into_response(self) -> Response {
+        let status = match self {
+            Error::Invalid(_) => StatusCode::BAD_REQUEST,
+            Error::NotFound(_) => StatusCode::NOT_FOUND,
+            Error::Refused(_) => StatusCode::CONFLICT,
+            Error::Unavailable(_) => StatusCode::SERVICE_UNAVAILABLE,
+            Error::TimedOut(_) => StatusCode::GATEWAY_TIMEOUT,
+        };
+        failure(status, &self.to_string())
+    }
+}
+
+fn failure(status: StatusCode, reason: &str) -> Response {
+    (status, Json(json!({"error": reason}))).into_response()
+}
+
+pub(crate) fn routes(door: Arc<Door>) -> Router {
+    Router::new()
+        .route("/faults", get(list).post(inject).delete(clear_all))
+        .route("/faults/{id}", get(show).delete(clear))
+        .route("/wait", post(wait))
+        .route("/topics", post(create_topic))
+        .route("/reset", post(reset))
+        .route_layer(map_request(without_query))
+        .route("/verdict", get(verdict))
+        .route("/state", get(state))
+        .route("/records", get(records))
+        .route("/requests", get(requests))
+        .route("/kinds", get(|| async { Json(fields::catalogue()) }))
+        .route("/health", get(health))
+        .with_state(door)
+        .method_not_allowed_fallback(wrong_method)
+        .fallback(wrong_path)
+}
+
+/// `DELETE /faults?id=2` must not clear every fault.
+async fn without_query(request: Request) -> Result<Request, Error> {
+    if request.uri().query().is_some_and(|query| !query.is_empty()) {
+        let advice = "fields go into a JSON body, and a fault's id into the path, as in /faults/2";
+        return Err(Error::Invalid(format!("{} takes no query: {advice}", quote(request.uri().path()))));
+    }
+    Ok(request)
+}
+
+async fn list(State(door): Shared) -> Json {
+    Json(json!({"faults": door.faults.all()}))
+}
+
+async fn show(State(door): Shared, uri: Uri) -> Answer {
+    door.faults.get(fault_id(&uri)?).map(Json)
+}
+
+async fn inject(State(door): Shared, body: Bytes) -> Answer {
+    let (kind, values) = fields::choose(KINDS, "kind", &body)?;
+    door.change(|door| door.inject(kind, values)).await.map(Json)
+}
+
+async fn clear(State(door): Shared, uri: Uri) -> Answer {
+    let id = fault_id(&uri)?;
+    finish(async move { door.faults.clear(id).await }).await.map(Json)
+}
+
+async fn clear_all(State(door): Shared, body: Bytes) -> Answer {
+    if !fields::object(&body)?.is_empty() {
+        return Err(Error::Invalid("DELETE /faults takes no fields; DELETE /faults/ID clears one fault".into()));
+    }
+    let cleared = finish(async move { door.faults.clear_all().await }).await?;
+    Ok(Json(json!({"faults": cleared})))
+}
+
+async fn wait(State(door): Shared, body: Bytes) -> Answer {
+    let (condition, values) = fields::choose(WAITS, "until", &body)?;
+    door.wait(condition, values).await.map(Json)
+}
+
+async fn create_topic(State(door): Shared, body: Bytes) -> Answer {
+    let values = TOPIC.check(fields::object(&body)?)?;
+    door.change(|door| door.create_topic(values)).await.map(Json)
+}
+
+async fn reset(State(door): Shared, body: Bytes) -> Answer {
+    door.reset(RESET.check(fields::object(&body)?)?).await.map(Json)
+}
+
+async fn verdict(State(door): Shared) -> Answer {
+    door.faults.verdict().await.map(Json)
+}
+
+async fn state(State(door): Shared) -> Json {
+    Json(json!(door.admin.state().await))
+}
+
+async fn records(State(door): Shared, uri: Uri) -> Answer {
+    let values = RECORDS.check_query(uri.query().unwrap_or_default())?;
+    let (topic, partition) = (values.need::<String>("topic")?, values.get("partition").unwrap_or(0));
+    let records = door.admin.records(&topic, partition, values.get("limit").unwrap_or(DEFAULT_RECORDS)).await?;
+    Ok(Json(json!(records)))
+}
+
+async fn requests(State(door): Shared, uri: Uri) -> Answer {
+    let after = REQUESTS.check_query(uri.query().unwrap_or_default())?.get("after");
+    Ok(Json(json!({"requests": door.requests.log(after.unwrap_or(0))})))
+}
+
+async fn health(State(door): Shared) -> Answer {
+    door.health().map(Json)
+}
+
+async fn wrong_method(method: Method, uri: Uri) -> Response {
+    let path = if uri.path().starts_with("/faults/") { "/faults/ID" } else { uri.path() };
+    let methods = PATHS.iter().find(|(known, _)| *known == path).map_or("GET", |(_, methods)| methods);
+    failure(StatusCode::METHOD_NOT_ALLOWED, &format!("{path} takes {methods}, not {}", quote(method.as_str())))
+}
+
+async fn wrong_path(uri: Uri) -> Error {
+    Error::NotFound(unknown("path", uri.path(), PATHS.map(|(path, _)| path)))
+}
+
+fn fault_id(uri: &Uri) -> Result<u64, Error> {
+    let id = uri.path().rsplit('/').next().unwrap_or_default();
+    id.parse().map_err(|_| Error::Invalid(format!("a fault's id is a whole number, not {}", quote(id))))
+}

@@ -1,0 +1,86 @@
+//! Keeps web pages of other origins out. The control address has no login, and a browser can reach loopback.
+
+use std::net::{Ipv4Addr, Ipv6Addr};
+
+use axum::http::{HeaderMap, HeaderValue, Method, Request};
+
+use crate::fields::quote;
+
+/// Lists more host names to answer to, separated by commas. `*` allows all.
+const HOSTS_VARIABLE: &str = "BELLWETHER_CONTROL_HOSTS";
+/// Domains in which the public DNS has no names.
+const PRIVATE_DOMAINS: [&str; 4] = [".localhost", ".internal", ".svc", ".cluster.local"];
+
+/// Set on each answer that has no such header of its own.
+const HEADERS: [(&str, &str); 7] = [
+    ("cache-control", "no-store"),
+    ("content-security-policy", "default-src 'none'; frame-ancestors 'none'"),
+    ("cross-origin-opener-policy", "same-origin"),
+    ("cross-origin-resource-policy", "same-origin"),
+    ("referrer-policy", "same-origin"),
+    ("x-content-type-options", "nosniff"),
+    ("x-frame-options", "DENY"),
+];
+
+/// Decides which requests are answered.
+pub(super) struct Guards {
+    hosts: Vec<String>,
+}
+
+impl Guards {
+    pub(super) fn from_environment() -> Guards {
+        let hosts = std::env::var(HOSTS_VARIABLE).unwrap_or_default();
+        Guards { hosts: hosts.split(',').map(|host| name_of(host.trim())).collect() }
+    }
+
+    /// Fails with the reason if a page of another origin may have sent the request.
+    pub(super) fn admit<B>(&self, request: &Request<B>) -> Result<(), String> {
+        let all = |name: &'static str| {
+            request.headers().get_all(name).into_iter().map(|value| String::from_utf8_lossy(value.as_bytes()))
+        };
+        if let Some(host) = all("host").find(|host| !self.answers_to(&name_of(host))) {
+            return Err(format!(
+                "the host name {} is not allowed; use an IP address, or start Bellwether with the name in \
+                 {HOSTS_VARIABLE}",
+                quote(&name_of(&host))
+            ));
+        }
+        let is_own = |origin: &str| {
+            let address = origin.strip_prefix("http://").or_else(|| origin.strip_prefix("https://"));
+            address.zip(all("host").next()).is_some_and(|(address, host)| address.eq_ignore_ascii_case(&host))
+        };
+        if let Some(origin) = all("origin").find(|origin| !is_own(origin)) {
+            return Err(format!("requests from another origin ({}) are not allowed", quote(&origin)));
+        }
+        let follows_link = request.method() == Method::GET
+            && request.uri().path() == "/"
+            && all("sec-fetch-dest").any(|destination| destination == "document");
+        if !follows_link && all("sec-fetch-site").any(|site| site != "same-origin" && site != "none") {
+            return Err("requests from another origin are not allowed".into());
+        }
+        Ok(())
+    }
+
+    /// Whoever owns a public name can point it at this address, and their page then has our origin (DNS rebinding).
+    /// A name without a dot is not public: it is `localhost`, or a service of Compose or of a CI job.
+    fn answers_to(&self, name: &str) -> bool {
+        !name.contains('.')
+            || name.parse::<Ipv4Addr>().is_ok()
+            || name.trim_matches(['[', ']']).parse::<Ipv6Addr>().is_ok()
+            || PRIVATE_DOMAINS.iter().any(|domain| name.ends_with(domain))
+            || self.hosts.iter().any(|allowed| allowed == name || allowed == "*")
+    }
+}
+
+/// Forbids other pages to frame, embed or reinterpret an answer.
+pub(super) fn protect(headers: &mut HeaderMap) {
+    for (name, value) in HEADERS {
+        headers.entry(name).or_insert(HeaderValue::from_static(value));
+    }
+}
+
+/// A Host header without its port and final dot, in lower case.
+fn name_of(host: &str) -> String {
+    let with_port = host.rsplit_once(':').filter(|(_, port)| port.bytes().all(|b| b.is_ascii_digit()));
+    with_port.map_or(host, |(name, _)| name).trim_end_matches('.').to_ascii_lowercase()
+}

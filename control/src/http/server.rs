@@ -1,0 +1,139 @@
+//! Connections to the control address, and their limits.
+
+use std::convert::Infallible;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Router;
+use axum::body::{Body, Bytes, HttpBody as _};
+use axum::http::{HeaderValue, Request, StatusCode, header};
+use axum::response::Response;
+use hyper::body::Incoming;
+use hyper::server::conn::http1;
+use hyper::service::{Service as _, service_fn};
+use hyper_util::rt::TokioIo;
+use hyper_util::service::TowerToHyperService;
+use parking_lot::Mutex;
+use tokio::io::AsyncWriteExt as _;
+use tokio::net::{TcpListener, TcpStream};
+use tokio::task::JoinHandle;
+use tokio::time::{Instant, sleep, timeout};
+
+use super::failure;
+use super::guards::{Guards, protect};
+
+const MAX_CONNECTIONS: usize = 256;
+/// Bytes of a request's first line and headers. Browsers send the cookies of every server on localhost.
+const MAX_HEAD: usize = 64 * 1024;
+const MAX_BODY: usize = 256 * 1024;
+/// Time for a client to read an answer and send its whole next request.
+const MAX_IDLE: Duration = Duration::from_secs(60);
+/// How long input is discarded before closing. Closing with unread input could destroy the last answer.
+const LINGER: Duration = Duration::from_secs(2);
+/// Pause after a failed accept, as when file descriptors have run out.
+const ACCEPT_BACKOFF: Duration = Duration::from_millis(50);
+
+/// Since when a connection has waited for its client. `None` while we work on a request.
+type IdleSince = Arc<Mutex<Option<Instant>>>;
+
+/// An open connection, closed when dropped.
+struct Connection {
+    task: JoinHandle<()>,
+    idle_since: IdleSince,
+}
+
+impl Drop for Connection {
+    fn drop(&mut self) {
+        self.task.abort();
+    }
+}
+
+struct Server {
+    routes: TowerToHyperService<Router>,
+    guards: Guards,
+}
+
+/// Serves until the future is dropped.
+pub(crate) async fn serve(listener: TcpListener, routes: Router) {
+    let server = Arc::new(Server { routes: TowerToHyperService::new(routes), guards: Guards::from_environment() });
+    let mut open: Vec<Connection> = Vec::new();
+    loop {
+        let stream = match listener.accept().await {
+            Ok((stream, _)) => stream,
+            Err(error) => {
+                tracing::debug!("the control address cannot accept a connection: {error}");
+                sleep(ACCEPT_BACKOFF).await;
+                continue;
+            }
+        };
+        open.retain(|connection| !connection.task.is_finished());
+        if open.len() >= MAX_CONNECTIONS {
+            // Slow clients and forgotten connection pools give way to new clients.
+            let idle = open.iter().enumerate().filter_map(|(at, c)| c.idle_since.lock().map(|since| (since, at)));
+            let Some((_, longest)) = idle.min() else { continue };
+            open.swap_remove(longest);
+        }
+        let idle_since = Arc::new(Mutex::new(Some(Instant::now())));
+        open.push(Connection { task: tokio::spawn(server.clone().converse(stream, idle_since.clone())), idle_since });
+    }
+}
+
+impl Server {
+    /// Errors of the connection only end it. Hyper answers what is not HTTP by itself.
+    async fn converse(self: Arc<Self>, mut stream: TcpStream, idle_since: IdleSince) {
+        let _ = stream.set_nodelay(true);
+        let watched = idle_since.clone();
+        let service = service_fn(move |request| self.clone().answer(request, idle_since.clone()));
+        let http = http1::Builder::new().max_buf_size(MAX_HEAD).serve_connection(TokioIo::new(&mut stream), service);
+        tokio::select! {
+            _ = http => {}
+            () = idle_too_long(watched) => return,
+        }
+        let _ = stream.shutdown().await;
+        let _ = timeout(LINGER, tokio::io::copy(&mut stream, &mut tokio::io::sink())).await;
+    }
+
+    async fn answer(
+        self: Arc<Self>,
+        request: Request<Incoming>,
+        idle_since: IdleSince,
+    ) -> Result<Response, Infallible> {
+        let mut response = match self.receive(request).await {
+            Ok(request) => {
+                *idle_since.lock() = None;
+                self.routes.call(request).await?
+            }
+            Err((status, reason)) => {
+                let mut refusal = failure(status, &reason);
+                refusal.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
+                refusal
+            }
+        };
+        protect(response.headers_mut());
+        *idle_since.lock() = Some(Instant::now());
+        Ok(response)
+    }
+
+    /// Reads the body of a request that passes the guards.
+    async fn receive(&self, request: Request<Incoming>) -> Result<Request<Body>, (StatusCode, String)> {
+        self.guards.admit(&request).map_err(|reason| (StatusCode::FORBIDDEN, reason))?;
+        let (head, mut body) = request.into_parts();
+        let mut read = Vec::new();
+        while body.size_hint().lower().saturating_add(read.len() as u64) <= MAX_BODY as u64 {
+            match std::future::poll_fn(|context| std::pin::Pin::new(&mut body).poll_frame(context)).await {
+                Some(Ok(frame)) => read.extend_from_slice(frame.data_ref().unwrap_or(&Bytes::new())),
+                Some(Err(_)) => return Err((StatusCode::BAD_REQUEST, "the body is cut short or badly chunked".into())),
+                None => return Ok(Request::from_parts(head, read.into())),
+            }
+        }
+        Err((StatusCode::PAYLOAD_TOO_LARGE, format!("the body is larger than {} KiB", MAX_BODY / 1024)))
+    }
+}
+
+async fn idle_too_long(idle_since: IdleSince) {
+    loop {
+        let idle = idle_since.lock().map_or(Duration::ZERO, |since| since.elapsed());
+        let Some(left) = MAX_IDLE.checked_sub(idle) else { return };
+        sleep(left).await;
+    }
+}

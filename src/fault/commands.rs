@@ -1,0 +1,143 @@
+//! The subcommands of `bellwether fault`, and the call that each one makes.
+
+use anyhow::{Context as _, bail};
+use bellwether_control::fields::{self, Field, Form, RECORDS, REQUESTS, RESET, TOPIC, Type};
+use clap::builder::{PossibleValuesParser, TypedValueParser as _};
+use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use serde_json::{Value, json};
+use ureq::http::Method;
+
+use super::{ADDRESS_VARIABLE, Call, DEFAULT_ADDRESS, show};
+use crate::check::Format;
+
+const EPILOGUE: &str = "\
+Examples:
+  bellwether broker --nodes 3 --control 9090 --topic orders &
+  bellwether fault kill --topic orders --for 5s
+  bellwether fault error --api Produce --error NOT_ENOUGH_REPLICAS --times 3
+  bellwether fault wait struck --times 3
+  bellwether fault clear
+
+Exit codes: 0 done; 1 the verdict found a violation; 2 wrong usage, refused or unreachable; 3 timed out, or the \
+verdict is incomplete.";
+
+pub(super) fn define(command: Command) -> Command {
+    let common = |name: &'static str| Arg::new(name).long(name).global(true).help_heading("Common options");
+    let control = format!("The control address [default: ${ADDRESS_VARIABLE}, or {DEFAULT_ADDRESS}]");
+    let format = common("format").value_name("FORMAT").value_parser(value_parser!(Format)).default_value("human");
+    let id = Arg::new("id").value_name("ID").value_parser(value_parser!(u64)).help("The fault's id [default: all]");
+    let wait = plain("wait", "Wait until a condition holds", "wait stable --group billing --members 2")
+        .subcommands(fields::waits().map(|form| with_fields("wait ", form)))
+        .subcommand_value_name("CONDITION")
+        .subcommand_help_heading("Conditions")
+        .subcommand_required(true)
+        .arg_required_else_help(true);
+    command
+        .after_help(EPILOGUE)
+        .subcommand_required(true)
+        .arg_required_else_help(true)
+        .arg(common("control").value_name("HOST:PORT").help(control))
+        .arg(format.help("Output format"))
+        .subcommands(fields::kinds().map(|form| with_fields("", form)))
+        .subcommand(plain("list", "List the faults", "list --format json"))
+        .subcommand(plain("clear", "End one fault, or all", "clear 2").arg(id))
+        .subcommand(wait)
+        .subcommands([&TOPIC, &RESET, &RECORDS, &REQUESTS].map(|form| with_fields("", form)))
+        .subcommand(plain("state", "Show brokers, partitions and groups", "state"))
+        .subcommand(plain("verdict", "Report whether a broker with --verify has kept its promises", "verdict"))
+        .subcommand(plain("health", "Check that the broker or proxy is up", "health"))
+}
+
+fn plain(name: &'static str, about: &'static str, example: &str) -> Command {
+    Command::new(name).about(about).after_help(format!("Example: bellwether fault {example}"))
+}
+
+fn with_fields(parent: &str, form: &Form) -> Command {
+    plain(form.name, form.about, &format!("{parent}{} {}", form.name, form.example)).args(form.fields().map(argument))
+}
+
+fn argument(field: &'static Field) -> Arg {
+    let argument = Arg::new(field.name).help(field.about).required(field.required);
+    let argument = argument.value_parser(move |text: &str| field.parse(text));
+    if field.name == "name" {
+        return argument.value_name("NAME");
+    }
+    // clap wants static names, and this runs once in a short process.
+    let option = argument.long(&*field.name.replace('_', "-").leak());
+    let number = |option: Arg, name: &'static str| option.value_name(name).allow_negative_numbers(true);
+    let repeated = |option: Arg| {
+        let singular = option.long(field.name.trim_end_matches('s')).alias(field.name);
+        singular.action(ArgAction::Append).help(format!("{} (repeat the option for each)", field.about))
+    };
+    match field.takes {
+        Type::Flag => option.num_args(0).default_missing_value("true"),
+        Type::Number(..) => number(option, "N"),
+        Type::Millis(..) => number(option, "DURATION")
+            .visible_aliases(field.name.strip_suffix("_ms"))
+            .help(format!("{} [units: ms if none, s, m, h, d]", field.about)),
+        Type::Probability => number(option, "P"),
+        Type::ErrorCode => number(option, "ERROR"),
+        Type::Choice(words) => {
+            option.value_name("WORD").value_parser(PossibleValuesParser::new(words.iter().copied()).map(Value::from))
+        }
+        Type::Parties => option.value_name("WHOM"),
+        Type::Configs => repeated(option).short('c').value_name("KEY=VALUE"),
+        Type::Topics => repeated(option).value_name("NAME[:PARTITIONS[:REPLICAS]]"),
+        _ => option.value_name("NAME"),
+    }
+}
+
+pub(super) fn call(matches: &ArgMatches) -> anyhow::Result<Call> {
+    let (name, given) = matches.subcommand().context("no command was given")?;
+    let get = |path: &str, show| Call { method: Method::GET, path: path.into(), body: Value::Null, show };
+    let post = |path: &str, body, show| Call { method: Method::POST, path: path.into(), body, show };
+    Ok(match name {
+        "list" => get("/faults", show::faults),
+        "clear" => {
+            let path = given.get_one::<u64>("id").map_or("/faults".into(), |id| format!("/faults/{id}"));
+            Call { method: Method::DELETE, path, body: Value::Null, show: show::faults }
+        }
+        "wait" => post("/wait", tagged("until", fields::waits(), given)?, show::waited),
+        "topic" => post("/topics", body(&TOPIC, given)?, show::topic),
+        "reset" => post("/reset", body(&RESET, given)?, show::done),
+        "records" => get(&with_query(&RECORDS, given), show::records),
+        "requests" => get(&with_query(&REQUESTS, given), show::requests),
+        "state" => get("/state", show::state),
+        "verdict" => get("/verdict", show::verdict),
+        "health" => get("/health", show::done),
+        _ => post("/faults", tagged("kind", fields::kinds(), matches)?, show::faults),
+    })
+}
+
+/// The body for the form that the subcommand names.
+fn tagged(tag: &str, mut forms: impl Iterator<Item = &'static Form>, matches: &ArgMatches) -> anyhow::Result<Value> {
+    let chosen = forms.find_map(|form| Some((form, matches.subcommand_matches(form.name)?)));
+    let (form, given) = chosen.context("no command was given")?;
+    let mut body = body(form, given)?;
+    body[tag] = form.name.into();
+    Ok(body)
+}
+
+fn body(form: &Form, given: &ArgMatches) -> anyhow::Result<Value> {
+    let mut body = json!({});
+    for field in form.fields() {
+        for value in given.get_many::<Value>(field.name).into_iter().flatten().cloned() {
+            match (&mut body[field.name], value) {
+                (Value::Array(all), Value::Array(more)) => all.extend(more),
+                (Value::Object(all), Value::Object(more)) => {
+                    if let Some(key) = more.keys().find(|key| all.contains_key(*key)) {
+                        bail!("'{}' appears twice", key.escape_debug());
+                    }
+                    all.extend(more);
+                }
+                (place, value) => *place = value,
+            }
+        }
+    }
+    Ok(body)
+}
+
+fn with_query(form: &Form, given: &ArgMatches) -> String {
+    let pairs = form.fields().filter_map(|field| Some((field.name, show::text(given.get_one(field.name)?))));
+    format!("/{}?{}", form.name, form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish())
+}

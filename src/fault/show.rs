@@ -1,0 +1,139 @@
+//! The answers of a control address as lines for a terminal.
+
+use serde_json::Value;
+
+/// A value as plain text. Names and records come from clients, so control characters are escaped.
+pub(super) fn text(value: &Value) -> String {
+    match value {
+        Value::Null => "-".into(),
+        Value::String(string) => printable(string),
+        Value::Array(items) if items.is_empty() => "-".into(),
+        Value::Array(items) => items.iter().map(text).collect::<Vec<_>>().join(","),
+        _ => printable(&value.to_string()),
+    }
+}
+
+fn printable(text: &str) -> String {
+    let reorders = |c| matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    text.chars()
+        .map(|c| if c.is_control() || reorders(c) { c.escape_default().to_string() } else { c.into() })
+        .collect()
+}
+
+fn items(list: &Value) -> impl Iterator<Item = &Value> {
+    list.as_array().into_iter().flatten()
+}
+
+/// ` name=value` for each field of an object, with some exceptions. A list of objects is shown as their number.
+fn pairs(object: &Value, except: &[&str]) -> String {
+    let fields = object.as_object().into_iter().flatten().filter(|(name, _)| !except.contains(&name.as_str()));
+    let brief = |value: &Value| if value[0].is_object() { items(value).count().to_string() } else { text(value) };
+    fields.map(|(name, value)| format!(" {}={}", printable(name), brief(value))).collect()
+}
+
+/// Aligned columns under a heading.
+fn table<const N: usize>(heading: [&str; N], rows: impl Iterator<Item = [String; N]>) -> Vec<String> {
+    /// A longer cell does not widen its column.
+    const WIDEST: usize = 48;
+    let rows: Vec<_> = std::iter::once(heading.map(|name| name.replace('_', "-").to_uppercase())).chain(rows).collect();
+    let width = |at: usize| rows.iter().map(|row| row[at].chars().count()).filter(|width| *width <= WIDEST).max();
+    let widths: [usize; N] = std::array::from_fn(|at| width(at).unwrap_or(0));
+    let line = |row: &[String; N]| {
+        let cells: Vec<_> = row.iter().zip(widths).map(|(cell, width)| format!("{cell:width$}")).collect();
+        cells.join("  ").trim_end().to_string()
+    };
+    rows.iter().map(line).collect()
+}
+
+fn cells<const N: usize>(object: &Value, names: [&str; N]) -> [String; N] {
+    names.map(|name| text(&object[name]))
+}
+
+pub(super) fn done(_: &Value) -> Vec<String> {
+    vec!["ok".into()]
+}
+
+/// One fault, or a list.
+pub(super) fn faults(answer: &Value) -> Vec<String> {
+    match answer["faults"].as_array() {
+        None => vec![fault(answer)],
+        Some(faults) if faults.is_empty() => vec!["no faults".into()],
+        Some(faults) => faults.iter().map(fault).collect(),
+    }
+}
+
+fn fault(fault: &Value) -> String {
+    let [id, kind, struck] = cells(fault, ["id", "kind", "struck"]);
+    if fault["kind"].is_null() {
+        return format!("fault {id}: already cleared");
+    }
+    let state = if fault["active"] == true { "active" } else { "done" };
+    let struck = if fault["struck"] == 0 { String::new() } else { format!(", struck {struck}") };
+    format!("fault {id}: {kind}{} ({state}{struck})", pairs(fault, &["id", "kind", "struck", "active"]))
+}
+
+pub(super) fn waited(answer: &Value) -> Vec<String> {
+    vec![format!("{}:{}", text(&answer["until"]), pairs(answer, &["until", "timeout_ms", "times"]))]
+}
+
+pub(super) fn topic(topic: &Value) -> Vec<String> {
+    let partitions = &topic["partitions"];
+    let (count, replicas) = (items(partitions).count(), items(&partitions[0]["replicas"]).count());
+    vec![format!("topic {}: partitions={count} replicas={replicas}", text(&topic["name"]))]
+}
+
+/// Internal topics appear only in the JSON.
+pub(super) fn state(state: &Value) -> Vec<String> {
+    let brokers = items(&state["brokers"]).map(|broker| {
+        let [id, address, running] = cells(broker, ["id", "address", "state"]);
+        let fenced = if broker["fenced"] == true { ", fenced" } else { "" };
+        let controls = if broker["id"] == state["controller"] { ", controller" } else { "" };
+        [id, address, format!("{running}{fenced}{controls}")]
+    });
+    let columns = ["topic", "partition", "leader", "replicas", "isr", "log_start", "high_watermark"];
+    let partitions = items(&state["topics"]).filter(|topic| topic["internal"] != true).flat_map(|topic| {
+        items(&topic["partitions"]).map(move |partition| {
+            let mut row = cells(partition, columns);
+            row[0] = text(&topic["name"]);
+            row
+        })
+    });
+    let groups = items(&state["groups"]).map(|group| {
+        let [id, protocol, state, coordinator, lag] = cells(group, ["id", "protocol", "state", "coordinator", "lag"]);
+        [id, protocol, state, coordinator, items(&group["members"]).count().to_string(), lag]
+    });
+    let mut tables = vec![
+        table(["node", "address", "state"], brokers),
+        table(columns, partitions),
+        table(["group", "protocol", "state", "coordinator", "members", "lag"], groups),
+    ];
+    tables.retain(|lines| lines.len() > 1);
+    tables.join(&String::new())
+}
+
+pub(super) fn records(answer: &Value) -> Vec<String> {
+    let data = |data: &Value| {
+        let prefix = if data["binary"] == true { "0x" } else { "" };
+        format!("{prefix}{}{}", text(&data["text"]), if data["truncated"] == true { "…" } else { "" })
+    };
+    let rows = items(&answer["records"]).map(|record| {
+        let [offset, timestamp, marker] = cells(record, ["offset", "timestamp", "marker"]);
+        [offset, timestamp, marker, data(&record["key"]), data(&record["value"])]
+    });
+    table(["offset", "timestamp", "marker", "key", "value"], rows)
+}
+
+pub(super) fn requests(answer: &Value) -> Vec<String> {
+    let columns = ["seq", "node", "client_id", "api", "topics", "group", "outcome", "fault", "errors"];
+    table(columns, items(&answer["requests"]).map(|request| cells(request, columns)))
+}
+
+pub(super) fn verdict(verdict: &Value) -> Vec<String> {
+    let mut lines: Vec<_> = verdict["summary"].as_str().unwrap_or_default().lines().map(printable).collect();
+    lines.extend(items(&verdict["lost"]).map(|lost| format!("lost:{}", pairs(lost, &[]))));
+    for promise in items(&verdict["not_promised"]) {
+        let [topic, id, why] = cells(promise, ["topic", "id", "why"]);
+        lines.push(format!("not promised for {topic}: {id}: {why}"));
+    }
+    lines
+}

@@ -1,0 +1,114 @@
+//! Tests of the control address, and what they share: a broker or a proxy that has one.
+
+mod command;
+mod guards;
+mod malformed;
+mod raw;
+
+use std::io::{BufRead, BufReader};
+use std::process::{Child, Command, Stdio};
+use std::sync::mpsc;
+use std::time::Duration;
+
+use serde_json::Value;
+
+use crate::common::BELLWETHER;
+
+/// How long a test waits for what should take a moment.
+const PATIENCE: Duration = Duration::from_secs(60);
+
+/// A process with a control address, killed when dropped.
+struct Controlled {
+    child: Child,
+    agent: ureq::Agent,
+    /// `host:port` of every node, separated by commas.
+    bootstrap: String,
+    /// `host:port` of the control address.
+    control: String,
+}
+
+impl Drop for Controlled {
+    fn drop(&mut self) {
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
+}
+
+impl Controlled {
+    fn broker(flags: &[&str]) -> Controlled {
+        Controlled::run(Command::new(BELLWETHER).arg("broker").args(flags))
+    }
+
+    fn proxy(bootstrap: &str) -> Controlled {
+        Controlled::run(Command::new(BELLWETHER).args(["proxy", "--bootstrap", bootstrap]))
+    }
+
+    /// Runs a broker or a proxy on free ports, and waits for its ready line.
+    fn run(command: &mut Command) -> Controlled {
+        command.args(["--listen", "127.0.0.1:0", "--control", "127.0.0.1:0", "--until-stdin-closes"]);
+        let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+        let stdout = BufReader::new(child.stdout.take().unwrap());
+        let (sender, lines) = mpsc::channel();
+        std::thread::spawn(move || stdout.lines().map_while(Result::ok).try_for_each(|line| sender.send(line)));
+        let line = lines.recv_timeout(PATIENCE).expect("no ready line");
+        let word = |prefix: &str| {
+            let found = line.split(' ').find_map(|word| word.strip_prefix(prefix));
+            found.unwrap_or_else(|| panic!("no {prefix} in '{line}'")).to_string()
+        };
+        let config = ureq::Agent::config_builder().proxy(None).http_status_as_error(false);
+        let agent = config.timeout_recv_response(Some(2 * PATIENCE)).build().into();
+        Controlled { child, agent, bootstrap: word("bootstrap="), control: word("control=") }
+    }
+
+    /// The status and the answer. `Value::Null` sends no body; an answer that is not JSON becomes a string.
+    fn call(&self, method: &str, path: &str, body: Value) -> (u16, Value) {
+        let request = ureq::http::Request::builder().method(method).uri(format!("http://{}{path}", self.control));
+        let answer = match body {
+            Value::Null => self.agent.run(request.body(()).unwrap()),
+            body => self.agent.run(request.body(body.to_string()).unwrap()),
+        };
+        let mut answer = answer.unwrap_or_else(|e| panic!("{method} {path}: {e}"));
+        let text = answer.body_mut().read_to_string().unwrap();
+        (answer.status().as_u16(), serde_json::from_str(&text).unwrap_or(Value::String(text)))
+    }
+
+    #[track_caller]
+    fn succeed(&self, method: &str, path: &str, body: Value) -> Value {
+        let (status, answer) = self.call(method, path, body.clone());
+        assert_eq!(status, 200, "{method} {path} {body}: {answer}");
+        answer
+    }
+
+    #[track_caller]
+    fn get(&self, path: &str) -> Value {
+        self.succeed("GET", path, Value::Null)
+    }
+
+    #[track_caller]
+    fn post(&self, path: &str, body: Value) -> Value {
+        self.succeed("POST", path, body)
+    }
+
+    #[track_caller]
+    fn delete(&self, path: &str) -> Value {
+        self.succeed("DELETE", path, Value::Null)
+    }
+
+    #[track_caller]
+    fn fault(&self, fault: Value) -> Value {
+        self.post("/faults", fault)
+    }
+
+    /// Clears a fault that [`Controlled::fault`] returned.
+    #[track_caller]
+    fn clear(&self, fault: &Value) -> Value {
+        self.delete(&format!("/faults/{}", fault["id"]))
+    }
+
+    /// Waits for a condition, long enough for a busy machine.
+    #[track_caller]
+    fn wait(&self, mut condition: Value) -> Value {
+        condition["timeout_ms"] = (PATIENCE.as_secs() * 1000).into();
+        self.post("/wait", condition)
+    }
+}

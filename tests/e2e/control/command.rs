@@ -1,0 +1,136 @@
+//! `bellwether fault`, its help and its reference page.
+
+use std::io::{BufRead as _, BufReader, Read as _, Write as _};
+use std::net::TcpListener;
+use std::process::Command;
+
+use bellwether_control::fields::{self, Form};
+use serde_json::{Value, json};
+
+use super::Controlled;
+use crate::common::BELLWETHER;
+
+/// The exit code, stdout and stderr.
+fn fault(control: &str, arguments: &str) -> (i32, String, String) {
+    let mut command = Command::new(BELLWETHER);
+    command.arg("fault").args(arguments.split(' ')).env("BELLWETHER_CONTROL", control);
+    // Nothing can listen on port 0, so every call would fail if it used these proxies.
+    command.envs(["HTTP_PROXY", "http_proxy", "ALL_PROXY"].map(|name| (name, "http://127.0.0.1:0")));
+    let output = command.env_remove("NO_PROXY").env_remove("no_proxy").output().unwrap();
+    (
+        output.status.code().unwrap(),
+        String::from_utf8(output.stdout).unwrap(),
+        String::from_utf8(output.stderr).unwrap(),
+    )
+}
+
+/// Runs a command against a server with one fixed answer. Returns the exit code and the body that was sent.
+fn against(answer: &str, arguments: &str) -> (i32, Value) {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = listener.local_addr().unwrap().to_string();
+    let answer = format!("HTTP/1.1 200 OK\r\nContent-Length: {}\r\n\r\n{answer}", answer.len());
+    let (sender, received) = std::sync::mpsc::channel();
+    std::thread::spawn(move || {
+        let mut stream = BufReader::new(listener.accept().unwrap().0);
+        let head: Vec<_> = stream.by_ref().lines().map(Result::unwrap).take_while(|line| !line.is_empty()).collect();
+        let length = head.iter().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok());
+        let mut body = vec![0; length.unwrap_or(0)];
+        stream.read_exact(&mut body).unwrap();
+        sender.send(serde_json::from_slice(&body).unwrap_or_default()).unwrap();
+        stream.get_mut().write_all(answer.as_bytes()).unwrap();
+    });
+    let (code, _, stderr) = fault(&address, arguments);
+    (code, received.try_recv().unwrap_or_else(|_| panic!("{arguments}: {stderr}")))
+}
+
+/// Every form, with its subcommand.
+fn forms() -> impl Iterator<Item = (String, &'static Form)> {
+    let direct = fields::kinds().chain([&fields::TOPIC, &fields::RESET, &fields::RECORDS, &fields::REQUESTS]);
+    direct.map(|form| (form.name.into(), form)).chain(fields::waits().map(|form| (format!("wait {}", form.name), form)))
+}
+
+#[test]
+fn every_subcommand_has_an_example_that_it_accepts() {
+    for (command, _) in forms() {
+        let (_, help, _) = fault("", &format!("{command} --help"));
+        let example = help.split_once("Example: bellwether fault ").unwrap_or_else(|| panic!("{help}")).1;
+        let example = example.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(example.starts_with(&command) && help.contains("--format"), "{help}");
+        assert_eq!(against("{}", &example).0, 0, "{example}");
+    }
+}
+
+#[test]
+fn the_reference_lists_every_form_and_its_fields_in_one_section() {
+    let page = include_str!("../../../specs/faults.md");
+    for (command, form) in forms() {
+        let has_row = |section: &&str| ["`", " "].iter().any(|end| section.contains(&format!("\n| `{command}{end}")));
+        let section = page.split("\n## ").find(has_row).unwrap_or_else(|| panic!("no row for {command}"));
+        for field in form.fields() {
+            assert!(section.contains(&format!("`{}`", field.name)), "{command} lacks {}", field.name);
+        }
+    }
+}
+
+#[test]
+fn options_become_fields() {
+    for (arguments, body) in [
+        ("jump --ms 8d", json!({"kind": "jump", "ms": 691_200_000})),
+        ("kill --lose-unflushed --for 1.5s", json!({"kind": "kill", "lose_unflushed": true, "for_ms": 1500})),
+        ("cut --from 2,3 --for-ms 70", json!({"kind": "cut", "from": [2, 3], "for_ms": 70})),
+        ("error --error -1 --group 7", json!({"kind": "error", "error": "UNKNOWN_SERVER_ERROR", "group": "7"})),
+        ("wait ready --timeout 2m", json!({"until": "ready", "timeout_ms": 120_000})),
+        ("topic t -c a=b=c --config d=", json!({"name": "t", "configs": {"a": "b=c", "d": ""}})),
+    ] {
+        assert_eq!(against("{}", arguments), (0, body));
+    }
+}
+
+#[test]
+fn a_verdict_decides_the_exit_code() {
+    for (verdict, code) in [
+        (r#"{"ok":true,"complete":true,"violations":[]}"#, 0),
+        (r#"{"ok":false,"complete":false,"violations":[{"id":"a","why":"b"}]}"#, 1),
+        ("<html>", 2),
+        (r#"{"ok":false,"complete":false,"violations":[]}"#, 3),
+        ("{}", 3),
+    ] {
+        assert_eq!(against(verdict, "verdict").0, code, "{verdict}");
+    }
+}
+
+#[test]
+fn commands_reach_a_broker_and_print_plain_text() {
+    let broker = Controlled::broker(&["--topic", "standing"]);
+    let says = |arguments: &str| {
+        let (code, stdout, stderr) = fault(&broker.control, arguments);
+        assert_eq!((code, stderr.as_str()), (0, ""), "{arguments}");
+        stdout
+    };
+    assert_eq!(says("topic orders --partitions 2"), "topic orders: partitions=2 replicas=1\n");
+    assert_eq!(says("pause --topic orders"), "fault 1: pause node=1 topic=orders (active)\n");
+    assert!(says("state").contains("paused"));
+    assert_eq!(says("health"), "ok\n");
+    assert_eq!(says("clear 1"), "fault 1: pause node=1 topic=orders (done)\n");
+    assert_eq!(says("count --client-id \u{1b}[2J\n"), "fault 2: count client_id=\\u{1b}[2J\\n (active)\n");
+    for arguments in ["list --format json", "--format json list"] {
+        assert_eq!(serde_json::from_str::<Value>(&says(arguments)).unwrap(), broker.get("/faults"));
+    }
+    for (arguments, code, words) in [
+        ("wait struck --timeout 1ms", 3, "struck 0 of 1"),
+        ("kil", 2, "'kill'"),
+        ("kill --nod 1", 2, "'--node'"),
+        ("kill --node 9", 2, "no node 9"),
+        ("jump --ms 3weeks", 2, "8d"),
+        ("verdict", 2, "--verify"),
+        ("list --control nowhere", 2, "HOST:PORT"),
+        ("list --control :0", 2, "no control address answers"),
+    ] {
+        let outcome = fault(&broker.control, arguments);
+        assert!(outcome.0 == code && outcome.1.is_empty() && outcome.2.contains(words), "{arguments}: {outcome:?}");
+    }
+    says("reset --topic fresh:2");
+    let state = says("state");
+    assert_eq!(["standing", "fresh", "orders"].map(|topic| state.matches(topic).count()), [1, 2, 0], "{state}");
+    assert_eq!(says("list"), "no faults\n");
+}
