@@ -1,16 +1,18 @@
 //! `bellwether broker`: runs a whole cluster in one process, or one node of a multi-process cluster.
 
-use std::io::Write as _;
+mod controlled;
+
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, bail};
+use anyhow::bail;
 use bellwether_broker::{Cluster, Config, HostPort, Listener, Node, StartError, TraceSink};
+use bellwether_control::NewTopic;
 use bellwether_trace::{FORMAT, Header, NodeId};
-use tokio::signal::unix::{Signal, SignalKind, signal};
-use tracing_subscriber::EnvFilter;
+
+use crate::serve;
 
 /// Shutdown takes no longer than this, even if something hangs.
 const STOP_WITHIN: Duration = Duration::from_millis(1800);
@@ -18,7 +20,8 @@ const STOP_WITHIN: Duration = Duration::from_millis(1800);
 /// Run one or more Kafka brokers in one process until SIGTERM or SIGINT.
 ///
 /// Data is kept in memory unless --data-dir is set. Prints one line to stdout when all brokers are ready:
-/// `ready bootstrap=h:p,h:p ms=N`. Logs go to stderr (set the level with RUST_LOG).
+/// `ready bootstrap=h:p,h:p ms=N`, followed by `control=h:p` with --control. Logs go to stderr (set the
+/// level with RUST_LOG).
 #[derive(clap::Args)]
 #[command(
     after_help = "Example: bellwether broker --nodes 3 --listen 127.0.0.1:0 --test-timeouts --trace run.ndjson -c min.insync.replicas=2"
@@ -58,6 +61,15 @@ pub(crate) struct Args {
     /// The controllers, separated by commas. Each has its own port, separate from the client port.
     #[arg(long, value_name = "ID@HOST:PORT,…", conflicts_with = "nodes")]
     voters: Option<String>,
+    /// Create this topic at the start, and again after each reset. May be repeated.
+    #[arg(long = "topic", value_name = "NAME[:PARTITIONS[:REPLICAS]]")]
+    topics: Vec<NewTopic>,
+    /// Check every protocol step against the model. `bellwether fault verdict` gives the result at any time. At the end
+    /// it goes to stderr, and the exit code is 1 if a promise was broken, or 3 if the check is incomplete.
+    #[arg(long)]
+    verify: bool,
+    #[command(flatten)]
+    serve: serve::Options,
     /// Disable one protocol rule.
     #[cfg(feature = "mutants")]
     #[arg(long, value_name = "RULE")]
@@ -72,29 +84,14 @@ enum Running {
 
 pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     let began = Instant::now();
-    let filter = EnvFilter::try_from_default_env().unwrap_or_else(|_| EnvFilter::new("warn"));
-    // Log lines that cannot be written, as on a full disk, are dropped: the default reports the error to the same
-    // stderr, and panics.
-    let level = filter.max_level_hint().and_then(|hint| hint.into_level()).unwrap_or(tracing::Level::ERROR);
-    let log = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).with_filter_reloading();
-    let filter = log.reload_handle();
-    log.log_internal_errors(false).init();
-    bellwether_broker::install_root_logger(level, move |level| {
-        // Fails only after the log has been dropped.
-        let _ = filter.reload(EnvFilter::new(level.as_str()));
-    });
+    serve::start_log();
     let (config, nodes) = args.configuration()?;
-    let sink = args.sink(&config, nodes)?;
-    let threads = std::thread::available_parallelism().map_or(2, |n| n.get().max(2));
-    let runtime = tokio::runtime::Builder::new_multi_thread()
-        .worker_threads(threads)
-        .enable_all()
-        .build()
-        .context("cannot start the runtime")?;
-    let outcome = runtime.block_on(serve(config, nodes, sink, began));
-    // Tasks that are still running end with the process.
-    runtime.shutdown_background();
-    outcome.map(|()| ExitCode::SUCCESS)
+    serve::run(async {
+        match args.serve.control.is_some() || args.verify || !args.topics.is_empty() {
+            true => controlled::run(&args, config, nodes, began).await,
+            false => run_plain(&args, config, nodes, began).await.map(|()| ExitCode::SUCCESS),
+        }
+    })
 }
 
 impl Args {
@@ -149,10 +146,7 @@ impl Args {
         let header = Header {
             format: FORMAT,
             run: config.run_id.clone().unwrap_or_else(bellwether_broker::random_id),
-            nodes: match nodes {
-                Some(nodes) => config.node_ids(nodes)?.collect(),
-                None => vec![config.node_id],
-            },
+            nodes: node_ids(config, nodes)?,
             rules_off: self.rules_off(),
         };
         let sink = TraceSink::file(path, &header).map_err(|e| StartError::Trace(path.clone(), e))?;
@@ -167,37 +161,33 @@ impl Args {
     }
 }
 
-async fn serve(config: Config, nodes: Option<usize>, sink: Arc<TraceSink>, began: Instant) -> anyhow::Result<()> {
-    // From here on a signal causes a clean shutdown, even during startup.
-    let mut terminate = signal(SignalKind::terminate())?;
-    let mut interrupt = signal(SignalKind::interrupt())?;
+fn node_ids(config: &Config, nodes: Option<usize>) -> anyhow::Result<Vec<NodeId>> {
+    Ok(match nodes {
+        Some(nodes) => config.node_ids(nodes)?.collect(),
+        None => vec![config.node_id],
+    })
+}
+
+async fn run_plain(args: &Args, config: Config, nodes: Option<usize>, began: Instant) -> anyhow::Result<()> {
+    let (sink, mut stop) = (args.sink(&config, nodes)?, args.serve.stop()?);
     let running = match nodes {
         Some(nodes) => Running::Cluster(Cluster::start(nodes, &config, sink.clone()).await?),
         None => Running::Node(Node::start(config, sink.clone()).await?),
     };
     tokio::select! {
         () = running.ready() => {
-            let ms = began.elapsed().as_millis();
-            print_ready(&running.bootstrap(), ms)?;
-            stop_signal(&mut terminate, &mut interrupt).await;
+            args.serve.print_ready(&running.bootstrap(), None, began)?;
+            stop.requested().await;
         }
-        () = stop_signal(&mut terminate, &mut interrupt) => {}
+        () = stop.requested() => {}
     }
-    if tokio::time::timeout(STOP_WITHIN, running.shutdown(&sink)).await.is_err() {
-        tracing::warn!("shutdown timed out: the logs will be recovered at the next start");
-    }
+    shut_down(running.shutdown(&sink)).await;
     Ok(())
 }
 
-fn print_ready(bootstrap: &str, ms: u128) -> anyhow::Result<()> {
-    let mut out = std::io::stdout().lock();
-    writeln!(out, "ready bootstrap={bootstrap} ms={ms}").and_then(|()| out.flush()).context("cannot write to stdout")
-}
-
-async fn stop_signal(terminate: &mut Signal, interrupt: &mut Signal) {
-    tokio::select! {
-        _ = terminate.recv() => {}
-        _ = interrupt.recv() => {}
+async fn shut_down(shutdown: impl Future<Output = ()>) {
+    if tokio::time::timeout(STOP_WITHIN, shutdown).await.is_err() {
+        tracing::warn!("shutdown timed out: the logs will be recovered at the next start");
     }
 }
 

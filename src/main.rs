@@ -5,6 +5,7 @@ mod check;
 mod conform;
 mod fault;
 mod guarantees;
+mod serve;
 mod spec;
 mod validate;
 mod verify;

@@ -49,6 +49,13 @@ pub struct NodeView {
     pub state: NodeState,
 }
 
+impl NodeView {
+    /// A broker with this id and address.
+    pub fn new(id: NodeId, address: String, state: NodeState) -> NodeView {
+        NodeView { id, address, state }
+    }
+}
+
 /// Whether a node runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
 #[serde(rename_all = "lowercase")]

@@ -3,6 +3,7 @@
 mod command;
 mod guards;
 mod malformed;
+mod nodes;
 mod raw;
 
 use std::io::{BufRead, BufReader};

@@ -1,0 +1,52 @@
+//! Runs nodes for a test: with a control address, a verdict, or topics from the start.
+
+use std::io::Write as _;
+use std::process::ExitCode;
+use std::time::Instant;
+
+use bellwether_broker::{Config, StartError};
+use bellwether_control::{Door, Local, Recorder, Requests, Target};
+
+use super::{Args, node_ids, shut_down};
+
+pub(super) async fn run(args: &Args, config: Config, nodes: Option<usize>, began: Instant) -> anyhow::Result<ExitCode> {
+    let (mut stop, listener) = (args.serve.stop()?, args.serve.listen().await?);
+    let ids = node_ids(&config, nodes)?;
+    let recorder = Recorder::new(args.verify, args.trace.clone(), config.run_id.clone(), args.rules_off(), ids)
+        .map_err(|error| StartError::Trace(args.trace.clone().unwrap_or_default(), error))?;
+    let requests = Requests::new();
+    let local = Local::start(nodes, &config, recorder.clone(), requests.clone()).await?;
+    let door = Door::new(local.clone(), requests, args.topics.clone());
+    let serve = async {
+        local.ready().await?;
+        door.prepare().await?;
+        let addresses: Vec<_> = local.nodes().into_iter().map(|node| node.address).collect();
+        args.serve.print_ready(&addresses.join(","), listener.as_ref(), began)?;
+        if let Some(listener) = listener {
+            door.serve(listener).await;
+        }
+        std::future::pending().await
+    };
+    let outcome = tokio::select! {
+        failed = serve => failed,
+        () = stop.requested() => if args.verify { report(&local).await } else { Ok(ExitCode::SUCCESS) },
+    };
+    shut_down(local.shutdown()).await;
+    recorder.finish();
+    outcome
+}
+
+/// Prints the verdict, and returns its exit code.
+async fn report(local: &Local) -> anyhow::Result<ExitCode> {
+    let verdict = local.verdict().await?;
+    // The parent process may be gone.
+    let _ = writeln!(std::io::stderr(), "{}", verdict["summary"].as_str().unwrap_or_default());
+    let is_broken = verdict["violations"].as_array().is_some_and(|violations| !violations.is_empty());
+    Ok(ExitCode::from(if verdict["ok"] == true {
+        0
+    } else if is_broken {
+        1
+    } else {
+        3
+    }))
+}

@@ -1,0 +1,129 @@
+//! What the commands that serve clients share: the log, the runtime, the control address, the ready line, and the end.
+
+use std::io::Write as _;
+use std::process::ExitCode;
+use std::time::Instant;
+
+use anyhow::Context as _;
+use bellwether_broker::HostPort;
+use tokio::net::TcpListener;
+use tokio::signal::unix::{Signal, SignalKind, signal};
+use tokio::sync::mpsc;
+use tracing_subscriber::EnvFilter;
+
+/// The options of such a command.
+#[derive(clap::Args)]
+pub(crate) struct Options {
+    /// Serve faults, a web page and metrics over HTTP at this address. A port alone means 127.0.0.1, and port 0 picks a
+    /// free one. Anybody who can reach it can read records and inject faults. To reach it under a public host name, list
+    /// that in BELLWETHER_CONTROL_HOSTS.
+    #[arg(long, value_name = "[HOST:]PORT", value_parser = control_address)]
+    pub(crate) control: Option<HostPort>,
+    /// Also stop when standard input is closed, as it is when the parent process ends.
+    #[arg(long)]
+    until_stdin_closes: bool,
+    /// Format of the ready line.
+    #[arg(long, value_enum, default_value_t = Format::Human)]
+    format: Format,
+}
+
+#[derive(Clone, Copy, clap::ValueEnum)]
+enum Format {
+    Human,
+    Json,
+}
+
+fn control_address(text: &str) -> Result<HostPort, String> {
+    match text.strip_prefix(':').unwrap_or(text).parse() {
+        Ok(port) => Ok(HostPort { host: "127.0.0.1".to_owned(), port }),
+        Err(_) => text.parse::<HostPort>().map_err(|error| error.to_string()),
+    }
+}
+
+/// Sends the log to stderr, at the level of RUST_LOG.
+pub(crate) fn start_log() {
+    let filter = EnvFilter::try_from_default_env().unwrap_or_else(|_| EnvFilter::new("warn"));
+    // Log lines that cannot be written, as on a full disk, are dropped: the default reports the error to the same
+    // stderr, and panics.
+    let level = filter.max_level_hint().and_then(|hint| hint.into_level()).unwrap_or(tracing::Level::ERROR);
+    let log = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr).with_filter_reloading();
+    let filter = log.reload_handle();
+    log.log_internal_errors(false).init();
+    bellwether_broker::install_root_logger(level, move |level| {
+        // Fails only after the log has been dropped.
+        let _ = filter.reload(EnvFilter::new(level.as_str()));
+    });
+}
+
+/// Runs a server to its end.
+pub(crate) fn run(server: impl Future<Output = anyhow::Result<ExitCode>>) -> anyhow::Result<ExitCode> {
+    let threads = std::thread::available_parallelism().map_or(2, |n| n.get().max(2));
+    let runtime = tokio::runtime::Builder::new_multi_thread()
+        .worker_threads(threads)
+        .enable_all()
+        .build()
+        .context("cannot start the runtime")?;
+    let outcome = runtime.block_on(server);
+    // Tasks that are still running end with the process.
+    runtime.shutdown_background();
+    outcome
+}
+
+impl Options {
+    /// Opens the control address, if there is one.
+    pub(crate) async fn listen(&self) -> anyhow::Result<Option<TcpListener>> {
+        let Some(address) = &self.control else { return Ok(None) };
+        let listener = TcpListener::bind((address.host.as_str(), address.port)).await;
+        listener.map(Some).with_context(|| format!("cannot listen on {address} (--control)"))
+    }
+
+    /// Prints the line that tells the parent process where to connect.
+    pub(crate) fn print_ready(
+        &self,
+        bootstrap: &str,
+        control: Option<&TcpListener>,
+        began: Instant,
+    ) -> anyhow::Result<()> {
+        let (ms, control) = (began.elapsed().as_millis() as u64, control.map(TcpListener::local_addr).transpose()?);
+        let line = match (self.format, control) {
+            (Format::Human, None) => format!("ready bootstrap={bootstrap} ms={ms}"),
+            (Format::Human, Some(control)) => format!("ready bootstrap={bootstrap} ms={ms} control={control}"),
+            (Format::Json, _) => {
+                serde_json::json!({ "ready": true, "bootstrap": bootstrap, "ms": ms, "control": control }).to_string()
+            }
+        };
+        let mut out = std::io::stdout().lock();
+        writeln!(out, "{line}").and_then(|()| out.flush()).context("cannot write to stdout")
+    }
+
+    /// From this call on, a signal does not end the process by itself.
+    pub(crate) fn stop(&self) -> anyhow::Result<Stop> {
+        let (closed, stdin) = mpsc::unbounded_channel();
+        if self.until_stdin_closes {
+            std::thread::Builder::new().spawn(move || {
+                // Input that cannot be read counts as closed.
+                let _ = std::io::copy(&mut std::io::stdin(), &mut std::io::sink());
+                closed.send(())
+            })?;
+        }
+        Ok(Stop { terminate: signal(SignalKind::terminate())?, interrupt: signal(SignalKind::interrupt())?, stdin })
+    }
+}
+
+/// The ways to ask a server to stop.
+pub(crate) struct Stop {
+    terminate: Signal,
+    interrupt: Signal,
+    stdin: mpsc::UnboundedReceiver<()>,
+}
+
+impl Stop {
+    /// Waits for the first of them.
+    pub(crate) async fn requested(&mut self) {
+        tokio::select! {
+            _ = self.terminate.recv() => {}
+            _ = self.interrupt.recv() => {}
+            Some(()) = self.stdin.recv() => {}
+        }
+    }
+}
