@@ -45,6 +45,8 @@ pub(crate) struct ControllerNode {
     active: watch::Sender<Option<Active>>,
     /// The brokers that fetch from this node.
     observers: Mutex<Observers>,
+    /// This node's broker need not wait for the session of its previous process.
+    quick_restart: bool,
 }
 
 impl ControllerNode {
@@ -53,6 +55,7 @@ impl ControllerNode {
         runtime: Arc<Runtime>,
         store: Arc<Store>,
         mut recovered: Recovered,
+        quick_restart: bool,
     ) -> Result<Arc<ControllerNode>, StartError> {
         let bootstrap = recovered.bootstrap.take().unwrap_or_default();
         let controller = Arc::new(ControllerNode {
@@ -61,6 +64,7 @@ impl ControllerNode {
             image: RwLock::new(MetadataImage::new(runtime.config.topic_defaults())),
             active: watch::Sender::new(None),
             observers: Mutex::default(),
+            quick_restart,
             runtime,
             store,
         });

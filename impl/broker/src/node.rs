@@ -37,6 +37,7 @@ const SHUTDOWN_PATIENCE: Duration = Duration::from_millis(1500);
 pub(crate) struct UnderTest {
     pub(crate) tap: Option<Arc<dyn Tap>>,
     pub(crate) first_producer_id: i64,
+    pub(crate) quick_restart: bool,
 }
 
 /// A running node.
@@ -97,7 +98,7 @@ impl Node {
         let controller = match recovered {
             Some(recovered) => {
                 let runtime = Runtime::new(config.clone(), sink.clone(), clock);
-                Some(ControllerNode::start(runtime, store.clone(), recovered).await?)
+                Some(ControllerNode::start(runtime, store.clone(), recovered, test.quick_restart).await?)
             }
             None => None,
         };

@@ -58,7 +58,9 @@ fn assert_good_verdict(kafka: &Controlled) {
 /// One node with the topic `t`: in memory, and in this directory.
 fn on_both_disks(dir: &tempfile::TempDir) -> impl Iterator<Item = Controlled> {
     let disks = [vec![], vec!["--data-dir", dir.path().to_str().unwrap()]];
-    disks.into_iter().map(|disk| Controlled::broker(&[disk, vec!["--verify", "--topic", "t"]].concat()))
+    // A killed node must not have to wait for its old session.
+    let flags = ["--verify", "--topic", "t", "-c", "broker.session.timeout.ms=600000"];
+    disks.into_iter().map(move |disk| Controlled::broker(&[&disk[..], &flags].concat()))
 }
 
 #[tokio::test]

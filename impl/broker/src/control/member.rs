@@ -192,7 +192,11 @@ impl ControlledNode {
         };
         let (sink, was_ready) = (self.observer.sink(self.id), Arc::new(AtomicBool::new(false)));
         // A producer from before a reset keeps its id. If a new one got the same, its records would count as repeated.
-        let test = UnderTest { tap: Some(self.observer.tap(self.id)), first_producer_id: i64::from(resets) << 32 };
+        let test = UnderTest {
+            tap: Some(self.observer.tap(self.id)),
+            first_producer_id: i64::from(resets) << 32,
+            quick_restart: config.broker,
+        };
         let (start, is_ready) = (Node::start_on(listeners, config, sink.clone(), test), was_ready.clone());
         let started = process.spawn(async move {
             let node = Arc::new(start.await?);

@@ -113,8 +113,11 @@ impl Standby {
             replication_factor: config.replication_factor,
             rebalance_ms: config.auto_rebalance.then_some(config.rebalance_secs.saturating_mul(1000)),
         };
-        let (controller, image) =
+        let (mut controller, image) =
             (Controller::new(node.node, config.rules, controller_config), node.image.read().clone());
+        if node.quick_restart {
+            controller.share_process_with_broker();
+        }
         let machine =
             ControllerMachine::in_quorum(controller, image, node.store.cluster_or_new(), self.bootstrap.clone());
         let log = ControllerLog::new(node.quorum.clone(), self.replayed.offset);

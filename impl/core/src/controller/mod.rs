@@ -164,6 +164,8 @@ pub struct Controller {
     failed: BTreeMap<NodeId, (i64, BTreeSet<TopicPartition>)>,
     /// Whether its log is a quorum's, in Kafka's schemas. Otherwise it is a log of JSON records.
     in_quorum: bool,
+    /// See [`Controller::share_process_with_broker`].
+    own_broker: Option<NodeId>,
 }
 
 impl Controller {
@@ -171,7 +173,24 @@ impl Controller {
     pub fn new(node: NodeId, rules: Rules, config: ControllerConfig) -> Controller {
         let image = MetadataImage::new(config.defaults);
         let (sessions, failed) = (BTreeMap::new(), BTreeMap::new());
-        Controller { node, rules, config, image, sessions, preference: None, balanced: None, failed, in_quorum: false }
+        Controller {
+            node,
+            rules,
+            config,
+            image,
+            sessions,
+            preference: None,
+            balanced: None,
+            failed,
+            in_quorum: false,
+            own_broker: None,
+        }
+    }
+
+    /// Declares that the broker with this node's id runs in the same process. Its previous process has therefore ended,
+    /// and it may register before that one's session times out.
+    pub fn share_process_with_broker(&mut self) {
+        self.own_broker = Some(self.node);
     }
 
     /// Applies an existing record of the log at startup.
@@ -235,7 +254,7 @@ impl Controller {
                 self.touch(now, broker, -1);
                 return self.reply(Ok(epoch));
             }
-            if self.session_lives(now, broker) {
+            if self.own_broker != Some(broker) && self.session_lives(now, broker) {
                 return self.reply(Err(ResponseError::DuplicateBrokerRegistration));
             }
         }
