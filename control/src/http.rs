@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 
 use crate::faults::finish;
 use crate::fields::{self, KINDS, RECORDS, REQUESTS, RESET, TOPIC, WAITS, quote, unknown};
-use crate::{Door, Error, Target as _};
+use crate::{Door, Error, Target as _, page};
 
 pub(crate) use server::serve;
 
@@ -80,6 +80,7 @@ pub(crate) fn routes(door: Arc<Door>) -> Router {
         .route("/requests", get(requests))
         .route("/kinds", get(|| async { Json(fields::catalogue()) }))
         .route("/health", get(health))
+        .merge(page::routes())
         .with_state(door)
         .method_not_allowed_fallback(wrong_method)
         .fallback(wrong_path)

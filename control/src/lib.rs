@@ -12,6 +12,8 @@ mod faults;
 pub mod fields;
 mod http;
 mod local;
+mod metrics;
+mod page;
 pub mod requests;
 mod target;
 mod verdict;

@@ -4,6 +4,7 @@ mod command;
 mod guards;
 mod malformed;
 mod nodes;
+mod page;
 mod raw;
 
 use std::io::{BufRead, BufReader};

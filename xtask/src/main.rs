@@ -34,7 +34,7 @@ cargo xtask fuzz 30s     run each fuzz target for this long; a plain number is a
 cargo xtask schemas      regenerate the code for Kafka's messages and records from Kafka's definitions; `--check` only
                          compares it. Needs a JDK, and Maven for the first run
 
-Steps of deep: standard, scope, guarantees, oracle, twin, twin-of-groups, twin-of-transactions, twin-of-quorum, sigkill, hostile, tools, fuzz, leader
+Steps of deep: standard, scope, guarantees, oracle, twin, twin-of-groups, twin-of-transactions, twin-of-quorum, sigkill, hostile, tools, page, fuzz, leader
 Steps of ci: fmt, schemas, test, check, verify, sim, clients, static, clippy, doc, loom, seeded, fuzz-build, fuzz";
 
 /// One step of the gate: its name, and the command line that it runs.
@@ -174,6 +174,7 @@ fn deep_steps() -> Vec<Step> {
             ..step("hostile", "cargo test --release --test hostile -- --nocapture")
         },
         step("tools", "cargo test --release --test kafka_tools"),
+        step("page", "npm --prefix tests/page run deep"),
         step("fuzz", "cargo xtask fuzz 10000000"),
         // Prints `confirmed:` or `refuted:`; both are answers, so only a run without a verdict fails.
         step("leader", "mvn -q -f specs/kafka/reelected-leader/pom.xml compile exec:java"),

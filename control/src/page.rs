@@ -1,0 +1,106 @@
+//! The page at the control address. All HTML is rendered here, where maud escapes it; the script only swaps it in.
+
+mod brokers;
+mod faults;
+mod groups;
+mod layout;
+mod parts;
+mod place;
+mod records;
+mod requests;
+mod topics;
+mod verdict;
+
+use std::sync::Arc;
+
+use axum::Router;
+use axum::extract::{RawQuery, State};
+use axum::http::{StatusCode, header};
+use axum::response::{Html, IntoResponse, Response};
+use axum::routing::get;
+use maud::{Markup, html};
+
+use crate::{Door, Error, Target as _, admin, metrics};
+use parts::{heading, known, link, name, number, visible};
+use place::{Place, View};
+
+/// Allows nothing inline and nothing from another origin.
+const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; \
+                      base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+
+/// The page, its files, and `/metrics`. None of these routes changes anything.
+pub fn routes() -> Router<Arc<Door>> {
+    let file = |media_type: &'static str, text: &'static str| get(([(header::CONTENT_TYPE, media_type)], text));
+    Router::new()
+        .route("/", get(page))
+        .route("/page.css", file("text/css; charset=utf-8", include_str!("page/assets/page.css")))
+        .route("/page.js", file("text/javascript; charset=utf-8", include_str!("page/assets/page.js")))
+        .route("/icon.svg", file("image/svg+xml", include_str!("page/assets/icon.svg")))
+        .route("/metrics", get(scrape))
+}
+
+async fn scrape(State(door): State<Arc<Door>>) -> Result<Response, Error> {
+    let (state, counters) = (door.admin.state().await, door.requests.counters());
+    // With thousands of partitions, this would hold up a thread that also serves clients.
+    let text = tokio::task::spawn_blocking(move || metrics::render(&state, &counters)).await;
+    let text = text.map_err(|error| Error::Unavailable(format!("the metrics could not be written: {error}")))?;
+    Ok(([(header::CONTENT_TYPE, metrics::CONTENT_TYPE)], text).into_response())
+}
+
+async fn page(State(door): State<Arc<Door>>, RawQuery(query): RawQuery) -> Response {
+    let place = Place::parse(&query.unwrap_or_default());
+    let (view, status) = match view(&door, &place).await {
+        Ok(view) => (view, StatusCode::OK),
+        Err(error) => (failure(&error), error.into_response().status()),
+    };
+    let document = layout::document(&place, view, door.faults.all());
+    (status, [(header::CONTENT_SECURITY_POLICY, POLICY)], Html(document.into_string())).into_response()
+}
+
+async fn view(door: &Door, place: &Place) -> Result<Markup, Error> {
+    let admin = &door.admin;
+    match place.view()? {
+        View::Cluster => Ok(cluster(place, &admin.state().await)),
+        View::Broker(id) => brokers::view(place, &admin.state().await, id),
+        View::Topic(topic) => topics::view(place, &admin.state().await, topic),
+        View::Partition(topic, index) => Ok(records::view(place, admin.records(topic, index, records::LIMIT).await?)),
+        View::Group(id) => groups::view(place, &admin.state().await, id),
+        View::Requests => Ok(requests::view(place, door.requests.log(0))),
+        View::Verdict => Ok(verdict::view(place, &door.faults.verdict().await?)),
+    }
+}
+
+fn cluster(place: &Place, state: &admin::State) -> Markup {
+    let answers = state.brokers.iter().any(|broker| broker.answers);
+    let addresses: Vec<&str> = state.brokers.iter().map(|broker| broker.address.as_str()).collect();
+    let partitions: usize = state.topics.iter().map(|topic| topic.partitions.len()).sum();
+    let facts = [
+        ("Bootstrap servers", html! { code { (addresses.join(",")) } }),
+        ("Cluster id", html! { code { (known(state.cluster_id.as_deref().map(name))) } }),
+        ("Partitions", known(answers.then(|| number(partitions)))),
+    ];
+    html! {
+        (heading("Cluster", html! {}, &facts))
+        (brokers::table(place, state))
+        @if answers {
+            (topics::table(place, state))
+            (groups::table(place, state))
+        } @else {
+            p.note.warn { "No broker answers, so topics and groups are unknown. Start one, or clear the faults." }
+        }
+    }
+}
+
+fn failure(error: &Error) -> Markup {
+    let title = match error {
+        Error::Invalid(_) => "Invalid address",
+        Error::NotFound(_) => "Not found",
+        Error::Refused(_) => "Not available",
+        Error::Unavailable(_) | Error::TimedOut(_) => "Waiting for the cluster",
+    };
+    html! {
+        h1 { (title) }
+        p.note.warn.sentence { (visible(&error.to_string())) }
+        p { (link(&Place::default(), "Back to the cluster")) }
+    }
+}

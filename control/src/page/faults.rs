@@ -1,0 +1,128 @@
+//! The list of faults, and the forms that add one.
+
+use maud::{Markup, html};
+use serde_json::{Value, json};
+
+use super::parts::{Tone, badge, fault_button, name, number};
+use crate::requests::{api_name, apis, error_codes, error_name};
+
+/// Number of faults in the list.
+const LISTED: usize = 50;
+
+const KINDS: [(&str, &str); 6] = [
+    ("error", "Answer with an error"),
+    ("delay", "Delay"),
+    ("throttle", "Throttle"),
+    ("drop", "Drop the connection"),
+    ("hang", "Never answer"),
+    ("count", "Only count"),
+];
+
+const JUMPS: [(&str, u64); 4] = [("1 minute", 60), ("1 hour", 3600), ("1 day", 86_400), ("8 days", 8 * 86_400)];
+
+/// Shows faults as `GET /faults` reports them: the active ones first, then the newest.
+pub fn list(mut faults: Vec<Value>) -> Markup {
+    faults.reverse();
+    faults.sort_by_key(|fault| !is_active(fault));
+    html! {
+        section id="faults" data-live tabindex="-1" aria-label="Faults" {
+            header.row.spread {
+                h2 { "Faults " span.muted { (faults.iter().filter(|fault| is_active(fault)).count()) " active" } }
+                @if !faults.is_empty() { button data-call="DELETE /faults" data-done="Cleared all faults." { "Clear all" } }
+            }
+            @if faults.is_empty() {
+                p.empty { "No faults. Use a broker's buttons, or the form below." }
+            } @else {
+                ul.list { @for fault in faults.iter().take(LISTED) { (item(fault)) } }
+            }
+            @if faults.len() > LISTED { p.padded { a href="/faults" { "All " (faults.len()) " faults as JSON" } } }
+        }
+    }
+}
+
+fn is_active(fault: &Value) -> bool {
+    fault.get("active") == Some(&Value::Bool(true))
+}
+
+fn item(fault: &Value) -> Markup {
+    let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_string);
+    let mut fields = fault.as_object().cloned().unwrap_or_default();
+    let [id, kind, struck, _] =
+        ["id", "kind", "struck", "active"].map(|field| fields.remove(field).as_ref().map(text).unwrap_or_default());
+    html! {
+        li data-key=(id) {
+            .row.spread {
+                span {
+                    span.muted { "#" (id) } " " b { (kind) } " "
+                    @if KINDS.iter().any(|(of_requests, _)| *of_requests == kind) {
+                        (badge(Tone::Warn, html! { "struck " (number(&struck)) }))
+                    }
+                    @if !is_active(fault) { (badge(Tone::Plain, "ended")) }
+                }
+                button data-call={ "DELETE /faults/" (id) } data-done={ "Cleared fault " (id) "." }
+                    aria-label={ "Clear fault " (id) } { "Clear" }
+            }
+            p { @for (field, value) in &fields { code { span.muted { (field) "=" } (name(&text(value))) " " } } }
+        }
+    }
+}
+
+/// The script posts the fields that are filled in, and shows those with `data-kinds` only for these kinds.
+pub fn forms() -> Markup {
+    let text = |label: &str, name: &str| html! { label { (label) input name=(name) placeholder="any"; } };
+    let numeric = |label: &str, name: &str, default: &str| {
+        html! {
+            label { (label) input name=(name) placeholder=(default) inputmode="decimal" data-number; }
+        }
+    };
+    html! {
+        section {
+            header.row { h2 { "Make requests fail" } }
+            form.fields.padded autocomplete="off" autocapitalize="off" spellcheck="false" {
+                label.wide { "Action" select name="kind" { @for (kind, label) in KINDS { option value=(kind) { (label) } } } }
+                label.wide data-kinds="error" {
+                    "Error" input name="error" list="errors" required placeholder="such as REQUEST_TIMED_OUT";
+                }
+                label.wide data-kinds="delay throttle" hidden {
+                    "Milliseconds" input name="ms" value="1000" required inputmode="numeric" data-number;
+                }
+                label.wide data-kinds="error delay drop hang" {
+                    "When"
+                    select name="when" {
+                        option value="before" { "Before the request takes effect" }
+                        option value="after" { "After it took effect" }
+                    }
+                }
+                label { "API" input name="api" list="apis" placeholder="any"; }
+                (text("Client id", "client_id"))
+                (text("Topic", "topic"))
+                (numeric("Times", "times", "until cleared"))
+                details.wide {
+                    summary { "More conditions" }
+                    .fields {
+                        (numeric("Partition", "partition", "any"))
+                        (numeric("Broker", "node", "any"))
+                        (text("Group", "group"))
+                        (text("Transactional id", "transactional_id"))
+                        (numeric("From match number", "from_request", "1"))
+                        (numeric("Lasts (ms)", "for_ms", "until cleared"))
+                        (numeric("Probability", "probability", "1"))
+                        (numeric("Seed", "seed", ""))
+                    }
+                }
+                button.primary.wide data-call="POST /faults" data-done="Added the fault." { "Add fault" }
+                datalist id="apis" { @for api in apis() { option value=(api_name(api)) {} } }
+                datalist id="errors" { @for code in error_codes() { option value=(error_name(code)) {} } }
+            }
+        }
+        section {
+            header.row { h2 { "Jump ahead in time" } }
+            .row.padded {
+                @for (label, seconds) in JUMPS {
+                    (fault_button(label, &json!({"kind": "jump", "ms": seconds * 1000}), &format!("Jumped {label} ahead.")))
+                }
+                p.muted { "Records, sessions, transactions and offsets age by this much, and may expire." }
+            }
+        }
+    }
+}

@@ -1,0 +1,59 @@
+//! The recent requests of clients, newest first.
+
+use maud::{Markup, html};
+
+use super::parts::{Table, Tone, badge, link, name, time};
+use super::place::Place;
+use super::topics::topic_link;
+use crate::requests::{LoggedRequest, Outcome};
+
+pub fn view(place: &Place, mut log: Vec<LoggedRequest>) -> Markup {
+    log.reverse();
+    let table = Table {
+        title: "Requests",
+        columns: &["Time", "#Broker", "Client id", "API", "About", "#ms", "Result"],
+        empty: "No requests yet. They appear here when a client connects.",
+    };
+    html! {
+        h1 { "Recent requests" }
+        p.muted { "Filter by API, client id, topic, group or result. “-fetch -heartbeat” hides those two." }
+        (table.filter(place, &log, searchable, row))
+    }
+}
+
+fn row(request: &LoggedRequest) -> Markup {
+    html! {
+        tr data-key=(request.seq) {
+            td { (time(request.time_ms)) }
+            td.number { (request.node) }
+            td.text { (name(&request.client_id)) }
+            td { (request.api) span.muted { " v" (request.version) } }
+            td.text {
+                @for topic in &request.topics { (topic_link(topic)) " " }
+                @if let Some(id) = &request.group { span.muted { "group " } (link(&Place::of("group", id), name(id))) }
+                @if let Some(id) = &request.transactional_id { span.muted { " transaction " } (name(id)) }
+            }
+            td.number { (format!("{:.1}", request.duration_ms)) }
+            td.text { @for (tone, text) in results(request) { (badge(tone, text)) } }
+        }
+    }
+}
+
+fn results(request: &LoggedRequest) -> Vec<(Tone, String)> {
+    let mut results = match request.outcome {
+        Outcome::Answered if request.errors.is_empty() => vec![(Tone::Good, "ok".into())],
+        Outcome::Answered => request.errors.iter().map(|error| (Tone::Bad, error.clone())).collect(),
+        Outcome::OneWay => vec![(Tone::Plain, "acks=0".into())],
+        Outcome::Closed => vec![(Tone::Bad, "connection closed".into())],
+        Outcome::Hung => vec![(Tone::Bad, "never answered".into())],
+    };
+    results.extend(request.fault.map(|id| (Tone::Warn, format!("fault #{id}"))));
+    results
+}
+
+fn searchable(request: &LoggedRequest) -> String {
+    let mut words = vec![request.api.clone(), request.client_id.clone()];
+    words.extend(request.topics.iter().chain(&request.group).chain(&request.transactional_id).cloned());
+    words.extend(results(request).into_iter().map(|(_, text)| text));
+    words.join(" ")
+}
