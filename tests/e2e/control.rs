@@ -4,6 +4,7 @@ mod command;
 mod guards;
 mod malformed;
 mod nodes;
+mod overlap;
 mod page;
 mod raw;
 

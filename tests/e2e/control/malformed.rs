@@ -231,7 +231,7 @@ fn calls_that_make_no_sense_say_why() {
         ("/faults", json!({"kind": "end-session"}), 400, "'group' or 'node'"),
         ("/wait", json!({"until": "struck", "fault": 9}), 404, "no fault 9"),
         ("/reset", json!({"topics": ["a", "a:2"]}), 400, "twice"),
-        ("/reset", json!({"topics": ["a b"]}), 400, "a b"),
+        ("/reset", json!({"topics": ["a b"]}), 400, "name is invalid"),
         ("/reset", json!({"topics": ["a.b", "a_b"]}), 400, "collides"),
         ("/reset", json!({"topics": ["a:1:2"]}), 409, "2 replicas"),
         ("/reset", json!({"topics": ["a:6000", "b:6000"]}), 400, "10000 partitions"),
