@@ -12,7 +12,7 @@ use bellwether_broker::{Cluster, Config, HostPort, Listener, Node, StartError, T
 use bellwether_control::NewTopic;
 use bellwether_trace::{FORMAT, Header, NodeId};
 
-use crate::serve;
+use crate::{environment, serve};
 
 /// Shutdown takes no longer than this, even if something hangs.
 const STOP_WITHIN: Duration = Duration::from_millis(1800);
@@ -46,6 +46,10 @@ pub(crate) struct Args {
     /// Read a server.properties file.
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
+    /// Read KAFKA_*, KAFKA_CFG_* and CLUSTER_ID like Kafka's container images, and listen on all interfaces by default.
+    /// The variables override --config. Also prints the lines that Testcontainers waits for.
+    #[arg(long)]
+    from_env: bool,
     /// Set one configuration, using Kafka's name for it.
     #[arg(short = 'c', value_name = "KEY=VALUE")]
     set: Vec<String>,
@@ -104,6 +108,9 @@ impl Args {
         match &self.config {
             Some(file) => config.read_file(file)?,
             None => config.without_file(),
+        }
+        if self.from_env {
+            environment::configure(&mut config)?;
         }
         for pair in &self.set {
             config.set_pair(pair)?;
@@ -170,13 +177,14 @@ fn node_ids(config: &Config, nodes: Option<usize>) -> anyhow::Result<Vec<NodeId>
 
 async fn run_plain(args: &Args, config: Config, nodes: Option<usize>, began: Instant) -> anyhow::Result<()> {
     let (sink, mut stop) = (args.sink(&config, nodes)?, args.serve.stop()?);
+    let id = config.node_id;
     let running = match nodes {
         Some(nodes) => Running::Cluster(Cluster::start(nodes, &config, sink.clone()).await?),
         None => Running::Node(Node::start(config, sink.clone()).await?),
     };
     tokio::select! {
         () = running.ready() => {
-            args.serve.print_ready(&running.bootstrap(), None, began)?;
+            args.serve.print_ready(&running.bootstrap(), None, began)?; if args.from_env { environment::announce(id); }
             stop.requested().await;
         }
         () = stop.requested() => {}

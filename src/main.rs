@@ -3,6 +3,7 @@
 mod broker;
 mod check;
 mod conform;
+mod environment;
 mod fault;
 mod guarantees;
 mod serve;

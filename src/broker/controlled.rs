@@ -22,6 +22,9 @@ pub(super) async fn run(args: &Args, config: Config, nodes: Option<usize>, began
         door.prepare().await?;
         let addresses: Vec<_> = local.nodes().into_iter().map(|node| node.address).collect();
         args.serve.print_ready(&addresses.join(","), listener.as_ref(), began)?;
+        if args.from_env {
+            crate::environment::announce(config.node_id);
+        }
         if let Some(listener) = listener {
             door.serve(listener).await;
         }

@@ -35,7 +35,7 @@ cargo xtask schemas      regenerate the code for Kafka's messages and records fr
                          compares it. Needs a JDK, and Maven for the first run
 
 Steps of deep: standard, scope, guarantees, oracle, twin, twin-of-groups, twin-of-transactions, twin-of-quorum, sigkill, hostile, tools, page, fuzz, leader
-Steps of ci: fmt, schemas, test, check, verify, sim, clients, static, clippy, doc, loom, seeded, fuzz-build, fuzz";
+Steps of ci: fmt, schemas, test, check, verify, sim, clients, static, image, clippy, doc, loom, seeded, fuzz-build, fuzz";
 
 /// One step of the gate: its name, and the command line that it runs.
 struct Step {
@@ -121,6 +121,7 @@ fn steps(readme: &str) -> Result<Vec<Step>, String> {
         ours("sim", "conform --level sim --seeds 100 --twice --lasts 4000"),
         step("clients", "cargo xtask clients --ci"),
         step("static", "cargo xtask dist --quick"),
+        step("image", "cargo xtask image --quick --test"),
         background("clippy", "cargo clippy --workspace --all-targets --features mutants -- -D warnings"),
         // The documentation is for people who work on this code, so it includes private items, which may be linked to.
         Step {
