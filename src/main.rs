@@ -6,6 +6,7 @@ mod conform;
 mod environment;
 mod fault;
 mod guarantees;
+mod proxy;
 mod serve;
 mod spec;
 mod validate;
@@ -36,6 +37,7 @@ enum Command {
     Conform(conform::Args),
     Fault(fault::Args),
     Guarantees(guarantees::Args),
+    Proxy(proxy::Args),
     Spec(spec::Args),
     Validate(validate::Args),
     Verify(verify::Args),
@@ -48,6 +50,7 @@ fn main() -> ExitCode {
         Command::Conform(args) => conform::run(args),
         Command::Fault(args) => fault::run(args),
         Command::Guarantees(args) => guarantees::run(args),
+        Command::Proxy(args) => proxy::run(args),
         Command::Spec(args) => spec::run(args),
         Command::Validate(args) => validate::run(args),
         Command::Verify(args) => verify::run(args),

@@ -1,12 +1,15 @@
 //! Tests of the control address, and what they share: a broker or a proxy that has one.
 
+mod client;
 mod command;
 mod guards;
 mod malformed;
 mod nodes;
 mod overlap;
 mod page;
+mod proxy;
 mod raw;
+mod requests;
 
 use std::io::{BufRead, BufReader};
 use std::process::{Child, Command, Stdio};

@@ -48,7 +48,7 @@ pub use config::{Config, ConfigError, HostPort, Listener, Voter};
 pub use control::{ControlError, ControlledCluster, ControlledNode, NodeStatus, Observer};
 pub use error::StartError;
 pub use net::tap::{self, Tap};
-pub use net::{Peer, PeerError};
+pub use net::{Peer, PeerError, raise_descriptors};
 pub use node::Node;
 pub use sink::TraceSink;
 

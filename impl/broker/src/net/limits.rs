@@ -86,7 +86,7 @@ pub(crate) async fn follow(limits: Arc<Limits>, mut configured: watch::Receiver<
 static OPEN: AtomicUsize = AtomicUsize::new(0);
 
 /// Raises the file descriptor limit to the maximum, as a JVM does: each log segment and each connection needs one.
-pub(crate) fn raise_descriptors() {
+pub fn raise_descriptors() {
     let limit = getrlimit(Resource::Nofile);
     if let Err(error) = setrlimit(Resource::Nofile, Rlimit { current: limit.maximum, ..limit }) {
         tracing::warn!(%error, current = limit.current, "cannot raise the file descriptor limit");

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use kafka_protocol::error::ResponseError;
 use kafka_protocol::messages::ApiKey;
+use uuid::Uuid;
 
 use super::parts::{Name, role};
 use super::{Exchange, Part, RequestTree, ResponseTree, Role, Struct, Value, versions};
@@ -164,7 +165,12 @@ fn fail_within<'a>(exchange: Exchange, fields: &mut Struct, failures: Vec<&'a (P
 fn identity(part: &Part, roles: &[Role]) -> Option<Vec<Name>> {
     let by_name = roles.contains(&Role::Topic) && part.text(Role::Topic).is_some_and(|name| !name.is_empty());
     let roles = roles.iter().filter(|role| !by_name || **role != Role::TopicId);
-    Some(roles.filter_map(|role| part.get(*role).cloned()).collect::<Vec<_>>()).filter(|names| !names.is_empty())
+    Some(
+        roles
+            .filter_map(|role| part.get(*role).filter(|name| **name != Name::Id(Uuid::nil())).cloned())
+            .collect::<Vec<_>>(),
+    )
+    .filter(|names| !names.is_empty())
 }
 
 /// A result that only names the part.
@@ -191,6 +197,12 @@ fn set_error(exchange: Exchange, fields: &mut Struct, code: i16) -> bool {
             // Without a message, clients show their own text for the code.
             (_, "error_message") | (ApiKey::DescribeClientQuotas, "entries") => Value::Null,
             (ApiKey::JoinGroup, "protocol_name") if exchange.version >= 7 => Value::Null,
+            (ApiKey::CreateDelegationToken, "principal_type" | "token_requester_principal_type") => {
+                Value::Text("User".into())
+            }
+            (ApiKey::CreateDelegationToken, "principal_name" | "token_requester_principal_name") => {
+                Value::Text("ANONYMOUS".into())
+            }
             (ApiKey::Produce, "base_offset")
             | (ApiKey::Fetch, "high_watermark")
             | (ApiKey::OffsetFetch, "committed_offset")

@@ -1,0 +1,102 @@
+//! A proxy in front of any Kafka, with a port for each broker. It rewrites the addresses in responses, so that clients
+//! stay behind it.
+
+mod broker;
+mod cluster;
+mod frames;
+mod relay;
+mod rewrite;
+mod upstream;
+
+use std::ops::RangeInclusive;
+use std::sync::Arc;
+use std::time::Duration;
+
+use bellwether_broker::HostPort;
+use bellwether_trace::NodeId;
+use bellwether_wire::{RequestKind, ResponseKind};
+
+use crate::{Error, NodeFault, NodeView, Party, Pending, Requests, Target};
+use broker::is_down;
+use cluster::Cluster;
+
+/// A running proxy. Dropping it closes its ports and connections.
+pub struct Proxy(Arc<Cluster>);
+
+impl Proxy {
+    /// Asks the first of the `bootstrap` servers that answers for its brokers, and opens a port for each, from `listen`
+    /// on. Clients are told to connect to the host `advertise`, or else to that of `listen`.
+    pub async fn start(
+        bootstrap: &[HostPort],
+        listen: &HostPort,
+        advertise: Option<&str>,
+        requests: Arc<Requests>,
+    ) -> Result<Arc<Proxy>, Error> {
+        let proxy = Proxy(Cluster::new(bootstrap, listen, advertise, requests).await?);
+        proxy.0.start().await?;
+        Ok(Arc::new(proxy))
+    }
+}
+
+impl Drop for Proxy {
+    fn drop(&mut self) {
+        self.0.stop();
+    }
+}
+
+impl Target for Proxy {
+    fn nodes(&self) -> Vec<NodeView> {
+        let brokers = self.0.brokers().into_iter();
+        brokers.map(|one| NodeView { id: one.id, address: one.advertised.to_string(), state: one.state() }).collect()
+    }
+
+    fn ask(&self, node: NodeId, versions: RangeInclusive<i16>, request: RequestKind) -> Pending<'_, ResponseKind> {
+        Box::pin(async move { self.0.broker(node)?.upstream.ask(versions, &request).await })
+    }
+
+    fn apply(&self, node: NodeId, fault: NodeFault) -> Pending<'_, ()> {
+        Box::pin(async move {
+            check(fault)?;
+            self.0.broker(node)?.change_faults(|faults| {
+                if !faults.contains(&fault) {
+                    faults.push(fault);
+                }
+            })
+        })
+    }
+
+    fn heal(&self, node: NodeId, fault: NodeFault) -> Pending<'_, ()> {
+        Box::pin(async move {
+            check(fault)?;
+            // A node starts, whether it was stopped or killed.
+            let ends = |other: NodeFault| other == fault || (is_down(&[other]) && is_down(&[fault]));
+            self.0.broker(node)?.change_faults(|faults| faults.retain(|other| !ends(*other)))
+        })
+    }
+
+    fn jump(&self, _: Duration) -> Pending<'_, ()> {
+        Box::pin(async { Err(refused("move the clocks of brokers")) })
+    }
+
+    fn reset(&self) -> Pending<'_, ()> {
+        Box::pin(async { self.0.brokers().iter().try_for_each(|broker| broker.change_faults(Vec::clear)) })
+    }
+
+    fn verdict(&self) -> Pending<'_, serde_json::Value> {
+        Box::pin(async { Err(refused("see inside brokers, so it has no verdict")) })
+    }
+}
+
+/// Refuses the faults that happen behind the proxy.
+fn check(fault: NodeFault) -> Result<(), Error> {
+    use NodeFault::*;
+    match fault {
+        Stop | Kill | Pause | CutFrom(Party::Clients) | CutTo(Party::Clients) => Ok(()),
+        CutFrom(Party::Node(_)) | CutTo(Party::Node(_)) => Err(refused("cut the connections between brokers")),
+        PowerCut | DiskFull | DiskSlow(_) => Err(refused("reach a broker's process or disk")),
+    }
+}
+
+fn refused(what: &str) -> Error {
+    Error::Refused(format!("the proxy cannot {what}: use `bellwether broker` for this"))
+}

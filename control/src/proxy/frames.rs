@@ -1,0 +1,50 @@
+//! Frames on the proxy's sockets.
+
+use std::io::{self, IoSlice};
+use std::time::Duration;
+
+use bellwether_wire::frame_len;
+use bytes::Bytes;
+use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
+use tokio::time::timeout;
+
+/// Maximum size of a response. The first bytes of TLS and of HTTP, read as a length, are above it.
+pub(super) const MAX_RESPONSE: usize = 256 << 20;
+/// Memory that a length alone may reserve.
+const RESERVED: usize = 8 << 20;
+/// Time to finish a frame after its length.
+const FRAME_TIME: Duration = Duration::from_secs(120);
+
+/// The next frame with its length prefix. A length above `max` is [`io::ErrorKind::InvalidData`].
+pub(super) async fn read(from: &mut (impl AsyncRead + Unpin), max: usize) -> io::Result<Bytes> {
+    let mut prefix = [0; 4];
+    from.read_exact(&mut prefix).await?;
+    let length = frame_len(prefix, max).map_err(|error| match prefix {
+        // An alert or a handshake.
+        [21 | 22, 3, ..] => invalid("it uses TLS, and the proxy supports only PLAINTEXT"),
+        _ => invalid(format!("it does not seem to speak Kafka's protocol: {error} (the limit is {max})")),
+    })?;
+    let mut frame = Vec::with_capacity(4 + length.min(RESERVED));
+    frame.extend(prefix);
+    if timeout(FRAME_TIME, from.take(length as u64).read_to_end(&mut frame)).await?? < length {
+        return Err(io::ErrorKind::UnexpectedEof.into());
+    }
+    Ok(frame.into())
+}
+
+pub(super) async fn write(to: &mut (impl AsyncWrite + Unpin), pieces: &[Bytes]) -> io::Result<()> {
+    let mut slices: Vec<_> = pieces.iter().map(|piece| IoSlice::new(piece)).collect();
+    let mut rest = slices.as_mut_slice();
+    while !rest.is_empty() {
+        match to.write_vectored(rest).await? {
+            0 => return Err(io::ErrorKind::WriteZero.into()),
+            written => IoSlice::advance_slices(&mut rest, written),
+        }
+    }
+    Ok(())
+}
+
+/// An error for input that breaks the protocol.
+pub(super) fn invalid(why: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> io::Error {
+    io::Error::new(io::ErrorKind::InvalidData, why)
+}

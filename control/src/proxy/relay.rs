@@ -1,0 +1,142 @@
+//! One client's connection through the proxy, with its own connection to the broker. Requests stay in order.
+
+use std::io;
+use std::pin::pin;
+use std::sync::Arc;
+use std::time::Duration;
+
+use bellwether_broker::tap::{Forward, Next, Reply, Step, Tapped};
+use bellwether_wire::tree::{Exchange, RequestTree};
+use bellwether_wire::{ApiKey, MAX_FRAME, WireError};
+use bytes::Bytes;
+use tokio::io::{AsyncBufReadExt, BufReader};
+use tokio::net::TcpStream;
+use tokio::net::tcp::{ReadHalf, WriteHalf};
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
+use tokio::time::timeout;
+
+use super::broker::Broker;
+use super::cluster::Cluster;
+use super::frames::{self, MAX_RESPONSE, invalid};
+use super::rewrite;
+use crate::{NodeFault, Party};
+
+/// Maximum number of a connection's unanswered requests, and their size in bytes. A larger request goes alone.
+const PIPELINE: usize = 256;
+const WINDOW: usize = 16 << 20;
+/// Time for a client that sends no more requests to get the remaining responses.
+const LINGER: Duration = Duration::from_secs(1);
+
+/// A request whose reply is due.
+struct Awaited {
+    /// `None` if the broker sends no response.
+    exchange: Option<Exchange>,
+    finish: Box<dyn FnOnce(Reply) -> Step<'static, Reply> + Send>,
+    _room: OwnedSemaphorePermit,
+}
+
+/// Relays until either side closes the connection.
+pub(super) async fn relay(cluster: &Arc<Cluster>, broker: &Broker, mut client: TcpStream) {
+    let mut real = match broker.upstream.connect().await {
+        Ok(real) => real,
+        Err(error) => return tracing::warn!(node = broker.id, %error, "closing a client's connection"),
+    };
+    let _ = client.set_nodelay(true);
+    let ((from_client, to_client), (from_broker, to_broker)) = (client.split(), real.split());
+    let (queue, awaited) = mpsc::channel(PIPELINE);
+    let mut answering = pin!(pass_responses(cluster, broker, from_broker, to_client, awaited));
+    let (side, outcome) = tokio::select! {
+        biased;
+        outcome = pass_requests(cluster, broker, from_client, to_broker, queue) => {
+            let _ = timeout(LINGER, answering).await;
+            ("client", outcome)
+        }
+        outcome = &mut answering => ("broker", outcome),
+    };
+    match outcome {
+        Err(error) if error.kind() == io::ErrorKind::InvalidData => {
+            tracing::warn!(node = broker.id, %error, "closing a connection because of the {side}");
+        }
+        outcome => tracing::debug!(node = broker.id, ?outcome, "connection closed"),
+    }
+}
+
+async fn pass_requests(
+    cluster: &Cluster,
+    broker: &Broker,
+    from: ReadHalf<'_>,
+    mut to: WriteHalf<'_>,
+    queue: mpsc::Sender<Awaited>,
+) -> io::Result<()> {
+    let (mut from, mut tap) = (BufReader::new(from), cluster.requests.tap(broker.id).connect());
+    let window = Arc::new(Semaphore::new(WINDOW));
+    let room = |bytes: usize| window.clone().acquire_many_owned(bytes.min(WINDOW) as u32);
+    loop {
+        let whole = frames::read(&mut from, MAX_FRAME).await?;
+        let (Ok(_room), Ok(place)) = (room(whole.len()).await, queue.reserve().await) else { return Ok(()) };
+        let frame = whole.slice(4..);
+        broker.passable(NodeFault::CutFrom(Party::Clients)).await;
+        let exchange = match RequestTree::read(&frame) {
+            Ok(request) => request.expects_response().then_some(request.exchange),
+            Err(WireError::UnsupportedVersion { api_key: ApiKey::ApiVersions, correlation_id, .. }) => {
+                let reply = Reply::Frame(rewrite::unsupported_version(correlation_id).map_err(invalid)?);
+                place.send(Awaited { exchange: None, finish: Box::new(|_| Box::pin(async { reply })), _room });
+                continue;
+            }
+            Err(error) => return Err(invalid(error)),
+        };
+        let Tapped { forward, finish, next } = tap.request(frame, &|_| None).await;
+        let pieces = match forward {
+            Forward::Unchanged => vec![whole],
+            Forward::Changed(frame) => vec![Bytes::copy_from_slice(&(frame.len() as u32).to_be_bytes()), frame],
+            Forward::Nothing => Vec::new(),
+        };
+        // A pause may have begun during a delay.
+        broker.passable(NodeFault::Pause).await;
+        frames::write(&mut to, &pieces).await?;
+        place.send(Awaited { exchange: exchange.filter(|_| !pieces.is_empty()), finish, _room });
+        match next {
+            Next::AsUsual => {}
+            Next::AfterReply => {
+                // Wait for input first, to notice when the client gives up.
+                if !from.fill_buf().await?.is_empty() {
+                    drop(room(WINDOW).await);
+                }
+            }
+            Next::Never => return tokio::io::copy_buf(&mut from, &mut tokio::io::sink()).await.map(drop),
+        }
+    }
+}
+
+async fn pass_responses(
+    cluster: &Arc<Cluster>,
+    broker: &Broker,
+    from: ReadHalf<'_>,
+    mut to: WriteHalf<'_>,
+    mut queue: mpsc::Receiver<Awaited>,
+) -> io::Result<()> {
+    let mut from = BufReader::new(from);
+    loop {
+        let next = tokio::select! {
+            biased;
+            next = queue.recv() => next,
+            // The broker may close the connection while no response is due.
+            input = from.fill_buf() => if input?.is_empty() { None } else { queue.recv().await },
+        };
+        let Some(Awaited { exchange, finish, _room }) = next else { return Ok(()) };
+        let reply = match exchange {
+            Some(exchange) => {
+                Reply::Frame(rewrite::response(cluster, exchange, frames::read(&mut from, MAX_RESPONSE).await?)?)
+            }
+            None => Reply::Nothing,
+        };
+        match finish(reply).await {
+            Reply::Frame(pieces) => {
+                broker.passable(NodeFault::CutTo(Party::Clients)).await;
+                frames::write(&mut to, &pieces).await?;
+            }
+            Reply::Nothing => {}
+            Reply::Close => return Ok(()),
+        }
+    }
+}
