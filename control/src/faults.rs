@@ -21,7 +21,7 @@ use crate::{Error, NodeFault, NodeView, Pending, Target};
 use list::{Effect, Entry, List, is_down, stronger};
 
 /// The faults of a cluster. Everything else reaches the cluster through this [`Target`], so the list also notices
-/// when a restart or an election ends a fault.
+/// when a resume or an election ends a fault.
 #[derive(Clone)]
 pub(crate) struct Faults {
     target: Arc<dyn Target>,
@@ -98,6 +98,25 @@ impl Faults {
                 }
             }
             Ok(this.insert(&mut this.list.lock(), Effect::Node(node, parts), values))
+        })
+        .await
+    }
+
+    /// A node that does not start again, as on a full disk, is listed as stopped, so that clearing brings it back.
+    pub(crate) async fn restart(&self, node: NodeId) -> Result<(), Error> {
+        self.in_turn(|this| async move {
+            this.impose(node, NodeFault::Stop).await?;
+            let started = this.target.heal(node, NodeFault::Stop).await;
+            let mut list = this.list.lock();
+            if started.is_ok() {
+                list.healed(node, NodeFault::Stop);
+            } else if list.cover(node, NodeFault::Stop, None).is_none() {
+                let mut values = Values::default();
+                values.set("kind", "stop");
+                values.set("node", node);
+                this.insert(&mut list, Effect::Node(node, vec![NodeFault::Stop]), values);
+            }
+            started
         })
         .await
     }

@@ -46,7 +46,7 @@ pub struct Field {
 }
 
 /// Fields that have passed the checks of their [`Form`], in their standard spelling.
-#[derive(Clone, Debug)]
+#[derive(Clone, Default, Debug)]
 pub(crate) struct Values(pub(crate) Map<String, Value>);
 
 /// The kinds of faults.
@@ -95,7 +95,7 @@ impl Form {
 
     /// A field that is `null` counts as absent.
     pub(crate) fn check(&self, object: Map<String, Value>) -> Result<Values, Error> {
-        let mut values = Values(Map::new());
+        let mut values = Values::default();
         for (name, value) in object {
             let field = self.field(&name)?;
             if !value.is_null() {

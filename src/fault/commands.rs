@@ -70,7 +70,7 @@ fn argument(field: &'static Field) -> Arg {
         singular.action(ArgAction::Append).help(format!("{} (repeat the option for each)", field.about))
     };
     match field.takes {
-        Type::Flag => option.num_args(0).default_missing_value("true"),
+        Type::Flag => option.action(ArgAction::Set).num_args(0).default_missing_value("true"),
         Type::Number(..) => number(option, "N"),
         Type::Millis(..) => number(option, "DURATION")
             .visible_aliases(field.name.strip_suffix("_ms"))

@@ -73,7 +73,10 @@ fn fault(fault: &Value) -> String {
 }
 
 pub(super) fn waited(answer: &Value) -> Vec<String> {
-    vec![format!("{}:{}", text(&answer["until"]), pairs(answer, &["until", "timeout_ms", "times"]))]
+    let heading = format!("{}:{}", text(&answer["until"]), pairs(answer, &["until", "timeout_ms", "times"]));
+    let partitions = items(&answer["partitions"])
+        .map(|seen| format!("  partition {}:{}", text(&seen["partition"]), pairs(seen, &["partition"])));
+    std::iter::once(heading).chain(partitions).collect()
 }
 
 pub(super) fn topic(topic: &Value) -> Vec<String> {

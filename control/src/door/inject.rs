@@ -29,8 +29,7 @@ impl Door {
             }
             Kind::Restart => {
                 let node = self.choose_node(&mut values).await?;
-                self.faults.apply(node, NodeFault::Stop).await?;
-                self.faults.heal(node, NodeFault::Stop).await?;
+                self.faults.restart(node).await?;
                 let limit = values.duration("timeout_ms").unwrap_or(RESTART_TIMEOUT);
                 self.admin.wait(&Until::Ready { node: Some(node) }, limit).await?;
             }

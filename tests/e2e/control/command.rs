@@ -77,6 +77,7 @@ fn options_become_fields() {
     for (arguments, body) in [
         ("jump --ms 8d", json!({"kind": "jump", "ms": 691_200_000})),
         ("kill --lose-unflushed --for 1.5s", json!({"kind": "kill", "lose_unflushed": true, "for_ms": 1500})),
+        ("kill", json!({"kind": "kill"})),
         ("cut --from 2,3 --for-ms 70", json!({"kind": "cut", "from": [2, 3], "for_ms": 70})),
         ("error --error -1 --group 7", json!({"kind": "error", "error": "UNKNOWN_SERVER_ERROR", "group": "7"})),
         ("wait ready --timeout 2m", json!({"until": "ready", "timeout_ms": 120_000})),

@@ -15,6 +15,7 @@ use tokio::sync::Notify;
 use super::raw::{Answer, eventually, exchange, receive, request, send};
 
 /// Three nodes that never answer. Node 3 takes a fault only when it is released, and nothing can be cut to it.
+/// Node 2 does not start after a stop.
 #[derive(Default)]
 struct Notebook {
     notes: Mutex<Vec<String>>,
@@ -51,6 +52,9 @@ impl Target for Notebook {
     }
 
     fn heal(&self, node: i32, fault: NodeFault) -> Pending<'_, ()> {
+        if (node, fault) == (2, NodeFault::Stop) {
+            return Box::pin(async { Err(Error::Refused("no".into())) });
+        }
         self.note(format!("{node} -{fault:?}"))
     }
 
@@ -153,10 +157,21 @@ fn a_fault_that_fails_halfway_is_undone() {
 }
 
 #[test]
+fn a_node_that_does_not_start_stays_listed() {
+    let scene = Scene::new();
+    assert_eq!(scene.fault(json!({"kind": "restart", "node": 2})), 409);
+    scene.fault(json!({"kind": "kill", "node": 1}));
+    assert_eq!(scene.call("DELETE /faults").status, 409);
+    let stop = json!({"id": 1, "kind": "stop", "node": 2, "struck": 0, "active": true});
+    assert_eq!(scene.call("GET /faults").body, json!({"faults": [stop]}));
+}
+
+#[test]
 fn a_timer_does_not_outlive_a_reset() {
     let scene = Scene::new();
     scene.fault(json!({"kind": "pause", "node": 1, "for_ms": 100}));
     scene.call("POST /reset");
+    assert_eq!(scene.call("GET /faults").body, json!({"faults": []}));
     scene.news();
     scene.fault(json!({"kind": "pause", "node": 1}));
     scene.fault(json!({"kind": "pause", "node": 2, "for_ms": 150}));
