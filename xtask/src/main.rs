@@ -1,11 +1,13 @@
 //! The project's own commands: `cargo xtask ci` (checks everything, changes nothing), `cargo xtask deep` (slow checks),
 //! `cargo xtask bench` (compares our broker with others), `cargo xtask clients` (tests all clients),
 //! `cargo xtask answers` (compares our answers with Apache Kafka's), `cargo xtask fuzz`, `cargo xtask schemas` (the
-//! formats of Kafka's messages), `cargo xtask dist` and `image` (what users install) and `cargo xtask fix`.
+//! formats of Kafka's messages), `cargo xtask dist`, `image` and `packages` (what users install) and
+//! `cargo xtask fix`.
 
 mod dist;
 mod fuzz;
 mod image;
+mod packages;
 mod schemas;
 
 use std::path::{Path, PathBuf};
@@ -28,14 +30,15 @@ cargo xtask dist         build the static binary target/dist/bellwether and chec
                          another platform, `--quick` links a larger one from the tests' build
 cargo xtask image        write the container image, from that binary, from `--quick` or from each `--binary FILE`;
                          `--test` tests it. Needs apt-get
+cargo xtask packages …   write the packages for Python, Node.js, Java, Go and Rust; `--test` tests them; see `--help`
 cargo xtask fix          format the code and apply clippy's suggestions
 cargo xtask fuzz 30s     run each fuzz target for this long; a plain number is a total number of inputs; `--build` only
                          builds them
 cargo xtask schemas      regenerate the code for Kafka's messages and records from Kafka's definitions; `--check` only
                          compares it. Needs a JDK, and Maven for the first run
 
-Steps of deep: standard, scope, guarantees, oracle, twin, twin-of-groups, twin-of-transactions, twin-of-quorum, sigkill, hostile, tools, page, fuzz, leader
-Steps of ci: fmt, schemas, test, check, verify, sim, clients, static, image, clippy, doc, loom, seeded, fuzz-build, fuzz";
+Steps of deep: standard, scope, guarantees, oracle, twin, twin-of-groups, twin-of-transactions, twin-of-quorum, sigkill, hostile, tools, packages-lint, packages-git, page, fuzz, leader
+Steps of ci: fmt, schemas, test, check, verify, sim, clients, static, image, packages, clippy, doc, loom, seeded, fuzz-build, fuzz";
 
 /// One step of the gate: its name, and the command line that it runs.
 struct Step {
@@ -57,6 +60,7 @@ fn main() -> ExitCode {
         ["answers", options @ ..] => answers(options),
         ["dist", options @ ..] => dist::dist(&root(), options),
         ["image", options @ ..] => image::image(&root(), options),
+        ["packages", options @ ..] => packages::packages(&root(), options),
         ["fix"] => fix(),
         ["fuzz", "--build"] => fuzz::build(&root(), fuzz::Amount::Seconds(0)),
         ["fuzz", amount] => match fuzz::Amount::parse(amount) {
@@ -122,6 +126,7 @@ fn steps(readme: &str) -> Result<Vec<Step>, String> {
         step("clients", "cargo xtask clients --ci"),
         step("static", "cargo xtask dist --quick"),
         step("image", "cargo xtask image --quick --test"),
+        step("packages", "cargo xtask packages --quick --test"),
         background("clippy", "cargo clippy --workspace --all-targets --features mutants -- -D warnings"),
         // The documentation is for people who work on this code, so it includes private items, which may be linked to.
         Step {
@@ -175,6 +180,8 @@ fn deep_steps() -> Vec<Step> {
             ..step("hostile", "cargo test --release --test hostile -- --nocapture")
         },
         step("tools", "cargo test --release --test kafka_tools"),
+        step("packages-lint", "cargo xtask packages --lint"),
+        step("packages-git", "cargo xtask packages --quick --git"),
         step("page", "npm --prefix tests/page run deep"),
         step("fuzz", "cargo xtask fuzz 10000000"),
         // Prints `confirmed:` or `refuted:`; both are answers, so only a run without a verdict fails.

@@ -1,0 +1,57 @@
+package bellwether
+
+// Injected is a fault at the time of the call that returned it.
+type Injected struct {
+	ID   int    `json:"id"`
+	Kind string `json:"kind"`
+	// Node is the node that it applies to, or nil.
+	Node   *int `json:"node"`
+	Struck int  `json:"struck"`
+	Active bool `json:"active"`
+}
+
+// Verdict says whether the broker kept its promises. An incomplete check is never OK.
+type Verdict struct {
+	OK          bool      `json:"ok"`
+	Complete    bool      `json:"complete"`
+	Events      int       `json:"events"`
+	Violations  []Finding `json:"violations"`
+	NotPromised []Finding `json:"not_promised"`
+	Lost        []Loss    `json:"lost"`
+	Summary     string    `json:"summary"`
+}
+
+// Finding is a promise that was broken or never made. `bellwether spec ID` explains it.
+type Finding struct {
+	ID    string `json:"id"`
+	Topic string `json:"topic"`
+	Why   string `json:"why"`
+}
+
+// Loss counts the acknowledged records that a partition's leader lacks.
+type Loss struct {
+	Topic     string `json:"topic"`
+	Partition int    `json:"partition"`
+	Records   int    `json:"records"`
+}
+
+// ControlError means that the broker refused a call.
+type ControlError struct {
+	// Status is the HTTP status: 504 if a wait timed out.
+	Status int `json:"-"`
+	// Message is the broker's own text.
+	Message string `json:"error"`
+}
+
+func (e *ControlError) Error() string { return e.Message }
+
+// VerdictError means that the broker broke a promise, or that the check was incomplete.
+type VerdictError struct{ Verdict Verdict }
+
+func (e *VerdictError) Error() string {
+	text := e.Verdict.Summary
+	for _, violation := range e.Verdict.Violations {
+		text += "\n" + violation.Why
+	}
+	return text
+}

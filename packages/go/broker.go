@@ -1,0 +1,209 @@
+// Package bellwether runs a Kafka broker for your tests, which fails when you tell it to.
+//
+// Use [New] in a test, or [Start] anywhere else.
+package bellwether
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+	"sync"
+	"time"
+)
+
+// The broker limits each call itself. This limit is for a process that is frozen.
+const answerTimeout = 2 * time.Minute
+
+// This client uses no proxy, and opens a connection for each call.
+var client = http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+
+// Options describe a broker. The zero value is one node.
+type Options struct {
+	// Nodes is the size of the cluster. Several nodes replicate their topics and fail over quickly.
+	Nodes int
+	// Topics exist at the start and after each reset. Each is NAME[:PARTITIONS[:REPLICAS]].
+	Topics []string
+	// Configs are broker configurations, by Kafka's names.
+	Configs map[string]string
+	// Verify checks the broker's promises. Reset and Stop then return a [VerdictError] if the verdict is bad.
+	Verify bool
+	// Proxy is the address of another Kafka. If it is set, a proxy in front of it starts instead of a broker.
+	Proxy string
+	// Args are further command-line arguments.
+	Args []string
+	// Binary is the path of the program, or of the Maven jar that holds it. The default is BELLWETHER_BINARY, or else
+	// bellwether on the PATH.
+	Binary string
+}
+
+// Broker is a cluster in a child process. Goroutines may share it.
+type Broker struct {
+	child  *child
+	verify bool
+	stop   sync.Once
+	turn   sync.Mutex
+}
+
+// Start starts a broker on free ports, and returns when clients can connect. The context limits only the start.
+func Start(ctx context.Context, options Options) (*Broker, error) {
+	binary, err := findBinary(options.Binary)
+	if err != nil {
+		return nil, err
+	}
+	child, err := startChild(ctx, binary, options.arguments())
+	if err != nil {
+		return nil, err
+	}
+	return &Broker{child: child, verify: options.Verify}, nil
+}
+
+// Address returns the value for bootstrap.servers.
+func (b *Broker) Address() string { return b.child.address }
+
+// Brokers returns HOST:PORT for each node.
+func (b *Broker) Brokers() []string { return strings.Split(b.child.address, ",") }
+
+// Control returns the control address, HOST:PORT, for a browser or `bellwether fault`.
+func (b *Broker) Control() string { return b.child.control }
+
+// PID returns the id of the child process.
+func (b *Broker) PID() int { return b.child.process.Pid }
+
+// Log returns the last 64 KiB of the broker's log.
+func (b *Broker) Log() string { return b.child.log.String() }
+
+// Fault injects a fault, and returns when it is in effect.
+func (b *Broker) Fault(ctx context.Context, fault Fault) (Injected, error) {
+	return call[Injected](ctx, b, http.MethodPost, "/faults", fault.fields)
+}
+
+// Faults lists the faults, with how often each has struck.
+func (b *Broker) Faults(ctx context.Context) ([]Injected, error) {
+	list, err := call[struct{ Faults []Injected }](ctx, b, http.MethodGet, "/faults", nil)
+	return list.Faults, err
+}
+
+// Clear ends a fault: its node starts, resumes or reconnects.
+func (b *Broker) Clear(ctx context.Context, fault Injected) error {
+	return b.do(ctx, http.MethodDelete, fmt.Sprint("/faults/", fault.ID), nil)
+}
+
+// ClearAll ends all faults.
+func (b *Broker) ClearAll(ctx context.Context) error {
+	return b.do(ctx, http.MethodDelete, "/faults", nil)
+}
+
+// Wait waits for a condition.
+func (b *Broker) Wait(ctx context.Context, until Until) error {
+	return b.do(ctx, http.MethodPost, "/wait", until.fields)
+}
+
+// Topic creates a topic, and returns when it is usable.
+func (b *Broker) Topic(ctx context.Context, topic Topic) error {
+	return b.do(ctx, http.MethodPost, "/topics", topic)
+}
+
+// State describes the nodes, topics and groups.
+func (b *Broker) State(ctx context.Context) (map[string]any, error) {
+	return call[map[string]any](ctx, b, http.MethodGet, "/state", nil)
+}
+
+// Verdict judges the time since the start or the last reset. It needs Options.Verify.
+func (b *Broker) Verdict(ctx context.Context) (Verdict, error) {
+	return call[Verdict](ctx, b, http.MethodGet, "/verdict", nil)
+}
+
+// Reset clears all faults and empties the cluster, then creates the topics of the options and these.
+func (b *Broker) Reset(ctx context.Context, topics ...string) error {
+	return errors.Join(b.check(ctx), b.do(ctx, http.MethodPost, "/reset", fields{"topics": topics}))
+}
+
+// Stop ends the child process. Further stops do nothing.
+func (b *Broker) Stop() (err error) {
+	b.stop.Do(func() {
+		err = b.check(context.Background())
+		b.child.stop()
+	})
+	return err
+}
+
+func (o Options) arguments() []string {
+	args := []string{"broker"}
+	if o.Proxy != "" {
+		args = []string{"proxy", "--bootstrap=" + o.Proxy}
+	}
+	args = append(args, "--listen=127.0.0.1:0", "--control=127.0.0.1:0", "--until-stdin-closes")
+	if o.Nodes != 0 && o.Nodes != 1 {
+		args = append(args, fmt.Sprint("--nodes=", o.Nodes), "--test-timeouts")
+		args = append(args, fmt.Sprint("-cdefault.replication.factor=", min(o.Nodes, 3)))
+	}
+	if o.Nodes >= 3 {
+		args = append(args, "-cmin.insync.replicas=2")
+	}
+	if o.Verify {
+		args = append(args, "--verify")
+	}
+	for _, topic := range o.Topics {
+		args = append(args, "--topic="+topic)
+	}
+	for name, value := range o.Configs {
+		args = append(args, "-c"+name+"="+value)
+	}
+	return append(args, o.Args...)
+}
+
+func (b *Broker) check(ctx context.Context) error {
+	if !b.verify {
+		return nil
+	}
+	verdict, err := b.Verdict(ctx)
+	if err == nil && !verdict.OK {
+		return &VerdictError{verdict}
+	}
+	return err
+}
+
+func (b *Broker) do(ctx context.Context, method, path string, body any) error {
+	_, err := call[struct{}](ctx, b, method, path, body)
+	return err
+}
+
+func call[Answer any](ctx context.Context, b *Broker, method, path string, body any) (answer Answer, err error) {
+	// Another process may have the port by now.
+	if !b.child.running() {
+		return answer, fmt.Errorf("the broker has stopped\n%s", b.Log())
+	}
+	var content []byte
+	if body != nil {
+		if content, err = json.Marshal(body); err != nil {
+			return answer, err
+		}
+	}
+	given, _ := body.(fields)
+	wait, _ := given["timeout_ms"].(int64)
+	ctx, cancel := context.WithTimeout(ctx, max(answerTimeout, answerTimeout+time.Duration(wait)*time.Millisecond))
+	defer cancel()
+	request, err := http.NewRequestWithContext(ctx, method, "http://"+b.Control()+path, bytes.NewReader(content))
+	if err != nil {
+		return answer, err
+	}
+	request.Header.Set("Content-Type", "application/json")
+	response, err := client.Do(request)
+	if err != nil {
+		return answer, fmt.Errorf("the broker did not answer: %w\n%s", err, b.Log())
+	}
+	defer response.Body.Close()
+	if response.StatusCode != http.StatusOK {
+		refusal := &ControlError{Status: response.StatusCode}
+		if json.NewDecoder(response.Body).Decode(refusal) != nil {
+			refusal.Message = response.Status
+		}
+		return answer, refusal
+	}
+	err = json.NewDecoder(response.Body).Decode(&answer)
+	return answer, err
+}

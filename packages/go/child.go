@@ -1,0 +1,105 @@
+package bellwether
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"regexp"
+	"sync"
+	"time"
+)
+
+const (
+	startTimeout = time.Minute
+	stopTimeout  = 10 * time.Second
+	logBytes     = 64 * 1024
+)
+
+var readyLine = regexp.MustCompile(`^ready bootstrap=(\S+) .*control=(\S+)`)
+
+// child is a broker that ends when its standard input closes, and therefore with this process.
+type child struct {
+	address, control string
+	process          *os.Process
+	stdin            io.Closer
+	ended            chan struct{}
+	log              tail
+}
+
+func startChild(ctx context.Context, binary string, args []string) (*child, error) {
+	c := &child{ended: make(chan struct{})}
+	command := exec.Command(binary, args...)
+	command.Stderr, command.WaitDelay = &c.log, stopTimeout
+	stdout, err := command.StdoutPipe()
+	if err != nil {
+		return nil, err
+	}
+	if c.stdin, err = command.StdinPipe(); err != nil {
+		return nil, err
+	}
+	if err := command.Start(); err != nil {
+		return nil, fmt.Errorf("%w; set BELLWETHER_BINARY to the path of the binary or the jar", err)
+	}
+	c.process = command.Process
+	go func() {
+		// The log says more than the exit status.
+		_ = command.Wait()
+		close(c.ended)
+	}()
+
+	ctx, cancel := context.WithTimeout(ctx, startTimeout)
+	defer cancel()
+	keep := context.AfterFunc(ctx, c.stop)
+	line, _ := bufio.NewReader(stdout).ReadString('\n')
+	if !keep() {
+		c.stop()
+		return nil, fmt.Errorf("%s did not become ready: %w\n%s", binary, ctx.Err(), &c.log)
+	}
+	ready := readyLine.FindStringSubmatch(line)
+	if ready == nil {
+		c.stop()
+		return nil, fmt.Errorf("%s did not become ready:\n%s", binary, &c.log)
+	}
+	c.address, c.control = ready[1], ready[2]
+	return c, nil
+}
+
+func (c *child) running() bool {
+	select {
+	case <-c.ended:
+		return false
+	default:
+		return true
+	}
+}
+
+// stop ignores errors, which mean that the process is already ending.
+func (c *child) stop() {
+	_ = c.stdin.Close()
+	kill := time.AfterFunc(stopTimeout, func() { _ = c.process.Kill() })
+	defer kill.Stop()
+	<-c.ended
+}
+
+// tail keeps the end of what is written to it.
+type tail struct {
+	mutex sync.Mutex
+	bytes []byte
+}
+
+func (t *tail) Write(more []byte) (int, error) {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	t.bytes = append(t.bytes, more...)
+	t.bytes = t.bytes[max(0, len(t.bytes)-logBytes):]
+	return len(more), nil
+}
+
+func (t *tail) String() string {
+	t.mutex.Lock()
+	defer t.mutex.Unlock()
+	return string(t.bytes)
+}

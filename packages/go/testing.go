@@ -1,0 +1,114 @@
+package bellwether
+
+import (
+	"context"
+	"testing"
+)
+
+// TestBroker is a broker whose calls end the test if they fail. Other goroutines must use the embedded Broker.
+type TestBroker struct {
+	*Broker
+	t testing.TB
+}
+
+// New starts a broker that stops when the test ends. With Options.Verify, a bad verdict fails the test.
+func New(t testing.TB, options Options) *TestBroker {
+	t.Helper()
+	broker, err := Start(context.Background(), options)
+	b := &TestBroker{broker, t}
+	b.must(err)
+	t.Cleanup(func() {
+		if err := broker.Stop(); err != nil {
+			t.Errorf("bellwether: %v", err)
+		}
+	})
+	return b
+}
+
+// For lends a shared broker to a test, and resets it when the test ends. Parallel tests take turns, so call For after
+// t.Parallel, and not in both a test and its subtest. With Options.Verify, a bad verdict fails the test.
+func (b *Broker) For(t testing.TB) *TestBroker {
+	b.turn.Lock()
+	t.Cleanup(func() {
+		defer b.turn.Unlock()
+		if err := b.Reset(context.Background()); err != nil {
+			t.Errorf("bellwether: %v", err)
+		}
+	})
+	return &TestBroker{b, t}
+}
+
+// Fault calls [Broker.Fault].
+func (b *TestBroker) Fault(fault Fault) Injected {
+	b.t.Helper()
+	injected, err := b.Broker.Fault(context.Background(), fault)
+	b.must(err)
+	return injected
+}
+
+// Faults calls [Broker.Faults].
+func (b *TestBroker) Faults() []Injected {
+	b.t.Helper()
+	faults, err := b.Broker.Faults(context.Background())
+	b.must(err)
+	return faults
+}
+
+// Clear calls [Broker.Clear].
+func (b *TestBroker) Clear(fault Injected) {
+	b.t.Helper()
+	b.must(b.Broker.Clear(context.Background(), fault))
+}
+
+// ClearAll calls [Broker.ClearAll].
+func (b *TestBroker) ClearAll() {
+	b.t.Helper()
+	b.must(b.Broker.ClearAll(context.Background()))
+}
+
+// Wait calls [Broker.Wait].
+func (b *TestBroker) Wait(until Until) {
+	b.t.Helper()
+	b.must(b.Broker.Wait(context.Background(), until))
+}
+
+// Topic calls [Broker.Topic].
+func (b *TestBroker) Topic(topic Topic) {
+	b.t.Helper()
+	b.must(b.Broker.Topic(context.Background(), topic))
+}
+
+// State calls [Broker.State].
+func (b *TestBroker) State() map[string]any {
+	b.t.Helper()
+	state, err := b.Broker.State(context.Background())
+	b.must(err)
+	return state
+}
+
+// Verdict calls [Broker.Verdict].
+func (b *TestBroker) Verdict() Verdict {
+	b.t.Helper()
+	verdict, err := b.Broker.Verdict(context.Background())
+	b.must(err)
+	return verdict
+}
+
+// Reset calls [Broker.Reset].
+func (b *TestBroker) Reset(topics ...string) {
+	b.t.Helper()
+	b.must(b.Broker.Reset(context.Background(), topics...))
+}
+
+// Stop calls [Broker.Stop].
+func (b *TestBroker) Stop() {
+	b.t.Helper()
+	b.must(b.Broker.Stop())
+}
+
+func (b *TestBroker) must(err error) {
+	b.t.Helper()
+	if err != nil {
+		b.t.Fatalf("bellwether: %v", err)
+	}
+}

@@ -1,0 +1,118 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	bw "bellwether"
+	"github.com/twmb/franz-go/pkg/kgo"
+)
+
+func TestAClientWritesAndReadsBehindTheProxy(t *testing.T) {
+	upstream := bw.New(t, bw.Options{Topics: []string{"orders"}, Verify: true})
+	kafka := bw.New(t, bw.Options{Proxy: upstream.Address()})
+	kafka.Fault(bw.Delay(time.Millisecond).API("Produce").Topic("orders").Partition(0).Times(1))
+	client, err := kgo.NewClient(kgo.SeedBrokers(kafka.Brokers()...), kgo.ConsumeTopics("orders"))
+	equal(t, err, nil)
+	defer client.Close()
+	equal(t, client.ProduceSync(t.Context(), &kgo.Record{Topic: "orders", Value: []byte("one")}).FirstErr(), nil)
+	equal(t, string(client.PollFetches(t.Context()).Records()[0].Value), "one")
+	equal(t, kafka.Faults()[0].Struck, 1)
+	kafka.ClearAll()
+	equal(t, len(kafka.Faults()), 0)
+}
+
+func TestThreeNodesReplicateAndFailOver(t *testing.T) {
+	kafka := bw.New(t, bw.Options{Nodes: 3, Topics: []string{"orders"}})
+	kafka.Wait(bw.InSync("orders").Replicas(3).Within(time.Minute))
+	kill := kafka.Fault(bw.Kill().Topic("orders"))
+	kafka.Wait(bw.Leader("orders").Within(time.Minute))
+	kafka.Clear(kill)
+	kafka.Wait(bw.Ready().Node(*kill.Node).Within(time.Minute))
+}
+
+func TestASharedBrokerIsResetForEachTest(t *testing.T) {
+	shared := bw.New(t, bw.Options{})
+	for range 3 {
+		t.Run("", func(t *testing.T) {
+			t.Parallel()
+			kafka := shared.For(t)
+			equal(t, fmt.Sprint(kafka.Faults(), kafka.State()["topics"]), "[] []")
+			kafka.Topic(bw.Topic{Name: "orders"})
+			kafka.Fault(bw.Pause())
+		})
+	}
+}
+
+func TestAWaitDoesNotBlockOtherGoroutines(t *testing.T) {
+	kafka := bw.New(t, bw.Options{})
+	late, waiting := bw.TopicKnown("late"), make(chan error)
+	go func() { waiting <- kafka.Broker.Wait(t.Context(), late.Within(time.Minute)) }()
+	refusal, _ := errors.AsType[*bw.ControlError](kafka.Broker.Wait(t.Context(), late.Within(50*time.Millisecond)))
+	equal(t, refusal.Status, 504)
+	kafka.Topic(bw.Topic{Name: "late", Partitions: 2, Configs: map[string]string{"retention.ms": "1000"}})
+	equal(t, <-waiting, nil)
+}
+
+func TestErrorsHaveTheBrokersText(t *testing.T) {
+	kafka := bw.New(t, bw.Options{})
+	_, err := kafka.Broker.Fault(t.Context(), bw.Count().With("topik", "orders"))
+	contains(t, err, "topic")
+	kafka.Stop()
+	contains(t, kafka.Broker.ClearAll(t.Context()), "has stopped")
+}
+
+func TestAFailedStartSaysWhy(t *testing.T) {
+	for text, options := range map[string]bw.Options{
+		"num.partitions":    {Configs: map[string]string{"num.partitons": "2"}},
+		"BELLWETHER_BINARY": {Binary: "./missing"},
+		"cannot unpack":     {Binary: "missing.jar"},
+	} {
+		_, err := bw.Start(t.Context(), options)
+		contains(t, err, text)
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	_, err := bw.Start(ctx, bw.Options{})
+	equal(t, errors.Is(err, context.Canceled), true)
+}
+
+func TestABadVerdictFailsTheTest(t *testing.T) {
+	var test recorder
+	var kafka *bw.TestBroker
+	t.Run("", func(t *testing.T) {
+		test.TB = t
+		kafka = bw.New(&test, bw.Options{Binary: os.Getenv("STAND_IN"), Verify: true})
+		equal(t, kafka.For(&test).Verdict().NotPromised[0].Topic, "orders")
+		equal(t, kafka.Verdict().Lost[0].Records, 3)
+	})
+	// Once at the reset, and once at the stop.
+	equal(t, strings.Count(test.failures, `"é" was lost`), 2)
+	contains(t, kafka.Log(), "last line")
+}
+
+type recorder struct {
+	testing.TB
+	failures string
+}
+
+func (r *recorder) Errorf(format string, args ...any) { r.failures += fmt.Sprintf(format, args...) }
+
+func equal[T comparable](t *testing.T, got, want T) {
+	t.Helper()
+	if got != want {
+		t.Fatalf("got %v, want %v", got, want)
+	}
+}
+
+func contains(t *testing.T, got any, want string) {
+	t.Helper()
+	if !strings.Contains(fmt.Sprint(got), want) {
+		t.Fatalf("got %v, want %q in it", got, want)
+	}
+}

@@ -1,0 +1,98 @@
+package bellwether;
+
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/**
+ * Gives JUnit 5 tests a parameter of type {@link Broker}.
+ *
+ * <p>On a class or in a static field, the extension shares one broker and resets it after each test; parallel tests
+ * take turns. On a method or in an instance field, it starts a broker for each test.
+ */
+public final class BellwetherExtension
+        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
+    private final Broker.Builder builder;
+    private final Semaphore turn = new Semaphore(1);
+    private volatile String testWithTurn;
+    /** The running classes that share the broker: nested ones, or those that inherit the field. */
+    private int classes;
+    private Broker broker;
+
+    /** Provides one node. */
+    public BellwetherExtension() {
+        this(Broker.builder());
+    }
+
+    /** Provides a broker with these options. With {@code verify}, a bad verdict fails the test. */
+    public BellwetherExtension(Broker.Builder builder) {
+        this.builder = builder;
+    }
+
+    /** The broker. It starts at the first use, so static code can ask for its address. */
+    public synchronized Broker broker() {
+        if (broker == null) {
+            broker = builder.start();
+        }
+        return broker;
+    }
+
+    @Override
+    public synchronized void beforeAll(ExtensionContext context) {
+        classes++;
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) throws InterruptedException {
+        turn.acquire();
+        testWithTurn = context.getUniqueId();
+    }
+
+    @Override
+    public synchronized void afterEach(ExtensionContext context) {
+        // JUnit calls this even if an earlier extension failed and beforeEach was skipped.
+        if (!context.getUniqueId().equals(testWithTurn)) {
+            return;
+        }
+        try {
+            if (classes > 0 && broker != null && broker.running()) {
+                broker.reset();
+            } else {
+                stop();
+            }
+        } finally {
+            turn.release();
+        }
+    }
+
+    @Override
+    public synchronized void afterAll(ExtensionContext context) {
+        classes = Math.max(0, classes - 1);
+        if (classes == 0) {
+            stop();
+        }
+    }
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == Broker.class;
+    }
+
+    @Override
+    public Broker resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        return broker();
+    }
+
+    private void stop() {
+        Broker stopping = broker;
+        broker = null;
+        if (stopping != null) {
+            stopping.stop();
+        }
+    }
+}

@@ -1,0 +1,268 @@
+package bellwether;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A Kafka cluster in a child process, which fails when you tell it to. Threads may share it. Calls that fail throw
+ * {@link BellwetherException}.
+ */
+public final class Broker implements AutoCloseable {
+    /** The broker limits each call itself. This limit is for a process that is frozen. */
+    private static final int ANSWER_MS = 120_000;
+
+    private final Child child;
+    private volatile boolean verify;
+
+    private Broker(Child child, boolean verify) {
+        this.child = child;
+        this.verify = verify;
+    }
+
+    /** Starts one node on free ports, and returns when clients can connect. */
+    public static Broker start() {
+        return builder().start();
+    }
+
+    /** Begins a broker with options. */
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    /** The value for bootstrap.servers. */
+    public String address() {
+        return child.address;
+    }
+
+    /** The control address, HOST:PORT, for a browser or {@code bellwether fault}. */
+    public String control() {
+        return child.control;
+    }
+
+    /** The id of the child process. */
+    public long pid() {
+        return child.process.pid();
+    }
+
+    /** Whether the child process is running. Faults never end it. */
+    public boolean running() {
+        return child.process.isAlive();
+    }
+
+    /** Injects a fault, and returns when it is in effect. */
+    public Injected fault(Fault fault) {
+        return new Injected(call("POST", "/faults", fault.fields, 0));
+    }
+
+    /** Lists the faults, with how often each has struck. */
+    public List<Injected> faults() {
+        return Json.list(call("GET", "/faults", null, 0).get("faults"), Injected::new);
+    }
+
+    /** Ends a fault: its node starts, resumes or reconnects. */
+    public void clear(Injected fault) {
+        call("DELETE", "/faults/" + fault.id(), null, 0);
+    }
+
+    /** Ends all faults. */
+    public void clear() {
+        call("DELETE", "/faults", null, 0);
+    }
+
+    /** Waits up to 10 seconds for a condition. */
+    public void await(Until until) {
+        call("POST", "/wait", until.fields, 0);
+    }
+
+    /** Waits for a condition. */
+    public void await(Until until, Duration timeout) {
+        call("POST", "/wait", until.with("timeout_ms", timeout.toMillis()).fields, timeout.toMillis());
+    }
+
+    /** Creates a topic with a replica on each node, up to three, and returns when it is usable. */
+    public void topic(String name, int partitions) {
+        call("POST", "/topics", Map.of("name", name, "partitions", partitions), 0);
+    }
+
+    /** Creates a topic, and returns when it is usable. */
+    public void topic(String name, int partitions, int replicas, Map<String, String> configs) {
+        var topic = Map.of("name", name, "partitions", partitions, "replicas", replicas, "configs", configs);
+        call("POST", "/topics", topic, 0);
+    }
+
+    /** Describes the nodes, topics and groups, as maps and lists. */
+    public Map<String, Object> state() {
+        return call("GET", "/state", null, 0);
+    }
+
+    /** Judges the time since the start or the last reset. Needs {@link Builder#verify}. */
+    public Verdict verdict() {
+        return new Verdict(call("GET", "/verdict", null, 0));
+    }
+
+    /** The last 64 KiB of the broker's log. */
+    public String log() {
+        return child.log();
+    }
+
+    /** Clears all faults and empties the cluster, then creates the topics of the builder and these. */
+    public void reset(String... topics) {
+        try {
+            check();
+        } finally {
+            call("POST", "/reset", Map.of("topics", List.of(topics)), 0);
+        }
+    }
+
+    /** Ends the child process. Further stops do nothing. */
+    public synchronized void stop() {
+        try {
+            check();
+        } finally {
+            verify = false;
+            child.stop();
+        }
+    }
+
+    /** The same as {@link #stop}. */
+    @Override
+    public void close() {
+        stop();
+    }
+
+    private void check() {
+        if (verify) {
+            Verdict verdict = verdict();
+            if (!verdict.ok()) {
+                throw new AssertionError(verdict);
+            }
+        }
+    }
+
+    private Map<String, Object> call(String method, String path, Object body, long waitMs) {
+        // Another process may have the port by now.
+        if (!running()) {
+            throw new BellwetherException("the broker has stopped\n" + log(), null);
+        }
+        try {
+            var url = URI.create("http://" + control() + path).toURL();
+            var http = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
+            http.setRequestMethod(method);
+            http.setRequestProperty("Connection", "close");
+            http.setReadTimeout(ANSWER_MS + (int) Math.max(0, Math.min(waitMs, Integer.MAX_VALUE - ANSWER_MS)));
+            if (body != null) {
+                send(http, Json.write(body).getBytes(UTF_8));
+            }
+            return receive(http);
+        } catch (IOException e) {
+            throw new BellwetherException("the broker did not answer " + method + " " + path + "\n" + log(), e);
+        }
+    }
+
+    private static void send(HttpURLConnection http, byte[] content) throws IOException {
+        http.setRequestProperty("Content-Type", "application/json");
+        http.setDoOutput(true);
+        // In this mode a failed request is not silently repeated.
+        http.setFixedLengthStreamingMode(content.length);
+        try (OutputStream out = http.getOutputStream()) {
+            out.write(content);
+        }
+    }
+
+    private static Map<String, Object> receive(HttpURLConnection http) throws IOException {
+        int status = http.getResponseCode();
+        InputStream error = http.getErrorStream();
+        try (InputStream in = error == null ? http.getInputStream() : error) {
+            Map<String, Object> answer = Json.read(new String(in.readAllBytes(), UTF_8));
+            if (status != HttpURLConnection.HTTP_OK) {
+                throw new BellwetherException(String.valueOf(answer.get("error")), status);
+            }
+            return answer;
+        }
+    }
+
+    /** The options of a broker. */
+    public static final class Builder {
+        private final List<String> args = new ArrayList<>();
+        private List<String> subcommand = List.of("broker");
+        private int nodes = 1;
+        private boolean verify;
+        private Path binary;
+
+        private Builder() {}
+
+        /** Sets the size of the cluster. Several nodes replicate their topics and fail over quickly. */
+        public Builder nodes(int nodes) {
+            this.nodes = nodes;
+            return this;
+        }
+
+        /** Adds topics that exist at the start and after each reset, each as NAME[:PARTITIONS[:REPLICAS]]. */
+        public Builder topics(String... topics) {
+            for (String topic : topics) {
+                args.add("--topic=" + topic);
+            }
+            return this;
+        }
+
+        /** Sets a broker configuration, by Kafka's name. */
+        public Builder config(String name, Object value) {
+            return args("-c" + name + "=" + value);
+        }
+
+        /** Checks the broker's promises. A reset or a stop then throws AssertionError if the verdict is bad. */
+        public Builder verify() {
+            verify = true;
+            return this;
+        }
+
+        /** Starts a proxy in front of the Kafka at this address, instead of a broker. */
+        public Builder proxy(String bootstrap) {
+            subcommand = List.of("proxy", "--bootstrap=" + bootstrap);
+            return this;
+        }
+
+        /** Adds command-line arguments. */
+        public Builder args(String... args) {
+            this.args.addAll(List.of(args));
+            return this;
+        }
+
+        /** Sets the program to run, instead of BELLWETHER_BINARY or the one in the jar. */
+        public Builder binary(Path binary) {
+            this.binary = binary;
+            return this;
+        }
+
+        /** Starts a broker on free ports, and returns when clients can connect. */
+        public Broker start() {
+            List<String> command = new ArrayList<>();
+            command.add(binary == null ? Binary.find() : binary.toString());
+            command.addAll(subcommand);
+            command.addAll(List.of("--listen=127.0.0.1:0", "--control=127.0.0.1:0", "--until-stdin-closes"));
+            if (nodes != 1) {
+                command.addAll(List.of("--nodes=" + nodes, "--test-timeouts"));
+                command.add("-cdefault.replication.factor=" + Math.min(nodes, 3));
+            }
+            if (nodes >= 3) {
+                command.add("-cmin.insync.replicas=2");
+            }
+            if (verify) {
+                command.add("--verify");
+            }
+            command.addAll(args);
+            return new Broker(new Child(command), verify);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package bellwether;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeoutException;
+
+/** A broker that is ready. It ends when its standard input closes, and therefore with this JVM. */
+final class Child {
+    private static final int START_SECONDS = 60;
+    private static final int STOP_SECONDS = 10;
+    private static final int LOG_CHARS = 64 * 1024;
+
+    final Process process;
+    final String address;
+    final String control;
+    private final StringBuffer log = new StringBuffer();
+    private final Thread logReader;
+
+    Child(List<String> command) {
+        try {
+            process = new ProcessBuilder(command).start();
+        } catch (IOException e) {
+            throw new BellwetherException(e.getMessage() + "; BELLWETHER_BINARY names another", e);
+        }
+        logReader = daemon(this::readLog);
+        String line = firstLine();
+        address = field(line, "bootstrap=");
+        control = field(line, "control=");
+        if (address == null || control == null) {
+            stop();
+            throw new BellwetherException(command.get(0) + " did not become ready:\n" + log, null);
+        }
+    }
+
+    String log() {
+        return log.toString();
+    }
+
+    void stop() {
+        // Process.destroy would also close the log before its end is read.
+        process.toHandle().destroy();
+        try {
+            if (!process.waitFor(STOP_SECONDS, SECONDS)) {
+                process.destroyForcibly().waitFor();
+            }
+            logReader.join(SECONDS.toMillis(STOP_SECONDS));
+        } catch (InterruptedException e) {
+            process.destroyForcibly();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The first line of output, or null. */
+    private String firstLine() {
+        var out = new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8));
+        var line = new FutureTask<>(out::readLine);
+        daemon(line);
+        try {
+            return line.get(START_SECONDS, SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            return null;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return null;
+        }
+    }
+
+    private void readLog() {
+        char[] chunk = new char[8192];
+        try (Reader in = new InputStreamReader(process.getErrorStream(), UTF_8)) {
+            for (int count = in.read(chunk); count >= 0; count = in.read(chunk)) {
+                log.delete(0, Math.max(0, log.length() + count - LOG_CHARS)).append(chunk, 0, count);
+            }
+        } catch (IOException e) {
+            log.append("cannot read the rest of the log: ").append(e);
+        }
+    }
+
+    private static String field(String line, String prefix) {
+        for (String word : line == null ? new String[0] : line.split(" ")) {
+            if (word.startsWith(prefix)) {
+                return word.substring(prefix.length());
+            }
+        }
+        return null;
+    }
+
+    private static Thread daemon(Runnable task) {
+        Thread thread = new Thread(task, "bellwether");
+        thread.setDaemon(true);
+        thread.start();
+        return thread;
+    }
+}

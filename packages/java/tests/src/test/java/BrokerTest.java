@@ -1,0 +1,132 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bellwether.BellwetherException;
+import bellwether.Broker;
+import bellwether.Fault;
+import bellwether.Until;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
+import org.junit.jupiter.api.function.Executable;
+
+class BrokerTest {
+    private static final Duration LONG = Duration.ofMinutes(1);
+
+    @Test
+    void aClientWritesAndReadsBehindTheProxy() throws Exception {
+        try (Broker real = Broker.builder().topics("orders").verify().start();
+                Broker kafka = Broker.builder().proxy(real.address()).start()) {
+            kafka.fault(Fault.drop().api("Produce").after().times(1));
+            Map<String, Object> config = Map.of(
+                    "bootstrap.servers", kafka.address(), "auto.offset.reset", "earliest", "fetch.max.wait.ms", 10);
+            try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
+                    var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+                assertEquals(0, producer.send(new ProducerRecord<>("orders", "one")).get().offset());
+                consumer.assign(List.of(new TopicPartition("orders", 0)));
+                assertEquals("one", consumer.poll(LONG).iterator().next().value());
+            }
+            assertEquals(1, kafka.faults().get(0).struck());
+            assertTrue(real.verdict().events() > 0);
+        }
+    }
+
+    @Test
+    void threeNodesReplicateAndFailOver() {
+        try (Broker kafka = Broker.builder().nodes(3).topics("orders").start()) {
+            kafka.await(Until.inSync("orders").replicas(3), LONG);
+            var kill = kafka.fault(Fault.kill().topic("orders"));
+            kafka.await(Until.leader("orders"), LONG);
+            kafka.clear(kill);
+            kafka.await(Until.ready().node(kill.node().orElseThrow()), LONG);
+        }
+    }
+
+    @Test
+    void aWaitDoesNotBlockOtherThreads() {
+        try (Broker kafka = Broker.start()) {
+            var waiting = CompletableFuture.runAsync(() -> kafka.await(Until.topic("late"), LONG));
+            assertEquals(504, fails("late", () -> kafka.await(Until.topic("late"), Duration.ofMillis(50))).status());
+            kafka.topic("late", 2, 1, Map.of("retention.ms", "1000"));
+            waiting.join();
+        }
+    }
+
+    @Test
+    void errorsHaveTheBrokersText() {
+        Broker kafka = Broker.start();
+        assertEquals(400, fails("topic", () -> kafka.fault(Fault.count().with("topik", "orders"))).status());
+        kafka.stop();
+        kafka.stop();
+        fails("has stopped", kafka::clear);
+    }
+
+    @Test
+    void stringsAndNumbersComeBackUnchanged() {
+        try (Broker kafka = Broker.start()) {
+            String echo = kafka.fault(Fault.count().clientId("\"é\\🐑").probability(0.25)).toString();
+            assertTrue(echo.contains("\"\\u0022é\\u005c🐑\"") && echo.contains(":0.25"), echo);
+        }
+    }
+
+    @Test
+    void aFailedStartSaysWhy() {
+        fails("num.partitions", Broker.builder().config("num.partitons", 2)::start);
+        fails("BELLWETHER_BINARY", Broker.builder().binary(Path.of("./missing"))::start);
+    }
+
+    @Test
+    void theJvmsProxyIsIgnored() {
+        ProxySelector usual = ProxySelector.getDefault();
+        URI proxy = URI.create(System.getenv("HTTP_PROXY"));
+        ProxySelector.setDefault(ProxySelector.of(new InetSocketAddress(proxy.getHost(), proxy.getPort())));
+        try (Broker kafka = Broker.start()) {
+            assertTrue(kafka.state().containsKey("topics"));
+        } finally {
+            ProxySelector.setDefault(usual);
+        }
+    }
+
+    @Test
+    void aBadVerdictFailsResetAndStop() {
+        Broker kafka = Broker.builder().binary(Path.of(System.getenv("STAND_IN"))).verify().start();
+        assertEquals("orders", kafka.verdict().notPromised().get(0).topic());
+        assertEquals(3, kafka.verdict().lost().get(0).records());
+        assertThrows(AssertionError.class, kafka::reset);
+        assertTrue(assertThrows(AssertionError.class, kafka::stop).getMessage().contains("\"é\" was lost"));
+        assertFalse(kafka.running());
+        assertTrue(kafka.log().contains("last line"));
+    }
+
+    @Test
+    @DisabledIfEnvironmentVariable(named = "BELLWETHER_BINARY", matches = ".+")
+    void theBinaryIsUnpackedIntoAPrivateFolder() throws Exception {
+        Broker.start().stop();
+        Path cache = Path.of(System.getenv("XDG_CACHE_HOME"), "bellwether");
+        assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(cache)));
+        assertEquals(1, cache.toFile().list().length);
+    }
+
+    private static BellwetherException fails(String text, Executable call) {
+        BellwetherException error = assertThrows(BellwetherException.class, call);
+        assertTrue(error.getMessage().contains(text), error.getMessage());
+        return error;
+    }
+}

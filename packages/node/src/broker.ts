@@ -1,0 +1,166 @@
+// A running broker, and the calls to its control address.
+
+/// <reference lib="esnext.disposable" preserve="true" />
+
+import { Agent, type IncomingMessage, request } from "node:http";
+import { text } from "node:stream/consumers";
+
+import { Child } from "./child.js";
+import { BellwetherError, ControlError, VerdictError } from "./errors.js";
+import type { Conditions, Fault, Faults, Options, TopicOptions, Verdict } from "./types.js";
+
+/** The broker limits each call itself. This limit is for a process that is frozen. */
+const ANSWER_MS = 120_000;
+/** Unlike the global agent, this one never uses a proxy. It opens a connection for each call. */
+const agent = new Agent();
+
+/** Starts a broker on free ports, and resolves when clients can connect. */
+export async function start(options: Options = {}): Promise<Broker> {
+  const { nodes = 1, topics = [], configs = {}, verify = false, proxy, args = [], binary, ...rest } = options;
+  const [unknown] = Object.keys(rest);
+  if (unknown) {
+    throw new TypeError(`unknown option '${unknown}': expected nodes, topics, configs, verify, proxy, args or binary`);
+  }
+  const command = proxy === undefined ? ["broker"] : ["proxy", `--bootstrap=${proxy}`];
+  command.push("--listen=127.0.0.1:0", "--control=127.0.0.1:0", "--until-stdin-closes");
+  if (nodes !== 1) {
+    command.push(`--nodes=${nodes}`, "--test-timeouts", `-cdefault.replication.factor=${Math.min(nodes, 3)}`);
+  }
+  if (nodes >= 3) command.push("-cmin.insync.replicas=2");
+  if (verify) command.push("--verify");
+  command.push(...topics.map((topic) => `--topic=${topic}`));
+  command.push(...Object.entries(configs).map(([name, value]) => `-c${name}=${value}`));
+  const child = new Child(binary, [...command, ...args]);
+  return new Broker(child, await child.ready(), verify);
+}
+
+/** A cluster in a child process. Calls may overlap, and `await using` stops it. */
+export class Broker {
+  /** The value for bootstrap.servers. */
+  readonly address: string;
+  /** The same as a list, with HOST:PORT for each node. */
+  readonly brokers: string[];
+  /** The control address, HOST:PORT, for a browser or `bellwether fault`. */
+  readonly control: string;
+  /** The id of the child process. */
+  readonly pid: number;
+  readonly #child: Child;
+  #verify: boolean;
+
+  /** @internal */
+  constructor(child: Child, ready: Pick<Broker, "address" | "control" | "pid">, verify: boolean) {
+    this.address = ready.address;
+    this.brokers = ready.address.split(",");
+    this.control = ready.control;
+    this.pid = ready.pid;
+    this.#child = child;
+    this.#verify = verify;
+  }
+
+  /** Injects a fault, and resolves when it is in effect. */
+  fault<Kind extends keyof Faults>(kind: Kind, fields?: Faults[Kind]): Promise<Fault> {
+    return this.#call("POST", "/faults", { ...fields, kind });
+  }
+
+  /** Lists the faults, with how often each has struck. */
+  async faults(): Promise<Fault[]> {
+    return (await this.#call<{ faults: Fault[] }>("GET", "/faults")).faults;
+  }
+
+  /** Ends one fault, or all of them: nodes start, resume and reconnect. */
+  async clear(fault?: Fault | number): Promise<void> {
+    await this.#call("DELETE", fault === undefined ? "/faults" : `/faults/${idOf(fault)}`);
+  }
+
+  /** Waits for a condition. Throws a ControlError after `timeoutMs`, by default 10 seconds. */
+  async wait<Until extends keyof Conditions>(
+    until: Until,
+    fields?: Conditions[Until] & { timeoutMs?: number },
+  ): Promise<void> {
+    const { fault }: { fault?: Fault | number; timeoutMs?: number } = fields ?? {};
+    await this.#call("POST", "/wait", { ...fields, until, fault: idOf(fault) });
+  }
+
+  /** Creates a topic, and resolves when it is usable. */
+  async topic(name: string, options: TopicOptions = {}): Promise<void> {
+    const configs = Object.entries(options.configs ?? {}).map(([key, value]) => [key, String(value)] as const);
+    await this.#call("POST", "/topics", { ...options, name, configs: Object.fromEntries(configs) });
+  }
+
+  /** Describes the nodes, topics and groups. */
+  state(): Promise<Record<string, unknown>> {
+    return this.#call("GET", "/state");
+  }
+
+  /** Judges the time since the start or the last reset. Needs `verify`. */
+  async verdict(): Promise<Verdict> {
+    type Answer = Omit<Verdict, "notPromised"> & { not_promised: Verdict["notPromised"] };
+    const { not_promised: notPromised, ...rest } = await this.#call<Answer>("GET", "/verdict");
+    return { ...rest, notPromised };
+  }
+
+  /** Returns the last 64 KiB of the broker's log. */
+  log(): string {
+    return this.#child.log();
+  }
+
+  /** Clears all faults and empties the cluster, then creates the topics of `start` and these. */
+  async reset(topics: readonly string[] = []): Promise<void> {
+    try {
+      await this.#check();
+    } finally {
+      await this.#call("POST", "/reset", { topics });
+    }
+  }
+
+  /** Ends the child process. Further stops do nothing. */
+  async stop(): Promise<void> {
+    try {
+      await this.#check();
+    } finally {
+      this.#verify = false;
+      await this.#child.stop();
+    }
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop();
+  }
+
+  async #check(): Promise<void> {
+    if (!this.#verify) return;
+    const verdict = await this.verdict();
+    if (!verdict.ok) throw new VerdictError(verdict);
+  }
+
+  async #call<Answer>(method: string, path: string, body?: object): Promise<Answer> {
+    // Another process may have the port by now.
+    if (!this.#child.running) throw new BellwetherError(`the broker has stopped\n${this.log()}`);
+    const content = body && JSON.stringify(snakeCase(body));
+    const { timeoutMs = 0 }: { timeoutMs?: number } = body ?? {};
+    // The broker explains what is wrong with any other value.
+    const ms = Number.isInteger(timeoutMs) && timeoutMs > 0 && timeoutMs < 2 ** 30 ? timeoutMs : 0;
+    const headers = { "Content-Type": "application/json" };
+    const options = { method, agent, headers, signal: AbortSignal.timeout(ANSWER_MS + ms) };
+    let response, answer;
+    try {
+      response = await new Promise<IncomingMessage>((resolve, reject) => {
+        request(`http://${this.control}${path}`, options, resolve).on("error", reject).end(content);
+      });
+      answer = JSON.parse(await text(response)) as Answer & { error: string };
+    } catch (cause) {
+      throw new BellwetherError(`the broker did not answer ${method} ${path}\n${this.log()}`, { cause });
+    }
+    if (response.statusCode !== 200) throw new ControlError(answer.error, response.statusCode ?? 0);
+    return answer;
+  }
+}
+
+function idOf(fault?: Fault | number): number | undefined {
+  return typeof fault === "object" ? fault.id : fault;
+}
+
+function snakeCase(fields: object): object {
+  const rename = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
+  return Object.fromEntries(Object.entries(fields).map(([name, value]) => [rename(name), value]));
+}

@@ -1,0 +1,92 @@
+// The child process.
+
+import { type ChildProcess, spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { closeSync, existsSync, fstatSync, openSync, readSync, unlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+import { StartError } from "./errors.js";
+
+const PACKAGED = join(__dirname, "..", "bin", "bellwether");
+const START_MS = 60_000;
+const STOP_MS = 10_000;
+const LOG_BYTES = 64 * 1024;
+
+/** A broker that ends when its standard input closes, and therefore with this process. */
+export class Child {
+  readonly #binary: string;
+  readonly #process: ChildProcess;
+  readonly #ended: Promise<void>;
+  readonly #logFile: number;
+  #finalLog?: string;
+  #spawnError?: Error;
+
+  constructor(binary: string | undefined, args: string[]) {
+    this.#binary = binary || process.env.BELLWETHER_BINARY || (existsSync(PACKAGED) ? PACKAGED : "bellwether");
+    // A pipe would fill up while the event loop is blocked.
+    const path = join(tmpdir(), `bellwether-${randomUUID()}.log`);
+    this.#logFile = openSync(path, "wx+", 0o600);
+    unlinkSync(path);
+    this.#process = spawn(this.#binary, args, { stdio: ["pipe", "pipe", this.#logFile] });
+    this.#process.on("error", (error) => (this.#spawnError = error));
+    this.#ended = new Promise((resolve) => {
+      this.#process.once("close", () => {
+        this.#finalLog = this.log();
+        closeSync(this.#logFile);
+        resolve();
+      });
+    });
+  }
+
+  get running(): boolean {
+    return this.#finalLog === undefined;
+  }
+
+  /** Waits for the ready line. After that, the child does not keep Node.js running. */
+  async ready(): Promise<{ address: string; control: string; pid: number }> {
+    const [, address, control] = /^ready bootstrap=(\S+) .*control=(\S+)/.exec(await this.#firstLine()) ?? [];
+    const { pid, stdout } = this.#process;
+    stdout?.destroy();
+    if (address && control && pid) {
+      this.#process.unref();
+      return { address, control, pid };
+    }
+    await this.stop();
+    throw new StartError(
+      this.#spawnError
+        ? `cannot run ${this.#binary}: ${this.#spawnError.message}; BELLWETHER_BINARY names another`
+        : `${this.#binary} did not become ready:\n${this.log()}`,
+    );
+  }
+
+  log(): string {
+    if (this.#finalLog !== undefined) return this.#finalLog;
+    const tail = Buffer.alloc(LOG_BYTES);
+    const position = Math.max(0, fstatSync(this.#logFile).size - LOG_BYTES);
+    return tail.toString("utf8", 0, readSync(this.#logFile, tail, { position }));
+  }
+
+  async stop(): Promise<void> {
+    const timer = setTimeout(() => this.#process.kill("SIGKILL"), STOP_MS);
+    this.#process.ref();
+    this.#process.stdin?.destroy();
+    await this.#ended;
+    clearTimeout(timer);
+  }
+
+  async #firstLine(): Promise<string> {
+    let text = "";
+    let timer;
+    await new Promise<void>((resolve) => {
+      timer = setTimeout(resolve, START_MS);
+      void this.#ended.then(resolve);
+      this.#process.stdout?.on("data", (chunk: Buffer) => {
+        text += chunk.toString();
+        if (text.includes("\n")) resolve();
+      });
+    });
+    clearTimeout(timer);
+    return text;
+  }
+}

@@ -1,0 +1,29 @@
+// What the calls throw.
+
+import type { Verdict } from "./types.js";
+
+/** The base of this package's errors. */
+export class BellwetherError extends Error {
+  override name = this.constructor.name;
+}
+
+/** The broker did not start. The message ends with its log. */
+export class StartError extends BellwetherError {}
+
+/** The broker refused a call. The message is its own. */
+export class ControlError extends BellwetherError {
+  constructor(
+    message: string,
+    /** The HTTP status: 504 if a wait timed out. */
+    readonly status: number,
+  ) {
+    super(message);
+  }
+}
+
+/** The broker broke a promise, or the check was incomplete. */
+export class VerdictError extends BellwetherError {
+  constructor(readonly verdict: Verdict) {
+    super([verdict.summary, ...verdict.violations.map((violation) => violation.why)].join("\n"));
+  }
+}

@@ -1,0 +1,5 @@
+// A Kafka broker for your tests, which fails when you tell it to.
+
+export { type Broker, start } from "./broker.js";
+export { BellwetherError, ControlError, StartError, VerdictError } from "./errors.js";
+export type * from "./types.js";

@@ -1,0 +1,116 @@
+// What the calls take and return.
+
+/** Configurations, by Kafka's names. */
+export type Configs = Record<string, string | number | boolean>;
+
+export interface Options {
+  /** The size of the cluster, by default 1. Several nodes replicate their topics and fail over quickly. */
+  nodes?: number;
+  /** Topics that exist at the start and after each reset, each as NAME[:PARTITIONS[:REPLICAS]]. */
+  topics?: readonly string[];
+  /** Broker configurations. */
+  configs?: Configs;
+  /** Checks the broker's promises. `reset` and `stop` then throw a VerdictError if the verdict is bad. */
+  verify?: boolean;
+  /** The address of another Kafka. Starts a proxy in front of it instead of a broker. */
+  proxy?: string;
+  /** Further command-line arguments. */
+  args?: readonly string[];
+  /** The program to run, instead of BELLWETHER_BINARY or the packaged one. */
+  binary?: string;
+}
+
+export interface TopicOptions {
+  /** By default 1. */
+  partitions?: number;
+  /** By default one on each node, up to three. */
+  replicas?: number;
+  configs?: Configs;
+}
+
+/** Chooses a node: by its id, as a partition's leader, or as a coordinator. */
+export interface NodeChoice {
+  node?: number;
+  topic?: string;
+  partition?: number;
+  group?: string;
+  transactionalId?: string;
+}
+
+export interface NodeFault extends NodeChoice {
+  /** Ends the fault after this time. */
+  forMs?: number;
+}
+
+/** Chooses the requests that match all given fields. */
+export interface RequestFault extends NodeFault {
+  /** Kafka's name, such as Produce. */
+  api?: string;
+  clientId?: string;
+  /** Strikes this often. By default it strikes every match. */
+  times?: number;
+  /** Begins with this match, counted from 1. */
+  fromRequest?: number;
+  probability?: number;
+  seed?: number;
+}
+
+export interface TimedRequestFault extends RequestFault {
+  /** Whether it strikes before the request takes effect, which is the default, or after. */
+  when?: "before" | "after";
+}
+
+/** The kinds of faults, with their fields. */
+export interface Faults {
+  stop: NodeFault;
+  kill: NodeFault & { loseUnflushed?: boolean };
+  pause: NodeFault;
+  cut: NodeFault & { from?: "clients" | "nodes" | "all" | number[]; direction?: "both" | "in" | "out" };
+  "disk-full": NodeFault;
+  "disk-slow": NodeFault & { ms: number };
+  restart: NodeChoice & { timeoutMs?: number };
+  resume: NodeChoice;
+  error: TimedRequestFault & { error: string | number };
+  delay: TimedRequestFault & { ms: number };
+  throttle: RequestFault & { ms: number };
+  drop: TimedRequestFault;
+  hang: TimedRequestFault;
+  count: RequestFault;
+  elect: { topic: string; partition?: number; leader?: number; unclean?: boolean };
+  "move-coordinator": ({ group: string } | { transactionalId: string }) & { to?: number };
+  "end-session": { group: string; member?: string; clientId?: string } | { node: number };
+  jump: { ms: number };
+}
+
+/** The conditions of a wait, with their fields. */
+export interface Conditions {
+  struck: { fault?: Fault | number; times?: number };
+  stable: { group: string; members?: number };
+  topic: { topic: string };
+  "in-sync": { topic: string; partition?: number; replicas?: number };
+  leader: { topic: string; partition?: number; node?: number };
+  consumed: { group: string; topic: string };
+  ready: { node?: number };
+}
+
+/** A fault at the time of the call that returned it. */
+export interface Fault {
+  id: number;
+  kind: keyof Faults;
+  /** The node that it applies to, if any. */
+  node?: number;
+  struck: number;
+  active: boolean;
+}
+
+/** Whether the broker kept its promises. An incomplete check is never `ok`. */
+export interface Verdict {
+  ok: boolean;
+  complete: boolean;
+  events: number;
+  violations: { id: string | null; why: string }[];
+  notPromised: { topic: string; id: string; why: string }[];
+  /** Acknowledged records that a partition's leader lacks. */
+  lost: { topic: string; partition: number; records: number }[];
+  summary: string;
+}

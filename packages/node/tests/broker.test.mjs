@@ -1,0 +1,86 @@
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { env, execPath } from "node:process";
+import { test } from "node:test";
+import { start, StartError } from "bellwether";
+import kafkajs from "kafkajs";
+
+const timeoutMs = 60_000;
+
+test("a client writes and reads behind the proxy", async (t) => {
+  const real = await start({ topics: ["orders"], verify: true });
+  const kafka = await start({ proxy: real.address });
+  const client = new kafkajs.Kafka({ brokers: kafka.brokers, clientId: "shop", connectionTimeout: timeoutMs });
+  const producer = client.producer();
+  const consumer = client.consumer({ groupId: "readers", maxWaitTimeInMs: 50 });
+  t.after(async () => {
+    await Promise.all([producer.disconnect(), consumer.disconnect()]);
+    await kafka.stop();
+    await real.stop();
+  });
+
+  await kafka.fault("delay", { api: "Produce", clientId: "shop", ms: 1, times: 1 });
+  await producer.connect();
+  await producer.send({ topic: "orders", messages: [{ value: "one" }] });
+  assert.equal((await kafka.faults())[0]?.struck, 1);
+
+  const values = new Set();
+  await consumer.subscribe({ topic: "orders", fromBeginning: true });
+  await consumer.run({ eachMessage: async ({ message }) => void values.add(String(message.value)) });
+  await kafka.wait("stable", { group: "readers", members: 1, timeoutMs });
+  await kafka.wait("consumed", { group: "readers", topic: "orders", timeoutMs });
+  assert.deepEqual([...values], ["one"]);
+});
+
+test("three nodes replicate and fail over", async () => {
+  const kafka = await start({ nodes: 3, topics: ["orders"] });
+  await kafka.wait("in-sync", { topic: "orders", replicas: 3, timeoutMs });
+  const kill = await kafka.fault("kill", { topic: "orders" });
+  await kafka.wait("leader", { topic: "orders", timeoutMs });
+  await kafka.clear(kill);
+  await kafka.wait("ready", { node: kill.node, timeoutMs });
+  await kafka.stop();
+});
+
+test("a wait does not block other calls, and a reset empties the broker", async () => {
+  const kafka = await start();
+  const waiting = kafka.wait("topic", { topic: "invoices", timeoutMs });
+  await assert.rejects(kafka.wait("topic", { topic: "invoices", timeoutMs: 50 }), { status: 504 });
+  await kafka.topic("invoices", { partitions: 2, configs: { "retention.ms": 1000 } });
+  await waiting;
+  await kafka.reset(["orders"]);
+  const state = JSON.stringify(await kafka.state());
+  assert.ok(state.includes("orders") && !state.includes("invoices"), state);
+  await kafka[Symbol.asyncDispose]();
+});
+
+test("errors have the broker's text", async () => {
+  const kafka = await start();
+  // @ts-expect-error The field is misspelt.
+  await assert.rejects(kafka.fault("count", { topik: "orders" }), { status: 400, message: /topic/ });
+  await kafka.stop();
+  await kafka.stop();
+  await assert.rejects(kafka.clear(), /has stopped/);
+});
+
+test("a failed start says why", async () => {
+  await assert.rejects(start({ configs: { "num.partitons": 2 } }), /num\.partitions/);
+  await assert.rejects(start({ binary: "./missing" }), StartError);
+  // @ts-expect-error The option is misspelt.
+  await assert.rejects(start({ node: 3 }), /unknown option 'node'/);
+});
+
+test("a bad verdict fails reset and stop", async (t) => {
+  env.BELLWETHER_BINARY = env.STAND_IN;
+  t.after(() => delete env.BELLWETHER_BINARY);
+  const kafka = await start({ verify: true });
+  assert.ok(kafka.log().endsWith("last line\n"));
+  assert.equal((await kafka.verdict()).notPromised[0]?.topic, "orders");
+  await assert.rejects(kafka.reset(), { name: "VerdictError", message: /"é" was lost/ });
+  await assert.rejects(kafka.stop(), { name: "VerdictError" });
+  await assert.rejects(kafka.state(), /has stopped/);
+});
+
+test("a forgotten broker does not keep Node.js running", () => {
+  execFileSync(execPath, ["-e", "require('bellwether').start()"], { timeout: timeoutMs });
+});

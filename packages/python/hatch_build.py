@@ -1,0 +1,32 @@
+"""Puts the binary into the wheel: the file that BELLWETHER_BINARY names, or else one that Cargo builds."""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import subprocess
+import sysconfig
+from pathlib import Path
+from typing import Any
+
+from hatchling.builders.hooks.plugin.interface import BuildHookInterface
+
+
+class IncludeBinary(BuildHookInterface[Any]):
+    def initialize(self, version: str, build_data: dict[str, Any]) -> None:
+        binary = os.environ.get("BELLWETHER_BINARY") or build(Path(self.root).parent.parent)
+        platform = os.environ.get("BELLWETHER_WHEEL_PLATFORM") or re.sub(r"\W", "_", sysconfig.get_platform())
+        build_data["force_include"][binary] = "bellwether/bin/bellwether"
+        build_data["pure_python"] = False
+        build_data["tag"] = f"py3-none-{platform}"
+
+
+def build(workspace: Path) -> str:
+    if not shutil.which("cargo"):
+        raise RuntimeError("building from source needs Rust, or the absolute path of a binary in BELLWETHER_BINARY")
+    target = workspace / "target" / "wheel"
+    command = ["cargo", "build", "--release", "--locked", "--bin", "bellwether", "--target-dir", str(target)]
+    stripped = {"CARGO_PROFILE_RELEASE_DEBUG": "false", "CARGO_PROFILE_RELEASE_STRIP": "true"}
+    subprocess.run(command, cwd=workspace, env={**os.environ, **stripped}, check=True)
+    return str(target / "release" / "bellwether")

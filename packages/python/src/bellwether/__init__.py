@@ -1,0 +1,22 @@
+"""A Kafka broker for your tests, which fails when you tell it to.
+
+Call `start`, or ask pytest for the `kafka` fixture.
+"""
+
+from ._broker import Broker, start
+from ._errors import BellwetherError, ControlError, StartError, VerdictError, WaitTimeout
+from ._types import Fault, Finding, Loss, Verdict
+
+__all__ = [
+    "BellwetherError",
+    "Broker",
+    "ControlError",
+    "Fault",
+    "Finding",
+    "Loss",
+    "StartError",
+    "Verdict",
+    "VerdictError",
+    "WaitTimeout",
+    "start",
+]

@@ -1,0 +1,183 @@
+"""A running broker, and the calls to its control address."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Mapping, Sequence
+from contextlib import closing
+from http import HTTPStatus
+from http.client import HTTPConnection, HTTPException
+from typing import TYPE_CHECKING, Any
+
+from ._errors import BellwetherError, ControlError, VerdictError, WaitTimeout
+from ._process import Process
+from ._types import Configs, Fault, FaultFields, Kind, Until, Verdict, WaitFields, parse_fault, parse_verdict
+
+if TYPE_CHECKING:
+    from typing_extensions import Unpack
+
+# The broker limits each call itself. This limit is for a process that is frozen.
+_ANSWER_SECONDS = 120
+
+
+def start(
+    *,
+    nodes: int = 1,
+    topics: Sequence[str] = (),
+    configs: Configs | None = None,
+    verify: bool = False,
+    proxy: str | None = None,
+    args: Sequence[str] = (),
+    binary: str | os.PathLike[str] | None = None,
+) -> Broker:
+    """Starts a broker on free ports, and returns when clients can connect.
+
+    Args:
+        nodes: The size of the cluster. Several nodes replicate their topics and fail over quickly.
+        topics: Topics that exist at the start and after each reset, each as NAME[:PARTITIONS[:REPLICAS]].
+        configs: Broker configurations, by Kafka's names.
+        verify: Checks the broker's promises. `reset` and `stop` then raise VerdictError if the verdict is bad.
+        proxy: The address of another Kafka. Starts a proxy in front of it instead of a broker.
+        args: Further command-line arguments.
+        binary: The program to run, instead of BELLWETHER_BINARY or the packaged one.
+    """
+    command = ["broker"] if proxy is None else ["proxy", f"--bootstrap={proxy}"]
+    command += ["--listen=127.0.0.1:0", "--control=127.0.0.1:0", "--until-stdin-closes"]
+    if nodes != 1:
+        command += [f"--nodes={nodes}", "--test-timeouts", f"-cdefault.replication.factor={min(nodes, 3)}"]
+    if nodes >= 3:
+        command.append("-cmin.insync.replicas=2")
+    if verify:
+        command.append("--verify")
+    command += [f"--topic={topic}" for topic in _strings(topics)]
+    command += [f"-c{name}={value}" for name, value in _texts(configs).items()]
+    return Broker(Process(binary, command + _strings(args)), verify)
+
+
+class Broker:
+    """A cluster in a child process, as `start` returns it. Threads may share it, and `with` stops it."""
+
+    def __init__(self, process: Process, verify: bool) -> None:
+        self._process = process
+        self._verify = verify
+
+    @property
+    def address(self) -> str:
+        """The value for bootstrap.servers."""
+        return self._process.address
+
+    @property
+    def control(self) -> str:
+        """The control address, HOST:PORT, for a browser or `bellwether fault`."""
+        return self._process.control
+
+    @property
+    def pid(self) -> int:
+        """The id of the child process."""
+        return self._process.child.pid
+
+    @property
+    def running(self) -> bool:
+        """Whether the child process is running. Faults never end it."""
+        return self._process.child.poll() is None
+
+    def fault(self, kind: Kind, **fields: Unpack[FaultFields]) -> Fault:
+        """Injects a fault, and returns when it is in effect. The field `from` is written `from_`."""
+        return parse_fault(self._call("POST", "/faults", _body({"kind": kind, **fields})))
+
+    def faults(self) -> list[Fault]:
+        """Lists the faults, with how often each has struck."""
+        return [parse_fault(fault) for fault in self._call("GET", "/faults")["faults"]]
+
+    def clear(self, fault: Fault | int | None = None) -> None:
+        """Ends one fault, or all of them: nodes start, resume and reconnect."""
+        id_ = fault.id if isinstance(fault, Fault) else fault
+        self._call("DELETE", "/faults" if id_ is None else f"/faults/{id_:d}")
+
+    def wait(self, until: Until, **fields: Unpack[WaitFields]) -> None:
+        """Waits for a condition. Raises WaitTimeout after `timeout_ms`, by default 10 seconds."""
+        self._call("POST", "/wait", _body({"until": until, **fields}))
+
+    def topic(
+        self, name: str, partitions: int = 1, *, replicas: int | None = None, configs: Configs | None = None
+    ) -> None:
+        """Creates a topic, and returns when it is usable. By default it has a replica on each node, up to three."""
+        topic = {"name": name, "partitions": partitions, "replicas": replicas, "configs": _texts(configs)}
+        self._call("POST", "/topics", _body(topic))
+
+    def state(self) -> dict[str, Any]:
+        """Describes the nodes, topics and groups."""
+        return self._call("GET", "/state")
+
+    def verdict(self) -> Verdict:
+        """Judges the time since the start or the last reset. Needs `verify`."""
+        return parse_verdict(self._call("GET", "/verdict"))
+
+    def log(self) -> str:
+        """Returns the last 64 KiB of the broker's log."""
+        return self._process.log()
+
+    def reset(self, topics: Sequence[str] = ()) -> None:
+        """Clears all faults and empties the cluster, then creates the topics of `start` and these."""
+        try:
+            self._check()
+        finally:
+            self._call("POST", "/reset", {"topics": _strings(topics)})
+
+    def stop(self) -> None:
+        """Ends the child process. Further stops do nothing."""
+        try:
+            self._check()
+        finally:
+            self._process.stop()
+
+    def __enter__(self) -> Broker:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.stop()
+
+    def __repr__(self) -> str:
+        return f"<Broker address={self.address} control={self.control}>"
+
+    def _check(self) -> None:
+        if self._verify and not self._process.stopped and not (verdict := self.verdict()).ok:
+            raise VerdictError(str(verdict))
+
+    def _call(self, method: str, path: str, body: Mapping[str, object] | None = None) -> dict[str, Any]:
+        __tracebackhide__ = True
+        # Another process may have the port by now.
+        if not self.running:
+            raise BellwetherError(f"the broker has stopped\n{self.log()}")
+        timeout_ms = (body or {}).get("timeout_ms")
+        # The broker explains what is wrong with any other value.
+        seconds = timeout_ms / 1000 if isinstance(timeout_ms, (int, float)) and 0 < timeout_ms < 2**30 else 0
+        content = None if body is None else json.dumps(body).encode()
+        try:
+            # Each call has its own connection, so a wait blocks no other thread. http.client uses no proxy.
+            with closing(HTTPConnection(self.control, timeout=_ANSWER_SECONDS + seconds)) as connection:
+                connection.request(method, path, content, {"Content-Type": "application/json"})
+                response = connection.getresponse()
+                answer: dict[str, Any] = json.load(response)
+        except (OSError, HTTPException, ValueError) as error:
+            raise BellwetherError(f"the broker did not answer {method} {path}: {error}\n{self.log()}") from error
+        if response.status != HTTPStatus.OK:
+            kind = WaitTimeout if response.status == HTTPStatus.GATEWAY_TIMEOUT else ControlError
+            raise kind(answer["error"], response.status)
+        return answer
+
+
+def _body(fields: Mapping[str, object]) -> dict[str, object]:
+    given = ((name.removesuffix("_"), value) for name, value in fields.items() if value is not None)
+    return {name: value.id if isinstance(value, Fault) else value for name, value in given}
+
+
+def _strings(values: Sequence[str]) -> list[str]:
+    if isinstance(values, Mapping):
+        raise TypeError(f"expected a list of strings, such as ['orders:3'], not {values!r}")
+    return [values] if isinstance(values, str) else list(values)
+
+
+def _texts(configs: Configs | None) -> dict[str, str]:
+    return {name: value if isinstance(value, str) else json.dumps(value) for name, value in (configs or {}).items()}

@@ -1,0 +1,110 @@
+"""The fixtures `kafka` and `kafka_session`, and the marker `kafka`. Needs pytest 7 or newer."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Any
+
+import pytest
+
+from . import BellwetherError, Broker, VerdictError, start
+
+_MARKER = "kafka(nodes=1, topics=[], configs={}, verify=False, fresh=False, proxy=None, args=[])"
+_BROKER = pytest.StashKey[Broker]()
+# Shared brokers that stay running, besides the one for tests without options.
+_KEPT = 4
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    group = parser.getgroup("bellwether")
+    group.addoption("--kafka-fresh", action="store_true", help="start a broker for each test, instead of sharing one")
+    group.addoption("--kafka-verify", action="store_true", help="fail a test if the broker's verdict on it is bad")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    config.addinivalue_line("markers", f"{_MARKER}: set up the kafka fixture")
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_runtest_call(item: pytest.Item) -> None:
+    """Runs after a test's body has passed. In a teardown, a bad verdict would leave the test counted as passed."""
+    if broker := item.stash.get(_BROKER, None):
+        broker._check()
+
+
+@pytest.fixture
+def kafka(request: pytest.FixtureRequest, _kafka_pool: _Pool) -> Iterator[Broker]:
+    """An empty Kafka without faults. The marker `kafka` sets its nodes, topics and configs."""
+    options = _options(request.node, _kafka_pool.defaults)
+    topics, fresh = options.pop("topics"), options.pop("fresh")
+    if fresh:
+        broker = start(topics=topics, **options)
+    else:
+        broker = _kafka_pool.get(options)
+        # That verdict is about an earlier test.
+        with suppress(VerdictError):
+            broker.reset(topics)
+    request.node.stash[_BROKER] = broker
+    yield broker
+    del request.node.stash[_BROKER]
+    if fresh:
+        _discard(broker)
+    elif broker is _kafka_pool.of_session and broker.running:
+        # Fixtures of a wider scope may need it before the next reset.
+        broker.clear()
+
+
+@pytest.fixture(scope="session")
+def kafka_session(_kafka_pool: _Pool) -> Broker:
+    """The shared broker that `kafka` uses by default, for fixtures of a wider scope that need its address."""
+    broker = _kafka_pool.of_session = _kafka_pool.get(_kafka_pool.defaults)
+    broker.clear()
+    return broker
+
+
+@pytest.fixture(scope="session")
+def _kafka_pool(pytestconfig: pytest.Config) -> Iterator[_Pool]:
+    pool = _Pool(verify=pytestconfig.getoption("kafka_verify"))
+    yield pool
+    pool.stop()
+
+
+class _Pool:
+    """One shared broker for each set of options. Each xdist worker is a process, and so has its own pool."""
+
+    def __init__(self, verify: bool) -> None:
+        self.defaults: dict[str, Any] = {"nodes": 1, "configs": {}, "verify": verify, "proxy": None, "args": []}
+        self.of_session: Broker | None = None
+        # The least recently used comes first.
+        self._brokers: dict[str, Broker] = {}
+
+    def get(self, options: dict[str, Any]) -> Broker:
+        broker = self._brokers.pop(repr(options), None)
+        if broker and not broker.running:
+            _discard(broker)
+            broker = None
+        broker = self._brokers[repr(options)] = broker or start(**options)
+        for key in [key for key in self._brokers if key != repr(self.defaults)][:-_KEPT]:
+            _discard(self._brokers.pop(key))
+        return broker
+
+    def stop(self) -> None:
+        for broker in self._brokers.values():
+            _discard(broker)
+
+
+def _options(item: pytest.Item, defaults: dict[str, Any]) -> dict[str, Any]:
+    """Merges the markers of module, class and function. The closest wins, and configs add up."""
+    options = {**defaults, "topics": [], "fresh": item.config.getoption("kafka_fresh")}
+    for marker in reversed(list(item.iter_markers("kafka"))):
+        if unknown := [*marker.args, *(name for name in marker.kwargs if name not in options)]:
+            pytest.fail(f"unexpected {unknown[0]!r}: the marker takes the keywords {_MARKER}", pytrace=False)
+        options.update(marker.kwargs, configs={**options["configs"], **marker.kwargs.get("configs", {})})
+    return options
+
+
+def _discard(broker: Broker) -> None:
+    """Stops a broker whose tests have already been judged."""
+    with suppress(BellwetherError):
+        broker.stop()

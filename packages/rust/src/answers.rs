@@ -1,0 +1,144 @@
+//! What the calls return.
+
+use std::fmt;
+
+use serde_json::Value;
+
+/// Why a call failed.
+#[derive(Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Error {
+    /// The broker did not start. The text ends with its log.
+    Start(String),
+    /// The broker did not answer as it should. The text ends with its log.
+    NoAnswer(String),
+    /// The broker refused the call.
+    Control {
+        /// The HTTP status: 504 if a wait timed out.
+        status: u16,
+        /// The broker's own text.
+        message: String,
+    },
+    /// The broker broke a promise, or the check was incomplete.
+    Verdict(Verdict),
+}
+
+/// A fault at the time of the call that returned it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Injected {
+    /// Its id at the control address.
+    pub id: u64,
+    /// Its kind, such as "kill".
+    pub kind: String,
+    /// The node that it applies to, if any.
+    pub node: Option<i32>,
+    /// How often it has struck.
+    pub struck: u64,
+    /// Whether it is still in effect.
+    pub active: bool,
+}
+
+/// Whether the broker kept its promises.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Verdict {
+    /// Whether the check is complete and found no violation.
+    pub ok: bool,
+    /// Whether every event was checked.
+    pub complete: bool,
+    /// The number of events that were checked.
+    pub events: u64,
+    /// The promises that were broken.
+    pub violations: Vec<Finding>,
+    /// The promises that this configuration does not make.
+    pub not_promised: Vec<Finding>,
+    /// Lost records. A loss that the configuration allows leaves the verdict ok.
+    pub lost: Vec<Loss>,
+    /// The verdict in words.
+    pub summary: String,
+}
+
+/// A promise that was broken or never made.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Finding {
+    /// The id that `bellwether spec` explains.
+    pub id: Option<String>,
+    /// The topic that it concerns.
+    pub topic: Option<String>,
+    /// The reason.
+    pub why: String,
+}
+
+/// Acknowledged records that a partition's leader lacks.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Loss {
+    /// The topic.
+    pub topic: String,
+    /// The partition.
+    pub partition: i32,
+    /// The number of records.
+    pub records: u64,
+}
+
+impl fmt::Display for Error {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Error::Start(message) | Error::NoAnswer(message) | Error::Control { message, .. } => f.write_str(message),
+            Error::Verdict(verdict) => {
+                f.write_str(&verdict.summary)?;
+                verdict.violations.iter().try_for_each(|violation| write!(f, "\n{}", violation.why))
+            }
+        }
+    }
+}
+
+/// Failed tests print this form, and a log is hard to read with its line ends escaped.
+impl fmt::Debug for Error {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Display::fmt(self, f)
+    }
+}
+
+impl std::error::Error for Error {}
+
+pub(crate) fn injected(json: &Value) -> Option<Injected> {
+    Some(Injected {
+        id: json["id"].as_u64()?,
+        kind: text(&json["kind"])?,
+        node: json["node"].as_i64().and_then(|node| node.try_into().ok()),
+        struck: json["struck"].as_u64()?,
+        active: json["active"].as_bool()?,
+    })
+}
+
+pub(crate) fn verdict(json: &Value) -> Option<Verdict> {
+    Some(Verdict {
+        ok: json["ok"].as_bool()?,
+        complete: json["complete"].as_bool()?,
+        events: json["events"].as_u64()?,
+        violations: list(&json["violations"], finding)?,
+        not_promised: list(&json["not_promised"], finding)?,
+        lost: list(&json["lost"], loss)?,
+        summary: text(&json["summary"])?,
+    })
+}
+
+pub(crate) fn list<T>(json: &Value, item: fn(&Value) -> Option<T>) -> Option<Vec<T>> {
+    json.as_array()?.iter().map(item).collect()
+}
+
+fn finding(json: &Value) -> Option<Finding> {
+    Some(Finding { id: text(&json["id"]), topic: text(&json["topic"]), why: text(&json["why"])? })
+}
+
+fn loss(json: &Value) -> Option<Loss> {
+    let partition = json["partition"].as_i64()?.try_into().ok()?;
+    Some(Loss { topic: text(&json["topic"])?, partition, records: json["records"].as_u64()? })
+}
+
+fn text(json: &Value) -> Option<String> {
+    json.as_str().map(str::to_owned)
+}

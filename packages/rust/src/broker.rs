@@ -1,0 +1,227 @@
+//! A running broker, and the calls to its control address.
+
+use std::fmt;
+use std::path::PathBuf;
+use std::process::Command;
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use crate::child::{Child, default_binary};
+use crate::{Error, Fault, Injected, Topic, Until, Verdict, answers};
+
+/// The broker limits each call itself. This limit is for a process that is frozen.
+const ANSWER_WITHIN: Duration = Duration::from_secs(120);
+
+/// A Kafka cluster in a child process. Threads may share it. Dropping it stops it.
+pub struct Broker {
+    child: Child,
+    verify: bool,
+}
+
+/// The options of a broker.
+#[derive(Clone, Default, Debug)]
+#[must_use]
+pub struct Builder {
+    nodes: Option<u16>,
+    verify: bool,
+    proxy: Option<String>,
+    args: Vec<String>,
+    binary: Option<PathBuf>,
+}
+
+impl Builder {
+    /// Sets the size of the cluster. Several nodes replicate their topics and fail over quickly.
+    pub fn nodes(self, nodes: u16) -> Self {
+        Self { nodes: Some(nodes), ..self }
+    }
+
+    /// Adds a topic that exists at the start and after each reset, as `NAME[:PARTITIONS[:REPLICAS]]`.
+    pub fn topic(self, topic: &str) -> Self {
+        self.arg(format!("--topic={topic}"))
+    }
+
+    /// Sets a broker configuration, by Kafka's name.
+    pub fn config(self, name: &str, value: impl fmt::Display) -> Self {
+        self.arg(format!("-c{name}={value}"))
+    }
+
+    /// Checks the broker's promises. If the verdict is bad, a reset or a stop then fails, and a drop panics.
+    pub fn verify(self) -> Self {
+        Self { verify: true, ..self }
+    }
+
+    /// Starts a proxy in front of the Kafka at this address, instead of a broker.
+    pub fn proxy(self, bootstrap: &str) -> Self {
+        Self { proxy: Some(bootstrap.to_owned()), ..self }
+    }
+
+    /// Adds a command-line argument.
+    pub fn arg(mut self, arg: impl Into<String>) -> Self {
+        self.args.push(arg.into());
+        self
+    }
+
+    /// Sets the program to run, instead of BELLWETHER_BINARY, the packaged one or the one on the PATH.
+    pub fn binary(self, path: impl Into<PathBuf>) -> Self {
+        Self { binary: Some(path.into()), ..self }
+    }
+
+    /// Starts a broker on free ports, and returns when clients can connect.
+    pub fn start(&self) -> Result<Broker, Error> {
+        let mut command = Command::new(self.binary.clone().unwrap_or_else(default_binary));
+        match &self.proxy {
+            Some(bootstrap) => command.args(["proxy", "--bootstrap", bootstrap]),
+            None => command.arg("broker"),
+        };
+        command.args(["--listen=127.0.0.1:0", "--control=127.0.0.1:0", "--until-stdin-closes"]);
+        let nodes = self.nodes.unwrap_or(1);
+        if nodes != 1 {
+            command.arg(format!("--nodes={nodes}")).arg("--test-timeouts");
+            command.arg(format!("-cdefault.replication.factor={}", nodes.min(3)));
+        }
+        if nodes >= 3 {
+            command.arg("-cmin.insync.replicas=2");
+        }
+        command.args(self.verify.then_some("--verify")).args(&self.args);
+        Ok(Broker { child: Child::start(command)?, verify: self.verify })
+    }
+}
+
+impl Broker {
+    /// Starts one node on free ports, and returns when clients can connect.
+    pub fn start() -> Result<Broker, Error> {
+        Self::builder().start()
+    }
+
+    /// Begins a broker with options.
+    pub fn builder() -> Builder {
+        Builder::default()
+    }
+
+    /// The value for bootstrap.servers.
+    pub fn address(&self) -> &str {
+        &self.child.address
+    }
+
+    /// The control address, HOST:PORT, for a browser or `bellwether fault`.
+    pub fn control(&self) -> &str {
+        &self.child.control
+    }
+
+    /// The id of the child process.
+    pub fn pid(&self) -> u32 {
+        self.child.id()
+    }
+
+    /// Injects a fault, and returns when it is in effect.
+    pub fn fault(&self, fault: Fault) -> Result<Injected, Error> {
+        self.call("POST", "/faults", Some(fault.0), answers::injected)
+    }
+
+    /// Lists the faults, with how often each has struck.
+    pub fn faults(&self) -> Result<Vec<Injected>, Error> {
+        self.call("GET", "/faults", None, |json| answers::list(&json["faults"], answers::injected))
+    }
+
+    /// Ends a fault: its node starts, resumes or reconnects.
+    pub fn clear(&self, fault: &Injected) -> Result<(), Error> {
+        self.call("DELETE", &format!("/faults/{}", fault.id), None, |_| Some(()))
+    }
+
+    /// Ends all faults.
+    pub fn clear_all(&self) -> Result<(), Error> {
+        self.call("DELETE", "/faults", None, |_| Some(()))
+    }
+
+    /// Waits for a condition.
+    pub fn wait(&self, until: Until) -> Result<(), Error> {
+        self.call("POST", "/wait", Some(until.0), |_| Some(()))
+    }
+
+    /// Creates a topic, and returns when it is usable.
+    pub fn topic(&self, topic: Topic) -> Result<(), Error> {
+        self.call("POST", "/topics", Some(topic.0), |_| Some(()))
+    }
+
+    /// Describes the nodes, topics and groups.
+    pub fn state(&self) -> Result<Value, Error> {
+        self.call("GET", "/state", None, |json| Some(json.clone()))
+    }
+
+    /// Judges the time since the start or the last reset. Needs [`Builder::verify`].
+    pub fn verdict(&self) -> Result<Verdict, Error> {
+        self.call("GET", "/verdict", None, answers::verdict)
+    }
+
+    /// The last 64 KiB of the broker's log.
+    pub fn log(&self) -> String {
+        self.child.log.text()
+    }
+
+    /// Clears all faults and empties the cluster, then creates the topics of the builder and these.
+    pub fn reset(&self, topics: &[&str]) -> Result<(), Error> {
+        let checked = self.check();
+        let reset = self.call("POST", "/reset", Some(json!({ "topics": topics })), |_| Some(()));
+        checked.and(reset)
+    }
+
+    /// Ends the child process.
+    pub fn stop(mut self) -> Result<(), Error> {
+        let checked = self.check();
+        self.verify = false;
+        checked
+    }
+
+    fn check(&self) -> Result<(), Error> {
+        match self.verify.then(|| self.verdict()).transpose()? {
+            Some(verdict) if !verdict.ok => Err(Error::Verdict(verdict)),
+            _ => Ok(()),
+        }
+    }
+
+    fn call<T>(
+        &self,
+        method: &str,
+        path: &str,
+        body: Option<Value>,
+        read: fn(&Value) -> Option<T>,
+    ) -> Result<T, Error> {
+        let failed = |why: String| Error::NoAnswer(format!("{method} {path} failed: {why}\n{}", self.log()));
+        let (status, text) = self.exchange(method, path, body).map_err(|e| failed(e.to_string()))?;
+        let json = serde_json::from_str::<Value>(&text).unwrap_or_default();
+        if status != 200 {
+            return Err(Error::Control { status, message: json["error"].as_str().unwrap_or(&text).to_owned() });
+        }
+        read(&json).ok_or_else(|| failed(format!("unexpected answer {text}")))
+    }
+
+    /// Each call has its own connection, so a wait blocks no other thread.
+    fn exchange(&self, method: &str, path: &str, body: Option<Value>) -> Result<(u16, String), ureq::Error> {
+        let wait = Duration::from_millis(body.as_ref().and_then(|body| body["timeout_ms"].as_u64()).unwrap_or(0));
+        let config = ureq::Agent::config_builder().proxy(None).http_status_as_error(false);
+        let agent = config.timeout_global(Some(ANSWER_WITHIN + wait)).build().new_agent();
+        let request = ureq::http::Request::builder().method(method).uri(format!("http://{}{path}", self.control()));
+        let mut response = match body {
+            Some(body) => agent.run(request.header("Content-Type", "application/json").body(body.to_string())?),
+            None => agent.run(request.body(())?),
+        }?;
+        Ok((response.status().as_u16(), response.body_mut().with_config().read_to_string()?))
+    }
+}
+
+impl Drop for Broker {
+    fn drop(&mut self) {
+        if !std::thread::panicking()
+            && let Err(error) = self.check()
+        {
+            panic!("{error}");
+        }
+    }
+}
+
+impl fmt::Debug for Broker {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Broker").field("address", &self.address()).field("control", &self.control()).finish()
+    }
+}

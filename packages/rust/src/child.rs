@@ -1,0 +1,106 @@
+//! The child process.
+
+use std::collections::VecDeque;
+use std::io::{self, BufRead as _, BufReader, Write};
+use std::path::{Path, PathBuf};
+use std::process::{self, Command, Stdio};
+use std::sync::{Arc, Mutex, PoisonError, mpsc};
+use std::time::Duration;
+use std::{env, thread};
+
+use crate::Error;
+
+const START_WITHIN: Duration = Duration::from_secs(60);
+const STOP_WITHIN: Duration = Duration::from_secs(10);
+const LOG_BYTES: usize = 64 * 1024;
+
+/// A broker that ends when its standard input closes, and therefore with this process.
+pub(crate) struct Child {
+    pub(crate) address: String,
+    pub(crate) control: String,
+    pub(crate) log: Log,
+    process: process::Child,
+    /// Receives once the log has ended. The lock only lets threads share the broker.
+    ended: Mutex<mpsc::Receiver<io::Result<u64>>>,
+}
+
+/// The end of what the broker wrote to its standard error.
+#[derive(Clone, Default)]
+pub(crate) struct Log(Arc<Mutex<VecDeque<u8>>>);
+
+/// BELLWETHER_BINARY, else the binary that the packed crate has beside its sources, else the one on the PATH.
+pub(crate) fn default_binary() -> PathBuf {
+    let packaged = Path::new(env!("CARGO_MANIFEST_DIR")).join("bin/bellwether");
+    match env::var_os("BELLWETHER_BINARY") {
+        Some(named) if !named.is_empty() => named.into(),
+        _ if packaged.exists() => packaged,
+        _ => "bellwether".into(),
+    }
+}
+
+impl Child {
+    /// Returns when the broker is ready.
+    pub(crate) fn start(mut command: Command) -> Result<Child, Error> {
+        let program = command.get_program().display().to_string();
+        let spawned = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
+        let mut process =
+            spawned.map_err(|e| Error::Start(format!("cannot run {program}: {e}; BELLWETHER_BINARY names another")))?;
+        let (stdout, mut stderr) = process.stdout.take().zip(process.stderr.take()).expect("both are piped");
+
+        let log = Log::default();
+        let mut writer = log.clone();
+        let ended = Mutex::new(in_background(move || io::copy(&mut stderr, &mut writer)));
+        let line = in_background(|| BufReader::new(stdout).lines().next()?.ok());
+        let line = line.recv_timeout(START_WITHIN).unwrap_or_default().unwrap_or_default();
+        let field = |name| line.split(' ').find_map(|word| word.strip_prefix(name)).unwrap_or_default().to_owned();
+
+        let child =
+            Child { address: field("bootstrap="), control: field("control="), log: log.clone(), process, ended };
+        if child.control.is_empty() {
+            // This completes the log.
+            drop(child);
+            return Err(Error::Start(format!("{program} did not become ready:\n{}", log.text())));
+        }
+        Ok(child)
+    }
+
+    pub(crate) fn id(&self) -> u32 {
+        self.process.id()
+    }
+}
+
+impl Drop for Child {
+    fn drop(&mut self) {
+        drop(self.process.stdin.take());
+        let _ = self.ended.get_mut().unwrap_or_else(PoisonError::into_inner).recv_timeout(STOP_WITHIN);
+        // Errors mean that it has already ended.
+        let _ = self.process.kill();
+        let _ = self.process.wait();
+    }
+}
+
+impl Log {
+    pub(crate) fn text(&self) -> String {
+        String::from_utf8_lossy(self.0.lock().unwrap_or_else(PoisonError::into_inner).make_contiguous()).into_owned()
+    }
+}
+
+impl Write for Log {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let mut tail = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        tail.extend(bytes);
+        let excess = tail.len().saturating_sub(LOG_BYTES);
+        tail.drain(..excess);
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+fn in_background<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> mpsc::Receiver<T> {
+    let (sender, result) = mpsc::channel();
+    thread::spawn(move || sender.send(work()));
+    result
+}

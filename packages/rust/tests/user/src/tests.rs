@@ -1,0 +1,79 @@
+//! The calls of the crate.
+
+use std::process::Command;
+use std::time::Duration;
+use std::{env, thread};
+
+use bellwether_testing::{Broker, Error, Fault, Topic, Until};
+
+const LONG: Duration = Duration::from_secs(60);
+
+/// Uses librdkafka through Python, since building it for Rust takes minutes.
+pub(crate) fn write_and_read(address: &str, value: &str) -> String {
+    let output = Command::new("../venv/bin/python").args(["client.py", address, value]).output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8(output.stdout).unwrap().trim().to_owned()
+}
+
+#[test]
+fn three_nodes_replicate_and_fail_over() -> Result<(), Error> {
+    let kafka = Broker::builder().nodes(3).topic("orders").start()?;
+    kafka.wait(Until::in_sync("orders").replicas(3).within(LONG))?;
+    let kill = kafka.fault(Fault::kill().topic("orders"))?;
+    kafka.wait(Until::leader("orders").within(LONG))?;
+    kafka.clear(&kill)?;
+    kafka.wait(Until::ready().node(kill.node.unwrap()).within(LONG))
+}
+
+#[test]
+fn faults_strike_behind_the_proxy() -> Result<(), Error> {
+    let real = Broker::builder().topic("orders").start()?;
+    let kafka = Broker::builder().proxy(real.address()).start()?;
+    kafka.fault(Fault::drop().api("Produce").after().times(1))?;
+    assert_eq!(write_and_read(kafka.address(), "one"), "one");
+    assert_eq!(kafka.faults()?[0].struck, 1);
+    kafka.clear_all()?;
+    assert_eq!(kafka.faults()?, []);
+    Ok(())
+}
+
+#[test]
+fn a_wait_does_not_block_other_threads() -> Result<(), Error> {
+    let kafka = Broker::start()?;
+    thread::scope(|scope| {
+        let waiting = scope.spawn(|| kafka.wait(Until::topic("late").within(LONG)));
+        let early = kafka.wait(Until::topic("late").within(Duration::from_millis(50)));
+        assert!(matches!(early, Err(Error::Control { status: 504, .. })), "{early:?}");
+        kafka.topic(Topic::new("late", 2).replicas(1).config("retention.ms", 1000))?;
+        waiting.join().unwrap()
+    })?;
+    kafka.reset(&["orders"])?;
+    assert_eq!(kafka.state()?["topics"][0]["name"], "orders");
+    Ok(())
+}
+
+#[test]
+fn errors_say_why() {
+    fails(Broker::start().unwrap().fault(Fault::count().with("topik", "orders")), "topic");
+    fails(Broker::builder().config("num.partitons", 2).start(), "num.partitions");
+    fails(Broker::builder().binary("./missing").start(), "cannot run");
+}
+
+#[test]
+fn a_bad_verdict_fails_reset_stop_and_drop() -> Result<(), Error> {
+    let broken = Broker::builder().binary(env::var_os("STAND_IN").unwrap()).verify();
+    let (stopped, dropped) = (broken.start()?, broken.start()?);
+    assert!(stopped.log().contains("noise"));
+    assert_eq!(stopped.verdict()?.not_promised[0].topic.as_deref(), Some("orders"));
+    assert_eq!(stopped.verdict()?.lost[0].records, 3);
+    fails(stopped.reset(&[]), "\"é\" was lost");
+    fails(stopped.stop(), "\"é\" was lost");
+    assert!(std::panic::catch_unwind(|| drop(dropped)).is_err());
+    Ok(())
+}
+
+#[track_caller]
+fn fails(result: Result<impl std::fmt::Debug, Error>, text: &str) {
+    let error = result.unwrap_err().to_string();
+    assert!(error.contains(text), "{error}");
+}

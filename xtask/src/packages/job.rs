@@ -1,0 +1,153 @@
+//! A folder outside the checkout, and the commands that run in it.
+
+use std::ffi::{OsStr, OsString};
+use std::os::unix::fs::{PermissionsExt as _, symlink};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::{env, fs, io};
+
+use super::{Binary, Source};
+use crate::dist::at;
+
+/// What tools leave beside the sources.
+const GENERATED: [&str; 4] = ["target", "dist", "node_modules", "__pycache__"];
+
+pub(super) struct Job<'a> {
+    pub(super) root: &'a Path,
+    /// The package's folder in the checkout.
+    pub(super) sources: PathBuf,
+    pub(super) folder: PathBuf,
+    /// The subfolder where commands run.
+    pub(super) project: PathBuf,
+    path: OsString,
+    proxy: &'a str,
+}
+
+impl<'a> Job<'a> {
+    pub(super) fn new(root: &'a Path, name: &str, folder: PathBuf, proxy: &'a str) -> Result<Self, String> {
+        let project = folder.join("project");
+        fs::create_dir_all(&project).map_err(at(&project))?;
+        let mut path = env::var_os("PATH").unwrap_or_default();
+        if name != "rust" {
+            path = without_rust(&path, &folder).map_err(at(&folder))?;
+        }
+        Ok(Job { root, sources: root.join("packages").join(name), folder, project, path, proxy })
+    }
+
+    /// Copies a folder of the package's sources into the project.
+    pub(super) fn stage(&self, folder: &str) -> Result<(), String> {
+        copy(&self.sources.join(folder), &self.project)
+    }
+
+    /// A command in the project. Spaces separate the arguments.
+    pub(super) fn command(&self, program: impl AsRef<OsStr>, arguments: &str) -> Command {
+        let mut command = Command::new(program);
+        command.args(arguments.split_whitespace()).current_dir(&self.project);
+        command.env("PATH", &self.path).env_remove("BELLWETHER_BINARY");
+        command
+    }
+
+    /// Prepares a command that uses the installed package. Sources from git have no binary, so it is named.
+    pub(super) fn as_user(&self, mut command: Command, binary: &Binary, source: Source) -> Command {
+        command
+            .env("STAND_IN", self.root.join("packages/stand_in.py"))
+            .env("XDG_CACHE_HOME", self.folder.join("cache"));
+        command
+            .env("HTTP_PROXY", self.proxy)
+            .env("http_proxy", self.proxy)
+            .env_remove("NO_PROXY")
+            .env_remove("no_proxy");
+        if let Source::Git(_) = source {
+            command.env("BELLWETHER_BINARY", &binary.path);
+        }
+        command
+    }
+
+    /// Clones the repository, and returns its folder `packages`.
+    pub(super) fn clone_packages(&self, url: &str) -> Result<PathBuf, String> {
+        self.command("git", "clone --quiet --depth 1").args([url, "../clone"]).run()?;
+        Ok(self.folder.join("clone/packages"))
+    }
+
+    /// Unpacks an archive beside the project.
+    pub(super) fn unpack(&self, archive: impl AsRef<OsStr>) -> Result<(), String> {
+        self.command("tar", "-xzf").arg(archive).args(["-C", ".."]).run()
+    }
+
+    /// Packs a folder beside the project, with the licence and, if given, the binary as `bin/bellwether`.
+    pub(super) fn pack(&self, name: &str, binary: Option<&Binary>, archive: &Path) -> Result<(), String> {
+        let folder = self.folder.join(name);
+        self.add_licence(&folder)?;
+        if let Some(binary) = binary {
+            binary.copy_to(&folder.join("bin/bellwether"))?;
+        }
+        self.command("tar", "-czf").arg(archive).args(["-C", "..", name]).run()
+    }
+
+    pub(super) fn add_licence(&self, folder: &Path) -> Result<(), String> {
+        copy(&self.root.join("LICENSE"), &folder.join("LICENSE"))
+    }
+}
+
+impl Binary {
+    /// The copy is executable even if the original, perhaps a download, is not.
+    pub(super) fn copy_to(&self, path: &Path) -> Result<(), String> {
+        copy(&self.path, path)?;
+        fs::set_permissions(path, fs::Permissions::from_mode(0o755)).map_err(at(path))
+    }
+}
+
+/// Runs a command that must succeed. Several run at once, so the output is shown only as part of an error.
+pub(super) trait Run {
+    fn printed(&mut self) -> Result<String, String>;
+
+    fn run(&mut self) -> Result<(), String> {
+        self.printed().map(drop)
+    }
+}
+
+impl Run for Command {
+    fn printed(&mut self) -> Result<String, String> {
+        let words = std::iter::once(self.get_program()).chain(self.get_args());
+        let line = words.map(OsStr::to_string_lossy).collect::<Vec<_>>().join(" ");
+        let output = self.output().map_err(|e| format!("{line}: {e}"))?;
+        let [out, err] = [&output.stdout, &output.stderr].map(|bytes| String::from_utf8_lossy(bytes).into_owned());
+        if output.status.success() { Ok(out) } else { Err(format!("{line} ({})\n{out}{err}", output.status)) }
+    }
+}
+
+/// Copies a file, or a folder without its hidden and generated files.
+pub(super) fn copy(from: &Path, to: &Path) -> Result<(), String> {
+    if !from.is_dir() {
+        to.parent().map_or(Ok(()), fs::create_dir_all).map_err(at(to))?;
+        return fs::copy(from, to).map(drop).map_err(at(from));
+    }
+    for entry in fs::read_dir(from).map_err(at(from))? {
+        let name = entry.map_err(at(from))?.file_name();
+        if !name.to_string_lossy().starts_with('.') && !GENERATED.iter().any(|generated| name == *generated) {
+            copy(&from.join(&name), &to.join(&name))?;
+        }
+    }
+    Ok(())
+}
+
+/// A PATH without Rust, and without a Bellwether that could hide a package's missing binary. A folder that has them may
+/// have other tools too, so links to those replace it.
+fn without_rust(path: &OsStr, scratch: &Path) -> io::Result<OsString> {
+    const HIDDEN: [&str; 4] = ["cargo", "rustc", "rustup", "bellwether"];
+    let mut folders: Vec<PathBuf> = env::split_paths(path).collect();
+    for (index, folder) in folders.iter_mut().enumerate() {
+        if HIDDEN.iter().any(|name| folder.join(name).exists()) {
+            let links = scratch.join(format!("path-{index}"));
+            fs::create_dir(&links)?;
+            for entry in fs::read_dir(&*folder)? {
+                let name = entry?.file_name();
+                if !HIDDEN.iter().any(|hidden| name == *hidden) {
+                    symlink(folder.join(&name), links.join(name))?;
+                }
+            }
+            *folder = links;
+        }
+    }
+    env::join_paths(folders).map_err(io::Error::other)
+}
