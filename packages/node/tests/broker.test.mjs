@@ -71,8 +71,9 @@ test("a failed start says why", async () => {
 });
 
 test("a bad verdict fails reset and stop", async (t) => {
+  const usual = env.BELLWETHER_BINARY ?? "";
   env.BELLWETHER_BINARY = env.STAND_IN;
-  t.after(() => delete env.BELLWETHER_BINARY);
+  t.after(() => (env.BELLWETHER_BINARY = usual));
   const kafka = await start({ verify: true });
   assert.ok(kafka.log().endsWith("last line\n"));
   assert.equal((await kafka.verdict()).notPromised[0]?.topic, "orders");
