@@ -15,8 +15,8 @@ use tracing_subscriber::EnvFilter;
 #[derive(clap::Args)]
 pub(crate) struct Options {
     /// Serve faults, a web page and metrics over HTTP at this address. A port alone means 127.0.0.1, and port 0 picks a
-    /// free one. Anybody who can reach it can read records and inject faults. To reach it under a public host name, list
-    /// that in BELLWETHER_CONTROL_HOSTS.
+    /// free one. Anybody who can reach it can read records and delete all data. To reach it under a public host name,
+    /// list that in BELLWETHER_CONTROL_HOSTS.
     #[arg(long, value_name = "[HOST:]PORT", value_parser = control_address)]
     pub(crate) control: Option<HostPort>,
     /// Also stop when standard input is closed, as it is when the parent process ends.

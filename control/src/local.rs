@@ -20,7 +20,7 @@ use crate::{Error, NodeFault, NodeState, NodeView, Party, Pending, Recorder, Req
 
 /// The limit for all jumps between two resets: a hundred years.
 const FURTHEST: Duration = Duration::from_secs(100 * 366 * 86_400);
-/// The limit for a jump or a reset, which a slow disk or a cut may hold up.
+/// The limit for a jump or a reset.
 const PATIENCE: Duration = Duration::from_secs(30);
 
 /// Nodes in this process that fail on request.

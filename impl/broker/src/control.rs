@@ -135,6 +135,7 @@ impl ControlledCluster {
     pub async fn jump(&self, by: Duration) {
         self.hosts.skip(u64::try_from(by.as_millis()).unwrap_or(u64::MAX));
         for node in &self.nodes {
+            let _quick = node.host().disk().without_delay();
             // A paused node does this when it resumes.
             let expired = node.inside(|node| async move { node.expire().await });
             if node.status() != NodeStatus::Paused {

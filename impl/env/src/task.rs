@@ -81,7 +81,10 @@ impl<T> Future for JoinHandle<T> {
 pub fn spawn<F: Future<Output: Send + 'static> + Send + 'static>(future: F) -> JoinHandle<F::Output> {
     JoinHandle(match World::here() {
         Some(world) => Handle::Sim(world.spawn(future)),
-        None => Handle::Real(tokio::spawn(future)),
+        None => Handle::Real(match with_life(Arc::clone) {
+            Some(life) => tokio::spawn(life.until_killed(Box::pin(future))),
+            None => tokio::spawn(future),
+        }),
     })
 }
 
@@ -172,7 +175,10 @@ impl<T: Send + 'static> JoinSet<T> {
     pub fn spawn(&mut self, future: impl Future<Output = T> + Send + 'static) {
         match &mut self.0 {
             Set::Real(tasks) => {
-                tasks.spawn(future);
+                match with_life(Arc::clone) {
+                    Some(life) => tasks.spawn(life.until_killed(Box::pin(future))),
+                    None => tasks.spawn(future),
+                };
             }
             Set::Sim(tasks) => tasks.extend(World::here().map(|world| world.spawn(future))),
         }

@@ -2,6 +2,7 @@
 
 use std::io::ErrorKind;
 use std::net::TcpStream;
+use std::process::Command;
 use std::time::{Duration, UNIX_EPOCH};
 
 use bellwether_conformance::client::{
@@ -12,6 +13,7 @@ use serde_json::{Value, json};
 use tokio::time::{sleep, timeout};
 
 use super::{Controlled, PATIENCE};
+use crate::common::BELLWETHER;
 
 const HOUR_MS: u64 = 3_600_000;
 /// How long a test looks for something that must not happen.
@@ -192,4 +194,21 @@ async fn the_broker_ends_with_its_standard_input_even_if_nodes_are_paused_or_dow
     drop(kafka.child.stdin.take());
     eventually(async || kafka.child.try_wait().unwrap().is_some()).await;
     assert_eq!(kafka.child.wait().unwrap().code(), Some(0));
+}
+
+#[tokio::test]
+async fn a_node_that_waits_for_its_disk_can_jump_and_be_killed() {
+    let log = tempfile::NamedTempFile::new().unwrap();
+    let kafka =
+        Controlled::run(Command::new(BELLWETHER).args(["broker", "--topic", "t"]).stderr(log.reopen().unwrap()));
+    for fault in [json!({"kind": "jump", "ms": 8 * 24 * HOUR_MS}), json!({"kind": "kill"})] {
+        let client = connect(&kafka).await;
+        kafka.fault(json!({"kind": "disk-slow", "ms": 60_000}));
+        assert!(timeout(A_WHILE, write(&client, "t")).await.is_err());
+        kafka.fault(fault);
+        kafka.delete("/faults");
+    }
+    kafka.wait(json!({"until": "ready"}));
+    let log = std::fs::read_to_string(log.path()).unwrap();
+    assert!(!log.contains("panicked"), "{log}");
 }

@@ -1,9 +1,12 @@
 //! A process on a host: a runtime of its own, whose threads know which host they belong to.
 
 use std::cell::OnceCell;
+use std::future::poll_fn;
 use std::io;
+use std::pin::Pin;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::task::Poll;
 use std::time::Duration;
 
 use parking_lot::{Condvar, Mutex, RwLock};
@@ -39,15 +42,16 @@ pub(crate) struct Life {
     killed: AtomicBool,
     /// Notified when one of the two is changed.
     changed: (Mutex<()>, Condvar),
-    /// Locked for reading by tasks that block outside the worker thread. The runtime must outlive them.
-    blocking: RwLock<()>,
+    /// Locked for reading while a task is polled. One that has blocked goes on outside the worker thread, where a runtime
+    /// that shuts down would not wait for it.
+    polling: RwLock<()>,
 }
 
 impl Process {
     /// Starts a process without tasks. The host's previous process must have been killed.
     pub fn start(host: &Arc<Host>) -> io::Result<Process> {
-        let (ports, paused, killed, changed, blocking) = Default::default();
-        let life = Arc::new(Life { host: host.clone(), ports, paused, killed, changed, blocking });
+        let (ports, paused, killed, changed, polling) = Default::default();
+        let life = Arc::new(Life { host: host.clone(), ports, paused, killed, changed, polling });
         let shared = life.clone();
         // With one worker, a task that blocks it pauses all tasks and timers.
         let runtime = Builder::new_multi_thread()
@@ -61,7 +65,7 @@ impl Process {
 
     /// Starts a task in this process.
     pub fn spawn<F: Future<Output: Send + 'static> + Send + 'static>(&self, future: F) -> JoinHandle<F::Output> {
-        JoinHandle::real(self.handle.spawn(future))
+        JoinHandle::real(self.handle.spawn(self.life.clone().until_killed(Box::pin(future))))
     }
 
     /// Pauses the process (SIGSTOP). Its sockets are silent from now on. Disk operations that have begun still finish.
@@ -91,7 +95,7 @@ impl Process {
         self.life.set(&self.life.killed, true);
         let (life, runtime) = (self.life.clone(), self.runtime.lock().take());
         task::spawn_blocking(move || {
-            drop(life.blocking.write());
+            drop(life.polling.write());
             drop(runtime);
         })
     }
@@ -122,11 +126,21 @@ impl Life {
         self.paused.load(Ordering::Acquire) || self.is_killed()
     }
 
+    /// Runs a task of this process, which is never polled after a kill.
+    pub(crate) fn until_killed<T>(
+        self: Arc<Self>,
+        mut task: Pin<Box<dyn Future<Output = T> + Send>>,
+    ) -> impl Future<Output = T> + Send {
+        poll_fn(move |context| {
+            let _polling = self.polling.read();
+            if self.is_killed() { Poll::Pending } else { task.as_mut().poll(context) }
+        })
+    }
+
     /// [`task::block_in_place`] for this process.
     pub(crate) fn block_in_place<T>(&self, work: impl FnOnce() -> T) -> T {
-        let _blocking = self.blocking.read_recursive();
         // Handing the other tasks to a new thread takes longer than any work on a disk in memory.
         let is_quick = self.host.disk.is_in_memory() && self.host.disk.delay() == Duration::ZERO;
-        if is_quick || self.is_killed() { work() } else { tokio::task::block_in_place(work) }
+        if is_quick { work() } else { tokio::task::block_in_place(work) }
     }
 }
