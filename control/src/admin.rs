@@ -18,7 +18,7 @@ use bellwether_trace::NodeId;
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes, messages};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
-use crate::{Error, NodeState, Target};
+use crate::{Error, NodeFault, NodeState, Target};
 
 pub use groups::Key;
 pub use records::MAX_RECORDS;
@@ -63,6 +63,13 @@ impl Admin {
 
     fn ids(&self) -> Vec<NodeId> {
         self.target.nodes().iter().map(|node| node.id).collect()
+    }
+
+    /// Refuses what needs nodes to fail for the rest of their cluster. The proxy only hides them from clients.
+    async fn check_own_nodes(&self, what: &str) -> Result<(), Error> {
+        // This does nothing to a running node, but only a target that can cut its power accepts it.
+        let probe = self.target.heal(self.any_node().await?, NodeFault::PowerCut).await;
+        probe.map_err(|_| Error::Refused(format!("{what} takes brokers down, which the proxy cannot do")))
     }
 
     fn check_node(&self, node: NodeId) -> Result<(), Error> {

@@ -1,6 +1,8 @@
 //! Tests of the control address, and what they share: a broker or a proxy that has one.
 
+mod application;
 mod client;
+mod cluster;
 mod command;
 mod guards;
 mod malformed;
@@ -10,6 +12,7 @@ mod page;
 mod proxy;
 mod raw;
 mod requests;
+mod verdict;
 
 use std::io::{BufRead, BufReader};
 use std::process::{Child, Command, Stdio};

@@ -5,6 +5,7 @@ mod deleted;
 mod drive;
 mod groups;
 mod late;
+mod live;
 mod load;
 mod mutations;
 mod quorum;

@@ -10,7 +10,7 @@ use bellwether_wire::messages::{
 };
 
 use super::{Admin, Key, PartitionView, STEP, retry, succeeded, text, topics};
-use crate::Error;
+use crate::{Error, NodeState, NodeView};
 
 /// The election of one replica.
 pub(super) struct Election<'a> {
@@ -36,7 +36,7 @@ impl Admin {
         topics::check_name(topic)?;
         leader.map_or(Ok(()), |node| self.check_node(node))?;
         let before = self.survey(Some(&[topic])).await.partition(topic, partition)?;
-        let winner = choose(topic, &before, &self.running(), leader, unclean).map_err(Error::Refused)?;
+        let winner = choose(topic, &before, &self.target.nodes(), leader, unclean).map_err(Error::Refused)?;
         let election = Election { admin: self, topic, before, winner };
         if unclean {
             election.unclean().await?;
@@ -65,13 +65,15 @@ impl Admin {
 fn choose(
     topic: &str,
     p: &PartitionView,
-    running: &[NodeId],
+    nodes: &[NodeView],
     wanted: Option<NodeId>,
     unclean: bool,
 ) -> Result<NodeId, String> {
     let PartitionView { partition, replicas, isr, .. } = p;
     let name = format!("{topic}-{partition}");
-    let in_sync = |node: &NodeId| isr.contains(node) && running.contains(node);
+    let is = |id: &NodeId, state| nodes.iter().any(|node| node.id == *id && node.state == state);
+    let runs = |node: &NodeId| is(node, NodeState::Running);
+    let in_sync = |node: &NodeId| isr.contains(node) && runs(node);
     let advice = "an unclean election needs a replica that is out of sync, so stop or pause one first";
     match wanted {
         Some(node) if !replicas.contains(&node) => {
@@ -81,13 +83,14 @@ fn choose(
             Err(format!("node {node} is in the ISR of {name}: {advice}"))
         }
         Some(node) if unclean || in_sync(&node) => Ok(node),
-        Some(node) if !running.contains(&node) => Err(format!("node {node} is not running")),
+        Some(node) if !runs(&node) => Err(format!("node {node} is not running")),
         Some(node) => Err(format!("node {node} is not in the ISR of {name}: wait for that, or elect it uncleanly")),
         None if replicas.len() == 1 => Err(format!("{name} has only one replica")),
         None => {
             let mut others = replicas.iter().copied().filter(|node| Some(*node) != p.leader);
             if unclean {
-                let best = others.filter(|n| !in_sync(n)).min_by_key(|n| (isr.contains(n), !running.contains(n)));
+                let best =
+                    others.filter(|n| !in_sync(n)).min_by_key(|n| (isr.contains(n), !runs(n), is(n, NodeState::Down)));
                 best.ok_or_else(|| format!("all followers of {name} are in sync: {advice}"))
             } else {
                 others.find(in_sync).ok_or_else(|| format!("{name} has no running follower in its ISR {isr:?}"))

@@ -18,16 +18,15 @@ use crate::{Error, NodeFault, Party};
 impl Election<'_> {
     pub(super) async fn unclean(&self) -> Result<(), Error> {
         let admin = self.admin;
+        if self.before.leader.is_some() {
+            admin.check_own_nodes("an unclean election for a partition that has a leader").await?;
+        }
         let running = admin.running();
         if !self.before.isr.iter().any(|node| running.contains(node)) {
             return self.take_over().await;
         }
         admin.check_controller().await?;
         let (leader, followers) = retry(STEP, || self.settled()).await?;
-        // This changes nothing, but a cluster whose nodes cannot be taken down refuses it.
-        admin.target.heal(leader, NodeFault::Kill).await.map_err(|error| {
-            Error::Refused(format!("an unclean election needs the ISR of {} to be down, and {error}", self.name()))
-        })?;
         let followers_vote = self.needs_votes(leader, &followers).await?;
         // A topic that allows unclean elections has one as soon as the leader is fenced.
         self.prefer_winner().await?;
