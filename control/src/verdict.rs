@@ -72,9 +72,12 @@ impl Recorder {
 
     /// The verdict on every event of this run so far. `target` is asked which topics flush each record.
     pub async fn verdict(&self, target: &dyn Target) -> Result<serde_json::Value, Error> {
-        let checker = self.run.lock().checker.clone();
+        let (checker, sink) = {
+            let run = self.run.lock();
+            (run.checker.clone(), run.sink.clone())
+        };
         let checker = checker.ok_or_else(|| Error::Refused("a verdict needs a broker started with --verify".into()))?;
-        let findings = tokio::task::spawn_blocking(move || checker.findings()).await;
+        let findings = tokio::task::spawn_blocking(move || checker.findings(&sink.unwritten())).await;
         let findings = findings.map_err(|error| Error::Unavailable(format!("the oracle failed: {error}")))?;
         let flushed = promises::flushed_topics(target, &findings.interim.partitions).await;
         Ok(report::of(&findings, &flushed))

@@ -6,7 +6,7 @@
 use std::collections::VecDeque;
 use std::path::PathBuf;
 
-use bellwether_trace::Line;
+use bellwether_trace::{Line, LogEnd, TopicPartition};
 
 use super::lost::Fates;
 use super::usage::{PartitionUsage, Usage};
@@ -59,14 +59,15 @@ impl LiveOracle {
         self.held.len()
     }
 
-    /// Judges the run as if it ended here.
-    pub fn interim(&self) -> Interim {
+    /// Judges the run as if it ended here. `unwritten` says where leaders' disks refused a batch, which events do not
+    /// show: such records were never acknowledged, and do not count as lost.
+    pub fn interim(&self, unwritten: &[(TopicPartition, LogEnd)]) -> Interim {
         if self.held.is_empty() {
-            return self.judged.interim();
+            return self.judged.interim(unwritten);
         }
         let mut judged = self.judged.clone();
         self.held.iter().for_each(|line| judged.step(line, &self.fates));
-        judged.interim()
+        judged.interim(unwritten)
     }
 }
 
@@ -84,7 +85,7 @@ impl Judged {
         }
     }
 
-    fn interim(&self) -> Interim {
-        Interim { rejected_at: self.rejected_at.clone(), partitions: self.usage.partitions(&self.oracle) }
+    fn interim(&self, unwritten: &[(TopicPartition, LogEnd)]) -> Interim {
+        Interim { rejected_at: self.rejected_at.clone(), partitions: self.usage.partitions(&self.oracle, unwritten) }
     }
 }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use bellwether_model::replication::{Epoch, EpochRuns, Log, Offset, promised};
-use bellwether_trace::{ErrorCode, Event, Invariant, Line, TopicPartition};
+use bellwether_trace::{ErrorCode, Event, Invariant, Line, LogEnd, TopicPartition};
 
 use super::{Oracle, PartitionOracle};
 
@@ -78,8 +78,8 @@ impl Usage {
     }
 
     /// All partitions, by topic and number.
-    pub fn partitions(&self, oracle: &Oracle) -> Vec<PartitionUsage> {
-        let all = self.0.iter().filter_map(|(tp, written)| Some(written.usage(oracle.partition(*tp)?)));
+    pub fn partitions(&self, oracle: &Oracle, unwritten: &[(TopicPartition, LogEnd)]) -> Vec<PartitionUsage> {
+        let all = self.0.iter().filter_map(|(tp, written)| Some(written.usage(oracle.partition(*tp)?, unwritten)));
         let mut all: Vec<_> = all.collect();
         all.sort_by(|a, b| (&a.topic, a.partition).cmp(&(&b.topic, b.partition)));
         all
@@ -122,13 +122,17 @@ impl Written {
         }
     }
 
-    fn usage(&self, PartitionOracle { state, config, .. }: &PartitionOracle) -> PartitionUsage {
+    fn usage(&self, partition: &PartitionOracle, unwritten: &[(TopicPartition, LogEnd)]) -> PartitionUsage {
+        let PartitionOracle { tp, state, config, .. } = partition;
+        let refused = unwritten.iter().filter(|(other, _)| other == tp);
+        let refused: BTreeMap<_, _> = refused.map(|(_, from)| (from.epoch as Epoch, from.offset as Offset)).collect();
         let leader = state.current_leader();
         let holders: Vec<_> =
             state.ids().filter(|b| leader.is_none_or(|l| l == *b)).filter_map(|b| state.broker(b)).collect();
         let mut lost = BTreeMap::new();
         for (acks, epoch, run) in &self.acknowledged {
-            if let Some(count @ 1..) = holders.iter().map(|b| missing(&b.log, *epoch, run)).min() {
+            let run = run.start..refused.get(epoch).map_or(run.end, |from| run.end.min(*from).max(run.start));
+            if let Some(count @ 1..) = holders.iter().map(|b| missing(&b.log, *epoch, &run)).min() {
                 *lost.entry(*acks).or_default() += u64::from(count);
             }
         }

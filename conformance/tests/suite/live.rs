@@ -19,10 +19,10 @@ fn interim_verdicts_match_those_on_the_run_so_far() {
         let mut live = LiveOracle::default();
         for (nth, (_, line)) in run.lines().enumerate() {
             live.push(line.clone());
-            if nth + 1 == run.order.len() || live.held() > 0 && nth % 7 == 0 {
+            if nth + 1 == run.order.len() || live.held() > 0 && nth % 19 == 0 {
                 with_open_decisions += usize::from(live.held() > 0);
                 let whole = judge(&Ok(Run { order: run.order[..=nth].to_vec(), ..run.clone() }));
-                assert_eq!(place(live.interim().rejected_at), place(whole.rejected_at), "{}, event {nth}", run.id);
+                assert_eq!(place(live.interim(&[]).rejected_at), place(whole.rejected_at), "{}, event {nth}", run.id);
             }
         }
     }

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use bellwether_conformance::oracle::{Interim, LiveOracle};
 use bellwether_model::replication::MAX_BROKERS;
-use bellwether_trace::{Event, Line, NodeId};
+use bellwether_trace::{Event, Line, LogEnd, NodeId, TopicPartition};
 use parking_lot::{Mutex, MutexGuard};
 
 /// The most events that may wait for the oracle, and the most that may wait for the outcome of a decision.
@@ -83,10 +83,10 @@ impl Checker {
     }
 
     /// Judges everything that was submitted before this call.
-    pub(super) fn findings(&self) -> Findings {
+    pub(super) fn findings(&self, unwritten: &[(TopicPartition, LogEnd)]) -> Findings {
         let progress = self.catch_up();
         let incomplete = progress.incomplete.clone().or_else(|| progress.controllers.is_empty().then(elsewhere));
-        Findings { interim: progress.oracle.interim(), events: progress.events, incomplete }
+        Findings { interim: progress.oracle.interim(unwritten), events: progress.events, incomplete }
     }
 
     fn catch_up(&self) -> MutexGuard<'_, Progress> {

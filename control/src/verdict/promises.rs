@@ -67,7 +67,7 @@ fn threats(p: &PartitionUsage, flushed: bool) -> Vec<String> {
         _ => None,
     };
     causes.extend(weakness.map(|weakness| format!("{weakness}, one crash that loses unflushed records is enough")));
-    if causes.is_empty() && !p.durable {
+    if causes.is_empty() && !p.durable && !(flushed && p.lost.is_empty()) {
         causes.push(format!("crashes lost more unflushed copies than min.insync.replicas={} covers", p.min_isr));
     }
     causes

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use bellwether_env::fs::File;
 use bellwether_env::time;
 use bellwether_sync::Lamport;
-use bellwether_trace::{Event, Header, Line, NodeId, write_header, write_line};
+use bellwether_trace::{Event, Header, Line, LogEnd, NodeId, TopicPartition, write_header, write_line};
 use parking_lot::Mutex;
 
 /// The trace of one process, shared by its nodes: off, in memory (for tests), an NDJSON file, or a function.
@@ -27,6 +27,7 @@ struct Out {
     next: u64,
     buffer: Vec<u8>,
     to: To,
+    unwritten: Vec<(TopicPartition, LogEnd)>,
 }
 
 #[derive(Debug)]
@@ -70,7 +71,7 @@ impl TraceSink {
     }
 
     fn to(to: To) -> TraceSink {
-        let out = Out { next: 0, buffer: Vec::new(), to };
+        let out = Out { next: 0, buffer: Vec::new(), to, unwritten: Vec::new() };
         TraceSink { clock: Lamport::new(wall_us()), failed: AtomicBool::new(false), out: Some(Mutex::new(out)) }
     }
 
@@ -94,7 +95,7 @@ impl TraceSink {
     pub fn record(&self, n: NodeId, events: impl IntoIterator<Item = Event>) {
         let Some(out) = &self.out else { return };
         let mut out = out.lock();
-        let Out { next, buffer, to } = &mut *out;
+        let Out { next, buffer, to, .. } = &mut *out;
         let mut step = Vec::new();
         for event in events {
             // The clock advances under the lock, so that it grows with the event numbers within a file.
@@ -112,6 +113,19 @@ impl TraceSink {
             receive(step);
         }
         self.write_out(buffer, to);
+    }
+
+    /// Notes that a leader's disk refused the batch at this epoch and offset. Its events are recorded already, and may
+    /// include an acknowledgement that is never sent.
+    pub(crate) fn note_unwritten(&self, tp: TopicPartition, from: LogEnd) {
+        if let Some(out) = &self.out {
+            out.lock().unwritten.push((tp, from));
+        }
+    }
+
+    /// Where leaders have failed to append. Their producers were told so, whatever the events say.
+    pub fn unwritten(&self) -> Vec<(TopicPartition, LogEnd)> {
+        self.out.as_ref().map(|out| out.lock().unwritten.clone()).unwrap_or_default()
     }
 
     /// Records the last event of a clean stop.

@@ -18,6 +18,7 @@ pub fn cluster(nodes: usize, session_ms: u32, flags: &str) -> Controlled {
     let flags = format!(
         "--nodes {nodes} -c broker.session.timeout.ms={session_ms} -c broker.heartbeat.interval.ms=100 \
          -c group.initial.rebalance.delay.ms=0 -c offsets.topic.num.partitions=3 \
+         -c group.consumer.min.heartbeat.interval.ms=50 -c group.consumer.heartbeat.interval.ms=50 \
          -c transaction.state.log.num.partitions=3 {flags}"
     );
     Controlled::broker(&flags.split_whitespace().collect::<Vec<_>>())

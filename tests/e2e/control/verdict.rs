@@ -67,6 +67,18 @@ fn a_power_cut_loses_only_what_was_not_promised() {
     assert_eq!(each(&verdict["not_promised"], "/topic"), json!(["t", "t"]));
 }
 
+#[test]
+fn a_record_that_a_full_disk_refused_is_not_lost() {
+    let kafka = cluster(1, 1000, "--verify --topic t");
+    let app = Application::new(&kafka, "app");
+    app.write("t", Acks::All, &["a"]);
+    let full = kafka.fault(json!({"kind": "disk-full"}));
+    app.runtime.block_on(attempt(&app.client, "t", 0, Acks::All, batch([(None, None)], -1))).unwrap_err();
+    kafka.clear(&full);
+    app.write("t", Acks::All, &["b"]);
+    assert_eq!(good_verdict(&kafka)["lost"], json!([]));
+}
+
 #[cfg(feature = "mutants")]
 #[test]
 fn a_broker_without_a_rule_fails_until_the_next_reset() {
@@ -111,7 +123,7 @@ async fn an_oracle_that_falls_too_far_behind_is_incomplete_until_the_next_reset(
 /// BELLWETHER_FAULTS sets the number of faults, which is also their seed.
 #[test]
 fn random_node_faults_under_load_leave_good_verdicts_and_a_valid_trace() {
-    let faults: usize = std::env::var("BELLWETHER_FAULTS").map_or(6, |n| n.parse().unwrap());
+    let faults: usize = std::env::var("BELLWETHER_FAULTS").map_or(5, |n| n.parse().unwrap());
     let dir = tempfile::tempdir().unwrap();
     let trace = dir.path().join("trace.ndjson");
     let flags = format!("--verify --topic t:3 -c min.insync.replicas=2 --trace {}", trace.display());

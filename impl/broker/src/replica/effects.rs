@@ -5,7 +5,7 @@ use std::sync::Arc;
 use bellwether_core::{Action, Cut, Shell};
 use bellwether_env::task;
 use bellwether_log::LogError;
-use bellwether_trace::Event;
+use bellwether_trace::{Event, LogEnd};
 use bellwether_wire::{Batch, ResponseError};
 
 use super::outbox::{IsrRequest, Outgoing, Upkeep};
@@ -88,7 +88,16 @@ impl Shell for Step<'_> {
     fn act(&mut self, action: Action) -> Result<(), Offline> {
         let (replica, inner) = (self.replica, &mut *self.inner);
         match action {
-            Action::Append { index, base_offset, leader_epoch } => self.append(index, base_offset, leader_epoch)?,
+            Action::Append { index, base_offset, leader_epoch } => {
+                let appended = self.append(index, base_offset, leader_epoch);
+                if appended.is_err() && self.inner.partition.is_leader() {
+                    replica
+                        .runtime
+                        .sink
+                        .note_unwritten(replica.tp, LogEnd { epoch: leader_epoch, offset: base_offset });
+                }
+                appended?;
+            }
             Action::AdvanceStart { to } => {
                 inner.log.advance_start(to).map_err(|e| self.failed(e))?;
             }
