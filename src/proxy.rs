@@ -13,6 +13,7 @@ use crate::serve;
 /// Opens a port for each broker and rewrites the addresses in responses, so that clients stay behind it. Prints `ready
 /// bootstrap=…` with the addresses for clients. Add --control to use `bellwether fault`.
 #[derive(clap::Args)]
+#[command(after_help = "Example: bellwether proxy --bootstrap localhost:9092 --control 9090")]
 pub(crate) struct Args {
     /// Brokers of the real cluster, separated by commas. Their listener must be PLAINTEXT.
     #[arg(long, value_name = "HOST:PORT", required = true, value_delimiter = ',')]

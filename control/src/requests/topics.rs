@@ -14,6 +14,8 @@ const NAMES: usize = 100_000;
 const SESSIONS: usize = 10_000;
 const SESSION_PARTITIONS: usize = 500_000;
 const LONGEST_TOPIC: usize = 249;
+/// A share session with a longer group or member id is not followed.
+const LONGEST_ID: usize = 1024;
 
 #[derive(Default)]
 pub(super) struct Topics {
@@ -28,8 +30,8 @@ pub(super) struct Topics {
 #[derive(Clone, PartialEq, Eq, Hash)]
 enum SessionId {
     Fetch(i64),
-    /// A member of a share group.
-    Share(String),
+    /// A share group and its member.
+    Share(String, String),
 }
 
 #[derive(Default)]
@@ -47,7 +49,7 @@ impl Topics {
         let mut parts = request.parts();
         if let Some((id, epoch)) = session_of(request) {
             let known = self.take(&(node, id.clone()));
-            let session = if epoch == 0 && matches!(id, SessionId::Share(_)) {
+            let session = if epoch == 0 && matches!(id, SessionId::Share(..)) {
                 Some(Session::default())
             } else {
                 known.filter(|_| epoch > 0)
@@ -151,7 +153,11 @@ fn session_of(request: &RequestTree) -> Option<(SessionId, i64)> {
     match request.exchange.api {
         ApiKey::Fetch => Some((SessionId::Fetch(body.int("session_id")?), body.int("session_epoch")?)),
         ApiKey::ShareFetch => {
-            Some((SessionId::Share(body.text("member_id")?.into()), body.int("share_session_epoch")?))
+            let short = |field| body.text(field).filter(|id| id.len() <= LONGEST_ID);
+            Some((
+                SessionId::Share(short("group_id")?.into(), short("member_id")?.into()),
+                body.int("share_session_epoch")?,
+            ))
         }
         _ => None,
     }
