@@ -19,6 +19,7 @@ use axum::http::{StatusCode, header};
 use axum::response::{Html, IntoResponse, Response};
 use axum::routing::get;
 use maud::{Markup, html};
+use serde_json::Value;
 
 use crate::{Door, Error, Target as _, admin, metrics};
 use parts::{heading, known, link, name, number, visible};
@@ -60,8 +61,8 @@ async fn page(State(door): State<Arc<Door>>, RawQuery(query): RawQuery) -> Respo
 async fn view(door: &Door, place: &Place) -> Result<Markup, Error> {
     let admin = &door.admin;
     match place.view()? {
-        View::Cluster => Ok(cluster(place, &admin.state().await)),
-        View::Broker(id) => brokers::view(place, &admin.state().await, id),
+        View::Cluster => Ok(cluster(place, &admin.state().await, &door.faults.all())),
+        View::Broker(id) => brokers::view(place, &admin.state().await, &door.faults.all(), id),
         View::Topic(topic) => topics::view(place, &admin.state().await, topic),
         View::Partition(topic, index) => Ok(records::view(place, admin.records(topic, index, records::LIMIT).await?)),
         View::Group(id) => groups::view(place, &admin.state().await, id),
@@ -70,18 +71,20 @@ async fn view(door: &Door, place: &Place) -> Result<Markup, Error> {
     }
 }
 
-fn cluster(place: &Place, state: &admin::State) -> Markup {
+fn cluster(place: &Place, state: &admin::State, faults: &[Value]) -> Markup {
     let answers = state.brokers.iter().any(|broker| broker.answers);
-    let addresses: Vec<&str> = state.brokers.iter().map(|broker| broker.address.as_str()).collect();
+    let addresses = html! {
+        @for (at, broker) in state.brokers.iter().enumerate() { @if at > 0 { "," wbr; } (broker.address) }
+    };
     let partitions: usize = state.topics.iter().map(|topic| topic.partitions.len()).sum();
     let facts = [
-        ("Bootstrap servers", html! { code { (addresses.join(",")) } }),
+        ("Bootstrap servers", html! { code { (addresses) } }),
         ("Cluster id", html! { code { (known(state.cluster_id.as_deref().map(name))) } }),
         ("Partitions", known(answers.then(|| number(partitions)))),
     ];
     html! {
         (heading("Cluster", html! {}, &facts))
-        (brokers::table(place, state))
+        (brokers::table(place, state, faults))
         @if answers {
             (topics::table(place, state))
             (groups::table(place, state))

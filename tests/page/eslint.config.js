@@ -7,9 +7,12 @@ export default [
   {
     rules: {
       "no-undef": "off", // tsc knows the globals of each file.
-      "eqeqeq": "error",
+      eqeqeq: "error",
       "prefer-const": "error",
-      "no-restricted-properties": ["error", ...["innerHTML", "outerHTML", "insertAdjacentHTML"].map((property) => ({ property }))],
+      "no-restricted-properties": [
+        "error",
+        ...["innerHTML", "outerHTML", "insertAdjacentHTML"].map((property) => ({ property })),
+      ],
     },
   },
 ];

@@ -9,7 +9,8 @@ import { fileURLToPath } from "node:url";
 import kafkajs from "kafkajs";
 import { chromium } from "playwright-core";
 
-const BELLWETHER = process.env.BELLWETHER_BINARY ?? fileURLToPath(new URL("../../target/release/bellwether", import.meta.url));
+const BELLWETHER =
+  process.env.BELLWETHER_BINARY ?? fileURLToPath(new URL("../../target/release/bellwether", import.meta.url));
 const PATIENCE_MS = 60_000;
 
 /**
@@ -19,7 +20,8 @@ const PATIENCE_MS = 60_000;
  */
 export function program(variable, ...names) {
   const folders = (process.env.PATH ?? "").split(delimiter);
-  const found = process.env[variable] ?? names.flatMap((name) => folders.map((folder) => join(folder, name))).find(existsSync);
+  const found =
+    process.env[variable] ?? names.flatMap((name) => folders.map((folder) => join(folder, name))).find(existsSync);
   assert.ok(found, `install ${names[0]}, or set ${variable} to its path`);
   return found;
 }
@@ -27,7 +29,12 @@ export function program(variable, ...names) {
 export function launch() {
   const executablePath = program("CHROMIUM", "chromium", "chromium-browser", "google-chrome");
   // The browser resolves no names, so it reaches only the servers that the tests start.
-  const args = ["--disable-gpu", "--disable-quic", "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"];
+  const args = [
+    "--disable-gpu",
+    "--disable-quic",
+    "--no-proxy-server",
+    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+  ];
   return chromium.launch({ executablePath, args });
 }
 
@@ -52,14 +59,19 @@ export async function start(test, command) {
   const url = `http://${control}`;
 
   /** @param {string} clientId */
-  const kafka = (clientId) => new kafkajs.Kafka({ clientId, brokers: bootstrap.split(","), logLevel: kafkajs.logLevel.NOTHING });
+  const kafka = (clientId) =>
+    new kafkajs.Kafka({ clientId, brokers: bootstrap.split(","), logLevel: kafkajs.logLevel.NOTHING });
 
   /**
    * @param {string} path
    * @param {object} [body] Makes it a POST.
    */
   async function call(path, body) {
-    const post = body && { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
+    const post = body && {
+      method: "POST",
+      headers: { "content-type": "application/json" },
+      body: JSON.stringify(body),
+    };
     const response = await fetch(url + path, post);
     const answer = await response.json();
     assert.ok(response.ok, answer.error);
@@ -84,10 +96,13 @@ export async function start(test, command) {
    * @param {string} topic
    */
   async function joinGroup(clientId, groupId, topic) {
-    const consumer = kafka(clientId).consumer({ groupId, maxWaitTimeInMs: 500, retry: { retries: 10, restartOnFailure: async () => false } });
+    const retry = { restartOnFailure: async () => clients.length > 0 };
+    const consumer = kafka(clientId).consumer({ groupId, maxWaitTimeInMs: 500, retry });
+    const joined = new Promise((resolve) => consumer.on(consumer.events.FETCH_START, resolve));
     clients.push(consumer);
     await consumer.subscribe({ topic });
     await consumer.run({ autoCommit: false, eachMessage: async () => {} });
+    await joined;
     await consumer.commitOffsets([{ topic, partition: 0, offset: "1" }]);
   }
 

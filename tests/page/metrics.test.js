@@ -16,7 +16,9 @@ test("promtool accepts the metrics, whatever a group is called", async (t) => {
 
   const metrics = await (await fetch(`${cluster.url}/metrics`)).text();
   assert.equal(new Set(metrics.match(/^kafka_consumergroup_members\{.*/gm)).size, groups.length);
+  // Status 3 is advice on style: two of kafka_exporter's gauges end in _sum, and dashboards need these names.
   const { status, stderr } = check(metrics);
-  assert.equal(status, 0, stderr);
+  assert.equal(status, 3, stderr);
+  assert.deepEqual(stderr.match(/^\S+/gm), ["kafka_consumergroup_current_offset_sum", "kafka_consumergroup_lag_sum"]);
   assert.equal(check(metrics.replaceAll('\\"', '"')).status, 1, "promtool must notice a missing escape");
 });

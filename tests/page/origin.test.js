@@ -16,9 +16,10 @@ after(() => browser.close());
 async function attempt(url) {
   const body = '{"kind":"count"}';
   /** @type {(element: HTMLElement, properties: object) => Promise<unknown>} */
-  const embed = (element, properties) => new Promise((onload, onerror) => {
-    document.body.append(Object.assign(element, { onload, onerror }, properties));
-  });
+  const embed = (element, properties) =>
+    new Promise((onload, onerror) => {
+      document.body.append(Object.assign(element, { onload, onerror }, properties));
+    });
   await fetch(`${url}/faults`, { method: "POST", mode: "no-cors", body }).catch(() => {});
   const tries = {
     post: () => fetch(`${url}/faults`, { method: "POST", headers: { "content-type": "application/json" }, body }),
@@ -31,7 +32,11 @@ async function attempt(url) {
   };
   /** @type {Record<string, boolean>} */
   const worked = {};
-  for (const [name, run] of Object.entries(tries)) worked[name] = await run().then(() => true, () => false);
+  for (const [name, run] of Object.entries(tries))
+    worked[name] = await run().then(
+      () => true,
+      () => false,
+    );
   return worked;
 }
 

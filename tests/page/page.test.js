@@ -36,7 +36,10 @@ async function inspect(page, name) {
     if (look === "narrow") continue;
     /** @type {import("axe-core").AxeResults} */
     const { violations } = await page.evaluate("axe.run({ preload: false, resultTypes: ['violations'] })");
-    assert.deepEqual(violations.map(({ id, nodes }) => `${name}, ${look}: ${id} in ${nodes[0]?.html}`), []);
+    assert.deepEqual(
+      violations.map(({ id, nodes }) => `${name}, ${look}: ${id} in ${nodes[0]?.html}`),
+      [],
+    );
   }
 }
 
@@ -54,7 +57,12 @@ test("each view shows the cluster, and its buttons take effect", async (t) => {
 
   await follow(page, "billing");
   await see(row(page, "billing-1"), "orders 0–5");
-  assert.deepEqual(await row(page, "Partition 0").getByRole("cell").allInnerTexts(), ["orders", "Partition 0", "1", "3"]);
+  assert.deepEqual(await row(page, "Partition 0").getByRole("cell").allInnerTexts(), [
+    "orders",
+    "Partition 0",
+    "1",
+    "3",
+  ]);
   await inspect(page, "group");
   const [group] = (await state()).groups;
   await press(page, "End session");
@@ -100,11 +108,11 @@ test("each button of a broker posts a fault that is accepted", async (t) => {
   assert.ok(labels.includes("Fill disk"));
   for (const sequence of [["Pause", "Resume", "Kill", "Start"], ...labels.map((label) => [label])]) {
     for (const label of sequence) {
-      await page.keyboard.press("Escape");
       await press(actions, label);
-      assert.match(await page.locator("#outcome:not(:empty)").innerText(), /^Done/, label);
+      assert.match(await page.locator("#outcome:is(.good, .bad)").innerText(), /^Applied/, label);
     }
     await cluster.call("/reset", {});
+    await page.reload();
   }
   await press(page, "1 hour");
   await see(page, "Jumped 1 hour ahead.");
@@ -144,7 +152,12 @@ test("what clients wrote stays text", async (t) => {
   await cluster.joinGroup(markup, markup, "orders");
   await cluster.call("/faults", { kind: "count", client_id: markup });
   const page = await open(t, browser, `${cluster.url}/?view=verdict`);
-  for (const [link, title] of Object.entries({ Requests: "Recent", Cluster: "Cluster", [markup]: "Group", "Partition 0": "Partition" })) {
+  for (const [link, title] of Object.entries({
+    Requests: "Recent",
+    Cluster: "Cluster",
+    [markup]: "Group",
+    "Partition 0": "Partition",
+  })) {
     for (const load of [() => follow(page, link), () => page.reload()]) {
       await load();
       await see(page.locator("h1"), title);
@@ -174,6 +187,9 @@ test("a refresh keeps focus, input and selection", async (t) => {
   await see(page, "t-7");
   assert.equal(await page.locator(":focus").innerText(), "t-9");
 
+  await press(page, "Freeze");
+  await see(page, "Frozen");
+  await press(page, "Freeze");
   await page.getByText("t-9").selectText();
   await see(page, "Text selected");
   await create("t-6");

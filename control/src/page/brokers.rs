@@ -4,6 +4,7 @@ use bellwether_trace::NodeId;
 use maud::{Markup, Render, html};
 use serde_json::{Value, json};
 
+use super::faults::kinds_on;
 use super::parts::{Table, Tone, badge, fault_button, heading, link, number};
 use super::place::Place;
 use crate::admin::{BrokerView, State};
@@ -19,14 +20,14 @@ struct Offer {
 /// Number of offers in the table of all brokers.
 const COMMON_OFFERS: usize = 4;
 
-pub fn table(place: &Place, state: &State) -> Markup {
+pub fn table(place: &Place, state: &State, faults: &[Value]) -> Markup {
     let columns = &["Broker", "State", "Address", "#Leads", "Faults"];
     Table { title: "Brokers", columns, empty: "No broker is known yet." }.show(place, &state.brokers, |broker| {
         let (details, offers) = (Place::of("node", broker.id), offers(broker.state));
         html! {
             tr data-key=(broker.id) {
                 td { (link(&details, format!("Broker {}", broker.id))) }
-                td { (status(state, broker)) }
+                td.text { (status(state, faults, broker)) }
                 td { code { (broker.address) } }
                 td.number { (leads(state, broker.id)) }
                 td { .row {
@@ -38,11 +39,11 @@ pub fn table(place: &Place, state: &State) -> Markup {
     })
 }
 
-pub fn view(place: &Place, state: &State, id: NodeId) -> Result<Markup, Error> {
+pub fn view(place: &Place, state: &State, faults: &[Value], id: NodeId) -> Result<Markup, Error> {
     let broker = state.brokers.iter().find(|broker| broker.id == id);
     let broker = broker.ok_or_else(|| Error::NotFound(format!("there is no broker {id}")))?;
     let facts = [
-        ("State", status(state, broker)),
+        ("State", status(state, faults, broker)),
         ("Address", broker.address.render()),
         ("Partitions led", leads(state, id)),
         ("Groups coordinated", number(state.groups.iter().filter(|group| group.coordinator == id).count())),
@@ -53,7 +54,7 @@ pub fn view(place: &Place, state: &State, id: NodeId) -> Result<Markup, Error> {
     Ok(html! { (heading(format!("Broker {id}"), html! {}, &facts)) (table.show(place, &offers(broker.state), row)) })
 }
 
-fn status(state: &State, broker: &BrokerView) -> Markup {
+fn status(state: &State, faults: &[Value], broker: &BrokerView) -> Markup {
     let (tone, text) = match broker.state {
         NodeState::Running if !broker.answers => (Tone::Warn, "not answering"),
         NodeState::Running if broker.fenced => (Tone::Warn, "fenced"),
@@ -62,7 +63,11 @@ fn status(state: &State, broker: &BrokerView) -> Markup {
         NodeState::Paused => (Tone::Warn, "paused"),
         NodeState::Down => (Tone::Bad, "down"),
     };
-    html! { (badge(tone, text)) @if state.controller == Some(broker.id) { (badge(Tone::Plain, "controller")) } }
+    html! {
+        (badge(tone, text))
+        @if state.controller == Some(broker.id) { (badge(Tone::Plain, "controller")) }
+        @if broker.state == NodeState::Running { @for kind in kinds_on(broker.id, faults) { (badge(Tone::Warn, kind)) } }
+    }
 }
 
 fn leads(state: &State, id: NodeId) -> Markup {
@@ -94,6 +99,6 @@ impl Offer {
     fn button(&self, node: NodeId) -> Markup {
         let mut fault = self.fault.as_object().cloned().unwrap_or_default();
         fault.insert("node".into(), node.into());
-        fault_button(self.label, &fault.into(), &format!("Done: {}, broker {node}.", self.label.to_lowercase()))
+        fault_button(self.label, &fault.into(), &format!("Applied “{}” to broker {node}.", self.label))
     }
 }

@@ -1,5 +1,8 @@
 //! The list of faults, and the forms that add one.
 
+use std::collections::BTreeSet;
+
+use bellwether_trace::NodeId;
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
@@ -28,7 +31,9 @@ pub fn list(mut faults: Vec<Value>) -> Markup {
         section id="faults" data-live tabindex="-1" aria-label="Faults" {
             header.row.spread {
                 h2 { "Faults " span.muted { (faults.iter().filter(|fault| is_active(fault)).count()) " active" } }
-                @if !faults.is_empty() { button data-call="DELETE /faults" data-done="Cleared all faults." { "Clear all" } }
+                @if !faults.is_empty() {
+                    button data-call="DELETE /faults" data-done="Cleared all faults." { "Clear all" }
+                }
             }
             @if faults.is_empty() {
                 p.empty { "No faults. Use a broker's buttons, or the form below." }
@@ -38,6 +43,12 @@ pub fn list(mut faults: Vec<Value>) -> Markup {
             @if faults.len() > LISTED { p.padded { a href="/faults" { "All " (faults.len()) " faults as JSON" } } }
         }
     }
+}
+
+/// The kinds of the active faults that name a node.
+pub fn kinds_on(node: NodeId, faults: &[Value]) -> BTreeSet<&str> {
+    let on_node = faults.iter().filter(|fault| is_active(fault) && fault.get("node") == Some(&node.into()));
+    on_node.filter_map(|fault| fault.get("kind")?.as_str()).collect()
 }
 
 fn is_active(fault: &Value) -> bool {
@@ -79,7 +90,9 @@ pub fn forms() -> Markup {
         section {
             header.row { h2 { "Make requests fail" } }
             form.fields.padded autocomplete="off" autocapitalize="off" spellcheck="false" {
-                label.wide { "Action" select name="kind" { @for (kind, label) in KINDS { option value=(kind) { (label) } } } }
+                label.wide {
+                    "Action" select name="kind" { @for (kind, label) in KINDS { option value=(kind) { (label) } } }
+                }
                 label.wide data-kinds="error" {
                     "Error" input name="error" list="errors" required placeholder="such as REQUEST_TIMED_OUT";
                 }
@@ -119,7 +132,8 @@ pub fn forms() -> Markup {
             header.row { h2 { "Jump ahead in time" } }
             .row.padded {
                 @for (label, seconds) in JUMPS {
-                    (fault_button(label, &json!({"kind": "jump", "ms": seconds * 1000}), &format!("Jumped {label} ahead.")))
+                    @let jump = json!({"kind": "jump", "ms": seconds * 1000});
+                    (fault_button(label, &jump, &format!("Jumped {label} ahead.")))
                 }
                 p.muted { "Records, sessions, transactions and offsets age by this much, and may expire." }
             }

@@ -11,6 +11,8 @@ use crate::admin::{PartitionView, State, TopicView};
 #[derive(Clone, Copy, PartialEq)]
 enum Health {
     Offline,
+    /// The leader does not answer, but has not been replaced.
+    Unavailable,
     UnderReplicated,
     InSync,
 }
@@ -101,7 +103,7 @@ fn total(topic: &TopicView, value: impl Fn(&PartitionView) -> Option<i64>) -> Op
 
 /// The worst state of a topic's partitions, and how many are in it.
 fn health(topic: &TopicView) -> Markup {
-    for health in [Health::Offline, Health::UnderReplicated] {
+    for health in [Health::Offline, Health::Unavailable, Health::UnderReplicated] {
         let count = topic.partitions.iter().filter(|p| Health::of(p) == health).count();
         if count > 0 {
             let (tone, text) = health.describe();
@@ -116,6 +118,7 @@ impl Health {
     fn of(partition: &PartitionView) -> Health {
         match partition.leader {
             None => Health::Offline,
+            Some(_) if partition.high_watermark.is_none() => Health::Unavailable,
             Some(_) if partition.isr.len() < partition.replicas.len() => Health::UnderReplicated,
             Some(_) => Health::InSync,
         }
@@ -124,6 +127,7 @@ impl Health {
     fn describe(self) -> (Tone, &'static str) {
         match self {
             Health::Offline => (Tone::Bad, "offline"),
+            Health::Unavailable => (Tone::Bad, "unavailable"),
             Health::UnderReplicated => (Tone::Warn, "under-replicated"),
             Health::InSync => (Tone::Good, "in sync"),
         }

@@ -3,9 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use bellwether_conformance::client::{
-    Change, Client, ClientConfig, Member, MemberConfig, Producer, ProducerConfig, Protocol,
-};
+use bellwether_conformance::client::{Client, ClientConfig, Member, MemberConfig, Producer, ProducerConfig, Protocol};
 use serde_json::{Value, json};
 
 use super::{Controlled, PATIENCE};
@@ -47,11 +45,13 @@ fn used_broker() -> Controlled {
         };
         let mut member = Member::new(&client, config);
         let deadline = Instant::now() + PATIENCE;
-        while !matches!(member.beat().await, Ok(Change::Assigned(_))) {
-            assert!(Instant::now() < deadline, "the member got no assignment");
+        let offsets = BTreeMap::from([(0, 1)]);
+        while member.beat().await.is_err()
+            || !member.commit(&offsets).await.is_ok_and(|(_, errors)| errors[&0].is_none())
+        {
+            assert!(Instant::now() < deadline, "the member could not commit");
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
-        assert_eq!(member.commit(&BTreeMap::from([(0, 1)])).await.unwrap().1[&0], None);
     });
     broker
 }
@@ -70,7 +70,8 @@ fn what_clients_wrote_stays_text() {
     check(&format!("topic={IN_URL}"), "Not found");
     check(&format!("topics={IN_URL}"), "Nothing matches");
     broker.fault(json!({"kind": "count", "client_id": HOSTILE}));
-    check("node=1", "Clear all");
+    broker.fault(json!({"kind": "cut"}));
+    check("node=1", "warn\">cut<");
 }
 
 #[test]

@@ -80,8 +80,19 @@ function formatTimes(page) {
   }
 }
 
+/**
+ * Gives each cell its column's heading, which narrow screens show above it.
+ * @param {Document} page
+ */
+function labelCells(page) {
+  for (const cell of page.querySelectorAll("td")) {
+    if (cell.colSpan === 1) cell.dataset.label = cell.closest("table")?.rows[0]?.cells[cell.cellIndex]?.textContent;
+  }
+}
+
 /** @param {Document} fresh */
 function show(fresh) {
+  labelCells(fresh);
   formatTimes(fresh);
   document.title = fresh.title;
   for (const region of fresh.querySelectorAll("[data-live]")) {
@@ -144,6 +155,8 @@ async function send(button, body) {
   if (button.ariaBusy || (question && !confirm(question))) return;
   const [method, path = ""] = call.split(" ");
   button.ariaBusy = "true";
+  clearTimeout(outcomeEnds);
+  say("outcome", `${button.textContent}: waiting for the cluster…`, "note plain");
   /** @type {{ error?: string }} */
   const { error } = await fetch(path, { method, body, headers: { "content-type": "application/json" } })
     .then((response) => response.json())
@@ -151,8 +164,8 @@ async function send(button, body) {
   clearTimeout(outcomeEnds);
   say("outcome", error ? `Failed: ${error}` : done, error ? "note bad" : "note good");
   if (!error) outcomeEnds = setTimeout(dismiss, OUTCOME_MS);
-  await refresh(true);
   button.ariaBusy = null;
+  await refresh(true);
 }
 
 function dismiss() {
@@ -166,9 +179,11 @@ function dismiss() {
 function fieldsOf(form) {
   const inputs = [...form.querySelectorAll("select"), ...form.querySelectorAll("input")];
   const filled = inputs.filter((input) => !input.disabled && input.value !== "");
-  return Object.fromEntries(filled.map(({ name, value, dataset }) => {
-    return [name, "number" in dataset && Number.isFinite(Number(value)) ? Number(value) : value];
-  }));
+  return Object.fromEntries(
+    filled.map(({ name, value, dataset }) => {
+      return [name, "number" in dataset && Number.isFinite(Number(value)) ? Number(value) : value];
+    }),
+  );
 }
 
 /** Offers only the fields that the chosen kind of fault has. */
@@ -223,6 +238,7 @@ document.addEventListener("selectionchange", showStatus);
 addEventListener("popstate", () => location.search !== shown && arrive());
 addEventListener("pageshow", showFieldsOfKind);
 
+labelCells(document);
 formatTimes(document);
 showStatus();
 nextRefresh = setTimeout(refresh, REFRESH_MS, false);
