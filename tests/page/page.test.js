@@ -130,6 +130,7 @@ test("the form adds request faults, also behind the proxy", async (t) => {
   await see(page, /Failed.*Produce/);
   await page.getByLabel("API").fill("Produce");
   await page.keyboard.press("Enter");
+  await see(page, "Added the fault.");
   await see(page, "struck 0");
   await proxy.produce("checkout", "orders", [{ value: "1" }]);
   await see(page, "struck 2");
@@ -137,7 +138,7 @@ test("the form adds request faults, also behind the proxy", async (t) => {
   await inspect(page, "requests");
 
   for (const kind of ["delay", "throttle", "drop", "hang", "count"]) {
-    await page.getByLabel("Action").selectOption(kind);
+    await page.getByLabel(/^Action/).selectOption(kind);
     await press(page, "Add fault");
     await see(page.locator("#faults"), kind);
   }

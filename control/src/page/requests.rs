@@ -16,7 +16,7 @@ pub fn view(place: &Place, mut log: Vec<LoggedRequest>) -> Markup {
     };
     html! {
         h1 { "Recent requests" }
-        p.muted { "Filter by API, client id, topic, group or result. “-fetch -heartbeat” hides those two." }
+        p.muted { "Filter by API, client id, topic, group or result. A minus excludes a word, as in “-fetch”." }
         (table.filter(place, &log, searchable, row))
     }
 }

@@ -159,7 +159,7 @@ async function send(button, body) {
   say("outcome", `${button.textContent}: waiting for the cluster…`, "note plain");
   /** @type {{ error?: string }} */
   const { error } = await fetch(path, { method, body, headers: { "content-type": "application/json" } })
-    .then((response) => response.json())
+    .then((response) => (response.ok ? {} : response.json()))
     .catch(() => ({ error: `${location.host} did not answer` }));
   clearTimeout(outcomeEnds);
   say("outcome", error ? `Failed: ${error}` : done, error ? "note bad" : "note good");
