@@ -24,6 +24,7 @@ cargo xtask bench [ARG…] compare our broker with Apache Kafka and librdkafka's
 cargo xtask bench --baseline FILE
                          compare our broker only with an older build of it; exit code 1 if it is slower
 cargo xtask clients …    test all clients against the broker, and print a table; see `--help`
+cargo xtask recipes …    run the recipes of specs/recipes.md with real clients, and print a table; see `--help`
 cargo xtask answers …    compare our broker's answers with Apache Kafka's; `--record` records Kafka's again; see
                          `--help`
 cargo xtask dist         build the static binary target/dist/bellwether and check its size; `--target TARGET` builds for
@@ -37,8 +38,8 @@ cargo xtask fuzz 30s     run each fuzz target for this long; a plain number is a
 cargo xtask schemas      regenerate the code for Kafka's messages and records from Kafka's definitions; `--check` only
                          compares it. Needs a JDK, and Maven for the first run
 
-Steps of deep: standard, scope, guarantees, oracle, twin, twin-of-groups, twin-of-transactions, twin-of-quorum, sigkill, hostile, tools, packages-lint, packages-git, page, fuzz, leader
-Steps of ci: fmt, schemas, test, check, verify, sim, clients, static, image, packages, clippy, doc, loom, seeded, fuzz-build, fuzz";
+Steps of deep: standard, scope, guarantees, oracle, twin, twin-of-groups, twin-of-transactions, twin-of-quorum, sigkill, hostile, tools, recipes, recipes-without, recipes-kafka, packages-lint, packages-git, page, fuzz, leader
+Steps of ci: fmt, schemas, test, check, verify, sim, clients, recipes, static, image, packages, clippy, doc, loom, seeded, fuzz-build, fuzz";
 
 /// One step of the gate: its name, and the command line that it runs.
 struct Step {
@@ -57,6 +58,7 @@ fn main() -> ExitCode {
         ["deep", wanted @ ..] => perform(&deep_steps(), wanted),
         ["bench", args @ ..] => bench(args),
         ["clients", options @ ..] => clients(options),
+        ["recipes", options @ ..] => recipes(options),
         ["answers", options @ ..] => answers(options),
         ["dist", options @ ..] => dist::dist(&root(), options),
         ["image", options @ ..] => image::image(&root(), options),
@@ -124,6 +126,7 @@ fn steps(readme: &str) -> Result<Vec<Step>, String> {
         ),
         ours("sim", "conform --level sim --seeds 100 --twice --lasts 4000"),
         step("clients", "cargo xtask clients --ci"),
+        step("recipes", "cargo xtask recipes --client confluent-kafka --client franz-go"),
         step("static", "cargo xtask dist --quick"),
         step("image", "cargo xtask image --quick --test"),
         step("packages", "cargo xtask packages --quick --test"),
@@ -180,6 +183,9 @@ fn deep_steps() -> Vec<Step> {
             ..step("hostile", "cargo test --release --test hostile -- --nocapture")
         },
         step("tools", "cargo test --release --test kafka_tools"),
+        step("recipes", "cargo xtask recipes"),
+        step("recipes-without", "cargo xtask recipes --without-faults"),
+        step("recipes-kafka", "cargo xtask recipes --kafka"),
         step("packages-lint", "cargo xtask packages --lint"),
         step("packages-git", "cargo xtask packages --quick --git"),
         step("page", "npm --prefix tests/page run deep"),
@@ -290,6 +296,22 @@ fn clients(options: &[&str]) -> Result<bool, String> {
         return Ok(false);
     }
     told("bellwether-clients", built, options)
+}
+
+/// Builds the broker unless a binary is named, then runs the recipes. Exit code 1 means that one failed, 2 that something
+/// is missing.
+fn recipes(options: &[&str]) -> Result<bool, String> {
+    let builds = !options.iter().any(|option| option.starts_with("--binary") || ["--help", "-h"].contains(option));
+    if builds && !run(BUILD, &[])? {
+        return Ok(false);
+    }
+    // -B keeps compiled files out of the source tree.
+    let status = Command::new("python3").arg("-B").arg(root().join("tests/recipes/run.py")).args(options).status();
+    match status.map_err(|e| format!("python3: {e}"))?.code() {
+        Some(0) => Ok(true),
+        Some(1) => Ok(false),
+        _ => Err("the recipes were not run".into()),
+    }
 }
 
 /// Runs one of our programs, whose exit code 1 reports a difference.

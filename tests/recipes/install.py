@@ -1,0 +1,60 @@
+"""Installs the clients and Apache Kafka below target/, in the folders that the project's other tests use for them."""
+
+import fcntl
+import subprocess
+import sys
+from collections.abc import Callable
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+ROOT = HERE.parent.parent
+SOURCES = ROOT / "tests/clients"
+BUILD = ROOT / "target/clients"
+KAFKA_VERSION = "4.1.2"
+# Many JVMs run at once, each for a short time.
+JAVA = ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
+
+
+def run(*command: str | Path) -> None:
+    """Runs a tool. Standard output is kept for the table."""
+    subprocess.run(command, check=True, stdout=sys.stderr)
+
+
+def confluent() -> list[str]:
+    """Shares the environment, its lock and its stamp with conformance/src/venv.rs."""
+    folder, requirements = BUILD / "confluent-kafka", SOURCES / "confluent/requirements.txt"
+    python, stamp = folder / "bin/python", folder / "made-for.txt"
+    BUILD.mkdir(parents=True, exist_ok=True)
+    with folder.with_suffix(".lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not stamp.exists() or stamp.read_bytes() != requirements.read_bytes():
+            run(sys.executable, "-m", "venv", "--clear", folder)
+            run(python, "-m", "pip", "install", "--quiet", "--only-binary", ":all:", "--requirement", requirements)
+            stamp.write_bytes(requirements.read_bytes())
+    return [str(python), str(HERE / "clients/confluent.py")]
+
+
+def franz() -> list[str]:
+    program = BUILD / "go/recipes"
+    run("go", "build", "-C", SOURCES / "go", "-mod=readonly", "-buildvcs=false", "-o", program, "./recipes")
+    return [str(program)]
+
+
+def java() -> list[str]:
+    jars, classes = BUILD / "java/lib/*", BUILD / "java/recipes"
+    run("mvn", "-q", "-B", "-f", SOURCES / "java/pom.xml", "dependency:copy-dependencies@libraries")
+    run("javac", "-Xlint:all", "-Werror", "-cp", jars, "-d", classes, HERE / "clients/Application.java")
+    return [*JAVA, "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", f"{classes}:{jars}", "Application"]
+
+
+def kafka() -> list[str]:
+    """Returns a JVM command with Apache Kafka's class path."""
+    jars = ROOT / f"target/kafka-{KAFKA_VERSION}"
+    if not (jars / f"kafka_2.13-{KAFKA_VERSION}.jar").exists():
+        options = ["-DincludeScope=runtime", f"-Dkafka.version={KAFKA_VERSION}", f"-DoutputDirectory={jars}"]
+        run("mvn", "-q", "-B", "-f", ROOT / "conformance/kafka/pom.xml", "dependency:copy-dependencies", *options)
+    return [*JAVA, "-cp", str(jars / "*")]
+
+
+# Each returns the command that starts the client's program.
+CLIENTS: dict[str, Callable[[], list[str]]] = {"confluent-kafka": confluent, "franz-go": franz, "java": java}

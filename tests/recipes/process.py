@@ -1,0 +1,76 @@
+"""Child processes that are spoken to in lines."""
+
+import queue
+import subprocess
+import threading
+from contextlib import suppress
+from pathlib import Path
+
+
+class Failure(Exception):
+    """A recipe could not be run to its end."""
+
+
+class Unexpected(Failure):
+    """A client did not see what the page says."""
+
+
+class Process:
+    """A running program. Its standard error goes to `log`, and each answer may take `patience` seconds."""
+
+    def __init__(self, command: list[str], log: Path, patience: float) -> None:
+        self._name, self._patience, self._asked = log.stem, patience, "start"
+        self._lines: queue.Queue[str | None] = queue.Queue()
+        with log.open("w") as errors:
+            pipe = subprocess.PIPE
+            self._child = subprocess.Popen(command, stdin=pipe, stdout=pipe, stderr=errors, bufsize=0)
+        threading.Thread(target=self._listen, daemon=True).start()
+
+    def _listen(self) -> None:
+        assert self._child.stdout
+        with self._child.stdout as output:
+            for line in output:
+                self._lines.put(line.decode().strip())
+        self._lines.put(None)
+
+    def tell(self, command: str) -> None:
+        """Sends a command without waiting for its answer."""
+        assert self._child.stdin
+        self._asked = command
+        self._child.stdin.write(f"{command}\n".encode())
+
+    def answer(self) -> str:
+        try:
+            line = self._lines.get(timeout=self._patience)
+        except queue.Empty:
+            raise Unexpected(f"{self._name}: '{self._asked}' did not return within {self._patience} s") from None
+        if line is None:
+            raise Failure(f"{self._name} exited with code {self._child.wait()} during '{self._asked}'")
+        return line
+
+    def ask(self, command: str) -> str:
+        self.tell(command)
+        return self.answer()
+
+    def returns(self, *expected: str) -> None:
+        """The answer to the last command must be one of these."""
+        if (answer := self.answer()) not in expected:
+            raise Unexpected(f"{self._name}: '{self._asked}' returned '{answer}', not '{' or '.join(expected)}'")
+
+    def does(self, command: str, *expected: str) -> None:
+        """Runs a command, whose answer must be one of these; by default, `ok`."""
+        self.tell(command)
+        self.returns(*(expected or ["ok"]))
+
+    def stays_silent(self, seconds: float) -> None:
+        """The last command must not have returned by the end of this time."""
+        with suppress(queue.Empty):
+            line = self._lines.get(timeout=seconds)
+            raise Unexpected(f"{self._name}: '{self._asked}' returned '{line}' instead of waiting")
+
+    def close(self) -> None:
+        """Kills the program."""
+        assert self._child.stdin
+        self._child.kill()
+        self._child.wait()
+        self._child.stdin.close()
