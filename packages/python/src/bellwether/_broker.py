@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import json
 import os
+import socket
 from collections.abc import Mapping, Sequence
-from contextlib import closing
 from http import HTTPStatus
-from http.client import HTTPConnection, HTTPException
 from typing import TYPE_CHECKING, Any
 
 from ._errors import BellwetherError, ControlError, VerdictError, WaitTimeout
@@ -153,19 +152,33 @@ class Broker:
         timeout_ms = (body or {}).get("timeout_ms")
         # The broker explains what is wrong with any other value.
         seconds = timeout_ms / 1000 if isinstance(timeout_ms, (int, float)) and 0 < timeout_ms < 2**30 else 0
-        content = None if body is None else json.dumps(body).encode()
+        content = "" if body is None else json.dumps(body)
         try:
-            # Each call has its own connection, so a wait blocks no other thread. http.client uses no proxy.
-            with closing(HTTPConnection(self.control, timeout=_ANSWER_SECONDS + seconds)) as connection:
-                connection.request(method, path, content, {"Content-Type": "application/json"})
-                response = connection.getresponse()
-                answer: dict[str, Any] = json.load(response)
-        except (OSError, HTTPException, ValueError) as error:
+            status, answer = _exchange(self.control, f"{method} {path}", content, _ANSWER_SECONDS + seconds)
+        except (OSError, ValueError) as error:
             raise BellwetherError(f"the broker did not answer {method} {path}: {error}\n{self.log()}") from error
-        if response.status != HTTPStatus.OK:
-            kind = WaitTimeout if response.status == HTTPStatus.GATEWAY_TIMEOUT else ControlError
-            raise kind(answer["error"], response.status)
+        if status != HTTPStatus.OK:
+            kind = WaitTimeout if status == HTTPStatus.GATEWAY_TIMEOUT else ControlError
+            raise kind(answer["error"], status)
         return answer
+
+
+def _exchange(address: str, request: str, content: str, timeout: float) -> tuple[int, dict[str, Any]]:
+    """Makes one call on its own connection, so a wait blocks no other thread.
+
+    A plain socket costs each test less than http.client, which tools that mock HTTP also replace. With HTTP/1.0, the
+    answer is all that arrives until the connection closes.
+    """
+    host, port = address.rsplit(":", 1)
+    headers = f"Host: {address}\r\nContent-Type: application/json\r\nContent-Length: {len(content)}"
+    with socket.socket() as connection:
+        connection.settimeout(timeout)
+        connection.connect((host, int(port)))
+        connection.sendall(f"{request} HTTP/1.0\r\n{headers}\r\n\r\n{content}".encode("ascii"))
+        head, _, answer = b"".join(iter(lambda: connection.recv(65536), b"")).partition(b"\r\n\r\n")
+    if not head:
+        raise ConnectionError("it closed the connection")
+    return int(head.partition(b" ")[2][:3]), json.loads(answer)
 
 
 def _body(fields: Mapping[str, object]) -> dict[str, object]:
