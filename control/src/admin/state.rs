@@ -1,4 +1,4 @@
-//! The state of a cluster, from at most nine requests to each node, none of which changes anything.
+//! The state of a cluster, from a few requests to each node, none of which changes anything.
 
 use std::collections::BTreeMap;
 

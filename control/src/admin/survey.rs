@@ -49,7 +49,12 @@ impl Admin {
             .with_topics(topics.map(|topics| topics.iter().map(named).collect()))
             .with_allow_auto_topic_creation(false);
         let running = self.running();
-        let answers = join_all(running.iter().map(|node| self.ask(*node, request.clone()))).await;
+        let ask_all = || join_all(running.iter().map(|node| self.ask(*node, request.clone())));
+        let mut answers = ask_all().await;
+        if answers.iter().all(Result::is_err) {
+            // It may be this process that has stalled.
+            answers = ask_all().await;
+        }
         let answers = running.iter().zip(answers).filter_map(|(node, answer)| Some((*node, Known::of(answer.ok()?))));
         Survey { answers: answers.collect(), running }
     }

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::str::FromStr;
-use std::sync::atomic::{AtomicBool, Ordering};
 
 use bellwether_wire::messages::CreateTopicsRequest;
 use bellwether_wire::messages::create_topics_request::{CreatableTopic, CreatableTopicConfig};
@@ -100,17 +99,19 @@ impl Admin {
             return Ok(Vec::new());
         }
         self.check_controller().await?;
+        let names: Vec<_> = topics.iter().map(|topic| topic.name.as_str()).collect();
+        if !may_exist {
+            retry(STEP, || self.check_absent(&names)).await?;
+        }
         let nodes = self.ids().len();
         let request = CreateTopicsRequest::default()
             .with_topics(topics.iter().map(|topic| topic.creatable(nodes)).collect())
             .with_timeout_ms(SLOW.as_millis() as i32);
-        let may_exist = AtomicBool::new(may_exist);
         retry(STEP, || async {
             let node = self.any_node().await?;
-            // An attempt that fails may have created them all the same.
-            let may_exist = may_exist.swap(true, Ordering::Relaxed);
             for topic in self.ask(node, request.clone()).await?.topics {
-                if !(may_exist && topic.error_code == ResponseError::TopicAlreadyExists.code()) {
+                // A repeated request finds its own topic, and brokers repeat requests to the controller too.
+                if topic.error_code != ResponseError::TopicAlreadyExists.code() {
                     let what = format!("creating topic {:?}", topic.name.as_str());
                     succeeded(&what, topic.error_code, topic.error_message.as_deref())?;
                 }
@@ -118,8 +119,16 @@ impl Admin {
             Ok(())
         })
         .await?;
-        let names: Vec<_> = topics.iter().map(|topic| topic.name.as_str()).collect();
         retry(STEP, || self.all_served(&names, None)).await
+    }
+
+    async fn check_absent(&self, names: &[&str]) -> Result<(), Error> {
+        let survey = self.survey(Some(names)).await;
+        names.iter().try_for_each(|name| match survey.topic(name) {
+            Ok(_) => Err(Error::Refused(format!("topic {name:?} already exists"))),
+            Err(Error::NotFound(_)) => Ok(()),
+            Err(error) => Err(error),
+        })
     }
 }
 

@@ -68,7 +68,7 @@ fn threats(p: &PartitionUsage, flushed: bool) -> Vec<String> {
     };
     causes.extend(weakness.map(|weakness| format!("{weakness}, one crash that loses unflushed records is enough")));
     if causes.is_empty() && !p.durable && !(flushed && p.lost.is_empty()) {
-        causes.push(format!("crashes lost more unflushed copies than min.insync.replicas={} covers", p.min_isr));
+        causes.push(format!("there were more crashes than min.insync.replicas={} protects against", p.min_isr));
     }
     causes
 }
