@@ -43,7 +43,7 @@ class Process:
         try:
             line = self._lines.get(timeout=self._patience)
         except queue.Empty:
-            raise Unexpected(f"{self._name}: '{self._asked}' did not return within {self._patience} s") from None
+            raise Failure(f"{self._name}: '{self._asked}' did not return within {self._patience} s") from None
         if line is None:
             raise Failure(f"{self._name} exited with code {self._child.wait()} during '{self._asked}'")
         return line

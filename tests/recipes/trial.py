@@ -14,7 +14,7 @@ from typing import Any
 from page import Recipe
 from process import Failure, Process, Unexpected
 
-# Seconds that a step may take: enough for a starved machine, but less if the run is meant to fail.
+# Seconds that a step may take: enough for a starved machine, but less for the effect of a missing fault.
 PATIENCE, PATIENCE_WITHOUT_FAULT = 60, 10
 # The page's topic, group and transactional id.
 NAMES = ("orders", "billing", "checkout")
@@ -144,7 +144,7 @@ class Trial:
     def _start(self, name: str, command: list[str]) -> Process:
         log = self.logs / f"{name}-{self._started}.log"
         self._started += 1
-        return self._running.enter_context(closing(Process(command, log, self._patience)))
+        return self._running.enter_context(closing(Process(command, log, PATIENCE)))
 
     def _fault(self, words: list[str]) -> dict[str, Any]:
         command = [self._setup.binary, "fault", "--control", self._ready["control"], "--format", "json", *words]
