@@ -183,7 +183,7 @@ impl QuorumNode {
                 self.unsynced.notified().await;
                 continue;
             };
-            let Ok((outcome, job)) = task::spawn_blocking(move || (job.run(), job)).await else { return };
+            let Ok((outcome, job)) = task::wait_for_disk(move || (job.run(), job)).await else { return };
             if self.finish(&job, outcome).is_err() {
                 time::sleep(Duration::from_millis(10)).await;
             }

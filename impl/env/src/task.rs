@@ -96,6 +96,11 @@ pub fn spawn_blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'stat
     })
 }
 
+/// [`spawn_blocking`] for work that only waits for the disk. It needs no thread if the disk answers at once.
+pub async fn wait_for_disk<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, Ended> {
+    if with_life(|life| life.host.disk().is_instant()) == Some(true) { Ok(work()) } else { spawn_blocking(work).await }
+}
+
 /// Runs blocking work on this thread, while its other tasks continue elsewhere.
 pub fn block_in_place<T>(work: impl FnOnce() -> T) -> T {
     match with_life(Arc::clone) {

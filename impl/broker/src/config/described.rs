@@ -8,7 +8,7 @@ use bellwether_core::{ConfigKind, ConfigType};
 use super::documentation::DOCUMENTATION;
 use super::dynamic::{Dynamic, RATES};
 use super::table::{BROKER_CONFIGS, BrokerConfig};
-use super::{Config, has_effect, of_listener, topic_config_of};
+use super::{Config, TOPIC_CONFIGS, has_effect, of_listener, topic_config_of};
 
 /// The source of a value (`DescribeConfigsResponse.ConfigSource`). A broker's sources are in order of precedence.
 pub(crate) const DYNAMIC_BROKER_CONFIG: i8 = 2;
@@ -57,6 +57,17 @@ impl Config {
             [&self.others, &dynamic.own, &dynamic.all].into_iter().flat_map(|set| set.keys().map(String::as_str)),
         );
         names.into_iter().map(|name| self.describe(name, dynamic)).collect()
+    }
+
+    /// Only those that are defaults for topics.
+    pub(crate) fn described_for_topics(&self, dynamic: &Dynamic) -> Vec<Described> {
+        let names = TOPIC_CONFIGS.iter().flat_map(|topic| topic.synonyms).map(|(name, _)| *name);
+        let is_described = |name: &&str| {
+            BROKER_CONFIGS.binary_search_by(|row| row.name.cmp(name)).is_ok()
+                || self.given.contains_key(name)
+                || [&dynamic.own, &dynamic.all].iter().any(|set| set.contains_key(*name))
+        };
+        names.filter(is_described).map(|name| self.describe(name, dynamic)).collect()
     }
 
     fn describe(&self, name: &str, dynamic: &Dynamic) -> Described {

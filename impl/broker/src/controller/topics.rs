@@ -45,7 +45,8 @@ impl ControllerNode {
         let mut response = CreateTopicsResponse::default();
         let mut outcomes = outcome.map(Vec::into_iter);
         let dynamic = Dynamic::of(decisions.image(), self.node);
-        let (config, described) = (self.runtime.config.under(&dynamic), self.runtime.config.described(&dynamic));
+        let (config, described) =
+            (self.runtime.config.under(&dynamic), self.runtime.config.described_for_topics(&dynamic));
         let mut twice = BTreeSet::new();
         for topic in &request.topics {
             let mut result = CreatableTopicResult::default();

@@ -81,7 +81,12 @@ impl Disk {
         Restore(&self.delay_us, self.delay_us.swap(0, Ordering::AcqRel))
     }
 
-    pub(super) fn delay(&self) -> Duration {
+    /// Whether its operations take less time than handing them to another thread.
+    pub(crate) fn is_instant(&self) -> bool {
+        self.is_in_memory() && self.delay().is_zero()
+    }
+
+    fn delay(&self) -> Duration {
         Duration::from_micros(self.delay_us.load(Ordering::Acquire))
     }
 

@@ -7,7 +7,6 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::task::Poll;
-use std::time::Duration;
 
 use parking_lot::{Condvar, Mutex, RwLock};
 use tokio::runtime::{Builder, Handle, Runtime};
@@ -139,8 +138,6 @@ impl Life {
 
     /// [`task::block_in_place`] for this process.
     pub(crate) fn block_in_place<T>(&self, work: impl FnOnce() -> T) -> T {
-        // Handing the other tasks to a new thread takes longer than any work on a disk in memory.
-        let is_quick = self.host.disk.is_in_memory() && self.host.disk.delay() == Duration::ZERO;
-        if is_quick { work() } else { tokio::task::block_in_place(work) }
+        if self.host.disk.is_instant() { work() } else { tokio::task::block_in_place(work) }
     }
 }
