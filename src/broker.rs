@@ -90,12 +90,10 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     let began = Instant::now();
     serve::start_log();
     let (config, nodes) = args.configuration()?;
-    serve::run(async {
-        match args.serve.control.is_some() || args.verify || !args.topics.is_empty() {
-            true => controlled::run(&args, config, nodes, began).await,
-            false => run_plain(&args, config, nodes, began).await.map(|()| ExitCode::SUCCESS),
-        }
-    })
+    match args.serve.control.is_some() || args.verify || !args.topics.is_empty() {
+        true => serve::run_on_this_thread(controlled::run(&args, config, nodes, began)),
+        false => serve::run(run_plain(&args, config, nodes, began)),
+    }
 }
 
 impl Args {
@@ -175,7 +173,7 @@ fn node_ids(config: &Config, nodes: Option<usize>) -> anyhow::Result<Vec<NodeId>
     })
 }
 
-async fn run_plain(args: &Args, config: Config, nodes: Option<usize>, began: Instant) -> anyhow::Result<()> {
+async fn run_plain(args: &Args, config: Config, nodes: Option<usize>, began: Instant) -> anyhow::Result<ExitCode> {
     let (sink, mut stop) = (args.sink(&config, nodes)?, args.serve.stop()?);
     let id = config.node_id;
     let running = match nodes {
@@ -190,7 +188,7 @@ async fn run_plain(args: &Args, config: Config, nodes: Option<usize>, began: Ins
         () = stop.requested() => {}
     }
     shut_down(running.shutdown(&sink)).await;
-    Ok(())
+    Ok(ExitCode::SUCCESS)
 }
 
 async fn shut_down(shutdown: impl Future<Output = ()>) {

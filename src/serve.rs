@@ -7,6 +7,7 @@ use std::time::Instant;
 use anyhow::Context as _;
 use bellwether_broker::HostPort;
 use tokio::net::TcpListener;
+use tokio::runtime::Builder;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 use tokio::sync::mpsc;
 use tracing_subscriber::EnvFilter;
@@ -58,11 +59,16 @@ pub(crate) fn start_log() {
 /// Runs a server to its end.
 pub(crate) fn run(server: impl Future<Output = anyhow::Result<ExitCode>>) -> anyhow::Result<ExitCode> {
     let threads = std::thread::available_parallelism().map_or(2, |n| n.get().max(2));
-    let runtime = tokio::runtime::Builder::new_multi_thread()
-        .worker_threads(threads)
-        .enable_all()
-        .build()
-        .context("cannot start the runtime")?;
+    run_on(Builder::new_multi_thread().worker_threads(threads), server)
+}
+
+/// The same for a server whose nodes have their own threads. Its calls are quicker if they stay on one.
+pub(crate) fn run_on_this_thread(server: impl Future<Output = anyhow::Result<ExitCode>>) -> anyhow::Result<ExitCode> {
+    run_on(&mut Builder::new_current_thread(), server)
+}
+
+fn run_on(runtime: &mut Builder, server: impl Future<Output = anyhow::Result<ExitCode>>) -> anyhow::Result<ExitCode> {
+    let runtime = runtime.enable_all().build().context("cannot start the runtime")?;
     let outcome = runtime.block_on(server);
     // Tasks that are still running end with the process.
     runtime.shutdown_background();

@@ -55,6 +55,8 @@
         <version>3.4.2</version>
         <configuration>
           <archive>
+            <!-- Inflating the binary would take longer than the rest of a first start, and in CI every start is one. -->
+            <compress>false</compress>
             <manifestEntries>
               <Automatic-Module-Name>bellwether</Automatic-Module-Name>
             </manifestEntries>

@@ -2,12 +2,16 @@
 
 use std::io::Write as _;
 use std::process::ExitCode;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use bellwether_broker::{Config, StartError};
 use bellwether_control::{Door, Local, Recorder, Requests, Target};
+use tokio::time::timeout;
 
 use super::{Args, node_ids, shut_down};
+
+/// With the shutdown after it, this stays below the ten seconds that container engines allow.
+const VERDICT_WITHIN: Duration = Duration::from_secs(8);
 
 pub(super) async fn run(args: &Args, config: Config, nodes: Option<usize>, began: Instant) -> anyhow::Result<ExitCode> {
     let (mut stop, listener) = (args.serve.stop()?, args.serve.listen().await?);
@@ -41,15 +45,19 @@ pub(super) async fn run(args: &Args, config: Config, nodes: Option<usize>, began
 
 /// Prints the verdict, and returns its exit code.
 async fn report(local: &Local) -> anyhow::Result<ExitCode> {
-    let verdict = local.verdict().await?;
+    let (summary, code) = match timeout(VERDICT_WITHIN, local.verdict()).await {
+        Ok(verdict) => {
+            let verdict = verdict?;
+            let is_broken = verdict["violations"].as_array().is_some_and(|violations| !violations.is_empty());
+            let failure = if is_broken { 1 } else { 3 };
+            (
+                verdict["summary"].as_str().unwrap_or_default().to_owned(),
+                if verdict["ok"] == true { 0 } else { failure },
+            )
+        }
+        Err(_) => ("The verdict is incomplete: the oracle was too far behind when the broker stopped.".to_owned(), 3),
+    };
     // The parent process may be gone.
-    let _ = writeln!(std::io::stderr(), "{}", verdict["summary"].as_str().unwrap_or_default());
-    let is_broken = verdict["violations"].as_array().is_some_and(|violations| !violations.is_empty());
-    Ok(ExitCode::from(if verdict["ok"] == true {
-        0
-    } else if is_broken {
-        1
-    } else {
-        3
-    }))
+    let _ = writeln!(std::io::stderr(), "{summary}");
+    Ok(ExitCode::from(code))
 }
