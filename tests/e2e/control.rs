@@ -4,6 +4,7 @@ mod application;
 mod client;
 mod cluster;
 mod command;
+mod growth;
 mod guards;
 mod malformed;
 mod nodes;

@@ -357,23 +357,6 @@ pub(crate) fn members(names: &Names, nodes: &Nodes, alter: &Alter) -> Vec<IsrMem
     members
 }
 
-/// Reduces an event to what it says about one partition.
-pub(crate) fn project(event: &Event, tp: TopicPartition) -> Event {
-    let mut event = event.clone();
-    match &mut event {
-        Event::Start { logs, .. } => logs.retain(|log| log.tp == tp),
-        Event::Register { changes, .. }
-        | Event::Fence { changes, .. }
-        | Event::Unfence { changes, .. }
-        | Event::ShutDown { changes, .. }
-        | Event::Configure { changes, .. } => {
-            changes.retain(|change| change.tp == tp);
-        }
-        _ => {}
-    }
-    event
-}
-
 /// Describes the first field in which an event differs from the expected one.
 pub(crate) fn difference(due: &Event, is: &Event) -> Option<String> {
     if due == is {

@@ -244,7 +244,7 @@ pub(super) fn exchange<'a>(
 ) -> Vec<String> {
     let mut out = Vec::new();
     for Shown { file, line: at, node, event } in shown {
-        let event = tp.map_or_else(|| event.clone(), |tp| super::events::project(event, tp));
+        let event = tp.map_or_else(|| event.clone(), |tp| super::projection::project(event, tp));
         let arrow = match &event {
             Event::Fetch { leader, .. } => format!("{node} --> {leader}"),
             Event::Receive { follower, .. } => format!("{follower} ->> {node}"),

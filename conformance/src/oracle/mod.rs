@@ -16,6 +16,7 @@ mod live;
 mod lost;
 mod names;
 mod partition;
+mod projection;
 mod quorum;
 mod registration;
 mod starts;
@@ -47,6 +48,7 @@ pub use usage::PartitionUsage;
 
 use coverage::Seen;
 use groups::{Coordinators, OFFSETS_TOPIC};
+use projection::Projections;
 use quorum::Quorum;
 use transactions::Transactions;
 
@@ -242,16 +244,17 @@ impl Oracle {
             Event::End { .. } => return Ok(()),
             Event::Start { logs, clean } => {
                 let replicas = self.replicas.get(&node).cloned().unwrap_or_default();
-                for (i, log) in logs.iter().enumerate() {
+                let (created, mut recovered) = (BTreeSet::from_iter(&replicas), BTreeSet::new());
+                for log in logs {
                     // A broker that was down may not know of a deletion yet. The recovered metadata log is checked
                     // by [`lost`].
                     if self.nodes.is_deleted(log.tp.topic) || log.tp == TopicPartition::METADATA {
                         continue;
                     }
-                    if !replicas.contains(&log.tp) {
+                    if !created.contains(&log.tp) {
                         return Err(whole(format!("{} was recovered, but was never created here", log.tp)));
                     }
-                    if logs.iter().take(i).any(|other| other.tp == log.tp) {
+                    if !recovered.insert(log.tp) {
                         return Err(whole(format!("{} was recovered twice", log.tp)));
                     }
                 }
@@ -277,8 +280,9 @@ impl Oracle {
                 }
                 self.nodes.decided(node, event).map_err(whole)?;
                 let replicas = self.replicas.get(broker).cloned().unwrap_or_default();
-                for (i, change) in changes.iter().enumerate() {
-                    if !replicas.contains(&change.tp) || changes.iter().take(i).any(|other| other.tp == change.tp) {
+                let mut unchanged = BTreeSet::from_iter(&replicas);
+                for change in changes {
+                    if !unchanged.remove(&change.tp) {
                         let why =
                             format!("{} must change at most once, and have a replica on broker {broker}", change.tp);
                         return Err(whole(why));
@@ -293,9 +297,9 @@ impl Oracle {
             Event::Configure { topic, changes, .. } => {
                 self.nodes.decided(node, event).map_err(whole)?;
                 let partitions: Vec<_> = self.partitions.keys().filter(|tp| tp.topic == *topic).copied().collect();
-                for (i, change) in changes.iter().enumerate() {
-                    let twice = changes.iter().take(i).any(|other| other.tp == change.tp);
-                    if change.tp.topic != *topic || !self.partitions.contains_key(&change.tp) || twice {
+                let mut unchanged = BTreeSet::from_iter(&partitions);
+                for change in changes {
+                    if !unchanged.remove(&change.tp) {
                         return Err(whole(format!("{} must change at most once, and belong to the topic", change.tp)));
                     }
                 }
@@ -359,7 +363,9 @@ impl Oracle {
             // Ignore replicas of deleted topics.
             _ => event.partition().filter(|tp| !self.nodes.is_deleted(tp.topic)).into_iter().collect(),
         };
+        let projections = Projections::of(event);
         for tp in &about {
+            let event = &*projections.on(*tp);
             let none = || Rejection { partition: Some(*tp), id: None, why: "the partition was never created".into() };
             let partition = self.partitions.get_mut(tp).ok_or_else(none)?;
             let here = partition.names.replica(node);
@@ -446,9 +452,15 @@ impl Oracle {
     }
 
     fn remember(&mut self, file: usize, line: &Line, about: &[TopicPartition]) {
+        let projections = Projections::of(&line.event);
         for tp in about {
             if let Some(partition) = self.partitions.get_mut(tp) {
-                partition.remember(Shown { file, line: line.s + 2, node: line.n, event: line.event.clone() });
+                partition.remember(Shown {
+                    file,
+                    line: line.s + 2,
+                    node: line.n,
+                    event: projections.on(*tp).into_owned(),
+                });
             }
         }
     }

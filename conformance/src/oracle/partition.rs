@@ -15,11 +15,12 @@ use bellwether_trace::{Event, FetchEffect, NodeId, PartitionState, RecoveredLog,
 
 use super::batches::Batches;
 use super::clients;
-use super::events::{action_of, difference, event_of, project, request_now, request_of};
+use super::events::{action_of, difference, event_of, request_now, request_of};
 use super::explain::{self, Shown};
 use super::late::is_answered;
 use super::ledger::Ledger;
 use super::names::{Names, Nodes};
+use super::projection::project;
 use super::starts::Starts;
 
 /// Number of events shown with a rejection.

@@ -154,7 +154,7 @@ async fn create_missing(metadata: Arc<Metadata>) {
     interval.set_missed_tick_behavior(time::MissedTickBehavior::Delay);
     loop {
         interval.tick().await;
-        let missing = metadata.replicas.missing(&metadata.image);
+        let missing = metadata.replicas.missing();
         if !missing.is_empty() && metadata.registration.is_serving() {
             task::block_in_place(|| metadata.replicas.apply(&metadata.image, Some(&missing)));
         }

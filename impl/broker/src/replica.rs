@@ -5,6 +5,8 @@ mod cleaner;
 mod compact;
 mod effects;
 mod flush;
+mod followers;
+mod following;
 mod logs;
 mod outbox;
 mod own;
@@ -24,14 +26,13 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 
 use bellwether_core::{
-    AcceptedIsr, CompactionPolicy, Effects, FetchOut, FetchedIn, Millis, Partition, PartitionDelta, Permit, Produced,
-    Retention, Token,
+    AcceptedIsr, CompactionPolicy, Effects, Millis, Partition, PartitionDelta, Permit, Produced, Retention, Token,
 };
 use bellwether_env::{chance, task};
 use bellwether_log::Log;
 use bellwether_sync::Bells;
-use bellwether_trace::{EpochStart, ErrorCode, FetchEffect, NodeId, RecoveredLog, TopicPartition};
-use bellwether_wire::{Batch, ResponseError, batch};
+use bellwether_trace::{EpochStart, ErrorCode, NodeId, RecoveredLog, TopicPartition};
+use bellwether_wire::{Batch, ResponseError};
 use parking_lot::{Mutex, MutexGuard};
 
 use crate::runtime::Runtime;
@@ -39,6 +40,8 @@ use crate::runtime::Runtime;
 pub(crate) use acks::{NOWHERE, Open, Placed, ProduceCall, Refused, WaitingProduce, plain};
 use effects::Offline;
 use flush::Flush;
+use followers::WaitingFetches;
+pub(crate) use followers::{Due, FollowerFetch, Watch};
 pub(crate) use outbox::{Inboxes, IsrRequest, Outbox, Outgoing};
 pub(crate) use replicas::Replicas;
 pub(crate) use settings::TopicSettings;
@@ -90,7 +93,7 @@ struct Inner {
     /// The checkpointed offsets of a closed log.
     at_close: Option<(i64, Option<i64>)>,
     /// Follower fetches that wait for the log to grow.
-    followers: Bells<NodeId>,
+    followers: WaitingFetches,
     /// Consumer fetches that wait for the high watermark to advance.
     consumers: Bells<NodeId>,
     /// DeleteRecords requests that wait for the low watermark to advance.
@@ -140,7 +143,7 @@ impl Replica {
             flushing: false,
             closed: None,
             at_close: None,
-            followers: Bells::default(),
+            followers: WaitingFetches::new(tp),
             consumers: Bells::default(),
             deletions: Bells::default(),
             waiting: BTreeMap::new(),
@@ -186,6 +189,8 @@ impl Replica {
         }
         inner.partition.on_metadata(now, delta, &mut inner.fx);
         let done = self.carry_out(inner, &[]).is_ok();
+        // A follower may have become eligible for the ISR.
+        inner.followers.flag();
         let removed = done && inner.partition.is_removed();
         if removed {
             inner.closed = Some(ResponseError::NotLeaderOrFollower);
@@ -247,39 +252,6 @@ impl Replica {
         }
     }
 
-    /// The next fetch of this replica from `leader`, or `None` if it does not follow that node.
-    pub(crate) fn fetch(self: &Arc<Self>, leader: NodeId, broker_epoch: i64) -> Option<FetchOut> {
-        let inner = &mut *self.lock();
-        if inner.closed.is_some() || inner.partition.leader() != Some(leader) {
-            return None;
-        }
-        let fetch = inner.partition.fetch(broker_epoch, &mut inner.fx);
-        self.carry_out(inner, &[]).ok().and(fetch)
-    }
-
-    /// Handles a fetch response. `None`: the partition is offline.
-    pub(crate) fn fetched(
-        self: &Arc<Self>,
-        sent: &FetchOut,
-        from: NodeId,
-        response: &FetchedIn<'_>,
-        batches: &[Batch],
-    ) -> Option<FetchEffect> {
-        let inner = &mut *self.lock();
-        if inner.closed.is_some() {
-            return None;
-        }
-        let effect = inner.partition.on_fetched(sent, from, response, &mut inner.fx);
-        self.carry_out(inner, batches).ok()?;
-        for batch in batches.iter().filter(|_| effect == FetchEffect::Appended) {
-            if let Some(marker) = batch::marker(batch) {
-                inner.partition.note_coordinator(batch.header.producer_id, marker.coordinator_epoch);
-            }
-        }
-        inner.caught_up = response.error == 0 && response.high_watermark <= inner.partition.log_end();
-        Some(effect)
-    }
-
     /// Periodic work of a leader: removes lagging replicas from the ISR.
     pub(crate) fn tick(self: &Arc<Self>, now: Millis, replica_lag: Millis) {
         let inner = &mut *self.lock();
@@ -295,6 +267,8 @@ impl Replica {
         if inner.closed.is_none() {
             inner.partition.on_isr_answer(now, outcome, &mut inner.fx);
             let _ = self.carry_out(inner, &[]);
+            // The next follower may join.
+            inner.followers.flag();
         }
     }
 

@@ -3,11 +3,12 @@
 mod fetcher;
 mod followers;
 mod isr;
+mod session;
 
 use std::sync::Arc;
 
 use bellwether_sync::Budget;
-use tokio::sync::mpsc::UnboundedReceiver;
+use tokio::sync::mpsc::{UnboundedReceiver, unbounded_channel};
 
 use crate::metadata::Metadata;
 use crate::replica::Outgoing;
@@ -37,13 +38,17 @@ impl Replication {
 
 async fn carry_out(metadata: Arc<Metadata>, mut queue: UnboundedReceiver<Outgoing>) {
     let mut fetchers = Fetchers::new(metadata.clone());
+    let (proposals, proposed) = unbounded_channel();
+    metadata.runtime.spawn(isr::propose(metadata.clone(), proposed));
     let mut batch = Vec::new();
     while queue.recv_many(&mut batch, 1024).await > 0 {
         for outgoing in batch.drain(..) {
             match outgoing {
                 Outgoing::Follow(replica, leader) => fetchers.follow(replica, leader),
                 Outgoing::AlterPartition(replica, request) => {
-                    metadata.runtime.spawn(isr::alter_partition(metadata.clone(), replica, request));
+                    // Sending fails only when the broker stops.
+                    let _ =
+                        proposals.send(isr::Proposal { replica, request, broker_epoch: metadata.registration.epoch() });
                 }
                 Outgoing::Failed(tp) => metadata.runtime.spawn(isr::log_failed(metadata.clone(), tp)),
             }

@@ -42,10 +42,8 @@ impl TestBroker {
                 previous_broker_epoch: -1,
             };
             let registered = broker.controller.register(0, registration);
-            let broker_epoch = broker.apply(registered).unwrap();
-            let heartbeat = Heartbeat { broker: id, broker_epoch, metadata_offset: i64::MAX, want_shut_down: false };
-            let unfenced = broker.controller.heartbeat(0, heartbeat);
-            broker.apply(unfenced).unwrap();
+            broker.apply(registered).unwrap();
+            broker.unfence(id);
         }
         broker
     }
@@ -78,6 +76,18 @@ impl TestBroker {
     pub(crate) fn delete(&mut self, tp: TopicPartition) {
         let deleted = self.controller.delete_topic(tp.topic);
         self.apply(deleted).unwrap();
+    }
+
+    pub(crate) fn fence(&mut self, broker: NodeId) {
+        let fenced = self.controller.fence(broker);
+        self.apply(fenced);
+    }
+
+    pub(crate) fn unfence(&mut self, broker: NodeId) {
+        let broker_epoch = self.epoch_of(broker);
+        let heartbeat = Heartbeat { broker, broker_epoch, metadata_offset: i64::MAX, want_shut_down: false };
+        let unfenced = self.controller.heartbeat(0, heartbeat);
+        self.apply(unfenced).unwrap();
     }
 
     pub(crate) fn replica(&self, tp: TopicPartition) -> Arc<Replica> {

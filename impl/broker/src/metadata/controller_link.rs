@@ -20,14 +20,19 @@ const NOTICE: Duration = Duration::from_millis(50);
 /// An epoch, and the address of its leader.
 type Leader = (i32, HostPort);
 
-/// The shared connection for all control requests, reopened when it breaks or the leader changes.
+/// A connection, reopened when it breaks or the leader changes.
+type Connection = tokio::sync::Mutex<Option<(Leader, Arc<Peer>)>>;
+
+/// The connections for all control requests.
 pub(crate) struct ControllerLink {
     runtime: Arc<Runtime>,
     /// The controllers with configured addresses, this node's own first.
     pub(super) voters: Vec<Voter>,
     /// The leader, or since when there has been none.
     leader: watch::Sender<Result<Leader, Instant>>,
-    peer: tokio::sync::Mutex<Option<(Leader, Arc<Peer>)>>,
+    /// For registration and heartbeats. Behind other requests they could wait until the broker is fenced.
+    lifecycle: Connection,
+    others: Connection,
 }
 
 impl ControllerLink {
@@ -35,7 +40,8 @@ impl ControllerLink {
     pub(crate) fn new(runtime: Arc<Runtime>, own: Option<Voter>) -> ControllerLink {
         let others = runtime.config.voters.iter().filter(|voter| voter.id != runtime.node());
         let voters = own.into_iter().chain(others.cloned()).collect();
-        ControllerLink { runtime, voters, leader: watch::Sender::new(Err(time::now())), peer: Default::default() }
+        let (lifecycle, others) = Default::default();
+        ControllerLink { runtime, voters, leader: watch::Sender::new(Err(time::now())), lifecycle, others }
     }
 
     /// Opens a connection to a controller.
@@ -113,15 +119,19 @@ impl ControllerLink {
         version: i16,
         body: &RequestKind,
     ) -> Result<ResponseKind, PeerError> {
-        let peer = timeout_at(deadline, self.peer(to)).await.unwrap_or(Err(PeerError::Lost))?;
+        let connection = match body {
+            RequestKind::BrokerRegistration(_) | RequestKind::BrokerHeartbeat(_) => &self.lifecycle,
+            _ => &self.others,
+        };
+        let peer = timeout_at(deadline, self.peer(connection, to)).await.unwrap_or(Err(PeerError::Lost))?;
         timeout_at(deadline, peer.call(version, body)).await.unwrap_or_else(|_| {
             peer.give_up();
             Err(PeerError::Lost)
         })
     }
 
-    async fn peer(&self, leader: &Leader) -> Result<Arc<Peer>, PeerError> {
-        let mut peer = self.peer.lock().await;
+    async fn peer(&self, connection: &Connection, leader: &Leader) -> Result<Arc<Peer>, PeerError> {
+        let mut peer = connection.lock().await;
         Ok(match &*peer {
             Some((to, peer)) if to == leader && !peer.is_broken() => peer.clone(),
             _ => peer.insert((leader.clone(), Arc::new(self.connect(&leader.1).await?))).1.clone(),
@@ -134,16 +144,21 @@ mod tests {
     use super::*;
     use crate::clock::Clock;
     use crate::sink::TraceSink;
-    use bellwether_wire::messages::BrokerHeartbeatRequest;
+    use bellwether_wire::messages::{AlterPartitionRequest, BrokerHeartbeatRequest};
     use tokio::net::TcpListener;
 
-    #[tokio::test]
-    async fn a_silent_controller_is_retried_over_a_new_connection() {
+    async fn silent_controller() -> (TcpListener, ControllerLink) {
         let silent = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = HostPort { host: "127.0.0.1".into(), port: silent.local_addr().unwrap().port() };
         let link =
             ControllerLink::new(Runtime::new(Default::default(), Arc::new(TraceSink::off()), Clock::start()), None);
         link.found(1, &address);
+        (silent, link)
+    }
+
+    #[tokio::test]
+    async fn a_silent_controller_is_retried_over_a_new_connection() {
+        let (silent, link) = silent_controller().await;
         let urgent = || link.call_within(Duration::from_millis(50), 0, BrokerHeartbeatRequest::default());
         // A request with a long timeout shares the connection, and is lost with it.
         let (patient, hasty) = tokio::join!(link.call(0, BrokerHeartbeatRequest::default()), urgent());
@@ -151,6 +166,22 @@ mod tests {
         assert!(urgent().await.is_err());
         for _ in 0..2 {
             timeout(Duration::from_secs(5), silent.accept()).await.expect("two connections").unwrap();
+        }
+    }
+
+    #[tokio::test]
+    async fn heartbeats_do_not_share_a_connection_with_isr_changes() {
+        let (silent, link) = silent_controller().await;
+        let calls = async {
+            tokio::join!(
+                link.call(3, AlterPartitionRequest::default()),
+                link.call(0, BrokerHeartbeatRequest::default())
+            )
+        };
+        tokio::select! {
+            biased;
+            _ = calls => panic!("the calls have ended, and used one connection"),
+            _ = async { (silent.accept().await.unwrap(), silent.accept().await.unwrap()) } => {}
         }
     }
 }

@@ -99,13 +99,20 @@ impl Shell for Step<'_> {
                 appended?;
             }
             Action::AdvanceStart { to } => {
+                // A follower's waiting fetch has the old log start, by which its leader sends consumers here.
+                if let Some(leader) = inner.partition.leader().filter(|_| !inner.partition.is_leader()) {
+                    replica.outbox.replication(Outgoing::Follow(replica.clone(), Some(leader)));
+                }
                 inner.log.advance_start(to).map_err(|e| self.failed(e))?;
             }
             Action::WriteEpochs => {
                 inner.log.set_epochs(inner.partition.epochs().entries()).map_err(|e| self.failed(e))?;
             }
-            Action::LogGrew => inner.followers.ring(),
-            Action::HighWatermarkMoved => inner.consumers.ring(),
+            Action::LogGrew => inner.followers.ring(&mut inner.partition),
+            Action::HighWatermarkMoved => {
+                inner.consumers.ring();
+                inner.followers.flag();
+            }
             Action::LowWatermarkMoved => inner.deletions.ring(),
             Action::Produced { token, result } => {
                 if let Some((call, slot)) = inner.waiting.remove(&token) {
@@ -170,7 +177,7 @@ impl Replica {
         for (_, (call, slot)) in std::mem::take(&mut inner.waiting) {
             acks::done(&call, slot, Err(ResponseError::KafkaStorageError));
         }
-        inner.followers.ring();
+        inner.followers.ring(&mut inner.partition);
         inner.consumers.ring();
         inner.deletions.ring();
         self.outbox.replication(Outgoing::Follow(self.clone(), None));

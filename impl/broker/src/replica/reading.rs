@@ -1,14 +1,14 @@
-//! Serves a replica's log to consumers and followers, and lets their fetches wait.
+//! Serves a replica's log to consumers, and lets their fetches wait.
 
 use std::sync::Arc;
 
-use bellwether_core::{ConsumerAnswer, ConsumerFetch, FetchIn, Millis, ReadCommitted, Responded};
+use bellwether_core::{ConsumerAnswer, ConsumerFetch, ReadCommitted};
 use bellwether_sync::Bell;
-use bellwether_trace::{ErrorCode, FetchAnswer, NodeId};
+use bellwether_trace::NodeId;
 use bellwether_wire::{AbortedTransaction, FetchPartition, ResponseError};
 use bytes::Bytes;
 
-use super::{CONSUMER, Inner, Offline, Replica, Throttle};
+use super::{CONSUMER, Inner, Replica};
 
 /// One partition's part of the response to a consumer.
 pub(crate) struct Consumed {
@@ -24,9 +24,9 @@ pub(crate) struct Consumed {
 /// The offsets of a log that a fetch response reports.
 #[derive(Clone, Copy)]
 pub(crate) struct Bounds {
-    log_start: i64,
-    last_stable: i64,
-    high_watermark: i64,
+    pub(super) log_start: i64,
+    pub(super) last_stable: i64,
+    pub(super) high_watermark: i64,
 }
 
 impl Bounds {
@@ -37,15 +37,6 @@ impl Bounds {
         place.last_stable_offset = self.last_stable;
         place.high_watermark = self.high_watermark;
     }
-}
-
-/// The result of processing a follower's fetch.
-pub(crate) struct Received {
-    pub(crate) answer: FetchAnswer,
-    /// Start of this log, for a follower that asks for an offset below it.
-    pub(crate) log_start: i64,
-    /// The response is due immediately.
-    pub(crate) ready: bool,
 }
 
 impl Replica {
@@ -182,97 +173,10 @@ impl Replica {
     pub(crate) fn bounds(&self) -> Bounds {
         self.lock().bounds()
     }
-
-    /// Processes a follower's fetch. `Err`: the partition is offline. If there is nothing to send, registers the bell.
-    pub(crate) fn receive(
-        self: &Arc<Self>,
-        now: Millis,
-        fetch: &FetchIn,
-        throttle: &Throttle,
-        bell: &Arc<Bell>,
-    ) -> Result<Received, ResponseError> {
-        let inner = &mut *self.lock();
-        if let Some(error) = inner.closed {
-            return Err(error);
-        }
-        let answer = inner.partition.on_replica_fetch(now, fetch, &mut inner.fx);
-        // Releases this follower's earlier fetch, which is superseded.
-        inner.followers.ring_for(fetch.follower);
-        let ready = !matches!(answer, FetchAnswer::Ok) || inner.has_news_for(now, fetch, throttle);
-        if !ready {
-            inner.followers.add(fetch.follower, bell);
-        }
-        self.carry_out(inner, &[]).map_err(|Offline| ResponseError::KafkaStorageError)?;
-        Ok(Received { answer, log_start: inner.partition.log_start(), ready })
-    }
-
-    /// Whether there is still no reason to answer this fetch. If so, registers the bell again.
-    pub(crate) fn still_waits(&self, now: Millis, fetch: &FetchIn, throttle: &Throttle, bell: &Arc<Bell>) -> bool {
-        let inner = &mut *self.lock();
-        let waits =
-            inner.closed.is_none() && !inner.partition.is_over(fetch) && !inner.has_news_for(now, fetch, throttle);
-        if waits {
-            inner.followers.add(fetch.follower, bell);
-        }
-        waits
-    }
-
-    /// Answers a processed follower fetch: records, their size, and the bounds of the log. `Err(None)`: a
-    /// newer fetch has arrived, so this response will be ignored.
-    pub(crate) fn respond(
-        self: &Arc<Self>,
-        now: Millis,
-        fetch: &FetchIn,
-        throttle: &Throttle,
-        max: usize,
-        at_least_one: bool,
-    ) -> Result<(Vec<Bytes>, usize, Bounds), Option<ErrorCode>> {
-        let inner = &mut *self.lock();
-        let (mut end, mut records, mut bytes) = (fetch.fetch_offset, Vec::new(), 0);
-        if inner.closed.is_some() {
-            return Err(None);
-        }
-        let log_end = inner.partition.log_end();
-        if log_end > end && !inner.holds_back(now, fetch.follower, throttle) {
-            match inner.log.read(end, log_end, max, at_least_one) {
-                Ok(slice) => (end, records, bytes) = (slice.end, slice.bytes, slice.len),
-                // The next fetch reports that the partition is offline.
-                Err(error) => {
-                    self.read_failed(inner, &error);
-                    return Err(None);
-                }
-            }
-        }
-        if inner.throttled.as_leader {
-            throttle.record(now, bytes);
-        }
-        let outcome = inner.partition.respond(fetch, end, &mut inner.fx);
-        let _ = self.carry_out(inner, &[]);
-        match outcome {
-            Responded::Records { high_watermark } => Ok((records, bytes, Bounds { high_watermark, ..inner.bounds() })),
-            Responded::Error(error) => Err(Some(error)),
-            Responded::Superseded => Err(None),
-        }
-    }
-
-    /// Whether the throttle pauses fetching by this replica (`AbstractFetcherThread.shouldFollowerThrottle`).
-    pub(crate) fn must_pause(&self, now: Millis, throttle: &Throttle) -> bool {
-        let inner = self.lock();
-        inner.throttled.as_follower && !inner.caught_up && throttle.is_exceeded(now)
-    }
-
-    /// Whether the throttle counts the bytes that this replica fetches from its leader.
-    pub(crate) fn is_throttled_follower(&self) -> bool {
-        self.lock().throttled.as_follower
-    }
-
-    pub(crate) fn forget_follower(&self, bell: &Arc<Bell>) {
-        self.lock().followers.remove(bell);
-    }
 }
 
 impl Inner {
-    fn bounds(&self) -> Bounds {
+    pub(super) fn bounds(&self) -> Bounds {
         let partition = &self.partition;
         Bounds {
             log_start: partition.log_start(),
@@ -284,17 +188,6 @@ impl Inner {
     /// The end of what a consumer may see.
     fn read_bound(&self, committed: Option<&ReadCommitted>) -> i64 {
         committed.map_or_else(|| self.partition.read_bound(), |look| self.partition.stable_bound(look))
-    }
-
-    /// Whether this follower lacks records, or has records that were deleted.
-    fn has_news_for(&self, now: Millis, fetch: &FetchIn, throttle: &Throttle) -> bool {
-        let grown = self.partition.log_end() > fetch.fetch_offset;
-        (grown && !self.holds_back(now, fetch.follower, throttle)) || self.partition.log_start() > fetch.log_start
-    }
-
-    /// Whether the throttle withholds records from this follower (`ReplicaManager.shouldLeaderThrottle`).
-    fn holds_back(&self, now: Millis, follower: NodeId, throttle: &Throttle) -> bool {
-        self.throttled.as_leader && !self.partition.isr().contains(&follower) && throttle.is_exceeded(now)
     }
 
     fn check_consumer(&self, fetch: &ConsumerFetch) -> Result<ConsumerAnswer, ResponseError> {

@@ -25,13 +25,16 @@ pub(crate) struct Replicas {
     pub(crate) runtime: Arc<Runtime>,
     store: Arc<Store>,
     by_partition: RwLock<HashMap<TopicPartition, Arc<Replica>>>,
+    /// Partitions whose replica could not be created.
+    missing: Mutex<BTreeSet<TopicPartition>>,
     /// The settings of each topic with a replica here.
     settings: Mutex<HashMap<TopicId, Known>>,
     /// Held while replicas follow a metadata change. Applying an older change after a newer one would recreate a
     /// removed replica.
     applying: Mutex<()>,
+    /// The logs deleted since the checkpoints were written, whose entries must not apply to new logs with these names.
     /// Held while the checkpoints are collected and written.
-    checkpointing: Mutex<()>,
+    checkpointing: Mutex<BTreeSet<(Arc<str>, i32)>>,
     /// Notified when the checkpoints should be written early.
     pub(super) checkpoint_due: Notify,
     pub(super) cleaner: Cleaner,
@@ -67,9 +70,10 @@ impl Replicas {
         let replicas = Replicas {
             store,
             by_partition: RwLock::new(by_partition),
+            missing: Mutex::default(),
             settings: Mutex::default(),
             applying: Mutex::new(()),
-            checkpointing: Mutex::new(()),
+            checkpointing: Mutex::default(),
             checkpoint_due: Notify::new(),
             cleaner: Cleaner::new(config),
             throttles: Throttles::new(runtime),
@@ -99,21 +103,26 @@ impl Replicas {
     pub(crate) fn apply(&self, image: &RwLock<MetadataImage>, only: Option<&BTreeSet<TopicPartition>>) {
         let node = self.runtime.node();
         let _applying = self.applying.lock();
-        let here: BTreeSet<TopicPartition> = self.by_partition.read().keys().copied().collect();
+        let all: BTreeSet<TopicPartition>;
+        let among = match only {
+            Some(only) => only,
+            None => {
+                all = image.read().partitions_of(node).chain(self.by_partition.read().keys().copied()).collect();
+                &all
+            }
+        };
+        self.missing.lock().retain(|tp| !among.contains(tp));
         // First, since a new topic may have the name of a deleted one, and needs its folders.
-        self.delete(image, only.unwrap_or(&here));
+        self.delete(image, among);
         let deltas: BTreeMap<TopicPartition, _> = {
             let image = image.read();
             let delta = |tp: TopicPartition| {
                 let delta = image.delta(tp)?;
                 let topic = image.topic(tp.topic)?;
-                let concerned = delta.state.replicas.contains(&node) || here.contains(&tp);
+                let concerned = delta.state.replicas.contains(&node) || self.get(tp).is_some();
                 concerned.then(|| (tp, (topic.name.clone(), self.settings_of(topic), delta)))
             };
-            match only {
-                Some(only) => only.iter().copied().filter_map(delta).collect(),
-                None => image.partitions_of(node).chain(here.iter().copied()).filter_map(delta).collect(),
-            }
+            among.iter().copied().filter_map(delta).collect()
         };
         let now = self.runtime.clock.now();
         for (tp, (topic, settings, delta)) in deltas {
@@ -123,13 +132,12 @@ impl Replicas {
                     let removed = replica.apply(now, &delta);
                     replica.announce();
                     if removed {
-                        self.by_partition.write().remove(&tp);
-                        // The old high watermark must not apply to a new log with this name.
-                        self.write_checkpoint();
+                        self.remove(&replica);
                     }
                 }
                 Err(error) => {
                     tracing::error!(topic, %tp, %error, "the partition cannot be created");
+                    self.missing.lock().insert(tp);
                     self.outbox.replication(Outgoing::Failed(tp));
                 }
             }
@@ -137,9 +145,8 @@ impl Replicas {
     }
 
     /// Partitions that should have a replica here but do not, for instance because the disk was full.
-    pub(crate) fn missing(&self, image: &RwLock<MetadataImage>) -> BTreeSet<TopicPartition> {
-        let (image, here) = (image.read(), self.by_partition.read());
-        image.partitions_of(self.runtime.node()).filter(|tp| !here.contains_key(tp)).collect()
+    pub(crate) fn missing(&self) -> BTreeSet<TopicPartition> {
+        self.missing.lock().clone()
     }
 
     /// Removes the replicas in `among` whose topic was deleted. Logs that the metadata log never mentions stay: it
@@ -150,17 +157,20 @@ impl Replicas {
             let deleted = among.iter().filter(|tp| image.is_deleted(tp.topic));
             deleted.filter_map(|tp| here.get(tp).cloned()).collect()
         };
-        if deleted.is_empty() {
-            return;
-        }
         for replica in &deleted {
             if replica.delete() {
-                self.by_partition.write().remove(&replica.tp);
+                self.remove(replica);
             }
             replica.announce();
             self.settings.lock().remove(&replica.tp.topic);
         }
-        self.write_checkpoint();
+    }
+
+    /// Forgets a replica whose log was deleted. Writing the checkpoints here would cost each deletion the time for all
+    /// other logs.
+    fn remove(&self, replica: &Replica) {
+        self.by_partition.write().remove(&replica.tp);
+        self.checkpointing.lock().insert((replica.topic.clone(), replica.tp.partition));
     }
 
     /// Applies a change of the broker's configuration. Topics follow when [`Replicas::configure_topics`] is called for
@@ -175,14 +185,17 @@ impl Replicas {
     pub(crate) fn configure_topics(&self, image: &RwLock<MetadataImage>, topics: &BTreeSet<TopicId>) {
         let _applying = self.applying.lock();
         let image = image.read();
-        let settings: HashMap<_, _> =
-            topics.iter().filter_map(|id| Some((*id, self.settings_of(image.topic(*id)?)))).collect();
-        drop(image);
-        for (tp, replica) in self.by_partition.read().iter() {
-            if let Some(settings) = settings.get(&tp.topic) {
-                replica.set_topic(settings);
-            }
+        let mut changed = Vec::new();
+        for topic in topics.iter().filter_map(|id| image.topic(*id)) {
+            let here = topic
+                .partitions
+                .keys()
+                .filter_map(|&partition| self.get(TopicPartition { topic: topic.id, partition }));
+            let settings = self.settings_of(topic);
+            changed.extend(here.map(|replica| (replica, settings.clone())));
         }
+        drop(image);
+        changed.iter().for_each(|(replica, settings)| replica.set_topic(settings));
     }
 
     fn settings_of(&self, topic: &Topic) -> Arc<TopicSettings> {
@@ -205,7 +218,7 @@ impl Replicas {
             return Ok(replica);
         }
         // The high watermark of an older log with this name must not apply to the new one.
-        if self.store.is_outdated() {
+        if self.store.is_outdated() || self.checkpointing.lock().contains(&(topic.into(), tp.partition)) {
             self.try_checkpoint()?;
         }
         // Only the holder of `applying` creates replicas, so the map need not be locked while the disk works.
@@ -225,10 +238,12 @@ impl Replicas {
 
     fn try_checkpoint(&self) -> Result<(), LogError> {
         // An older state must not be written after a newer one.
-        let _checkpointing = self.checkpointing.lock();
+        let mut deleted = self.checkpointing.lock();
         let replicas = self.all();
         let checkpoints: Vec<Checkpoint<'_>> = replicas.iter().map(|r| r.checkpoint()).collect();
-        self.store.checkpoint(&checkpoints)
+        self.store.checkpoint(&checkpoints)?;
+        deleted.clear();
+        Ok(())
     }
 
     /// Tells the cleaner to stop, which it does between two steps.

@@ -182,7 +182,7 @@ impl Store {
         found.sort_by_key(|f| f.tp);
         let here: BTreeSet<_> = found.iter().map(|f| (f.topic.clone(), f.tp.partition)).collect();
         let mut known =
-            [&high_watermarks, &recovery_points, &log_starts].into_iter().flat_map(|offsets| offsets.keys());
+            [&high_watermarks, &recovery_points, &log_starts, &cleaned].into_iter().flat_map(|offsets| offsets.keys());
         self.outdated.store(known.any(|key| !here.contains(key)), Ordering::Relaxed);
         Ok(found)
     }

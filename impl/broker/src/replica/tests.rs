@@ -1,16 +1,17 @@
 //! Tests of replicas, on a broker whose background tasks do not run.
 
 use bellwether_core::FetchIn;
-use bellwether_sync::Bell;
 
 use super::*;
 use crate::config::Config;
 use crate::testing::{TestBroker, one_batch};
 
-fn fetch_at(broker: &TestBroker, follower: NodeId, fetch_offset: i64) -> FetchIn {
+fn fetch_at(broker: &TestBroker, follower: NodeId, fetch_offset: i64) -> FollowerFetch {
     let last_fetched_epoch = if fetch_offset == 0 { -1 } else { 0 };
     let broker_epoch = broker.epoch_of(follower);
-    FetchIn { token: 0, follower, leader_epoch: 0, fetch_offset, last_fetched_epoch, broker_epoch, log_start: 0 }
+    let fetch =
+        FetchIn { token: 0, follower, leader_epoch: 0, fetch_offset, last_fetched_epoch, broker_epoch, log_start: 0 };
+    FollowerFetch { fetch, high_watermark: 0, max_bytes: 1 << 20 }
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -22,13 +23,64 @@ async fn acks_all_waits_for_the_followers() {
         replica.produce(0, 1, one_batch("a"), None, &call, 0).is_some_and(|placed| placed.unwrap().base_offset == 0)
     );
     assert!(replica.produce(0, -1, one_batch("b"), None, &call, 1).is_none());
-    let (throttle, bell) = (&broker.parts.api.replicas.throttles.leader, Arc::new(Bell::new()));
+    let (throttle, watch) = (&broker.parts.api.replicas.throttles.leader, Arc::default());
     for offset in [0, 1] {
-        assert!(replica.receive(0, &fetch_at(&broker, 2, offset), throttle, &bell).unwrap().ready);
+        assert_eq!(replica.receive(0, &fetch_at(&broker, 2, offset), throttle, &watch).unwrap().due, Due::Now);
         assert!(!call.is_complete(), "the follower asks for offset {offset}");
     }
-    assert!(!replica.receive(0, &fetch_at(&broker, 2, 2), throttle, &bell).unwrap().ready);
+    assert_eq!(replica.receive(0, &fetch_at(&broker, 2, 2), throttle, &watch).unwrap().due, Due::NextResponse);
     assert!(matches!(call.take(1), Some(Ok(Placed { base_offset: 1, .. }))));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_waiting_follower_is_caught_up_until_the_last_request_of_its_session() {
+    let mut broker = TestBroker::new(Config::default());
+    let tp = broker.create("t", &[1, 2]);
+    let (replica, watch) = (broker.replica(tp), Arc::new(Watch::default()));
+    let throttle = &broker.parts.api.replicas.throttles.leader;
+    assert_eq!(replica.receive(0, &fetch_at(&broker, 2, 0), throttle, &watch).unwrap().due, Due::NotYet);
+    let write = |now| assert!(replica.produce(now, 1, one_batch("a"), None, &Arc::default(), 0).unwrap().is_ok());
+    let shrinks = |now| {
+        replica.tick(now, 1_000);
+        replica.ask(-1, true, |partition, _| Ok(partition.alter_in_flight())).unwrap()
+    };
+    watch.heard_at(60_000);
+    write(60_100);
+    assert_eq!(watch.take_changed(), [tp]);
+    assert!(!shrinks(61_000));
+    // Requests that leave it behind do not count.
+    watch.heard_at(61_000);
+    write(61_000);
+    assert!(shrinks(61_001));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_waiting_fetch_is_answered_once_its_follower_may_join_the_isr() {
+    let mut broker = TestBroker::new(Config::default());
+    let tp = broker.create("t", &[1, 2]);
+    broker.fence(2);
+    let (replica, watch, asked) = (broker.replica(tp), Arc::new(Watch::default()), fetch_at(&broker, 2, 0));
+    let replicas = broker.parts.api.replicas.clone();
+    assert_eq!(replica.receive(0, &asked, &replicas.throttles.leader, &watch).unwrap().due, Due::NotYet);
+    broker.unfence(2);
+    assert_eq!(watch.take_changed(), [tp]);
+    assert_eq!(replica.review(0, &asked, &replicas.throttles.leader), Due::NextResponse);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_new_log_does_not_inherit_the_checkpoints_of_a_deleted_one() {
+    let dir = tempfile::tempdir().unwrap();
+    let mut broker = TestBroker::new(Config { log_dir: Some(dir.path().to_path_buf()), ..Config::default() });
+    let listed =
+        || std::fs::read_to_string(dir.path().join("replication-offset-checkpoint")).unwrap().contains("t 0 1");
+    let tp = broker.create("t", &[1]);
+    assert!(broker.replica(tp).produce(0, 1, one_batch("a"), None, &Arc::default(), 0).unwrap().is_ok());
+    broker.parts.api.replicas.write_checkpoint();
+    broker.delete(tp);
+    broker.create("other", &[1]);
+    assert!(listed(), "neither step needs the checkpoints to be written");
+    broker.create("t", &[1]);
+    assert!(!listed());
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -1,32 +1,29 @@
 //! Replica fetchers: one task for each leader node, with a single request in flight for all partitions followed there.
 
+mod schedule;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use bellwether_core::{FetchOut, FetchedIn};
 use bellwether_env::chance::{HashMap, HashSet};
 use bellwether_env::time::{self, Instant};
 use bellwether_trace::{FetchEffect, NodeId, TopicId, TopicPartition};
-use bellwether_wire::messages::FetchRequest;
-use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
+use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic, ForgottenTopic};
 use bellwether_wire::messages::fetch_response::PartitionData;
-use bellwether_wire::{BatchHeader, RequestKind, ResponseError, ResponseKind, Uuid, batch};
+use bellwether_wire::messages::{FetchRequest, FetchResponse};
+use bellwether_wire::{BatchHeader, ResponseError, ResponseKind, Uuid, batch};
 use bytes::Bytes;
 use parking_lot::Mutex;
 use tokio::sync::Notify;
 
+use super::followers::SESSION_VERSION;
 use crate::config::HostPort;
 use crate::metadata::Metadata;
 use crate::net::{MAX_RESPONSE, Peer, PeerError, kept};
 use crate::replica::Replica;
-
-/// With topic ids, leader epochs, the last fetched epoch and the broker epoch.
-const FETCH_VERSION: i16 = 17;
-
-/// Initial backoff of a partition after a failed fetch. Doubles up to replica.fetch.backoff.ms.
-const FIRST_BACKOFF: Duration = Duration::from_millis(5);
+use schedule::{FIRST_BACKOFF, Outcome, Schedule};
 
 /// The fetchers, and the leader that each replica follows.
 pub(crate) struct Fetchers {
@@ -39,18 +36,21 @@ pub(crate) struct Fetchers {
 /// The state of one fetcher.
 struct Fetcher {
     leader: NodeId,
-    partitions: Mutex<BTreeMap<TopicPartition, Fetched>>,
+    schedule: Mutex<Schedule<Arc<Replica>>>,
     changed: Notify,
-    /// Number of requests sent. Each starts with another partition, so that full responses starve none
-    /// (replica.fetch.response.max.bytes).
-    round: AtomicUsize,
 }
 
-struct Fetched {
-    replica: Arc<Replica>,
-    /// Earliest time of the next fetch, and the next backoff.
-    not_before: Option<Instant>,
-    backoff: Duration,
+/// A connection to the leader, and the fetch session that lasts as long.
+struct Connection {
+    address: HostPort,
+    peer: Peer,
+    /// 0 if the leader has no sessions for followers: then it answers every partition of a request.
+    session_id: i32,
+    session_epoch: i32,
+    /// This broker's epoch in the session's fetches.
+    broker_epoch: i64,
+    /// The fetches that wait at the leader.
+    unanswered: BTreeMap<TopicPartition, (Arc<Replica>, FetchOut)>,
 }
 
 impl Fetchers {
@@ -58,27 +58,23 @@ impl Fetchers {
         Fetchers { metadata, leader_of: HashMap::default(), fetchers: HashMap::default(), changed: HashSet::default() }
     }
 
-    /// Makes a replica follow `leader`, or stops it from following.
+    /// Makes a replica send a new fetch to `leader`, or stops it from following.
     pub(crate) fn follow(&mut self, replica: Arc<Replica>, leader: Option<NodeId>) {
         let tp = replica.tp;
         if let Some(before) = self.leader_of.remove(&tp)
             && let Some(fetcher) = self.fetchers.get(&before)
         {
-            fetcher.partitions.lock().remove(&tp);
+            fetcher.schedule.lock().remove(tp);
         }
         let Some(leader) = leader else { return };
         self.leader_of.insert(tp, leader);
         let fetcher = self.fetchers.entry(leader).or_insert_with(|| {
-            let fetcher = Arc::new(Fetcher {
-                leader,
-                partitions: Mutex::default(),
-                changed: Notify::new(),
-                round: AtomicUsize::new(0),
-            });
+            let schedule = Mutex::new(Schedule::new(longest_backoff(&self.metadata)));
+            let fetcher = Arc::new(Fetcher { leader, schedule, changed: Notify::new() });
             self.metadata.runtime.spawn(run(self.metadata.clone(), fetcher.clone()));
             fetcher
         });
-        fetcher.partitions.lock().insert(tp, Fetched { replica, not_before: None, backoff: FIRST_BACKOFF });
+        fetcher.schedule.lock().insert(tp, replica);
         self.changed.insert(leader);
     }
 
@@ -92,10 +88,8 @@ impl Fetchers {
     }
 }
 
-type InFlight = Vec<(Arc<Replica>, FetchOut)>;
-
 async fn run(metadata: Arc<Metadata>, fetcher: Arc<Fetcher>) {
-    let mut connection: Option<(HostPort, Peer)> = None;
+    let mut connection: Option<Connection> = None;
     let mut backoff = FIRST_BACKOFF;
     loop {
         let Some(address) = fetcher.address(&metadata) else {
@@ -103,84 +97,30 @@ async fn run(metadata: Arc<Metadata>, fetcher: Arc<Fetcher>) {
             fetcher.wait(&metadata).await;
             continue;
         };
-        if connection.as_ref().is_none_or(|(at, peer)| *at != address || peer.is_broken()) {
-            let client_id = format!("broker-{}-fetcher-{}", metadata.runtime.node(), fetcher.leader);
-            match fetcher.connect(&metadata, &address, &client_id).await {
-                Ok(peer) => connection = Some((address, peer)),
-                Err(error) => {
-                    tracing::debug!(node = metadata.runtime.node(), leader = fetcher.leader, %error, "fetcher");
-                    fetcher.pause(backoff).await;
-                    backoff =
-                        (backoff * 2).min(Duration::from_millis(metadata.runtime.config.replica_fetch_backoff_ms));
-                    continue;
-                }
-            }
-        }
-        let Some((_, peer)) = &connection else { continue };
-        match fetch_once(&metadata, &fetcher, peer).await {
-            Ok(()) => backoff = FIRST_BACKOFF,
+        let epoch = metadata.registration.epoch();
+        let usable =
+            connection.take().filter(|c| c.address == address && c.broker_epoch == epoch && !c.peer.is_broken());
+        let round = async {
+            let mut connection = match usable {
+                Some(connection) => connection,
+                None => fetcher.connect(&metadata, address, epoch).await?,
+            };
+            fetcher.fetch_once(&metadata, &mut connection).await?;
+            Ok::<_, PeerError>(connection)
+        };
+        match round.await {
+            Ok(kept) => (connection, backoff) = (Some(kept), FIRST_BACKOFF),
             Err(error) => {
                 tracing::debug!(node = metadata.runtime.node(), leader = fetcher.leader, %error, "fetcher");
-                connection = None;
-                fetcher.pause(backoff).await;
-                backoff = (backoff * 2).min(Duration::from_millis(metadata.runtime.config.replica_fetch_backoff_ms));
+                fetcher.wait_until(Some(time::now() + backoff)).await;
+                backoff = (backoff * 2).min(longest_backoff(&metadata));
             }
         }
     }
 }
 
-/// Sends a request and processes the response. If more partitions become due meanwhile, asks the leader to release the
-/// pending request: there is never a second one in flight.
-async fn fetch_once(metadata: &Arc<Metadata>, fetcher: &Fetcher, peer: &Peer) -> Result<(), PeerError> {
-    let (request, in_flight, wake) = fetcher.request(metadata);
-    if in_flight.is_empty() {
-        fetcher.wait_until(wake).await;
-        return Ok(());
-    }
-    let response = peer.send(FETCH_VERSION, &request)?;
-    let mut response = std::pin::pin!(time::timeout(patience(metadata), response));
-    let response = tokio::select! {
-        biased;
-        response = &mut response => response,
-        () = fetcher.wait_until(wake) => {
-            // An empty fetch makes the leader answer the fetch that it is holding for this follower.
-            peer.send(FETCH_VERSION, &fetcher.empty_request(metadata).into())?;
-            response.await
-        }
-    };
-    let response = response.map_err(|_| PeerError::Lost)?.unwrap_or(Err(PeerError::Lost))?;
-    let ResponseKind::Fetch(response) = response else {
-        return Err(PeerError::Malformed("not a fetch response".into()));
-    };
-    if response.error_code != 0 {
-        return Err(PeerError::Malformed(format!("fetch error {}", response.error_code)));
-    }
-    let answers: HashMap<TopicPartition, &PartitionData> = response
-        .responses
-        .iter()
-        .flat_map(|t| {
-            let topic = TopicId(t.topic_id.as_u128());
-            t.partitions.iter().map(move |p| (TopicPartition { topic, partition: p.partition_index }, p))
-        })
-        .collect();
-    let all: usize = answers.values().filter_map(|p| p.records.as_ref()).map(Bytes::len).sum();
-    for (replica, sent) in in_flight {
-        let failed = match answers.get(&replica.tp) {
-            Some(answer) => {
-                let mut records = answer.records.clone().unwrap_or_default();
-                if metadata.runtime.config.log_dir.is_none() {
-                    records = kept(records, all);
-                }
-                if replica.is_throttled_follower() {
-                    metadata.replicas.throttles.follower.record(metadata.runtime.clock.now(), records.len());
-                }
-                take(fetcher.leader, &replica, &sent, answer, &records)
-            }
-            None => true,
-        };
-        fetcher.outcome(metadata, replica.tp, failed);
-    }
-    Ok(())
+fn longest_backoff(metadata: &Metadata) -> Duration {
+    Duration::from_millis(metadata.runtime.config.replica_fetch_backoff_ms)
 }
 
 /// Timeout for a leader's response. A leader that is stopped, not killed, keeps its connections.
@@ -220,10 +160,29 @@ fn take(leader: NodeId, replica: &Arc<Replica>, sent: &FetchOut, answer: &Partit
     }
 }
 
+/// A request without partitions and outside any session.
+fn empty_request(metadata: &Metadata, broker_epoch: i64) -> FetchRequest {
+    let mut request = FetchRequest::default();
+    request.replica_state.replica_id = metadata.runtime.node().into();
+    request.replica_state.replica_epoch = broker_epoch;
+    request.max_wait_ms = metadata.runtime.config.replica_fetch_wait_ms as i32;
+    request.min_bytes = 1;
+    request.max_bytes = metadata.runtime.config.replica_fetch_response_max_bytes as i32;
+    request
+}
+
+fn accepted(response: ResponseKind) -> Result<FetchResponse, PeerError> {
+    match response {
+        ResponseKind::Fetch(response) if response.error_code == 0 => Ok(response),
+        ResponseKind::Fetch(response) => Err(PeerError::Malformed(format!("fetch error {}", response.error_code))),
+        _ => Err(PeerError::Malformed("not a fetch response".into())),
+    }
+}
+
 impl Fetcher {
     /// The leader's address, if there is something to fetch.
     fn address(&self, metadata: &Metadata) -> Option<HostPort> {
-        if self.partitions.lock().is_empty() {
+        if self.schedule.lock().is_empty() {
             return None;
         }
         metadata.address_of(self.leader)
@@ -231,88 +190,109 @@ impl Fetcher {
 
     /// Connects, and makes the leader discard everything sent over an earlier connection: an abandoned fetch must not
     /// be processed after its successor was sent.
-    async fn connect(&self, metadata: &Metadata, address: &HostPort, client_id: &str) -> Result<Peer, PeerError> {
+    async fn connect(
+        &self,
+        metadata: &Metadata,
+        address: HostPort,
+        broker_epoch: i64,
+    ) -> Result<Connection, PeerError> {
+        let client_id = format!("broker-{}-fetcher-{}", metadata.runtime.node(), self.leader);
         let begin = async {
-            let peer = Peer::connect(address, client_id, metadata.runtime.sink.clone(), MAX_RESPONSE).await?;
-            let request = self.empty_request(metadata).with_session_epoch(0);
-            peer.call(FETCH_VERSION, &request.into()).await?;
-            Ok(peer)
+            let peer = Peer::connect(&address, &client_id, metadata.runtime.sink.clone(), MAX_RESPONSE).await?;
+            let request = empty_request(metadata, broker_epoch).with_session_epoch(0);
+            Ok((accepted(peer.call(SESSION_VERSION, &request.into()).await?)?.session_id, peer))
         };
-        time::timeout(patience(metadata), begin).await.unwrap_or(Err(PeerError::Lost))
+        let (session_id, peer) = time::timeout(patience(metadata), begin).await.unwrap_or(Err(PeerError::Lost))?;
+        self.schedule.lock().restart();
+        Ok(Connection { address, peer, session_id, session_epoch: 0, broker_epoch, unanswered: BTreeMap::new() })
     }
 
-    /// The next request, for all partitions that are due, and the time at which another one becomes due.
-    fn request(&self, metadata: &Metadata) -> (RequestKind, InFlight, Option<Instant>) {
-        let (now, mut wake) = (time::now(), None::<Instant>);
-        let mut due = Vec::new();
-        for fetched in self.partitions.lock().values() {
-            match fetched.not_before {
-                Some(at) if at > now => wake = Some(wake.map_or(at, |w| w.min(at))),
-                _ => due.push(fetched.replica.clone()),
-            }
+    /// Sends a request and processes the response. If more partitions become due meanwhile, asks the leader to release
+    /// the pending request: there is never a second one in flight.
+    async fn fetch_once(&self, metadata: &Metadata, connection: &mut Connection) -> Result<(), PeerError> {
+        let mut request = self.request(metadata, connection);
+        let wake = self.schedule.lock().next_due();
+        if connection.session_id != 0 {
+            connection.session_epoch = connection.session_epoch.checked_add(1).unwrap_or(1);
+            (request.session_id, request.session_epoch) = (connection.session_id, connection.session_epoch);
+        } else if request.topics.is_empty() {
+            self.wait_until(wake).await;
+            return Ok(());
         }
-        let round = self.round.fetch_add(1, Ordering::Relaxed);
-        let first = round.checked_rem(due.len()).unwrap_or(0);
-        due.rotate_left(first);
-        let (epoch, throttle, clock) =
-            (metadata.registration.epoch(), &metadata.replicas.throttles.follower, metadata.runtime.clock.now());
-        let mut topics: Vec<FetchTopic> = Vec::new();
-        let mut in_flight = Vec::with_capacity(due.len());
+        let response = connection.peer.send(SESSION_VERSION, &request.into())?;
+        let mut response = std::pin::pin!(time::timeout(patience(metadata), response));
+        let response = tokio::select! {
+            biased;
+            response = &mut response => response,
+            () = self.wait_until(wake) => {
+                // An empty fetch makes the leader answer the request that it is holding for this follower.
+                connection.peer.send(SESSION_VERSION, &empty_request(metadata, connection.broker_epoch).into())?;
+                response.await
+            }
+        };
+        let response = accepted(response.map_err(|_| PeerError::Lost)?.unwrap_or(Err(PeerError::Lost))?)?;
+        self.process(metadata, connection, &response);
+        Ok(())
+    }
+
+    /// The next request: the partitions that are due, and those that this broker no longer follows here.
+    fn request(&self, metadata: &Metadata, connection: &mut Connection) -> FetchRequest {
+        let now = time::now();
+        let (due, removed) = self.schedule.lock().take_due(now);
+        let mut request = empty_request(metadata, connection.broker_epoch);
+        for tp in removed.into_iter().filter(|tp| connection.unanswered.remove(tp).is_some()) {
+            let topic = ForgottenTopic::default().with_topic_id(Uuid::from_u128(tp.topic.0));
+            request.forgotten_topics_data.push(topic.with_partitions(vec![tp.partition]));
+        }
+        let (throttle, clock) = (&metadata.replicas.throttles.follower, metadata.runtime.clock.now());
         for replica in due {
             if replica.must_pause(clock, throttle) {
-                let again = now + Duration::from_millis(metadata.runtime.config.replica_fetch_backoff_ms);
-                wake = Some(wake.map_or(again, |w| w.min(again)));
+                self.schedule.lock().finish(now, replica.tp, Outcome::Throttled);
                 continue;
             }
-            let Some(sent) = replica.fetch(self.leader, epoch) else { continue };
-            let mut partition = FetchPartition::default();
-            partition.partition = replica.tp.partition;
-            partition.current_leader_epoch = sent.leader_epoch;
-            partition.fetch_offset = sent.fetch_offset;
-            partition.last_fetched_epoch = sent.last_fetched_epoch;
-            partition.log_start_offset = sent.log_start;
-            partition.partition_max_bytes = metadata.runtime.config.replica_fetch_max_bytes as i32;
+            // A replica that has stopped following this leader is about to be removed from the schedule.
+            let Some((sent, high_watermark)) = replica.fetch(self.leader, connection.broker_epoch) else { continue };
+            let partition = FetchPartition::default()
+                .with_partition(replica.tp.partition)
+                .with_current_leader_epoch(sent.leader_epoch)
+                .with_fetch_offset(sent.fetch_offset)
+                .with_last_fetched_epoch(sent.last_fetched_epoch)
+                .with_log_start_offset(sent.log_start)
+                .with_high_watermark(high_watermark)
+                .with_partition_max_bytes(metadata.runtime.config.replica_fetch_max_bytes as i32);
             let id = Uuid::from_u128(replica.tp.topic.0);
-            match topics.last_mut() {
+            match request.topics.last_mut() {
                 Some(topic) if topic.topic_id == id => topic.partitions.push(partition),
-                _ => {
-                    let mut topic = FetchTopic::default();
-                    topic.topic_id = id;
-                    topic.partitions.push(partition);
-                    topics.push(topic);
-                }
+                _ => request.topics.push(FetchTopic::default().with_topic_id(id).with_partitions(vec![partition])),
             }
-            in_flight.push((replica, sent));
+            connection.unanswered.insert(replica.tp, (replica, sent));
         }
-        let mut request = self.empty_request(metadata);
-        request.topics = topics;
-        (request.into(), in_flight, wake)
-    }
-
-    fn empty_request(&self, metadata: &Metadata) -> FetchRequest {
-        let mut request = FetchRequest::default();
-        request.replica_state.replica_id = metadata.runtime.node().into();
-        request.replica_state.replica_epoch = metadata.registration.epoch();
-        request.max_wait_ms = metadata.runtime.config.replica_fetch_wait_ms as i32;
-        request.min_bytes = 1;
-        request.max_bytes = metadata.runtime.config.replica_fetch_response_max_bytes as i32;
         request
     }
 
-    fn outcome(&self, metadata: &Metadata, tp: TopicPartition, failed: bool) {
-        let mut partitions = self.partitions.lock();
-        let Some(fetched) = partitions.get_mut(&tp) else { return };
-        if failed {
-            fetched.not_before = Some(time::now() + fetched.backoff);
-            let longest = Duration::from_millis(metadata.runtime.config.replica_fetch_backoff_ms);
-            fetched.backoff = (fetched.backoff * 2).min(longest);
-        } else {
-            (fetched.not_before, fetched.backoff) = (None, FIRST_BACKOFF);
+    /// Passes the answers to their replicas, and schedules the next fetches of these.
+    fn process(&self, metadata: &Metadata, connection: &mut Connection, response: &FetchResponse) {
+        let answers = || response.responses.iter().flat_map(|t| t.partitions.iter().map(|p| (t.topic_id, p)));
+        let all: usize = answers().filter_map(|(_, p)| p.records.as_ref()).map(Bytes::len).sum();
+        // One time for all, so that partitions that failed together are retried together.
+        let now = time::now();
+        for (topic, answer) in answers() {
+            let tp = TopicPartition { topic: TopicId(topic.as_u128()), partition: answer.partition_index };
+            let Some((replica, sent)) = connection.unanswered.remove(&tp) else { continue };
+            let mut records = answer.records.clone().unwrap_or_default();
+            if metadata.runtime.config.log_dir.is_none() {
+                records = kept(records, all);
+            }
+            if replica.is_throttled_follower() {
+                metadata.replicas.throttles.follower.record(metadata.runtime.clock.now(), records.len());
+            }
+            let outcome = match take(self.leader, &replica, &sent, answer, &records) {
+                true => Outcome::Failed,
+                false if records.is_empty() => Outcome::Empty,
+                false => Outcome::Records,
+            };
+            self.schedule.lock().finish(now, tp, outcome);
         }
-    }
-
-    async fn pause(&self, pause: Duration) {
-        let _ = time::timeout(pause, self.changed.notified()).await;
     }
 
     async fn wait_until(&self, wake: Option<Instant>) {
@@ -342,31 +322,6 @@ mod tests {
     use crate::testing::{TestBroker, one_batch};
 
     #[tokio::test(flavor = "multi_thread")]
-    async fn only_failed_partitions_back_off() {
-        let mut broker = TestBroker::new(Config::default());
-        let [a, b] = ["a", "b"].map(|topic| broker.create(topic, &[2, 1]));
-        let metadata = broker.parts.api.metadata.clone();
-        let mut fetchers = Fetchers::new(metadata.clone());
-        [a, b].into_iter().for_each(|tp| fetchers.follow(broker.replica(tp), Some(2)));
-        let fetcher = fetchers.fetchers[&2].clone();
-        let asked = || {
-            let (_, in_flight, wake) = fetcher.request(&metadata);
-            (in_flight.iter().map(|(replica, _)| replica.tp).collect::<Vec<_>>(), wake.is_some())
-        };
-        assert_eq!(asked().0.len(), 2);
-        fetcher.outcome(&metadata, a, true);
-        fetcher.outcome(&metadata, b, false);
-        assert_eq!(asked(), (vec![b], true));
-        let backoff = || fetcher.partitions.lock()[&a].backoff;
-        assert_eq!(backoff(), FIRST_BACKOFF * 2);
-        (0..20).for_each(|_| fetcher.outcome(&metadata, a, true));
-        assert_eq!(backoff(), Duration::from_millis(metadata.runtime.config.replica_fetch_backoff_ms));
-        fetcher.outcome(&metadata, a, false);
-        assert_eq!((asked().0.len(), backoff()), (2, FIRST_BACKOFF));
-        metadata.runtime.shut_down().await;
-    }
-
-    #[tokio::test(flavor = "multi_thread")]
     async fn corrupt_records_are_not_appended() {
         let mut broker = TestBroker::new(Config::default());
         let tp = broker.create("t", &[2, 1]);
@@ -377,7 +332,7 @@ mod tests {
         let answer = PartitionData::default().with_high_watermark(0).with_log_start_offset(0);
         let damaged = Bytes::from([&records[..records.len() - 1], &[0xff]].concat());
         for (records, end) in [(damaged, 0), (records, 1)] {
-            let sent = replica.fetch(2, 0).unwrap();
+            let (sent, _) = replica.fetch(2, 0).unwrap();
             assert_eq!(take(2, &replica, &sent, &answer, &records), end == 0);
             assert_eq!(replica.ask(-1, false, |partition, _| Ok(partition.log_end())), Ok(end));
         }

@@ -1,42 +1,38 @@
-//! Fetch requests from followers. They read up to the end of the log, and their offsets tell the leader what they have.
+//! Fetch requests from followers: which session each belongs to, and how long it waits.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use bellwether_core::{FetchIn, SessionTopic};
 use bellwether_env::time::{self, Instant};
-use bellwether_sync::{Bell, Parked, Released};
-use bellwether_trace::{ErrorCode, FetchAnswer, NodeId};
+use bellwether_sync::{Parked, Released};
+use bellwether_trace::NodeId;
+use bellwether_wire::ResponseError;
 use bellwether_wire::messages::FetchRequest;
-use bellwether_wire::{FetchPartition, FetchTopic, ResponseError, Uuid};
 use parking_lot::Mutex;
 
 use super::Replication;
-use crate::metadata::Leaders;
-use crate::net::{Answer, FetchResponse, RequestContext, fail, topic_of};
-use crate::replica::{Replica, token};
-
-/// A partition in a follower's fetch request.
-struct Followed {
-    replica: Arc<Replica>,
-    fetch: FetchIn,
-    max_bytes: usize,
-}
+use super::session::Session;
+use crate::net::{Answer, FetchResponse, RequestContext};
 
 /// Maximum number of tracked followers: more than any cluster has brokers.
 const MAX_FOLLOWERS: usize = 10_000;
+
+/// The first version of Fetch in which a follower says which high watermark it knows (KIP-1166). Sessions rely on that.
+pub(super) const SESSION_VERSION: i16 = 18;
 
 /// The leader's state of its followers.
 #[derive(Default)]
 pub(super) struct Followers(Mutex<BTreeMap<NodeId, Arc<Mutex<Follower>>>>);
 
-/// Locked while one of this follower's fetches is processed or answered.
+/// Locked while one of this follower's requests is processed or answered.
 #[derive(Default)]
 struct Follower {
     /// Requests with an earlier Lamport time came over a connection that the follower has abandoned.
     began: u64,
-    /// The fetch that waits for new records.
+    /// The request that waits for new records.
     parked: Option<Arc<Parked>>,
+    session: Option<Session>,
+    last_session_id: i32,
 }
 
 impl Followers {
@@ -51,17 +47,27 @@ impl Followers {
 }
 
 impl Follower {
-    /// Handles an empty fetch. Session epoch 0 starts a new connection: it voids everything that the follower sent over
-    /// earlier ones, and its response guarantees that none of that will be processed later. Otherwise the follower has
-    /// more partitions to fetch, keeps to one request at a time, and wants the pending one answered.
-    fn empty_fetch(&mut self, sent: Option<u64>, begins: bool) {
-        let parked = self.parked.take();
-        if begins {
-            self.began = sent.unwrap_or(self.began);
+    /// Handles the first request of a connection. It voids everything that the follower sent over earlier ones, and its
+    /// response guarantees that none of that will be processed later. Returns the id of the new session, 0 for none.
+    fn begin(&mut self, context: &RequestContext) -> i32 {
+        self.began = context.lamport.unwrap_or(self.began);
+        self.release(Released::Void);
+        self.last_session_id = self.last_session_id.checked_add(1).unwrap_or(1);
+        self.session = (context.version >= SESSION_VERSION).then(|| Session::new(self.last_session_id));
+        self.session.as_ref().map_or(0, |session| session.id)
+    }
+
+    fn release(&mut self, how: Released) {
+        if let Some(parked) = self.parked.take() {
+            parked.release(how);
         }
-        if let Some(parked) = parked {
-            parked.release(if begins { Released::Void } else { Released::Go });
-        }
+    }
+
+    /// The session that a request continues.
+    fn session(&mut self, version: i16, request: &FetchRequest) -> Result<&mut Session, ResponseError> {
+        let session = self.session.as_mut().filter(|s| s.id == request.session_id && version >= SESSION_VERSION);
+        let session = session.ok_or(ResponseError::FetchSessionIdNotFound)?;
+        if session.epoch == request.session_epoch { Ok(session) } else { Err(ResponseError::InvalidFetchSessionEpoch) }
     }
 }
 
@@ -73,172 +79,62 @@ pub(crate) fn follow(
     deadline: Instant,
     request: FetchRequest,
 ) -> Answer {
-    let metadata = &replication.metadata;
-    let (runtime, throttle) = (&metadata.runtime, &metadata.replicas.throttles.leader);
-    let version = context.version;
-    let sent = context.lamport;
-    let mut answer = FetchResponse::new(context);
     let Some(follower_lock) = replication.followers.get(follower) else { return Answer::Close };
     let mut state = follower_lock.lock();
-    if sent.is_some_and(|sent| sent < state.began) {
+    if context.lamport.is_some_and(|sent| sent < state.began) {
         return Answer::Close;
     }
-    if request.topics.is_empty() {
-        state.empty_fetch(sent, request.session_epoch == 0);
-        drop(state);
-        return answer.answer();
-    }
-    let now = runtime.clock.now();
-    let token = token();
-    let max_bytes = usize::try_from(request.max_bytes).unwrap_or(0);
-    let parked = Arc::new(Parked::default());
-    state.parked = Some(parked.clone());
-    let mut followed: Vec<Option<Followed>> = Vec::new();
-    let mut ready = time::now() >= deadline;
-    // Followers are told the leader's id, but not its endpoint.
-    let mut leaders = Leaders::default();
-    for topic in request.topics {
-        let named = match version {
-            13.. => SessionTopic::Id(topic.topic_id.as_u128()),
-            _ => SessionTopic::Name(topic.topic.as_str().into()),
-        };
-        let (name, id) = topic_of(&named);
-        let mut partitions = Vec::with_capacity(topic.partitions.len());
-        for partition in topic.partitions {
-            let mut place = FetchPartition { index: partition.partition, ..FetchPartition::default() };
-            let fetch = FetchIn {
-                token,
-                follower,
-                leader_epoch: partition.current_leader_epoch,
-                fetch_offset: partition.fetch_offset,
-                last_fetched_epoch: partition.last_fetched_epoch,
-                broker_epoch: request.replica_state.replica_epoch,
-                log_start: partition.log_start_offset,
-            };
-            let received = metadata.fetched_replica(&named, partition.partition).and_then(|replica| {
-                if partition.current_leader_epoch < 0 {
-                    // Not sent by our brokers: their followers always know their leader
-                    // (`Partition.followerReplicaOrThrow`).
-                    return Err(ResponseError::NotLeaderOrFollower);
-                }
-                let received = replica.receive(now, &fetch, throttle, parked.bell())?;
-                Ok((replica, received))
-            });
-            let mut waits = None;
-            match received {
-                Err(error) => {
-                    let told = if partition.current_leader_epoch < 0 { error } else { lost_response_error(error) };
-                    fail(&mut place, told);
-                    let missing =
-                        matches!(told, ResponseError::UnknownTopicId | ResponseError::UnknownTopicOrPartition);
-                    place.aborted = missing.then(Vec::new);
-                    place.current_leader =
-                        leaders.of(metadata, version >= 16, told, &name, Uuid::from_u128(id), place.index);
-                    ready = true;
-                }
-                Ok((replica, received)) => {
-                    ready |= received.ready;
-                    match received.answer {
-                        FetchAnswer::Ok => {
-                            let max_bytes = usize::try_from(partition.partition_max_bytes).unwrap_or(0);
-                            waits = Some(Followed { replica, fetch, max_bytes });
-                        }
-                        FetchAnswer::Diverging { epoch, end } => place.diverging = Some((epoch, end)),
-                        FetchAnswer::Error(error) => {
-                            fail(&mut place, ResponseError::UnknownServerError);
-                            place.error_code = error.code();
-                            if error == ErrorCode::OffsetOutOfRange {
-                                // A follower whose log ends below this offset restarts from it.
-                                place.log_start_offset = received.log_start;
-                            }
-                        }
-                    }
-                }
-            }
-            followed.push(waits);
-            partitions.push(place);
+    let mut answer = FetchResponse::new(context);
+    let (version, id, incremental) = (answer.context.version, request.session_id, request.session_epoch > 0);
+    if request.topics.is_empty() && !incremental {
+        match request.session_epoch {
+            0 => answer.reply.session_id = state.begin(&answer.context),
+            // The follower has more partitions to fetch, keeps to one request at a time, and wants the pending one
+            // answered.
+            _ => state.release(Released::Go),
         }
-        answer.reply.topics.push(FetchTopic { name, id, partitions });
+        return answer.answer();
     }
-    if ready {
-        respond(replication, &mut answer, &followed, max_bytes, parked.bell());
+    // A request without a session has one of its own, which ends with it or with its connection.
+    let mut own = (!incremental).then(Session::default);
+    let session = match own.as_mut().map_or_else(|| state.session(version, &request), Ok) {
+        Ok(session) => session,
+        Err(error) => {
+            answer.reply.error_code = error.code();
+            return answer.answer();
+        }
+    };
+    let max_bytes = usize::try_from(request.max_bytes).unwrap_or(0);
+    session.receive(&replication.metadata, version, follower, request);
+    if session.review(&replication.metadata) || time::now() >= deadline {
+        session.respond(replication, &mut answer, max_bytes);
         drop(state);
         return answer.answer();
     }
+    let (watch, parked) = (session.watch.clone(), Arc::new(Parked::default()));
+    state.parked = Some(parked.clone());
     drop(state);
-    let waiting = WaitingFollower { followed, parked };
     let replication = replication.clone();
     Answer::later(async move {
-        let WaitingFollower { followed, parked } = &waiting;
-        let bell = parked.bell();
-        let (clock, throttle) = (replication.metadata.runtime.clock, &replication.metadata.replicas.throttles.leader);
-        let still_waits = |f: &Followed| f.replica.still_waits(clock.now(), &f.fetch, throttle, bell);
-        let all_wait = || parked.released().is_none() && followed.iter().flatten().all(still_waits);
-        while time::timeout_at(deadline, bell.heard()).await.is_ok() && all_wait() {}
-        {
+        loop {
+            let rung = async {
+                tokio::select! {
+                    biased;
+                    () = watch.bell.heard() => {}
+                    () = parked.bell().heard() => {}
+                }
+            };
+            let expired = time::timeout_at(deadline, rung).await.is_err();
             // Either voided or answered, with nothing in between.
-            let _state = follower_lock.lock();
-            if parked.released() == Some(Released::Void) {
-                return None;
+            let mut state = follower_lock.lock();
+            let released = parked.released();
+            let session = own.as_mut().or(state.session.as_mut().filter(|session| session.id == id));
+            let session = session.filter(|_| released != Some(Released::Void))?;
+            if expired || released.is_some() || session.review(&replication.metadata) {
+                session.respond(&replication, &mut answer, max_bytes);
+                drop(state);
+                return answer.encode();
             }
-            respond(&replication, &mut answer, followed, max_bytes, bell);
         }
-        answer.encode()
     })
-}
-
-/// Unregisters its bell when dropped, for instance when the connection ends during the wait.
-struct WaitingFollower {
-    followed: Vec<Option<Followed>>,
-    parked: Arc<Parked>,
-}
-
-impl Drop for WaitingFollower {
-    fn drop(&mut self) {
-        self.followed.iter().flatten().for_each(|f| f.replica.forget_follower(self.parked.bell()));
-    }
-}
-
-/// The error for a follower if the partition's state machine took no step, because it does not exist here yet or its
-/// disk failed. It must differ from the state machine's own errors, since followers treat it as a lost response
-/// (`fetcher::take`).
-fn lost_response_error(error: ResponseError) -> ResponseError {
-    match error {
-        ResponseError::UnknownTopicId | ResponseError::KafkaStorageError => error,
-        _ => ResponseError::UnknownTopicOrPartition,
-    }
-}
-
-fn respond(
-    replication: &Replication,
-    answer: &mut FetchResponse,
-    followed: &[Option<Followed>],
-    max_bytes: usize,
-    bell: &Arc<Bell>,
-) {
-    let metadata = &replication.metadata;
-    let (now, throttle) = (metadata.runtime.clock.now(), &metadata.replicas.throttles.leader);
-    let mut held = replication.answers.grant(max_bytes);
-    let mut left = held.bytes();
-    let (mut none_yet, mut read) = (true, 0);
-    let places = answer.reply.topics.iter_mut().flat_map(|t| &mut t.partitions);
-    for (place, one) in places.zip(followed) {
-        let Some(Followed { replica, fetch, max_bytes }) = one else { continue };
-        replica.forget_follower(bell);
-        match replica.respond(now, fetch, throttle, (*max_bytes).min(left), none_yet) {
-            Ok((records, bytes, bounds)) => {
-                left = left.saturating_sub(bytes);
-                read += bytes;
-                none_yet &= bytes == 0;
-                place.records = records;
-                bounds.report(place);
-            }
-            Err(error) => {
-                fail(place, ResponseError::UnknownTopicOrPartition);
-                place.error_code = error.map_or(place.error_code, ErrorCode::code);
-            }
-        }
-    }
-    held.set(read);
-    answer.held = Some(held);
 }

@@ -1,37 +1,77 @@
 //! Reports to the controller: a new ISR, and a failed log.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_core::AcceptedIsr;
 use bellwether_env::time;
-use bellwether_trace::{ErrorCode, NodeId, TopicPartition};
+use bellwether_trace::{ErrorCode, IsrMember, NodeId, TopicId, TopicPartition};
 use bellwether_wire::messages::alter_partition_request::{BrokerState, PartitionData, TopicData};
 use bellwether_wire::messages::{AlterPartitionRequest, AlterPartitionResponse, AssignReplicasToDirsRequest};
 use bellwether_wire::{ResponseError, ResponseKind, Uuid};
+use tokio::sync::mpsc::UnboundedReceiver;
 
 use crate::metadata::{LOST_DIRECTORY, Metadata};
 use crate::replica::{IsrRequest, Replica};
 
-/// Sends AlterPartition until the controller answers, then informs the partition. Like Kafka, repeats requests that may
-/// have been lost: the partition epoch ensures that a change is accepted only once.
-pub(super) async fn alter_partition(metadata: Arc<Metadata>, replica: Arc<Replica>, request: IsrRequest) {
-    let mut partition = PartitionData::default();
-    partition.partition_index = replica.tp.partition;
-    partition.leader_epoch = request.leader_epoch;
-    partition.partition_epoch = request.partition_epoch;
-    for member in &request.isr {
-        let mut state = BrokerState::default();
-        (state.broker_id, state.broker_epoch) = (member.broker.into(), member.broker_epoch);
-        partition.new_isr_with_epochs.push(state);
+/// The most partitions in one request. The controller decides them in one step, during which heartbeats wait.
+const MAX_BATCH: usize = 250;
+
+/// A proposed ISR on its way to the controller.
+pub(super) struct Proposal {
+    pub(super) replica: Arc<Replica>,
+    pub(super) request: IsrRequest,
+    /// This broker's epoch at the time of the proposal.
+    pub(super) broker_epoch: i64,
+}
+
+/// Sends proposals, with one request in flight. Those made in the meantime go together in the next one, as in Kafka
+/// (`DefaultAlterPartitionManager`).
+pub(super) async fn propose(metadata: Arc<Metadata>, mut queue: UnboundedReceiver<Proposal>) {
+    let mut proposals = Vec::new();
+    while queue.recv_many(&mut proposals, MAX_BATCH).await > 0 {
+        proposals.sort_by_key(|p| (p.broker_epoch, p.replica.tp));
+        // A partition occurs twice if its replica was removed and created again.
+        for batch in proposals.chunk_by(|a, b| a.broker_epoch == b.broker_epoch && a.replica.tp != b.replica.tp) {
+            let response = alter_partitions(&metadata, request(metadata.runtime.node(), batch)).await;
+            let (now, mut outcomes) = (metadata.runtime.clock.now(), outcomes(&response));
+            for Proposal { replica, .. } in batch {
+                let outcome = match response.error_code {
+                    0 => outcomes.remove(&replica.tp).unwrap_or(Err(ErrorCode::InvalidRequest)),
+                    code => Err(error_code(code)),
+                };
+                replica.learn_isr(now, outcome);
+            }
+        }
+        proposals.clear();
     }
-    let mut topic = TopicData::default();
-    topic.topic_id = Uuid::from_u128(replica.tp.topic.0);
-    topic.partitions = vec![partition];
-    let mut body = AlterPartitionRequest::default();
-    body.broker_id = metadata.runtime.node().into();
-    body.broker_epoch = metadata.registration.epoch();
-    body.topics = vec![topic];
+}
+
+/// The request for proposals that have one broker epoch, sorted by topic.
+fn request(node: NodeId, batch: &[Proposal]) -> AlterPartitionRequest {
+    let partition = |Proposal { replica, request, .. }: &Proposal| {
+        let member =
+            |m: &IsrMember| BrokerState::default().with_broker_id(m.broker.into()).with_broker_epoch(m.broker_epoch);
+        PartitionData::default()
+            .with_partition_index(replica.tp.partition)
+            .with_leader_epoch(request.leader_epoch)
+            .with_partition_epoch(request.partition_epoch)
+            .with_new_isr_with_epochs(request.isr.iter().map(member).collect())
+    };
+    let topic = |proposals: &[Proposal]| {
+        let id = Uuid::from_u128(proposals.first()?.replica.tp.topic.0);
+        Some(TopicData::default().with_topic_id(id).with_partitions(proposals.iter().map(partition).collect()))
+    };
+    AlterPartitionRequest::default()
+        .with_broker_id(node.into())
+        .with_broker_epoch(batch.first().map_or(-1, |p| p.broker_epoch))
+        .with_topics(batch.chunk_by(|a, b| a.replica.tp.topic == b.replica.tp.topic).filter_map(topic).collect())
+}
+
+/// Sends AlterPartition until the controller answers. Like Kafka, repeats requests that may have been lost: the
+/// partition epoch ensures that a change is accepted only once.
+async fn alter_partitions(metadata: &Metadata, body: AlterPartitionRequest) -> AlterPartitionResponse {
     let mut pause = Duration::from_millis(10);
     loop {
         match metadata.controller.call(3, body.clone()).await {
@@ -39,9 +79,7 @@ pub(super) async fn alter_partition(metadata: Arc<Metadata>, replica: Arc<Replic
             // (NodeToControllerChannelManager).
             Ok(ResponseKind::AlterPartition(response))
                 if response.error_code == ResponseError::NotController.code() => {}
-            Ok(ResponseKind::AlterPartition(response)) => {
-                return replica.learn_isr(metadata.runtime.clock.now(), outcome(&response));
-            }
+            Ok(ResponseKind::AlterPartition(response)) => return response,
             Ok(_) => tracing::error!("unexpected response to AlterPartition"),
             Err(error) => tracing::warn!(%error, "AlterPartition"),
         }
@@ -76,17 +114,21 @@ pub(super) async fn log_failed(metadata: Arc<Metadata>, tp: TopicPartition) {
     }
 }
 
-fn outcome(response: &AlterPartitionResponse) -> Result<AcceptedIsr, ErrorCode> {
-    if response.error_code != 0 {
-        return Err(error_code(response.error_code));
+fn outcomes(response: &AlterPartitionResponse) -> BTreeMap<TopicPartition, Result<AcceptedIsr, ErrorCode>> {
+    let mut outcomes = BTreeMap::new();
+    for topic in &response.topics {
+        for data in &topic.partitions {
+            let mut isr: Vec<NodeId> = data.isr.iter().map(|id| id.0).collect();
+            isr.sort_unstable();
+            let outcome = match data.error_code {
+                0 => Ok(AcceptedIsr { isr, leader_epoch: data.leader_epoch, partition_epoch: data.partition_epoch }),
+                code => Err(error_code(code)),
+            };
+            let tp = TopicPartition { topic: TopicId(topic.topic_id.as_u128()), partition: data.partition_index };
+            outcomes.insert(tp, outcome);
+        }
     }
-    let data = response.topics.first().and_then(|t| t.partitions.first()).ok_or(ErrorCode::InvalidRequest)?;
-    if data.error_code != 0 {
-        return Err(error_code(data.error_code));
-    }
-    let mut isr: Vec<NodeId> = data.isr.iter().map(|id| id.0).collect();
-    isr.sort_unstable();
-    Ok(AcceptedIsr { isr, leader_epoch: data.leader_epoch, partition_epoch: data.partition_epoch })
+    outcomes
 }
 
 /// Error codes of AlterPartition that have names in the trace. Any other means that this controller cannot help.

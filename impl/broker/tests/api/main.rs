@@ -12,6 +12,7 @@ mod disk;
 mod fetch;
 mod follower_reads;
 mod groups;
+mod growth;
 mod life;
 mod limits;
 mod listeners;

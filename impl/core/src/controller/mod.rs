@@ -315,11 +315,11 @@ impl Controller {
             });
         }
         self.touch(now, broker, metadata_offset);
-        let leads = self.image.partitions().any(|(_, state)| state.leader == Some(broker));
+        let leads = || self.image.partitions().any(|(_, state)| state.leader == Some(broker));
         match shutting_down {
             None if !want_shut_down => self.reply(reply(false, false)),
-            None if leads => self.begin_shutdown(broker).map_reply(|()| reply(false, false)),
-            Some(offset) if leads || !self.all_active_have(offset) => self.reply(reply(false, false)),
+            None if leads() => self.begin_shutdown(broker).map_reply(|()| reply(false, false)),
+            Some(offset) if leads() || !self.all_active_have(offset) => self.reply(reply(false, false)),
             _ => self.fence(broker).map_reply(|()| reply(true, true)),
         }
     }

@@ -118,4 +118,20 @@ impl Partition {
     pub fn is_over(&self, fetch: &FetchIn) -> bool {
         self.leading.is_none() || self.leader_epoch != fetch.leader_epoch || !self.parked.contains(fetch)
     }
+
+    /// Whether a waiting fetch needs an answer even without records: its follower knows only this high watermark, or
+    /// would join the ISR with its next fetch.
+    pub fn has_update_for(&self, fetch: &FetchIn, known_high_watermark: i64) -> bool {
+        self.high_watermark > known_high_watermark || self.would_join(fetch.follower)
+    }
+
+    /// The follower was still waiting for this fetch at time `at`, when the log ended at the fetch offset. A fetch in a
+    /// session is not repeated, so this takes the place of the repetitions that keep a follower caught up.
+    pub fn waited_until(&mut self, fetch: &FetchIn, at: Millis) {
+        if !self.is_over(fetch)
+            && let Some(remote) = self.leading.as_mut().and_then(|l| l.remote_mut(fetch.follower))
+        {
+            remote.caught_up = remote.caught_up.max(Some(at));
+        }
+    }
 }

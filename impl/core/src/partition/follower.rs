@@ -33,6 +33,11 @@ impl Partition {
         Some(out)
     }
 
+    /// The high watermark that a fetch reports (KIP-1166): -1 until this leader epoch's leader has sent one.
+    pub fn known_high_watermark(&self) -> i64 {
+        if self.in_step { self.high_watermark } else { -1 }
+    }
+
     /// Handles the response to `request`: event `fetched`. Its batch `i` is appended by an [`Effect::Append`] of index
     /// `i`. After an [`Effect::Truncate`] the shell calls [`Partition::restore_producers`].
     ///

@@ -114,15 +114,18 @@ impl Partition {
 
     /// Proposes to add a follower to the ISR, if it is eligible.
     pub(super) fn expand_with(&mut self, now: Millis, follower: NodeId, fx: &mut Effects) {
-        let Some(leading) = &self.leading else { return };
-        if self.alter.is_some() || self.pending.is_some() || self.isr.contains(&follower) {
-            return;
-        }
-        if leading.remote(follower).is_some_and(|r| self.may_join(r).is_ok()) {
+        if self.would_join(follower) {
             let isr = self.isr.iter().copied().chain([follower]).collect();
             // Cannot be refused: every condition was just checked.
             let _ = self.propose_isr(now, isr, fx);
         }
+    }
+
+    /// Whether a proposal to add this follower to the ISR could be made now.
+    pub(super) fn would_join(&self, follower: NodeId) -> bool {
+        let Some(leading) = &self.leading else { return false };
+        let open = self.alter.is_none() && self.pending.is_none() && !self.isr.contains(&follower);
+        open && leading.remote(follower).is_some_and(|r| self.may_join(r).is_ok())
     }
 
     /// Kafka's `isFollowerInSync` and `isReplicaIsrEligible`. An unknown log end reaches no offset.

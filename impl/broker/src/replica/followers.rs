@@ -1,0 +1,227 @@
+//! A replica as a leader: serves its log to followers, and lets their fetches wait.
+//!
+//! A fetch may wait for many requests of its follower's session. The replica tells the session when something changes,
+//! so that nobody has to look at idle partitions.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+
+use bellwether_core::{FetchIn, Millis, Partition, Responded};
+use bellwether_sync::Bell;
+use bellwether_trace::{ErrorCode, FetchAnswer, NodeId, TopicPartition};
+use bellwether_wire::ResponseError;
+use bytes::Bytes;
+use parking_lot::Mutex;
+
+use super::reading::Bounds;
+use super::{Inner, Offline, Replica, Throttle};
+
+/// A follower's fetch of one partition.
+#[derive(Clone, Copy)]
+pub(crate) struct FollowerFetch {
+    pub(crate) fetch: FetchIn,
+    /// The high watermark that the follower knows.
+    pub(crate) high_watermark: i64,
+    pub(crate) max_bytes: usize,
+}
+
+/// When a waiting fetch must be answered.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Due {
+    /// Not until the partition changes.
+    NotYet,
+    /// With the next response. Sending one for this alone would double the round trips of a write.
+    NextResponse,
+    Now,
+}
+
+/// The result of processing a follower's fetch.
+pub(crate) struct Received {
+    pub(crate) answer: FetchAnswer,
+    /// Start of this log, for a follower that asks for an offset below it.
+    pub(crate) log_start: i64,
+    pub(crate) due: Due,
+}
+
+/// The part of a follower's session that its partitions share with it.
+#[derive(Default)]
+pub(crate) struct Watch {
+    /// Rung when a fetch may be due now.
+    pub(crate) bell: Bell,
+    changed: Mutex<Vec<TopicPartition>>,
+    /// The time of the session's last request.
+    heard: AtomicU64,
+}
+
+impl Watch {
+    pub(crate) fn heard_at(&self, now: Millis) {
+        self.heard.fetch_max(now, Ordering::Relaxed);
+    }
+
+    /// The partitions that have changed since their fetch was received or reviewed.
+    pub(crate) fn take_changed(&self) -> Vec<TopicPartition> {
+        std::mem::take(&mut self.changed.lock())
+    }
+}
+
+/// The fetches that wait at a replica, one for each follower.
+pub(super) struct WaitingFetches {
+    tp: TopicPartition,
+    fetches: Vec<WaitingFetch>,
+}
+
+struct WaitingFetch {
+    fetch: FetchIn,
+    watch: Arc<Watch>,
+    /// The session has been told of a change, and has not reviewed the fetch yet.
+    flagged: bool,
+    /// The log still ends at the fetch offset.
+    at_end: bool,
+}
+
+impl WaitingFetch {
+    fn flag(&mut self, tp: TopicPartition) {
+        if !std::mem::replace(&mut self.flagged, true) {
+            self.watch.changed.lock().push(tp);
+        }
+    }
+
+    /// Counts the follower as caught up until its session's last request.
+    fn credit(&self, partition: &mut Partition) {
+        if self.at_end {
+            partition.waited_until(&self.fetch, self.watch.heard.load(Ordering::Relaxed));
+        }
+    }
+}
+
+impl WaitingFetches {
+    pub(super) fn new(tp: TopicPartition) -> WaitingFetches {
+        WaitingFetches { tp, fetches: Vec::new() }
+    }
+
+    /// Has the sessions review their fetches before their next response.
+    pub(super) fn flag(&mut self) {
+        self.fetches.iter_mut().for_each(|waiting| waiting.flag(self.tp));
+    }
+
+    /// Has the sessions review their fetches now.
+    pub(super) fn ring(&mut self, partition: &mut Partition) {
+        for waiting in &mut self.fetches {
+            waiting.credit(partition);
+            waiting.at_end &= partition.log_end() == waiting.fetch.fetch_offset;
+            waiting.flag(self.tp);
+            waiting.watch.bell.ring();
+        }
+    }
+
+    fn remove(&mut self, partition: &mut Partition, which: impl Fn(&FetchIn) -> bool) -> Option<WaitingFetch> {
+        let waiting = self.fetches.swap_remove(self.fetches.iter().position(|waiting| which(&waiting.fetch))?);
+        waiting.credit(partition);
+        Some(waiting)
+    }
+}
+
+impl Replica {
+    /// Processes a follower's fetch. `Err`: the partition is offline. A valid fetch waits until it is answered or
+    /// forgotten, and `watch` learns of changes meanwhile.
+    pub(crate) fn receive(
+        self: &Arc<Self>,
+        now: Millis,
+        asked: &FollowerFetch,
+        throttle: &Throttle,
+        watch: &Arc<Watch>,
+    ) -> Result<Received, ResponseError> {
+        let (inner, fetch) = (&mut *self.lock(), asked.fetch);
+        if let Some(error) = inner.closed {
+            return Err(error);
+        }
+        if let Some(mut superseded) = inner.followers.remove(&mut inner.partition, |f| f.follower == fetch.follower) {
+            superseded.flag(self.tp);
+            superseded.watch.bell.ring();
+        }
+        let answer = inner.partition.on_replica_fetch(now, &fetch, &mut inner.fx);
+        self.carry_out(inner, &[]).map_err(|Offline| ResponseError::KafkaStorageError)?;
+        let mut due = Due::Now;
+        if answer == FetchAnswer::Ok {
+            let at_end = inner.partition.log_end() == fetch.fetch_offset;
+            inner.followers.fetches.push(WaitingFetch { fetch, watch: watch.clone(), flagged: false, at_end });
+            due = inner.due(now, asked, throttle);
+        }
+        Ok(Received { answer, log_start: inner.partition.log_start(), due })
+    }
+
+    /// Looks at a waiting fetch after a change.
+    pub(crate) fn review(&self, now: Millis, asked: &FollowerFetch, throttle: &Throttle) -> Due {
+        let inner = &mut *self.lock();
+        if let Some(waiting) = inner.followers.fetches.iter_mut().find(|waiting| waiting.fetch == asked.fetch) {
+            waiting.flagged = false;
+        }
+        inner.due(now, asked, throttle)
+    }
+
+    /// Ends the wait of a fetch that gets no answer.
+    pub(crate) fn forget_follower(&self, fetch: &FetchIn) {
+        let inner = &mut *self.lock();
+        inner.followers.remove(&mut inner.partition, |f| f == fetch);
+    }
+
+    /// Answers a waiting fetch: records, their size, and the bounds of the log. `Err(None)`: a newer fetch has arrived,
+    /// so this response will be ignored.
+    pub(crate) fn respond(
+        self: &Arc<Self>,
+        now: Millis,
+        fetch: &FetchIn,
+        throttle: &Throttle,
+        max: usize,
+        at_least_one: bool,
+    ) -> Result<(Vec<Bytes>, usize, Bounds), Option<ErrorCode>> {
+        let inner = &mut *self.lock();
+        inner.followers.remove(&mut inner.partition, |f| f == fetch);
+        let (mut end, mut records, mut bytes) = (fetch.fetch_offset, Vec::new(), 0);
+        if inner.closed.is_some() {
+            return Err(None);
+        }
+        let log_end = inner.partition.log_end();
+        if log_end > end && !inner.holds_back(now, fetch.follower, throttle) {
+            match inner.log.read(end, log_end, max, at_least_one) {
+                Ok(slice) => (end, records, bytes) = (slice.end, slice.bytes, slice.len),
+                // The next fetch reports that the partition is offline.
+                Err(error) => {
+                    self.read_failed(inner, &error);
+                    return Err(None);
+                }
+            }
+        }
+        if inner.throttled.as_leader {
+            throttle.record(now, bytes);
+        }
+        let outcome = inner.partition.respond(fetch, end, &mut inner.fx);
+        let _ = self.carry_out(inner, &[]);
+        match outcome {
+            Responded::Records { high_watermark } => Ok((records, bytes, Bounds { high_watermark, ..inner.bounds() })),
+            Responded::Error(error) => Err(Some(error)),
+            Responded::Superseded => Err(None),
+        }
+    }
+}
+
+impl Inner {
+    fn due(&self, now: Millis, asked: &FollowerFetch, throttle: &Throttle) -> Due {
+        let (partition, fetch) = (&self.partition, &asked.fetch);
+        let grown = partition.log_end() > fetch.fetch_offset;
+        let over = self.closed.is_some() || partition.is_over(fetch);
+        if over || partition.log_start() > fetch.log_start || grown && !self.holds_back(now, fetch.follower, throttle) {
+            Due::Now
+        } else if grown || partition.has_update_for(fetch, asked.high_watermark) {
+            // Nothing signals the end of a throttle: the follower must ask again.
+            Due::NextResponse
+        } else {
+            Due::NotYet
+        }
+    }
+
+    /// Whether the throttle withholds records from this follower (`ReplicaManager.shouldLeaderThrottle`).
+    fn holds_back(&self, now: Millis, follower: NodeId, throttle: &Throttle) -> bool {
+        self.throttled.as_leader && !self.partition.isr().contains(&follower) && throttle.is_exceeded(now)
+    }
+}

@@ -1,0 +1,57 @@
+//! A replica as a follower: its fetches, and their responses.
+
+use std::sync::Arc;
+
+use bellwether_core::{FetchOut, FetchedIn, Millis};
+use bellwether_trace::{FetchEffect, NodeId};
+use bellwether_wire::{Batch, batch};
+
+use super::{Replica, Throttle};
+
+impl Replica {
+    /// The next fetch of this replica from `leader` and its known high watermark, or `None` if it does not follow that
+    /// node.
+    pub(crate) fn fetch(self: &Arc<Self>, leader: NodeId, broker_epoch: i64) -> Option<(FetchOut, i64)> {
+        let inner = &mut *self.lock();
+        if inner.closed.is_some() || inner.partition.leader() != Some(leader) {
+            return None;
+        }
+        let fetch = inner.partition.fetch(broker_epoch, &mut inner.fx);
+        self.carry_out(inner, &[]).ok()?;
+        Some((fetch?, inner.partition.known_high_watermark()))
+    }
+
+    /// Handles a fetch response. `None`: the partition is offline.
+    pub(crate) fn fetched(
+        self: &Arc<Self>,
+        sent: &FetchOut,
+        from: NodeId,
+        response: &FetchedIn<'_>,
+        batches: &[Batch],
+    ) -> Option<FetchEffect> {
+        let inner = &mut *self.lock();
+        if inner.closed.is_some() {
+            return None;
+        }
+        let effect = inner.partition.on_fetched(sent, from, response, &mut inner.fx);
+        self.carry_out(inner, batches).ok()?;
+        for batch in batches.iter().filter(|_| effect == FetchEffect::Appended) {
+            if let Some(marker) = batch::marker(batch) {
+                inner.partition.note_coordinator(batch.header.producer_id, marker.coordinator_epoch);
+            }
+        }
+        inner.caught_up = response.error == 0 && response.high_watermark <= inner.partition.log_end();
+        Some(effect)
+    }
+
+    /// Whether the throttle pauses fetching by this replica (`AbstractFetcherThread.shouldFollowerThrottle`).
+    pub(crate) fn must_pause(&self, now: Millis, throttle: &Throttle) -> bool {
+        let inner = self.lock();
+        inner.throttled.as_follower && !inner.caught_up && throttle.is_exceeded(now)
+    }
+
+    /// Whether the throttle counts the bytes that this replica fetches from its leader.
+    pub(crate) fn is_throttled_follower(&self) -> bool {
+        self.lock().throttled.as_follower
+    }
+}
