@@ -63,8 +63,9 @@ pub(crate) fn run(Args(matches): Args) -> anyhow::Result<ExitCode> {
         }
         Err(error) => (2, Err(json!({"error": format!("{error:#}")}))),
     };
-    if let Err(failure) = &answer {
-        eprintln!("error: {}", show::text(&failure["error"]));
+    match &answer {
+        Ok(answer) => show::warnings(answer).for_each(|warning| eprintln!("warning: {warning}")),
+        Err(failure) => eprintln!("error: {}", show::text(&failure["error"])),
     }
     let lines = match (matches.get_one("format"), answer) {
         (Some(Format::Json), Ok(answer) | Err(answer)) => vec![answer.to_string()],

@@ -1,10 +1,12 @@
 //! `bellwether proxy`: faults in front of any Kafka.
 
 use std::process::ExitCode;
+use std::sync::Arc;
 use std::time::Instant;
 
 use bellwether_broker::HostPort;
 use bellwether_control::{Door, Proxy, Requests, Target};
+use tokio::net::TcpListener;
 
 use crate::serve;
 
@@ -34,20 +36,24 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     bellwether_broker::raise_descriptors();
     serve::run(async {
         let mut stop = args.serve.stop()?;
-        tokio::select! {
-            failed = relay(&args, began) => failed,
-            () = stop.requested() => Ok(ExitCode::SUCCESS),
+        let (door, listener) = tokio::select! {
+            started = start(&args, began) => started?,
+            () = stop.requested() => return Ok(ExitCode::SUCCESS),
+        };
+        if let Some(listener) = listener {
+            tokio::spawn(door.clone().serve(listener));
         }
+        stop.requested().await;
+        serve::log_warnings(&door);
+        Ok(ExitCode::SUCCESS)
     })
 }
 
-async fn relay(args: &Args, began: Instant) -> anyhow::Result<ExitCode> {
+/// The proxy relays for as long as the result lives.
+async fn start(args: &Args, began: Instant) -> anyhow::Result<(Arc<Door>, Option<TcpListener>)> {
     let (listener, requests) = (args.serve.listen().await?, Requests::new());
     let proxy = Proxy::start(&args.bootstrap, &args.listen, args.advertise.as_deref(), requests.clone()).await?;
     let addresses: Vec<_> = proxy.nodes().into_iter().map(|node| node.address).collect();
     args.serve.print_ready(&addresses.join(","), listener.as_ref(), began)?;
-    if let Some(listener) = listener {
-        Door::new(proxy.clone(), requests, Vec::new()).serve(listener).await;
-    }
-    std::future::pending().await
+    Ok((Door::new(proxy, requests, Vec::new()), listener))
 }

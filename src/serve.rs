@@ -6,6 +6,7 @@ use std::time::Instant;
 
 use anyhow::Context as _;
 use bellwether_broker::HostPort;
+use bellwether_control::Door;
 use tokio::net::TcpListener;
 use tokio::runtime::Builder;
 use tokio::signal::unix::{Signal, SignalKind, signal};
@@ -54,6 +55,11 @@ pub(crate) fn start_log() {
         // Fails only after the log has been dropped.
         let _ = filter.reload(EnvFilter::new(level.as_str()));
     });
+}
+
+/// Logs the faults that are still listed at the end, and never struck.
+pub(crate) fn log_warnings(door: &Door) {
+    door.warnings().iter().for_each(|warning| tracing::warn!("{warning}"));
 }
 
 /// Runs a server to its end.

@@ -56,6 +56,11 @@ impl Door {
         self.admin.ensure_topics(&self.topics).await.map(drop)
     }
 
+    /// A sentence for each listed fault that has not struck.
+    pub fn warnings(&self) -> Vec<String> {
+        self.faults.warnings()
+    }
+
     /// Serves HTTP until the future is dropped. Public host names must be listed in `BELLWETHER_CONTROL_HOSTS`.
     pub async fn serve(self: Arc<Self>, listener: TcpListener) {
         http::serve(listener, http::routes(self)).await;
@@ -93,8 +98,8 @@ impl Door {
             self.resets_waiting.send_modify(|waiting| *waiting += 1);
             let _access = self.access.write().await;
             self.resets_waiting.send_modify(|waiting| *waiting -= 1);
-            self.faults.reset().await?;
-            Ok(json!({"topics": self.admin.ensure_topics(&topics).await?}))
+            let warnings = self.faults.reset_and_warn().await?;
+            Ok(json!({"topics": self.admin.ensure_topics(&topics).await?, "warnings": warnings}))
         })
         .await
     }

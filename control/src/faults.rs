@@ -3,6 +3,7 @@
 //! Changes to nodes take turns. Once begun, each runs to its end in a task of its own.
 
 mod list;
+mod unstruck;
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -61,6 +62,19 @@ impl Faults {
             Effect::Requests(armed) => Ok((id, armed.clone())),
             Effect::Node(..) => Err(Error::Refused(format!("fault {id} is on a node; only faults on requests strike"))),
         }
+    }
+
+    /// A sentence for each listed fault that has not struck.
+    pub(crate) fn warnings(&self) -> Vec<String> {
+        self.warn_about(self.list.lock().entries.values())
+    }
+
+    fn warn_about<'a>(&self, entries: impl IntoIterator<Item = &'a Entry>) -> Vec<String> {
+        let on_requests = entries.into_iter().filter_map(|entry| match &entry.effect {
+            Effect::Requests(armed) => Some((&entry.values, armed.as_ref())),
+            Effect::Node(..) => None,
+        });
+        unstruck::warnings(on_requests, &self.requests)
     }
 
     pub(crate) fn any_on_nodes(&self) -> bool {
@@ -126,21 +140,39 @@ impl Faults {
         if !self.list.lock().has_issued(id) {
             return Err(Error::NotFound(format!("there is no fault {id}")));
         }
-        self.end(id).await?;
-        let entry = self.list.lock().entries.remove(&id);
-        Ok(entry.map_or_else(|| json!({"id": id, "active": false}), |entry| entry.show(id)))
+        let entry = self.remove(id).await?;
+        Ok(with_warnings(show_removed(id, entry.as_ref()), self.warn_about(&entry)))
     }
 
     /// A fault that cannot be ended stays listed, and does not keep the others from ending.
-    pub(crate) async fn clear_all(&self) -> Result<Vec<Value>, Error> {
+    pub(crate) async fn clear_all(&self) -> Result<Value, Error> {
         // Nodes start last, when their disks and links work.
         let mut order: Vec<_> = self.list.lock().entries.iter().map(|(id, entry)| (entry.takes_down(), *id)).collect();
         order.sort_unstable();
         let mut cleared = BTreeMap::new();
         for (_, id) in order {
-            cleared.insert(id, self.clear(id).await);
+            cleared.insert(id, self.remove(id).await.map(|entry| (id, entry)));
         }
-        cleared.into_values().collect()
+        let cleared: Vec<_> = cleared.into_values().collect::<Result<_, _>>()?;
+        let faults: Vec<_> = cleared.iter().map(|(id, entry)| show_removed(*id, entry.as_ref())).collect();
+        Ok(json!({"faults": faults, "warnings": self.warn_about(cleared.iter().flat_map(|(_, entry)| entry))}))
+    }
+
+    /// Resets the cluster, and warns about the faults that end without a strike. The caller keeps new faults away.
+    pub(crate) async fn reset_and_warn(&self) -> Result<Vec<String>, Error> {
+        let _turn = self.turn.lock().await;
+        // The cluster goes first, so that a delayed request does not reach the emptied one. Its faults end even if it
+        // is then not ready in time.
+        let outcome = self.target.reset().await;
+        let removed = std::mem::take(&mut self.list.lock().entries);
+        let warnings = self.warn_about(removed.values());
+        self.requests.reset();
+        outcome.map(|()| warnings)
+    }
+
+    async fn remove(&self, id: u64) -> Result<Option<Entry>, Error> {
+        self.end(id).await?;
+        Ok(self.list.lock().entries.remove(&id))
     }
 
     fn insert(&self, list: &mut List, effect: Effect, values: Values) -> Value {
@@ -241,20 +273,23 @@ impl Target for Faults {
         self.target.jump(by)
     }
 
-    /// The caller keeps new faults away until this returns.
     fn reset(&self) -> Pending<'_, ()> {
-        Box::pin(async {
-            let _turn = self.turn.lock().await;
-            // The cluster goes first, so that a delayed request does not reach the emptied one. Its faults end even
-            // if it is then not ready in time.
-            let outcome = self.target.reset().await;
-            self.list.lock().entries.clear();
-            self.requests.reset();
-            outcome
-        })
+        Box::pin(async { self.reset_and_warn().await.map(drop) })
     }
 
     fn verdict(&self) -> Pending<'_, Value> {
-        self.target.verdict()
+        Box::pin(async { Ok(with_warnings(self.target.verdict().await?, self.warnings())) })
     }
+}
+
+/// Another call may have removed the fault first.
+fn show_removed(id: u64, entry: Option<&Entry>) -> Value {
+    entry.map_or_else(|| json!({"id": id, "active": false}), |entry| entry.show(id))
+}
+
+fn with_warnings(mut answer: Value, warnings: Vec<String>) -> Value {
+    if let Value::Object(fields) = &mut answer {
+        fields.insert("warnings".into(), warnings.into());
+    }
+    answer
 }

@@ -117,8 +117,7 @@ async fn clear_all(State(door): Shared, body: Bytes) -> Answer {
     if !fields::object(&body)?.is_empty() {
         return Err(Error::Invalid("DELETE /faults takes no fields; DELETE /faults/ID clears one fault".into()));
     }
-    let cleared = finish(async move { door.faults.clear_all().await }).await?;
-    Ok(Json(json!({"faults": cleared})))
+    finish(async move { door.faults.clear_all().await }).await.map(Json)
 }
 
 async fn wait(State(door): Shared, body: Bytes) -> Answer {

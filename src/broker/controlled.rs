@@ -30,7 +30,7 @@ pub(super) async fn run(args: &Args, config: Config, nodes: Option<usize>, began
             crate::environment::announce(config.node_id);
         }
         if let Some(listener) = listener {
-            door.serve(listener).await;
+            door.clone().serve(listener).await;
         }
         std::future::pending().await
     };
@@ -38,6 +38,7 @@ pub(super) async fn run(args: &Args, config: Config, nodes: Option<usize>, began
         failed = serve => failed,
         () = stop.requested() => if args.verify { report(&local).await } else { Ok(ExitCode::SUCCESS) },
     };
+    crate::serve::log_warnings(&door);
     shut_down(local.shutdown()).await;
     recorder.finish();
     outcome

@@ -49,6 +49,10 @@ fn cells<const N: usize>(object: &Value, names: [&str; N]) -> [String; N] {
     names.map(|name| text(&object[name]))
 }
 
+pub(super) fn warnings(answer: &Value) -> impl Iterator<Item = String> {
+    items(&answer["warnings"]).map(text)
+}
+
 pub(super) fn done(_: &Value) -> Vec<String> {
     vec!["ok".into()]
 }
@@ -69,11 +73,12 @@ fn fault(fault: &Value) -> String {
     }
     let state = if fault["active"] == true { "active" } else { "done" };
     let struck = if fault["struck"] == 0 { String::new() } else { format!(", struck {struck}") };
-    format!("fault {id}: {kind}{} ({state}{struck})", pairs(fault, &["id", "kind", "struck", "active"]))
+    format!("fault {id}: {kind}{} ({state}{struck})", pairs(fault, &["id", "kind", "struck", "active", "warnings"]))
 }
 
 pub(super) fn waited(answer: &Value) -> Vec<String> {
-    let heading = format!("{}:{}", text(&answer["until"]), pairs(answer, &["until", "timeout_ms", "times"]));
+    let heading =
+        format!("{}:{}", text(&answer["until"]), pairs(answer, &["until", "timeout_ms", "times", "warnings"]));
     let partitions = items(&answer["partitions"])
         .map(|seen| format!("  partition {}:{}", text(&seen["partition"]), pairs(seen, &["partition"])));
     std::iter::once(heading).chain(partitions).collect()

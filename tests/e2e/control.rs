@@ -14,6 +14,7 @@ mod proxy;
 mod raw;
 mod requests;
 mod verdict;
+mod warnings;
 
 use std::io::{BufRead, BufReader};
 use std::process::{Child, Command, Stdio};

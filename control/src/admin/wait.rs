@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use super::state::Measure;
 use super::{Admin, PartitionView, TopicView, not_yet, require, retry, topics};
 use crate::Error;
+use crate::fields::quote;
 
 /// The longest wait.
 const LONGEST: Duration = Duration::from_secs(24 * 3600);
@@ -61,7 +62,8 @@ pub enum Until {
 }
 
 impl Admin {
-    /// Waits for a condition, and returns what was seen as a JSON object.
+    /// Waits for a condition, and returns what was seen as a JSON object. That has `warnings` if the condition holds
+    /// only because a name is unknown.
     pub async fn wait(&self, until: &Until, limit: Duration) -> Result<Value, Error> {
         if let Until::Leader { node: Some(node), .. } | Until::Ready { node: Some(node) } = until {
             self.check_node(*node)?;
@@ -134,7 +136,10 @@ impl Admin {
 
     async fn stable(&self, id: &str, members: Option<usize>) -> Result<Value, Error> {
         let group = match self.group(id).await {
-            Err(Error::NotFound(_)) if members == Some(0) => return Ok(json!({ "group": id, "members": [] })),
+            Err(Error::NotFound(_)) if members == Some(0) => {
+                let warning = format!("The wait for 0 members checked nothing: there is no group {}.", quote(id));
+                return Ok(json!({ "group": id, "members": [], "warnings": [warning] }));
+            }
             group => group?,
         };
         let count = group.members.len();
@@ -158,7 +163,24 @@ impl Admin {
             let done = log.has_nothing_to_deliver().await?;
             require(done, || format!("group {group:?} has a lag of {lag} in {topic}-{}", p.partition))?;
         }
-        Ok(json!({ "group": group, "topic": topic, "committed": committed }))
+        let warning = if committed.is_empty() { self.why_no_reader(group, topic).await? } else { None };
+        let warning = warning.map(|why| {
+            format!(
+                "The wait until {} is consumed checked nothing: it has no records to deliver, and {why}.",
+                quote(topic)
+            )
+        });
+        Ok(json!({ "group": group, "topic": topic, "committed": committed, "warnings": warning.as_slice() }))
+    }
+
+    /// Why a group without offsets in a topic does not count as its reader. `None` if a member has a partition of it.
+    async fn why_no_reader(&self, id: &str, topic: &str) -> Result<Option<String>, Error> {
+        let group = match self.group(id).await {
+            Err(Error::NotFound(_)) => return Ok(Some(format!("there is no group {}", quote(id)))),
+            group => group?,
+        };
+        let reads = group.members.iter().flat_map(|member| &member.assignment).any(|own| own.topic == topic);
+        Ok((!reads).then(|| format!("group {} has neither offsets nor an assignment in it", quote(id))))
     }
 
     pub(super) async fn ready(&self, nodes: &[NodeId]) -> Result<(), Error> {

@@ -17,6 +17,7 @@ impl Door {
         let busy = |_| Error::Unavailable(format!("{MAX_WAITS} calls are waiting already"));
         let _place = self.waits.try_acquire().map_err(busy)?;
         let limit = values.duration("timeout_ms").unwrap_or(DEFAULT_TIMEOUT);
+        values.set("warnings", Value::Array(Vec::new()));
         let (topic, group) = (values.need("topic"), values.need("group"));
         let (partition, node) = (values.get("partition"), values.get("node"));
         let until = match condition {

@@ -39,7 +39,8 @@ pub(crate) fn unknown<'a>(what: &str, typed: &str, known: impl IntoIterator<Item
     format!("unknown {what} {}; {advice}", quote(typed))
 }
 
-fn nearest<'a>(typed: &str, known: &[&'a str]) -> Option<&'a str> {
+/// The known name that is most like this one, if any is close.
+pub(crate) fn nearest<'a>(typed: &str, known: &[&'a str]) -> Option<&'a str> {
     let typed = fold(typed);
     let similar = known.iter().filter_map(|&name| {
         let folded = fold(name);

@@ -24,6 +24,7 @@ pub fn view(place: &Place, verdict: &Value) -> Markup {
     html! {
         (heading("Verdict", html! {}, &facts))
         p { (text(verdict, "summary")) }
+        @for warning in items("warnings").iter().filter_map(Value::as_str) { p.note.warn { (visible(warning)) } }
         (broken.show(place, items("violations"), |item| html! { tr { (cells(item)) } }))
         (never_made.show(place, items("not_promised"), |item| html! {
             tr { td.text { (name(&text(item, "topic"))) } (cells(item)) }

@@ -40,6 +40,15 @@ impl Armed {
         *self.struck.borrow()
     }
 
+    pub(crate) fn id(&self) -> u64 {
+        self.id
+    }
+
+    /// The number of requests that it could have struck.
+    pub(crate) fn matched(&self) -> u64 {
+        self.tally.lock().matched
+    }
+
     /// Whether it can strike again.
     pub fn is_active(&self) -> bool {
         !*self.ended.borrow() && self.fault.times.is_none_or(|times| self.struck() < times)

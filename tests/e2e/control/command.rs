@@ -130,7 +130,8 @@ fn commands_reach_a_broker_and_print_plain_text() {
         let outcome = fault(&broker.control, arguments);
         assert!(outcome.0 == code && outcome.1.is_empty() && outcome.2.contains(words), "{arguments}: {outcome:?}");
     }
-    says("reset --topic fresh:2");
+    let warning = "warning: Fault 2 (count client_id='\\u{1b}[2J\\n') never struck: no request matched it.\n";
+    assert_eq!(fault(&broker.control, "reset --topic fresh:2"), (0, "ok\n".into(), warning.into()));
     let state = says("state");
     assert_eq!(["standing", "fresh", "orders"].map(|topic| state.matches(topic).count()), [1, 2, 0], "{state}");
     assert_eq!(says("list"), "no faults\n");

@@ -1,0 +1,47 @@
+//! Warns about faults that never struck. A test with such a fault passes without meeting the failure it is about.
+
+use crate::fields::{Values, nearest, quote};
+use crate::requests::{Armed, LoggedRequest, Requests};
+
+/// The fields that a warning repeats, so that the user recognises the fault.
+const SHOWN: [&str; 8] = ["error", "api", "client_id", "topic", "partition", "group", "transactional_id", "node"];
+
+/// A sentence for each of these faults that has not struck.
+pub(super) fn warnings<'a>(
+    faults: impl IntoIterator<Item = (&'a Values, &'a Armed)>,
+    requests: &Requests,
+) -> Vec<String> {
+    let mut log = None;
+    let unstruck = faults.into_iter().filter(|(_, armed)| armed.struck() == 0);
+    unstruck.map(|(values, armed)| warning(values, armed, log.get_or_insert_with(|| requests.log(0)))).collect()
+}
+
+fn warning(values: &Values, armed: &Armed, log: &[LoggedRequest]) -> String {
+    let shown = SHOWN.iter().filter_map(|name| {
+        let value = values.0.get(*name)?;
+        Some(format!(" {name}={}", value.as_str().map_or_else(|| value.to_string(), quote)))
+    });
+    let why = match armed.matched() {
+        0 => format!("no request matched it.{}", misspelling(values, log).unwrap_or_default()),
+        1 => "it let its 1 matching request pass.".into(),
+        matched => format!("it let its {matched} matching requests pass."),
+    };
+    let kind = values.text("kind").unwrap_or_default();
+    format!("Fault {} ({kind}{}) never struck: {why}", armed.id(), shown.collect::<String>())
+}
+
+/// Suggests a name from recent requests in place of one that none of them has.
+fn misspelling(values: &Values, log: &[LoggedRequest]) -> Option<String> {
+    let suggest = |field, names: fn(&LoggedRequest) -> &[String]| {
+        let typed = values.text(field)?;
+        let mut used: Vec<&str> = log.iter().flat_map(names).map(String::as_str).collect();
+        used.sort_unstable();
+        used.dedup();
+        let meant = nearest(typed, &used).filter(|_| !used.contains(&typed))?;
+        Some(format!(" Did you mean the {field} {}?", quote(meant)))
+    };
+    suggest("topic", |request| &request.topics)
+        .or_else(|| suggest("group", |request| request.group.as_slice()))
+        .or_else(|| suggest("transactional_id", |request| request.transactional_id.as_slice()))
+        .or_else(|| suggest("client_id", |request| std::slice::from_ref(&request.client_id)))
+}

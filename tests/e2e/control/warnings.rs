@@ -1,0 +1,86 @@
+//! Warnings about faults that never struck, and about waits that checked nothing.
+
+use std::process::Command;
+
+use bellwether_conformance::client::{Acks, Protocol};
+use serde_json::{Value, json};
+
+use super::Controlled;
+use super::application::{Application, LONG, cluster};
+use super::client::{Client, metadata};
+use crate::common::BELLWETHER;
+
+const MISSPELT: &str = "(drop topic='ordres') never struck: no request matched it. Did you mean the topic 'orders'?";
+
+/// Adds a fault that never strikes, between two that get no warning. Returns it, and the warnings about it.
+fn misspell(kafka: &Controlled) -> (Value, Value) {
+    kafka.fault(json!({"kind": "count", "topic": "orders"}));
+    let fault = kafka.fault(json!({"kind": "drop", "topic": "ordres"}));
+    Client::connect(&kafka.bootstrap).call(12, metadata(&["orders"]));
+    kafka.fault(json!({"kind": "cut"}));
+    let warnings = json!([format!("Fault {} {MISSPELT}", fault["id"])]);
+    (fault, warnings)
+}
+
+#[test]
+fn a_fault_that_never_struck_gets_a_warning_until_it_is_removed() {
+    let kafka = Controlled::broker(&["--topic", "orders", "--verify"]);
+    let (fault, warnings) = misspell(&kafka);
+    let verdict = kafka.get("/verdict");
+    assert_eq!((&verdict["ok"], &verdict["warnings"]), (&json!(true), &warnings));
+    assert_eq!(kafka.clear(&fault)["warnings"], warnings);
+    for answer in [kafka.clear(&fault), kafka.get("/verdict"), kafka.delete("/faults"), kafka.post("/reset", json!({}))]
+    {
+        assert_eq!(answer["warnings"], json!([]), "{answer}");
+    }
+    for (method, path) in [("DELETE", "/faults"), ("POST", "/reset")] {
+        let (_, warnings) = misspell(&kafka);
+        assert_eq!(kafka.succeed(method, path, Value::Null)["warnings"], warnings);
+    }
+    let late = kafka.fault(json!({"kind": "drop", "from_request": 2}));
+    Client::connect(&kafka.bootstrap).call(12, metadata(&[]));
+    let warning = format!("Fault {} (drop) never struck: it let its 1 matching request pass.", late["id"]);
+    assert_eq!(kafka.clear(&late)["warnings"], json!([warning]));
+}
+
+#[test]
+fn the_broker_and_the_proxy_log_such_faults_when_they_stop() {
+    let behind = Controlled::broker(&["--topic", "orders"]);
+    for arguments in [["broker", "--topic", "orders"], ["proxy", "--bootstrap", &behind.bootstrap]] {
+        let log = tempfile::NamedTempFile::new().unwrap();
+        let mut command = Command::new(BELLWETHER);
+        let mut kafka = Controlled::run(command.args(arguments).env_remove("RUST_LOG").stderr(log.reopen().unwrap()));
+        misspell(&kafka);
+        drop(kafka.child.stdin.take());
+        assert!(kafka.child.wait().unwrap().success());
+        let log = std::fs::read_to_string(log.path()).unwrap();
+        assert!(log.contains(MISSPELT) && log.matches("never struck").count() == 1, "{log}");
+    }
+}
+
+#[test]
+fn a_wait_that_holds_only_because_a_name_is_unknown_gets_a_warning() {
+    let kafka = cluster(1, LONG, "--topic t --topic other");
+    let app = Application::new(&kafka, "app");
+    let position = app.join("g", Protocol::Classic, None);
+    let consumed = |group, topic| json!({"until": "consumed", "group": group, "topic": topic});
+    let quiet = |condition: Value| assert_eq!(kafka.wait(condition.clone())["warnings"], json!([]), "{condition}");
+    quiet(json!({"until": "stable", "group": "g"}));
+    quiet(json!({"until": "topic", "topic": "t"}));
+    quiet(consumed("g", "t"));
+    for (condition, words) in [
+        (consumed("h", "t"), "there is no group 'h'"),
+        (consumed("g", "other"), "group 'g' has neither offsets nor an assignment"),
+        (json!({"until": "stable", "group": "h", "members": 0}), "there is no group 'h'"),
+    ] {
+        let answer = kafka.wait(condition);
+        assert!(answer["warnings"][0].as_str().is_some_and(|warning| warning.contains(words)), "{answer}");
+    }
+    app.write("t", Acks::All, &["a"]);
+    position.send_replace(Some(1));
+    quiet(consumed("g", "t"));
+    drop(app);
+    kafka.fault(json!({"kind": "end-session", "group": "g"}));
+    quiet(json!({"until": "stable", "group": "g", "members": 0}));
+    quiet(consumed("g", "t"));
+}
