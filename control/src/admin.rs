@@ -2,6 +2,7 @@
 
 mod elect;
 mod groups;
+mod joining;
 mod records;
 mod sessions;
 mod state;
@@ -50,38 +51,54 @@ impl Admin {
     }
 
     async fn ask<Q: Question>(&self, node: NodeId, request: Q) -> Result<Q::Answer, Error> {
-        let asked = self.target.ask(node, Q::VERSIONS, request.into());
-        let silent = |_| Error::Unavailable(format!("node {node} does not answer"));
-        let response = timeout(Q::PATIENCE, asked).await.map_err(silent)??;
-        Q::answer(response).ok_or_else(|| Error::Unavailable(format!("node {node} answered another request")))
+        ask(self.target.as_ref(), node, request).await
     }
 
-    /// The nodes that serve clients.
+    /// The brokers that serve clients.
     fn running(&self) -> Vec<NodeId> {
-        self.target.nodes().iter().filter(|node| node.state == NodeState::Running).map(|node| node.id).collect()
+        self.target.brokers().iter().filter(|node| node.state == NodeState::Running).map(|node| node.id).collect()
     }
 
     fn ids(&self) -> Vec<NodeId> {
-        self.target.nodes().iter().map(|node| node.id).collect()
+        self.target.brokers().iter().map(|node| node.id).collect()
     }
 
-    /// Refuses what needs nodes to fail for the rest of their cluster. The proxy only hides them from clients.
-    async fn check_own_nodes(&self, what: &str) -> Result<(), Error> {
+    /// Whether faults can apply to a node.
+    fn is_own(&self, node: NodeId) -> bool {
+        self.target.nodes().iter().any(|own| own.id == node)
+    }
+
+    /// Refuses what needs these nodes to fail for the rest of their cluster. The proxy only hides them from clients.
+    async fn check_own_nodes(&self, what: &str, nodes: &[NodeId]) -> Result<(), Error> {
+        if let Some(node) = nodes.iter().find(|node| !self.is_own(**node)) {
+            return Err(Error::Refused(format!("{what} needs node {node}, which runs in another process")));
+        }
+        let running = self.target.nodes().into_iter().find(|node| node.state == NodeState::Running);
+        let running = running.ok_or_else(|| Error::Unavailable("no node answers".into()))?;
         // This does nothing to a running node, but only a target that can cut its power accepts it.
-        let probe = self.target.heal(self.any_node().await?, NodeFault::PowerCut).await;
+        let probe = self.target.heal(running.id, NodeFault::PowerCut).await;
         probe.map_err(|_| Error::Refused(format!("{what} takes brokers down, which the proxy cannot do")))
     }
 
     fn check_node(&self, node: NodeId) -> Result<(), Error> {
         match self.ids() {
             ids if ids.contains(&node) => Ok(()),
+            _ if self.is_own(node) => Err(Error::Refused(format!("node {node} is a controller, not a broker"))),
             ids => Err(Error::NotFound(format!("there is no node {node}; the nodes are {ids:?}"))),
         }
     }
 }
 
+/// Sends a request to a broker, and limits the time for its answer.
+pub(crate) async fn ask<Q: Question>(target: &dyn Target, node: NodeId, request: Q) -> Result<Q::Answer, Error> {
+    let asked = target.ask(node, Q::VERSIONS, request.into());
+    let silent = |_| Error::Unavailable(format!("node {node} does not answer"));
+    let response = timeout(Q::PATIENCE, asked).await.map_err(silent)??;
+    Q::answer(response).ok_or_else(|| Error::Unavailable(format!("node {node} answered another request")))
+}
+
 /// A request, with the versions in which its fields mean what this module expects.
-trait Question: Into<RequestKind> {
+pub(crate) trait Question: Into<RequestKind> {
     type Answer;
     const VERSIONS: std::ops::RangeInclusive<i16>;
     const PATIENCE: Duration;
@@ -105,6 +122,8 @@ questions! {
     AlterPartitionReassignments AlterPartitionReassignmentsRequest AlterPartitionReassignmentsResponse 0..=0, SLOW;
     ConsumerGroupDescribe ConsumerGroupDescribeRequest ConsumerGroupDescribeResponse 0..=1, QUICK;
     CreateTopics CreateTopicsRequest CreateTopicsResponse 2..=7, SLOW;
+    DeleteTopics DeleteTopicsRequest DeleteTopicsResponse 1..=5, SLOW;
+    DescribeConfigs DescribeConfigsRequest DescribeConfigsResponse 1..=4, QUICK;
     DescribeGroups DescribeGroupsRequest DescribeGroupsResponse 0..=5, QUICK;
     DescribeLogDirs DescribeLogDirsRequest DescribeLogDirsResponse 1..=4, QUICK;
     DescribeQuorum DescribeQuorumRequest DescribeQuorumResponse 0..=1, QUICK;
@@ -121,7 +140,7 @@ questions! {
 }
 
 /// Repeats an attempt while it fails with [`Error::Unavailable`]. The first is completed even if `limit` is zero.
-async fn retry<T, F>(limit: Duration, attempt: impl Fn() -> F) -> Result<T, Error>
+pub(crate) async fn retry<T, F>(limit: Duration, attempt: impl Fn() -> F) -> Result<T, Error>
 where
     F: Future<Output = Result<T, Error>>,
 {
@@ -147,7 +166,7 @@ where
 }
 
 /// Fails with what is seen instead, unless a condition that may still come true holds.
-fn require(holds: bool, seen: impl FnOnce() -> String) -> Result<(), Error> {
+pub(crate) fn require(holds: bool, seen: impl FnOnce() -> String) -> Result<(), Error> {
     if holds { Ok(()) } else { Err(Error::Unavailable(seen())) }
 }
 

@@ -38,6 +38,7 @@ pub struct Door {
 impl Door {
     /// A control address for this cluster. `topics` are created by [`Door::prepare`] and after each reset.
     pub fn new(target: Arc<dyn Target>, requests: Arc<Requests>, topics: Vec<NewTopic>) -> Arc<Door> {
+        requests.announce(&topics);
         let faults = Faults::new(target, requests.clone());
         Arc::new(Door {
             admin: Admin::new(Arc::new(faults.clone())),
@@ -51,9 +52,12 @@ impl Door {
         })
     }
 
-    /// Creates the topics, unless they exist.
+    /// Creates the topics, unless they exist. One node of several first waits for the brokers that they need.
     pub async fn prepare(&self) -> Result<(), Error> {
-        self.admin.ensure_topics(&self.topics).await.map(drop)
+        match self.faults.processes().filter(|_| !self.topics.is_empty()) {
+            Some(processes) => self.admin.ensure_when_joined(&self.topics, processes).await,
+            None => self.admin.ensure_topics(&self.topics).await.map(drop),
+        }
     }
 
     /// A sentence for each listed fault that has not struck.
@@ -93,12 +97,13 @@ impl Door {
     }
 
     pub(crate) async fn reset(self: Arc<Self>, values: Values) -> Result<Value, Error> {
-        let topics = topics::after_reset(&values, &self.topics, self.faults.nodes().len())?;
+        let mut topics = topics::after_reset(&values, &self.topics, self.faults.brokers().len())?;
         finish(async move {
             self.resets_waiting.send_modify(|waiting| *waiting += 1);
             let _access = self.access.write().await;
             self.resets_waiting.send_modify(|waiting| *waiting -= 1);
             let warnings = self.faults.reset_and_warn().await?;
+            topics::add_others(&mut topics, self.admin.standing_topics_of_others().await?, self.faults.brokers().len());
             Ok(json!({"topics": self.admin.ensure_topics(&topics).await?, "warnings": warnings}))
         })
         .await

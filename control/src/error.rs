@@ -1,5 +1,7 @@
 //! Why a request to the control address failed.
 
+use bellwether_trace::NodeId;
+
 /// An error, by what the caller can do about it. The text is for the user.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 #[non_exhaustive]
@@ -19,4 +21,11 @@ pub enum Error {
     /// A condition was not met in time.
     #[error("{0}")]
     TimedOut(String),
+}
+
+impl Error {
+    /// For a fault on a node that this process does not run.
+    pub(crate) fn elsewhere(node: NodeId) -> Error {
+        Error::Refused(format!("node {node} runs in another process: use the control address of that process"))
+    }
 }

@@ -18,7 +18,7 @@ use tokio::sync::Mutex as Turn;
 
 use crate::fields::Values;
 use crate::requests::{Armed, RequestFault, Requests};
-use crate::{Error, NodeFault, NodeView, Pending, Target};
+use crate::{Error, NodeFault, NodeView, Pending, Processes, Target};
 use list::{Effect, Entry, List, is_down, stronger};
 
 /// The faults of a cluster. Everything else reaches the cluster through this [`Target`], so the list also notices
@@ -74,7 +74,17 @@ impl Faults {
             Effect::Requests(armed) => Some((&entry.values, armed.as_ref())),
             Effect::Node(..) => None,
         });
-        unstruck::warnings(on_requests, &self.requests)
+        let mut warnings = unstruck::warnings(on_requests, &self.requests);
+        if !warnings.is_empty() && self.has_brokers_elsewhere() {
+            warnings.iter_mut().for_each(|warning| warning.push_str(" It sees no requests to other processes."));
+        }
+        warnings
+    }
+
+    /// Whether the cluster has brokers that faults cannot reach.
+    pub(crate) fn has_brokers_elsewhere(&self) -> bool {
+        let own = self.nodes();
+        self.brokers().iter().any(|broker| own.binary_search_by_key(&broker.id, |node| node.id).is_err())
     }
 
     pub(crate) fn any_on_nodes(&self) -> bool {
@@ -251,6 +261,14 @@ impl Faults {
 impl Target for Faults {
     fn nodes(&self) -> Vec<NodeView> {
         self.target.nodes()
+    }
+
+    fn brokers(&self) -> Vec<NodeView> {
+        self.target.brokers()
+    }
+
+    fn processes(&self) -> Option<Processes> {
+        self.target.processes()
     }
 
     fn ask(&self, node: NodeId, versions: RangeInclusive<i16>, request: RequestKind) -> Pending<'_, ResponseKind> {

@@ -1,6 +1,8 @@
 //! The nodes in this process as a [`Target`].
 
-use std::collections::BTreeSet;
+mod delete;
+mod others;
+
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,21 +13,31 @@ use bellwether_broker::{
 use bellwether_env::hosted::End;
 use bellwether_env::sim::HostId;
 use bellwether_trace::NodeId;
-use bellwether_wire::messages::{DeleteTopicsRequest, MetadataRequest};
-use bellwether_wire::{RequestKind, ResponseError, ResponseKind, api};
+use bellwether_wire::{RequestKind, ResponseKind, api};
 use tokio::sync::Mutex;
-use tokio::time::{sleep, timeout};
+use tokio::time::timeout;
 
-use crate::{Error, NodeFault, NodeState, NodeView, Party, Pending, Recorder, Requests, Target};
+use crate::{Error, NodeFault, NodeState, NodeView, Party, Pending, Processes, Recorder, Requests, Target};
+use others::Others;
 
 /// The limit for all jumps between two resets: a hundred years.
 const FURTHEST: Duration = Duration::from_secs(100 * 366 * 86_400);
 /// The limit for a jump or a reset.
 const PATIENCE: Duration = Duration::from_secs(30);
 
+/// The configurations that show how many brokers a cluster is meant to have.
+const REPLICATION: [&str; 4] = [
+    "default.replication.factor",
+    "min.insync.replicas",
+    "offsets.topic.replication.factor",
+    "transaction.state.log.replication.factor",
+];
+
 /// Nodes in this process that fail on request.
 pub struct Local {
     cluster: ControlledCluster,
+    others: Arc<Others>,
+    processes: Option<Processes>,
     recorder: Arc<Recorder>,
     /// Held while a fault begins or ends.
     changing: Mutex<()>,
@@ -58,7 +70,10 @@ impl Local {
         requests: Arc<Requests>,
     ) -> Result<Arc<Local>, ControlError> {
         let cluster = ControlledCluster::start(nodes, config, Arc::new(Observers(recorder.clone(), requests))).await?;
-        Ok(Arc::new(Local { cluster, recorder, changing: Mutex::default() }))
+        let given = REPLICATION.iter().filter_map(|name| config.given.get(name)?.parse().ok());
+        let processes = Processes { brokers: given.max().unwrap_or(1), may_be_alone: cluster.is_whole() };
+        let processes = nodes.is_none().then_some(processes);
+        Ok(Arc::new(Local { cluster, others: Others::new(), processes, recorder, changing: Mutex::default() }))
     }
 
     /// Waits until all nodes serve clients.
@@ -75,15 +90,24 @@ impl Local {
 
     fn node(&self, id: NodeId) -> Result<&ControlledNode, Error> {
         let found = self.cluster.nodes().iter().find(|node| node.id() == id);
-        found.map(Arc::as_ref).ok_or_else(|| Error::NotFound(format!("this process has no node {id}")))
+        found.map(Arc::as_ref).ok_or_else(|| match self.others.upstream(id) {
+            Some(_) => Error::elsewhere(id),
+            None => Error::NotFound(format!("this process has no node {id}")),
+        })
+    }
+
+    /// A node that is down has no metadata, so the brokers that it knew count too.
+    fn is_whole(&self) -> bool {
+        self.cluster.is_whole() && self.others.is_empty()
     }
 
     fn set_cut(&self, from: Party, to: Party, is_cut: bool) -> Result<(), Error> {
-        if !self.cluster.is_whole() {
+        if is_cut && !self.is_whole() {
             return Err(Error::Refused("a cut needs all nodes in one process: start the broker with --nodes".into()));
         }
         let end = |party| match party {
             Party::Clients => Ok(End::Outside),
+            Party::Node(id) if !is_cut => Ok(End::Host(HostId(id.unsigned_abs()))),
             Party::Node(id) => self.node(id).map(|_| End::Host(HostId(id.unsigned_abs()))),
         };
         self.cluster.hosts().set_cut(end(from)?, end(to)?, is_cut);
@@ -99,46 +123,32 @@ impl Local {
         }
         self.cluster.nodes().iter().filter(|node| node.host().disk().free()).collect()
     }
-
-    /// Deletes all topics, including those that hold groups and transactions, until no node knows any.
-    async fn delete_topics(&self) -> Result<(), Error> {
-        self.ready().await?;
-        for node in self.cluster.nodes() {
-            let all = || node.ask(12, MetadataRequest::default().with_topics(None).into());
-            let Some(ResponseKind::Metadata(before)) = all().await? else { continue };
-            let names = before.topics.iter().filter_map(|topic| topic.name.clone()).collect();
-            let delete = DeleteTopicsRequest::default().with_topic_names(names).with_timeout_ms(10_000);
-            if let Some(ResponseKind::DeleteTopics(deleted)) = node.ask(5, delete.into()).await? {
-                let mut errors = deleted.responses.iter().filter_map(|of| ResponseError::try_from_code(of.error_code));
-                if let Some(error) = errors.find(|error| *error != ResponseError::UnknownTopicOrPartition) {
-                    return Err(Error::Refused(format!("the topics cannot be deleted: {error}")));
-                }
-            }
-            let old: BTreeSet<_> = before.topics.iter().map(|topic| topic.topic_id).collect();
-            while let Some(ResponseKind::Metadata(now)) = all().await?
-                && now.topics.iter().any(|topic| old.contains(&topic.topic_id))
-            {
-                sleep(Duration::from_millis(1)).await;
-            }
-        }
-        Ok(())
-    }
 }
 
 impl Target for Local {
     fn nodes(&self) -> Vec<NodeView> {
-        let state = |status| match status {
-            NodeStatus::Starting => NodeState::Starting,
-            NodeStatus::Running => NodeState::Running,
-            NodeStatus::Paused => NodeState::Paused,
-            NodeStatus::Down => NodeState::Down,
-        };
-        let nodes = self.cluster.nodes().iter();
-        nodes.map(|node| NodeView { id: node.id(), address: node.address(), state: state(node.status()) }).collect()
+        self.cluster.nodes().iter().map(|node| view(node)).collect()
+    }
+
+    fn brokers(&self) -> Vec<NodeView> {
+        self.others.refresh(&self.cluster);
+        let mut brokers = self.others.views();
+        // A whole cluster does not count on a broker that is gone, such as one from an earlier run with more nodes.
+        brokers.retain(|broker| self.processes.is_some() || broker.state == NodeState::Running);
+        brokers.extend(self.cluster.nodes().iter().filter(|node| node.is_broker()).map(|node| view(node)));
+        brokers.sort_by_key(|broker| broker.id);
+        brokers
+    }
+
+    fn processes(&self) -> Option<Processes> {
+        self.processes
     }
 
     fn ask(&self, node: NodeId, versions: RangeInclusive<i16>, request: RequestKind) -> Pending<'_, ResponseKind> {
         Box::pin(async move {
+            if let Some(other) = self.others.upstream(node) {
+                return other.ask(versions, &request).await;
+            }
             let key = request.api_key();
             let highest = api::versions(key).map(|served| served.max.min(*versions.end()));
             let version = highest.filter(|version| versions.contains(version) && api::served(key, *version));
@@ -154,6 +164,8 @@ impl Target for Local {
     fn apply(&self, id: NodeId, fault: NodeFault) -> Pending<'_, ()> {
         Box::pin(async move {
             let (_changing, node) = (self.changing.lock().await, self.node(id)?);
+            // The node may be about to lose its metadata.
+            self.others.refresh(&self.cluster);
             let disk = node.host().disk();
             match fault {
                 NodeFault::Stop => node.stop().await,
@@ -212,7 +224,7 @@ impl Target for Local {
         Box::pin(async move {
             let _changing = self.changing.lock().await;
             let late = |_| Error::TimedOut("the cluster is not ready after its reset".into());
-            if self.cluster.is_whole() && self.cluster.nodes().iter().all(|node| node.host().disk().is_in_memory()) {
+            if self.is_whole() && self.cluster.nodes().iter().all(|node| node.host().disk().is_in_memory()) {
                 self.cluster.kill().await;
                 self.lift_faults();
                 self.recorder.reset();
@@ -225,13 +237,14 @@ impl Target for Local {
             for node in self.cluster.nodes() {
                 node.start().await?;
             }
-            timeout(PATIENCE, self.delete_topics()).await.map_err(late)?
+            timeout(PATIENCE, self.ready()).await.map_err(late)??;
+            self.delete_topics().await
         })
     }
 
     fn verdict(&self) -> Pending<'_, serde_json::Value> {
         Box::pin(async move {
-            if !self.cluster.is_whole() {
+            if !self.is_whole() {
                 return Err(Error::Refused(
                     "a verdict needs all nodes in one process: start the broker with --nodes".into(),
                 ));
@@ -239,4 +252,14 @@ impl Target for Local {
             self.recorder.verdict(self).await
         })
     }
+}
+
+fn view(node: &ControlledNode) -> NodeView {
+    let state = match node.status() {
+        NodeStatus::Starting => NodeState::Starting,
+        NodeStatus::Running => NodeState::Running,
+        NodeStatus::Paused => NodeState::Paused,
+        NodeStatus::Down => NodeState::Down,
+    };
+    NodeView { id: node.id(), address: node.address(), state }
 }

@@ -21,7 +21,7 @@ use axum::routing::get;
 use maud::{Markup, html};
 use serde_json::Value;
 
-use crate::{Door, Error, Target as _, admin, metrics};
+use crate::{Door, Error, NodeView, Target as _, admin, metrics};
 use parts::{heading, known, link, name, number, visible};
 use place::{Place, View};
 
@@ -61,7 +61,7 @@ async fn page(State(door): State<Arc<Door>>, RawQuery(query): RawQuery) -> Respo
 async fn view(door: &Door, place: &Place) -> Result<Markup, Error> {
     let admin = &door.admin;
     match place.view()? {
-        View::Cluster => Ok(cluster(place, &admin.state().await, &door.faults.all())),
+        View::Cluster => Ok(cluster(place, &admin.state().await, &admin.controllers(), &door.faults.all())),
         View::Broker(id) => brokers::view(place, &admin.state().await, &door.faults.all(), id),
         View::Topic(topic) => topics::view(place, &admin.state().await, topic),
         View::Partition(topic, index) => Ok(records::view(place, admin.records(topic, index, records::LIMIT).await?)),
@@ -71,7 +71,7 @@ async fn view(door: &Door, place: &Place) -> Result<Markup, Error> {
     }
 }
 
-fn cluster(place: &Place, state: &admin::State, faults: &[Value]) -> Markup {
+fn cluster(place: &Place, state: &admin::State, controllers: &[NodeView], faults: &[Value]) -> Markup {
     let answers = state.brokers.iter().any(|broker| broker.answers);
     let addresses = html! {
         @for (at, broker) in state.brokers.iter().enumerate() { @if at > 0 { "," wbr; } (broker.address) }
@@ -85,6 +85,7 @@ fn cluster(place: &Place, state: &admin::State, faults: &[Value]) -> Markup {
     html! {
         (heading("Cluster", html! {}, &facts))
         (brokers::table(place, state, faults))
+        @if !controllers.is_empty() { (brokers::controllers(place, controllers)) }
         @if answers {
             (topics::table(place, state))
             (groups::table(place, state))

@@ -3,10 +3,8 @@
 
 mod broker;
 mod cluster;
-mod frames;
 mod relay;
 mod rewrite;
-mod upstream;
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -19,6 +17,9 @@ use bellwether_wire::{RequestKind, ResponseKind};
 use crate::{Error, NodeFault, NodeView, Party, Pending, Requests, Target};
 use broker::is_down;
 use cluster::Cluster;
+
+/// The client id of the proxy's own requests.
+const CLIENT_ID: &str = "bellwether-proxy";
 
 /// A running proxy. Dropping it closes its ports and connections.
 pub struct Proxy(Arc<Cluster>);

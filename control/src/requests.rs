@@ -7,6 +7,7 @@ mod fault;
 mod journal;
 mod names;
 mod record;
+mod standing;
 mod topics;
 
 use std::sync::Arc;
@@ -15,14 +16,18 @@ use bellwether_broker::tap::{ConnectionTap, Tap};
 use bellwether_trace::NodeId;
 use parking_lot::Mutex;
 
-use crate::Error;
+use crate::{Error, NewTopic};
 pub use armed::Armed;
 use connection::Connection;
 pub use fault::{Action, LONGEST_DELAY, RequestFault, Selector, When};
 use journal::Journal;
 pub use journal::{Counters, LoggedRequest, Outcome, RequestCounters, TopicCounters};
 pub use names::{api_name, apis, error_codes, error_name, parse_api, parse_error};
+pub(crate) use standing::StandingTopics;
 use topics::Topics;
+
+/// The client id with which a control address asks brokers in other processes. Their faults and logs leave it out.
+pub(crate) const CONTROL_CLIENT: &str = "bellwether-control";
 
 /// The request faults of a cluster, and the record of its clients' requests.
 #[derive(Default)]
@@ -31,6 +36,7 @@ pub struct Requests {
     faults: Mutex<Vec<Arc<Armed>>>,
     topics: Mutex<Topics>,
     journal: Mutex<Journal>,
+    standing: Mutex<StandingTopics>,
 }
 
 impl Requests {
@@ -42,6 +48,11 @@ impl Requests {
     /// The hook for a node's connections.
     pub fn tap(self: &Arc<Self>, node: NodeId) -> Arc<dyn Tap> {
         Arc::new(NodeTap { requests: self.clone(), node })
+    }
+
+    /// Sets the topics that other processes are told to create after a reset.
+    pub(crate) fn announce(&self, topics: &[NewTopic]) {
+        *self.standing.lock() = StandingTopics(topics.to_vec());
     }
 
     /// Puts a fault into effect, under an id that the caller keeps unique. The result counts its strikes.

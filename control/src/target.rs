@@ -14,8 +14,18 @@ pub type Pending<'a, T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send +
 
 /// A cluster that faults apply to. It answers [`Error::Refused`] to what it cannot do.
 pub trait Target: Send + Sync + 'static {
-    /// Its brokers, sorted by id, including those that are down.
+    /// The nodes that faults apply to, sorted by id, including those that are down.
     fn nodes(&self) -> Vec<NodeView>;
+
+    /// The brokers of the whole cluster, sorted by id, including those that are down or in other processes.
+    fn brokers(&self) -> Vec<NodeView> {
+        self.nodes()
+    }
+
+    /// `Some` if it is configured as one node of a cluster whose other nodes start on their own.
+    fn processes(&self) -> Option<Processes> {
+        None
+    }
 
     /// Sends a request to a broker, in the highest of these versions that it supports. Request faults and cuts from
     /// clients do not apply. The caller limits the time.
@@ -35,6 +45,16 @@ pub trait Target: Send + Sync + 'static {
 
     /// Whether the cluster has kept its promises since its start or the last reset.
     fn verdict(&self) -> Pending<'_, serde_json::Value>;
+}
+
+/// What the configuration of one node says about the rest of its cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Processes {
+    /// The number of brokers that its replication factors count on.
+    pub brokers: usize,
+    /// It is a broker and the only voter, so it needs no other node.
+    pub may_be_alone: bool,
 }
 
 /// A broker.

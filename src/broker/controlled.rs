@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 
 use bellwether_broker::{Config, StartError};
 use bellwether_control::{Door, Local, Recorder, Requests, Target};
+use tokio::task::JoinSet;
 use tokio::time::timeout;
 
 use super::{Args, node_ids, shut_down};
@@ -22,15 +23,22 @@ pub(super) async fn run(args: &Args, config: Config, nodes: Option<usize>, began
     let local = Local::start(nodes, &config, recorder.clone(), requests.clone()).await?;
     let door = Door::new(local.clone(), requests, args.topics.clone());
     let serve = async {
+        let mut calls = JoinSet::new();
         local.ready().await?;
-        door.prepare().await?;
+        // Brokers may be waiting for a controller to be ready, so it cannot wait for them.
+        if config.broker {
+            door.prepare().await?;
+        }
         let addresses: Vec<_> = local.nodes().into_iter().map(|node| node.address).collect();
         args.serve.print_ready(&addresses.join(","), listener.as_ref(), began)?;
         if args.from_env {
             crate::environment::announce(config.node_id);
         }
         if let Some(listener) = listener {
-            door.clone().serve(listener).await;
+            calls.spawn(door.clone().serve(listener));
+        }
+        if !config.broker {
+            door.prepare().await?;
         }
         std::future::pending().await
     };

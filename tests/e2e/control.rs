@@ -10,6 +10,7 @@ mod malformed;
 mod nodes;
 mod overlap;
 mod page;
+mod processes;
 mod proxy;
 mod raw;
 mod requests;
@@ -45,6 +46,25 @@ impl Drop for Controlled {
     }
 }
 
+/// A process whose addresses are not known yet.
+struct Starting {
+    process: Controlled,
+    lines: mpsc::Receiver<String>,
+}
+
+impl Starting {
+    /// Waits for its ready line.
+    fn ready(mut self) -> Controlled {
+        let line = self.lines.recv_timeout(PATIENCE).expect("no ready line");
+        let word = |prefix: &str| {
+            let found = line.split(' ').find_map(|word| word.strip_prefix(prefix));
+            found.unwrap_or_else(|| panic!("no {prefix} in '{line}'")).to_string()
+        };
+        (self.process.bootstrap, self.process.control) = (word("bootstrap="), word("control="));
+        self.process
+    }
+}
+
 impl Controlled {
     fn broker(flags: &[&str]) -> Controlled {
         Controlled::run(Command::new(BELLWETHER).arg("broker").args(flags))
@@ -56,19 +76,21 @@ impl Controlled {
 
     /// Runs a broker or a proxy on free ports, and waits for its ready line.
     fn run(command: &mut Command) -> Controlled {
-        command.args(["--listen", "127.0.0.1:0", "--control", "127.0.0.1:0", "--until-stdin-closes"]);
+        Controlled::spawn(command).ready()
+    }
+
+    fn spawn(command: &mut Command) -> Starting {
+        if command.get_args().all(|argument| argument != "--listen") {
+            command.args(["--listen", "127.0.0.1:0"]);
+        }
+        command.args(["--control", "127.0.0.1:0", "--until-stdin-closes"]);
         let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
         let stdout = BufReader::new(child.stdout.take().unwrap());
         let (sender, lines) = mpsc::channel();
         std::thread::spawn(move || stdout.lines().map_while(Result::ok).try_for_each(|line| sender.send(line)));
-        let line = lines.recv_timeout(PATIENCE).expect("no ready line");
-        let word = |prefix: &str| {
-            let found = line.split(' ').find_map(|word| word.strip_prefix(prefix));
-            found.unwrap_or_else(|| panic!("no {prefix} in '{line}'")).to_string()
-        };
         let config = ureq::Agent::config_builder().proxy(None).http_status_as_error(false);
         let agent = config.timeout_recv_response(Some(2 * PATIENCE)).build().into();
-        Controlled { child, agent, bootstrap: word("bootstrap="), control: word("control=") }
+        Starting { process: Controlled { child, agent, bootstrap: String::new(), control: String::new() }, lines }
     }
 
     /// The status and the answer. `Value::Null` sends no body; an answer that is not JSON becomes a string.

@@ -36,7 +36,7 @@ impl Admin {
         topics::check_name(topic)?;
         leader.map_or(Ok(()), |node| self.check_node(node))?;
         let before = self.survey(Some(&[topic])).await.partition(topic, partition)?;
-        let winner = choose(topic, &before, &self.target.nodes(), leader, unclean).map_err(Error::Refused)?;
+        let winner = choose(topic, &before, &self.target.brokers(), leader, unclean).map_err(Error::Refused)?;
         let election = Election { admin: self, topic, before, winner };
         if unclean {
             election.unclean().await?;

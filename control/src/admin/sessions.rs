@@ -59,7 +59,7 @@ impl Admin {
     /// Pauses a broker until the controller has fenced it, and resumes it. The call must run to its end.
     pub async fn end_broker_session(&self, node: NodeId) -> Result<(), Error> {
         self.check_node(node)?;
-        self.check_own_nodes("ending a broker's session").await?;
+        self.check_own_nodes("ending a broker's session", &[node]).await?;
         let mut idle = self.idle();
         if idle.contains(&node) {
             return Err(Error::Refused(format!("node {node} is not running")));

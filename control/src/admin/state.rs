@@ -41,7 +41,9 @@ impl Admin {
             }
             group.lag = group.offsets.iter().filter_map(|offset| offset.lag).fold(0, i64::saturating_add);
         }
-        let brokers = self.target.nodes().into_iter().map(|node| BrokerView {
+        let own = self.target.nodes();
+        let brokers = self.target.brokers().into_iter().map(|node| BrokerView {
+            in_other_process: own.binary_search_by_key(&node.id, |own| own.id).is_err(),
             answers: survey.answers.contains_key(&node.id),
             fenced: survey.fenced(node.id),
             id: node.id,

@@ -11,7 +11,7 @@ use bellwether_wire::messages::{DescribeQuorumRequest, MetadataRequest, Metadata
 use futures_util::future::{join_all, select_ok};
 
 use super::{Admin, PartitionView, QUICK, TopicView, require, succeeded, text, topics};
-use crate::Error;
+use crate::{Error, NodeState, NodeView};
 
 /// How long to wait for a controller that probably does not exist.
 const DOUBTFUL: Duration = Duration::from_millis(250);
@@ -33,6 +33,8 @@ pub(super) struct Known {
 pub(super) struct Quorum {
     pub(super) leader: NodeId,
     pub(super) voters: Vec<NodeId>,
+    /// The voters that have not fetched from this leader.
+    pub(super) unheard: Vec<NodeId>,
 }
 
 impl Admin {
@@ -63,7 +65,8 @@ impl Admin {
     pub(super) async fn quorum(&self) -> Result<Quorum, Error> {
         let running = self.running();
         require(!running.is_empty(), || "no node is running".into())?;
-        let patience = if self.most_run() { QUICK } else { DOUBTFUL };
+        // In several processes, the brokers say nothing about the controllers.
+        let patience = if self.most_run() || self.target.processes().is_some() { QUICK } else { DOUBTFUL };
         let first = select_ok(running.into_iter().map(|node| Box::pin(self.quorum_through(node))));
         match tokio::time::timeout(patience, first).await {
             Ok(answer) => answer.map(|(quorum, _)| quorum),
@@ -78,27 +81,44 @@ impl Admin {
         succeeded("finding the controller", answer.error_code, None)?;
         let log = answer.topics.iter().flat_map(|topic| &topic.partitions).find(|log| log.error_code == 0);
         let log = log.ok_or_else(|| Error::Unavailable("there is no active controller".into()))?;
-        Ok(Quorum { leader: log.leader_id.0, voters: log.current_voters.iter().map(|v| v.replica_id.0).collect() })
+        let voters = log.current_voters.iter();
+        let unheard = voters.clone().filter(|voter| voter.log_end_offset < 0).map(|voter| voter.replica_id.0).collect();
+        Ok(Quorum { leader: log.leader_id.0, voters: voters.map(|voter| voter.replica_id.0).collect(), unheard })
     }
 
     fn most_run(&self) -> bool {
-        use crate::NodeState::{Running, Starting};
-        let nodes = self.target.nodes();
+        use NodeState::{Running, Starting};
+        // A controller of this process may be the only one.
+        if self.controllers().iter().any(|node| node.state != Running) {
+            return false;
+        }
+        let nodes = self.target.brokers();
         2 * nodes.iter().filter(|node| matches!(node.state, Running | Starting)).count() > nodes.len()
     }
 
     /// Refuses a change that no controller can commit, instead of waiting for one.
     pub(super) async fn check_controller(&self) -> Result<(), Error> {
+        if self.target.processes().is_some() && self.running().is_empty() {
+            return Err(Error::Refused("no broker is running".into()));
+        }
         if self.most_run() || self.quorum().await.is_ok_and(|quorum| quorum.survives(&self.idle())) {
             return Ok(());
         }
         Err(Error::Refused(format!("the controllers have no majority: nodes {:?} are not running", self.idle())))
     }
 
-    /// The nodes that do not serve clients.
+    /// The nodes of this process that are not brokers.
+    pub(crate) fn controllers(&self) -> Vec<NodeView> {
+        let (mut nodes, brokers) = (self.target.nodes(), self.ids());
+        nodes.retain(|node| brokers.binary_search(&node.id).is_err());
+        nodes
+    }
+
+    /// The nodes that are known not to run.
     pub(super) fn idle(&self) -> Vec<NodeId> {
-        let running = self.running();
-        self.ids().into_iter().filter(|node| !running.contains(node)).collect()
+        let nodes = self.target.nodes().into_iter().chain(self.target.brokers());
+        let idle = nodes.filter(|node| node.state != NodeState::Running).map(|node| node.id);
+        Vec::from_iter(idle.collect::<BTreeSet<_>>())
     }
 
     /// A node to send a change to.

@@ -13,7 +13,7 @@ use crate::Error;
 /// The most partitions that a controller creates at once.
 const MAX_PARTITIONS: i32 = 10_000;
 /// The number of replicas by default, if there are that many nodes.
-const REPLICAS: usize = 3;
+pub(super) const REPLICAS: usize = 3;
 
 /// A topic to create. Its text form is `NAME[:PARTITIONS[:REPLICAS]]`.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -88,13 +88,7 @@ impl Admin {
     }
 
     async fn create(&self, topics: &[NewTopic], may_exist: bool) -> Result<Vec<TopicView>, Error> {
-        let mut distinct = BTreeSet::new();
-        for topic in topics {
-            topic.check()?;
-            if !distinct.insert(&topic.name) {
-                return Err(Error::Invalid(format!("topic {:?} is given twice", topic.name)));
-            }
-        }
+        check_all(topics)?;
         if topics.is_empty() {
             return Ok(Vec::new());
         }
@@ -103,6 +97,12 @@ impl Admin {
         if !may_exist {
             retry(STEP, || self.check_absent(&names)).await?;
         }
+        self.request_topics(topics).await?;
+        retry(STEP, || self.all_served(&names, None)).await
+    }
+
+    /// Has the controller create those of the topics that do not exist.
+    pub(super) async fn request_topics(&self, topics: &[NewTopic]) -> Result<(), Error> {
         let nodes = self.ids().len();
         let request = CreateTopicsRequest::default()
             .with_topics(topics.iter().map(|topic| topic.creatable(nodes)).collect())
@@ -118,8 +118,7 @@ impl Admin {
             }
             Ok(())
         })
-        .await?;
-        retry(STEP, || self.all_served(&names, None)).await
+        .await
     }
 
     async fn check_absent(&self, names: &[&str]) -> Result<(), Error> {
@@ -130,6 +129,17 @@ impl Admin {
             Err(error) => Err(error),
         })
     }
+}
+
+pub(super) fn check_all(topics: &[NewTopic]) -> Result<(), Error> {
+    let mut distinct = BTreeSet::new();
+    for topic in topics {
+        topic.check()?;
+        if !distinct.insert(&topic.name) {
+            return Err(Error::Invalid(format!("topic {:?} is given twice", topic.name)));
+        }
+    }
+    Ok(())
 }
 
 pub(super) fn check_name(name: &str) -> Result<(), Error> {

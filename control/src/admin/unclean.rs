@@ -19,7 +19,8 @@ impl Election<'_> {
     pub(super) async fn unclean(&self) -> Result<(), Error> {
         let admin = self.admin;
         if self.before.leader.is_some() {
-            admin.check_own_nodes("an unclean election for a partition that has a leader").await?;
+            let nodes = [&self.before.isr[..], &[self.winner]].concat();
+            admin.check_own_nodes("an unclean election for a partition that has a leader", &nodes).await?;
         }
         let running = admin.running();
         if !self.before.isr.iter().any(|node| running.contains(node)) {

@@ -35,6 +35,8 @@ pub struct BrokerView {
     pub answers: bool,
     /// Whether the cluster leaves it out of the metadata for clients.
     pub fenced: bool,
+    /// Whether it runs in another process, out of the reach of faults.
+    pub in_other_process: bool,
 }
 
 /// A topic.

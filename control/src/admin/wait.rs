@@ -1,14 +1,16 @@
 //! Waits until a cluster is in a certain state.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use bellwether_trace::NodeId;
 use serde_json::{Value, json};
+use tokio::time::Instant;
 
 use super::state::Measure;
 use super::{Admin, PartitionView, TopicView, not_yet, require, retry, topics};
-use crate::Error;
 use crate::fields::quote;
+use crate::{Error, NodeState};
 
 /// The longest wait.
 const LONGEST: Duration = Duration::from_secs(24 * 3600);
@@ -65,23 +67,26 @@ impl Admin {
     /// Waits for a condition, and returns what was seen as a JSON object. That has `warnings` if the condition holds
     /// only because a name is unknown.
     pub async fn wait(&self, until: &Until, limit: Duration) -> Result<Value, Error> {
-        if let Until::Leader { node: Some(node), .. } | Until::Ready { node: Some(node) } = until {
+        // A node in another process may have yet to start.
+        if let Until::Leader { node: Some(node), .. } | Until::Ready { node: Some(node) } = until
+            && self.target.processes().is_none()
+        {
             self.check_node(*node)?;
         }
-        retry(limit.min(LONGEST), || async { self.observe(until).await.map_err(not_yet) }).await
+        let limit = limit.min(LONGEST);
+        let deadline = Instant::now() + limit;
+        retry(limit, || async { self.observe(until, deadline).await.map_err(not_yet) }).await
     }
 
-    async fn observe(&self, until: &Until) -> Result<Value, Error> {
+    async fn observe(&self, until: &Until, deadline: Instant) -> Result<Value, Error> {
         match until {
             Until::Stable { group, members } => self.stable(group, *members).await,
             Until::Topic { topic } => Ok(seen(topic, &self.served(topic, None).await?)),
             Until::InSync { topic, partition, replicas } => self.in_sync(topic, *partition, *replicas).await,
             Until::Leader { topic, partition, node } => self.leads(topic, *partition, *node).await,
             Until::Consumed { group, topic } => self.consumed(group, topic).await,
-            Until::Ready { node } => {
-                let nodes = node.map_or_else(|| self.ids(), |node| vec![node]);
-                self.ready(&nodes).await.map(|()| json!({ "nodes": nodes }))
-            }
+            Until::Ready { node: Some(node) } => self.ready(&[*node]).await.map(|()| json!({ "nodes": [node] })),
+            Until::Ready { node: None } => self.all_ready(deadline).await,
         }
     }
 
@@ -183,9 +188,25 @@ impl Admin {
         Ok((!reads).then(|| format!("group {} has neither offsets nor an assignment in it", quote(id))))
     }
 
+    async fn all_ready(&self, deadline: Instant) -> Result<Value, Error> {
+        require(!self.ids().is_empty(), || "no broker has joined the cluster".into())?;
+        if self.target.processes().is_some_and(|processes| !processes.may_be_alone) {
+            // Half, so that the wait still holds in time if these voters are only controllers.
+            self.voters_have_joined(deadline.saturating_duration_since(Instant::now()) / 2).await?;
+        }
+        let nodes: BTreeSet<_> = self.target.nodes().iter().map(|node| node.id).chain(self.ids()).collect();
+        let nodes = Vec::from_iter(nodes);
+        self.ready(&nodes).await.map(|()| json!({ "nodes": nodes }))
+    }
+
     pub(super) async fn ready(&self, nodes: &[NodeId]) -> Result<(), Error> {
-        let survey = self.survey(Some(&[])).await;
+        let (survey, controllers, brokers) = (self.survey(Some(&[])).await, self.controllers(), self.ids());
         for node in nodes {
+            if let Some(controller) = controllers.iter().find(|controller| controller.id == *node) {
+                require(controller.state == NodeState::Running, || format!("node {node} is not running"))?;
+                continue;
+            }
+            require(brokers.contains(node), || format!("node {node} has not registered as a broker"))?;
             require(survey.answers.contains_key(node), || format!("node {node} does not serve clients"))?;
             let listed = survey.current().all(|(_, known)| known.brokers.contains(node));
             require(listed, || format!("node {node} is fenced"))?;

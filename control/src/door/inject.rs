@@ -22,6 +22,9 @@ impl Door {
             self.check_node(node)?;
         }
         match kind {
+            Kind::Request(_) if self.admin.controllers().iter().map(|node| node.id).eq(self.node_ids()) => {
+                return Err(Error::Refused("this process is only a controller: it gets no requests of clients".into()));
+            }
             Kind::Request(kind) => return self.faults.add_on_requests(request_fault(kind, &values)?, values),
             Kind::Node(kind) => {
                 let node = self.choose_node(&mut values).await?;
@@ -46,6 +49,7 @@ impl Door {
     fn check_node(&self, node: NodeId) -> Result<(), Error> {
         match self.node_ids() {
             ids if ids.contains(&node) => Ok(()),
+            _ if self.faults.brokers().iter().any(|broker| broker.id == node) => Err(Error::elsewhere(node)),
             ids => Err(Error::NotFound(format!("there is no node {node}; the nodes are {ids:?}"))),
         }
     }
@@ -56,19 +60,22 @@ impl Door {
         values.only_with("partition", "topic")?;
         let ids = self.node_ids();
         let only = ids.first().copied().filter(|_| ids.len() == 1);
+        // What a topic or a key chooses is known without asking only if there is no other broker.
+        let sole = only.filter(|only| self.faults.brokers().iter().map(|broker| broker.id).eq([*only]));
         let found = if let Some(topic) = values.text("topic") {
             self.leader_or_first_replica(topic, values.get("partition").unwrap_or(0)).await
-        } else if let Some(key) = key(values).filter(|_| only.is_none()) {
+        } else if let Some(key) = key(values).filter(|_| sole.is_none()) {
             self.admin.coordinator(&key).await
         } else {
             let choose = format!("choose one of the nodes {ids:?} with 'node', 'topic', 'group' or 'transactional_id'");
             values.get("node").or(only).ok_or(Error::Invalid(choose))
         };
-        let node = match (found, only) {
+        let node = match (found, sole) {
             // It cannot be asked while it is down.
-            (Err(Error::Unavailable(_)), Some(only)) => only,
+            (Err(Error::Unavailable(_)), Some(sole)) => sole,
             (found, _) => found?,
         };
+        self.check_node(node)?;
         values.set("node", node);
         Ok(node)
     }
@@ -110,7 +117,8 @@ impl Door {
             }
             return ids.into_iter().map(|id| self.check_node(id).map(|()| Party::Node(id))).collect();
         }
-        let others: Vec<_> = self.node_ids().into_iter().filter(|id| *id != node).map(Party::Node).collect();
+        let others: Vec<_> =
+            self.faults.brokers().iter().map(|broker| broker.id).filter(|id| *id != node).map(Party::Node).collect();
         match values.text("from") {
             Some("nodes") if others.is_empty() => Err(Error::Refused("there are no other nodes to cut from".into())),
             Some("nodes") => Ok(others),
@@ -136,7 +144,12 @@ impl Door {
                 values.set("node", to);
             }
             OnCluster::EndSession => self.end_session(values).await?,
-            OnCluster::Jump => self.faults.jump(ms(values)?).await?,
+            OnCluster::Jump => {
+                self.faults.jump(ms(values)?).await?;
+                if self.faults.has_brokers_elsewhere() {
+                    values.set("warnings", ["The jump has not moved the clocks of the nodes in other processes."]);
+                }
+            }
         }
         Ok(())
     }

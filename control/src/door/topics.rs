@@ -1,6 +1,6 @@
 //! The topics that a call asks for.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_core::{TOPIC_CONFIGS, TopicConfig};
 
@@ -45,4 +45,11 @@ pub(super) fn after_reset(values: &Values, standing: &[NewTopic], nodes: usize) 
         return Err(Error::Invalid(format!("a reset creates at most {MAX_PARTITIONS} partitions")));
     }
     Ok(topics)
+}
+
+/// Adds the standing topics of other processes, except those that still wait for their brokers.
+pub(super) fn add_others(topics: &mut Vec<NewTopic>, others: Vec<NewTopic>, nodes: usize) {
+    let mut names: BTreeSet<_> = topics.iter().map(|topic| topic.name.replace('.', "_")).collect();
+    let possible = others.into_iter().filter(|topic| topic.replicas.is_none_or(|replicas| replicas as usize <= nodes));
+    topics.extend(possible.filter(|topic| names.insert(topic.name.replace('.', "_"))));
 }

@@ -227,7 +227,7 @@ pub static TOPIC: Form = form(
     &[&[
         required("name", Text, "The topic's name"),
         optional("partitions", Number(1, MAX_PARTITIONS), "Number of partitions [default: 1]"),
-        optional("replicas", Number(1, i16::MAX as u64), "Replication factor [default: one per node, at most 3]"),
+        optional("replicas", Number(1, i16::MAX as u64), "Replication factor [default: one per broker, at most 3]"),
         optional("configs", Configs, "Topic configurations, under Kafka's names"),
     ]],
 );

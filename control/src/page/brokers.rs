@@ -8,7 +8,7 @@ use super::faults::kinds_on;
 use super::parts::{Table, Tone, badge, fault_button, heading, link, number};
 use super::place::Place;
 use crate::admin::{BrokerView, State};
-use crate::{Error, NodeState};
+use crate::{Error, NodeState, NodeView};
 
 /// A fault that one click applies to a broker.
 struct Offer {
@@ -23,7 +23,7 @@ const COMMON_OFFERS: usize = 4;
 pub fn table(place: &Place, state: &State, faults: &[Value]) -> Markup {
     let columns = &["Broker", "State", "Address", "#Leads", "Faults"];
     Table { title: "Brokers", columns, empty: "No broker is known yet." }.show(place, &state.brokers, |broker| {
-        let (details, offers) = (Place::of("node", broker.id), offers(broker.state));
+        let (details, offers) = (Place::of("node", broker.id), offers_for(broker));
         html! {
             tr data-key=(broker.id) {
                 td { (link(&details, format!("Broker {}", broker.id))) }
@@ -31,9 +31,27 @@ pub fn table(place: &Place, state: &State, faults: &[Value]) -> Markup {
                 td { code { (broker.address) } }
                 td.number { (leads(state, broker.id)) }
                 td { .row {
+                    @if broker.in_other_process { span.muted { "in another process" } }
                     @for offer in offers.iter().take(COMMON_OFFERS) { (offer.button(broker.id)) }
                     @if offers.len() > COMMON_OFFERS { (link(&details, "More…")) }
                 } }
+            }
+        }
+    })
+}
+
+/// The nodes of this process that are not brokers.
+pub fn controllers(place: &Place, nodes: &[NodeView]) -> Markup {
+    let columns = &["Controller", "Address", "Faults"];
+    Table { title: "Controllers", columns, empty: "" }.show(place, nodes, |node| {
+        // A controller has no clients to be cut from, and no session.
+        let applies =
+            |offer: &&Offer| !matches!(offer.fault.get("kind").and_then(Value::as_str), Some("cut" | "end-session"));
+        html! {
+            tr data-key=(node.id) {
+                td { "Controller " (node.id) }
+                td { code { (node.address) } }
+                td { .row { @for offer in offers(node.state).iter().filter(applies) { (offer.button(node.id)) } } }
             }
         }
     })
@@ -48,10 +66,11 @@ pub fn view(place: &Place, state: &State, faults: &[Value], id: NodeId) -> Resul
         ("Partitions led", leads(state, id)),
         ("Groups coordinated", number(state.groups.iter().filter(|group| group.coordinator == id).count())),
     ];
-    let table = Table { title: "Actions", columns: &["Action", "Effect"], empty: "" };
+    let empty = "It runs in another process. Use the control address of that process.";
+    let table = Table { title: "Actions", columns: &["Action", "Effect"], empty };
     let row =
         |offer: &Offer| html! { tr data-key=(offer.label) { td { (offer.button(id)) } td.text { (offer.effect) } } };
-    Ok(html! { (heading(format!("Broker {id}"), html! {}, &facts)) (table.show(place, &offers(broker.state), row)) })
+    Ok(html! { (heading(format!("Broker {id}"), html! {}, &facts)) (table.show(place, &offers_for(broker), row)) })
 }
 
 fn status(state: &State, faults: &[Value], broker: &BrokerView) -> Markup {
@@ -72,6 +91,10 @@ fn status(state: &State, faults: &[Value], broker: &BrokerView) -> Markup {
 
 fn leads(state: &State, id: NodeId) -> Markup {
     number(state.topics.iter().flat_map(|topic| &topic.partitions).filter(|p| p.leader == Some(id)).count())
+}
+
+fn offers_for(broker: &BrokerView) -> Vec<Offer> {
+    if broker.in_other_process { Vec::new() } else { offers(broker.state) }
 }
 
 fn offers(state: NodeState) -> Vec<Offer> {

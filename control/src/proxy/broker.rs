@@ -12,7 +12,8 @@ use parking_lot::Mutex;
 use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio::sync::watch;
 
-use super::upstream::Upstream;
+use super::CLIENT_ID;
+use crate::upstream::Upstream;
 use crate::{Error, NodeFault, NodeState};
 
 const BACKLOG: u32 = 1024;
@@ -45,7 +46,7 @@ impl Broker {
         Ok(Broker {
             id,
             advertised: HostPort { host: host.to_owned(), port: local.port() },
-            upstream: Upstream::new(real),
+            upstream: Upstream::new(real, CLIENT_ID),
             alive: AtomicBool::new(true),
             local,
             port: Mutex::new(Port::Open(listener)),

@@ -13,9 +13,10 @@ use tokio::sync::{Semaphore, watch};
 use tokio::task::JoinSet;
 use tokio::time::sleep;
 
+use super::CLIENT_ID;
 use super::broker::Broker;
 use super::relay::relay;
-use super::upstream::Upstream;
+use crate::upstream::Upstream;
 use crate::{Error, Requests};
 
 const MAX_BROKERS: usize = 1000;
@@ -57,7 +58,7 @@ impl Cluster {
         }
         Ok(Arc::new(Cluster {
             requests,
-            bootstrap: bootstrap.iter().cloned().map(Upstream::new).collect(),
+            bootstrap: bootstrap.iter().map(|server| Upstream::new(server.clone(), CLIENT_ID)).collect(),
             listen: local,
             advertise,
             brokers: Mutex::default(),
@@ -188,7 +189,7 @@ impl Cluster {
 /// Asks all these servers for the live brokers at once.
 async fn first_answer(servers: Vec<HostPort>) -> Result<Vec<(NodeId, HostPort)>, Error> {
     let mut asked: JoinSet<_> =
-        servers.into_iter().map(|server| async { Upstream::new(server).brokers().await }).collect();
+        servers.into_iter().map(|server| async { Upstream::new(server, CLIENT_ID).brokers().await }).collect();
     let mut outcome = Err(Error::Invalid("the proxy needs a bootstrap server".into()));
     while outcome.is_err()
         && let Some(Ok(answer)) = asked.join_next().await

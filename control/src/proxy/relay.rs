@@ -17,8 +17,8 @@ use tokio::time::timeout;
 
 use super::broker::Broker;
 use super::cluster::Cluster;
-use super::frames::{self, MAX_RESPONSE, invalid};
 use super::rewrite;
+use crate::frames::{self, MAX_RESPONSE, invalid};
 use crate::{NodeFault, Party};
 
 /// Maximum number of a connection's unanswered requests, and their size in bytes. A larger request goes alone.

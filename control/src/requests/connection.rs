@@ -14,7 +14,7 @@ use tokio::time::Instant;
 use super::armed::{Armed, Claim};
 use super::failure::Failures;
 use super::record::Record;
-use super::{Action, Outcome, Requests, When};
+use super::{Action, CONTROL_CLIENT, Outcome, Requests, When};
 
 /// A client's connection to a node.
 #[derive(Clone)]
@@ -60,18 +60,25 @@ impl ConnectionTap for Connection {
                 armed.hold(until).await;
             }
             match RequestTree::read(&frame) {
+                Ok(request) if request.client_id == CONTROL_CLIENT => {
+                    untouched(self.requests.standing.lock().answer(self.node, request.exchange, frame))
+                }
                 Ok(request) => Passage::new(self.clone(), request, topic_name).before().await,
                 Err(error) => {
                     tracing::warn!(%error, "faults cannot apply to a request");
-                    Tapped {
-                        forward: Forward::Unchanged,
-                        finish: Box::new(|reply| Box::pin(async { reply })),
-                        next: Next::AsUsual,
-                    }
+                    untouched(None)
                 }
             }
         })
     }
+}
+
+/// A request that no fault sees. It gets this response, or else the broker's.
+fn untouched(response: Option<Bytes>) -> Tapped {
+    let forward = if response.is_some() { Forward::Nothing } else { Forward::Unchanged };
+    let finish =
+        |reply| -> Step<'static, Reply> { Box::pin(async { response.map_or(reply, |own| Reply::Frame(vec![own])) }) };
+    Tapped { forward, finish: Box::new(finish), next: Next::AsUsual }
 }
 
 impl Passage {

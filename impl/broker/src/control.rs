@@ -1,6 +1,7 @@
 //! Nodes that fail on request. Each runs as a process on a host of its own, so the layers below need no code for faults.
 
 mod member;
+mod others;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -19,6 +20,7 @@ use crate::net::tap::Tap;
 use crate::replica::new_cluster_id;
 use crate::sink::TraceSink;
 pub use member::{ControlledNode, NodeStatus};
+pub use others::OtherBroker;
 
 /// The data directory on a disk in memory.
 const IN_MEMORY: &str = "/memory";
@@ -118,6 +120,13 @@ impl ControlledCluster {
     pub fn is_whole(&self) -> bool {
         let has_others = self.nodes.iter().any(|node| node.brokers() > self.nodes.len());
         self.is_whole.fetch_and(!has_others, Ordering::Relaxed) && !has_others
+    }
+
+    /// The registered brokers that are not in this program. `None` if no running node can tell at the moment.
+    pub fn other_brokers(&self) -> Option<Vec<OtherBroker>> {
+        let mut brokers = self.nodes.iter().find_map(|node| node.registered())?;
+        brokers.retain(|broker| self.nodes.binary_search_by_key(&broker.id, |node| node.id()).is_err());
+        Some(brokers)
     }
 
     /// Waits until every broker is unfenced, and known to all others.

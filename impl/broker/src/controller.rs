@@ -41,7 +41,7 @@ pub(crate) struct ControllerNode {
     store: Arc<Store>,
     pub(crate) quorum: Arc<QuorumNode>,
     /// The committed metadata.
-    image: RwLock<MetadataImage>,
+    pub(crate) image: RwLock<MetadataImage>,
     active: watch::Sender<Option<Active>>,
     /// The brokers that fetch from this node.
     observers: Mutex<Observers>,

@@ -45,7 +45,7 @@ pub use api::install_root_logger;
 pub use bellwether_core::Rules;
 pub use cluster::Cluster;
 pub use config::{Config, ConfigError, HostPort, Listener, Voter};
-pub use control::{ControlError, ControlledCluster, ControlledNode, NodeStatus, Observer};
+pub use control::{ControlError, ControlledCluster, ControlledNode, NodeStatus, Observer, OtherBroker};
 pub use error::StartError;
 pub use net::tap::{self, Tap};
 pub use net::{Peer, PeerError, raise_descriptors};

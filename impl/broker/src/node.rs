@@ -9,7 +9,7 @@ use bellwether_env::time;
 use bellwether_trace::{Event, NodeId};
 use bellwether_wire::{RequestKind, ResponseKind, decode_response};
 use bytes::Bytes;
-use parking_lot::Mutex;
+use parking_lot::{Mutex, RwLock};
 use tokio::sync::watch;
 
 use crate::api::Api;
@@ -176,6 +176,17 @@ impl Node {
     /// How many brokers are registered.
     pub(crate) fn brokers(&self) -> usize {
         self.broker.as_ref().map_or(0, |api| api.metadata.image.read().brokers().len())
+    }
+
+    /// The committed metadata, as its broker has it, or else its controller.
+    pub(crate) fn image(&self) -> Option<&RwLock<MetadataImage>> {
+        let of_broker = self.broker.as_ref().map(|api| &api.metadata.image);
+        of_broker.or(self.controller.as_ref().map(|controller| &controller.image))
+    }
+
+    /// The name of the listener at [`Node::address`].
+    pub(crate) fn listener(&self) -> &str {
+        &self.listener
     }
 
     /// Passes a request to the broker without a connection.

@@ -10,14 +10,14 @@ use super::Controlled;
 use super::application::{Application, LONG, SHORT, batch, cluster, each};
 
 #[track_caller]
-fn assert_fails(kafka: &Controlled, path: &str, body: Value, status: u16, words: &str) {
+pub fn assert_fails(kafka: &Controlled, path: &str, body: Value, status: u16, words: &str) {
     let (got, answer) = kafka.call(if body.is_null() { "GET" } else { "POST" }, path, body);
     assert!(got == status && answer["error"].as_str().unwrap().contains(words), "{got} {answer}");
 }
 
 /// Asserts that a condition does not hold, for this reason.
 #[track_caller]
-fn assert_unmet(kafka: &Controlled, mut condition: Value, words: &str) {
+pub fn assert_unmet(kafka: &Controlled, mut condition: Value, words: &str) {
     condition["timeout_ms"] = 1.into();
     let reason = || {
         let (status, answer) = kafka.call("POST", "/wait", condition.clone());
@@ -29,7 +29,7 @@ fn assert_unmet(kafka: &Controlled, mut condition: Value, words: &str) {
 
 /// On a busy machine, a node may answer too late for one look.
 #[track_caller]
-fn eventually(look: impl Fn() -> Value, holds: impl Fn(&Value) -> bool) -> Value {
+pub fn eventually(look: impl Fn() -> Value, holds: impl Fn(&Value) -> bool) -> Value {
     let deadline = std::time::Instant::now() + super::PATIENCE;
     loop {
         match look() {

@@ -9,6 +9,7 @@ use bellwether_trace::NodeId;
 use bellwether_wire::{RequestKind, ResponseKind};
 use parking_lot::Mutex;
 
+use super::others::{OtherBroker, brokers_in};
 use super::{ControlError, Observer};
 use crate::config::{Config, HostPort, Voter};
 use crate::error::StartError;
@@ -69,6 +70,11 @@ impl ControlledNode {
     /// The node's id.
     pub fn id(&self) -> NodeId {
         self.id
+    }
+
+    /// Whether it has the role `broker`.
+    pub fn is_broker(&self) -> bool {
+        self.state.lock().config.broker
     }
 
     /// Its host, which has its disk.
@@ -162,6 +168,17 @@ impl ControlledNode {
         // Under the lock, so that the node is not kept alive beyond a kill.
         let state = self.state.lock();
         state.running.as_ref().and_then(|running| running.node.upgrade()).map_or(0, |node| node.brokers())
+    }
+
+    /// The brokers in its metadata, if it runs and has any. Never waits for the node, which may be held up by its disk.
+    pub(super) fn registered(&self) -> Option<Vec<OtherBroker>> {
+        let state = self.state.lock();
+        let is_current = |running: &&Running| !running.process.is_paused() && running.was_ready.load(Ordering::Acquire);
+        let node = state.running.as_ref().filter(is_current)?.node.upgrade()?;
+        let is_told = state.config.broker || state.config.given.contains_key("inter.broker.listener.name");
+        let for_nodes = state.config.listeners().ok().filter(|_| is_told).map(|listeners| listeners.inter_broker);
+        let brokers = brokers_in(&*node.image()?.try_read()?, node.listener(), for_nodes.as_deref());
+        Some(brokers).filter(|brokers| !brokers.is_empty())
     }
 
     /// Records that the node has been seen ready, which its own task may not have noticed yet.

@@ -1,4 +1,4 @@
-//! Connections to a real broker, and the proxy's own requests to it.
+//! Connections to a broker in another process, and our own requests to it.
 
 use std::io;
 use std::ops::RangeInclusive;
@@ -13,17 +13,19 @@ use parking_lot::Mutex;
 use tokio::net::TcpStream;
 use tokio::time::timeout;
 
-use super::frames::{self, MAX_RESPONSE, invalid};
 use crate::Error;
+use crate::frames::{self, MAX_RESPONSE, invalid};
+use crate::requests::CONTROL_CLIENT;
 
 /// Time for a broker to accept a connection, or to list the brokers.
 const PATIENCE: Duration = Duration::from_secs(15);
 /// Number of unused connections that are kept.
 const IDLE: usize = 4;
 
-pub(super) struct Upstream {
+pub(crate) struct Upstream {
     /// The address that the broker last advertised.
-    pub(super) address: Mutex<HostPort>,
+    pub(crate) address: Mutex<HostPort>,
+    client_id: &'static str,
     idle: Mutex<Vec<Link>>,
 }
 
@@ -34,11 +36,11 @@ struct Link {
 }
 
 impl Upstream {
-    pub(super) fn new(address: HostPort) -> Upstream {
-        Upstream { address: Mutex::new(address), idle: Mutex::default() }
+    pub(crate) fn new(address: HostPort, client_id: &'static str) -> Upstream {
+        Upstream { address: Mutex::new(address), client_id, idle: Mutex::default() }
     }
 
-    pub(super) async fn connect(&self) -> Result<TcpStream, Error> {
+    pub(crate) async fn connect(&self) -> Result<TcpStream, Error> {
         let HostPort { host, port } = self.address.lock().clone();
         let connect = async {
             let stream = timeout(PATIENCE, TcpStream::connect((host, port))).await??;
@@ -48,7 +50,7 @@ impl Upstream {
     }
 
     /// Sends a request in the highest of these versions that both sides know.
-    pub(super) async fn ask(
+    pub(crate) async fn ask(
         &self,
         versions: RangeInclusive<i16>,
         request: &RequestKind,
@@ -62,7 +64,8 @@ impl Upstream {
                 "Kafka at {address} does not support {key:?} in versions {first} to {last}"
             )));
         };
-        let response = call(&mut link.stream, version, request).await.map_err(|error| self.unavailable(&error))?;
+        let response =
+            call(&mut link.stream, self.client_id, version, request).await.map_err(|error| self.unavailable(&error))?;
         let mut idle = self.idle.lock();
         if idle.len() < IDLE {
             idle.push(link);
@@ -71,7 +74,7 @@ impl Upstream {
     }
 
     /// The live brokers of its cluster, sorted by id.
-    pub(super) async fn brokers(&self) -> Result<Vec<(NodeId, HostPort)>, Error> {
+    pub(crate) async fn brokers(&self) -> Result<Vec<(NodeId, HostPort)>, Error> {
         let request = MetadataRequest::default().with_topics(Some(Vec::new())).into();
         let response = timeout(PATIENCE, self.ask(1..=13, &request)).await;
         let mut brokers = Vec::new();
@@ -93,7 +96,7 @@ impl Upstream {
             return Ok(link);
         }
         let mut stream = self.connect().await?;
-        let versions = match call(&mut stream, 0, &ApiVersionsRequest::default().into()).await {
+        let versions = match call(&mut stream, self.client_id, 0, &ApiVersionsRequest::default().into()).await {
             Ok(ResponseKind::ApiVersions(response)) => response.api_keys,
             Ok(_) => Vec::new(),
             Err(error) => return Err(self.unavailable(&error)),
@@ -103,6 +106,9 @@ impl Upstream {
 
     fn unavailable(&self, error: &io::Error) -> Error {
         let why = match error.kind() {
+            io::ErrorKind::UnexpectedEof | io::ErrorKind::ConnectionReset if self.client_id == CONTROL_CLIENT => {
+                "it closed the connection".to_owned()
+            }
             io::ErrorKind::UnexpectedEof | io::ErrorKind::ConnectionReset => {
                 "it closed the connection. Does it require TLS or SASL? The proxy supports only PLAINTEXT".to_owned()
             }
@@ -113,9 +119,14 @@ impl Upstream {
 }
 
 /// A connection has one request in flight, and is dropped if that fails, so the correlation id can stay the same.
-async fn call(stream: &mut TcpStream, version: i16, request: &RequestKind) -> io::Result<ResponseKind> {
+async fn call(
+    stream: &mut TcpStream,
+    client_id: &str,
+    version: i16,
+    request: &RequestKind,
+) -> io::Result<ResponseKind> {
     let key = request.api_key();
-    let frame = encode_request(key, version, 0, Some("bellwether-proxy"), None, request).map_err(invalid)?;
+    let frame = encode_request(key, version, 0, Some(client_id), None, request).map_err(invalid)?;
     frames::write(stream, &[frame]).await?;
     let frame = frames::read(stream, MAX_RESPONSE).await?;
     Ok(decode_response(key, version, frame.slice(4..)).map_err(invalid)?.2)

@@ -1,4 +1,4 @@
-//! Frames on the proxy's sockets.
+//! Frames on the sockets of the proxy, and on those to brokers in other processes.
 
 use std::io::{self, IoSlice};
 use std::time::Duration;
@@ -9,14 +9,14 @@ use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use tokio::time::timeout;
 
 /// Maximum size of a response. The first bytes of TLS and of HTTP, read as a length, are above it.
-pub(super) const MAX_RESPONSE: usize = 256 << 20;
+pub(crate) const MAX_RESPONSE: usize = 256 << 20;
 /// Memory that a length alone may reserve.
 const RESERVED: usize = 8 << 20;
 /// Time to finish a frame after its length.
 const FRAME_TIME: Duration = Duration::from_secs(120);
 
 /// The next frame with its length prefix. A length above `max` is [`io::ErrorKind::InvalidData`].
-pub(super) async fn read(from: &mut (impl AsyncRead + Unpin), max: usize) -> io::Result<Bytes> {
+pub(crate) async fn read(from: &mut (impl AsyncRead + Unpin), max: usize) -> io::Result<Bytes> {
     let mut prefix = [0; 4];
     from.read_exact(&mut prefix).await?;
     let length = frame_len(prefix, max).map_err(|error| match prefix {
@@ -32,7 +32,7 @@ pub(super) async fn read(from: &mut (impl AsyncRead + Unpin), max: usize) -> io:
     Ok(frame.into())
 }
 
-pub(super) async fn write(to: &mut (impl AsyncWrite + Unpin), pieces: &[Bytes]) -> io::Result<()> {
+pub(crate) async fn write(to: &mut (impl AsyncWrite + Unpin), pieces: &[Bytes]) -> io::Result<()> {
     let mut slices: Vec<_> = pieces.iter().map(|piece| IoSlice::new(piece)).collect();
     let mut rest = slices.as_mut_slice();
     while !rest.is_empty() {
@@ -45,6 +45,6 @@ pub(super) async fn write(to: &mut (impl AsyncWrite + Unpin), pieces: &[Bytes]) 
 }
 
 /// An error for input that breaks the protocol.
-pub(super) fn invalid(why: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> io::Error {
+pub(crate) fn invalid(why: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> io::Error {
     io::Error::new(io::ErrorKind::InvalidData, why)
 }

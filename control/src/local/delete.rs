@@ -1,0 +1,55 @@
+//! Empties a cluster that cannot simply start anew, because it has files or nodes in other processes.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use bellwether_trace::NodeId;
+use bellwether_wire::ResponseError;
+use bellwether_wire::messages::{DeleteTopicsRequest, MetadataRequest};
+use tokio::time::{sleep, timeout};
+
+use super::{Local, PATIENCE};
+use crate::admin::{ask, require, retry};
+use crate::{Error, NodeState, Target as _};
+
+impl Local {
+    /// Deletes all topics, including those that hold groups and transactions, until no running broker knows any.
+    pub(super) async fn delete_topics(&self) -> Result<(), Error> {
+        // The first attempt has no limit of its own.
+        let deleted = retry(PATIENCE, || async {
+            let brokers = self.brokers();
+            let running: Vec<_> = brokers.iter().filter(|broker| broker.state == NodeState::Running).collect();
+            require(brokers.is_empty() || !running.is_empty(), || "no broker is running".into())?;
+            for broker in running {
+                self.delete_topics_of(broker.id).await?;
+            }
+            Ok(())
+        });
+        let late = |_| Error::TimedOut("a broker still lists the deleted topics".into());
+        timeout(2 * PATIENCE, deleted).await.map_err(late)?
+    }
+
+    async fn delete_topics_of(&self, node: NodeId) -> Result<(), Error> {
+        let all = || ask(self, node, MetadataRequest::default().with_topics(None));
+        let before = all().await?.topics;
+        if before.is_empty() {
+            return Ok(());
+        }
+        let names = before.iter().filter_map(|topic| topic.name.clone()).collect();
+        let deleted = ask(self, node, DeleteTopicsRequest::default().with_topic_names(names).with_timeout_ms(10_000));
+        for result in deleted.await?.responses {
+            match ResponseError::try_from_code(result.error_code) {
+                None | Some(ResponseError::UnknownTopicOrPartition) => {}
+                Some(error) => {
+                    let why = format!("the topics cannot be deleted: {error}");
+                    return Err(if error.is_retriable() { Error::Unavailable(why) } else { Error::Refused(why) });
+                }
+            }
+        }
+        let old: BTreeSet<_> = before.iter().map(|topic| topic.topic_id).collect();
+        while all().await?.topics.iter().any(|topic| old.contains(&topic.topic_id)) {
+            sleep(Duration::from_millis(1)).await;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,104 @@
+//! The brokers of the cluster that run in other processes: where they are, and whether they run.
+//!
+//! A running node of this process knows that from its metadata. While none runs, the brokers last known are asked.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use bellwether_broker::{ControlledCluster, HostPort};
+use bellwether_trace::NodeId;
+use futures_util::future::select_ok;
+use parking_lot::Mutex;
+use tokio::sync::Semaphore;
+
+use crate::requests::CONTROL_CLIENT;
+use crate::upstream::Upstream;
+use crate::{Error, NodeState, NodeView};
+
+pub(super) struct Others {
+    known: Mutex<BTreeMap<NodeId, Other>>,
+    /// One round of questions at a time.
+    asking: Arc<Semaphore>,
+}
+
+struct Other {
+    for_clients: HostPort,
+    fenced: bool,
+    upstream: Arc<Upstream>,
+}
+
+impl Others {
+    pub(super) fn new() -> Arc<Others> {
+        Arc::new(Others { known: Mutex::default(), asking: Arc::new(Semaphore::new(1)) })
+    }
+
+    /// Catches up with the nodes of this process, or else begins to ask the others.
+    pub(super) fn refresh(self: &Arc<Self>, cluster: &ControlledCluster) {
+        if let Some(brokers) = cluster.other_brokers() {
+            self.known.lock().retain(|id, _| brokers.iter().any(|broker| broker.id == *id));
+            for broker in brokers {
+                self.note(broker.id, broker.for_nodes, Some(broker.for_clients), broker.fenced);
+            }
+        } else if !self.is_empty()
+            && let Ok(turn) = self.asking.clone().try_acquire_owned()
+            && let Ok(runtime) = tokio::runtime::Handle::try_current()
+        {
+            let (others, own) = (self.clone(), cluster.nodes().iter().map(|node| node.id()).collect());
+            runtime.spawn(async move {
+                others.ask_around(own).await;
+                drop(turn);
+            });
+        }
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.known.lock().is_empty()
+    }
+
+    /// A broker counts as running until it is fenced: nothing else tells that its process has ended.
+    pub(super) fn views(&self) -> Vec<NodeView> {
+        let view = |(id, other): (&NodeId, &Other)| {
+            let state = if other.fenced { NodeState::Down } else { NodeState::Running };
+            NodeView::new(*id, other.for_clients.to_string(), state)
+        };
+        self.known.lock().iter().map(view).collect()
+    }
+
+    pub(super) fn upstream(&self, id: NodeId) -> Option<Arc<Upstream>> {
+        self.known.lock().get(&id).map(|other| other.upstream.clone())
+    }
+
+    async fn ask_around(&self, own: Vec<NodeId>) {
+        let upstreams: Vec<_> = self.known.lock().iter().map(|(id, other)| (*id, other.upstream.clone())).collect();
+        let ask = |(id, upstream): (NodeId, Arc<Upstream>)| {
+            Box::pin(async move {
+                let live = upstream.brokers().await?;
+                let is_current = live.iter().any(|(listed, _)| *listed == id);
+                if is_current { Ok(live) } else { Err(Error::Unavailable(format!("node {id} is fenced"))) }
+            })
+        };
+        if upstreams.is_empty() {
+            return;
+        }
+        let Ok((live, _)) = select_ok(upstreams.into_iter().map(ask)).await else { return };
+        for (id, other) in self.known.lock().iter_mut() {
+            other.fenced = live.iter().all(|(listed, _)| listed != id);
+        }
+        for (id, for_nodes) in live.into_iter().filter(|(id, _)| !own.contains(id)) {
+            self.note(id, for_nodes, None, false);
+        }
+    }
+
+    fn note(&self, id: NodeId, for_nodes: HostPort, for_clients: Option<HostPort>, fenced: bool) {
+        let mut known = self.known.lock();
+        let other = known.entry(id).or_insert_with(|| {
+            let upstream = Arc::new(Upstream::new(for_nodes.clone(), CONTROL_CLIENT));
+            Other { for_clients: for_nodes.clone(), fenced, upstream }
+        });
+        *other.upstream.address.lock() = for_nodes;
+        other.fenced = fenced;
+        if let Some(address) = for_clients {
+            other.for_clients = address;
+        }
+    }
+}

@@ -1,0 +1,35 @@
+//! The brokers in other programs, as a node's metadata lists them.
+
+use std::net::IpAddr;
+
+use bellwether_core::MetadataImage;
+use bellwether_trace::NodeId;
+
+use crate::config::HostPort;
+
+/// A registered broker that runs in another program.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct OtherBroker {
+    /// Its node.id.
+    pub id: NodeId,
+    /// Whether the controller has fenced it.
+    pub fenced: bool,
+    /// Where clients connect to it.
+    pub for_clients: HostPort,
+    /// Where other nodes connect to it. In containers, only this address may be within reach.
+    pub for_nodes: HostPort,
+}
+
+/// The brokers of an image. `clients` and `nodes` name the listeners that this node has for them.
+pub(crate) fn brokers_in(image: &MetadataImage, clients: &str, nodes: Option<&str>) -> Vec<OtherBroker> {
+    let is_loopback = |host: &str| host == "localhost" || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback());
+    let brokers = image.brokers().iter().filter_map(|(id, broker)| {
+        // A controller need not be told which listener the brokers use among themselves.
+        let likely = || broker.listeners.values().min_by_key(|endpoint| is_loopback(&endpoint.host));
+        let for_nodes = nodes.and_then(|name| broker.listeners.get(name)).or_else(likely)?;
+        let for_clients = broker.listeners.get(clients).unwrap_or(for_nodes).clone().into();
+        Some(OtherBroker { id: *id, fenced: broker.fenced, for_clients, for_nodes: for_nodes.clone().into() })
+    });
+    brokers.collect()
+}
