@@ -5,8 +5,10 @@ mod connection;
 mod failure;
 mod fault;
 mod journal;
+mod levels;
 mod names;
 mod record;
+mod results;
 mod standing;
 mod topics;
 

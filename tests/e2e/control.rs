@@ -6,6 +6,7 @@ mod cluster;
 mod command;
 mod growth;
 mod guards;
+mod levels;
 mod malformed;
 mod nodes;
 mod overlap;

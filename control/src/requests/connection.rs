@@ -103,7 +103,7 @@ impl Passage {
                 }
                 Action::Delay(time, _) => delays.extend(armed.claim().map(|claim| (claim, time))),
                 Action::Throttle(time) if !has_waited => throttles.extend(armed.claim().map(|claim| (claim, time))),
-                Action::Error(code, _) if ending.is_none() => failures.offer(armed, code, exchange, &parts),
+                Action::Error(code, _) if ending.is_none() => failures.offer(armed, code, &request, &parts),
                 Action::Drop(_) | Action::Hang(_) if ending.is_none() && failures.is_empty() => ending = armed.claim(),
                 _ => {}
             }
@@ -153,6 +153,7 @@ impl Passage {
             self.delay(When::After).await;
         }
         let throttled = next != Next::Never && self.throttle();
+        response.iter().for_each(|response| self.failures.forget_misses(exchange, &self.parts, response));
         let failed = self.failures.strike(When::After).or(self.failures.strike(When::Before));
         self.record.entry.fault = failed.or(self.record.entry.fault);
         if next == Next::Never {

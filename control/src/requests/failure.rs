@@ -1,15 +1,18 @@
 //! Error faults: which parts of a request fail, what the broker still gets, and what the client is told.
+//!
+//! A fault's selector chooses parts. The [`Level`] of its error decides what fails with them.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use bellwether_broker::tap::Forward;
-use bellwether_wire::ApiKey;
-use bellwether_wire::ResponseError::{self, *};
-use bellwether_wire::tree::{Exchange, Part, RequestTree, ResponseTree, Role};
+use bellwether_wire::tree::{self, Exchange, Part, RequestTree, ResponseTree, Role};
+use bellwether_wire::{ApiKey, ResponseError};
 
 use super::armed::{Armed, Claim};
-use super::fault::When;
+use super::fault::{Selector, When};
+use super::levels::Level;
+use super::results;
 use super::topics::{key_in, key_of};
 
 /// The errors that strike one request. Each part gets at most one.
@@ -19,44 +22,49 @@ pub(super) struct Failures(Vec<Failure>);
 struct Failure {
     claim: Claim,
     code: i16,
-    extent: Extent,
-}
-
-enum Extent {
-    Request,
-    /// Indices into the request's parts.
-    Parts(BTreeSet<usize>),
+    level: Level,
+    /// Indices into the request's parts: those that get the error, and those that fail with them or get it.
+    chosen: BTreeSet<usize>,
+    failed: BTreeSet<usize>,
+    /// Only the response tells whether the error has a place. Such requests change nothing.
+    is_blind: bool,
 }
 
 impl Failures {
     /// Lets an error fault strike the parts that it matches, unless older faults have taken them.
-    pub(super) fn offer(&mut self, armed: &Arc<Armed>, code: i16, exchange: Exchange, parts: &[Part]) {
-        let selector = &armed.fault.selector;
+    pub(super) fn offer(&mut self, armed: &Arc<Armed>, code: i16, request: &RequestTree, parts: &[Part]) {
+        let (selector, exchange) = (&armed.fault.selector, request.exchange);
+        let level = Level::of(exchange, code);
         let is_taken = |at: usize, part: &Part| {
-            self.0.iter().any(|older| match &older.extent {
-                Extent::Request => true,
-                // Faults for different topics share a request for all topics.
-                Extent::Parts(taken) => {
-                    taken.contains(&at)
-                        && (!part.covers_every(Role::Topic) || older.claim.armed.fault.selector == *selector)
-                }
+            // Faults for different topics share a request for all topics.
+            let shares =
+                |older: &Failure| older.is_blind && asks_for_all(exchange, part) && older.selector() != selector;
+            let is_narrow = |level| matches!(level, Level::Part | Level::Topic | Level::Described);
+            self.0.iter().any(|older| {
+                older.failed.contains(&at) && !(is_narrow(level) && is_narrow(older.level) && shares(older))
             })
         };
-        let free = parts.iter().enumerate().filter(|(at, part)| selector.matches(part) && !is_taken(*at, part));
-        let chosen: BTreeSet<_> = free.map(|(at, _)| at).collect();
-        let whole = match (exchange.api, ResponseError::try_from_code(code)) {
-            (ApiKey::Fetch, Some(FetchSessionIdNotFound | InvalidFetchSessionEpoch | FetchSessionTopicIdError))
-            | (ApiKey::Metadata, Some(RebootstrapRequired)) => true,
-            // Kafka reports their other errors by topic or partition, and clients look for them only there.
-            (ApiKey::Fetch | ApiKey::Metadata, _) if parts == [Part::default()] => return,
-            (ApiKey::Fetch | ApiKey::Metadata, _) => false,
-            _ => !exchange.has_errors_by_part() || (chosen.len() == parts.len() && !selector.is_by_topic()),
-        };
-        if chosen.is_empty() || (whole && !self.is_empty()) {
+        let has_place = has_place(request, level, parts.len());
+        let indexed = || parts.iter().enumerate();
+        let free = indexed().filter(|(at, part)| selector.matches(part) && has_place(part) && !is_taken(*at, part));
+        // An error of a group or a transaction needs all of its parts, and one of the request all that there are.
+        let unit = |part| unit_of(level, part);
+        let blocked: BTreeSet<_> =
+            indexed().filter(|(at, part)| is_taken(*at, part)).flat_map(|(_, part)| unit(part)).collect();
+        let chosen: Vec<_> = free.filter(|(_, part)| unit(part).is_none_or(|unit| !blocked.contains(&unit))).collect();
+        if chosen.is_empty() {
             return;
         }
-        let extent = if whole { Extent::Request } else { Extent::Parts(chosen) };
-        self.0.extend(armed.claim().map(|claim| Failure { claim, code, extent }));
+        let is_blind = match level {
+            Level::Described | Level::Directory => true,
+            Level::Part | Level::Topic => chosen.iter().all(|(_, part)| asks_for_all(exchange, part)),
+            _ => false,
+        };
+        let units: BTreeSet<_> = chosen.iter().flat_map(|(_, part)| unit(part)).collect();
+        let chosen: BTreeSet<_> = chosen.into_iter().map(|(at, _)| at).collect();
+        let with_them = indexed().filter(|(_, part)| unit(part).is_some_and(|unit| units.contains(&unit)));
+        let failed = with_them.map(|(at, _)| at).chain(chosen.iter().copied()).collect();
+        self.0.extend(armed.claim().map(|claim| Failure { claim, code, level, chosen, failed, is_blind }));
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -69,17 +77,28 @@ impl Failures {
         self.0.iter().find(|failure| failure.when() == when).map(|failure| failure.claim.armed.id)
     }
 
+    /// Forgets the errors for which the broker's response has no place, so that they do not count as strikes.
+    pub(super) fn forget_misses(&mut self, exchange: Exchange, parts: &[Part], response: &ResponseTree) {
+        self.0.retain(|failure| match failure.level {
+            _ if !failure.is_blind => true,
+            Level::Directory => response.body.structs("results").next().is_some(),
+            _ => !failure.in_response(exchange, parts, response).is_empty(),
+        });
+    }
+
     /// Takes the parts that fail before they take effect out of the request.
     pub(super) fn withhold(&self, request: &mut RequestTree, parts: &[Part]) -> Forward {
         let mut failed = BTreeSet::<usize>::new();
         for failure in self.0.iter().filter(|failure| failure.when() == When::Before) {
-            match &failure.extent {
-                Extent::Request => return Forward::Nothing,
-                Extent::Parts(chosen) => failed.extend(chosen),
+            let is_withheld = |at: &&usize| {
+                failure.level == Level::Group
+                    || parts.get(**at).is_some_and(|part| !asks_for_all(request.exchange, part))
+            };
+            match failure.level {
+                Level::Request | Level::Member | Level::User => return Forward::Nothing,
+                _ => failed.extend(failure.failed.iter().filter(is_withheld)),
             }
         }
-        // Only the response tells which topics "all" are. Such requests change nothing.
-        failed.retain(|at| parts.get(*at).is_some_and(|part| !part.covers_every(Role::Topic)));
         match request.exchange.api {
             _ if failed.is_empty() => return Forward::Unchanged,
             // The broker's session must stay in step with the client's, so every partition stays. An error ends the wait.
@@ -107,23 +126,40 @@ impl Failures {
     pub(super) fn apply(&self, request: &RequestTree, parts: &[Part], mut response: ResponseTree) -> ResponseTree {
         let exchange = request.exchange;
         let mut failed = Vec::new();
-        for Failure { claim, code, extent } in &self.0 {
-            let Extent::Parts(chosen) = extent else { return request.refusal(*code) };
-            let selector = &claim.armed.fault.selector;
-            let mut chosen: Vec<_> = chosen.iter().filter_map(|at| parts.get(*at).cloned()).collect();
-            if chosen.iter().any(|part| part.covers_every(Role::Topic)) {
-                // A response to one group does not repeat its name.
-                let mut within = selector.clone();
-                within.group.take_if(|_| parts.len() == 1);
-                chosen = response.parts().into_iter().filter(|part| within.matches(part)).collect();
+        for failure @ Failure { code, level, chosen, .. } in &self.0 {
+            let code = *code;
+            let listed = failure.failed.iter().filter_map(|at| Some((at, parts.get(*at)?.clone())));
+            match level {
+                Level::Request => return request.refusal(code),
+                Level::Member => return results::fail_members(request, code).unwrap_or_else(|| request.refusal(code)),
+                Level::User => return results::fail_users(request, code).unwrap_or_else(|| request.refusal(code)),
+                Level::Directory => results::fail_directories(&mut response.body, code),
+                Level::Described => {
+                    let found = failure.in_response(exchange, parts, &response);
+                    let names: BTreeSet<_> = found.iter().map(|part| part.text(Role::Topic)).collect();
+                    let topics =
+                        response.body.structs_mut("topics").filter(|topic| names.contains(&topic.text("name")));
+                    topics.for_each(|topic| results::fail_described(topic, code));
+                }
+                Level::Group => failed.extend(listed.map(|(_, part)| (exchange.widest(part), code))),
+                Level::Transaction => failed.extend(listed.map(|(_, part)| (part, code))),
+                Level::PartOfTransaction => failed.extend(listed.map(|(at, part)| {
+                    (part, if chosen.contains(at) { code } else { ResponseError::OperationNotAttempted.code() })
+                })),
+                Level::Part | Level::Topic => {
+                    let listed = listed.map(|(_, part)| part).filter(|part| !asks_for_all(exchange, part));
+                    let left_out: &[_] = if *level == Level::Topic { &[Role::Partition] } else { &[] };
+                    let all = listed.chain(failure.in_response(exchange, parts, &response));
+                    failed.extend(all.map(|part| (part.without(left_out), code)));
+                }
             }
-            failed.extend(chosen.into_iter().map(|part| match exchange.api {
-                ApiKey::Metadata => (part.without(&[Role::Partition]), *code),
-                _ if selector.is_by_topic() => (part, *code),
-                _ => (exchange.widest(part), *code),
-            }));
         }
-        // The broker's own error for the whole request leaves no results to change.
+        // The broker's own error for a group, or for the whole request, leaves no results to change.
+        let groups = response.body.structs("groups").filter(|group| group.int("error_code").unwrap_or(0) != 0);
+        let refused: BTreeSet<_> = groups.filter_map(|group| group.text("group_id")).collect();
+        failed.retain(|(part, _)| {
+            part.partition().is_none() || part.text(Role::Group).is_none_or(|group| !refused.contains(group))
+        });
         if response.body.int("error_code").unwrap_or(0) == 0 {
             response.fail(&failed);
         }
@@ -133,6 +169,66 @@ impl Failures {
 
 impl Failure {
     fn when(&self) -> When {
-        self.claim.armed.fault.action.when()
+        if self.is_blind { When::After } else { self.claim.armed.fault.action.when() }
+    }
+
+    fn selector(&self) -> &Selector {
+        &self.claim.armed.fault.selector
+    }
+
+    /// The partitions that get the error although the request does not list them.
+    fn in_response(&self, exchange: Exchange, parts: &[Part], response: &ResponseTree) -> Vec<Part> {
+        let chosen = || self.chosen.iter().filter_map(|at| parts.get(*at));
+        let groups: BTreeSet<_> =
+            chosen().filter(|part| asks_for_all(exchange, part)).map(|part| part.text(Role::Group)).collect();
+        let described = chosen().filter(|_| self.level == Level::Described);
+        let topics: BTreeSet<_> = described.filter_map(|part| part.text(Role::Topic)).collect();
+        if groups.is_empty() && topics.is_empty() {
+            return Vec::new();
+        }
+        let mut within = self.selector().clone();
+        within.group = None;
+        let mut found = response.parts();
+        found.retain(|part| {
+            // A response to one group does not repeat its name.
+            let is_of_all = part.text(Role::Group).map_or(!groups.is_empty(), |group| groups.contains(&Some(group)));
+            let is_named = part.text(Role::Topic).is_some_and(|topic| topics.contains(topic));
+            part.partition().is_some() && (is_named || (is_of_all && within.matches(part)))
+        });
+        found
+    }
+}
+
+fn asks_for_all(exchange: Exchange, part: &Part) -> bool {
+    part.covers_every(Role::Topic) || (exchange.api == ApiKey::DescribeTopicPartitions && *part == Part::default())
+}
+
+/// What fails together with a part: all parts with the same result. `None` if it fails alone.
+fn unit_of(level: Level, part: &Part) -> Option<Option<&str>> {
+    match level {
+        Level::Part | Level::Topic | Level::Described => None,
+        Level::Group => Some(part.text(Role::Group)),
+        Level::Transaction | Level::PartOfTransaction => Some(part.text(Role::TransactionalId)),
+        Level::Request | Level::Member | Level::User | Level::Directory => Some(None),
+    }
+}
+
+/// Whether a part's response can show an error of this level. A request that lists nothing has no results.
+fn has_place(request: &RequestTree, level: Level, parts: usize) -> impl Fn(&Part) -> bool {
+    let exchange = request.exchange;
+    let by_partition = tree::can_name(exchange.api, Role::Partition);
+    move |part| match level {
+        Level::Request | Level::Directory => true,
+        Level::Member => request.body.structs("members").next().is_some(),
+        Level::User => request.body.structs("users").next().is_some(),
+        Level::Group => part.text(Role::Group).is_some(),
+        _ if asks_for_all(exchange, part) => true,
+        _ if by_partition => part.partition().is_some(),
+        _ if parts > 1 => true,
+        _ => {
+            let mut response = ResponseTree::blank(exchange);
+            response.fail(&[(part.clone(), -1)]);
+            !response.errors().is_empty()
+        }
     }
 }

@@ -54,7 +54,7 @@ pub struct Selector {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Action {
-    /// The chosen topics, partitions or groups are answered with this error code.
+    /// The response has this error code, where Kafka would report it.
     Error(i16, When),
     /// The request or its response waits.
     Delay(Duration, When),
@@ -121,10 +121,6 @@ impl Selector {
             && has(&self.transactional_id, Role::TransactionalId)
             && (has(&self.topic, Role::Topic) || part.covers_every(Role::Topic))
             && (has_partition || part.covers_every(Role::Partition))
-    }
-
-    pub(super) fn is_by_topic(&self) -> bool {
-        self.topic.is_some() || self.partition.is_some()
     }
 
     /// Rejects a selector that no request can match.

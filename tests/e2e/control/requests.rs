@@ -17,7 +17,7 @@ use super::client::{Client, by_partition, fetch, metadata, name, produce};
 const HOUR: i64 = 3_600_000;
 
 /// Gives the test an empty topic "t" with two partitions, and two connections.
-fn both(test: impl Fn(&Controlled, Client, Client)) {
+pub fn both(test: impl Fn(&Controlled, Client, Client)) {
     for proxied in [false, true] {
         println!("proxied: {proxied}");
         let broker = Controlled::broker(&["--topic", "t:2"]);
@@ -77,8 +77,11 @@ fn a_topic_matches_for_as_long_as_it_is_in_a_fetch_session() {
             let forgotten = ForgottenTopic::default().with_topic(name("t")).with_topic_id(id).with_partitions(vec![1]);
             assert_eq!(errors(&client.call(version, next(2).with_forgotten_topics_data(vec![forgotten]))), [(0, 0)]);
             kafka.clear(&fault);
+            let counts =
+                [0, 1].map(|partition| kafka.fault(json!({"kind": "count", "topic": "t", "partition": partition})));
             kafka.fault(json!({"kind": "error", "topic": "t", "error": "FETCH_SESSION_ID_NOT_FOUND", "times": 1}));
             assert_eq!(client.call(version, next(3)).int("error_code"), Some(70));
+            assert_eq!(counts.map(|count| kafka.clear(&count)["struck"].take()), [1, 0]);
         }
     });
 }
@@ -93,9 +96,9 @@ fn metadata_keeps_its_brokers_and_creates_no_topic_that_fails() {
             assert_eq!(client.call(version, metadata(&["new"])).structs("brokers").count(), 1);
         }
         kafka.clear(&fault);
-        kafka.fault(json!({"kind": "error", "topic": "t", "error": 5}));
+        kafka.fault(json!({"kind": "error", "topic": "t", "error": 3}));
         let all = client.call(13, metadata(&[]).with_topics(None));
-        assert_eq!((failed(&all, "topics", "name", 5), errors(&all)), (vec!["t"], vec![]));
+        assert_eq!((failed(&all, "topics", "name", 3), errors(&all)), (vec!["t"], vec![]));
     });
 }
 
