@@ -15,8 +15,7 @@ from page import Recipe
 from process import Failure, Process, Unexpected
 
 # Seconds that a step may take: enough for a starved machine, but less for the effect of a missing fault.
-# In lost-commit, a step of confluent-kafka sometimes takes about 45 s.
-PATIENCE, PATIENCE_WITHOUT_FAULT = 120, 10
+PATIENCE, PATIENCE_WITHOUT_FAULT = 60, 10
 # The page's topic, group and transactional id.
 NAMES = ("orders", "billing", "checkout")
 

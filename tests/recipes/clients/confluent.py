@@ -62,7 +62,8 @@ class Reader:
             settings["auto.offset.reset"] = "error"
         # The library wants a group id even from a consumer that joins no group.
         self.consumer = Consumer({"group.id": "unused", "enable.auto.commit": False, **settings})
-        if "group.id" in settings:
+        self.is_member = "group.id" in settings
+        if self.is_member:
             self.consumer.subscribe([topic])
         else:
             self.consumer.assign([self.position])
@@ -83,6 +84,10 @@ class Reader:
         self.consumer.commit(offsets=[self.position], asynchronous=False)
 
     def close(self) -> None:
+        # While librdkafka looks for its coordinator, close() sends no LeaveGroup, and the next member waits until this
+        # one's session has expired. committed() returns only when the coordinator is known.
+        if self.is_member:
+            self.consumer.committed([self.position])
         self.consumer.close()
 
 
