@@ -56,6 +56,10 @@ pub(crate) struct Args {
     /// Use short timeouts, for tests and CI: failover takes well under a second.
     #[arg(long)]
     test_timeouts: bool,
+    /// Use the packages' defaults for several nodes: --test-timeouts, up to three replicas, and from three nodes on
+    /// min.insync.replicas=2. Any configuration overrides them.
+    #[arg(long, requires = "nodes")]
+    test_cluster: bool,
     /// Run one node of a multi-process cluster, with this id.
     #[arg(long, value_name = "I", conflicts_with = "nodes")]
     node_id: Option<NodeId>,
@@ -70,7 +74,7 @@ pub(crate) struct Args {
     topics: Vec<NewTopic>,
     /// Check every protocol step against the model. `bellwether fault verdict` gives the result at any time. At the end
     /// it goes to stderr, and the exit code is 1 if a promise was broken, or 3 if the check is incomplete.
-    #[arg(long)]
+    #[arg(long, overrides_with = "verify")]
     verify: bool,
     #[command(flatten)]
     serve: serve::Options,
@@ -89,8 +93,8 @@ enum Running {
 pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     let began = Instant::now();
     serve::start_log();
-    let (config, nodes) = args.configuration()?;
-    match args.serve.control.is_some() || args.verify || !args.topics.is_empty() {
+    let (config, nodes) = args.serve.configure(|| args.configuration())?;
+    match args.serve.control().is_some() || args.verify || !args.topics.is_empty() {
         true => serve::run_on_this_thread(controlled::run(&args, config, nodes, began)),
         false => serve::run(run_plain(&args, config, nodes, began)),
     }
@@ -100,8 +104,14 @@ impl Args {
     /// The configuration, and the number of nodes; None for one node of a multi-process cluster.
     fn configuration(&self) -> anyhow::Result<(Config, Option<usize>)> {
         let mut config = Config::default();
-        if self.test_timeouts {
+        if self.test_timeouts || self.test_cluster {
             config.test_timeouts();
+        }
+        if let Some(nodes) = self.nodes.filter(|_| self.test_cluster) {
+            config.set("default.replication.factor", &nodes.min(3).to_string())?;
+            if nodes >= 3 {
+                config.set("min.insync.replicas", "2")?;
+            }
         }
         match &self.config {
             Some(file) => config.read_file(file)?,
@@ -122,12 +132,7 @@ impl Args {
         if let Some(voters) = &self.voters {
             config.set("controller.quorum.voters", voters)?;
         }
-        if let Some(listen) = &self.listen {
-            config.listen_on(listen.clone());
-        }
-        if let Some(advertise) = &self.advertise {
-            config.advertised = vec![Listener::plaintext(advertise.clone())];
-        }
+        self.set_addresses(&mut config);
         config.log_dir = self.data_dir.clone().or(config.log_dir);
         #[cfg(feature = "mutants")]
         if let Some(rule) = self.mutant {
@@ -144,6 +149,24 @@ impl Args {
             config.node_id = Cluster::first_id(&config, nodes);
         }
         Ok((config, nodes))
+    }
+
+    /// Applies --advertise and --listen, or the default of --embedded.
+    fn set_addresses(&self, config: &mut Config) {
+        if let Some(advertise) = &self.advertise {
+            let before = std::mem::replace(&mut config.advertised, vec![Listener::plaintext(advertise.clone())]);
+            warn_of_dropped("--advertise", "advertised.listeners", &before, &config.advertised);
+        }
+        let is_configured = config.given.contains_key("listeners");
+        if let Some(listen) = &self.listen {
+            let before = if is_configured { config.listeners.clone() } else { Vec::new() };
+            config.listen_on(listen.clone());
+            warn_of_dropped("--listen", "listeners", &before, &config.listeners);
+        } else if self.serve.embedded && !is_configured {
+            // Nobody could find a free port while another one is advertised.
+            let advertised = config.advertised.iter().find(|told| told.name == "PLAINTEXT");
+            config.listen_on(serve::loopback(advertised.map_or(0, |told| told.address.port)));
+        }
     }
 
     fn sink(&self, config: &Config, nodes: Option<usize>) -> anyhow::Result<Arc<TraceSink>> {
@@ -163,6 +186,12 @@ impl Args {
         return self.mutant.into_iter().collect();
         #[cfg(not(feature = "mutants"))]
         Vec::new()
+    }
+}
+
+fn warn_of_dropped(option: &str, name: &str, before: &[Listener], after: &[Listener]) {
+    for dropped in before.iter().filter(|listener| !after.contains(listener)) {
+        tracing::warn!("{option} overrides the configuration {name}: {dropped} is not used");
     }
 }
 

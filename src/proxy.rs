@@ -22,6 +22,7 @@ pub(crate) struct Args {
     bootstrap: Vec<HostPort>,
     /// Address for clients. Additional brokers use the following ports; port 0 picks free ones.
     #[arg(long, value_name = "HOST:PORT", default_value = "127.0.0.1:19092")]
+    #[arg(default_value_if("embedded", "true", "127.0.0.1:0"))]
     listen: HostPort,
     /// Host that clients are told to connect to, if it differs from the listen address.
     #[arg(long, value_name = "HOST")]

@@ -12,6 +12,7 @@ use tokio::runtime::Builder;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 use tokio::sync::mpsc;
 use tracing_subscriber::EnvFilter;
+use tracing_subscriber::fmt::writer::MakeWriterExt as _;
 
 /// The options of such a command.
 #[derive(clap::Args)]
@@ -20,7 +21,12 @@ pub(crate) struct Options {
     /// free one. Anybody who can reach it can read records and delete all data. To reach it under a public host name,
     /// list that in BELLWETHER_CONTROL_HOSTS.
     #[arg(long, value_name = "[HOST:]PORT", value_parser = control_address)]
-    pub(crate) control: Option<HostPort>,
+    control: Option<HostPort>,
+    /// Run as the child of a test, as the packages do: clients and --control get free ports on 127.0.0.1 unless you
+    /// set their addresses. Implies --until-stdin-closes. Warnings about the configuration also go to stdout, before
+    /// the ready line.
+    #[arg(long)]
+    pub(crate) embedded: bool,
     /// Also stop when standard input is closed, as it is when the parent process ends.
     #[arg(long)]
     until_stdin_closes: bool,
@@ -37,7 +43,7 @@ enum Format {
 
 fn control_address(text: &str) -> Result<HostPort, String> {
     match text.strip_prefix(':').unwrap_or(text).parse() {
-        Ok(port) => Ok(HostPort { host: "127.0.0.1".to_owned(), port }),
+        Ok(port) => Ok(loopback(port)),
         Err(_) => text.parse::<HostPort>().map_err(|error| error.to_string()),
     }
 }
@@ -81,10 +87,30 @@ fn run_on(runtime: &mut Builder, server: impl Future<Output = anyhow::Result<Exi
     outcome
 }
 
+/// A port of the loopback interface.
+pub(crate) fn loopback(port: u16) -> HostPort {
+    HostPort { host: "127.0.0.1".to_owned(), port }
+}
+
 impl Options {
+    /// The control address, if there is one.
+    pub(crate) fn control(&self) -> Option<HostPort> {
+        self.control.clone().or_else(|| self.embedded.then(|| loopback(0)))
+    }
+
+    /// Reads a configuration. Nobody looks at the log of an embedded broker, so its parent gets the warnings too.
+    pub(crate) fn configure<T>(&self, read: impl FnOnce() -> T) -> T {
+        if !self.embedded {
+            return read();
+        }
+        let warnings = tracing_subscriber::fmt().with_max_level(tracing::Level::WARN).without_time().with_target(false);
+        let warnings = warnings.log_internal_errors(false).with_writer(std::io::stdout.and(std::io::stderr));
+        tracing::subscriber::with_default(warnings.finish(), read)
+    }
+
     /// Opens the control address, if there is one.
     pub(crate) async fn listen(&self) -> anyhow::Result<Option<TcpListener>> {
-        let Some(address) = &self.control else { return Ok(None) };
+        let Some(address) = self.control() else { return Ok(None) };
         let listener = TcpListener::bind((address.host.as_str(), address.port)).await;
         listener.map(Some).with_context(|| format!("cannot listen on {address} (--control)"))
     }
@@ -98,6 +124,9 @@ impl Options {
     ) -> anyhow::Result<()> {
         let (ms, control) = (began.elapsed().as_millis() as u64, control.map(TcpListener::local_addr).transpose()?);
         let line = match (self.format, control) {
+            (Format::Json, _) if self.embedded => {
+                anyhow::bail!("--format json: the packages read the plain ready line")
+            }
             (Format::Human, None) => format!("ready bootstrap={bootstrap} ms={ms}"),
             (Format::Human, Some(control)) => format!("ready bootstrap={bootstrap} ms={ms} control={control}"),
             (Format::Json, _) => {
@@ -111,7 +140,7 @@ impl Options {
     /// From this call on, a signal does not end the process by itself.
     pub(crate) fn stop(&self) -> anyhow::Result<Stop> {
         let (closed, stdin) = mpsc::unbounded_channel();
-        if self.until_stdin_closes {
+        if self.until_stdin_closes || self.embedded {
             std::thread::Builder::new().spawn(move || {
                 // Input that cannot be read counts as closed.
                 let _ = std::io::copy(&mut std::io::stdin(), &mut std::io::sink());

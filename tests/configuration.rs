@@ -196,6 +196,38 @@ fn data_of_node_1_can_be_opened_with_any_configured_id() {
 }
 
 #[test]
+fn an_option_that_overrides_configured_listeners_says_so() {
+    let listeners = ["-c", "listeners=PLAINTEXT://127.0.0.1:1", "-c", "advertised.listeners=PLAINTEXT://other:1"];
+    let options = ["--listen", "127.0.0.1:0", "--advertise", "localhost:0"];
+    let messages = Broker::start(&[listeners, options].concat()).messages();
+    for warning in [
+        "--listen overrides the configuration listeners: PLAINTEXT://127.0.0.1:1 is not used",
+        "--advertise overrides the configuration advertised.listeners: PLAINTEXT://other:1 is not used",
+    ] {
+        assert!(messages.contains(warning), "{messages}");
+    }
+    for agreeing in [&options[..], &["--listen", "127.0.0.1:0", "-c", "listeners=PLAINTEXT://127.0.0.1:0"]] {
+        assert!(!Broker::start(agreeing).messages().contains("overrides"));
+    }
+}
+
+#[test]
+fn any_configuration_overrides_the_defaults_of_a_test_cluster() {
+    let dir = tempfile::tempdir().unwrap();
+    let file = dir.path().join("server.properties");
+    fs::write(&file, "default.replication.factor=2\nbroker.session.timeout.ms=7000\n").unwrap();
+    let values = |args: &[&str]| {
+        let broker = Broker::start(&[&["--listen", "127.0.0.1:0", "--test-cluster"], args].concat());
+        ["default.replication.factor", "min.insync.replicas", "broker.session.timeout.ms"]
+            .map(|name| broker.value(name).0.unwrap())
+    };
+    assert_eq!(values(&["--nodes", "2"]), ["2", "1", "500"]);
+    assert_eq!(values(&["--nodes", "4"]), ["3", "2", "500"]);
+    let configured = ["--nodes", "3", "--config", file.to_str().unwrap(), "-c", "min.insync.replicas=3"];
+    assert_eq!(values(&configured), ["2", "3", "7000"]);
+}
+
+#[test]
 fn a_listener_without_a_host_listens_on_every_interface() {
     let broker = Broker::start(&["-c", "listeners=PLAINTEXT://:0"]);
     let (host, port) = broker.address();

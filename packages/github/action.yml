@@ -8,8 +8,8 @@ inputs:
     description: SHA-256 digest that the file must have.
     default: ""
   listen:
-    description: Address for clients. Port 0 picks a free one.
-    default: 127.0.0.1:9092
+    description: Address for clients. Port 0 picks a free one. The default is what `args` sets, else 127.0.0.1:9092.
+    default: ""
   args:
     description: Further arguments of `bellwether broker`, separated by white space.
     default: ""

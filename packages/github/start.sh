@@ -27,8 +27,11 @@ chmod +x "$folder/bellwether"
 
 log=$folder/broker.log
 : >"$log"
-# shellcheck disable=SC2086 # INPUT_ARGS is a list of words.
-nohup "$folder/bellwether" broker --listen "$INPUT_LISTEN" --control 127.0.0.1:0 $INPUT_ARGS </dev/null >>"$log" 2>&1 &
+# shellcheck disable=SC2206 # INPUT_ARGS is a list of words.
+args=($INPUT_ARGS)
+[[ $INPUT_LISTEN ]] && args+=(--listen "$INPUT_LISTEN")
+[[ " ${args[*]-} " =~ \ --control[\ =] ]] || args+=(--control 127.0.0.1:0)
+nohup "$folder/bellwether" broker "${args[@]}" </dev/null >>"$log" 2>&1 &
 pid=$!
 
 ready='ready bootstrap=([^ ]+) ms=[0-9]+ control=([^[:space:]]+)'

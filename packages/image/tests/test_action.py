@@ -63,6 +63,15 @@ def test_later_steps_find_the_broker(image: Image, tmp_path: Path, url: str, sou
         os.kill(int(outputs["pid"]), signal.SIGKILL)
 
 
+def test_arguments_set_the_addresses(image: Image, tmp_path: Path) -> None:
+    args = "-c listeners=PLAINTEXT://127.0.0.2:0 --control 127.0.0.3:0"
+    step = run_step(tmp_path, binary=str(image.root / "usr/bin/bellwether"), args=args)
+    assert step.returncode == 0, step
+    outputs = pairs(tmp_path / "GITHUB_OUTPUT")
+    os.kill(int(outputs["pid"]), signal.SIGKILL)
+    assert [outputs[name].split(":")[0] for name in ["bootstrap", "control"]] == ["127.0.0.2", "127.0.0.3"]
+
+
 def test_bad_inputs_fail_the_step(image: Image, tmp_path: Path, url: str) -> None:
     for inputs, why in [
         ({}, "is required"),
