@@ -5,7 +5,7 @@ mod show;
 
 use std::io::Write as _;
 use std::process::ExitCode;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail};
 use clap::{ArgMatches, Command};
@@ -19,6 +19,9 @@ const DEFAULT_ADDRESS: &str = "127.0.0.1:9090";
 const CONNECT_WITHIN: Duration = Duration::from_secs(5);
 /// Time for an answer, on top of the call's own `timeout_ms`.
 const ANSWER_WITHIN: Duration = Duration::from_secs(120);
+/// The default `timeout_ms` of a wait.
+const READY_WITHIN: Duration = Duration::from_secs(10);
+const RECONNECT_AFTER: Duration = Duration::from_millis(20);
 const MAX_ANSWER: u64 = 256 << 20;
 
 /// The arguments. They come from the table in `bellwether_control::fields`, so they cannot be derived.
@@ -102,6 +105,21 @@ fn address(matches: &ArgMatches) -> anyhow::Result<String> {
 }
 
 impl Call {
+    /// `wait ready` also waits for the control address, so that a script can call it right after `broker … &`.
+    fn once_listening<T>(&self, send: impl Fn() -> Result<T, ureq::Error>) -> Result<T, ureq::Error> {
+        let limit = self.body["timeout_ms"].as_u64().map_or(READY_WITHIN, Duration::from_millis);
+        let began = Instant::now();
+        loop {
+            let outcome = send();
+            let refused =
+                matches!(&outcome, Err(ureq::Error::Io(e)) if e.kind() == std::io::ErrorKind::ConnectionRefused);
+            if !refused || self.body["until"] != "ready" || began.elapsed() >= limit {
+                return outcome;
+            }
+            std::thread::sleep(RECONNECT_AFTER);
+        }
+    }
+
     fn send(&self, address: &str) -> anyhow::Result<(StatusCode, Value)> {
         let waits = Duration::from_millis(self.body["timeout_ms"].as_u64().unwrap_or(0));
         // A proxy from the environment leads to the internet, not to a broker under test.
@@ -111,7 +129,10 @@ impl Call {
         let request = Request::builder().method(&self.method).uri(format!("http://{address}{}", self.path));
         let response = match &self.body {
             Value::Null => agent.run(request.body(())?),
-            body => agent.run(request.header("content-type", "application/json").body(body.to_string())?),
+            body => {
+                let request = request.header("content-type", "application/json").body(body.to_string())?;
+                self.once_listening(|| agent.run(request.clone()))
+            }
         };
         let mut response = response.with_context(|| {
             format!(

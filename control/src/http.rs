@@ -23,13 +23,14 @@ pub(crate) use server::serve;
 const DEFAULT_RECORDS: usize = 20;
 
 /// The paths and their methods, for error messages.
-const PATHS: [(&str, &str); 12] = [
+const PATHS: [(&str, &str); 13] = [
     ("/faults", "GET, POST or DELETE"),
     ("/faults/ID", "GET or DELETE"),
     ("/wait", "POST"),
     ("/topics", "POST"),
     ("/reset", "POST"),
     ("/verdict", "GET"),
+    ("/warnings", "GET"),
     ("/state", "GET"),
     ("/records", "GET"),
     ("/requests", "GET"),
@@ -75,6 +76,7 @@ pub(crate) fn routes(door: Arc<Door>) -> Router {
         .route("/reset", post(reset))
         .route_layer(map_request(without_query))
         .route("/verdict", get(verdict))
+        .route("/warnings", get(warnings))
         .route("/state", get(state))
         .route("/records", get(records))
         .route("/requests", get(requests))
@@ -136,6 +138,10 @@ async fn reset(State(door): Shared, body: Bytes) -> Answer {
 
 async fn verdict(State(door): Shared) -> Answer {
     door.faults.verdict().await.map(Json)
+}
+
+async fn warnings(State(door): Shared) -> Json {
+    Json(json!({"warnings": door.warnings()}))
 }
 
 async fn state(State(door): Shared) -> Json {

@@ -13,6 +13,7 @@ use crate::check::Format;
 const EPILOGUE: &str = "\
 Examples:
   bellwether broker --nodes 3 --control 9090 --topic orders &
+  bellwether fault wait ready
   bellwether fault kill --topic orders --for 5s
   bellwether fault error --api Produce --error NOT_ENOUGH_REPLICAS --times 3
   bellwether fault wait struck --times 3
