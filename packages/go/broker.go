@@ -9,9 +9,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"log"
 	"net/http"
+	"regexp"
 	"strings"
 	"sync"
+	"sync/atomic"
+	"testing"
 	"time"
 )
 
@@ -46,10 +50,26 @@ type Broker struct {
 	verify bool
 	stop   sync.Once
 	turn   sync.Mutex
+	// test gets the warnings. It is nil outside of New and For.
+	test         atomic.Pointer[testing.TB]
+	hasFaults    atomic.Bool
+	warnedFaults sync.Map
 }
 
+// warned is an answer with warnings.
+type warned struct{ Warnings []string }
+
+var aboutFault = regexp.MustCompile(`^Fault \d+`)
+
 // Start starts a broker on free ports, and returns when clients can connect. The context limits only the start.
+//
+// Warnings, such as about a fault that never struck, go to the standard logger. With [New] and [Broker.For] they go to
+// the test's log.
 func Start(ctx context.Context, options Options) (*Broker, error) {
+	return start(ctx, options, nil)
+}
+
+func start(ctx context.Context, options Options, test *testing.TB) (*Broker, error) {
 	binary, err := findBinary(options.Binary)
 	if err != nil {
 		return nil, err
@@ -58,7 +78,10 @@ func Start(ctx context.Context, options Options) (*Broker, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Broker{child: child, verify: options.Verify}, nil
+	broker := &Broker{child: child, verify: options.Verify}
+	broker.test.Store(test)
+	broker.warn(child.warnings)
+	return broker, nil
 }
 
 // Address returns the value for bootstrap.servers.
@@ -78,6 +101,7 @@ func (b *Broker) Log() string { return b.child.log.String() }
 
 // Fault injects a fault, and returns when it is in effect.
 func (b *Broker) Fault(ctx context.Context, fault Fault) (Injected, error) {
+	b.hasFaults.Store(true)
 	return call[Injected](ctx, b, http.MethodPost, "/faults", fault.fields)
 }
 
@@ -114,7 +138,12 @@ func (b *Broker) State(ctx context.Context) (map[string]any, error) {
 
 // Verdict judges the time since the start or the last reset. It needs Options.Verify.
 func (b *Broker) Verdict(ctx context.Context) (Verdict, error) {
-	return call[Verdict](ctx, b, http.MethodGet, "/verdict", nil)
+	answer, err := call[struct {
+		Verdict
+		warned
+	}](ctx, b, http.MethodGet, "/verdict", nil)
+	b.warn(answer.Warnings)
+	return answer.Verdict, err
 }
 
 // Reset clears all faults and empties the cluster, then creates the topics of the options and these.
@@ -126,6 +155,10 @@ func (b *Broker) Reset(ctx context.Context, topics ...string) error {
 func (b *Broker) Stop() (err error) {
 	b.stop.Do(func() {
 		err = b.check(context.Background())
+		if b.hasFaults.Load() {
+			// A broker that has ended has no faults.
+			_ = b.do(context.Background(), http.MethodGet, "/warnings", nil)
+		}
 		b.child.stop()
 	})
 	return err
@@ -136,13 +169,9 @@ func (o Options) arguments() []string {
 	if o.Proxy != "" {
 		args = []string{"proxy", "--bootstrap=" + o.Proxy}
 	}
-	args = append(args, "--listen=127.0.0.1:0", "--control=127.0.0.1:0", "--until-stdin-closes")
+	args = append(args, "--embedded")
 	if o.Nodes != 0 && o.Nodes != 1 {
-		args = append(args, fmt.Sprint("--nodes=", o.Nodes), "--test-timeouts")
-		args = append(args, fmt.Sprint("-cdefault.replication.factor=", min(o.Nodes, 3)))
-	}
-	if o.Nodes >= 3 {
-		args = append(args, "-cmin.insync.replicas=2")
+		args = append(args, fmt.Sprint("--nodes=", o.Nodes), "--test-cluster")
 	}
 	if o.Verify {
 		args = append(args, "--verify")
@@ -168,8 +197,25 @@ func (b *Broker) check(ctx context.Context) error {
 }
 
 func (b *Broker) do(ctx context.Context, method, path string, body any) error {
-	_, err := call[struct{}](ctx, b, method, path, body)
+	answer, err := call[warned](ctx, b, method, path, body)
+	b.warn(answer.Warnings)
 	return err
+}
+
+// warn shows warnings. Several answers may warn about one fault, in other words each time.
+func (b *Broker) warn(warnings []string) {
+	logf := log.Printf
+	if test := b.test.Load(); test != nil {
+		logf = (*test).Logf
+	}
+	for _, warning := range warnings {
+		if fault := aboutFault.FindString(warning); fault != "" {
+			if _, shown := b.warnedFaults.LoadOrStore(fault, true); shown {
+				continue
+			}
+		}
+		logf("bellwether: warning: %s", warning)
+	}
 }
 
 func call[Answer any](ctx context.Context, b *Broker, method, path string, body any) (answer Answer, err error) {

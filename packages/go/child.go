@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"regexp"
+	"strings"
 	"sync"
 	"time"
 )
@@ -16,6 +17,8 @@ const (
 	startTimeout = time.Minute
 	stopTimeout  = 10 * time.Second
 	logBytes     = 64 * 1024
+
+	warningPrefix = " WARN "
 )
 
 var readyLine = regexp.MustCompile(`^ready bootstrap=(\S+) .*control=(\S+)`)
@@ -23,6 +26,7 @@ var readyLine = regexp.MustCompile(`^ready bootstrap=(\S+) .*control=(\S+)`)
 // child is a broker that ends when its standard input closes, and therefore with this process.
 type child struct {
 	address, control string
+	warnings         []string
 	process          *os.Process
 	stdin            io.Closer
 	ended            chan struct{}
@@ -53,12 +57,15 @@ func startChild(ctx context.Context, binary string, args []string) (*child, erro
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
 	keep := context.AfterFunc(ctx, c.stop)
-	line, _ := bufio.NewReader(stdout).ReadString('\n')
+	lines := bufio.NewScanner(stdout)
+	for lines.Scan() && strings.HasPrefix(lines.Text(), warningPrefix) {
+		c.warnings = append(c.warnings, strings.TrimPrefix(lines.Text(), warningPrefix))
+	}
 	if !keep() {
 		c.stop()
 		return nil, fmt.Errorf("%s did not become ready: %w\n%s", binary, ctx.Err(), &c.log)
 	}
-	ready := readyLine.FindStringSubmatch(line)
+	ready := readyLine.FindStringSubmatch(lines.Text())
 	if ready == nil {
 		c.stop()
 		return nil, fmt.Errorf("%s did not become ready:\n%s", binary, &c.log)

@@ -14,7 +14,7 @@ type TestBroker struct {
 // New starts a broker that stops when the test ends. With Options.Verify, a bad verdict fails the test.
 func New(t testing.TB, options Options) *TestBroker {
 	t.Helper()
-	broker, err := Start(context.Background(), options)
+	broker, err := start(context.Background(), options, &t)
 	b := &TestBroker{broker, t}
 	b.must(err)
 	t.Cleanup(func() {
@@ -29,8 +29,10 @@ func New(t testing.TB, options Options) *TestBroker {
 // t.Parallel, and not in both a test and its subtest. With Options.Verify, a bad verdict fails the test.
 func (b *Broker) For(t testing.TB) *TestBroker {
 	b.turn.Lock()
+	owner := b.test.Swap(&t)
 	t.Cleanup(func() {
 		defer b.turn.Unlock()
+		defer b.test.Store(owner)
 		if err := b.Reset(context.Background()); err != nil {
 			t.Errorf("bellwether: %v", err)
 		}

@@ -26,6 +26,19 @@
       <version>5.13.4</version>
       <scope>provided</scope>
     </dependency>
+    <!-- Only EmbeddedBellwether needs them. This is the last line of Spring that builds with Java 11. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <version>5.3.39</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
+      <version>5.3.39</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>

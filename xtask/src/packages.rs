@@ -225,6 +225,17 @@ mod tests {
     }
 
     #[test]
+    fn the_manual_shows_the_two_lines_that_differ_between_the_spring_tests() {
+        let [before, after] = ["embedded", "replaced"]
+            .map(|folder| read(&format!("java/tests/spring-boot/src/test/java/shop/{folder}/OrdersTest.java")));
+        assert_eq!(before.lines().count(), after.lines().count());
+        let changed = before.lines().zip(after.lines()).filter(|(old, new)| old != new && !old.starts_with("package "));
+        let changed: Vec<_> = changed.map(|(old, new)| format!("\n-{old}\n+{new}\n")).collect();
+        assert_eq!(changed.len(), 2, "{changed:?}");
+        assert!(changed.iter().all(|lines| read("README.md").contains(lines)), "{changed:?}");
+    }
+
+    #[test]
     fn the_packages_have_the_version_of_the_workspace() {
         assert!(read("python/pyproject.toml").contains(&format!("\nversion = \"{VERSION}\"")));
         assert!(read("node/package.json").contains(&format!("\"version\": \"{VERSION}\"")));

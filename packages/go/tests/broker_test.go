@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -96,10 +97,41 @@ func TestABadVerdictFailsTheTest(t *testing.T) {
 	contains(t, kafka.Log(), "last line")
 }
 
+func TestTheUsersAddressesWin(t *testing.T) {
+	configs := map[string]string{"listeners": "PLAINTEXT://127.0.0.2:0"}
+	kafka := bw.New(t, bw.Options{Nodes: 2, Configs: configs, Args: []string{"--control=127.0.0.3:0", "--test-timeouts"}})
+	equal(t, strings.Count(kafka.Address(), "127.0.0.2:"), 2)
+	contains(t, kafka.Control(), "127.0.0.3:")
+}
+
+func TestWhatChecksNothingWarnsOnceInItsTest(t *testing.T) {
+	var owner, borrower recorder
+	t.Run("", func(t *testing.T) {
+		owner.TB = t
+		configs, args := map[string]string{"listeners": "PLAINTEXT://127.0.0.2:0"}, []string{"--listen=127.0.0.1:0"}
+		shared := bw.New(&owner, bw.Options{Topics: []string{"orders"}, Verify: true, Configs: configs, Args: args})
+		t.Run("", func(t *testing.T) {
+			borrower.TB = t
+			kafka := shared.For(&borrower)
+			kafka.Wait(bw.Consumed("nobody", "orders"))
+			kafka.Clear(kafka.Fault(bw.Drop().Topic("cleared")))
+			kafka.Fault(bw.Drop().Topic("judged"))
+			kafka.Verdict()
+			kafka.Fault(bw.Drop().Topic("reset"))
+		})
+		shared.Fault(bw.Drop().Topic("stopped"))
+	})
+	words := regexp.MustCompile(`--listen|nobody|cleared|judged|reset|stopped`)
+	equal(t, fmt.Sprint(words.FindAllString(owner.log, -1)), "[--listen stopped]")
+	equal(t, fmt.Sprint(words.FindAllString(borrower.log, -1)), "[nobody cleared judged reset]")
+}
+
 type recorder struct {
 	testing.TB
-	failures string
+	failures, log string
 }
+
+func (r *recorder) Logf(format string, args ...any) { r.log += fmt.Sprintf(format, args...) }
 
 func (r *recorder) Errorf(format string, args ...any) { r.failures += fmt.Sprintf(format, args...) }
 

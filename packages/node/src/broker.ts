@@ -6,13 +6,17 @@ import { Agent, type IncomingMessage, request } from "node:http";
 import { text } from "node:stream/consumers";
 
 import { Child } from "./child.js";
-import { BellwetherError, ControlError, VerdictError } from "./errors.js";
+import { BellwetherError, ControlError, VerdictError, warn } from "./errors.js";
 import type { Conditions, Fault, Faults, Options, TopicOptions, Verdict } from "./types.js";
 
 /** The broker limits each call itself. This limit is for a process that is frozen. */
 const ANSWER_MS = 120_000;
 /** Unlike the global agent, this one never uses a proxy. It opens a connection for each call. */
 const agent = new Agent();
+
+interface Warned {
+  warnings?: string[];
+}
 
 /** Starts a broker on free ports, and resolves when clients can connect. */
 export async function start(options: Options = {}): Promise<Broker> {
@@ -22,11 +26,8 @@ export async function start(options: Options = {}): Promise<Broker> {
     throw new TypeError(`unknown option '${unknown}': expected nodes, topics, configs, verify, proxy, args or binary`);
   }
   const command = proxy === undefined ? ["broker"] : ["proxy", `--bootstrap=${proxy}`];
-  command.push("--listen=127.0.0.1:0", "--control=127.0.0.1:0", "--until-stdin-closes");
-  if (nodes !== 1) {
-    command.push(`--nodes=${nodes}`, "--test-timeouts", `-cdefault.replication.factor=${Math.min(nodes, 3)}`);
-  }
-  if (nodes >= 3) command.push("-cmin.insync.replicas=2");
+  command.push("--embedded");
+  if (nodes !== 1) command.push(`--nodes=${nodes}`, "--test-cluster");
   if (verify) command.push("--verify");
   command.push(...topics.map((topic) => `--topic=${topic}`));
   command.push(...Object.entries(configs).map(([name, value]) => `-c${name}=${value}`));
@@ -45,6 +46,8 @@ export class Broker {
   /** The id of the child process. */
   readonly pid: number;
   readonly #child: Child;
+  readonly #warnedFaults = new Set<string>();
+  #hasFaults = false;
   #verify: boolean;
 
   /** @internal */
@@ -59,6 +62,7 @@ export class Broker {
 
   /** Injects a fault, and resolves when it is in effect. */
   fault<Kind extends keyof Faults>(kind: Kind, fields?: Faults[Kind]): Promise<Fault> {
+    this.#hasFaults = true;
     return this.#call("POST", "/faults", { ...fields, kind });
   }
 
@@ -69,7 +73,7 @@ export class Broker {
 
   /** Ends one fault, or all of them: nodes start, resume and reconnect. */
   async clear(fault?: Fault | number): Promise<void> {
-    await this.#call("DELETE", fault === undefined ? "/faults" : `/faults/${idOf(fault)}`);
+    this.#warn(await this.#call("DELETE", fault === undefined ? "/faults" : `/faults/${idOf(fault)}`));
   }
 
   /** Waits for a condition. Throws a ControlError after `timeoutMs`, by default 10 seconds. */
@@ -78,7 +82,7 @@ export class Broker {
     fields?: Conditions[Until] & { timeoutMs?: number },
   ): Promise<void> {
     const { fault }: { fault?: Fault | number; timeoutMs?: number } = fields ?? {};
-    await this.#call("POST", "/wait", { ...fields, until, fault: idOf(fault) });
+    this.#warn(await this.#call("POST", "/wait", { ...fields, until, fault: idOf(fault) }));
   }
 
   /** Creates a topic, and resolves when it is usable. */
@@ -94,8 +98,9 @@ export class Broker {
 
   /** Judges the time since the start or the last reset. Needs `verify`. */
   async verdict(): Promise<Verdict> {
-    type Answer = Omit<Verdict, "notPromised"> & { not_promised: Verdict["notPromised"] };
+    type Answer = Omit<Verdict, "notPromised"> & Warned & { not_promised: Verdict["notPromised"] };
     const { not_promised: notPromised, ...rest } = await this.#call<Answer>("GET", "/verdict");
+    this.#warn(rest);
     return { ...rest, notPromised };
   }
 
@@ -109,7 +114,7 @@ export class Broker {
     try {
       await this.#check();
     } finally {
-      await this.#call("POST", "/reset", { topics });
+      this.#warn(await this.#call("POST", "/reset", { topics }));
     }
   }
 
@@ -119,6 +124,8 @@ export class Broker {
       await this.#check();
     } finally {
       this.#verify = false;
+      // A broker that has ended has no faults.
+      if (this.#hasFaults) this.#warn(await this.#call<Warned>("GET", "/warnings").catch(() => ({})));
       await this.#child.stop();
     }
   }
@@ -131,6 +138,15 @@ export class Broker {
     if (!this.#verify) return;
     const verdict = await this.verdict();
     if (!verdict.ok) throw new VerdictError(verdict);
+  }
+
+  /** Shows an answer's warnings. Several answers may warn about one fault, in other words each time. */
+  #warn({ warnings = [] }: Warned): void {
+    for (const warning of warnings) {
+      const [fault] = /^Fault \d+/.exec(warning) ?? [];
+      if (!fault || !this.#warnedFaults.has(fault)) warn(warning);
+      if (fault) this.#warnedFaults.add(fault);
+    }
   }
 
   async #call<Answer>(method: string, path: string, body?: object): Promise<Answer> {

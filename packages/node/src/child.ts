@@ -2,13 +2,13 @@
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { closeSync, existsSync, fstatSync, openSync, readSync, unlinkSync } from "node:fs";
+import { closeSync, fstatSync, openSync, readSync, unlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-import { StartError } from "./errors.js";
+import { findBinary, NO_BINARY } from "./binary.js";
+import { StartError, warn } from "./errors.js";
 
-const PACKAGED = join(__dirname, "..", "bin", "bellwether");
 const START_MS = 60_000;
 const STOP_MS = 10_000;
 const LOG_BYTES = 64 * 1024;
@@ -23,7 +23,9 @@ export class Child {
   #spawnError?: Error;
 
   constructor(binary: string | undefined, args: string[]) {
-    this.#binary = binary || process.env.BELLWETHER_BINARY || (existsSync(PACKAGED) ? PACKAGED : "bellwether");
+    binary ||= findBinary();
+    if (!binary) throw new StartError(NO_BINARY);
+    this.#binary = binary;
     // A pipe would fill up while the event loop is blocked.
     const path = join(tmpdir(), `bellwether-${randomUUID()}.log`);
     this.#logFile = openSync(path, "wx+", 0o600);
@@ -45,7 +47,9 @@ export class Child {
 
   /** Waits for the ready line. After that, the child does not keep Node.js running. */
   async ready(): Promise<{ address: string; control: string; pid: number }> {
-    const [, address, control] = /^ready bootstrap=(\S+) .*control=(\S+)/.exec(await this.#firstLine()) ?? [];
+    const output = await this.#untilReady();
+    for (const [warning] of output.matchAll(/(?<=^ WARN ).*/gm)) warn(warning);
+    const [, address, control] = /^ready bootstrap=(\S+) .*control=(\S+)/m.exec(output) ?? [];
     const { pid, stdout } = this.#process;
     stdout?.destroy();
     if (address && control && pid) {
@@ -75,7 +79,8 @@ export class Child {
     clearTimeout(timer);
   }
 
-  async #firstLine(): Promise<string> {
+  /** The output up to the first line that is not a warning. */
+  async #untilReady(): Promise<string> {
     let text = "";
     let timer;
     await new Promise<void>((resolve) => {
@@ -83,7 +88,7 @@ export class Child {
       void this.#ended.then(resolve);
       this.#process.stdout?.on("data", (chunk: Buffer) => {
         text += chunk.toString();
-        if (text.includes("\n")) resolve();
+        if (/^(?! WARN ).*\n/m.test(text)) resolve();
       });
     });
     clearTimeout(timer);

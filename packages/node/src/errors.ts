@@ -1,4 +1,4 @@
-// What the calls throw.
+// What the calls throw, and how they warn.
 
 import type { Verdict } from "./types.js";
 
@@ -26,4 +26,9 @@ export class VerdictError extends BellwetherError {
   constructor(readonly verdict: Verdict) {
     super([verdict.summary, ...verdict.violations.map((violation) => violation.why)].join("\n"));
   }
+}
+
+/** Says that a test may check less than it seems to. */
+export function warn(message: string): void {
+  process.emitWarning(message, "BellwetherWarning");
 }

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { env, execPath } from "node:process";
+import process, { env, execPath } from "node:process";
+import { setImmediate } from "node:timers/promises";
 import { test } from "node:test";
 import { start, StartError } from "bellwether";
 import kafkajs from "kafkajs";
@@ -80,6 +81,43 @@ test("a bad verdict fails reset and stop", async (t) => {
   await assert.rejects(kafka.reset(), { name: "VerdictError", message: /"é" was lost/ });
   await assert.rejects(kafka.stop(), { name: "VerdictError" });
   await assert.rejects(kafka.state(), /has stopped/);
+});
+
+test("the user's addresses win", async () => {
+  const configs = { listeners: "PLAINTEXT://127.0.0.2:0" };
+  const kafka = await start({ nodes: 2, configs, args: ["--control=127.0.0.3:0", "--test-timeouts"] });
+  await kafka.stop();
+  const hosts = [...kafka.brokers, kafka.control].map((address) => address.split(":")[0]);
+  assert.deepEqual(hosts, ["127.0.0.2", "127.0.0.2", "127.0.0.3"]);
+});
+
+test("what checks nothing warns once", async () => {
+  /** @type {string[]} */
+  const seen = [];
+  process.on("warning", ({ name, message }) => name === "BellwetherWarning" && seen.push(message));
+  const configs = { listeners: "PLAINTEXT://127.0.0.2:0" };
+  const kafka = await start({ topics: ["orders"], verify: true, configs, args: ["--listen=127.0.0.1:0"] });
+  await kafka.wait("consumed", { group: "nobody", topic: "orders" });
+  await kafka.clear(await kafka.fault("drop", { topic: "cleared" }));
+  await kafka.fault("drop", { topic: "judged" });
+  await kafka.verdict();
+  await kafka.fault("drop", { topic: "reset" });
+  await kafka.reset();
+  await kafka.fault("drop", { topic: "stopped" });
+  await kafka.stop();
+  await setImmediate();
+  assert.deepEqual(
+    seen.map((warning) => /--listen|nobody|cleared|judged|reset|stopped/.exec(warning)?.[0]),
+    ["--listen", "nobody", "cleared", "judged", "reset", "stopped"],
+  );
+});
+
+test("the command is installed", async () => {
+  const binary = "node_modules/.bin/bellwether";
+  const kafka = await start({ binary });
+  execFileSync(binary, ["fault", "--control", kafka.control, "pause"]);
+  assert.equal((await kafka.faults())[0]?.kind, "pause");
+  await kafka.stop();
 });
 
 test("a forgotten broker does not keep Node.js running", () => {

@@ -1,6 +1,7 @@
 """The calls, without the pytest plugin."""
 
 import os
+import socket
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -73,6 +74,82 @@ def test_a_bad_verdict_fails_reset_and_stop() -> None:
         with pytest.raises(bellwether.VerdictError, match='"é" was lost'):
             call()
     assert not kafka.running
+
+
+@pytest.mark.parametrize("way", ["configs", "file", "args"])
+def test_the_users_address_wins(way: str, tmp_path: Path) -> None:
+    # Any address of 127.0.0.0/8 is local on Linux.
+    listeners, file = "PLAINTEXT://127.0.0.2:0", tmp_path / "server.properties"
+    file.write_text(f"listeners={listeners}")
+    args = {"file": ["--config", str(file)], "args": ["--listen", "127.0.0.2:0"]}.get(way, [])
+    with bellwether.start(nodes=2, configs={"listeners": listeners} if way == "configs" else {}, args=args) as kafka:
+        assert [address.split(":")[0] for address in kafka.address.split(",")] == ["127.0.0.2"] * 2
+
+
+def test_an_advertised_port_is_opened() -> None:
+    with socket.socket() as reserved:
+        # Bound but not listening, the port is free only for a server that names it.
+        reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        reserved.bind(("127.0.0.1", 0))
+        address = f"127.0.0.1:{reserved.getsockname()[1]}"
+        with bellwether.start(configs={"advertised.listeners": f"PLAINTEXT://{address}"}) as kafka:
+            assert kafka.address == address
+            assert write_and_read(address, "one") == ["one"]
+
+
+def test_arguments_may_repeat_the_packages_own() -> None:
+    args = ["--control=127.0.0.2:0", "--test-timeouts", "--verify", "--until-stdin-closes"]
+    with bellwether.start(nodes=2, verify=True, configs={"node.id": 7}, args=args) as kafka:
+        assert kafka.control.startswith("127.0.0.2:")
+        assert [broker["id"] for broker in kafka.state()["brokers"]] == [7, 8]
+        with bellwether.start(proxy=kafka.address, args=["--listen=127.0.0.3:0"]) as proxy:
+            assert proxy.address.startswith("127.0.0.3:")
+    with pytest.raises(bellwether.StartError, match="--format json"):
+        bellwether.start(args=["--format=json"])
+
+
+def test_what_checks_nothing_warns_once_at_the_callers_line() -> None:
+    listeners = {"listeners": "PLAINTEXT://127.0.0.2:0"}
+
+    def mistakes() -> None:
+        with bellwether.start(topics="orders", verify=True, configs=listeners, args=["--listen=127.0.0.1:0"]) as kafka:
+            kafka.wait("consumed", group="nobody", topic="orders")
+            kafka.clear(kafka.fault("drop", topic="cleared"))
+            kafka.fault("drop", topic="judged")
+            kafka.verdict()
+            kafka.fault("drop", topic="reset")
+            kafka.reset()
+            kafka.fault("drop", topic="stopped")
+
+    with pytest.warns(bellwether.BellwetherWarning) as seen:
+        mistakes()
+    words = ["--listen overrides", "'nobody'", "'cleared'", "'judged'", "'reset'", "'stopped'"]
+    assert len(seen) == len(words), [str(warning.message) for warning in seen]
+    for word, warning in zip(words, seen):
+        assert word in str(warning.message)
+        assert warning.filename == __file__
+
+
+def test_a_forked_child_uses_the_broker_and_leaves_it_running() -> None:
+    # In a new process, because a fork of this one would inherit the clients' threads.
+    program = """if True:
+        import os, sys, bellwether
+        with bellwether.start(verify=True) as kafka:
+            if (child := os.fork()) == 0:
+                kafka.topic("forked")
+                sys.exit(not kafka.running)
+            assert os.waitpid(child, 0)[1] == 0
+            assert kafka.state()["topics"][0]["name"] == "forked"
+
+            stopped, tell = os.pipe()
+            if (child := os.fork()) == 0:
+                os.close(tell)
+                os.read(stopped, 1)
+                sys.exit(kafka.running)
+        os.close(tell)
+        assert os.waitpid(child, 0)[1] == 0
+    """
+    subprocess.run([sys.executable, "-c", program], check=True)
 
 
 def test_the_command_is_installed() -> None:

@@ -1,11 +1,12 @@
 """The fixtures and the marker."""
 
 import os
+import socket
 
 import pytest
 from client import write_and_read
 
-from bellwether import Broker
+from bellwether import BellwetherWarning, Broker
 
 pytest_plugins = ["pytester"]
 
@@ -26,6 +27,7 @@ def test_wider_fixtures_meet_no_faults_between_tests(kafka_session: Broker) -> N
 
 @pytest.mark.kafka(fresh=True, topics=["outer"])
 class TestFresh:
+    @pytest.mark.filterwarnings("ignore:kafka and kafka_session are different")
     @pytest.mark.kafka(topics=["inner"])
     def test_the_closest_marker_wins(self, kafka: Broker, kafka_session: Broker) -> None:
         assert kafka.pid != kafka_session.pid
@@ -68,6 +70,67 @@ def test_a_bad_verdict_fails_the_test(pytester: pytest.Pytester, monkeypatch: py
     result = pytester.runpytest("--kafka-verify")
     result.assert_outcomes(failed=1)
     result.stdout.fnmatch_lines(["*was lost*"])
+
+
+def warnings_of(pytester: pytest.Pytester, passed: int, *args: str) -> list[tuple[str, str]]:
+    """Runs the tests, and returns this package's warnings, each with the name of its test."""
+    run = pytester.inline_run("-Walways", *args)
+    run.assertoutcome(passed=passed)
+    calls = run.getcalls("pytest_warning_recorded")
+    ours = [call for call in calls if call.warning_message.category is BellwetherWarning]
+    return [(call.nodeid.partition("::")[2], str(call.warning_message.message)) for call in ours]
+
+
+@pytest.mark.parametrize("args", [[], ["--kafka-fresh"], ["--kafka-verify"]])
+def test_a_fault_that_never_struck_is_blamed_on_its_test(pytester: pytest.Pytester, args: list[str]) -> None:
+    pytester.makepyfile("""
+        def test_shared(kafka): kafka.fault("drop", topic="shared")
+        def test_next(kafka): pass
+        def test_session(kafka_session): kafka_session.fault("drop", topic="session")
+        def test_cleared(kafka): kafka.fault("drop", topic="cleared")
+        def test_last(kafka): pass
+    """)
+    warnings = warnings_of(pytester, 5, *args)
+    assert [test for test, _ in warnings] == ["test_shared", "test_session", "test_cleared"]
+    assert all(f"'{test.removeprefix('test_')}') never struck" in text for test, text in warnings)
+
+
+def test_two_different_brokers_get_a_warning(pytester: pytest.Pytester) -> None:
+    pytester.makepyfile("""
+        import pytest
+
+        @pytest.fixture(scope="session")
+        def application(kafka_session): pass
+
+        def test_both(application, kafka): pass
+        def test_one(kafka): pass
+
+        @pytest.mark.kafka(configs={"num.partitions": 2})
+        def test_options(application, kafka): pass
+    """)
+    assert [test for test, _ in warnings_of(pytester, 3)] == ["test_options"]
+    (test, text), _ = warnings_of(pytester, 3, "--kafka-fresh")
+    assert test == "test_both"
+    assert "--kafka-fresh" in text
+
+
+def test_tests_with_other_options_can_have_the_same_fixed_port(pytester: pytest.Pytester) -> None:
+    with socket.socket() as reserved:
+        reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        reserved.bind(("127.0.0.1", 0))
+        address = f"127.0.0.1:{reserved.getsockname()[1]}"
+        pytester.makepyfile(f"""
+            import pytest
+            pytestmark = pytest.mark.kafka(configs={{"listeners": "PLAINTEXT://{address}"}})
+
+            @pytest.mark.parametrize("_", [
+                pytest.param(0, marks=pytest.mark.kafka(**options))
+                for options in [{{}}, {{"verify": True}}, {{"fresh": True}}]
+            ])
+            def test(kafka, _):
+                assert kafka.address == "{address}"
+        """)
+        pytester.runpytest().assert_outcomes(passed=3)
 
 
 def test_xdist_workers_have_their_own_brokers(pytester: pytest.Pytester) -> None:

@@ -1,13 +1,16 @@
 //! A running broker, and the calls to its control address.
 
+use std::collections::BTreeSet;
 use std::fmt;
 use std::path::PathBuf;
 use std::process::Command;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::child::{Child, default_binary};
+use crate::child::{Child, default_binary, warn};
 use crate::{Error, Fault, Injected, Topic, Until, Verdict, answers};
 
 /// The broker limits each call itself. This limit is for a process that is frozen.
@@ -17,6 +20,9 @@ const ANSWER_WITHIN: Duration = Duration::from_secs(120);
 pub struct Broker {
     child: Child,
     verify: bool,
+    has_faults: AtomicBool,
+    /// The ids of the faults whose warning has been shown.
+    warned_faults: Mutex<BTreeSet<u64>>,
 }
 
 /// The options of a broker.
@@ -74,17 +80,13 @@ impl Builder {
             Some(bootstrap) => command.args(["proxy", "--bootstrap", bootstrap]),
             None => command.arg("broker"),
         };
-        command.args(["--listen=127.0.0.1:0", "--control=127.0.0.1:0", "--until-stdin-closes"]);
-        let nodes = self.nodes.unwrap_or(1);
-        if nodes != 1 {
-            command.arg(format!("--nodes={nodes}")).arg("--test-timeouts");
-            command.arg(format!("-cdefault.replication.factor={}", nodes.min(3)));
-        }
-        if nodes >= 3 {
-            command.arg("-cmin.insync.replicas=2");
+        command.arg("--embedded");
+        if let Some(nodes) = self.nodes.filter(|nodes| *nodes != 1) {
+            command.arg(format!("--nodes={nodes}")).arg("--test-cluster");
         }
         command.args(self.verify.then_some("--verify")).args(&self.args);
-        Ok(Broker { child: Child::start(command)?, verify: self.verify })
+        let child = Child::start(command)?;
+        Ok(Broker { child, verify: self.verify, has_faults: false.into(), warned_faults: Mutex::default() })
     }
 }
 
@@ -116,6 +118,7 @@ impl Broker {
 
     /// Injects a fault, and returns when it is in effect.
     pub fn fault(&self, fault: Fault) -> Result<Injected, Error> {
+        self.has_faults.store(true, Ordering::Relaxed);
         self.call("POST", "/faults", Some(fault.0), answers::injected)
     }
 
@@ -126,17 +129,17 @@ impl Broker {
 
     /// Ends a fault: its node starts, resumes or reconnects.
     pub fn clear(&self, fault: &Injected) -> Result<(), Error> {
-        self.call("DELETE", &format!("/faults/{}", fault.id), None, |_| Some(()))
+        self.call("DELETE", &format!("/faults/{}", fault.id), None, |json| self.warn(json))
     }
 
     /// Ends all faults.
     pub fn clear_all(&self) -> Result<(), Error> {
-        self.call("DELETE", "/faults", None, |_| Some(()))
+        self.call("DELETE", "/faults", None, |json| self.warn(json))
     }
 
     /// Waits for a condition.
     pub fn wait(&self, until: Until) -> Result<(), Error> {
-        self.call("POST", "/wait", Some(until.0), |_| Some(()))
+        self.call("POST", "/wait", Some(until.0), |json| self.warn(json))
     }
 
     /// Creates a topic, and returns when it is usable.
@@ -151,7 +154,7 @@ impl Broker {
 
     /// Judges the time since the start or the last reset. Needs [`Builder::verify`].
     pub fn verdict(&self) -> Result<Verdict, Error> {
-        self.call("GET", "/verdict", None, answers::verdict)
+        self.call("GET", "/verdict", None, |json| self.warn(json).and(answers::verdict(json)))
     }
 
     /// The last 64 KiB of the broker's log.
@@ -162,7 +165,7 @@ impl Broker {
     /// Clears all faults and empties the cluster, then creates the topics of the builder and these.
     pub fn reset(&self, topics: &[&str]) -> Result<(), Error> {
         let checked = self.check();
-        let reset = self.call("POST", "/reset", Some(json!({ "topics": topics })), |_| Some(()));
+        let reset = self.call("POST", "/reset", Some(json!({ "topics": topics })), |json| self.warn(json));
         checked.and(reset)
     }
 
@@ -180,12 +183,25 @@ impl Broker {
         }
     }
 
+    /// Shows an answer's warnings. Several answers may warn about one fault, in other words each time.
+    fn warn(&self, answer: &Value) -> Option<()> {
+        let mut warned = self.warned_faults.lock().unwrap_or_else(PoisonError::into_inner);
+        for warning in answer["warnings"].as_array().into_iter().flatten() {
+            let warning = warning.as_str()?;
+            let fault = warning.strip_prefix("Fault ").and_then(|rest| rest.split(' ').next()?.parse().ok());
+            if fault.is_none_or(|id| warned.insert(id)) {
+                warn(warning);
+            }
+        }
+        Some(())
+    }
+
     fn call<T>(
         &self,
         method: &str,
         path: &str,
         body: Option<Value>,
-        read: fn(&Value) -> Option<T>,
+        read: impl FnOnce(&Value) -> Option<T>,
     ) -> Result<T, Error> {
         let failed = |why: String| Error::NoAnswer(format!("{method} {path} failed: {why}\n{}", self.log()));
         let (status, text) = self.exchange(method, path, body).map_err(|e| failed(e.to_string()))?;
@@ -212,6 +228,10 @@ impl Broker {
 
 impl Drop for Broker {
     fn drop(&mut self) {
+        if *self.has_faults.get_mut() {
+            // A broker that has ended has no faults.
+            let _ = self.call("GET", "/warnings", None, |json| self.warn(json));
+        }
         if !std::thread::panicking()
             && let Err(error) = self.check()
         {

@@ -50,8 +50,8 @@ impl Child {
         let log = Log::default();
         let mut writer = log.clone();
         let ended = Mutex::new(in_background(move || io::copy(&mut stderr, &mut writer)));
-        let line = in_background(|| BufReader::new(stdout).lines().next()?.ok());
-        let line = line.recv_timeout(START_WITHIN).unwrap_or_default().unwrap_or_default();
+        let (warnings, line) = in_background(|| until_ready(stdout)).recv_timeout(START_WITHIN).unwrap_or_default();
+        warnings.iter().for_each(|warning| warn(warning));
         let field = |name| line.split(' ').find_map(|word| word.strip_prefix(name)).unwrap_or_default().to_owned();
 
         let child =
@@ -97,6 +97,25 @@ impl Write for Log {
     fn flush(&mut self) -> io::Result<()> {
         Ok(())
     }
+}
+
+/// The warnings about the configuration, and the line after them.
+fn until_ready(stdout: process::ChildStdout) -> (Vec<String>, String) {
+    let mut warnings = Vec::new();
+    for line in BufReader::new(stdout).lines().map_while(Result::ok) {
+        match line.strip_prefix(" WARN ") {
+            Some(warning) => warnings.push(warning.to_owned()),
+            None => return (warnings, line),
+        }
+    }
+    (warnings, String::new())
+}
+
+/// Says that a test may check less than it seems to. `cargo test` would hide `eprintln!` in a test that passes.
+pub(crate) fn warn(warning: &str) {
+    let thread = thread::current();
+    let line = format!("bellwether: warning in '{}': {warning}\n", thread.name().unwrap_or("a thread"));
+    let _ = io::stderr().write_all(line.as_bytes());
 }
 
 fn in_background<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> mpsc::Receiver<T> {

@@ -16,6 +16,7 @@ pub(super) const PACKAGE: Package = Package {
 
 /// Older versions of this plugin do not read the POM in the jar.
 const INSTALL_FILE: &str = "org.apache.maven.plugins:maven-install-plugin:3.1.4:install-file";
+const SPRING_BOOT: [&str; 2] = ["3.5.16", "4.2.0"];
 
 fn build(job: &Job, binary: &Binary, file: &Path) -> Result<(), String> {
     job.stage(".")?;
@@ -39,7 +40,16 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
             (jar, repository)
         }
     };
-    job.as_user(maven(job, &format!("test -Dbellwether.version={VERSION}")), binary, source).arg(location).run()?;
+    job.as_user(maven(job, &format!("test -Dbellwether.version={VERSION}")), binary, source).arg(&location).run()?;
+    // Spring Boot takes long to download and to start, so the gate tests only with Spring's core.
+    if let Source::Git(_) = source {
+        for version in SPRING_BOOT {
+            let project = format!("spring-boot-{version}");
+            copy(&job.project.join("spring-boot"), &job.project.join(&project))?;
+            let test = format!("-f {project} test -Dbellwether.version={VERSION} -Dboot.version={version}");
+            job.as_user(maven(job, &test), binary, source).arg(&location).run()?;
+        }
+    }
     // Without JUnit, which the plain class must not need.
     let mut parent = job.as_user(job.command("java", "Parent"), binary, source);
     parent.env("CLASSPATH", format!("{}:target/test-classes", jar.display()));

@@ -17,7 +17,7 @@ pub(super) const PACKAGE: Package = Package {
 fn build(job: &Job, binary: &Binary, file: &Path) -> Result<(), String> {
     compile(job)?;
     let (os, cpu) = (binary.platform.os, binary.platform.npm_cpu());
-    // The command is the binary itself, so no launcher has to pass signals on.
+    // Here the command is the binary itself, so no launcher has to pass signals on.
     npm(job, &format!("pkg set bin.bellwether=bin/bellwether os[0]={os} cpu[0]={cpu}")).run()?;
     npm(job, "pkg delete scripts devDependencies").run()?;
     for name in ["package.json", "dist"] {
@@ -32,10 +32,7 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
         copy(&job.root.join("tests/clients/kafkajs").join(name), &job.project.join(name))?;
     }
     match source {
-        Source::File(archive) => {
-            npm(job, "install --ignore-scripts").arg(archive).run()?;
-            job.command(job.project.join("node_modules/.bin/bellwether"), "broker --help").run()?;
-        }
+        Source::File(archive) => npm(job, "install --ignore-scripts").arg(archive).run()?,
         Source::Git(url) => {
             let package = job.clone_packages(url)?.join("node");
             npm(job, "ci").current_dir(&package).run()?;
@@ -43,7 +40,7 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
         }
     }
     let user = |arguments| job.as_user(job.command("node", arguments), binary, source);
-    user("--test --test-reporter=spec example.test.mjs broker.test.mjs").run()?;
+    user("--test --test-reporter=spec example.test.mjs broker.test.mjs command.test.mjs").run()?;
     Ok(Installed { parent: user("parent.cjs"), cost: None })
 }
 

@@ -1,6 +1,6 @@
 //! The wheel.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
 
@@ -36,8 +36,26 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
     };
     pip.run()?;
     let user = |arguments| job.as_user(python(job, arguments), binary, source);
-    user("-m pytest -q --strict-markers --basetemp ../pytest").run()?;
+    let mut pytest = user("-m pytest -q --strict-markers --basetemp ../pytest");
+    pytest.env("README", job.root.join("README.md")).envs(kcat(job)?.map(|root| ("KCAT_ROOT", root))).run()?;
     Ok(Installed { parent: user("parent.py"), cost: Some(user("cost.py")) })
+}
+
+/// For the README's example: the folder where Debian's kcat is unpacked, or None if the system has one.
+fn kcat(job: &Job) -> Result<Option<PathBuf>, String> {
+    if job.command("kcat", "-V").run().is_ok() {
+        return Ok(None);
+    }
+    // In the gate, `cargo xtask clients` has fetched it.
+    let of_clients = job.root.join("target/clients/kcat");
+    if of_clients.join("made-for.txt").exists() {
+        return Ok(Some(of_clients));
+    }
+    let fetch = "apt-get download -qq kcat librdkafka1 libyajl2";
+    let unpack = "for deb in *.deb; do dpkg-deb -x $deb kcat; done";
+    let script = format!("cd ..; {fetch} || (apt-get update -qq && {fetch}); {unpack}");
+    job.command("sh", "-ec").arg(script).run()?;
+    Ok(Some(job.folder.join("kcat")))
 }
 
 fn lint(job: &Job) -> Result<(), String> {

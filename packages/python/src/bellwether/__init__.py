@@ -4,11 +4,12 @@ Call `start`, or ask pytest for the `kafka` fixture.
 """
 
 from ._broker import Broker, start
-from ._errors import BellwetherError, ControlError, StartError, VerdictError, WaitTimeout
+from ._errors import BellwetherError, BellwetherWarning, ControlError, StartError, VerdictError, WaitTimeout
 from ._types import Fault, Finding, Loss, Verdict
 
 __all__ = [
     "BellwetherError",
+    "BellwetherWarning",
     "Broker",
     "ControlError",
     "Fault",

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import socket
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Any
 
-from ._errors import BellwetherError, ControlError, VerdictError, WaitTimeout
+from ._errors import BellwetherError, ControlError, VerdictError, WaitTimeout, warn
 from ._process import Process
 from ._types import Configs, Fault, FaultFields, Kind, Until, Verdict, WaitFields, parse_fault, parse_verdict
 
@@ -42,11 +44,9 @@ def start(
         binary: The program to run, instead of BELLWETHER_BINARY or the packaged one.
     """
     command = ["broker"] if proxy is None else ["proxy", f"--bootstrap={proxy}"]
-    command += ["--listen=127.0.0.1:0", "--control=127.0.0.1:0", "--until-stdin-closes"]
+    command.append("--embedded")
     if nodes != 1:
-        command += [f"--nodes={nodes}", "--test-timeouts", f"-cdefault.replication.factor={min(nodes, 3)}"]
-    if nodes >= 3:
-        command.append("-cmin.insync.replicas=2")
+        command += [f"--nodes={nodes}", "--test-cluster"]
     if verify:
         command.append("--verify")
     command += [f"--topic={topic}" for topic in _strings(topics)]
@@ -55,11 +55,13 @@ def start(
 
 
 class Broker:
-    """A cluster in a child process, as `start` returns it. Threads may share it, and `with` stops it."""
+    """A cluster in a child process, as `start` returns it. Threads and forks may share it, and `with` stops it."""
 
     def __init__(self, process: Process, verify: bool) -> None:
         self._process = process
         self._verify = verify
+        self._last_fault: Fault | None = None
+        self._warned_faults: set[str] = set()
 
     @property
     def address(self) -> str:
@@ -79,11 +81,12 @@ class Broker:
     @property
     def running(self) -> bool:
         """Whether the child process is running. Faults never end it."""
-        return self._process.child.poll() is None
+        return self._process.running
 
     def fault(self, kind: Kind, **fields: Unpack[FaultFields]) -> Fault:
         """Injects a fault, and returns when it is in effect. The field `from` is written `from_`."""
-        return parse_fault(self._call("POST", "/faults", _body({"kind": kind, **fields})))
+        fault = self._last_fault = parse_fault(self._call("POST", "/faults", _body({"kind": kind, **fields})))
+        return fault
 
     def faults(self) -> list[Fault]:
         """Lists the faults, with how often each has struck."""
@@ -92,11 +95,11 @@ class Broker:
     def clear(self, fault: Fault | int | None = None) -> None:
         """Ends one fault, or all of them: nodes start, resume and reconnect."""
         id_ = fault.id if isinstance(fault, Fault) else fault
-        self._call("DELETE", "/faults" if id_ is None else f"/faults/{id_:d}")
+        self._warn(self._call("DELETE", "/faults" if id_ is None else f"/faults/{id_:d}"))
 
     def wait(self, until: Until, **fields: Unpack[WaitFields]) -> None:
         """Waits for a condition. Raises WaitTimeout after `timeout_ms`, by default 10 seconds."""
-        self._call("POST", "/wait", _body({"until": until, **fields}))
+        self._warn(self._call("POST", "/wait", _body({"until": until, **fields})))
 
     def topic(
         self, name: str, partitions: int = 1, *, replicas: int | None = None, configs: Configs | None = None
@@ -111,7 +114,9 @@ class Broker:
 
     def verdict(self) -> Verdict:
         """Judges the time since the start or the last reset. Needs `verify`."""
-        return parse_verdict(self._call("GET", "/verdict"))
+        answer = self._call("GET", "/verdict")
+        self._warn(answer)
+        return parse_verdict(answer)
 
     def log(self) -> str:
         """Returns the last 64 KiB of the broker's log."""
@@ -122,12 +127,15 @@ class Broker:
         try:
             self._check()
         finally:
-            self._call("POST", "/reset", {"topics": _strings(topics)})
+            self._warn(self._call("POST", "/reset", {"topics": _strings(topics)}))
 
     def stop(self) -> None:
-        """Ends the child process. Further stops do nothing."""
+        """Ends the child process. Further stops do nothing, and neither does a stop in a forked process."""
+        if self._process.inherited:
+            return
         try:
             self._check()
+            self._warn_of_standing_faults()
         finally:
             self._process.stop()
 
@@ -141,8 +149,29 @@ class Broker:
         return f"<Broker address={self.address} control={self.control}>"
 
     def _check(self) -> None:
-        if self._verify and not self._process.stopped and not (verdict := self.verdict()).ok:
-            raise VerdictError(str(verdict))
+        if self._verify and not self._process.stopped:
+            verdict = parse_verdict(self._call("GET", "/verdict"))
+            if not verdict.ok:
+                raise VerdictError(str(verdict))
+
+    def _warn_of_standing_faults(self) -> None:
+        if self._last_fault:
+            # A broker that has ended has no faults.
+            with suppress(BellwetherError):
+                self._warn(self._call("GET", "/warnings"))
+
+    def _warn(self, answer: Mapping[str, Any]) -> None:
+        """Shows an answer's warnings. Several answers may warn about one fault, in other words each time."""
+        new = []
+        for warning in answer.get("warnings", ()):
+            if fault := re.match(r"Fault \d+", warning):
+                if fault[0] in self._warned_faults:
+                    continue
+                self._warned_faults.add(fault[0])
+            new.append(warning)
+        # Last, because a filter may turn the first of them into an exception.
+        for warning in new:
+            warn(warning)
 
     def _call(self, method: str, path: str, body: Mapping[str, object] | None = None) -> dict[str, Any]:
         __tracebackhide__ = True
@@ -171,9 +200,9 @@ def _exchange(address: str, request: str, content: str, timeout: float) -> tuple
     """
     host, port = address.rsplit(":", 1)
     headers = f"Host: {address}\r\nContent-Type: application/json\r\nContent-Length: {len(content)}"
-    with socket.socket() as connection:
+    with socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET) as connection:
         connection.settimeout(timeout)
-        connection.connect((host, int(port)))
+        connection.connect((host.strip("[]"), int(port)))
         connection.sendall(f"{request} HTTP/1.0\r\n{headers}\r\n\r\n{content}".encode("ascii"))
         head, _, answer = b"".join(iter(lambda: connection.recv(65536), b"")).partition(b"\r\n\r\n")
     if not head:

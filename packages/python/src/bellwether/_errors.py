@@ -1,4 +1,7 @@
-"""What the calls raise."""
+"""What the calls raise, and how they warn."""
+
+import inspect
+import warnings
 
 
 class BellwetherError(Exception):
@@ -23,3 +26,15 @@ class WaitTimeout(ControlError):
 
 class VerdictError(BellwetherError, AssertionError):
     """The broker broke a promise, or the check was incomplete."""
+
+
+class BellwetherWarning(UserWarning):
+    """A test may check less than it seems to: a fault never struck, or a setting has no effect."""
+
+
+def warn(message: str) -> None:
+    """Warns at the line that called this package."""
+    frame, level = inspect.currentframe(), 1
+    while frame and frame.f_globals.get("__name__", "").startswith(f"{__package__}._"):
+        frame, level = frame.f_back, level + 1
+    warnings.warn(message, BellwetherWarning, stacklevel=level)

@@ -10,13 +10,14 @@ import tempfile
 from contextlib import ExitStack
 from pathlib import Path
 
-from ._errors import StartError
+from ._errors import StartError, warn
 
 PACKAGED = Path(__file__).parent / "bin" / "bellwether"
 
 _START_SECONDS = 60
 _STOP_SECONDS = 10
 _LOG_BYTES = 64 * 1024
+_WARNING = " WARN "
 
 
 class Process:
@@ -26,6 +27,7 @@ class Process:
         __tracebackhide__ = True
         binary = binary or os.environ.get("BELLWETHER_BINARY") or (PACKAGED if PACKAGED.exists() else "bellwether")
         self._final_log: str | None = None
+        self._parent = os.getpid()
         with ExitStack() as cleanup:
             # A file, unlike a pipe, needs no reader.
             self._log = cleanup.enter_context(tempfile.TemporaryFile())
@@ -43,7 +45,9 @@ class Process:
                 raise StartError(f"cannot run {binary}: {error.strerror}; BELLWETHER_BINARY names another") from None
             cleanup.enter_context(self.child)
             cleanup.callback(self._terminate)
-            ready = re.match(r"ready bootstrap=(\S+) .*control=(\S+)", self._first_line())
+            while (line := self._next_line()).startswith(_WARNING):
+                warn(line.removeprefix(_WARNING).strip())
+            ready = re.match(r"ready bootstrap=(\S+) .*control=(\S+)", line)
             if not ready:
                 raise StartError(f"{binary} did not become ready:\n{self.log()}")
             self.address: str = ready[1]
@@ -54,6 +58,25 @@ class Process:
     def stopped(self) -> bool:
         return self._final_log is not None
 
+    @property
+    def inherited(self) -> bool:
+        """Whether this is a fork of the process that started the broker."""
+        return os.getpid() != self._parent
+
+    @property
+    def running(self) -> bool:
+        if not self.inherited or self.stopped:
+            return not self.stopped and self.child.poll() is None
+        # Only its parent can wait for a process, and poll() takes that refusal for an exit.
+        try:
+            os.kill(self.child.pid, 0)
+        except ProcessLookupError:
+            return False
+        except PermissionError:
+            # The fork has become another user.
+            pass
+        return True
+
     def log(self) -> str:
         if self._final_log is not None:
             return self._final_log
@@ -63,7 +86,7 @@ class Process:
     def stop(self) -> None:
         self._cleanup.close()
 
-    def _first_line(self) -> str:
+    def _next_line(self) -> str:
         assert self.child.stdout
         with selectors.DefaultSelector() as selector:
             selector.register(self.child.stdout, selectors.EVENT_READ)

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
 
 import pytest
 
-from . import BellwetherError, Broker, VerdictError, start
+from . import BellwetherError, BellwetherWarning, Broker, StartError, VerdictError, start
 
 _MARKER = "kafka(nodes=1, topics=[], configs={}, verify=False, fresh=False, proxy=None, args=[])"
 _BROKER = pytest.StashKey[Broker]()
@@ -27,6 +28,15 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 @pytest.hookimpl(trylast=True)
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    """Runs after the fixtures. A test answers for the faults that it sets through `kafka_session` too."""
+    broker = getattr(item, "funcargs", {}).get("kafka_session")
+    if isinstance(broker, Broker) and broker is not item.stash.get(_BROKER, None):
+        before = broker._last_fault
+        item.addfinalizer(lambda: None if broker._last_fault is before else broker._warn_of_standing_faults())
+
+
+@pytest.hookimpl(trylast=True)
 def pytest_runtest_call(item: pytest.Item) -> None:
     """Runs after a test's body has passed. In a teardown, a bad verdict would leave the test counted as passed."""
     if broker := item.stash.get(_BROKER, None):
@@ -38,8 +48,12 @@ def kafka(request: pytest.FixtureRequest, _kafka_pool: _Pool) -> Iterator[Broker
     """An empty Kafka without faults. The marker `kafka` sets its nodes, topics and configs."""
     options = _options(request.node, _kafka_pool.defaults)
     topics, fresh = options.pop("topics"), options.pop("fresh")
+    if "kafka_session" in request.fixturenames and (fresh or repr(options) != repr(_kafka_pool.defaults)):
+        why = "a fresh broker (--kafka-fresh or fresh=True)" if fresh else "a broker with the marker's options"
+        message = f"kafka and kafka_session are different brokers in this test: kafka is {why}"
+        warnings.warn(f"{message}, and its faults do not reach clients of kafka_session", BellwetherWarning, 1)
     if fresh:
-        broker = start(topics=topics, **options)
+        broker = _kafka_pool.start({**options, "topics": topics})
     else:
         broker = _kafka_pool.get(options)
         # That verdict is about an earlier test.
@@ -53,6 +67,9 @@ def kafka(request: pytest.FixtureRequest, _kafka_pool: _Pool) -> Iterator[Broker
     elif broker is _kafka_pool.of_session and broker.running:
         # Fixtures of a wider scope may need it before the next reset.
         broker.clear()
+    else:
+        # The reset would blame the next test.
+        broker._warn_of_standing_faults()
 
 
 @pytest.fixture(scope="session")
@@ -84,10 +101,21 @@ class _Pool:
         if broker and not broker.running:
             _discard(broker)
             broker = None
-        broker = self._brokers[repr(options)] = broker or start(**options)
+        broker = self._brokers[repr(options)] = broker or self.start(options)
         for key in [key for key in self._brokers if key != repr(self.defaults)][:-_KEPT]:
             _discard(self._brokers.pop(key))
         return broker
+
+    def start(self, options: dict[str, Any]) -> Broker:
+        try:
+            return start(**options)
+        except StartError as error:
+            if "cannot listen on" not in str(error):
+                raise
+        # The broker of an earlier test may have the same fixed port.
+        for key in [key for key in self._brokers if key != repr(self.defaults)]:
+            _discard(self._brokers.pop(key))
+        return start(**options)
 
     def stop(self) -> None:
         for broker in self._brokers.values():

@@ -72,6 +72,38 @@ fn a_bad_verdict_fails_reset_stop_and_drop() -> Result<(), Error> {
     Ok(())
 }
 
+#[test]
+fn the_users_addresses_win() -> Result<(), Error> {
+    let builder = Broker::builder().nodes(2).config("listeners", "PLAINTEXT://127.0.0.2:0");
+    let kafka = builder.arg("--control=127.0.0.3:0").arg("--test-timeouts").start()?;
+    assert_eq!(kafka.address().matches("127.0.0.2:").count(), 2);
+    assert!(kafka.control().starts_with("127.0.0.3:"));
+    Ok(())
+}
+
+/// Runs itself in a new process, to read its standard error.
+#[test]
+fn what_checks_nothing_warns_once() -> Result<(), Error> {
+    if env::var_os("MAKE_MISTAKES").is_none() {
+        let mut again = Command::new(env::current_exe().unwrap());
+        let output = again.arg("what_checks_nothing_warns_once").env("MAKE_MISTAKES", "1").output().unwrap();
+        let stderr = String::from_utf8(output.stderr).unwrap();
+        let words = ["--listen overrides", "'nobody'", "'cleared'", "'judged'", "'reset'", "'stopped'"];
+        assert!(output.status.success() && stderr.lines().count() == words.len(), "{stderr}");
+        assert!(stderr.lines().zip(words).all(|(line, word)| line.contains(word)), "{stderr}");
+        return Ok(());
+    }
+    let builder = Broker::builder().topic("orders").verify().config("listeners", "PLAINTEXT://127.0.0.2:0");
+    let kafka = builder.arg("--listen=127.0.0.1:0").start()?;
+    kafka.wait(Until::consumed("nobody", "orders"))?;
+    kafka.clear(&kafka.fault(Fault::drop().topic("cleared"))?)?;
+    kafka.fault(Fault::drop().topic("judged"))?;
+    kafka.verdict()?;
+    kafka.fault(Fault::drop().topic("reset"))?;
+    kafka.reset(&[])?;
+    kafka.fault(Fault::drop().topic("stopped")).map(drop)
+}
+
 #[track_caller]
 fn fails(result: Result<impl std::fmt::Debug, Error>, text: &str) {
     let error = result.unwrap_err().to_string();

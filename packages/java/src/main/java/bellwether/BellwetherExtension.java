@@ -1,5 +1,7 @@
 package bellwether;
 
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -8,12 +10,17 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * Gives JUnit 5 tests a parameter of type {@link Broker}.
  *
  * <p>On a class or in a static field, the extension shares one broker and resets it after each test; parallel tests
  * take turns. On a method or in an instance field, it starts a broker for each test.
+ *
+ * <p>A shared broker stops after its class. If the class inherits the field, the broker stays until all tests have run,
+ * so the other subclasses find it at the same address.
  */
 public final class BellwetherExtension
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, ParameterResolver {
@@ -22,6 +29,7 @@ public final class BellwetherExtension
     private volatile String testWithTurn;
     /** The running classes that share the broker: nested ones, or those that inherit the field. */
     private int classes;
+    private boolean inherited;
     private Broker broker;
 
     /** Provides one node. */
@@ -45,6 +53,10 @@ public final class BellwetherExtension
     @Override
     public synchronized void beforeAll(ExtensionContext context) {
         classes++;
+        if (!inherited && isInheritedBy(context.getRequiredTestClass())) {
+            inherited = true;
+            context.getRoot().getStore(ExtensionContext.Namespace.create(this)).put("end", new EndOfRun());
+        }
     }
 
     @Override
@@ -73,7 +85,7 @@ public final class BellwetherExtension
     @Override
     public synchronized void afterAll(ExtensionContext context) {
         classes = Math.max(0, classes - 1);
-        if (classes == 0) {
+        if (classes == 0 && !inherited) {
             stop();
         }
     }
@@ -88,11 +100,40 @@ public final class BellwetherExtension
         return broker();
     }
 
+    private boolean isInheritedBy(Class<?> tests) {
+        for (Field field : AnnotationSupport.findAnnotatedFields(tests, RegisterExtension.class)) {
+            if (field.getDeclaringClass() != tests && Modifier.isStatic(field.getModifiers()) && holdsThis(field)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean holdsThis(Field field) {
+        try {
+            return field.trySetAccessible() && field.get(null) == this;
+        } catch (IllegalAccessException e) {
+            return false;
+        }
+    }
+
     private void stop() {
         Broker stopping = broker;
         broker = null;
         if (stopping != null) {
             stopping.stop();
+        }
+    }
+
+    /** JUnit closes a CloseableResource before version 5.13, and prefers an AutoCloseable from then on. */
+    @SuppressWarnings("deprecation")
+    private final class EndOfRun implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+        @Override
+        public void close() {
+            synchronized (BellwetherExtension.this) {
+                inherited = false;
+                stop();
+            }
         }
     }
 }

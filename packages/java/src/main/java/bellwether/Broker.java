@@ -11,23 +11,37 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A Kafka cluster in a child process, which fails when you tell it to. Threads may share it. Calls that fail throw
- * {@link BellwetherException}.
+ * {@link BellwetherException}. Warnings, such as about a fault that never struck, go to the {@link System.Logger}
+ * "bellwether".
  */
 public final class Broker implements AutoCloseable {
     /** The broker limits each call itself. This limit is for a process that is frozen. */
     private static final int ANSWER_MS = 120_000;
+    /** Twice the longest default heartbeat interval of a group's member. */
+    private static final Duration REJOIN = Duration.ofSeconds(10);
 
     private final Child child;
+    /** A reset of a proxy leaves the groups alone. */
+    private final boolean isProxy;
+    private final Set<String> warnedFaults = ConcurrentHashMap.newKeySet();
+    private volatile boolean hasFaults;
     private volatile boolean verify;
 
-    private Broker(Child child, boolean verify) {
+    private Broker(Child child, boolean isProxy, boolean verify) {
         this.child = child;
+        this.isProxy = isProxy;
         this.verify = verify;
+        for (String warning : child.warnings) {
+            warn(warning);
+        }
     }
 
     /** Starts one node on free ports, and returns when clients can connect. */
@@ -62,6 +76,7 @@ public final class Broker implements AutoCloseable {
 
     /** Injects a fault, and returns when it is in effect. */
     public Injected fault(Fault fault) {
+        hasFaults = true;
         return new Injected(call("POST", "/faults", fault.fields, 0));
     }
 
@@ -72,22 +87,22 @@ public final class Broker implements AutoCloseable {
 
     /** Ends a fault: its node starts, resumes or reconnects. */
     public void clear(Injected fault) {
-        call("DELETE", "/faults/" + fault.id(), null, 0);
+        showWarnings(call("DELETE", "/faults/" + fault.id(), null, 0));
     }
 
     /** Ends all faults. */
     public void clear() {
-        call("DELETE", "/faults", null, 0);
+        showWarnings(call("DELETE", "/faults", null, 0));
     }
 
     /** Waits up to 10 seconds for a condition. */
     public void await(Until until) {
-        call("POST", "/wait", until.fields, 0);
+        showWarnings(call("POST", "/wait", until.fields, 0));
     }
 
     /** Waits for a condition. */
     public void await(Until until, Duration timeout) {
-        call("POST", "/wait", until.with("timeout_ms", timeout.toMillis()).fields, timeout.toMillis());
+        showWarnings(call("POST", "/wait", until.with("timeout_ms", timeout.toMillis()).fields, timeout.toMillis()));
     }
 
     /** Creates a topic with a replica on each node, up to three, and returns when it is usable. */
@@ -108,7 +123,7 @@ public final class Broker implements AutoCloseable {
 
     /** Judges the time since the start or the last reset. Needs {@link Builder#verify}. */
     public Verdict verdict() {
-        return new Verdict(call("GET", "/verdict", null, 0));
+        return new Verdict(showWarnings(call("GET", "/verdict", null, 0)));
     }
 
     /** The last 64 KiB of the broker's log. */
@@ -116,18 +131,24 @@ public final class Broker implements AutoCloseable {
         return child.log();
     }
 
-    /** Clears all faults and empties the cluster, then creates the topics of the builder and these. */
+    /**
+     * Clears all faults and empties the cluster, then creates the topics of the builder and these. If consumers are
+     * still in their groups, waits up to 10 seconds until they have joined again.
+     */
     public void reset(String... topics) {
         try {
             check();
         } finally {
-            call("POST", "/reset", Map.of("topics", List.of(topics)), 0);
+            Map<String, Integer> members = isProxy ? Map.of() : members();
+            showWarnings(call("POST", "/reset", Map.of("topics", List.of(topics)), 0));
+            awaitRejoin(members);
         }
     }
 
     /** Ends the child process. Further stops do nothing. */
     public synchronized void stop() {
         try {
+            warnOfStandingFaults();
             check();
         } finally {
             verify = false;
@@ -141,9 +162,64 @@ public final class Broker implements AutoCloseable {
         stop();
     }
 
+    /** The number of members of each group that has any. */
+    private Map<String, Integer> members() {
+        Map<String, Integer> members = new LinkedHashMap<>();
+        for (Map<?, ?> group : Json.<Map<?, ?>>list(state().getOrDefault("groups", List.of()), group -> group)) {
+            members.put((String) group.get("id"), ((List<?>) group.get("members")).size());
+        }
+        members.values().removeIf(count -> count == 0);
+        return members;
+    }
+
+    /**
+     * A member learns only from its next heartbeat that its group is gone. Until then it reads new records but cannot
+     * commit them, so it would read them again after it has joined.
+     */
+    private void awaitRejoin(Map<String, Integer> members) {
+        long deadline = System.nanoTime() + REJOIN.toNanos();
+        for (var group : members.entrySet()) {
+            Duration left = Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
+            try {
+                await(Until.stable(group.getKey()).members(group.getValue()), left);
+            } catch (BellwetherException e) {
+                if (e.status() != HttpURLConnection.HTTP_GATEWAY_TIMEOUT) {
+                    throw e;
+                }
+                warn("The members of group '" + group.getKey() + "' did not join again after a reset ("
+                        + e.getMessage() + "). Close a test's consumers while they can still leave their groups.");
+            }
+        }
+    }
+
+    private void warnOfStandingFaults() {
+        try {
+            if (hasFaults) {
+                showWarnings(call("GET", "/warnings", null, 0));
+            }
+        } catch (BellwetherException e) {
+            // A broker that has ended has no faults.
+        }
+    }
+
+    /** Returns the answer. Several answers may warn about one fault, in other words each time. */
+    private Map<String, Object> showWarnings(Map<String, Object> answer) {
+        for (Object item : (List<?>) answer.getOrDefault("warnings", List.of())) {
+            String warning = (String) item;
+            if (!warning.startsWith("Fault ") || warnedFaults.add(warning.split(" ")[1])) {
+                warn(warning);
+            }
+        }
+        return answer;
+    }
+
+    private static void warn(String warning) {
+        System.getLogger("bellwether").log(System.Logger.Level.WARNING, warning);
+    }
+
     private void check() {
         if (verify) {
-            Verdict verdict = verdict();
+            Verdict verdict = new Verdict(call("GET", "/verdict", null, 0));
             if (!verdict.ok()) {
                 throw new AssertionError(verdict);
             }
@@ -250,19 +326,15 @@ public final class Broker implements AutoCloseable {
             List<String> command = new ArrayList<>();
             command.add(binary == null ? Binary.find() : binary.toString());
             command.addAll(subcommand);
-            command.addAll(List.of("--listen=127.0.0.1:0", "--control=127.0.0.1:0", "--until-stdin-closes"));
+            command.add("--embedded");
             if (nodes != 1) {
-                command.addAll(List.of("--nodes=" + nodes, "--test-timeouts"));
-                command.add("-cdefault.replication.factor=" + Math.min(nodes, 3));
-            }
-            if (nodes >= 3) {
-                command.add("-cmin.insync.replicas=2");
+                command.addAll(List.of("--nodes=" + nodes, "--test-cluster"));
             }
             if (verify) {
                 command.add("--verify");
             }
             command.addAll(args);
-            return new Broker(new Child(command), verify);
+            return new Broker(new Child(command), subcommand.contains("proxy"), verify);
         }
     }
 }

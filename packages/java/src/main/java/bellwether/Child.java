@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
@@ -17,10 +18,13 @@ final class Child {
     private static final int START_SECONDS = 60;
     private static final int STOP_SECONDS = 10;
     private static final int LOG_CHARS = 64 * 1024;
+    private static final String WARNING = " WARN ";
 
     final Process process;
     final String address;
     final String control;
+    /** About the configuration. */
+    final List<String> warnings = new CopyOnWriteArrayList<>();
     private final StringBuffer log = new StringBuffer();
     private final Thread logReader;
 
@@ -31,7 +35,7 @@ final class Child {
             throw new BellwetherException(e.getMessage() + "; BELLWETHER_BINARY names another", e);
         }
         logReader = daemon(this::readLog);
-        String line = firstLine();
+        String line = readyLine();
         address = field(line, "bootstrap=");
         control = field(line, "control=");
         if (address == null || control == null) {
@@ -58,10 +62,16 @@ final class Child {
         }
     }
 
-    /** The first line of output, or null. */
-    private String firstLine() {
+    /** The first line of output that is not a warning, or null. */
+    private String readyLine() {
         var out = new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8));
-        var line = new FutureTask<>(out::readLine);
+        var line = new FutureTask<>(() -> {
+            String next = out.readLine();
+            for (; next != null && next.startsWith(WARNING); next = out.readLine()) {
+                warnings.add(next.substring(WARNING.length()));
+            }
+            return next;
+        });
         daemon(line);
         try {
             return line.get(START_SECONDS, SECONDS);

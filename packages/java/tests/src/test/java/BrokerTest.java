@@ -1,5 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -90,6 +91,32 @@ class BrokerTest {
     void aFailedStartSaysWhy() {
         fails("num.partitions", Broker.builder().config("num.partitons", 2)::start);
         fails("BELLWETHER_BINARY", Broker.builder().binary(Path.of("./missing"))::start);
+    }
+
+    @Test
+    void theUsersAddressesWin() {
+        var builder = Broker.builder().nodes(2).config("listeners", "PLAINTEXT://127.0.0.2:0");
+        try (Broker kafka = builder.args("--control=127.0.0.3:0", "--test-timeouts").start()) {
+            assertTrue(kafka.address().matches("127.0.0.2:\\d+,127.0.0.2:\\d+"), kafka.address());
+            assertTrue(kafka.control().startsWith("127.0.0.3:"), kafka.control());
+        }
+    }
+
+    @Test
+    void whatChecksNothingWarnsOnce() {
+        var builder = Broker.builder().topics("orders").verify().config("listeners", "PLAINTEXT://127.0.0.2:0");
+        var warnings = new Warnings();
+        try (warnings; Broker kafka = builder.args("--listen=127.0.0.1:0").start()) {
+            kafka.await(Until.consumed("nobody", "orders"));
+            kafka.clear(kafka.fault(Fault.drop().topic("cleared")));
+            kafka.fault(Fault.drop().topic("judged"));
+            kafka.verdict();
+            kafka.fault(Fault.drop().topic("reset"));
+            kafka.reset();
+            kafka.fault(Fault.drop().topic("stopped"));
+        }
+        var words = List.of("--listen overrides", "'nobody'", "'cleared'", "'judged'", "'reset'", "'stopped'");
+        assertLinesMatch(words.stream().map(word -> ".*" + word + ".*").toList(), warnings.seen);
     }
 
     @Test

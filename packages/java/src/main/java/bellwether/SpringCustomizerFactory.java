@@ -1,0 +1,92 @@
+package bellwether;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.test.context.ContextConfigurationAttributes;
+import org.springframework.test.context.ContextCustomizer;
+import org.springframework.test.context.ContextCustomizerFactory;
+import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.test.context.TestContextAnnotationUtils;
+
+/** Carries out {@link EmbeddedBellwether}. Spring's test framework finds it in META-INF/spring.factories. */
+final class SpringCustomizerFactory implements ContextCustomizerFactory {
+    private static final String NAME = "bellwether";
+
+    @Override
+    public ContextCustomizer createContextCustomizer(Class<?> tests, List<ContextConfigurationAttributes> attributes) {
+        EmbeddedBellwether options = TestContextAnnotationUtils.findMergedAnnotation(tests, EmbeddedBellwether.class);
+        return options == null ? null : new Customizer(options);
+    }
+
+    /** Part of the key in Spring's cache of contexts, so equal options must make equal customizers. */
+    private static final class Customizer implements ContextCustomizer {
+        private final EmbeddedBellwether options;
+
+        Customizer(EmbeddedBellwether options) {
+            this.options = options;
+        }
+
+        @Override
+        public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
+            Broker broker = builder(context.getEnvironment()).start();
+            Map<String, Object> properties = new HashMap<>();
+            properties.put("spring.kafka.bootstrap-servers", broker.address());
+            properties.put("spring.embedded.kafka.brokers", broker.address());
+            properties.put(options.bootstrapServersProperty(), broker.address());
+            context.getEnvironment().getPropertySources().addFirst(new MapPropertySource(NAME, properties));
+
+            RootBeanDefinition bean = new RootBeanDefinition(Broker.class, () -> broker);
+            bean.setDestroyMethodName("close");
+            ((BeanDefinitionRegistry) context.getBeanFactory()).registerBeanDefinition(NAME, bean);
+            // Spring destroys only beans that it has created, the first one last. So this one is created at once, even
+            // in a lazy context: it then outlives its clients, and ends if the context fails to start.
+            context.getBeanFactory().getBean(NAME);
+        }
+
+        private Broker.Builder builder(Environment environment) {
+            Broker.Builder builder = Broker.builder().nodes(options.count());
+            builder.config("num.partitions", options.partitions());
+            for (String topic : options.topics()) {
+                String name = environment.resolveRequiredPlaceholders(topic);
+                builder.topics(name.contains(":") ? name : name + ":" + options.partitions());
+            }
+            for (String line : options.brokerProperties()) {
+                parse(environment.resolveRequiredPlaceholders(line))
+                        .forEach((name, value) -> builder.config((String) name, value));
+            }
+            for (String arg : options.args()) {
+                builder.args(environment.resolveRequiredPlaceholders(arg));
+            }
+            return builder;
+        }
+
+        private static Properties parse(String line) {
+            Properties properties = new Properties();
+            try {
+                properties.load(new StringReader(line));
+            } catch (IOException e) {
+                throw new BellwetherException("cannot read the broker property " + line, e);
+            }
+            return properties;
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Customizer && options.equals(((Customizer) other).options);
+        }
+
+        @Override
+        public int hashCode() {
+            return options.hashCode();
+        }
+    }
+}
