@@ -39,9 +39,9 @@ impl Broker {
         Broker::start(&["--config", file.to_str().unwrap()])
     }
 
-    /// The address that clients are told to connect to.
+    /// The address of the first node that clients are told to connect to.
     fn address(&self) -> (&str, u16) {
-        let address = self.ready.strip_prefix("ready bootstrap=").and_then(|rest| rest.split(' ').next());
+        let address = self.ready.strip_prefix("ready bootstrap=").and_then(|rest| rest.split([' ', ',']).next());
         let (host, port) = address.and_then(|address| address.rsplit_once(':')).expect("a broker that is ready");
         (host, port.parse().unwrap())
     }

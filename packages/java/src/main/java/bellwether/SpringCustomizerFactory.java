@@ -45,7 +45,6 @@ final class SpringCustomizerFactory implements ContextCustomizerFactory {
             context.getEnvironment().getPropertySources().addFirst(new MapPropertySource(NAME, properties));
 
             RootBeanDefinition bean = new RootBeanDefinition(Broker.class, () -> broker);
-            bean.setDestroyMethodName("close");
             ((BeanDefinitionRegistry) context.getBeanFactory()).registerBeanDefinition(NAME, bean);
             // Spring destroys only beans that it has created, the first one last. So this one is created at once, even
             // in a lazy context: it then outlives its clients, and ends if the context fails to start.

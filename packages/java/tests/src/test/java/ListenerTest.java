@@ -8,11 +8,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
@@ -67,8 +66,8 @@ class ListenerTest {
                     if (!records.isEmpty()) {
                         consumer.commitSync();
                     }
-                } catch (CommitFailedException | RebalanceInProgressException e) {
-                    // The next poll joins the group again.
+                } catch (KafkaException e) {
+                    // Like a listener container, it goes on polling.
                 }
             }
         }
