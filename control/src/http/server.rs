@@ -1,6 +1,7 @@
 //! Connections to the control address, and their limits.
 
 use std::convert::Infallible;
+use std::future::poll_fn;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -8,6 +9,7 @@ use axum::Router;
 use axum::body::{Body, Bytes, HttpBody as _};
 use axum::http::{HeaderValue, Request, StatusCode, header};
 use axum::response::Response;
+use bellwether_env::net::poll_accept;
 use hyper::body::Incoming;
 use hyper::server::conn::http1;
 use hyper::service::{Service as _, service_fn};
@@ -58,10 +60,10 @@ pub(crate) async fn serve(listener: TcpListener, routes: Router) {
     let server = Arc::new(Server { routes: TowerToHyperService::new(routes), guards: Guards::from_environment() });
     let mut open: Vec<Connection> = Vec::new();
     loop {
-        let stream = match listener.accept().await {
+        let stream = match poll_fn(|context| poll_accept(&listener, context)).await {
             Ok((stream, _)) => stream,
             Err(error) => {
-                tracing::debug!("the control address cannot accept a connection: {error}");
+                tracing::warn!("the control address cannot accept a connection: {error}");
                 sleep(ACCEPT_BACKOFF).await;
                 continue;
             }
@@ -120,7 +122,7 @@ impl Server {
         let (head, mut body) = request.into_parts();
         let mut read = Vec::new();
         while body.size_hint().lower().saturating_add(read.len() as u64) <= MAX_BODY as u64 {
-            match std::future::poll_fn(|context| std::pin::Pin::new(&mut body).poll_frame(context)).await {
+            match poll_fn(|context| std::pin::Pin::new(&mut body).poll_frame(context)).await {
                 Some(Ok(frame)) => read.extend_from_slice(frame.data_ref().unwrap_or(&Bytes::new())),
                 Some(Err(_)) => return Err((StatusCode::BAD_REQUEST, "the body is cut short or badly chunked".into())),
                 None => return Ok(Request::from_parts(head, read.into())),

@@ -91,9 +91,8 @@ impl Broker {
         let mut faults = self.faults.subscribe();
         loop {
             let accept = poll_fn(|context| match &*self.port.lock() {
-                Port::Open(listener) => {
-                    listener.poll_accept(context).map_ok(|(client, _)| (client, self.closed.subscribe()))
-                }
+                Port::Open(listener) => bellwether_env::net::poll_accept(listener, context)
+                    .map_ok(|(client, _)| (client, self.closed.subscribe())),
                 Port::Closed(_) => Poll::Pending,
             });
             tokio::select! {

@@ -1,4 +1,4 @@
-//! Everything a node needs from its environment: time, randomness, tasks, sockets and files.
+//! Everything a node needs from its environment: time, randomness, tasks, sockets, files and memory.
 //!
 //! All of these are real, unless the thread runs in a [`sim::World`]. Then the clock, the network and the disks are
 //! simulated, and the same seed gives the same run. The choice is made at run time, so the installed binary does both
@@ -10,6 +10,7 @@
 pub mod chance;
 pub mod fs;
 pub mod hosted;
+pub mod memory;
 pub mod net;
 pub mod sim;
 pub mod spare;

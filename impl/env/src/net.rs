@@ -12,7 +12,7 @@ use tokio::net::tcp;
 
 use crate::hosted::{self, Direction, Link};
 use crate::sim::{self, World};
-use crate::spare::opening;
+use crate::spare::{self, opening};
 
 /// Accepts connections.
 #[derive(Debug)]
@@ -102,11 +102,11 @@ impl TcpListener {
         }
     }
 
-    /// Accepts the next connection.
+    /// Accepts the next connection. If there is no file descriptor for it, it is closed, and that is an error.
     pub fn poll_accept(&self, context: &mut Context<'_>) -> Poll<io::Result<(TcpStream, SocketAddr)>> {
         match &self.0 {
             Listening::Real(socket) => {
-                let (stream, peer) = ready!(opening(|| socket.poll_accept(context)))?;
+                let (stream, peer) = ready!(poll_accept(socket, context))?;
                 let link = Link::accepted(&stream, peer)?;
                 Poll::Ready(Ok((TcpStream(Stream::Real(stream, link)), peer)))
             }
@@ -115,6 +115,29 @@ impl TcpListener {
             }
         }
     }
+}
+
+/// Accepts a connection on a real socket, as [`TcpListener::poll_accept`] does.
+pub fn poll_accept(
+    socket: &tokio::net::TcpListener,
+    context: &mut Context<'_>,
+) -> Poll<io::Result<(tokio::net::TcpStream, SocketAddr)>> {
+    spare::reserve();
+    match ready!(opening(|| socket.poll_accept(context))) {
+        Err(error) if spare::is_exhausted(&error) => turn_away(socket, context).map(|()| Err(error)),
+        accepted => Poll::Ready(accepted),
+    }
+}
+
+/// Closes the next connection with the help of the spare descriptor. Left in the backlog, its client would wait for an
+/// answer until it times out. Pending if there is none: the system reports the lack of descriptors even then.
+fn turn_away(socket: &tokio::net::TcpListener, context: &Context<'_>) -> Poll<()> {
+    let closed =
+        spare::with_spare_fd(|| match opening(|| socket.poll_accept(&mut Context::from_waker(context.waker()))) {
+            Poll::Ready(accepted) => accepted.map(|_| Poll::Ready(())),
+            Poll::Pending => Ok(Poll::Pending),
+        });
+    closed.unwrap_or(Poll::Ready(()))
 }
 
 /// How many connections the system accepts ahead of the broker, as in Tokio's own listeners.

@@ -4,11 +4,17 @@
 use std::cell::Cell;
 use std::fs::File;
 use std::io;
+use std::os::fd::AsRawFd;
 
 use parking_lot::RwLock;
 use rustix::io::Errno;
+use rustix::process::{Resource, getrlimit};
 
 use crate::sim;
+
+const PLACEHOLDER: &str = "/dev/null";
+/// How many descriptors logs leave free, unless that is more than an eighth of them.
+const FOR_CONNECTIONS: u64 = 64;
 
 /// Locked for writing while the spare is lent, and for reading while any other descriptor is opened, because the system
 /// gives a free one to whichever thread asks first.
@@ -20,7 +26,13 @@ thread_local! {
 
 /// Reserves the descriptor, unless that is already done.
 pub fn keep() {
-    if sim::disk().is_none() && SPARE.read().is_none() {
+    if sim::disk().is_none() {
+        reserve();
+    }
+}
+
+pub(crate) fn reserve() {
+    if SPARE.read().is_none() {
         let spare = &mut *SPARE.write();
         *spare = spare.take().or_else(placeholder);
     }
@@ -30,7 +42,7 @@ pub fn keep() {
 /// at a time, close it, and be safe to repeat.
 pub fn with_spare_fd<T>(what: impl Fn() -> io::Result<T>) -> io::Result<T> {
     match what() {
-        Err(error) if matches!(Errno::from_io_error(&error), Some(Errno::MFILE | Errno::NFILE)) => {
+        Err(error) if is_exhausted(&error) => {
             let spare = &mut *SPARE.write();
             *spare = None;
             BORROWS.set(true);
@@ -43,6 +55,28 @@ pub fn with_spare_fd<T>(what: impl Fn() -> io::Result<T>) -> io::Result<T> {
     }
 }
 
+/// Whether the process or the system has no descriptor left.
+pub fn is_exhausted(error: &io::Error) -> bool {
+    matches!(Errno::from_io_error(error), Some(Errno::MFILE | Errno::NFILE))
+}
+
+/// Fails with EMFILE if only the last few descriptors are left. Logs leave these to connections: without one, no client
+/// could delete a topic.
+pub fn check_room() -> io::Result<()> {
+    if sim::disk().is_some() {
+        return Ok(());
+    }
+    let Some(limit) = getrlimit(Resource::Nofile).current else { return Ok(()) };
+    // The system hands out the lowest free number.
+    match opening(|| File::open(PLACEHOLDER)) {
+        Ok(file) if u64::from(file.as_raw_fd().unsigned_abs()) >= limit - (limit / 8).min(FOR_CONNECTIONS) => {
+            Err(Errno::MFILE.into())
+        }
+        Err(error) if is_exhausted(&error) => Err(error),
+        _ => Ok(()),
+    }
+}
+
 /// Runs an operation that opens a descriptor, while no other thread borrows the spare.
 pub(crate) fn opening<T>(open: impl FnOnce() -> T) -> T {
     let _not_lent = (!BORROWS.get()).then(|| SPARE.read());
@@ -50,5 +84,5 @@ pub(crate) fn opening<T>(open: impl FnOnce() -> T) -> T {
 }
 
 fn placeholder() -> Option<File> {
-    File::open("/dev/null").ok()
+    File::open(PLACEHOLDER).ok()
 }

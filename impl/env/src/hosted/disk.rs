@@ -38,7 +38,7 @@ impl Disk {
 
     /// An empty disk in memory.
     pub fn in_memory() -> Disk {
-        Disk { memory: Some(Mutex::default()), ..Disk::default() }
+        Disk { memory: Some(Mutex::new(Mounted::without_journal())), ..Disk::default() }
     }
 
     /// Whether it is in memory.
@@ -49,7 +49,7 @@ impl Disk {
     /// Empties a disk in memory. Real files are never removed.
     pub fn erase(&self) {
         if let Some(memory) = &self.memory {
-            *memory.lock() = Mounted::default();
+            *memory.lock() = Mounted::without_journal();
             self.flushed.lock().clear();
         }
     }

@@ -20,6 +20,7 @@ mod faults;
 mod folder;
 mod journal;
 mod opened;
+mod pages;
 
 use std::ffi::OsString;
 use std::io;
@@ -133,6 +134,13 @@ impl State {
 }
 
 impl Mounted {
+    /// An empty disk for which no power cut is simulated, so that nothing that was removed has to be kept.
+    pub(crate) fn without_journal() -> Mounted {
+        let mounted = Mounted::default();
+        mounted.disk.0.lock().journal.is_off = true;
+        mounted
+    }
+
     /// Begins an operation on this path.
     fn begin(&self, path: &Path) -> io::Result<MutexGuard<'_, State>> {
         let mut state = self.disk.0.lock();

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use super::Lock;
 use super::journal::{self, Journal, Reached};
+use super::pages::Pages;
 use crate::sim::Chance;
 
 /// The disk writes a block atomically: after a power cut it is old or new, never a mix.
@@ -16,7 +17,7 @@ const BLOCK: usize = 512;
 /// costs nothing extra.
 #[derive(Default, Debug)]
 pub(super) struct Content {
-    bytes: Vec<u8>,
+    bytes: Pages,
     /// Disk space is reserved up to here, which may be beyond the end of the file.
     reserved: u64,
     pub(super) modified: Duration,
@@ -43,7 +44,7 @@ struct Span {
 #[derive(Debug)]
 pub(super) struct Cut {
     at: usize,
-    bytes: Vec<u8>,
+    bytes: Vec<Vec<u8>>,
     synced: usize,
     old: BTreeMap<usize, Box<[u8]>>,
     unsynced: Vec<Span>,
@@ -65,29 +66,20 @@ impl Content {
     }
 
     pub(super) fn read(&self, at: u64, out: &mut [u8]) -> usize {
-        let rest = usize::try_from(at).ok().and_then(|at| self.bytes.get(at..)).unwrap_or_default();
-        let read = rest.len().min(out.len());
-        if let (Some(to), Some(from)) = (out.get_mut(..read), rest.get(..read)) {
-            to.copy_from_slice(from);
-        }
-        read
+        usize::try_from(at).map_or(0, |at| self.bytes.read(at, out))
     }
 
     /// Writes the first `most` bytes of these slices. A gap between the end of the file and `at` is filled with zeros.
     pub(super) fn write(&mut self, at: usize, slices: &[IoSlice<'_>], most: usize) {
         self.keep(at..at + most);
         if at > self.bytes.len() {
-            self.bytes.resize(at, 0);
+            self.bytes.resize(at);
         }
         let (mut at, mut left) = (at, most);
         for slice in slices {
             let slice = slice.get(..left.min(slice.len())).unwrap_or_default();
-            let over = (self.bytes.len() - at).min(slice.len());
-            let (inside, after) = slice.split_at(over);
-            if let Some(place) = self.bytes.get_mut(at..at + over) {
-                place.copy_from_slice(inside);
-            }
-            self.bytes.extend_from_slice(after);
+            let over = self.bytes.overwrite(at, slice);
+            self.bytes.append(slice.split_at(over).1);
             (at, left) = (at + slice.len(), left - slice.len());
         }
     }
@@ -107,14 +99,14 @@ impl Content {
             unsynced: self.unsynced.clone(),
         });
         self.unsynced.retain(|span| span.from < len);
-        self.bytes.resize(len, 0);
+        self.bytes.resize(len);
         cut
     }
 
     /// Undoes a truncation.
     pub(super) fn undo(&mut self, cut: Cut) {
-        self.bytes.truncate(cut.at);
-        self.bytes.extend(cut.bytes);
+        self.bytes.resize(cut.at.min(self.bytes.len()));
+        cut.bytes.iter().for_each(|piece| self.bytes.append(piece));
         (self.synced, self.unsynced) = (cut.synced, cut.unsynced);
         self.old.extend(cut.old);
     }
@@ -134,7 +126,9 @@ impl Content {
             let (bytes, synced) = (&self.bytes, self.synced);
             self.old.entry(block).or_insert_with(|| {
                 let start = block * BLOCK;
-                bytes.get(start..(start + BLOCK).min(synced)).unwrap_or_default().into()
+                let mut old = vec![0; BLOCK.min(synced - start)];
+                bytes.read(start, &mut old);
+                old.into()
             });
         }
     }
@@ -176,7 +170,7 @@ impl Content {
             // It was being written when the power failed.
             let begun = span.first <= reached.journal.min(reached.data + 1);
             let kept = if begun { chance.part(to - from) } else { 0 };
-            self.bytes.truncate(from + kept);
+            self.bytes.resize((from + kept).min(self.bytes.len()));
             if chance.below(2) == 0 {
                 self.lose_blocks(from, chance);
             }
@@ -193,10 +187,10 @@ impl Content {
             let start = block * BLOCK;
             let end = self.synced.min(start + old.len());
             if is_old()
-                && let Some(place) = self.bytes.get_mut(start..end)
+                && (start..=self.bytes.len()).contains(&end)
                 && let Some(old) = old.get(..end - start)
             {
-                place.copy_from_slice(old);
+                self.bytes.overwrite(start, old);
             }
         }
     }
@@ -206,10 +200,8 @@ impl Content {
         let mut at = from;
         while at < self.bytes.len() {
             let end = ((at / BLOCK + 1) * BLOCK).min(self.bytes.len());
-            if chance.below(2) == 0
-                && let Some(lost) = self.bytes.get_mut(at..end)
-            {
-                lost.fill(0);
+            if chance.below(2) == 0 {
+                self.bytes.overwrite(at, &[0; BLOCK][..end - at]);
             }
             at = end;
         }

@@ -23,6 +23,8 @@ pub(super) struct Journal {
     pub(super) last: u64,
     /// Everything up to this operation has reached the disk, data included.
     pub(super) saved: u64,
+    /// Every change reaches the disk immediately.
+    pub(super) is_off: bool,
 }
 
 /// The last operations that have reached the disk when its power is cut.
@@ -60,10 +62,14 @@ fn set((folder, name, node): Name, operation: u64) -> Name {
 
 impl Journal {
     fn push(&mut self, change: Change) {
+        self.last = self.operations;
+        if self.is_off {
+            self.saved = self.operations;
+            return;
+        }
         if self.changes.len() == MOST {
             self.saved = self.changes.pop_front().map_or(self.saved, |(operation, _)| operation);
         }
-        self.last = self.operations;
         self.changes.push_back((self.operations, change));
     }
 
