@@ -4,6 +4,9 @@
 //! One test sends random input, for six seconds or BELLWETHER_HOSTILE_SECONDS (`cargo xtask deep hostile`: a minute).
 //! The others repeat attacks that once crashed or stalled a broker.
 
+#[path = "hostile/memory.rs"]
+mod memory;
+
 use std::fs::File;
 use std::io::{BufRead, BufReader};
 use std::process::{Child, Command, Stdio};
@@ -42,6 +45,8 @@ fn seconds() -> u64 {
 struct Broker {
     child: Child,
     address: String,
+    /// The control address, if it has one.
+    control: String,
     dir: tempfile::TempDir,
 }
 
@@ -61,19 +66,25 @@ impl Broker {
     }
 
     fn run(dir: tempfile::TempDir, descriptors: usize, config: &[&str]) -> Broker {
+        let flags: Vec<_> = config.iter().flat_map(|pair| ["-c", pair]).collect();
+        Broker::launch(dir, &format!("-n {descriptors}"), &flags)
+    }
+
+    /// `limit` is an option of `ulimit` with its value.
+    fn launch(dir: tempfile::TempDir, limit: &str, flags: &[&str]) -> Broker {
         let mut child = Command::new("sh")
-            .args(["-c", "ulimit -n \"$0\" && exec \"$@\"", &descriptors.to_string()])
+            .args(["-c", "ulimit $0 && exec \"$@\"", limit])
             .args([env!("CARGO_BIN_EXE_bellwether"), "broker", "--listen", "127.0.0.1:0"])
-            .args(config.iter().flat_map(|pair| ["-c", pair]))
+            .args(flags)
             .stdout(Stdio::piped())
             .stderr(File::create(dir.path().join("stderr")).unwrap())
             .spawn()
             .unwrap();
         let mut line = String::new();
         BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
-        let address = line.split(' ').find_map(|word| word.strip_prefix("bootstrap="));
-        let address = address.unwrap_or_else(|| panic!("not ready: '{line}'")).to_string();
-        Broker { child, address, dir }
+        let word = |prefix| line.split_whitespace().find_map(|word| word.strip_prefix(prefix)).map(String::from);
+        let address = word("bootstrap=").unwrap_or_else(|| panic!("not ready: '{line}'"));
+        Broker { child, address, control: word("control=").unwrap_or_default(), dir }
     }
 
     /// The value of a line in /proc/PID/status, in KiB.
@@ -508,6 +519,14 @@ async fn logs_that_use_up_all_file_descriptors_keep_working() {
             assert_eq!(sent.outcome().await.unwrap().base_offset, Some(n), "{topic}");
         }
     }
+    // Logs leave a few descriptors to connections. Further ones are closed, and do not wait for an answer.
+    let mut crowd = Vec::new();
+    for _ in 0..30 {
+        crowd.extend(served(&broker.address).await);
+    }
+    assert!((3..30).contains(&crowd.len()), "{} connections are served", crowd.len());
+    let advice = "new connections are closed: out of file descriptors (the limit is 100)";
+    assert_eq!(broker.log().matches(advice).count(), 1, "{}", broker.log());
     // There are no free descriptors, and the indexes must be opened.
     for topic in ["old", "new"] {
         assert_eq!(client.read_all(topic, 0).await.unwrap().len(), count as usize, "{topic}");
@@ -515,5 +534,34 @@ async fn logs_that_use_up_all_file_descriptors_keep_working() {
     client.delete_records("old", 0, count / 2).await.unwrap();
     client.create_topic("other", 1, 1, &[]).await.unwrap();
     let log = broker.log();
+    assert!(!log.contains("the checkpoints cannot be written"), "{log}");
     assert!(!log.contains("panicked") && !log.contains("goes offline"), "{log}");
+}
+
+/// A new connection on which a request was answered. `None` if the broker closes it.
+async fn served(address: &str) -> Option<TcpStream> {
+    let mut stream = TcpStream::connect(address).await.ok()?;
+    // ApiVersions, version 0.
+    stream.write_all(b"\0\0\0\x0a\0\x12\0\0\0\0\0\x01\xff\xff").await.ok()?;
+    tokio::time::timeout(PATIENCE, stream.read_i32()).await.expect("the connection hangs").ok()?;
+    Some(stream)
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_topic_with_more_partitions_than_file_descriptors_can_be_deleted() {
+    let broker = Broker::start(100, &[]);
+    let config = ClientConfig { request_timeout: PATIENCE, ..ClientConfig::default() };
+    let client = Client::connect(std::slice::from_ref(&broker.address), config).await.unwrap();
+    client.create_topic("large", 100, 1, &[]).await.unwrap();
+    let deadline = Instant::now() + PATIENCE;
+    while !broker.log().contains("out of file descriptors (the limit is 100): raise") {
+        assert!(Instant::now() < deadline, "{}", broker.log());
+        tokio::time::sleep(Duration::from_millis(10)).await;
+    }
+    let late = client.sibling();
+    late.delete_topic("large").await.unwrap();
+    late.create_topic("small", 1, 1, &[]).await.unwrap();
+    let mut producer = Producer::new(&late, ProducerConfig::idempotent());
+    let sent = producer.send("small", 0, vec!["x".into()]).await;
+    assert_eq!(sent.outcome().await.unwrap().base_offset, Some(0));
 }

@@ -187,6 +187,7 @@ fn deep_steps() -> Vec<Step> {
             ..step("growth", "cargo test --release --test e2e control::growth -- --nocapture")
         },
         step("tools", "cargo test --release --test kafka_tools"),
+        step("kafka-go", "sh tests/clients/kafka_go/run.sh"),
         step("recipes", "cargo xtask recipes"),
         step("recipes-without", "cargo xtask recipes --without-faults"),
         step("recipes-kafka", "cargo xtask recipes --kafka"),

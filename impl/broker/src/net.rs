@@ -14,7 +14,7 @@ mod versions;
 pub(crate) use fetch_response::{FetchResponse, fail, topic_of};
 pub(crate) use frames::kept;
 pub use limits::raise_descriptors;
-pub(crate) use limits::{Limits, follow as follow_limits};
+pub(crate) use limits::{Limits, descriptor_advice, follow as follow_limits};
 pub(crate) use listeners::{OpenListener, OpenListeners};
 pub(crate) use peer::MAX_RESPONSE;
 pub use peer::{Peer, PeerError};

@@ -8,6 +8,7 @@ mod flush;
 mod followers;
 mod following;
 mod logs;
+mod memory;
 mod outbox;
 mod own;
 mod reading;
@@ -42,6 +43,7 @@ use effects::Offline;
 use flush::Flush;
 use followers::WaitingFetches;
 pub(crate) use followers::{Due, FollowerFetch, Watch};
+use memory::Claim;
 pub(crate) use outbox::{Inboxes, IsrRequest, Outbox, Outgoing};
 pub(crate) use replicas::Replicas;
 pub(crate) use settings::TopicSettings;
@@ -72,6 +74,8 @@ pub(crate) struct Replica {
 struct Inner {
     partition: Partition,
     log: Log,
+    /// Only for a log in memory.
+    claim: Option<Claim>,
     flush: Flush,
     retention: Retention,
     compaction: CompactionPolicy,
@@ -131,6 +135,7 @@ impl Replica {
         let inner = Inner {
             partition,
             log,
+            claim: settings.memory.map(|_| Claim::new(tp, runtime.node())),
             flush: settings.flush,
             retention: settings.retention,
             compaction: settings.compaction,

@@ -6,9 +6,9 @@
 //!
 //! A batch that loses records keeps its offsets, and its producer and sequence numbers. A batch that loses all of them
 //! is removed, except for these, which stay without records: the last batch of a producer, so that its sequence numbers
-//! are known after a restart; the last batch of a segment, so that no offset is reused and no segment is empty; and the
-//! first batch of a leader epoch, so that every replica that copies the log still knows exactly where epochs begin and
-//! where logs diverge. (Kafka keeps the first kind, and of the second only the last of a run.)
+//! are known after a restart; the last batch of the run, so that its end is known; and, unlike in Kafka, the first batch
+//! of a leader epoch, so that every replica that copies the log still knows exactly where epochs begin and where logs
+//! diverge. A group that loses all its batches becomes one with the next, because an empty segment counts as damaged.
 //!
 //! Aborted records are removed, and supersede nothing. A marker stays as long as any batch of its transaction does, and
 //! then expires like a tombstone.
@@ -37,7 +37,7 @@ use crate::log::LogConfig;
 use bellwether_state::{AbortedTransaction, ProducerStates, SnapshotEntry};
 use files::Writer;
 use map::KeyMap;
-use source::{Chain, Found};
+use source::Found;
 use transactions::{Role, Transactions};
 
 /// Settings of a cleaner run.
@@ -249,11 +249,10 @@ impl CompactionRun {
         Ok(None)
     }
 
-    fn clean(&mut self, group: Range<usize>, step: Step<'_>) -> Result<Option<Cleaned>, CleanError> {
-        let sources = self.sources.get(group).unwrap_or_default();
-        let Some(base) = sources.first().map(|s| s.base) else { return Ok(None) };
+    fn clean(&mut self, mut group: Range<usize>, step: Step<'_>) -> Result<Option<Cleaned>, CleanError> {
+        let Some(base) = self.sources.get(group.start).map(|s| s.base) else { return Ok(None) };
         let mut cleaned = Cleaned {
-            replaces: sources.iter().map(|s| (s.base, s.size)).collect(),
+            replaces: Vec::new(),
             generation: self.generation,
             output: Output::Files,
             aborted: Vec::new(),
@@ -268,37 +267,42 @@ impl CompactionRun {
                 Sink::Files(writer.map_err(LogError::io(dir))?)
             }
         };
-        let mut changed = sources.len() > 1;
-        let mut epoch = self.epoch;
-        let mut batches = sources.iter().flat_map(|source| match source.batches() {
-            Ok(batches) => Chain::Batches(batches),
-            Err(error) => Chain::Failed(Some(error)),
-        });
-        let mut next = batches.next().transpose()?;
-        while let Some((batch, place)) = next {
-            next = batches.next().transpose()?;
-            if !step(batch.bytes.len() as u64) {
-                return Err(CleanError::Stopped);
+        let (mut changed, mut is_empty, mut epoch) = (false, true, self.epoch);
+        while let Some(source) = group.next().and_then(|index| self.sources.get(index)) {
+            cleaned.replaces.push((source.base, source.size));
+            let following = self.groups.front().and_then(|next| self.sources.get(next.end - 1));
+            let can_join = following.is_some_and(|last| last.next - 1 - base <= i64::from(i32::MAX));
+            let mut batches = source.batches()?.peekable();
+            while let Some((batch, place)) = batches.next().transpose()? {
+                if !step(batch.bytes.len() as u64) {
+                    return Err(CleanError::Stopped);
+                }
+                let header = &batch.header;
+                let begins_epoch = epoch.replace(header.leader_epoch) != Some(header.leader_epoch);
+                let ends_group = group.is_empty() && batches.peek().is_none();
+                let needed = begins_epoch
+                    || self.is_last_of_producer(header)
+                    || (ends_group && (following.is_none() || (is_empty && !can_join)));
+                let role = self.transactions.observe(&batch);
+                if let Role::Control(aborted) = role {
+                    cleaned.aborted.extend(aborted);
+                }
+                let fate = self.fate(&batch, role, needed)?;
+                cleaned.removes_markers |= header.is_control() && matches!(fate, Fate::Goes);
+                changed |= !matches!(fate, Fate::Stays);
+                is_empty &= matches!(fate, Fate::Goes);
+                match fate {
+                    Fate::Stays => sink.put((batch, place), base)?,
+                    Fate::Becomes(fresh) => sink.put((fresh, None), base)?,
+                    Fate::Goes => {}
+                }
             }
-            let header = &batch.header;
-            let begins_epoch = epoch.replace(header.leader_epoch) != Some(header.leader_epoch);
-            let needed = begins_epoch || next.is_none() || self.is_last_of_producer(header);
-            let role = self.transactions.observe(&batch);
-            if let Role::Control(aborted) = role {
-                cleaned.aborted.extend(aborted);
-            }
-            let fate = self.fate(&batch, role, needed)?;
-            cleaned.removes_markers |= header.is_control() && matches!(fate, Fate::Goes);
-            changed |= !matches!(fate, Fate::Stays);
-            match fate {
-                Fate::Stays => sink.put((batch, place), base)?,
-                Fate::Becomes(fresh) => sink.put((fresh, None), base)?,
-                Fate::Goes => {}
+            if group.is_empty() && is_empty && can_join {
+                group = self.groups.pop_front().unwrap_or_default();
             }
         }
-        drop(batches);
         self.epoch = epoch;
-        if !changed {
+        if is_empty || !(changed || cleaned.replaces.len() > 1) {
             return Ok(None);
         }
         match sink {

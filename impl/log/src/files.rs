@@ -250,13 +250,13 @@ impl Files {
 
     /// Reads batches, starting with the one that holds `from`. Returns their bytes, the number of bytes, and the offset
     /// after the last whole batch.
-    pub fn read(&self, from: i64, below: i64, limit: Limit) -> Result<(Vec<Bytes>, usize, i64), LogError> {
+    pub fn read(&self, from: i64, below: i64, limit: Limit<'_>) -> Result<(Vec<Bytes>, usize, i64), LogError> {
         let (mut pieces, mut len, mut end) = (Vec::new(), 0, from);
         let first = self.segments.partition_point(|s| s.base_offset <= from).saturating_sub(1);
         for segment in self.segments.iter().skip(first) {
             let io = || LogError::io(&segment.path);
             let Some((position, header)) = segment.find(end).map_err(io())? else { continue };
-            if header.next_offset() > below {
+            if header.next_offset() > below || limit.hides(&header) {
                 break;
             }
             let left = segment.size - position;
@@ -269,7 +269,7 @@ impl Files {
             }
             let mut bytes = vec![0; usize::try_from(left).unwrap_or(usize::MAX).min(room)];
             segment.read(position, &mut bytes).map_err(io())?;
-            let (whole, until) = whole_batches(&bytes, below)?;
+            let (whole, until) = whole_batches(&mut bytes, below, limit)?;
             end = until.unwrap_or(end);
             // The bytes after them are the beginning of a batch that does not fit or lies above the bound.
             if !limit.exact || whole == bytes.len() || !segment.ends_by(position + whole as u64, below).map_err(io())? {
@@ -528,7 +528,8 @@ pub fn delete_folder(dir: &Path) -> Result<Leftovers, LogError> {
 }
 
 /// How many bytes at the front are whole batches that end at `below` or before it, and where the last one ends.
-fn whole_batches(bytes: &[u8], below: i64) -> Result<(usize, Option<i64>), LogError> {
+/// Cuts the bytes off at the first hidden batch.
+fn whole_batches(bytes: &mut Vec<u8>, below: i64, limit: Limit<'_>) -> Result<(usize, Option<i64>), LogError> {
     let (mut at, mut end) = (0, None);
     while let Some(rest) = bytes.get(at..).filter(|rest| rest.len() >= HEADER_LEN) {
         let header = match parse_header(rest) {
@@ -537,6 +538,10 @@ fn whole_batches(bytes: &[u8], below: i64) -> Result<(usize, Option<i64>), LogEr
             Err(_) if at > 0 => break,
             Err(why) => return Err(LogError::Corrupt { offset: end.unwrap_or(-1), why }),
         };
+        if limit.hides(&header) {
+            bytes.truncate(at);
+            break;
+        }
         if header.size() > rest.len() || header.next_offset() > below {
             break;
         }

@@ -1,8 +1,10 @@
 //! The log of one partition: whole batches in offset order, in memory or in files.
 
+use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use bellwether_env::spare;
 use bellwether_state::{AbortedTransaction, ProducerStates, SegmentInfo};
 use bellwether_wire::batch::{self, HEADER_LEN, MAGIC, emptied};
 use bellwether_wire::{Batch, BatchError, BatchHeader};
@@ -68,13 +70,21 @@ impl Extent {
 }
 
 /// How much a read may return.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Limit {
+#[derive(Clone, Copy)]
+pub(crate) struct Limit<'a> {
     pub max_bytes: usize,
     /// Return the first batch even if it is larger.
     pub at_least_one: bool,
     /// Cut off the last batch to return exactly `max_bytes`, but stop at the end of the segment.
     pub exact: bool,
+    /// Picks the empty batches before which the read ends.
+    pub is_hidden: &'a dyn Fn(&BatchHeader) -> bool,
+}
+
+impl Limit<'_> {
+    pub fn hides(&self, header: &BatchHeader) -> bool {
+        header.size() == HEADER_LEN && (self.is_hidden)(header)
+    }
 }
 
 /// The result of a read: whole batches. [`Log::read_bytes`] may add the beginning of another one.
@@ -213,12 +223,14 @@ impl Log {
         }
         let header = BatchHeader { base_offset, leader_epoch, ..batch.header };
         if self.active().is_some_and(|active| active.is_full(&header, &self.config)) {
-            match self.roll_at(base_offset) {
-                // While no file can be opened, keep using this segment as long as its indexes can address it.
-                Err(e)
-                    if e.is_out_of_descriptors()
-                        && self.active().is_some_and(|a| !a.is_full(&header, &HARD_LIMITS)) => {}
-                rolled => rolled?,
+            // While descriptors are short, keep using this segment as long as its indexes can address it.
+            let can_grow = self.active().is_some_and(|active| !active.is_full(&header, &HARD_LIMITS));
+            let is_short = || matches!(self.storage, Storage::Files(_)) && spare::check_room().is_err();
+            if !(can_grow && is_short()) {
+                match self.roll_at(base_offset) {
+                    Err(e) if e.is_out_of_descriptors() && can_grow => {}
+                    rolled => rolled?,
+                }
             }
         } else if self
             .active()
@@ -353,16 +365,49 @@ impl Log {
     /// or below `below` and fit into `max_bytes` together. With `at_least_one` the first is returned even if it is
     /// larger (KIP-74).
     pub fn read(&self, from: i64, below: i64, max_bytes: usize, at_least_one: bool) -> Result<Slice, LogError> {
-        self.read_as(from, below, Limit { max_bytes, at_least_one, exact: false })
+        self.read_as(from, below, Limit { max_bytes, at_least_one, exact: false, is_hidden: &|_| false })
     }
 
     /// Reads for consumers as Kafka does: `max_bytes` is exact, so the last batch may be cut off, but never the first.
     /// The next segment is left to the next read (`LogSegment.read`).
     pub fn read_bytes(&self, from: i64, below: i64, max_bytes: usize, at_least_one: bool) -> Result<Slice, LogError> {
-        self.read_as(from, below, Limit { max_bytes, at_least_one, exact: true })
+        self.read_as(from, below, Limit { max_bytes, at_least_one, exact: true, is_hidden: &|_| false })
     }
 
-    fn read_as(&self, from: i64, below: i64, limit: Limit) -> Result<Slice, LogError> {
+    /// Like [`Self::read_bytes`], without the empty batches that `is_hidden` picks: the read skips them at its start, and
+    /// ends before a later one. If there are no others up to `below`, it returns the last, so that the reader gets there.
+    pub fn read_visible(
+        &self,
+        from: i64,
+        below: i64,
+        max_bytes: usize,
+        at_least_one: bool,
+        is_hidden: impl Fn(&BatchHeader) -> bool,
+    ) -> Result<Slice, LogError> {
+        let met_hidden = Cell::new(false);
+        let is_hidden = &|header: &BatchHeader| is_hidden(header).then(|| met_hidden.set(true)).is_some();
+        let limit = Limit { max_bytes, at_least_one, exact: true, is_hidden };
+        let slice = self.read_as(from, below, limit)?;
+        if slice.len > 0 || !met_hidden.get() {
+            return Ok(slice);
+        }
+        let mut start = from;
+        for header in self.headers(from) {
+            let header = header?;
+            if header.next_offset() > below {
+                break;
+            }
+            start = header.base_offset.max(from);
+            if !limit.hides(&header) {
+                let found = self.read_as(start, below, limit)?;
+                return Ok(if found.len > 0 { found } else { slice });
+            }
+        }
+        let last = self.read_bytes(start, below, max_bytes, at_least_one)?;
+        Ok(if last.len > 0 { last } else { slice })
+    }
+
+    fn read_as(&self, from: i64, below: i64, limit: Limit<'_>) -> Result<Slice, LogError> {
         let (start, end) = (self.start, self.end);
         if from < start || from > end {
             return Err(LogError::OutOfRange { from, start, end });

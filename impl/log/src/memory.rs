@@ -3,6 +3,7 @@
 use std::io::Read;
 use std::ops::Range;
 
+use bellwether_env::memory::Held;
 use bellwether_state::{AbortedTransaction, ProducerStates, SnapshotEntry};
 use bellwether_wire::batch::{HEADER_LEN, marker, parse_header};
 use bellwether_wire::{Batch, BatchError, BatchHeader};
@@ -19,6 +20,9 @@ const STAMPS: usize = 4096;
 /// Neighbouring batches of up to this many bytes each are copied into one piece when they are read: the copy costs less
 /// than counting, carrying and writing a thousand slices of a few hundred bytes.
 const SMALL: usize = 2048;
+
+/// About how many bytes a batch takes besides its own: its places in vectors that double, and its allocation.
+const OVERHEAD: u64 = 256;
 
 /// What lookups need from a batch's header.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -43,6 +47,7 @@ pub(crate) struct Memory {
     transactions: ProducerStates,
     /// In the order of their markers.
     aborted: Vec<AbortedTransaction>,
+    held: Held,
 }
 
 impl Memory {
@@ -55,7 +60,14 @@ impl Memory {
             snapshot: ProducerStates::default(),
             transactions: ProducerStates::default(),
             aborted: Vec::new(),
+            held: Held::default(),
         }
+    }
+
+    /// Counts the memory anew after batches were removed.
+    fn count(&mut self) {
+        let bytes: u64 = self.extents().map(|extent| extent.size).sum();
+        self.held.set(bytes + OVERHEAD * self.entries.len() as u64);
     }
 
     pub fn push(&mut self, stamp: &[u8; 16], batch: &Batch, header: &BatchHeader) {
@@ -67,6 +79,7 @@ impl Memory {
         let entry =
             Entry { next_offset: header.next_offset(), max_timestamp: time_of(header), size: batch.bytes.len() as u32 };
         self.entries.push(entry);
+        self.held.add(u64::from(entry.size) + OVERHEAD);
         if let Some((_, active)) = self.segments.last_mut() {
             // As in a file, a batch without records counts too.
             active.first_timestamp.get_or_insert(header.max_timestamp);
@@ -115,6 +128,7 @@ impl Memory {
             *active = Extent::empty(active.base_offset);
             self.entries.iter().skip(*first).for_each(|e| active.note(e));
         }
+        self.count();
         self.entries.last().map(|e| e.next_offset)
     }
 
@@ -127,11 +141,12 @@ impl Memory {
         self.entries.drain(..first);
         replay(&mut self.snapshot, self.pieces.drain(..first).as_slice());
         self.segments.iter_mut().for_each(|(n, _)| *n -= first);
+        self.count();
     }
 
     /// Reads batches, starting with the one that holds `from`. Returns their bytes, the number of bytes, and the offset
     /// after the last whole batch.
-    pub fn read(&self, from: i64, below: i64, limit: Limit) -> (Vec<Bytes>, usize, i64) {
+    pub fn read(&self, from: i64, below: i64, limit: Limit<'_>) -> (Vec<Bytes>, usize, i64) {
         let first = self.find(from);
         let next_segment = self.segments.get(self.segments.partition_point(|(n, _)| *n <= first));
         let stop = next_segment.filter(|_| limit.exact).map_or(self.entries.len(), |(n, _)| *n);
@@ -140,6 +155,10 @@ impl Memory {
         let mut cut = None;
         for entry in entries.iter().take_while(|entry| entry.next_offset <= below) {
             let size = entry.size as usize;
+            let header = || self.pieces.get(last).and_then(|pieces| header_of(pieces).ok());
+            if size == HEADER_LEN && header().is_some_and(|header| limit.hides(&header)) {
+                break;
+            }
             if len + size > limit.max_bytes && !(limit.at_least_one && len == 0) {
                 cut = self.pieces.get(last).filter(|_| limit.exact && len > 0);
                 break;
@@ -214,6 +233,7 @@ impl Memory {
         self.segments.splice(range.clone(), [(first, fresh)]);
         let end = first + batches.len();
         self.segments.iter_mut().skip(range.start + 1).for_each(|(n, _)| *n = *n - after + end);
+        self.count();
         true
     }
 

@@ -69,7 +69,10 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
                 (_, Err(refused)) => Some(Err(refused)),
                 (Ok((replica, records)), Ok(permit)) => {
                     let records = if in_memory { kept(records, all) } else { records };
-                    let outcome = match admitted(api, wall, replica.settings(), records).await {
+                    let settings = replica.settings();
+                    let limit = settings.memory;
+                    let batch = admitted(api, wall, settings, records).await;
+                    let outcome = match batch.and_then(|batch| replica.check_memory(limit, batch)) {
                         Ok(batch) => replica
                             .produce(now, acks, batch, permit.as_ref(), call, slot)
                             .map(|placed| placed.map_err(plain)),
@@ -200,8 +203,8 @@ fn refused(replica: &Replica, acks: i16, mut why: NotAdmitted) -> Refused {
     if !why.message.is_empty() {
         tracing::debug!(topic = &*replica.topic, tp = %replica.tp, error = ?why.error, "{}", why.message);
     }
-    if why.records.is_empty() {
-        // Kafka has messages for single records only.
+    if why.records.is_empty() && why.error != ResponseError::PolicyViolation {
+        // Kafka has messages for single records only. The limit on memory is not one of Kafka's.
         why.message.clear();
     }
     let leads = replica.ask(-1, true, |partition, _| Ok((partition.log_start(), partition.has_enough_replicas(acks))));

@@ -19,6 +19,10 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
         "bellwether.connection.stall.ms",
         "How long a client may take to finish sending a request or to read a response, in milliseconds.",
     ),
+    (
+        "bellwether.memory.max.bytes",
+        "Memory for the records of all nodes in this process that have no data directory, in bytes.",
+    ),
     ("bellwether.run.id", "The name of this run in its trace."),
     ("broker.heartbeat.interval.ms", "How often a broker sends a heartbeat to the controller, in milliseconds."),
     ("broker.id", "An older name for `node.id`."),

@@ -21,6 +21,7 @@ const BY_NAME: &[&str] = &[
     "add.partitions.to.txn.retry.backoff.max.ms",
     "add.partitions.to.txn.retry.backoff.ms",
     "bellwether.cluster.id",
+    "bellwether.memory.max.bytes",
     "controller.quorum.auto.join.enable",
     "controller.quorum.election.backoff.max.ms",
     "controller.quorum.election.timeout.ms",

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use bellwether_env::chance::HashMap;
 use bellwether_env::net;
+use bellwether_env::time::{self, Instant};
 use bellwether_sync::Budget;
 use parking_lot::Mutex;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
@@ -93,6 +94,15 @@ pub fn raise_descriptors() {
     }
 }
 
+/// What to tell the operator when file descriptors run out.
+pub(crate) fn descriptor_advice() -> String {
+    let limit = getrlimit(Resource::Nofile).current.map_or("unlimited".to_owned(), |limit| limit.to_string());
+    format!(
+        "out of file descriptors (the limit is {limit}): raise the hard limit (ulimit -n), or use fewer connections, \
+         partitions or segments"
+    )
+}
+
 /// Maximum number of connections of this process. Leaves a quarter of the file descriptors to logs.
 fn descriptors() -> usize {
     let most = getrlimit(Resource::Nofile).current.unwrap_or(u64::MAX);
@@ -103,6 +113,8 @@ fn descriptors() -> usize {
 pub(crate) struct Connections {
     by_ip: Arc<Mutex<HashMap<IpAddr, usize>>>,
     descriptors: usize,
+    /// When the lack of file descriptors was last logged.
+    warned: Option<Instant>,
 }
 
 /// Counts one connection until it is dropped.
@@ -113,18 +125,27 @@ pub(crate) struct Place {
 
 impl Connections {
     pub(crate) fn new() -> Connections {
-        Connections { by_ip: Arc::default(), descriptors: descriptors() }
+        Connections { by_ip: Arc::default(), descriptors: descriptors(), warned: None }
+    }
+
+    /// Logs that connections are closed for lack of file descriptors, at most once a minute.
+    pub(crate) fn warn_of_descriptors(&mut self) {
+        if self.warned.is_none_or(|last| last.elapsed() >= Duration::from_secs(60)) {
+            self.warned = Some(time::now());
+            tracing::warn!("new connections are closed: {}", descriptor_advice());
+        }
     }
 
     /// Admits a connection from `ip`. `None`: there are too many from that address, or the process is running out of
     /// file descriptors. Like Kafka, the caller then closes the connection immediately.
-    pub(crate) fn admit(&self, ip: IpAddr, limits: &Limits) -> Option<Place> {
+    pub(crate) fn admit(&mut self, ip: IpAddr, limits: &Limits) -> Option<Place> {
         let ip = ip.to_canonical();
         let most = {
             let quota = limits.quota.borrow();
             quota.overrides.get(&ip).copied().unwrap_or(quota.per_ip)
         };
         if OPEN.load(Ordering::Relaxed) >= self.descriptors {
+            self.warn_of_descriptors();
             return None;
         }
         let mut by_ip = self.by_ip.lock();

@@ -15,7 +15,7 @@ use std::time::Duration;
 
 use bellwether_env::net::{TcpListener, TcpStream};
 use bellwether_env::task::JoinSet;
-use bellwether_env::time;
+use bellwether_env::{spare, time};
 use bellwether_sync::{Budget, Charge};
 use bellwether_wire::messages::ApiKey;
 use bellwether_wire::{RequestKind, Uuid, WireError, decode_request};
@@ -95,7 +95,7 @@ pub(crate) async fn serve<S: Service>(
     tap: Option<Arc<dyn Tap>>,
 ) {
     let mut quota = limits.quota.subscribe();
-    let counted = Connections::new();
+    let mut counted = Connections::new();
     let mut connections = JoinSet::new();
     let mut turn = 0;
     loop {
@@ -125,8 +125,12 @@ pub(crate) async fn serve<S: Service>(
                     }
                     None => tracing::info!(%peer, "too many connections"),
                 },
+                Err(error) if spare::is_exhausted(&error) => {
+                    counted.warn_of_descriptors();
+                    // If the spare descriptor is gone too, the connection still waits, and this would be a busy loop.
+                    time::sleep(Duration::from_millis(1)).await;
+                }
                 Err(error) => {
-                    // Most likely out of file descriptors: wait for a connection to end.
                     tracing::warn!(%error, "cannot accept a connection");
                     time::sleep(Duration::from_millis(20)).await;
                 }

@@ -5,6 +5,7 @@ use std::sync::atomic::Ordering;
 
 use bellwether_core::Dirty;
 use bellwether_log::{CleanError, Compaction, CompactionRun, LogError};
+use bellwether_wire::BatchHeader;
 
 use super::outbox::Upkeep;
 use super::{Inner, Replica};
@@ -92,7 +93,11 @@ impl Replica {
                 if inner.closed.is_some() {
                     return Err(CleanError::Stopped);
                 }
-                match inner.log.swap(cleaned) {
+                let swapped = inner.log.swap(cleaned);
+                if let Some(claim) = &mut inner.claim {
+                    claim.recount(&inner.log);
+                }
+                match swapped {
                     Ok(swapped) => swapped,
                     Err(error) => {
                         tracing::error!(tp = %self.tp, %error, "a cleaned segment has no place, the partition goes offline");
@@ -139,5 +144,18 @@ impl Replica {
     pub(super) fn cut(&self, inner: &mut Inner, to: i64) {
         self.cuts.fetch_add(1, Ordering::AcqRel);
         inner.cleaned = inner.cleaned.map(|cleaned| cleaned.min(to));
+    }
+}
+
+impl Inner {
+    /// Whether Kafka's cleaner keeps this empty batch too: it is the last of its producer or of the latest run. Consumers
+    /// are not sent the others, because some cannot get past them.
+    pub(super) fn kafka_keeps(&self, header: &BatchHeader) -> bool {
+        let producer = self.partition.producers().producer(header.producer_id);
+        let is_last_of_producer = producer.is_some_and(|producer| {
+            let last_sequence = if header.is_control() { -1 } else { header.last_sequence() };
+            (producer.epoch, producer.last_sequence) == (header.producer_epoch, last_sequence)
+        });
+        is_last_of_producer || self.cleaned == Some(header.next_offset())
     }
 }

@@ -103,7 +103,7 @@ impl Shell for Step<'_> {
                 if let Some(leader) = inner.partition.leader().filter(|_| !inner.partition.is_leader()) {
                     replica.outbox.replication(Outgoing::Follow(replica.clone(), Some(leader)));
                 }
-                inner.log.advance_start(to).map_err(|e| self.failed(e))?;
+                replica.advance_start(&mut inner.log, to).map_err(|e| self.failed(e))?;
             }
             Action::WriteEpochs => {
                 inner.log.set_epochs(inner.partition.epochs().entries()).map_err(|e| self.failed(e))?;
@@ -141,6 +141,9 @@ impl Replica {
         let mut effects = std::mem::take(&mut inner.fx);
         let outcome = effects.carry_out(&mut Step { replica: self, inner, input });
         inner.fx = effects;
+        if let Some(claim) = &mut inner.claim {
+            claim.follow(&inner.partition, &inner.log, input);
+        }
         let leftovers = inner.log.take_leftovers();
         if !leftovers.is_empty() {
             self.outbox.upkeep(Upkeep::Remove(leftovers, self.settings().delete_delay_ms));

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use bellwether_core::Expired;
-use bellwether_log::ActiveProducer;
+use bellwether_log::{ActiveProducer, Log, LogError};
 use bellwether_sync::Bell;
 use bellwether_wire::ResponseError;
 
@@ -54,6 +54,17 @@ impl Replica {
         }
         inner.partition.advance_log_start(log_start, &mut inner.fx);
         let _ = self.carry_out(inner, &[]);
+    }
+
+    /// Moves the start of the log forward. In memory, records that are deleted from the active segment must not stay
+    /// until it is full.
+    pub(super) fn advance_start(&self, log: &mut Log, to: i64) -> Result<bool, LogError> {
+        if self.settings().memory.is_some_and(|limit| limit.ends_segment(log, to))
+            && let Err(error) = log.roll()
+        {
+            tracing::warn!(tp = %self.tp, %error, "cannot roll the active segment, so deleted records stay in memory");
+        }
+        log.advance_start(to)
     }
 
     /// DeleteRecords: returns the offset that the low watermark must reach before the response.

@@ -111,7 +111,7 @@ impl Replica {
             Ok(Some(max)) => {
                 let slice = inner
                     .log
-                    .read_bytes(offset, bound, max, at_least_one)
+                    .read_visible(offset, bound, max, at_least_one, |empty| !inner.kafka_keeps(empty))
                     .map_err(|error| self.read_failed(inner, &error));
                 match slice.and_then(|slice| Ok((self.serve(inner, fetch, committed, slice.end)?, slice))) {
                     Ok((aborted, slice)) => {

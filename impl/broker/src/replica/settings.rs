@@ -9,6 +9,7 @@ use bellwether_wire::batch::Admission;
 use bellwether_wire::compression::{Codec, Levels};
 
 use super::flush::Flush;
+use super::memory::MemoryLimit;
 use super::throttle::{Listed, Throttled};
 use crate::config::Config;
 
@@ -27,8 +28,10 @@ pub(crate) struct TopicSettings {
     pub(crate) admission: Admission,
     /// flush.messages, flush.ms.
     pub(crate) flush: Flush,
-    /// file.delete.delay.ms.
+    /// file.delete.delay.ms, except in memory.
     pub(crate) delete_delay_ms: u64,
+    /// bellwether.memory.max.bytes, if the logs are in memory.
+    pub(crate) memory: Option<MemoryLimit>,
     /// leader.replication.throttled.replicas, follower.replication.throttled.replicas.
     throttled: [Listed; 2],
 }
@@ -49,6 +52,7 @@ impl TopicSettings {
             // Nothing in the active segment is compacted (LogConfig.maxSegmentMs).
             segment_ms = segment_ms.min(number("max.compaction.lag.ms"));
         }
+        let memory = MemoryLimit::of(config);
         TopicSettings {
             log: LogConfig {
                 segment_bytes: unsigned("segment.bytes"),
@@ -75,7 +79,8 @@ impl TopicSettings {
                 ..Admission::default()
             },
             flush: Flush { messages: unsigned("flush.messages").max(1), ms: unsigned("flush.ms") },
-            delete_delay_ms: unsigned("file.delete.delay.ms"),
+            delete_delay_ms: if memory.is_some() { 0 } else { unsigned("file.delete.delay.ms") },
+            memory,
             throttled: ["leader.replication.throttled.replicas", "follower.replication.throttled.replicas"]
                 .map(|name| Listed::of(&text(name), config.node_id)),
         }
@@ -92,7 +97,9 @@ impl TopicSettings {
     pub(crate) fn log_of(&self, random: u128) -> LogConfig {
         let most = self.jitter_ms.min(self.log.segment_ms).max(0);
         let less = random.checked_rem(most.unsigned_abs().into()).unwrap_or(0);
-        LogConfig { segment_ms: self.log.segment_ms.saturating_sub(i64::try_from(less).unwrap_or(0)), ..self.log }
+        let segment_ms = self.log.segment_ms.saturating_sub(i64::try_from(less).unwrap_or(0));
+        let segment_bytes = self.log.segment_bytes.min(self.memory.map_or(u64::MAX, MemoryLimit::segment_bytes));
+        LogConfig { segment_ms, segment_bytes, ..self.log }
     }
 }
 

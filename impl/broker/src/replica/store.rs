@@ -9,15 +9,14 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use bellwether_core::Recovered;
-use bellwether_env::chance;
-use bellwether_env::fs;
+use bellwether_env::{chance, fs, spare};
 use bellwether_log::{Checkpoints, DELETED, EpochCache, Log, LogConfig, LogError, Recovery};
 use bellwether_trace::{NodeId, TopicPartition};
 use parking_lot::Mutex;
 
 use crate::config::{CLUSTER_ID, Config};
 use crate::error::StartError;
-use crate::net::raise_descriptors;
+use crate::net::{descriptor_advice, raise_descriptors};
 use directory::Directory;
 pub(crate) use text::replace;
 
@@ -205,6 +204,7 @@ impl Store {
             // Recovery has not assigned it to this topic id, so it belongs to another one.
             return Err(io(io::Error::other("the folder belongs to another topic")));
         }
+        spare::check_room().map_err(|error| io(io::Error::new(error.kind(), descriptor_advice())))?;
         // The topic id comes first: a crash in between leaves a folder without a meaning, or an empty log of this
         // topic.
         let made = fs::create_dir_all(&path)

@@ -158,6 +158,25 @@ async fn logs_in_memory_are_cleaned_too() {
     }
 }
 
+/// kafka-go fetches the same offset for ever if an answer has only empty batches.
+#[tokio::test(flavor = "multi_thread")]
+async fn consumers_get_only_the_empty_batches_that_kafka_keeps() {
+    let (_cluster, client) = one_node(&quick(None)).await;
+    create(&client, "t", &[COMPACT[0], ("segment.bytes", "200")]).await;
+    // Each batch has a segment. The first begins the epoch, and the third is the last of its producer.
+    for (offset, producer) in [-1, -1, 7, -1, -1, -1].into_iter().enumerate() {
+        let (epoch, sequence) = if producer < 0 { (-1, -1) } else { (0, 0) };
+        let record = (Some(Bytes::from("k")), Some(Bytes::from(format!("{offset:0100}"))), 1000);
+        let bytes = batch::build(&[record], producer, epoch, sequence);
+        assert_eq!(client.produce("t", 0, 1, bytes).await, (0, offset as i64));
+    }
+    until("it is cleaned", async || (client.left("t", 0).await.len() == 2).then_some(())).await;
+    for (offset, expected) in [(0, (0, 3)), (3, (1, 5))] {
+        let fetched = client.fetch("t", 0, offset, Duration::ZERO).await;
+        assert_eq!((fetched.values.len(), fetched.next), expected, "from {offset}");
+    }
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn nothing_is_cleaned_while_the_cleaner_is_disabled() {
     let mut config = quick(None);

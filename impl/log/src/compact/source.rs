@@ -90,20 +90,3 @@ fn read(path: &Path, reader: &mut BufReader<File>, left: u64) -> Result<Batch, L
     reader.read_exact(bytes.get_mut(HEADER_LEN..).unwrap_or_default()).map_err(LogError::io(path))?;
     whole(bytes.into(), header.base_offset)
 }
-
-/// The batches of a segment, or why it could not be opened.
-pub(super) enum Chain<'a> {
-    Batches(Batches<'a>),
-    Failed(Option<LogError>),
-}
-
-impl Iterator for Chain<'_> {
-    type Item = Result<Found, LogError>;
-
-    fn next(&mut self) -> Option<Self::Item> {
-        match self {
-            Chain::Batches(batches) => batches.next(),
-            Chain::Failed(error) => error.take().map(Err),
-        }
-    }
-}

@@ -1,5 +1,6 @@
 //! Compares cleaned logs with a list of all records ever written, and ends the process at every step.
 
+mod empty;
 mod histories;
 mod markers;
 mod reader;

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 
 use bellwether_env::chance;
 use bellwether_env::fs::{self, File};
+use bellwether_env::spare::with_spare_fd;
 use bellwether_trace::{NodeId, TopicId};
 use bellwether_wire::Uuid;
 
@@ -168,9 +169,11 @@ pub(super) fn temporary_path(path: &Path) -> PathBuf {
 /// Replaces a file atomically: a crash leaves the old or the new one, and perhaps part of the new one beside it.
 pub(crate) fn replace(path: &Path, content: &[u8]) -> io::Result<()> {
     let temporary = temporary_path(path);
-    let mut file = File::create(&temporary)?;
-    file.write_all(content)?;
-    file.sync_all()?;
+    with_spare_fd(|| {
+        let mut file = File::create(&temporary)?;
+        file.write_all(content)?;
+        file.sync_all()
+    })?;
     fs::rename(&temporary, path)
 }
 

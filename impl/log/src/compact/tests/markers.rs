@@ -27,7 +27,7 @@ fn aborted(log: &Log) -> Vec<(i64, i64)> {
 }
 
 /// The offset and the number of records of each batch.
-fn batches(log: &Log) -> Vec<(i64, i32)> {
+pub(super) fn batches(log: &Log) -> Vec<(i64, i32)> {
     content(log).iter().map(|(header, _)| (header.base_offset, header.record_count)).collect()
 }
 
@@ -35,7 +35,7 @@ fn first_open(log: &mut Log) -> Option<i64> {
     log.producers().expect("known").first_open_offset()
 }
 
-fn in_memory_and_files(test: impl Fn(Log)) {
+pub(super) fn in_memory_and_files(test: impl Fn(Log)) {
     test(Log::memory(SMALL));
     let dir = TempDir::new().expect("a folder");
     test(reopen(dir.path(), 0).0);

@@ -1,0 +1,202 @@
+//! The limit on records in memory. Only producers are refused: followers, coordinators and the controller always write,
+//! so that replication, commits and deletions go on.
+//!
+//! Followers copy a record after it was admitted, perhaps much later. So a leader claims memory for all replicas of its
+//! partition, and the limit applies both to these claims and to what the logs really hold.
+
+use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+
+use bellwether_core::Partition;
+use bellwether_env::memory::{self, Capacity};
+use bellwether_log::{Log, ProducerCheck};
+use bellwether_trace::{NodeId, TopicPartition};
+use bellwether_wire::batch::NotAdmitted;
+use bellwether_wire::{Batch, ResponseError};
+use parking_lot::Mutex;
+
+use super::{Replica, plain};
+use crate::config::Config;
+
+const CONFIG: &str = "bellwether.memory.max.bytes";
+/// The default where the system does not tell how much memory there is.
+const FALLBACK: u64 = 4 << 30;
+/// A segment of this size is worth freeing even if there is plenty of room.
+const LARGE_SEGMENT: u64 = 1 << 20;
+/// A growing claim is published in steps of this size, because all nodes share the lock.
+const STEP: u64 = 64 << 10;
+
+/// The claim of each partition, and the node that made it. A deposed leader that has not noticed yet must not count twice.
+static CLAIMS: Mutex<BTreeMap<TopicPartition, (NodeId, u64)>> = Mutex::new(BTreeMap::new());
+/// The sum of the claims.
+static CLAIMED: AtomicU64 = AtomicU64::new(0);
+/// The log has said that the limit is reached.
+static WARNED: AtomicBool = AtomicBool::new(false);
+
+/// How many bytes the logs in this process's memory may take.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct MemoryLimit(u64);
+
+fn used() -> u64 {
+    memory::held().max(CLAIMED.load(Ordering::Relaxed))
+}
+
+impl MemoryLimit {
+    /// `None` if this node's logs are on a real disk or in a simulation.
+    pub(super) fn of(config: &Config) -> Option<MemoryLimit> {
+        if config.log_dir.is_some() && !memory::holds_files() {
+            return None;
+        }
+        let capacity = memory::capacity()?;
+        Some(config.text(CONFIG).parse().map_or_else(|_| MemoryLimit::within(capacity), MemoryLimit))
+    }
+
+    /// Leaves room for requests, answers and the cleaner. Threads and the allocator reserve much more address space than
+    /// they use.
+    fn within(capacity: Capacity) -> MemoryLimit {
+        let resident = capacity.resident.map_or(FALLBACK, |bytes| bytes / 2);
+        MemoryLimit(capacity.address_space.map_or(resident, |bytes| resident.min(bytes / 4)))
+    }
+
+    /// The largest segment. Retention and compaction free only whole, inactive segments, and the cleaner copies one.
+    pub(super) fn segment_bytes(self) -> u64 {
+        (self.0 / 8).max(LARGE_SEGMENT)
+    }
+
+    /// Whether to end the active segment before the log start moves to `start`, so that deleted records can be freed.
+    pub(super) fn ends_segment(self, log: &Log, start: i64) -> bool {
+        let is_worth_it = |size| size >= LARGE_SEGMENT || used() >= self.0 / 2;
+        log.segments().last().is_some_and(|active| active.base_offset < start && is_worth_it(active.size))
+    }
+
+    fn is_reached(self) -> bool {
+        let used = used();
+        // Memory that hovers at the limit must not fill the log.
+        if used < self.0 / 2 && WARNED.load(Ordering::Relaxed) {
+            WARNED.store(false, Ordering::Relaxed);
+        }
+        used >= self.0
+    }
+}
+
+impl Replica {
+    /// Refuses a producer's batch while the limit is reached. Clients retry KAFKA_STORAGE_ERROR until their delivery
+    /// timeout, but report POLICY_VIOLATION immediately.
+    pub(crate) fn check_memory(&self, limit: Option<MemoryLimit>, batch: Batch) -> Result<Batch, NotAdmitted> {
+        let Some(MemoryLimit(bytes)) = limit.filter(|limit| limit.is_reached()) else { return Ok(batch) };
+        // A retry of a batch that is in the log must not be told that it has failed.
+        if matches!(self.lock().partition.producers().check(&batch.header), ProducerCheck::Duplicate { .. }) {
+            return Ok(batch);
+        }
+        let message = format!(
+            "the broker keeps records in memory, and has reached its limit of {bytes} bytes: delete topics or records, \
+             raise {CONFIG}, or use a data directory (--data-dir)"
+        );
+        if !WARNED.swap(true, Ordering::Relaxed) {
+            tracing::warn!("producers get POLICY_VIOLATION: {message}");
+        }
+        Err(NotAdmitted { message, ..plain(ResponseError::PolicyViolation) })
+    }
+}
+
+/// The memory that a replica claims for its partition while it leads.
+pub(super) struct Claim {
+    tp: TopicPartition,
+    node: NodeId,
+    /// The number of replicas if this one leads, or else 0.
+    copies: u64,
+    /// The log's offsets and its size in bytes, as last seen.
+    start: i64,
+    end: i64,
+    size: u64,
+    published: u64,
+}
+
+impl Claim {
+    pub(super) fn new(tp: TopicPartition, node: NodeId) -> Claim {
+        Claim { tp, node, copies: 0, start: 0, end: 0, size: 0, published: 0 }
+    }
+
+    /// Follows a step of the partition, whose input had these batches.
+    pub(super) fn follow(&mut self, partition: &Partition, log: &Log, input: &[Batch]) {
+        let copies = if partition.is_leader() { partition.replicas().len() as u64 } else { 0 };
+        if copies != self.copies || log.start_offset() != self.start || log.end_offset() < self.end {
+            self.copies = copies;
+            self.recount(log);
+        } else if log.end_offset() > self.end {
+            self.end = log.end_offset();
+            self.size += input.iter().map(|batch| batch.bytes.len() as u64).sum::<u64>();
+            if self.size * copies >= self.published + STEP {
+                self.publish(self.size * copies);
+            }
+        }
+    }
+
+    /// Measures the log anew, after another change than an append.
+    pub(super) fn recount(&mut self, log: &Log) {
+        (self.start, self.end, self.size) = (log.start_offset(), log.end_offset(), log.size());
+        self.publish(self.size * self.copies);
+    }
+
+    fn publish(&mut self, bytes: u64) {
+        if std::mem::replace(&mut self.published, bytes) == bytes {
+            return;
+        }
+        let claims = &mut *CLAIMS.lock();
+        let before = match claims.get(&self.tp) {
+            _ if bytes > 0 => claims.insert(self.tp, (self.node, bytes)),
+            Some((node, _)) if *node == self.node => claims.remove(&self.tp),
+            _ => None,
+        };
+        // Atomic addition wraps around, so this also subtracts.
+        CLAIMED.fetch_add(bytes.wrapping_sub(before.map_or(0, |(_, bytes)| bytes)), Ordering::Relaxed);
+    }
+}
+
+impl Drop for Claim {
+    fn drop(&mut self) {
+        self.publish(0);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use bellwether_trace::TopicId;
+
+    use super::*;
+
+    #[test]
+    fn the_default_is_half_of_the_memory_or_a_quarter_of_the_address_space() {
+        let within = |resident, address_space| {
+            let mut capacity = Capacity::default();
+            (capacity.resident, capacity.address_space) = (resident, address_space);
+            MemoryLimit::within(capacity).0
+        };
+        assert_eq!(
+            [within(Some(800), None), within(Some(800), Some(400)), within(Some(80), Some(400))],
+            [400, 100, 40]
+        );
+        assert_eq!([within(None, None), within(None, Some(400))], [FALLBACK, 100]);
+    }
+
+    #[test]
+    fn logs_on_a_real_disk_have_no_limit() {
+        let mut config = Config::default();
+        config.set(CONFIG, "7").unwrap();
+        assert_eq!(MemoryLimit::of(&config), Some(MemoryLimit(7)));
+        assert_eq!(MemoryLimit::of(&Config { log_dir: Some("data".into()), ..config }), None);
+    }
+
+    #[test]
+    fn two_leaders_of_a_partition_have_one_claim() {
+        let tp = TopicPartition { topic: TopicId(u128::MAX - 7), partition: 0 };
+        let claimed = || CLAIMS.lock().get(&tp).copied();
+        let [mut old, mut new] = [1, 2].map(|node| Claim::new(tp, node));
+        old.publish(300);
+        new.publish(330);
+        drop(old);
+        assert_eq!(claimed(), Some((2, 330)));
+        drop(new);
+        assert_eq!(claimed(), None);
+    }
+}
