@@ -218,7 +218,8 @@ impl Api {
     }
 
     fn has_consumer_protocol(&self) -> bool {
-        self.metadata.image.read().has_consumer_protocol()
+        self.runtime.config.list("group.coordinator.rebalance.protocols").any(|protocol| protocol == "consumer")
+            && self.metadata.image.read().has_consumer_protocol()
     }
 
     /// Forwards a request to a group's coordinator or to the controller.

@@ -92,6 +92,7 @@ fn config_of(config: &Config) -> GroupConfig {
         consumer_session_timeout_ms: time("group.consumer.session.timeout.ms"),
         consumer_heartbeat_interval_ms: small("group.consumer.heartbeat.interval.ms"),
         consumer_max_size: size("group.consumer.max.size"),
+        consumer_assignors: config.list("group.consumer.assignors").map(String::from).collect(),
         consumer_migration_policy: MigrationPolicy::of(config.text("group.consumer.migration.policy")),
         offset_metadata_max_bytes: size("offset.metadata.max.bytes"),
         offsets_retention_ms: number("offsets.retention.minutes").saturating_mul(60_000),

@@ -94,7 +94,7 @@ impl GroupCoordinator {
             };
             described.group_state = text(group.state());
             (described.group_epoch, described.assignment_epoch) = (group.epoch, group.assignment_epoch);
-            described.assignor_name = text(group.assignor());
+            described.assignor_name = text(group.assignor(&self.config.assignors()));
             described.members = members(at, group);
             described
         };

@@ -6,9 +6,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use bellwether_wire::Uuid;
 use bellwether_wire::coordinator::Assignment;
 
-/// The names of the assignors, the default first.
+/// The names of the assignors, in the order of Kafka's default configuration.
 pub(super) const ASSIGNORS: [&str; 2] = ["uniform", "range"];
-pub(super) const DEFAULT_ASSIGNOR: &str = ASSIGNORS[0];
+
+/// The assignor that an entry of group.consumer.assignors stands for: its name, or that of Kafka's class.
+pub(super) fn named(entry: &str) -> Option<&'static str> {
+    match entry.strip_prefix("org.apache.kafka.coordinator.group.assignor.") {
+        Some("UniformAssignor") => Some("uniform"),
+        Some("RangeAssignor") => Some("range"),
+        _ => ASSIGNORS.into_iter().find(|name| *name == entry),
+    }
+}
 
 /// A member as an assignor sees it.
 #[derive(Clone, PartialEq, Eq, Debug)]

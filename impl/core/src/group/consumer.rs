@@ -7,7 +7,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use bellwether_wire::coordinator::{Assignment, CurrentAssignmentValue, GroupRecord, MemberMetadataValue};
 use bellwether_wire::{ResponseError, Uuid};
 
-use super::assignor::DEFAULT_ASSIGNOR;
 use super::messages::Topics;
 
 /// The epoch of a static member that has left and will return under its group.instance.id.
@@ -190,14 +189,17 @@ impl ConsumerGroup {
         if none { 0 } else { hash as i64 }
     }
 
-    /// The assignor that most members request; ties go to the first by name.
-    pub(super) fn assignor(&self) -> &str {
+    /// The offered assignor that most members request; ties go to the first by name. The default is the first offered.
+    pub(super) fn assignor(&self, offered: &[&'static str]) -> &str {
         let mut votes: BTreeMap<&str, usize> = BTreeMap::new();
-        for name in self.members.values().filter_map(|m| m.about.server_assignor.as_deref()) {
+        // A member may have joined under another configuration.
+        let requested = self.members.values().filter_map(|m| m.about.server_assignor.as_deref());
+        for name in requested.filter(|name| offered.contains(name)) {
             *votes.entry(name).or_default() += 1;
         }
         let most = votes.values().max().copied().unwrap_or(0);
-        votes.into_iter().find(|(_, count)| *count == most).map_or(DEFAULT_ASSIGNOR, |(name, _)| name)
+        let preferred = votes.into_iter().find(|(_, count)| *count == most).map(|(name, _)| name);
+        preferred.or(offered.first().copied()).unwrap_or_default()
     }
 
     /// The records that delete an empty group.

@@ -10,9 +10,9 @@ use bellwether_wire::messages::consumer_group_heartbeat_response::{Assignment as
 use bellwether_wire::messages::{ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse};
 use bellwether_wire::{ResponseError, StrBytes};
 
-use super::assignor::{ASSIGNORS, Subscriber, assign};
+use super::assignor::{Subscriber, assign};
 use super::consumer::{ConsumerGroup, ConsumerMember, LEFT, LEFT_STATIC, MemberState, is_subset, member_tombstones};
-use super::messages::{Caller, GroupEffect, GroupResponse, Moment};
+use super::messages::{Caller, GroupConfig, GroupEffect, GroupResponse, Moment};
 use super::patterns::resolve_patterns;
 use super::reconcile::reconcile;
 use super::timers::{Detail, Timer};
@@ -67,6 +67,7 @@ impl GroupCoordinator {
         fx: &mut Vec<GroupEffect>,
     ) -> Result<Written, Refusal> {
         check_request(caller, request)?;
+        check_assignor(request, &self.config)?;
         match request.member_epoch {
             LEFT | LEFT_STATIC => self.consumer_leave(at, request, fx),
             _ => self.consumer_beat(at, caller, request, fx),
@@ -175,7 +176,7 @@ impl GroupCoordinator {
             records.push(GroupRecord::ConsumerGroupMetadata { group: id.to_string(), value });
         }
         if group.epoch > group.assignment_epoch {
-            let targets = targets(&group, at);
+            let targets = targets(&group, at, &self.config);
             let given = targets.iter().filter(|(_, target)| !target.is_empty());
             let given = given.map(|(to, target)| Target { member: to.clone(), partitions: traced(target) });
             event.target = Some(given.collect());
@@ -402,10 +403,14 @@ fn check_request(caller: &Caller, request: &ConsumerGroupHeartbeatRequest) -> Re
         ..LEFT_STATIC => return invalid("MemberEpoch is invalid."),
         _ => {}
     }
+    Ok(())
+}
+
+fn check_assignor(request: &ConsumerGroupHeartbeatRequest, config: &GroupConfig) -> Result<(), Refusal> {
     match &request.server_assignor {
-        Some(name) if !ASSIGNORS.contains(&name.as_str()) => refuse(
+        Some(name) if !config.assignors().contains(&name.as_str()) => refuse(
             ResponseError::UnsupportedAssignor,
-            format!("ServerAssignor {} is not supported, but {}.", &**name, ASSIGNORS.join(", ")),
+            format!("ServerAssignor {} is not supported, but {}.", &**name, config.assignors().join(", ")),
         ),
         _ => Ok(()),
     }
@@ -535,7 +540,7 @@ fn check_epoch(
 }
 
 /// All members' targets at the group's epoch.
-fn targets(group: &ConsumerGroup, at: &Moment<'_>) -> BTreeMap<String, Assignment> {
+fn targets(group: &ConsumerGroup, at: &Moment<'_>, config: &GroupConfig) -> BTreeMap<String, Assignment> {
     let mut partitions = BTreeMap::new();
     let subscriber = |member: &ConsumerMember| {
         let known: Vec<_> = group.topics_of(member).iter().filter_map(|name| at.topics.topic(name)).collect();
@@ -548,7 +553,7 @@ fn targets(group: &ConsumerGroup, at: &Moment<'_>) -> BTreeMap<String, Assignmen
         }
     };
     let members: Vec<Subscriber> = group.members.values().map(subscriber).collect();
-    assign(group.assignor(), &members, &partitions)
+    assign(group.assignor(&config.assignors()), &members, &partitions)
 }
 
 fn assignment_of(owned: &[Owned]) -> Assignment {

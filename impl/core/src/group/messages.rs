@@ -16,6 +16,7 @@ use bellwether_wire::messages::{
 };
 use bellwether_wire::{ResponseError, StrBytes, Uuid};
 
+use super::assignor::{self, ASSIGNORS};
 use super::classic::not_joined;
 use crate::features::TRANSACTION;
 use crate::host::coordinator_error;
@@ -32,6 +33,7 @@ pub struct GroupConfig {
     pub consumer_session_timeout_ms: Millis,
     pub consumer_heartbeat_interval_ms: i32,
     pub consumer_max_size: usize,
+    pub consumer_assignors: Vec<String>,
     pub consumer_migration_policy: MigrationPolicy,
     pub offset_metadata_max_bytes: usize,
     pub offsets_retention_ms: i64,
@@ -50,6 +52,7 @@ impl Default for GroupConfig {
             consumer_session_timeout_ms: 45_000,
             consumer_heartbeat_interval_ms: 5_000,
             consumer_max_size: i32::MAX as usize,
+            consumer_assignors: ASSIGNORS.map(String::from).into(),
             consumer_migration_policy: MigrationPolicy::Bidirectional,
             offset_metadata_max_bytes: 4_096,
             offsets_retention_ms: 7 * 24 * 60 * 60_000,
@@ -60,6 +63,18 @@ impl Default for GroupConfig {
 }
 
 impl GroupConfig {
+    /// Whether the coordinator has the assignor that this entry of group.consumer.assignors names.
+    pub fn has_assignor(entry: &str) -> bool {
+        assignor::named(entry).is_some()
+    }
+
+    /// The assignors that members may request, the default first. All of them, if the configuration names none that
+    /// the coordinator has.
+    pub(super) fn assignors(&self) -> Vec<&'static str> {
+        let offered: Vec<_> = self.consumer_assignors.iter().filter_map(|entry| assignor::named(entry)).collect();
+        if offered.is_empty() { ASSIGNORS.into() } else { offered }
+    }
+
     /// How long a member of this consumer group may be silent: the group's own value, or the default.
     pub(super) fn session_timeout_ms(&self, at: &Moment<'_>, group: &str) -> Millis {
         let own = at.topics.group_config(group, "consumer.session.timeout.ms");

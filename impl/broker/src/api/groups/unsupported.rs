@@ -1,4 +1,4 @@
-//! The consumer protocol (KIP-848) in a cluster with `group.version` 0, which does not support it.
+//! The consumer protocol (KIP-848) where it is off: by `group.version` 0, or by group.coordinator.rebalance.protocols.
 
 use bellwether_wire::ResponseError;
 use bellwether_wire::messages::consumer_group_describe_response::DescribedGroup;

@@ -428,6 +428,32 @@ fn an_unchanged_heartbeat_does_no_lookups_and_keeps_the_session() {
 }
 
 #[test]
+fn only_the_configured_assignors_are_offered_and_the_first_is_the_default() {
+    let class = "org.apache.kafka.coordinator.group.assignor.RangeAssignor";
+    for (configured, default, uniform) in [
+        (&["range"][..], "range", Some(UnsupportedAssignor)),
+        (&["com.example.Custom", class], "range", Some(UnsupportedAssignor)),
+        (&["range", "uniform"], "range", None),
+        (&["com.example.Custom"], "uniform", None),
+    ] {
+        let consumer_assignors = configured.iter().map(ToString::to_string).collect();
+        let mut w = world_with(GroupConfig { consumer_assignors, ..GroupConfig::default() });
+        for id in ["a", "b", "c"] {
+            assert_eq!(Client::new(id).join(&mut w, &["t", "u"]), None);
+        }
+        let token = w.ask(GroupRequest::ConsumerDescribe(vec!["g".into()]));
+        let Some(GroupResponse::ConsumerDescribe(groups)) = w.answers.get(&token) else { panic!("no answer") };
+        assert_eq!(&*groups[0].assignor_name, default, "{configured:?}");
+        // With ranges, the first member gets the remainder of each topic.
+        let topics = groups[0].members[0].target_assignment.topic_partitions.iter();
+        let count: usize = topics.map(|topic| topic.partitions.len()).sum();
+        assert_eq!(count, if default == "range" { 3 } else { 2 }, "{configured:?}");
+        let request = Client::new("d").joining(&["t"]).with_server_assignor(Some(text("uniform")));
+        assert_eq!(error(w.consumer_beat(request).error_code), uniform, "{configured:?}");
+    }
+}
+
+#[test]
 fn a_consumer_group_can_be_described() {
     let mut w = world();
     let mut a = Client::new("a");
