@@ -1,6 +1,7 @@
 //! `bellwether broker`: runs a whole cluster in one process, or one node of a multi-process cluster.
 
 mod controlled;
+mod founding;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -12,7 +13,8 @@ use bellwether_broker::{Cluster, Config, HostPort, Listener, Node, StartError, T
 use bellwether_control::NewTopic;
 use bellwether_trace::{FORMAT, Header, NodeId};
 
-use crate::{environment, serve};
+use crate::environment::{self, Mounted};
+use crate::serve;
 
 /// Shutdown takes no longer than this, even if something hangs.
 const STOP_WITHIN: Duration = Duration::from_millis(1800);
@@ -47,7 +49,8 @@ pub(crate) struct Args {
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
     /// Read KAFKA_*, KAFKA_CFG_* and CLUSTER_ID like Kafka's container images, and listen on all interfaces by default.
-    /// The variables override --config. Also prints the lines that Testcontainers waits for.
+    /// The variables override --config, and a server.properties in KAFKA_MOUNTED_CONF_DIR replaces them. Also prints
+    /// the lines that Testcontainers waits for.
     #[arg(long)]
     from_env: bool,
     /// Set one configuration, using Kafka's name for it.
@@ -103,6 +106,15 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
 impl Args {
     /// The configuration, and the number of nodes; None for one node of a multi-process cluster.
     fn configuration(&self) -> anyhow::Result<(Config, Option<usize>)> {
+        let Some(mounted) = self.from_env.then(Mounted::find).flatten() else { return self.configuration_with(None) };
+        self.configuration_with(Some(&mounted)).or_else(|error| {
+            let Ok(without) = self.configuration_with(None) else { return Err(error) };
+            tracing::warn!("{} is ignored, so nothing that it sets applies: {error:#}", mounted.path.display());
+            Ok(without)
+        })
+    }
+
+    fn configuration_with(&self, mounted: Option<&Mounted>) -> anyhow::Result<(Config, Option<usize>)> {
         let mut config = Config::default();
         if self.test_timeouts || self.test_cluster {
             config.test_timeouts();
@@ -113,12 +125,16 @@ impl Args {
                 config.set("min.insync.replicas", "2")?;
             }
         }
+        if let Some(mounted) = mounted {
+            config.read_file_leniently(&mounted.path)?;
+        }
         match &self.config {
             Some(file) => config.read_file(file)?,
+            None if mounted.is_some() => {}
             None => config.without_file(),
         }
         if self.from_env {
-            environment::configure(&mut config)?;
+            environment::configure(&mut config, mounted)?;
         }
         for pair in &self.set {
             config.set_pair(pair)?;
@@ -139,16 +155,23 @@ impl Args {
             config.rules = bellwether_broker::Rules::without(rule);
         }
         let both = config.broker && config.controller;
+        if self.nodes.is_some() && both {
+            founding::forget_sole_voter(&mut config);
+        }
         let one_of_several = self.node_id.is_some() || self.roles.is_some() || !config.voters.is_empty() || !both;
         if one_of_several && self.nodes.is_some() {
             bail!("--nodes runs a whole cluster, but the configuration is for a single node");
         }
         config.check()?;
         let nodes = (!one_of_several).then(|| self.nodes.unwrap_or(1).into());
+        let has_peers = self.nodes.is_none() && founding::names_other_controllers(&config, self.from_env);
+        if self.from_env {
+            environment::choose_directory(&mut config, self.nodes.is_some(), has_peers);
+        }
         if let Some(nodes) = nodes {
             config.node_id = Cluster::first_id(&config, nodes);
         }
-        Ok((config, nodes))
+        Ok((config, nodes.filter(|_| !has_peers)))
     }
 
     /// Applies --advertise and --listen, or the default of --embedded.
@@ -202,8 +225,11 @@ fn node_ids(config: &Config, nodes: Option<usize>) -> anyhow::Result<Vec<NodeId>
     })
 }
 
-async fn run_plain(args: &Args, config: Config, nodes: Option<usize>, began: Instant) -> anyhow::Result<ExitCode> {
+async fn run_plain(args: &Args, mut config: Config, nodes: Option<usize>, began: Instant) -> anyhow::Result<ExitCode> {
     let (sink, mut stop) = (args.sink(&config, nodes)?, args.serve.stop()?);
+    if nodes.is_none() && !founding::decide(&mut config, args.from_env, &mut stop).await {
+        return Ok(ExitCode::SUCCESS);
+    }
     let id = config.node_id;
     let running = match nodes {
         Some(nodes) => Running::Cluster(Cluster::start(nodes, &config, sink.clone()).await?),

@@ -1,19 +1,33 @@
 //! `broker --from-env`: reads the variables of Kafka's container images, and prints the lines that their users wait for.
 
-use std::collections::BTreeMap;
+mod files;
+mod variables;
+
 use std::io::Write as _;
 
 use anyhow::Context as _;
 use bellwether_broker::{Config, HostPort, Listener};
 use bellwether_trace::NodeId;
 
-/// Configurations by name, each with its variable and its value.
-type Settings = BTreeMap<String, (String, String)>;
+pub(crate) use files::{Mounted, choose_directory};
+use variables::{Settings, settings};
+
+/// The configurations for what Kafka's images pass to `kafka-storage.sh`.
+const CLUSTER_ID: &str = "bellwether.cluster.id";
+pub(crate) const INITIAL_CONTROLLERS: &str = "bellwether.initial.controllers";
 
 /// Applies `KAFKA_*`, `KAFKA_CFG_*` and `CLUSTER_ID`. An unknown name is a warning, and a bad value an error.
-pub(crate) fn configure(config: &mut Config) -> anyhow::Result<()> {
-    let text = |text: std::ffi::OsString| text.to_string_lossy().into_owned();
-    apply(config, settings(std::env::vars_os().map(|(name, value)| (text(name), text(value)))))
+pub(crate) fn configure(config: &mut Config, mounted: Option<&Mounted>) -> anyhow::Result<()> {
+    let mut settings = settings(variables::all());
+    if let Some(file) = mounted.filter(|file| file.replaces_variables) {
+        let replaced: Settings;
+        (settings, replaced) = settings.into_iter().partition(|(key, _)| key.starts_with("bellwether."));
+        if !replaced.is_empty() {
+            let names = replaced.into_values().map(|(variable, _)| variable).collect::<Vec<_>>().join(", ");
+            tracing::warn!("{names}: ignored, because {} replaces the variables", file.path.display());
+        }
+    }
+    apply(config, settings)
 }
 
 /// Tells the image's health command and Testcontainers that clients can connect.
@@ -29,31 +43,19 @@ pub(crate) fn announce(node: NodeId) {
     let _ = writeln!(std::io::stdout(), "{lines}");
 }
 
-fn settings(variables: impl Iterator<Item = (String, String)>) -> Settings {
-    // Compose turns a variable that is not set into an empty one.
-    let mut variables: Vec<_> = variables.filter(|(_, value)| !value.trim().is_empty()).collect();
-    // The last one wins.
-    variables.sort_by_key(|(name, _)| (name.starts_with("KAFKA_CFG_"), name.clone()));
-    variables.into_iter().filter_map(|(name, value)| Some((key(&name)?, (name, value.trim().to_owned())))).collect()
-}
-
-/// The configuration that a variable sets (`KafkaDockerWrapper`). None for other variables, such as the JVM's.
-fn key(variable: &str) -> Option<String> {
-    if ["CLUSTER_ID", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"].contains(&variable) {
-        return Some("bellwether.cluster.id".into());
-    }
-    let name = variable.strip_prefix("KAFKA_CFG_").or_else(|| variable.strip_prefix("KAFKA_"))?;
-    let other = ["CONFLUENT_", "ENABLE_KRAFT", "JMX_", "LOG4J_", "REST_", "TOOLS_", "VERSION"];
-    let other = name.ends_with("OPTS") || other.iter().any(|start| name.starts_with(start));
-    (!other).then(|| name.to_ascii_lowercase().replace('_', ".").replace("...", "-").replace("..", "_"))
-}
-
 fn apply(config: &mut Config, mut settings: Settings) -> anyhow::Result<()> {
-    if settings.contains_key("zookeeper.connect") && !settings.contains_key("process.roles") {
-        tracing::warn!("ZooKeeper is not used: this broker is its own controller, and joins no other brokers");
+    let has_roles = settings.contains_key("process.roles") || config.given.contains_key("process.roles");
+    if settings.contains_key("zookeeper.connect") && !has_roles {
+        tracing::warn!(
+            "there is no ZooKeeper, so this broker is a cluster of its own: it shares no topics with other containers, \
+             unless all have KAFKA_PROCESS_ROLES and KAFKA_CONTROLLER_QUORUM_VOTERS"
+        );
         // Kafka ignores the quorum in this mode, and generates an id for -1.
         settings.retain(|key, (_, value)| !key.starts_with("controller.") && (key != "broker.id" || value != "-1"));
+    } else if let Some((_, (variable, _))) = settings.iter().find(|(key, _)| key.starts_with("zookeeper.")) {
+        tracing::warn!("{variable}: there is no ZooKeeper, so nothing is read from it or migrated");
     }
+    let initial = settings.remove(INITIAL_CONTROLLERS);
     // In the order of names, so node.id overrides broker.id, and log.dirs overrides log.dir.
     for (key, (variable, value)) in settings.iter().filter(|(key, _)| !key.starts_with("zookeeper.")) {
         match config.set(key, value) {
@@ -63,11 +65,32 @@ fn apply(config: &mut Config, mut settings: Settings) -> anyhow::Result<()> {
             outcome => outcome.with_context(|| variable.clone())?,
         }
     }
-    if config.controller && config.voters.is_empty() && config.bootstrap_servers.len() > 1 {
-        tracing::warn!("unformatted controllers need KAFKA_CONTROLLER_QUORUM_VOTERS to form one quorum");
+    if let Some((variable, _)) = settings.remove(CLUSTER_ID) {
+        config.origins.insert(CLUSTER_ID, variable);
+    }
+    if let Some((variable, list)) = initial
+        && let Err(error) = set_initial_controllers(config, &list)
+    {
+        tracing::warn!("{variable} is ignored, so the other settings decide who the voters are: {error}");
     }
     if !config.given.contains_key("listeners") {
         config.listeners = default_listeners(config);
+    }
+    Ok(())
+}
+
+/// Sets the first voters, and makes them the bootstrap servers if there are none.
+fn set_initial_controllers(config: &mut Config, list: &str) -> anyhow::Result<()> {
+    let mut with = config.clone();
+    with.set(INITIAL_CONTROLLERS, list)?;
+    if with.bootstrap_servers.is_empty() {
+        let addresses = list.split(',').filter_map(|entry| entry.split_once('@')?.1.rsplit_once(':')?.0.parse().ok());
+        with.bootstrap_servers = addresses.collect();
+    }
+    // Other settings may be incomplete until the command line has been read.
+    match with.check() {
+        Err(error) if error.0.starts_with(INITIAL_CONTROLLERS) => return Err(error.into()),
+        _ => *config = with,
     }
     Ok(())
 }
@@ -105,15 +128,28 @@ mod tests {
     }
 
     #[test]
-    fn underscores_stand_for_dots_underscores_and_hyphens() {
-        assert_eq!(key("KAFKA_A_B__C___D").as_deref(), Some("a.b_c-d"));
-        assert_eq!((key("KAFKA_HEAP_OPTS"), key("PATH")), (None, None));
-    }
-
-    #[test]
     fn the_more_specific_variable_wins() {
         let config = of("KAFKA_CFG_NUM_PARTITIONS=3 KAFKA_NUM_PARTITIONS=2 KAFKA_NODE_ID=5 KAFKA_BROKER_ID=4").unwrap();
         assert_eq!((config.num_partitions, config.node_id), (3, 5));
+    }
+
+    #[test]
+    fn bitnamis_older_names_apply() {
+        let config =
+            of("KAFKA_MAX_MESSAGE_BYTES=7 KAFKA_SEGMENT_BYTES=99 KAFKA_CLUSTER_ID=a KAFKA_KRAFT_CLUSTER_ID=b").unwrap();
+        assert_eq!((config.message_max_bytes, config.segment_bytes, &*config.given[CLUSTER_ID]), (7, 99, "a"));
+    }
+
+    #[test]
+    fn initial_controllers_are_the_default_bootstrap_servers_unless_they_cannot_apply() {
+        let initial = "KAFKA_INITIAL_CONTROLLERS=1@kafka:9093:abcdefghijklmnopqrstuv";
+        let broker = of(&format!("{initial} KAFKA_PROCESS_ROLES=broker KAFKA_NODE_ID=2")).unwrap();
+        assert_eq!(broker.bootstrap_servers, ["kafka:9093".parse().unwrap()]);
+        for unusable in
+            [&format!("{initial} KAFKA_CONTROLLER_QUORUM_VOTERS=1@kafka:9093"), "KAFKA_INITIAL_CONTROLLERS=1"]
+        {
+            assert!(!of(unusable).unwrap().given.contains_key(INITIAL_CONTROLLERS));
+        }
     }
 
     #[test]

@@ -1,5 +1,8 @@
 //! `bellwether broker` with typical Kafka configurations: files, ids, addresses.
 
+#[path = "configuration/containers.rs"]
+mod containers;
+
 use std::fs;
 use std::io::{BufRead, BufReader, Read};
 use std::net::TcpStream;
@@ -9,8 +12,10 @@ use std::sync::Arc;
 
 use bellwether_broker::{Peer, TraceSink};
 use bellwether_wire::messages::describe_configs_request::DescribeConfigsResource;
-use bellwether_wire::messages::{DescribeConfigsRequest, MetadataRequest};
-use bellwether_wire::{RequestKind, ResponseKind, StrBytes};
+use bellwether_wire::messages::{
+    ConsumerGroupDescribeRequest, ConsumerGroupHeartbeatRequest, DescribeConfigsRequest, MetadataRequest,
+};
+use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
 
 struct Broker {
     process: Child,
@@ -20,16 +25,18 @@ struct Broker {
 
 impl Broker {
     fn start(args: &[&str]) -> Broker {
-        let mut process = Command::new(env!("CARGO_BIN_EXE_bellwether"))
-            .arg("broker")
-            .args(args)
-            .stdout(Stdio::piped())
-            .stderr(Stdio::piped())
-            .spawn()
-            .unwrap();
-        let mut ready = String::new();
-        BufReader::new(process.stdout.take().unwrap()).read_line(&mut ready).unwrap();
-        Broker { process, ready }
+        Broker::spawn(Command::new(env!("CARGO_BIN_EXE_bellwether")).arg("broker").args(args)).ready()
+    }
+
+    fn spawn(command: &mut Command) -> Broker {
+        let process = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+        Broker { process, ready: String::new() }
+    }
+
+    /// Waits for its first line.
+    fn ready(mut self) -> Broker {
+        BufReader::new(self.process.stdout.take().unwrap()).read_line(&mut self.ready).unwrap();
+        self
     }
 
     /// Starts a broker with a configuration file of this content.
@@ -47,7 +54,9 @@ impl Broker {
     }
 
     fn ask(&self, version: i16, request: impl Into<RequestKind>) -> ResponseKind {
-        let (address, request) = (format!("127.0.0.1:{}", self.address().1), request.into());
+        let (host, port) = self.address();
+        let host = if host.starts_with("127.") { host } else { "127.0.0.1" };
+        let (address, request) = (format!("{host}:{port}"), request.into());
         let runtime = tokio::runtime::Runtime::new().unwrap();
         runtime.block_on(async {
             let peer = Peer::connect(&address.parse().unwrap(), "test", Arc::new(TraceSink::off()), 1 << 20).await;
@@ -251,4 +260,31 @@ fn groups_start_without_delay_unless_there_is_a_configuration_file() {
     assert_eq!(Broker::start(&["--listen", "127.0.0.1:0"]).value(delay).0.as_deref(), Some("0"));
     let file = Broker::configured(dir.path(), "listeners=PLAINTEXT://127.0.0.1:0\n");
     assert_eq!(file.value(delay), (Some("3000".into()), 5));
+}
+
+#[test]
+fn the_consumer_protocol_can_be_switched_off() {
+    for (protocols, is_off) in [("classic", true), ("consumer, classic", false)] {
+        let setting = format!("group.coordinator.rebalance.protocols={protocols}");
+        let broker = Broker::start(&["--listen", "127.0.0.1:0", "-c", &setting]);
+        let describe = ConsumerGroupDescribeRequest::default().with_group_ids(vec![StrBytes::from("g").into()]);
+        let ResponseKind::ConsumerGroupDescribe(described) = broker.ask(1, describe) else { panic!() };
+        let beat = broker.ask(1, ConsumerGroupHeartbeatRequest::default());
+        let ResponseKind::ConsumerGroupHeartbeat(beat) = beat else { panic!() };
+        let errors = [described.groups[0].error_code, beat.error_code];
+        assert_eq!(errors.map(|error| error == ResponseError::UnsupportedVersion.code()), [is_off; 2]);
+        assert!(!broker.messages().contains("no effect"));
+    }
+}
+
+#[test]
+fn a_setting_that_is_not_honoured_gets_a_warning_with_its_consequence() {
+    let dir = tempfile::tempdir().unwrap();
+    let lines = "listeners=PLAINTEXT://127.0.0.1:0\nzookeeper.connect=z:2181\nmax.connection.creation.rate=1\n\
+                 group.consumer.assignors=com.example.Custom\ngroup.consumer.min.session.timeout.ms=1\n";
+    let messages = Broker::configured(dir.path(), lines).messages();
+    for consequence in ["a cluster of its own", "never throttled", "com.example.Custom cannot be loaded"] {
+        assert!(messages.contains(consequence), "{consequence}: {messages}");
+    }
+    assert!(!messages.contains("min.session"), "it has an effect: {messages}");
 }

@@ -14,8 +14,16 @@ use super::{Args, node_ids, shut_down};
 /// With the shutdown after it, this stays below the ten seconds that container engines allow.
 const VERDICT_WITHIN: Duration = Duration::from_secs(8);
 
-pub(super) async fn run(args: &Args, config: Config, nodes: Option<usize>, began: Instant) -> anyhow::Result<ExitCode> {
+pub(super) async fn run(
+    args: &Args,
+    mut config: Config,
+    nodes: Option<usize>,
+    began: Instant,
+) -> anyhow::Result<ExitCode> {
     let (mut stop, listener) = (args.serve.stop()?, args.serve.listen().await?);
+    if nodes.is_none() && !super::founding::decide(&mut config, args.from_env, &mut stop).await {
+        return Ok(ExitCode::SUCCESS);
+    }
     let ids = node_ids(&config, nodes)?;
     let recorder = Recorder::new(args.verify, args.trace.clone(), config.run_id.clone(), args.rules_off(), ids)
         .map_err(|error| StartError::Trace(args.trace.clone().unwrap_or_default(), error))?;

@@ -24,8 +24,9 @@ pub struct Cluster {
 
 impl Cluster {
     /// Starts this many nodes, with the configuration of `config` except for ids, roles and addresses. Ids count up
-    /// from node.id, which defaults to 1. Ports count up from that of `config`; port 0 gives each node a free one. With
-    /// several nodes, the data directory and metadata.log.dir have a folder `node-<id>` for each.
+    /// from node.id, which defaults to 1. Ports count up from those of `config`, in steps that keep them apart; port 0
+    /// gives each node a free one. With several nodes, the data directory and metadata.log.dir have a folder
+    /// `node-<id>` for each.
     pub async fn start(nodes: usize, config: &Config, sink: Arc<TraceSink>) -> Result<Cluster, StartError> {
         // Opens all listeners first, to find occupied ports before anything runs.
         let mut ready = Vec::new();
@@ -102,7 +103,7 @@ pub(crate) fn configs(nodes: usize, config: &Config) -> Result<Vec<Config>, Star
     let node_id = Cluster::first_id(config, nodes);
     let first = Config { broker: true, controller: true, node_id, ..config.clone() };
     first.check()?;
-    let others = first.node_ids(nodes)?.enumerate().skip(1).map(|(place, id)| first.of_node(id, place < VOTERS));
+    let others = first.node_ids(nodes)?.enumerate().skip(1).map(|(place, id)| first.of_node(id, nodes, place < VOTERS));
     let mut configs = Vec::with_capacity(nodes);
     for mut node in std::iter::once(first.clone()).chain(others) {
         node.log_dir = node.log_dir.map(|dir| node_dir(dir, node.node_id, nodes));

@@ -2,6 +2,7 @@
 
 pub(crate) mod changes;
 mod check;
+mod consequences;
 pub(crate) mod described;
 mod documentation;
 pub(crate) mod dynamic;
@@ -9,8 +10,10 @@ mod effect;
 pub(crate) mod entries;
 mod file;
 pub(crate) mod group;
+mod initial;
 mod keys;
 mod listeners;
+mod neighbours;
 pub(crate) mod properties;
 mod table;
 #[cfg(test)]
@@ -25,8 +28,8 @@ use std::str::FromStr;
 use bellwether_core::{Endpoint, Rules, TOPIC_CONFIGS, TopicConfig, TopicDefaults};
 use bellwether_trace::NodeId;
 
-use effect::has_effect;
 pub(crate) use effect::warn_without_effect;
+use effect::{has_effect, warn_of_value};
 use keys::{Key, NOT_YET};
 pub use listeners::Listener;
 pub(crate) use listeners::Listeners;
@@ -259,6 +262,7 @@ impl Config {
     pub fn set(&mut self, key: &str, value: &str) -> Result<(), ConfigError> {
         self.take(key, value)?;
         warn_without_effect([key]);
+        warn_of_value(key, value);
         Ok(())
     }
 
@@ -323,6 +327,11 @@ impl Config {
         self.given.get(name).map(String::as_str).or(row.and_then(|row| row.default)).unwrap_or_default()
     }
 
+    /// The items of such a configuration that is a list.
+    pub(crate) fn list(&self, name: &str) -> impl Iterator<Item = &str> {
+        keys::items(self.text(name))
+    }
+
     /// metadata.log.dir, if it is set.
     pub(crate) fn metadata_dir(&self) -> Option<PathBuf> {
         Some(self.text("metadata.log.dir")).filter(|dir| !dir.is_empty()).map(Into::into)
@@ -349,6 +358,9 @@ impl Config {
 
 /// The id for a new cluster.
 pub(crate) const CLUSTER_ID: &str = "bellwether.cluster.id";
+
+/// The data directory on a disk in memory.
+pub(crate) const IN_MEMORY: &str = "/memory";
 
 /// How long a new group waits for further members in Kafka.
 const REBALANCE_DELAY: &str = "group.initial.rebalance.delay.ms";

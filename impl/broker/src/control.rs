@@ -14,16 +14,13 @@ use bellwether_trace::NodeId;
 use parking_lot::Mutex;
 
 use crate::cluster;
-use crate::config::{CLUSTER_ID, Config};
+use crate::config::{CLUSTER_ID, Config, IN_MEMORY};
 use crate::error::StartError;
 use crate::net::tap::Tap;
 use crate::replica::new_cluster_id;
 use crate::sink::TraceSink;
 pub use member::{ControlledNode, NodeStatus};
 pub use others::OtherBroker;
-
-/// The data directory on a disk in memory.
-const IN_MEMORY: &str = "/memory";
 
 /// Supplies what a node needs at each of its starts.
 pub trait Observer: Send + Sync + 'static {

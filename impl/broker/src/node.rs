@@ -91,7 +91,7 @@ impl Node {
         let logs = broker.as_ref().map_or_else(Vec::new, |broker| broker.api.replicas.recovered());
         let clean = broker.as_ref().is_some_and(|broker| broker.api.metadata.registration.previous_epoch >= 0);
         if let Some(recovered) = &mut recovered {
-            recovered.take_part(&store, clean || !logs.is_empty())?;
+            recovered.take_part(&config, &store, clean || !logs.is_empty())?;
         }
         // The node's first event.
         sink.record(id, [Event::Start { logs, clean }]);
@@ -209,9 +209,11 @@ impl Node {
         let _ = task::spawn_blocking(move || api.replicas.expire()).await;
     }
 
-    /// Requests a controlled shutdown from the controller.
+    /// Requests a controlled shutdown from the controller. Without one, the broker leads until its session expires.
     pub(crate) async fn leave(&self) {
-        if let Some(api) = &self.broker {
+        if let Some(api) = &self.broker
+            && api.runtime.config.text("controlled.shutdown.enable") == "true"
+        {
             let registration = &api.metadata.registration;
             registration.signal(LifecycleInput::Shutdown);
             let mut stopped: watch::Receiver<bool> = registration.stopped.subscribe();

@@ -67,12 +67,24 @@ pub fn canonical_host_name() -> io::Result<String> {
     if World::is_here() {
         return Ok(sim::process().host.name());
     }
-    let addresses = |name: &str| dns_lookup::lookup_host(name).map(Iterator::collect::<Vec<_>>);
-    let found = addresses(&dns_lookup::get_hostname()?)?;
-    let address = found.iter().find(|ip| ip.is_ipv4()).or(found.first()).copied().ok_or(io::ErrorKind::NotFound)?;
+    let address = local_address()?;
     let name = dns_lookup::lookup_addr(&address).ok();
     let name = name.filter(|name| addresses(name).is_ok_and(|found| found.contains(&address)));
     Ok(name.unwrap_or_else(|| address.to_string()))
+}
+
+/// This machine's address, for peers that cannot look up its name. A simulated host has only a name.
+pub fn host_address() -> io::Result<String> {
+    if World::is_here() { Ok(sim::process().host.name()) } else { Ok(local_address()?.to_string()) }
+}
+
+fn local_address() -> io::Result<IpAddr> {
+    let found = addresses(&dns_lookup::get_hostname()?)?;
+    Ok(found.iter().find(|ip| ip.is_ipv4()).or(found.first()).copied().ok_or(io::ErrorKind::NotFound)?)
+}
+
+fn addresses(name: &str) -> io::Result<Vec<IpAddr>> {
+    dns_lookup::lookup_host(name).map(Iterator::collect)
 }
 
 impl TcpListener {

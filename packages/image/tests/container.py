@@ -114,6 +114,7 @@ class Container:
 
     def write(self, path: str, text: str) -> None:
         file = self.root / path.lstrip("/")
+        file.parent.mkdir(parents=True, exist_ok=True)
         file.write_text(text)
         file.chmod(0o755)
 

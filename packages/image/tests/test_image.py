@@ -83,6 +83,25 @@ def test_faults_under_testcontainers(create: Create) -> None:
     write_and_read(MAPPED)
 
 
+@pytest.mark.parametrize(("language", "mode"), [(starts.java, "apache"), (starts.go, "kraft")])
+def test_three_nodes_under_testcontainers(create: Create, language: Callable[[str], starts.Start], mode: str) -> None:
+    more = {"BELLWETHER_ARGS": "--nodes 3 --topic greetings:1:3", "KAFKA_MIN_INSYNC_REPLICAS": "3"}
+    kafka = create_like(language(mode), create, BELLWETHER_CONTROL="0.0.0.0:9090", **more)
+    start(kafka)
+    # Only the first node is behind the published port.
+    assert kafka.succeeds("bellwether", "fault", "stop", "--node", "1")
+    assert kafka.succeeds("bellwether", "fault", "clear")
+    write_and_read(MAPPED)
+
+
+@pytest.mark.parametrize("folder", ["/mnt/shared/config", "/bitnami/kafka/config"])
+def test_a_mounted_file_configures_it(create: Create, folder: str) -> None:
+    kafka = create({})
+    kafka.write(f"{folder}/server.properties", "listeners=PLAINTEXT://:9192\nlog.dirs=/var/lib/kafka/logs\n")
+    start(kafka)
+    assert "bootstrap=kafka:9192 " in kafka.log() and (kafka.root / "var/lib/kafka/logs/meta.properties").exists()
+
+
 @pytest.mark.parametrize("name", ENVIRONMENTS["single"])
 def test_one_service_serves_until_sigterm(create: Create, record_property: Record, name: str) -> None:
     kafka = create(ENVIRONMENTS["single"][name])
@@ -92,6 +111,22 @@ def test_one_service_serves_until_sigterm(create: Create, record_property: Recor
     assert "control=" not in kafka.log()
     assert kafka.succeeds("sh", "-c", '[ "$(whoami)" = appuser ]')
     assert kafka.stop() == 0
+    assert not any((kafka.root / "var/lib/kafka/data").iterdir())
+
+
+def test_bootstrap_servers_find_each_other_by_name(create: Create) -> None:
+    nodes = []
+    for node in "123":
+        environment = {key: str(value).format(id=node) for key, value in ENVIRONMENTS["one of three"].items()}
+        voters = environment.pop("KAFKA_CONTROLLER_QUORUM_VOTERS")
+        environment["KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"] = re.sub(r"\d@", "", voters)
+        nodes.append(create(environment, name=f"kafka-{node}"))
+        nodes[-1].publish(int(f"909{node}"), 9092)
+    for kafka in reversed(nodes):
+        kafka.start()
+    for kafka in nodes:
+        kafka.wait_for_line("RUNNING")
+    write_and_read("localhost:9093")
 
 
 def test_three_services_find_each_other_by_name(create: Create) -> None:

@@ -13,7 +13,7 @@ pub(super) const USER: u32 = 1000;
 pub(super) const HOME: &str = "home/appuser";
 
 /// Folders of that user. Testcontainers edits Confluent's scripts in place.
-const WRITABLE: [&str; 4] = ["bitnami/kafka", "etc/confluent/docker", HOME, "var/lib/kafka/data"];
+const WRITABLE: [&str; 4] = ["bitnami/kafka", "etc/confluent/docker", HOME, "var/lib/kafka"];
 
 /// The files of packages/image/scripts, and where they go.
 const SCRIPTS: [(&str, &str); 9] = [
@@ -41,7 +41,7 @@ const COMMANDS: &str = "[ awk base64 basename cat chmod chown cp cut date df dir
 pub(super) fn write(root: &Path, architecture: &str, binary: &Path) -> Result<PathBuf, String> {
     let work = root.join("target/image").join(architecture);
     let files = empty_folder(work.join("files"))?;
-    for folder in WRITABLE.iter().chain(&["dev", "proc", "sys", "tmp", "usr/sbin"]) {
+    for folder in WRITABLE.iter().chain(&["dev", "proc", "sys", "tmp", "usr/sbin", "var/lib/kafka/data"]) {
         empty_folder(files.join(folder))?;
     }
     copy(binary, &files.join("usr/bin/bellwether"), 0o755)?;

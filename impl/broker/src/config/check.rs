@@ -20,6 +20,7 @@ const NOT_BELOW: &[(&str, &str)] = &[
 impl Config {
     /// Rejects inconsistent values. A broker must know a controller.
     pub fn check(&self) -> Result<(), ConfigError> {
+        self.check_initial_controllers()?;
         self.check_controllers()?;
         self.check_values()?;
         let cluster = self.text(super::CLUSTER_ID);

@@ -25,6 +25,7 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
     ),
     ("bellwether.run.id", "The name of this run in its trace."),
     ("broker.heartbeat.interval.ms", "How often a broker sends a heartbeat to the controller, in milliseconds."),
+    ("bellwether.initial.controllers", "The first voters of a new dynamic quorum, as id@host:port:directory."),
     ("broker.id", "An older name for `node.id`."),
     ("broker.rack", "The rack of this broker."),
     (
@@ -32,6 +33,7 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
         "How long the controller waits for a broker's heartbeat before it fences the broker, in milliseconds.",
     ),
     ("connections.max.idle.ms", "How long a connection may be idle before it is closed, in milliseconds."),
+    ("controlled.shutdown.enable", "Whether a broker hands its leaderships over before it stops."),
     ("controller.listener.names", "Which listeners belong to the controller."),
     ("controller.quorum.bootstrap.servers", "Where to find the controllers, as host:port."),
     (
@@ -98,6 +100,15 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
         "group.consumer.heartbeat.interval.ms",
         "How often members of consumer groups send heartbeats (KIP-848), in milliseconds.",
     ),
+    ("group.consumer.assignors", "The assignors that members of consumer groups may request, the default first."),
+    ("group.consumer.max.heartbeat.interval.ms", "The longest heartbeat interval for a group, in milliseconds."),
+    ("group.consumer.max.session.timeout.ms", "The longest session timeout for a consumer group, in milliseconds."),
+    ("group.consumer.min.heartbeat.interval.ms", "The shortest heartbeat interval for a group, in milliseconds."),
+    ("group.consumer.min.session.timeout.ms", "The shortest session timeout for a consumer group, in milliseconds."),
+    (
+        "group.coordinator.rebalance.protocols",
+        "The protocols that groups may use: `classic`, and `consumer` (KIP-848).",
+    ),
     ("group.consumer.max.size", "How many members a consumer group may have."),
     (
         "group.consumer.migration.policy",
@@ -115,6 +126,10 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
         "group.max.session.timeout.ms",
         "The longest session timeout that a member of a classic group may request, in milliseconds.",
     ),
+    ("follower.replication.throttled.rate", "How many bytes a second throttled followers may copy."),
+    ("leader.replication.throttled.rate", "How many bytes a second leaders may send to throttled replicas."),
+    ("replication.quota.window.num", "Over how many windows the rate of throttled replication is measured."),
+    ("replication.quota.window.size.seconds", "The length of each such window, in seconds."),
     ("group.max.size", "How many members a classic group may have."),
     (
         "group.min.session.timeout.ms",

@@ -1,8 +1,11 @@
 //! Which of Kafka's configurations have an effect on this broker. The others are accepted with a warning.
 
-use bellwether_core::TopicConfig;
+use std::collections::BTreeMap;
 
-use super::keys::Key;
+use bellwether_core::{GroupConfig, TopicConfig};
+
+use super::consequences::consequence;
+use super::keys::{Key, items};
 use super::{group, listeners, topic_config_of};
 
 /// Topic configurations without an effect.
@@ -21,21 +24,31 @@ const BY_NAME: &[&str] = &[
     "add.partitions.to.txn.retry.backoff.max.ms",
     "add.partitions.to.txn.retry.backoff.ms",
     "bellwether.cluster.id",
+    "bellwether.initial.controllers",
     "bellwether.memory.max.bytes",
+    "controlled.shutdown.enable",
     "controller.quorum.auto.join.enable",
     "controller.quorum.election.backoff.max.ms",
     "controller.quorum.election.timeout.ms",
     "controller.quorum.fetch.timeout.ms",
     "controller.quorum.request.timeout.ms",
     "controller.quorum.retry.backoff.ms",
+    "follower.replication.throttled.rate",
+    "group.consumer.assignors",
     "group.consumer.heartbeat.interval.ms",
+    "group.consumer.max.heartbeat.interval.ms",
+    "group.consumer.max.session.timeout.ms",
     "group.consumer.max.size",
     "group.consumer.migration.policy",
+    "group.consumer.min.heartbeat.interval.ms",
+    "group.consumer.min.session.timeout.ms",
     "group.consumer.session.timeout.ms",
+    "group.coordinator.rebalance.protocols",
     "group.initial.rebalance.delay.ms",
     "group.max.session.timeout.ms",
     "group.max.size",
     "group.min.session.timeout.ms",
+    "leader.replication.throttled.rate",
     "log.cleaner.backoff.ms",
     "log.cleaner.dedupe.buffer.size",
     "log.cleaner.enable",
@@ -56,6 +69,8 @@ const BY_NAME: &[&str] = &[
     "offsets.topic.num.partitions",
     "offsets.topic.replication.factor",
     "offsets.topic.segment.bytes",
+    "replication.quota.window.num",
+    "replication.quota.window.size.seconds",
     "request.timeout.ms",
     "transaction.abort.timed.out.transaction.cleanup.interval.ms",
     "transaction.max.timeout.ms",
@@ -71,8 +86,37 @@ const BY_NAME: &[&str] = &[
 
 /// Warns about topic, broker or group configurations without an effect.
 pub(crate) fn warn_without_effect<'a>(names: impl IntoIterator<Item = &'a str>) {
+    warn_in("", names);
+}
+
+/// The same for those from one place, with a line for each consequence.
+pub(super) fn warn_in<'a>(place: &str, names: impl IntoIterator<Item = &'a str>) {
+    let mut by_consequence: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for name in names.into_iter().filter(|name| !has_effect(name)) {
-        tracing::warn!("configuration {name} has no effect here");
+        by_consequence.entry(consequence(name)).or_default().push(name);
+    }
+    for (consequence, names) in by_consequence {
+        let consequence = consequence.unwrap_or("it is stored, and nothing reads it");
+        match names.as_slice() {
+            [name] => tracing::warn!("{place}configuration {name} has no effect here: {consequence}"),
+            _ => tracing::warn!("{place}configurations {} have no effect here: {consequence}", names.join(", ")),
+        }
+    }
+}
+
+/// Warns about the items of a list that this broker lacks, although the configuration has an effect.
+pub(super) fn warn_of_value(name: &str, value: &str) {
+    for item in items(value) {
+        match name {
+            "group.consumer.assignors" if !GroupConfig::has_assignor(item) => tracing::warn!(
+                "{name}: {item} cannot be loaded: members that request it are refused, and the others get the next \
+                 assignor in the list, or else uniform"
+            ),
+            "group.coordinator.rebalance.protocols" if ["share", "streams"].contains(&item) => {
+                tracing::warn!("{name}: {item} groups are not supported, so clients cannot join one");
+            }
+            _ => {}
+        }
     }
 }
 

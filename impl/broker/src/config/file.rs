@@ -2,54 +2,81 @@
 
 use std::path::Path;
 
+use super::consequences::consequence;
+use super::effect::{warn_in, warn_of_value};
 use super::properties::{self, Entry, Malformed};
 use super::table::BrokerConfig;
-use super::{Config, ConfigError, alias, has_effect, of_listener, unknown};
+use super::{Config, ConfigError, alias, of_listener, unknown};
+
+/// What to do about a configuration whose value is refused.
+type Refused<'a> = &'a dyn Fn(&str, ConfigError) -> Result<(), ConfigError>;
 
 impl Config {
     /// Reads a server.properties file like Java. Names that Kafka does not know cause a warning.
     pub fn read_file(&mut self, path: &Path) -> Result<(), ConfigError> {
+        self.open_file(path, &|_, error| Err(error))
+    }
+
+    /// Like [`Config::read_file`], but a value that is invalid or unsupported causes a warning too.
+    pub fn read_file_leniently(&mut self, path: &Path) -> Result<(), ConfigError> {
+        self.open_file(path, &|key, error| {
+            let consequence = consequence(key).unwrap_or("the broker runs as if it were not set");
+            tracing::warn!("{error}; it is ignored: {consequence}");
+            Ok(())
+        })
+    }
+
+    fn open_file(&mut self, path: &Path, refused: Refused<'_>) -> Result<(), ConfigError> {
         let name = path.display().to_string();
         let bytes = bellwether_env::fs::read(path).map_err(|e| ConfigError(format!("{name}: {e}")))?;
-        self.take_file(&format!("{name}: "), properties::read(&bytes))
+        self.take_file(&format!("{name}: "), properties::read(&bytes), refused)
     }
 
     /// Reads the text of such a file.
     pub fn read_text(&mut self, text: &str) -> Result<(), ConfigError> {
-        self.take_file("", properties::parse(text))
+        self.take_file("", properties::parse(text), &|_, error| Err(error))
     }
 
-    fn take_file(&mut self, file: &str, entries: Result<Vec<Entry>, Malformed>) -> Result<(), ConfigError> {
+    fn take_file(
+        &mut self,
+        file: &str,
+        entries: Result<Vec<Entry>, Malformed>,
+        refused: Refused<'_>,
+    ) -> Result<(), ConfigError> {
         let at = |line: usize| format!("{file}line {line}");
         let entries = entries.map_err(|(line, why)| ConfigError(format!("{}: {why}", at(line))))?;
         let named = |name: &str| entries.iter().find(|entry| entry.key == name);
-        let mut idle = Vec::new();
+        let mut taken = Vec::new();
         for Entry { line, key, value } in &entries {
             let wrong = |why: String| ConfigError(format!("{}: {why}", at(*line)));
             match (key.as_str(), alias(key).and_then(named)) {
                 // In either order.
                 ("log.dir", Some(_)) => continue,
                 ("broker.id", Some(id)) if id.value.trim() != value.trim() => {
-                    return Err(wrong(format!("broker.id: it must equal node.id, which is {}", id.value.trim())));
+                    refused(key, wrong(format!("broker.id: it must equal node.id, which is {}", id.value.trim())))?;
+                    continue;
                 }
                 _ => {}
             }
             if BrokerConfig::named(key).is_none() && of_listener(key).is_none() {
-                tracing::warn!("{}: {}; it is ignored", at(*line), unknown(key));
+                match key.starts_with("zookeeper.") && named("process.roles").is_none() {
+                    true => taken.push(key.as_str()),
+                    false => tracing::warn!("{}: {}; it is ignored", at(*line), unknown(key)),
+                }
                 self.others.insert(key.clone(), value.clone());
                 continue;
             }
-            self.take(key, value).map_err(|error| wrong(error.0))?;
+            if let Err(error) = self.take(key, value) {
+                refused(key, wrong(error.0))?;
+                continue;
+            }
             if let Some(row) = BrokerConfig::named(key) {
                 self.origins.insert(row.name, at(*line));
             }
-            if !has_effect(key) {
-                idle.push(key.as_str());
-            }
+            warn_of_value(key, value);
+            taken.push(key.as_str());
         }
-        if !idle.is_empty() {
-            tracing::warn!("{file}these configurations have no effect here: {}", idle.join(", "));
-        }
+        warn_in(file, taken);
         Ok(())
     }
 }

@@ -250,7 +250,7 @@ fn boolean(v: &str) -> Result<bool, String> {
 }
 
 /// The non-empty items of a list (`Csv.parseCsvList`).
-fn items(v: &str) -> impl Iterator<Item = &str> {
+pub(super) fn items(v: &str) -> impl Iterator<Item = &str> {
     v.split(',').map(str::trim).filter(|item| !item.is_empty())
 }
 

@@ -31,6 +31,13 @@ impl Listener {
     }
 }
 
+impl HostPort {
+    /// Whether the host stands for all interfaces.
+    pub(crate) fn is_wildcard(&self) -> bool {
+        ["", "0.0.0.0", "::"].contains(&self.host.as_str())
+    }
+}
+
 impl fmt::Display for Listener {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}://{}", self.name, self.address)
@@ -88,25 +95,6 @@ impl Config {
         let first = self.node_id;
         let end = NodeId::try_from(nodes).ok().and_then(|nodes| first.checked_add(nodes));
         end.map(|end| first..end).ok_or_else(|| ConfigError(format!("node.id: no {nodes} ids follow {first}")))
-    }
-
-    /// The configuration of another node in the same process. Its ports for clients are higher by the difference of
-    /// the ids, and as a controller it listens on free ones.
-    pub(crate) fn of_node(&self, id: NodeId, controller: bool) -> Config {
-        let of_controllers = names(self.text("controller.listener.names"));
-        let higher = u16::try_from(id - self.node_id).unwrap_or(u16::MAX);
-        let moved = |list: &[Listener]| -> Vec<Listener> {
-            let mut list: Vec<_> = list.iter().filter(|l| !of_controllers.contains(&l.name)).cloned().collect();
-            for port in list.iter_mut().map(|l| &mut l.address.port).filter(|port| **port != 0) {
-                *port = port.saturating_add(higher);
-            }
-            list
-        };
-        let (mut listeners, advertised) = (moved(&self.listeners), moved(&self.advertised));
-        for listener in self.listeners.iter().filter(|l| controller && of_controllers.contains(&l.name)) {
-            listeners.push(Listener { address: HostPort { port: 0, ..listener.address.clone() }, ..listener.clone() });
-        }
-        Config { node_id: id, controller, voters: Vec::new(), listeners, advertised, ..self.clone() }
     }
 
     /// The name of the listener at which other nodes reach controllers, if one is configured.
@@ -205,7 +193,7 @@ impl Config {
 }
 
 /// Listener names, in upper case.
-fn names(list: &str) -> BTreeSet<String> {
+pub(super) fn names(list: &str) -> BTreeSet<String> {
     list.split(',').map(|name| name.trim().to_ascii_uppercase()).filter(|name| !name.is_empty()).collect()
 }
 
@@ -233,7 +221,7 @@ mod tests {
         assert_eq!(text(&found.controller), "CONTROLLER://127.0.0.1:0");
         let voter = of("controller.quorum.voters=1@h:9093").unwrap();
         assert_eq!(text(&voter.controller), "CONTROLLER://h:9093");
-        let third = Config::default().of_node(3, false).listeners().unwrap();
+        let third = Config::default().of_node(3, 3, false).listeners().unwrap();
         assert_eq!(plain(&third.broker), [both("PLAINTEXT://127.0.0.1:9094", "127.0.0.1:9094")]);
         assert_eq!(third.controller, []);
     }

@@ -121,6 +121,17 @@ fn configurations_without_an_effect_are_known() {
 }
 
 #[test]
+fn each_configuration_without_an_effect_has_a_consequence() {
+    let names = BrokerConfig::all().map(|row| row.name).chain(TOPIC_CONFIGS.iter().map(|row| row.name));
+    let names: Vec<_> = names.chain(group::GROUP_CONFIGS.iter().map(|row| row.name)).collect();
+    let wrong: Vec<_> = names.iter().filter(|n| has_effect(n) == consequences::consequence(n).is_some()).collect();
+    assert!(wrong.is_empty(), "{wrong:?}");
+    let of_listener = ["max.connections", "plain.sasl.jaas.config"].map(|key| format!("listener.name.a.{key}"));
+    assert_eq!(consequences::consequence(&of_listener[1]), consequences::consequence("sasl.jaas.config"));
+    assert!(consequences::consequence(&of_listener[0]).is_some());
+}
+
+#[test]
 fn a_broker_without_a_controller_is_rejected() {
     let mut config = Config::default();
     config.set("process.roles", "broker").unwrap();

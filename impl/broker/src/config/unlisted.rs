@@ -2,13 +2,15 @@
 //! are set.
 //!
 //! Some are internal to Kafka (`defineInternal`), some were added by later versions, up to 4.4, and the three
-//! replication throttle rates can be set only at run time (`QuotaConfig.brokerQuotaConfigs`).
+//! replication throttle rates can be set only at run time (`QuotaConfig.brokerQuotaConfigs`). One stands
+//! for an option of `kafka-storage.sh`.
 
 use super::table::{BrokerConfig, null, row};
 use bellwether_core::ConfigKind::*;
 
 /// All of them, sorted by name.
 pub(super) const UNLISTED: &[BrokerConfig] = &[
+    row("bellwether.initial.controllers", List, ""),
     row("config.providers", List, ""),
     row("controller.performance.always.log.threshold.ms", Long(0, i64::MAX), "2000"),
     row("controller.performance.sample.period.ms", Long(100, i64::MAX), "60000"),

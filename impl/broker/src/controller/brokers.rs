@@ -9,6 +9,7 @@ use bellwether_wire::messages::{
 };
 
 use super::ControllerNode;
+use crate::config::IN_MEMORY;
 use crate::metadata::LOST_DIRECTORY;
 
 impl ControllerNode {
@@ -39,7 +40,20 @@ impl ControllerNode {
             Ok(epoch) => response.broker_epoch = epoch,
             Err(error) => response.error_code = error.code(),
         }
+        if response.error_code == 0 && request.broker_id.0 != self.node && self.is_only_copy_in_memory() {
+            tracing::warn!(
+                "broker {} has joined a controller that is in memory: if this process is restarted, all topics are \
+                 lost; set log.dirs to keep them",
+                request.broker_id.0
+            );
+        }
         response
+    }
+
+    /// Whether the metadata ends with this process. Several nodes in one process are several voters.
+    fn is_only_copy_in_memory(&self) -> bool {
+        self.runtime.config.voters.len() <= 1
+            && self.store.metadata_dir().is_none_or(|dir| dir.as_os_str() == IN_MEMORY)
     }
 
     /// BrokerHeartbeat.

@@ -41,7 +41,7 @@ impl OpenListeners {
         }
         for listener in &listeners.controller {
             // For the nodes in this process.
-            let told = match is_wildcard(&listener.address.host) {
+            let told = match listener.address.is_wildcard() {
                 true => HostPort { host: "localhost".to_owned(), port: listener.address.port },
                 false => listener.address.clone(),
             };
@@ -58,13 +58,16 @@ impl OpenListeners {
     /// The endpoints at which other nodes reach the controller, if this node is one.
     pub(crate) fn controller_endpoints(&self, config: &Config) -> Endpoints {
         let mut endpoints = endpoints(&self.controller);
-        let listed = config.voters.iter().find(|voter| voter.id == config.node_id).map(|voter| &voter.address);
+        let initial = config.initial_controllers().into_iter().map(|(voter, _)| voter).collect::<Vec<_>>();
+        let listed =
+            config.voters.iter().chain(&initial).find(|voter| voter.id == config.node_id).map(|voter| &voter.address);
         for (name, endpoint) in &mut endpoints {
             let named = |list: &[Listener]| list.iter().find(|l| l.name == *name).map(|l| l.address.clone());
             let is_first = config.controller_listener().is_none_or(|first| first == *name);
             // Only a dynamic quorum needs the machine's name, and looking that up takes time.
             let unnamed =
-                named(&config.listeners).filter(|at| at.host.is_empty() && !config.bootstrap_servers.is_empty());
+                named(&config.listeners).filter(|at| at.is_wildcard() && !config.bootstrap_servers.is_empty());
+            let unnamed = unnamed.map(|at| HostPort { host: String::new(), ..at });
             if let Some(told) = named(&config.advertised).or(listed.filter(|_| is_first).cloned()).or(unnamed) {
                 let port = if told.port == 0 { endpoint.port } else { told.port };
                 *endpoint = Endpoint { host: advertised_address(&told).host, port };
@@ -96,14 +99,9 @@ impl OpenListener {
     }
 }
 
-/// Whether the host stands for all interfaces.
-fn is_wildcard(host: &str) -> bool {
-    ["", "0.0.0.0", "::"].contains(&host)
-}
-
 /// Opens a socket. A wildcard address accepts IPv4 and IPv6 where the system has both, as in Java.
-async fn listen(HostPort { host, port }: &HostPort) -> io::Result<TcpListener> {
-    if is_wildcard(host) { TcpListener::bind_all(*port).await } else { TcpListener::bind((host, *port)).await }
+async fn listen(address @ HostPort { host, port }: &HostPort) -> io::Result<TcpListener> {
+    if address.is_wildcard() { TcpListener::bind_all(*port).await } else { TcpListener::bind((host, *port)).await }
 }
 
 /// The address advertised to clients. Kafka uses the machine's name if the listener has no host, and rejects `0.0.0.0`.
@@ -113,7 +111,7 @@ fn advertised_address(address: &HostPort) -> HostPort {
             tracing::warn!(%error, "this machine's name has no address: clients are told to connect to localhost");
             "localhost".to_owned()
         }),
-        host if is_wildcard(host) => {
+        _ if address.is_wildcard() => {
             tracing::warn!(
                 "clients of the listener on {address} are told to connect to localhost: set advertised.listeners if they are on \
                  other machines"

@@ -74,15 +74,25 @@ impl Recovered {
     }
 
     /// Decides whether this node may start a cluster. One that has been a broker belongs to a cluster already.
-    pub(crate) fn take_part(&mut self, store: &Store, was_broker: bool) -> Result<(), StartError> {
+    pub(crate) fn take_part(&mut self, config: &Config, store: &Store, was_broker: bool) -> Result<(), StartError> {
         let is_empty = self.log.end().offset == 0;
         self.config.may_found &= !was_broker;
         self.config.joins |= !self.config.may_found && is_empty;
         let has_followed = self.election.leader.is_some_and(|leader| leader != self.config.me.id);
         let is_unformatted = is_empty && self.bootstrap.is_none() && self.log.voters().keys().next().is_none();
-        if is_unformatted && !self.config.joins && !has_followed {
+        let initial = config.initial_controllers();
+        if is_unformatted && !initial.is_empty() {
+            // As after `kafka-storage.sh format --initial-controllers`. Any other controller joins those.
+            let listener = &self.config.listener;
+            let voter = |(Voter { id, address }, directory)| {
+                (ReplicaKey { id, directory }, Endpoints::from([(listener.clone(), address.into())]))
+            };
+            let voters: Voters = initial.into_iter().map(voter).collect();
+            self.config.joins |= voters.key(self.config.me.id) != Some(self.config.me);
+            self.log = QuorumLog::new(voters);
+        } else if is_unformatted && !self.config.joins && !has_followed {
             // As after `kafka-storage.sh format --standalone`.
-            if self.config.bootstrap.len() > 1 {
+            if self.config.bootstrap.len() > 1 && !config.given.contains_key("controller.quorum.auto.join.enable") {
                 tracing::warn!(
                     "this controller is not formatted, so it starts a cluster of its own: to make it part of a quorum, \
                      set controller.quorum.voters or controller.quorum.auto.join.enable"

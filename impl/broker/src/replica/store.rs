@@ -42,6 +42,8 @@ pub(crate) struct Store {
     metadata: Option<Directory>,
     /// bellwether.cluster.id.
     configured_cluster: Option<String>,
+    /// The variable or line that sets it, until the node has joined a cluster.
+    cluster_origin: Mutex<Option<String>>,
     log_config: LogConfig,
     /// The checkpoints as last written, to skip writes that change nothing.
     written: Mutex<[String; 4]>,
@@ -91,11 +93,15 @@ impl Store {
         let log_config = LogConfig { segment_bytes: config.segment_bytes as u64, ..LogConfig::default() };
         let metadata = Directory::for_metadata(config)?;
         let data = Directory::open(config.log_dir.clone(), config.node_id)?;
+        if let Some((_, id)) = config.initial_controllers().iter().find(|(voter, _)| voter.id == config.node_id) {
+            metadata.as_ref().unwrap_or(&data).propose_id(*id);
+        }
         let configured_cluster = Some(config.text(CLUSTER_ID).to_owned()).filter(|id| !id.is_empty());
         Ok(Store {
             data,
             metadata,
             configured_cluster,
+            cluster_origin: Mutex::new(config.origins.get(CLUSTER_ID).cloned()),
             log_config,
             written: Mutex::default(),
             outdated: AtomicBool::new(false),
@@ -129,6 +135,11 @@ impl Store {
 
     /// Binds the node to this cluster permanently.
     pub(crate) fn join(&self, cluster: &str) -> Result<(), StartError> {
+        if let (Some(origin), Some(configured)) = (self.cluster_origin.lock().take(), &self.configured_cluster)
+            && configured != cluster
+        {
+            tracing::warn!("{origin}: the cluster already has the id {cluster}, so clients do not see {configured}");
+        }
         self.metadata.iter().chain([&self.data]).try_for_each(|directory| directory.join(cluster))
     }
 

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use bellwether_env::fs::{self, File, TryLockError};
 use bellwether_env::task;
 use bellwether_trace::NodeId;
+use bellwether_wire::Uuid;
 use parking_lot::Mutex;
 
 use super::{META, METADATA_NAME, text};
@@ -76,6 +77,14 @@ impl Directory {
 
     pub(super) fn id(&self) -> u128 {
         self.meta.lock().directory.as_u128()
+    }
+
+    /// Gives the directory this id, unless it has been formatted or has joined a cluster.
+    pub(super) fn propose_id(&self, id: u128) {
+        let meta = &mut *self.meta.lock();
+        if meta.cluster.is_none() {
+            meta.directory = Uuid::from_u128(id);
+        }
     }
 
     pub(super) fn cluster(&self) -> Option<String> {

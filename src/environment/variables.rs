@@ -1,0 +1,108 @@
+//! Which configuration each variable of Apache's, Confluent's and Bitnami's images sets.
+
+use std::collections::BTreeMap;
+
+use super::{CLUSTER_ID, INITIAL_CONTROLLERS};
+
+/// Configurations by name, each with its variable and its value.
+pub(super) type Settings = BTreeMap<String, (String, String)>;
+
+/// The folder of Bitnami's image for a user's own files.
+pub(super) const MOUNTED_DIR: &str = "KAFKA_MOUNTED_CONF_DIR";
+
+/// Variables whose names do not spell their configurations. Of two for the same one, the later wins.
+const ALIASES: &[(&str, &str)] = &[
+    ("CLUSTER_ID", CLUSTER_ID),
+    ("KAFKA_KRAFT_CLUSTER_ID", CLUSTER_ID),
+    ("KAFKA_CLUSTER_ID", CLUSTER_ID),
+    ("KAFKA_INITIAL_CONTROLLERS", INITIAL_CONTROLLERS),
+    ("KAFKA_LOGS_DIRS", "log.dirs"),
+    ("KAFKA_MAX_MESSAGE_BYTES", "message.max.bytes"),
+    ("KAFKA_SEGMENT_BYTES", "log.segment.bytes"),
+];
+
+/// Variables whose value Bitnami's image also reads from the file that `NAME_FILE` names.
+const FROM_FILES: [&str; 4] = ["KAFKA_CLUSTER_ID", "KAFKA_INITIAL_CONTROLLERS", "KAFKA_KRAFT_CLUSTER_ID", MOUNTED_DIR];
+
+/// The value of a variable of this process. Compose turns one that is not set into an empty one.
+pub(super) fn value(name: &str) -> Option<String> {
+    let read = |name: &str| std::env::var_os(name).map(|value| value.to_string_lossy().trim().to_owned());
+    let file = read(&format!("{name}_FILE")).filter(|file| !file.is_empty() && FROM_FILES.contains(&name));
+    let content = file.and_then(|file| {
+        let content = std::fs::read_to_string(&file);
+        content.inspect_err(|error| tracing::warn!("{name}_FILE is ignored: cannot read {file}: {error}")).ok()
+    });
+    let content = content.map(|content| content.trim_start_matches('\u{feff}').trim().to_owned());
+    content.or_else(|| read(name)).filter(|value| !value.is_empty())
+}
+
+/// The variables of this process.
+pub(super) fn all() -> impl Iterator<Item = (String, String)> {
+    let names = std::env::vars_os().map(|(name, _)| name.to_string_lossy().into_owned());
+    let is_listed = |name: &str| FROM_FILES.contains(&name.strip_suffix("_FILE").unwrap_or(name));
+    let listed = FROM_FILES.into_iter().filter(|name| *name != MOUNTED_DIR).map(String::from);
+    names.filter(move |name| !is_listed(name)).chain(listed).filter_map(|name| value(&name).map(|value| (name, value)))
+}
+
+/// The configurations that these variables set. Warns about those that are overridden, or meant for other programs.
+pub(super) fn settings(variables: impl Iterator<Item = (String, String)>) -> Settings {
+    let mut variables: Vec<_> = variables.filter(|(_, value)| !value.is_empty()).collect();
+    // The last one wins.
+    let rank = |name: &str| ALIASES.iter().position(|(alias, _)| *alias == name).unwrap_or(ALIASES.len());
+    variables.sort_by_key(|(name, _)| (name.starts_with("KAFKA_CFG_"), rank(name), name.clone()));
+    let (mut settings, mut foreign) = (Settings::new(), BTreeMap::<_, Vec<_>>::new());
+    for (name, value) in variables {
+        if let Some(consequence) = for_another_program(&name) {
+            foreign.entry(consequence).or_default().push(name);
+        } else if let Some(key) = key(&name)
+            && let Some((other, lost)) = settings.insert(key, (name.clone(), value.clone()))
+            && lost != value
+        {
+            tracing::warn!("{other} is ignored: {name} overrides it");
+        }
+    }
+    for (consequence, names) in foreign {
+        tracing::warn!("{}: ignored, because {consequence}", names.join(", "));
+    }
+    settings
+}
+
+fn without_prefix(variable: &str) -> Option<&str> {
+    variable.strip_prefix("KAFKA_CFG_").or_else(|| variable.strip_prefix("KAFKA_"))
+}
+
+/// What is missing, if the variable is for the JVM or for Confluent's additions.
+fn for_another_program(variable: &str) -> Option<&'static str> {
+    let name = without_prefix(variable)?;
+    let begins = |starts: &[&str]| starts.iter().any(|start| name.starts_with(start));
+    if name.ends_with("OPTS") || begins(&["JMX_", "LOG4J_", "TOOLS_"]) {
+        Some("there is no JVM: no JMX port is open, no agent runs, and RUST_LOG sets the level of the log")
+    } else if begins(&["CONFLUENT_", "REST_"]) {
+        Some("Confluent's additions are missing, such as its REST proxy and its validation of schemas")
+    } else {
+        None
+    }
+}
+
+/// The configuration that a variable sets (`KafkaDockerWrapper`).
+fn key(variable: &str) -> Option<String> {
+    if let Some((_, key)) = ALIASES.iter().find(|(alias, _)| *alias == variable) {
+        return Some((*key).to_owned());
+    }
+    // Every node uses KRaft, and formats its directory only if nothing else has.
+    let name =
+        without_prefix(variable).filter(|n| !["ENABLE_KRAFT", "SKIP_KRAFT_STORAGE_INIT", "VERSION"].contains(n))?;
+    Some(name.to_ascii_lowercase().replace('_', ".").replace("...", "-").replace("..", "_"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn underscores_stand_for_dots_underscores_and_hyphens() {
+        let variables = ["KAFKA_A_B__C___D", "KAFKA_HEAP_OPTS", "KAFKA_VERSION", "PATH"];
+        let found = settings(variables.into_iter().map(|name| (name.into(), "1".into())));
+        assert_eq!(found.into_keys().collect::<Vec<_>>(), ["a.b_c-d"]);
+    }
+}
