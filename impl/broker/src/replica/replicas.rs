@@ -126,6 +126,7 @@ impl Replicas {
         };
         let now = self.runtime.clock.now();
         for (tp, (topic, settings, delta)) in deltas {
+            self.set_stray_aside(image, &topic, tp);
             match self.get_or_create(&topic, tp, &settings) {
                 Ok(replica) => {
                     replica.set_topic(&settings);
@@ -206,6 +207,26 @@ impl Replicas {
         let settings = Arc::new(TopicSettings::of(&self.runtime.live(), &topic.configs));
         known.insert(topic.id, (topic.configs.clone(), settings.clone()));
         settings
+    }
+
+    /// Frees the folder of a new partition if it has a log that the metadata log never mentions, as after the controller
+    /// has lost its data. Otherwise the partition would stay offline.
+    fn set_stray_aside(&self, image: &RwLock<MetadataImage>, topic: &str, tp: TopicPartition) {
+        let Some(other) = self.get(tp).is_none().then(|| self.store.occupant(topic, tp.partition)).flatten() else {
+            return;
+        };
+        let is_known = |image: &MetadataImage| image.topic(other.topic).is_some() || image.is_deleted(other.topic);
+        if is_known(&image.read()) {
+            return;
+        }
+        let stray = self.by_partition.write().remove(&other);
+        if let Some(stray) = stray {
+            stray.close();
+        }
+        match self.store.set_aside(topic, other) {
+            Ok(path) => tracing::warn!(topic, "the log of an unknown topic with this name is in {}", path.display()),
+            Err(error) => tracing::error!(topic, %error, "the log of an unknown topic with this name cannot be moved"),
+        }
     }
 
     fn get_or_create(

@@ -197,6 +197,22 @@ impl Store {
         Ok(found)
     }
 
+    /// The partition whose log is in the folder of this name, if there is one.
+    pub(crate) fn occupant(&self, topic: &str, partition: i32) -> Option<TopicPartition> {
+        let path = self.data.path.as_ref()?.join(format!("{topic}-{partition}")).join(PARTITION);
+        Some(TopicPartition { topic: text::read_topic_id(&path).ok()?, partition })
+    }
+
+    /// Renames the folder of a closed log as Kafka does, so that no start reads it. Returns its new path.
+    pub(crate) fn set_aside(&self, topic: &str, tp: TopicPartition) -> io::Result<PathBuf> {
+        let dir = self.data.path.as_ref().ok_or(io::ErrorKind::NotFound)?;
+        // A name has at most 255 bytes.
+        let aside = dir.join(format!("{topic:.200}-{}.{:032x}-stray", tp.partition, tp.topic.0));
+        self.outdated.store(true, Ordering::Relaxed);
+        fs::rename(dir.join(format!("{topic}-{}", tp.partition)), &aside)?;
+        Ok(aside)
+    }
+
     /// Whether the checkpoints must be written before a log is created.
     pub(crate) fn is_outdated(&self) -> bool {
         self.outdated.load(Ordering::Relaxed)
