@@ -55,6 +55,11 @@ fn apply(config: &mut Config, mut settings: Settings) -> anyhow::Result<()> {
     } else if let Some((_, (variable, _))) = settings.iter().find(|(key, _)| key.starts_with("zookeeper.")) {
         tracing::warn!("{variable}: there is no ZooKeeper, so nothing is read from it or migrated");
     }
+    if let (Some((other, lost)), Some((variable, id))) = (settings.get("broker.id"), settings.get("node.id"))
+        && lost != id
+    {
+        tracing::warn!("{other} is ignored: {variable} overrides it");
+    }
     let initial = settings.remove(INITIAL_CONTROLLERS);
     // In the order of names, so node.id overrides broker.id, and log.dirs overrides log.dir.
     for (key, (variable, value)) in settings.iter().filter(|(key, _)| !key.starts_with("zookeeper.")) {

@@ -280,10 +280,10 @@ fn the_consumer_protocol_can_be_switched_off() {
 #[test]
 fn a_setting_that_is_not_honoured_gets_a_warning_with_its_consequence() {
     let dir = tempfile::tempdir().unwrap();
-    let lines = "listeners=PLAINTEXT://127.0.0.1:0\nzookeeper.connect=z:2181\nmax.connection.creation.rate=1\n\
+    let lines = "listeners=PLAINTEXT://127.0.0.1:0\nzookeeper.connect=z:2181\nlog.index.size.max.bytes=9\n\
                  group.consumer.assignors=com.example.Custom\ngroup.consumer.min.session.timeout.ms=1\n";
     let messages = Broker::configured(dir.path(), lines).messages();
-    for consequence in ["a cluster of its own", "never throttled", "com.example.Custom cannot be loaded"] {
+    for consequence in ["a cluster of its own", "starts no new segment", "com.example.Custom cannot be loaded"] {
         assert!(messages.contains(consequence), "{consequence}: {messages}");
     }
     assert!(!messages.contains("min.session"), "it has an effect: {messages}");

@@ -153,7 +153,8 @@ pub struct Config {
     pub rules: Rules,
     /// Configurations set by name, including those without a field.
     pub given: BTreeMap<&'static str, String>,
-    /// Configurations in a file that Kafka does not know, or that apply to a single listener. They have no effect.
+    /// Configurations in a file that Kafka does not know, or that apply to a single listener. Only limits on
+    /// connections have an effect.
     pub others: BTreeMap<String, String>,
     /// The place in a file that sets a configuration, for messages: `server.properties: line 3`.
     pub origins: BTreeMap<&'static str, String>,
@@ -269,8 +270,9 @@ impl Config {
     /// Like [`Config::set`], without the warning.
     fn take(&mut self, key: &str, value: &str) -> Result<(), ConfigError> {
         let Some(row) = BrokerConfig::named(key) else {
-            if of_listener(key).is_none() {
-                return Err(unknown(key));
+            let base = of_listener(key).ok_or_else(|| unknown(key))?;
+            if let (true, Err(why)) = (has_effect(key), base.kind.check(value)) {
+                tracing::warn!("{key}: '{value}': {why}; the listener has no such limit");
             }
             self.others.insert(key.to_owned(), value.to_owned());
             return Ok(());
@@ -330,6 +332,16 @@ impl Config {
     /// The items of such a configuration that is a list.
     pub(crate) fn list(&self, name: &str) -> impl Iterator<Item = &str> {
         keys::items(self.text(name))
+    }
+
+    /// The limits of this name that single listeners have, by their names in upper case.
+    pub(crate) fn by_listener(&self, name: &str) -> BTreeMap<String, u32> {
+        let limit = |(key, value): (&String, &String)| {
+            let (listener, _) =
+                key.strip_prefix("listener.name.")?.split_once('.').filter(|(_, base)| *base == name)?;
+            Some((listener.to_ascii_uppercase(), value.trim().parse().ok()?))
+        };
+        self.others.iter().filter_map(limit).collect()
     }
 
     /// metadata.log.dir, if it is set.

@@ -1,6 +1,7 @@
 //! The network side: listeners, connections, frames, their limits, and connections to other nodes. Calls handlers
 //! through [`Service`].
 
+mod admission;
 mod fetch_response;
 mod frames;
 mod limits;

@@ -1,6 +1,6 @@
 //! What happens instead, for each configuration that has no effect here.
 
-use super::of_listener;
+use super::{has_effect, of_listener};
 
 /// Each consequence with its configurations. A name that ends with a dot stands for all that begin with it.
 const CONSEQUENCES: &[(&str, &[&str])] = &[
@@ -23,10 +23,7 @@ const CONSEQUENCES: &[(&str, &[&str])] = &[
         &["alter.config.policy.class.name", "create.topic.policy.class.name"],
     ),
     ("variables in values are not replaced", &["config.providers"]),
-    (
-        "clients are never throttled",
-        &["client.quota.callback.class", "controller.quota.", "max.connection.creation.rate", "quota."],
-    ),
+    ("client quotas are not enforced", &["client.quota.callback.class", "controller.quota.", "quota."]),
     ("share groups are not supported, so clients cannot join one", &["errors.", "group.share.", "share."]),
     (
         "streams groups are not supported, so Kafka Streams must use the classic protocol",
@@ -114,10 +111,13 @@ const CONSEQUENCES: &[(&str, &[&str])] = &[
 
 /// The consequence of ignoring this topic, broker or group configuration. None if it has an effect, or is unknown.
 pub(super) fn consequence(name: &str) -> Option<&'static str> {
+    if has_effect(name) {
+        return None;
+    }
     if let Some(base) = of_listener(name) {
-        return consequence(base.name).or(Some("the broker's own value applies, to all listeners together"));
+        return consequence(base.name).or(Some("the broker's own value applies to every listener"));
     }
     let matches = |listed: &&str| if listed.ends_with('.') { name.starts_with(listed) } else { name == *listed };
     let found = CONSEQUENCES.iter().find(|(_, names)| names.iter().any(matches));
-    found.map(|(consequence, _)| *consequence).filter(|_| !super::has_effect(name))
+    found.map(|(consequence, _)| *consequence)
 }

@@ -91,7 +91,8 @@ impl Config {
             _ => row.and_then(|row| row.default),
         };
         sources.extend(default.map(|default| (DEFAULT_CONFIG, Some(default.to_owned()))));
-        let documented = DOCUMENTATION.iter().find(|(documented, _)| *documented == name).map(|(_, words)| *words);
+        let base = of_listener(name).map_or(name, |base| base.name);
+        let documented = DOCUMENTATION.iter().find(|(documented, _)| *documented == base).map(|(_, words)| *words);
         let documented = documented.or_else(|| topic_config_of(name).map(|config| config.documentation));
         Described {
             name: row.map_or_else(|| Cow::Owned(name.to_owned()), |row| Cow::Borrowed(row.name)),

@@ -130,6 +130,7 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
     ("leader.replication.throttled.rate", "How many bytes a second leaders may send to throttled replicas."),
     ("replication.quota.window.num", "Over how many windows the rate of throttled replication is measured."),
     ("replication.quota.window.size.seconds", "The length of each such window, in seconds."),
+    ("max.connection.creation.rate", "How many new connections are served in a second."),
     ("group.max.size", "How many members a classic group may have."),
     (
         "group.min.session.timeout.ms",

@@ -152,7 +152,7 @@ impl Config {
     pub(crate) fn under(&self, dynamic: &Dynamic) -> Config {
         let mut config = self.clone();
         let set = dynamic.all.iter().chain(&dynamic.own);
-        for (name, value) in set.filter(|(name, _)| BrokerConfig::named(name).is_some()) {
+        for (name, value) in set.filter(|(name, _)| BrokerConfig::named(name).or_else(|| of_listener(name)).is_some()) {
             // Already validated when it was set.
             if let Err(error) = config.take(name, value) {
                 tracing::error!(%error, "ignoring an invalid configuration from the metadata log");

@@ -126,7 +126,7 @@ fn each_configuration_without_an_effect_has_a_consequence() {
     let names: Vec<_> = names.chain(group::GROUP_CONFIGS.iter().map(|row| row.name)).collect();
     let wrong: Vec<_> = names.iter().filter(|n| has_effect(n) == consequences::consequence(n).is_some()).collect();
     assert!(wrong.is_empty(), "{wrong:?}");
-    let of_listener = ["max.connections", "plain.sasl.jaas.config"].map(|key| format!("listener.name.a.{key}"));
+    let of_listener = ["num.partitions", "plain.sasl.jaas.config"].map(|key| format!("listener.name.a.{key}"));
     assert_eq!(consequences::consequence(&of_listener[1]), consequences::consequence("sasl.jaas.config"));
     assert!(consequences::consequence(&of_listener[0]).is_some());
 }

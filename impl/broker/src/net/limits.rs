@@ -14,6 +14,7 @@ use parking_lot::Mutex;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::sync::watch;
 
+use super::admission::ListenerQuota;
 use super::frames::Pace;
 use crate::config::Config;
 
@@ -42,6 +43,7 @@ pub(crate) struct Quota {
     /// max.connections.per.ip, and its overrides.
     per_ip: usize,
     overrides: HashMap<IpAddr, usize>,
+    pub(super) listeners: ListenerQuota,
 }
 
 impl Quota {
@@ -54,7 +56,8 @@ impl Quota {
                 Err(error) => tracing::warn!(host, %error, "max.connections.per.ip.overrides: no such host"),
             }
         }
-        Quota { all: config.max_connections, per_ip: config.max_connections_per_ip, overrides }
+        let listeners = ListenerQuota::of(config);
+        Quota { all: config.max_connections, per_ip: config.max_connections_per_ip, overrides, listeners }
     }
 }
 

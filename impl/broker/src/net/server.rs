@@ -22,6 +22,7 @@ use bellwether_wire::{RequestKind, Uuid, WireError, decode_request};
 use bytes::Bytes;
 use tokio::io::{AsyncRead, AsyncWrite};
 
+use super::admission::Admission;
 use super::frames::{Active, FrameReader, Pace, write_all};
 use super::limits::{Connections, Limits};
 use super::session::{Principal, RequestContext, Session};
@@ -97,9 +98,12 @@ pub(crate) async fn serve<S: Service>(
     let mut quota = limits.quota.subscribe();
     let mut counted = Connections::new();
     let mut connections = JoinSet::new();
-    let mut turn = 0;
+    let (mut turn, mut admission) = (0, Admission::default());
     loop {
         let full = connections.len() >= limits.quota.borrow().all;
+        let has_room = |bound: &BoundListener| {
+            (!full || bound.protected) && admission.has_room(&bound.name, &limits.quota.borrow().listeners)
+        };
         tokio::select! {
             // Ended connections come first, so that a flood of new ones cannot block their places.
             biased;
@@ -107,12 +111,14 @@ pub(crate) async fn serve<S: Service>(
             Some(_) = connections.join_next(), if !connections.is_empty() => {}
             // As in Kafka, a new connection beyond max.connections waits until another one ends (SocketServer,
             // ConnectionQuotas).
-            (accepted, listener) = accept(&listeners, full, &mut turn) => match accepted {
+            (accepted, listener) = accept(&listeners, has_room, &mut turn) => match accepted {
                 Ok((stream, peer)) => match counted.admit(peer.ip(), &limits) {
                     Some(place) => {
+                        let BoundListener { name, protected, .. } = listener;
+                        let ticket = admission.admit(name, *protected, &limits.quota.borrow().listeners, time::now());
                         let (service, limits) = (service.clone(), limits.clone());
                         let session = Session {
-                            listener: listener.clone(),
+                            listener: name.clone(),
                             principal: Principal::anonymous(),
                             peer: peer.ip().to_canonical(),
                             sink: sink.clone(),
@@ -120,6 +126,7 @@ pub(crate) async fn serve<S: Service>(
                         let tap = tap.as_ref().map(|tap| tap.connect());
                         connections.spawn(async move {
                             let _place = place;
+                            ticket.turn().await;
                             connection(stream, Arc::new(session), service, &limits, tap).await;
                         });
                     }
@@ -139,19 +146,19 @@ pub(crate) async fn serve<S: Service>(
     }
 }
 
-/// The next connection on any listener, or only on the protected one if `full`. Polls the listeners round robin, so
-/// that a flood on one does not starve the others.
+/// The next connection on any listener that has room. Polls the listeners round robin, so that a flood on one does
+/// not starve the others.
 async fn accept<'a>(
     listeners: &'a [BoundListener],
-    full: bool,
+    has_room: impl Fn(&BoundListener) -> bool,
     turn: &mut usize,
-) -> (io::Result<(TcpStream, SocketAddr)>, &'a Arc<str>) {
+) -> (io::Result<(TcpStream, SocketAddr)>, &'a BoundListener) {
     *turn = turn.wrapping_add(1);
     let (first, second) = listeners.split_at(turn.checked_rem(listeners.len()).unwrap_or(0));
     poll_fn(|context| {
-        for bound in second.iter().chain(first).filter(|bound| !full || bound.protected) {
+        for bound in second.iter().chain(first).filter(|bound| has_room(bound)) {
             if let Poll::Ready(accepted) = bound.socket.poll_accept(context) {
-                return Poll::Ready((accepted, &bound.name));
+                return Poll::Ready((accepted, bound));
             }
         }
         Poll::Pending

@@ -227,6 +227,21 @@ async fn a_full_client_listener_does_not_lock_out_brokers() {
     cluster.shutdown().await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_listener_can_have_its_own_connection_limit() {
+    let mut config = config();
+    config.set("listener.name.plaintext.max.connections", "1").unwrap();
+    let cluster = start(1, &config).await;
+    let address = cluster.nodes()[0].address();
+    let (mut first, mut second) = (connect(address).await, connect(address).await);
+    assert!(is_served(&mut first, SOON).await);
+    assert!(!is_served(&mut second, Duration::from_millis(300)).await);
+    drop(first);
+    let answered = tokio::time::timeout(SOON, second.read_exact(&mut [0; 10])).await;
+    assert!(matches!(answered, Ok(Ok(10))), "it is accepted");
+    cluster.shutdown().await;
+}
+
 /// Changes max.connections at run time (KIP-226): new connections wait until it is removed.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_connection_limit_can_change_at_run_time() {
