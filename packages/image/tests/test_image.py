@@ -88,7 +88,7 @@ def test_three_nodes_under_testcontainers(create: Create, language: Callable[[st
     more = {"BELLWETHER_ARGS": "--nodes 3 --topic greetings:1:3", "KAFKA_MIN_INSYNC_REPLICAS": "3"}
     kafka = create_like(language(mode), create, BELLWETHER_CONTROL="0.0.0.0:9090", **more)
     start(kafka)
-    # Only the first node is behind the published port.
+    # Moves the leadership away from the first node, the only one behind the published port.
     assert kafka.succeeds("bellwether", "fault", "stop", "--node", "1")
     assert kafka.succeeds("bellwether", "fault", "clear")
     write_and_read(MAPPED)
