@@ -9,6 +9,7 @@ import java.util.Properties;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.test.context.ContextConfigurationAttributes;
@@ -16,14 +17,21 @@ import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestContextAnnotationUtils;
+import org.springframework.util.ClassUtils;
 
 /** Carries out {@link EmbeddedBellwether}. Spring's test framework finds it in META-INF/spring.factories. */
 final class SpringCustomizerFactory implements ContextCustomizerFactory {
     private static final String NAME = "bellwether";
+    /** From Spring 5.3 on. Older versions load this class too, even for tests without the annotation. */
+    private static final boolean KNOWS_NESTED_TESTS = ClassUtils.isPresent(
+            "org.springframework.test.context.TestContextAnnotationUtils",
+            SpringCustomizerFactory.class.getClassLoader());
 
     @Override
     public ContextCustomizer createContextCustomizer(Class<?> tests, List<ContextConfigurationAttributes> attributes) {
-        EmbeddedBellwether options = TestContextAnnotationUtils.findMergedAnnotation(tests, EmbeddedBellwether.class);
+        EmbeddedBellwether options = KNOWS_NESTED_TESTS
+                ? TestContextAnnotationUtils.findMergedAnnotation(tests, EmbeddedBellwether.class)
+                : AnnotatedElementUtils.findMergedAnnotation(tests, EmbeddedBellwether.class);
         return options == null ? null : new Customizer(options);
     }
 
