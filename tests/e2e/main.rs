@@ -11,5 +11,6 @@ mod log_start;
 mod mutants;
 mod quorum;
 mod sigkill;
+mod sigterm;
 mod transaction_files;
 mod verify;

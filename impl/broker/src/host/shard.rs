@@ -160,13 +160,25 @@ where
     pub(super) async fn run(self: Arc<Self>) {
         // A damaged log has another leader by then. An intact but unreadable record is in every replica's log, and its
         // groups wait for a broker that can read it (CoordinatorRuntime, FAILED).
-        if let Err(error) = self.load().await {
+        let loaded = self.load_while_leading().await.inspect_err(|error| {
             tracing::error!(tp = %self.log.tp(), error, "cannot load the state that is kept in this partition");
+        });
+        if loaded != Ok(true) {
             *self.state.lock() = State::Over;
             return;
         }
         self.is_loaded.store(true, Ordering::Release);
         self.follow().await;
+    }
+
+    /// False if the leadership ends first. That is no error: it moves whenever a broker stops, and a log that fails
+    /// reports that itself.
+    pub(super) async fn load_while_leading(&self) -> Result<bool, String> {
+        match self.load().await {
+            Ok(()) => Ok(true),
+            Err(error) if self.log.leads(self.epoch) && self.look(|machine| machine.is_some()) => Err(error),
+            Err(_) => Ok(false),
+        }
     }
 
     /// Feeds the machine the high watermark and the time until it ends.
@@ -194,13 +206,18 @@ where
 
     /// Runs the timers that a jump in time has made due.
     pub(super) fn expire(&self) {
+        self.refresh();
+        self.sooner.notify_one();
+    }
+
+    /// Feeds the machine the high watermark and the time now, without waiting for its task.
+    pub(super) fn refresh(&self) {
         if self.is_loaded.load(Ordering::Acquire)
             && let Some((_, _, high_watermark)) = self.log.watch(self.epoch, None)
             && self.catch_up(high_watermark).is_none()
         {
             self.resign();
         }
-        self.sooner.notify_one();
     }
 
     /// The machine's time.
