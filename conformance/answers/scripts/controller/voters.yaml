@@ -94,6 +94,8 @@
   Fetch 17: {replicaId: 2, replicaState: {replicaId: 2}, topics: [{topicId: AAAAAAAAAAAAAAAAAAAAAQ, partitions: [{currentLeaderEpoch: 1, fetchOffset: $end, lastFetchedEpoch: 1, replicaDirectoryId: AAAAAAAAAAAAAAAAAAAAAg}]}]}
 - step: It is an observer
   DescribeQuorum all: {topics: [{topicName: __cluster_metadata, partitions: [{partitionIndex: 0}]}]}
+- step: Adding the observer, which does not answer
+  AddRaftVoter 0: {clusterId: $cluster, timeoutMs: 900, voterId: 2, voterDirectoryId: AAAAAAAAAAAAAAAAAAAAAg, listeners: [{name: CONTROLLER, host: 127.0.0.1, port: $silent}]}
 - step: Adding a replica that has never fetched
   AddRaftVoter 0: {clusterId: $cluster, timeoutMs: 900, voterId: 3, voterDirectoryId: AAAAAAAAAAAAAAAAAAAAAw, listeners: [{name: CONTROLLER, host: 127.0.0.1, port: $silent}]}
 - step: The voters are unchanged

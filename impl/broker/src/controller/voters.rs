@@ -12,6 +12,7 @@ use bellwether_wire::{RequestKind, ResponseError, StrBytes, Uuid};
 
 use super::{Active, ControllerNode};
 use crate::clock::wall_ms;
+use crate::config::HostPort;
 use crate::net::{Answer, RequestContext};
 use crate::quorum::{Effects, wire};
 use crate::replica::METADATA_NAME;
@@ -52,6 +53,7 @@ impl ControllerNode {
             let changed = async {
                 checked?;
                 let active = this.active().await.ok_or_else(not_leader)?;
+                this.probe_new_voter(active.epoch, &change).await?;
                 let end = this.reconfigure(&active, |quorum, now, fx| quorum.change_voters(now, &change, fx))?;
                 let committed = this.quorum.until(|quorum| quorum.outcome(active.epoch, end)).await;
                 if committed == Some(true) { Ok(()) } else { Err(not_leader()) }
@@ -60,6 +62,23 @@ impl ControllerNode {
             let outcome = time::timeout(patience, changed).await.unwrap_or_else(late);
             context.encode(wire::encode_change(&change, &this.quorum.look(Quorum::known)?, outcome))
         })
+    }
+
+    /// Refuses to add a voter that does not answer, or that does not support the quorum's `kraft.version`.
+    async fn probe_new_voter(&self, epoch: i32, change: &VoterChange) -> Result<(), ChangeRefused> {
+        let now = self.runtime.clock.now();
+        let to = self.quorum.look(|quorum| quorum.voter_to_probe(now, change)).ok_or_else(not_leader)??;
+        let Some(to) = to.map(HostPort::from) else { return Ok(()) };
+        let silent =
+            |error| (ResponseError::RequestTimedOut, format!("The new voter does not answer at {to}: {error}"));
+        let levels = self.quorum.probe(&to).await.map_err(silent)?;
+        match self.quorum.look(|quorum| quorum.check_update(epoch, levels)) {
+            Some(Ok(())) => Ok(()),
+            Some(Err(error @ ResponseError::InvalidRequest)) => {
+                Err((error, format!("The new voter at {to} does not support the quorum's kraft.version")))
+            }
+            _ => Err(not_leader()),
+        }
     }
 
     /// Lets the quorum append between two steps of the active controller, which must know the offsets of its own

@@ -1,10 +1,13 @@
 //! Sends the quorum's requests to other controllers.
 
+use std::ops::RangeInclusive;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use bellwether_core::{QuorumCall, QuorumRequest, QuorumResponse};
 use bellwether_env::time::timeout;
+use bellwether_wire::messages::ApiVersionsRequest;
+use bellwether_wire::{ResponseKind, StrBytes};
 use parking_lot::Mutex;
 
 use super::QuorumNode;
@@ -54,6 +57,28 @@ impl QuorumNode {
         self.step(|machine, now, fx| machine.answered(now, &call, response.ok().as_ref(), fx));
     }
 
+    /// Asks a controller which levels of `kraft.version` it supports.
+    pub(crate) async fn probe(&self, to: &HostPort) -> Result<RangeInclusive<i16>, PeerError> {
+        let request = ApiVersionsRequest::default()
+            .with_client_software_name(StrBytes::from_static_str("bellwether"))
+            .with_client_software_version(StrBytes::from_static_str(env!("CARGO_PKG_VERSION")));
+        // Earlier versions omit features whose lowest level is 0.
+        let asked = async { self.connect(to).await?.call(4, &request.into()).await };
+        let patience = self.runtime.config.duration("controller.quorum.request.timeout.ms");
+        match timeout(patience, asked).await.unwrap_or(Err(PeerError::Lost))? {
+            ResponseKind::ApiVersions(response) if response.error_code == 0 => {
+                let kraft = response.supported_features.iter().find(|feature| &*feature.name == "kraft.version");
+                Ok(kraft.map_or(0..=0, |kraft| kraft.min_version..=kraft.max_version))
+            }
+            _ => Err(PeerError::Malformed("it has refused ApiVersions".to_owned())),
+        }
+    }
+
+    async fn connect(&self, to: &HostPort) -> Result<Peer, PeerError> {
+        let client_id = format!("raft-client-{}", self.runtime.node());
+        Peer::connect(to, &client_id, self.runtime.sink.clone(), MAX_RESPONSE).await
+    }
+
     async fn exchange(
         &self,
         to: &HostPort,
@@ -66,10 +91,7 @@ impl QuorumNode {
         }
         let peer = match self.connections.take(to) {
             Some(peer) => peer,
-            None => {
-                let client_id = format!("raft-client-{}", self.runtime.node());
-                Peer::connect(to, &client_id, self.runtime.sink.clone(), MAX_RESPONSE).await?
-            }
+            None => self.connect(to).await?,
         };
         let response = ask(&peer, sender, request).await?;
         self.connections.idle.lock().push((to.clone(), peer));

@@ -6,7 +6,7 @@ use bellwether_trace::{QuorumRole, ReplicaKey, Rule};
 use bellwether_wire::ResponseError;
 
 use super::{Effects, Quorum, VoterChange, Voters};
-use crate::{Endpoints, Millis};
+use crate::{Endpoint, Endpoints, Millis};
 
 /// The error for a change of the voters, and its message.
 pub type ChangeRefused = (ResponseError, String);
@@ -21,6 +21,16 @@ impl Quorum {
             self.write_control(now, None, Some(voters), fx);
         }
         Ok(())
+    }
+
+    /// Checks a change without making it. For a new voter, returns the address at which it will be called. It must answer
+    /// there first: a voter that nobody can reach counts against every majority (`AddVoterHandler`).
+    pub fn voter_to_probe(&self, now: Millis, change: &VoterChange) -> Result<Option<Endpoint>, ChangeRefused> {
+        let VoterChange::Add(key, endpoints) = change else { return Ok(None) };
+        self.check_change(change)?;
+        self.check_settled()?;
+        self.changed(now, change)?;
+        Ok(self.address(key.id).or_else(|| endpoints.get(&self.config.listener).cloned()))
     }
 
     /// Upgrades to `kraft.version` 1: writes the configured voters to the log, with the directories that they fetch for.
@@ -44,7 +54,7 @@ impl Quorum {
         Ok(())
     }
 
-    /// Checks what only UpdateRaftVoter has: an epoch, and the levels of `kraft.version` that the voter supports.
+    /// Checks what UpdateRaftVoter or the probe of a new voter has: an epoch, and the levels of `kraft.version` that the voter supports.
     pub fn check_update(&self, epoch: i32, levels: RangeInclusive<i16>) -> Result<(), ResponseError> {
         self.check_leader(epoch)?;
         let fits = *levels.start() >= 0 && levels.contains(&self.log.voters().is_dynamic().into());

@@ -112,6 +112,8 @@
     }],
     nodes: [{nodeId: 1, listeners: [{name: CONTROLLER, host: <host>, port: $own}]}],
   }
+- step: "Adding the observer, which does not answer"
+  0: {errorCode: REQUEST_TIMED_OUT, errorMessage: <text>}
 - step: Adding a replica that has never fetched
   0: {errorCode: REQUEST_TIMED_OUT, errorMessage: <text>}
 - step: The voters are unchanged
