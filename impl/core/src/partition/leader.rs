@@ -82,6 +82,9 @@ impl Partition {
             }
             _ => {}
         }
+        if sequenced && self.guards.is_overtaking(batch) {
+            return Err(ResponseError::OutOfOrderSequenceNumber);
+        }
         match joins {
             Some(event) => self.join_transaction(event, fx),
             None if self.open_since(batch.producer_id).is_some() => return Err(ResponseError::InvalidTxnState),

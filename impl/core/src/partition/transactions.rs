@@ -80,6 +80,13 @@ impl Guards {
         guard.number
     }
 
+    /// Whether a batch comes after one of its producer that was asked about and is not appended: it must not overtake a
+    /// batch that the coordinator has delayed (KAFKA-14920). As in Kafka, a late copy from an earlier transaction in the
+    /// same epoch counts too, until a marker ends the question.
+    pub(super) fn is_overtaking(&self, batch: &BatchHeader) -> bool {
+        self.open.get(&batch.producer_id).is_some_and(|guard| batch.base_sequence > guard.first.1)
+    }
+
     /// Drops the questions of requests that were refused and never repeated.
     pub(super) fn expire(&mut self, before: i64) {
         self.open.retain(|_, guard| guard.asked_ms > before);
@@ -167,10 +174,9 @@ impl Partition {
         if self.rules.on(Rule::TxnVerifyFirst) && !self.rules.holds(Rule::TxnVerifyGuard, valid) {
             return Err(ResponseError::InvalidTxnState);
         }
-        // An unknown producer could begin anywhere, and so overtake a batch that the coordinator has delayed
-        // (KAFKA-14920). With KIP-890 every transaction begins at 0.
-        let first = guard.map(|guard| if guard.added.is_some() { 0 } else { guard.first.1 });
-        if first.is_some_and(|first| batch.base_sequence > first) && self.producers.producer(producer.id).is_none() {
+        // An unknown producer could begin anywhere, but with KIP-890 every transaction begins at 0.
+        let begins_at_0 = guard.is_some_and(|guard| guard.added.is_some());
+        if begins_at_0 && batch.base_sequence > 0 && self.producers.producer(producer.id).is_none() {
             return Err(ResponseError::OutOfOrderSequenceNumber);
         }
         Ok(TxnAppend { guard: permit.guard, ..event })

@@ -97,3 +97,17 @@ fn a_second_batch_cannot_overtake_one_that_the_coordinator_has_delayed() {
     assert_eq!(append(&mut p, &second, 6), Some(OutOfOrderSequenceNumber));
     assert_eq!((append(&mut p, &first, 5), append(&mut p, &second, 6)), (None, None));
 }
+
+#[test]
+fn a_late_copy_from_the_last_transaction_costs_the_next_one_as_in_kafka() {
+    let mut p = leader(Rules::all(), &[1, 2, 3]);
+    let first = ask(&mut p, 0, 0, Verification::Confirm);
+    assert_eq!(append(&mut p, &first, 0), None);
+    mark(&mut p, 0, MarkerSource::OlderProtocol);
+    ask(&mut p, 0, 0, Verification::Confirm);
+    let next = ask(&mut p, 0, 1, Verification::Confirm);
+    assert_eq!(append(&mut p, &next, 1), Some(OutOfOrderSequenceNumber));
+    mark(&mut p, 0, MarkerSource::OlderProtocol);
+    let again = ask(&mut p, 0, 1, Verification::Confirm);
+    assert_eq!(append(&mut p, &again, 1), None);
+}
