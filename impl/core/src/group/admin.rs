@@ -93,7 +93,7 @@ impl GroupCoordinator {
                 return described;
             };
             described.group_state = text(group.state());
-            (described.group_epoch, described.assignment_epoch) = (group.epoch, group.assignment_epoch);
+            (described.group_epoch, described.assignment_epoch) = (group.due_epoch(), group.assignment_epoch);
             described.assignor_name = text(group.assignor(&self.config.assignors()));
             described.members = members(at, group);
             described

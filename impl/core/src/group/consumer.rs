@@ -14,6 +14,9 @@ pub(super) const LEFT_STATIC: i32 = -2;
 /// The epoch of a member that has left.
 pub(super) const LEFT: i32 = -1;
 
+/// The metadata hash of a group whose next heartbeat must start a new epoch, because a new pattern has been resolved.
+pub(super) const OUTDATED: i64 = -1;
+
 /// A member's progress towards its target.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) enum MemberState {
@@ -115,13 +118,19 @@ impl ConsumerGroup {
     pub(super) fn state(&self) -> &'static str {
         if self.members.is_empty() {
             "Empty"
-        } else if self.epoch > self.assignment_epoch {
+        } else if self.due_epoch() > self.assignment_epoch {
             "Assigning"
         } else if self.members.values().any(|m| !m.is_reconciled_to(self.assignment_epoch)) {
             "Reconciling"
         } else {
             "Stable"
         }
+    }
+
+    /// The group epoch that clients see. Kafka raises it when it has resolved a new pattern; here it is stored together
+    /// with its target assignment, at the next heartbeat.
+    pub(super) fn due_epoch(&self) -> i32 {
+        self.epoch + i32::from(self.metadata_hash == OUTDATED)
     }
 
     /// The member with this group.instance.id.

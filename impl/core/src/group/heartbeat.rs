@@ -11,7 +11,9 @@ use bellwether_wire::messages::{ConsumerGroupHeartbeatRequest, ConsumerGroupHear
 use bellwether_wire::{ResponseError, StrBytes};
 
 use super::assignor::{Subscriber, assign};
-use super::consumer::{ConsumerGroup, ConsumerMember, LEFT, LEFT_STATIC, MemberState, is_subset, member_tombstones};
+use super::consumer::{
+    ConsumerGroup, ConsumerMember, LEFT, LEFT_STATIC, MemberState, OUTDATED, is_subset, member_tombstones,
+};
 use super::messages::{Caller, GroupConfig, GroupEffect, GroupResponse, Moment};
 use super::patterns::resolve_patterns;
 use super::reconcile::reconcile;
@@ -151,18 +153,25 @@ impl GroupCoordinator {
         if is_new || member.about != before.about {
             records.push(member.metadata(id));
         }
+        let (pattern, old_pattern) = (&member.about.subscribed_topic_regex, &before.about.subscribed_topic_regex);
+        let new = pattern.as_deref().filter(|_| pattern != old_pattern);
+        let unresolved = new.filter(|new| !group.patterns.contains_key(*new));
         let subscribes_anew = member.about.subscribed_topic_names != before.about.subscribed_topic_names
-            || member.about.subscribed_topic_regex != before.about.subscribed_topic_regex;
+            || (pattern != old_pattern && unresolved.is_none());
         group.members.insert(member_id.clone(), member.clone());
         let written = records.len();
         let checked = self.checked.get(id).copied();
-        let new = member.about.subscribed_topic_regex.as_deref().filter(|_| subscribes_anew);
         resolve_patterns(at, id, &mut group, new, checked, &mut records)
             .or_else(|why| refuse(ResponseError::InvalidRegularExpression, why))?;
         let resolved = records.len() > written;
-        let hash = group.hash_of_topics(at.topics);
+        // Kafka resolves a pattern that is new to the group after it has answered. So this answer goes without the
+        // pattern's topics, and a member that changes its pattern keeps its partitions until the next one.
+        let later = unresolved.and_then(|pattern| group.patterns.remove(pattern));
+        let outdated = later.is_some_and(|(topics, ..)| !topics.is_empty() || old_pattern.is_some());
+        let hash = if outdated { OUTDATED } else { group.hash_of_topics(at.topics) };
         let comes = subscribes_anew && self.rules.on(Rule::MemberNewGroupEpoch);
-        let changes = group.epoch == 0 || comes || hash != group.metadata_hash;
+        let is_due = group.metadata_hash == OUTDATED || (!outdated && hash != group.metadata_hash);
+        let changes = group.epoch == 0 || comes || is_due;
         event.unsubscribed = is_new && !subscribes_anew;
         if !changes && !resolved {
             // Only if nothing is written: a record may be lost, and the change must then be detected again.
@@ -170,8 +179,10 @@ impl GroupCoordinator {
         }
         if changes {
             group.epoch += 1;
-            group.metadata_hash = hash;
             event.group_epoch = Some(group.epoch);
+        }
+        if changes || outdated {
+            group.metadata_hash = hash;
             let value = Some((group.epoch, hash));
             records.push(GroupRecord::ConsumerGroupMetadata { group: id.to_string(), value });
         }
@@ -235,7 +246,7 @@ impl GroupCoordinator {
         }
         let group = self.consumer(id)?;
         let member = group.members.get(request.member_id.as_str())?;
-        let is_at_rest = group.epoch == group.assignment_epoch
+        let is_at_rest = group.due_epoch() == group.assignment_epoch
             && member.is_reconciled_to(group.assignment_epoch)
             && request.member_epoch == member.epoch
             && about(&member.about, caller, request) == member.about;

@@ -345,7 +345,8 @@ fn members_can_subscribe_by_pattern() {
     let mut request = a.joining(&[]);
     (request.subscribed_topic_names, request.subscribed_topic_regex) = (None, Some(text("t+")));
     let response = w.consumer_beat(request);
-    assert_eq!(a.take(response), None);
+    assert_eq!((a.take(response), a.count()), (None, 0));
+    assert_eq!(a.beat(&mut w), None);
     assert_eq!((a.count(), a.has.len()), (5, 2));
     w.topics.put("ttt", 4, 2);
     assert_eq!(a.beat(&mut w), None);
@@ -353,6 +354,22 @@ fn members_can_subscribe_by_pattern() {
     w.fail_over();
     assert_eq!(a.beat(&mut w), None);
     assert_eq!(a.count(), 7);
+}
+
+#[test]
+fn a_new_pattern_counts_from_the_next_heartbeat_even_with_another_coordinator() {
+    let mut w = world();
+    let (mut a, mut b) = (Client::new("a"), Client::new("b"));
+    assert_eq!(a.join(&mut w, &["u"]), None);
+    // Its pattern adds no topic to those of the group.
+    let mut request = b.joining(&["t"]);
+    request.subscribed_topic_regex = Some(text("u+"));
+    let response = w.consumer_beat(request);
+    assert_eq!((b.take(response), b.count(), w.state().as_str()), (None, 4, "Assigning"));
+    w.fail_over();
+    assert_eq!(w.state(), "Assigning");
+    assert_eq!(b.beat(&mut w), None);
+    assert_ne!(w.state(), "Assigning");
 }
 
 #[test]
@@ -365,6 +382,7 @@ fn patterns_are_resolved_once_after_a_change_of_metadata() {
         let response = w.consumer_beat(request);
         assert_eq!(client.take(response), None);
     }
+    clients.iter_mut().for_each(|client| assert_eq!(client.beat(&mut w), None));
     let listed = |w: &mut World, clients: &mut [Client]| {
         let before = w.topics.listed.get();
         for n in 0..6 {
