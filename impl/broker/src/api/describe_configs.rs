@@ -1,7 +1,7 @@
 //! DescribeConfigs from this broker's state (`ConfigHelper.scala`): every configuration of Kafka, with its value,
 //! source and synonyms.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_core::{CLIENT_METRICS_CONFIGS, ConfigKind, ConfigResource, check_topic_name};
 use bellwether_wire::messages::describe_configs_request::DescribeConfigsResource;
@@ -39,26 +39,26 @@ pub(crate) fn describe_configs(metadata: &Metadata, request: &DescribeConfigsReq
         response.results = request.resources.iter().map(refused).collect();
         return response;
     }
-    let mut answered = BTreeSet::new();
+    // Each resource once, even if it is named repeatedly: a small request must not cause a huge response. It has the
+    // keys of all its mentions; `None` stands for every key.
+    let mut wanted = BTreeMap::new();
+    for resource in &request.resources {
+        let keys = wanted.entry(identity(resource)).or_insert_with(|| Some(BTreeSet::new()));
+        match resource.configuration_keys.as_ref().filter(|more| !more.is_empty()) {
+            Some(more) => keys.iter_mut().for_each(|keys| keys.extend(more.iter().map(StrBytes::as_str))),
+            None => *keys = None,
+        }
+    }
     let dynamic = Dynamic::of(&metadata.image.read(), metadata.runtime.node());
     let (config, ours) = (metadata.runtime.config.under(&dynamic), metadata.runtime.config.described(&dynamic));
     for resource in &request.resources {
-        // Each resource once, even if it is named repeatedly: a small request must not cause a huge response.
-        let name = resource.resource_name.as_str();
-        // Broker ids have several spellings: 1, 01, +1.
-        let named = match resource.resource_type {
-            BROKER | BROKER_LOGGER => name.parse().map_or((Some(name), 0), |id: i32| (None, id)),
-            _ => (Some(name), 0),
-        };
-        if !answered.insert((resource.resource_type, named)) {
-            continue;
-        }
+        let Some(keys) = wanted.remove(&identity(resource)) else { continue };
         let mut result = DescribeConfigsResult::default();
         (result.resource_type, result.resource_name) = (resource.resource_type, resource.resource_name.clone());
         match describe(metadata, &config, resource, &ours) {
             Ok(mut configs) => {
-                if let Some(keys) = resource.configuration_keys.as_ref().filter(|keys| !keys.is_empty()) {
-                    configs.retain(|config| keys.contains(&config.name));
+                if let Some(keys) = keys {
+                    configs.retain(|config| keys.contains(config.name.as_str()));
                 }
                 for config in &mut configs {
                     if !request.include_synonyms {
@@ -79,6 +79,13 @@ pub(crate) fn describe_configs(metadata: &Metadata, request: &DescribeConfigsReq
         response.results.push(result);
     }
     response
+}
+
+/// What tells resources apart. Broker ids have several spellings: 1, 01, +1.
+fn identity(resource: &DescribeConfigsResource) -> (i8, Result<i32, &str>) {
+    let name = resource.resource_name.as_str();
+    let is_broker = matches!(resource.resource_type, BROKER | BROKER_LOGGER);
+    (resource.resource_type, name.parse().ok().filter(|_| is_broker).ok_or(name))
 }
 
 type Configs = Result<Vec<DescribeConfigsResourceResult>, (ResponseError, Option<String>)>;

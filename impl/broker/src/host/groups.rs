@@ -32,7 +32,14 @@ impl Groups {
     /// Sends a request to a group's coordinator.
     pub(crate) fn ask(&self, group: &str, caller: &Caller, request: GroupRequest) -> Reply<GroupResponse> {
         match self.host.shard_for(group) {
-            Some(shard) => shard.ask(caller, request),
+            Some(shard) => {
+                // Offsets are read at the high watermark, and a transaction may be complete before the coordinator's
+                // task has seen its marker committed.
+                if matches!(request, GroupRequest::Fetch(_)) {
+                    shard.refresh();
+                }
+                shard.ask(caller, request)
+            }
             None => elsewhere(request),
         }
     }

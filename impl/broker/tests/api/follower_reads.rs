@@ -58,7 +58,7 @@ async fn cluster(config: &Config) -> (Cluster, Client, Vec<(i32, Client)>) {
 async fn fetch_some(client: &Client, asks: Asks) -> PartitionData {
     for _ in 0..500 {
         let data = fetch(client, asks).await;
-        let retriable = [0, ResponseError::OffsetNotAvailable.code(), ResponseError::OffsetOutOfRange.code()];
+        let retriable = [0, ResponseError::NotLeaderOrFollower.code(), ResponseError::OffsetOutOfRange.code()];
         assert!(retriable.contains(&data.error_code), "{data:?}");
         if bytes(&data) > 0 {
             return data;

@@ -10,8 +10,8 @@
 //! - sends every answer among the effects.
 //!
 //! **Committed.** A write is acknowledged when the high watermark has passed it, since only then will every later
-//! coordinator find it. A read is answered when everything written before it is committed, so that no client sees data
-//! that may still be lost. Refusals and heartbeats are answered immediately. A request that waits longer than
+//! coordinator find it. OffsetFetch shows the offsets at the high watermark, so that no client sees one that may still
+//! be lost. Refusals, heartbeats and descriptions of groups are answered immediately. A request that waits longer than
 //! offsets.commit.timeout.ms gets COORDINATOR_NOT_AVAILABLE; its record may still be committed (`CoordinatorRuntime`).
 
 mod admin;
@@ -32,6 +32,7 @@ mod sync;
 mod timers;
 mod trace;
 mod transactions;
+mod uncommitted;
 
 pub use messages::{Caller, GroupConfig, GroupEffect, GroupRequest, GroupResponse, MigrationPolicy, Moment, Topics};
 
@@ -52,6 +53,7 @@ use join::StaticRejoin;
 use offsets::Offsets;
 use timers::{Timer, Timers};
 use transactions::PendingOffsets;
+use uncommitted::Uncommitted;
 
 /// Kafka's partition for a group or a transactional id: the absolute value of Java's `String.hashCode` (`Utils.abs`),
 /// modulo `partitions`.
@@ -102,6 +104,7 @@ pub struct GroupCoordinator {
     groups: BTreeMap<String, Group>,
     offsets: Offsets,
     pending: PendingOffsets,
+    uncommitted: Uncommitted,
     timers: Timers,
     /// By consumer group: the metadata offset at which its topics were last found unchanged.
     checked: BTreeMap<String, i64>,
@@ -121,6 +124,7 @@ impl GroupCoordinator {
             groups: BTreeMap::new(),
             offsets: Offsets::default(),
             pending: PendingOffsets::default(),
+            uncommitted: Uncommitted::default(),
             timers: Timers::default(),
             checked: BTreeMap::new(),
             commits: Commits::default(),
@@ -130,7 +134,7 @@ impl GroupCoordinator {
     /// All records up to `log_end` have been read ([`GroupCoordinator::load`]): the members' sessions start again.
     pub fn loaded(&mut self, at: &Moment<'_>, log_end: i64, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
         self.commits.loaded(log_end, high_watermark);
-        self.loaded = true;
+        (self.loaded, self.uncommitted.since) = (true, log_end);
         self.offsets.name_topics(at);
         self.trace(self.load_event(), fx);
         self.timers.set(Timer::Expiration, at.now + self.config.offsets_retention_check_ms);
@@ -193,20 +197,25 @@ impl GroupCoordinator {
                 committed.map_err(|error| GroupRequest::Commit(request).refuse(error))
             }
             GroupRequest::Fetch(group) => {
-                let then = self.fetch(at, caller, token, group, false);
+                if let Some((offsets, end)) = self.committed_offsets(&group.group_id) {
+                    let then = self.fetch(at, caller, token, group, &offsets, false);
+                    return self.committed(at, then, end, fx);
+                }
+                let then = self.fetch(at, caller, token, group, &self.offsets, false);
                 return self.write(at, Vec::new(), false, then, fx);
             }
             GroupRequest::DeleteOffsets(request) => {
                 let deleted = self.delete_offsets(at, &request, fx);
                 deleted.map_err(|error| GroupRequest::DeleteOffsets(request).refuse(error))
             }
-            GroupRequest::List { states, types } => Ok((Vec::new(), self.list(&states, &types))),
-            GroupRequest::Describe(groups) => Ok((Vec::new(), self.describe(caller, &groups))),
+            // Descriptions wait for nothing either: tools must work while the partition cannot commit.
+            GroupRequest::List { states, types } => Err(self.list(&states, &types)),
+            GroupRequest::Describe(groups) => Err(self.describe(caller, &groups)),
+            GroupRequest::ConsumerDescribe(groups) => Err(self.consumer_describe(at, &groups)),
             GroupRequest::DeleteGroups(groups) => Ok(self.delete_groups(&groups, fx)),
             GroupRequest::ConsumerHeartbeat(request) => {
                 self.consumer_heartbeat(at, caller, &request, fx).map_err(Refusal::response)
             }
-            GroupRequest::ConsumerDescribe(groups) => Ok((Vec::new(), self.consumer_describe(at, &groups))),
         };
         self.reply(at, token, outcome, fx);
     }
@@ -308,6 +317,7 @@ impl GroupCoordinator {
     /// The partition's high watermark.
     pub fn high_watermark(&mut self, at: &Moment<'_>, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
         self.commits.commit(high_watermark);
+        self.uncommitted.commit(high_watermark);
         while let Some((then, until)) = self.commits.next_committed() {
             self.committed(at, then, until, fx);
         }

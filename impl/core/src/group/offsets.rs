@@ -37,15 +37,23 @@ const TOMBSTONE_BYTES: usize = 32;
 pub(super) struct Offsets(BTreeMap<String, BTreeMap<String, BTreeMap<i32, OffsetValue>>>);
 
 impl Offsets {
-    fn get(&self, group: &str, topic: &str, partition: i32) -> Option<&OffsetValue> {
+    pub(super) fn get(&self, group: &str, topic: &str, partition: i32) -> Option<&OffsetValue> {
         self.0.get(group)?.get(topic)?.get(&partition)
     }
 
-    pub(super) fn put(&mut self, group: String, topic: String, partition: i32, value: OffsetValue) {
-        self.0.entry(group).or_default().entry(topic).or_default().insert(partition, value);
+    pub(super) fn set(&mut self, group: String, topic: String, partition: i32, value: Option<OffsetValue>) {
+        match value {
+            Some(value) => _ = self.0.entry(group).or_default().entry(topic).or_default().insert(partition, value),
+            None => self.remove(&group, &topic, partition),
+        }
     }
 
-    pub(super) fn remove(&mut self, group: &str, topic: &str, partition: i32) {
+    /// A copy of one group's offsets.
+    pub(super) fn only(&self, group: &str) -> Offsets {
+        Offsets(self.0.get(group).map(|topics| (group.to_owned(), topics.clone())).into_iter().collect())
+    }
+
+    fn remove(&mut self, group: &str, topic: &str, partition: i32) {
         let Some(topics) = self.0.get_mut(group) else { return };
         if let Some(partitions) = topics.get_mut(topic) {
             partitions.remove(&partition);
@@ -221,13 +229,14 @@ impl GroupCoordinator {
         }
     }
 
-    /// OffsetFetch for one group: the answer to send. With `stable`, partitions with pending offsets are refused.
+    /// OffsetFetch for one group: the answer to send, from these `offsets`. With `stable`, partitions with pending offsets are refused.
     pub(super) fn fetch(
         &self,
         at: &Moment<'_>,
         caller: &Caller,
         token: Token,
         asked: OffsetFetchRequestGroup,
+        offsets: &Offsets,
         stable: bool,
     ) -> Then {
         let mut response = OffsetFetchResponseGroup::default();
@@ -267,7 +276,7 @@ impl GroupCoordinator {
                 for asked in topics.into_iter().filter(|t| seen.insert(t.name.clone())) {
                     let mut topic = OffsetFetchResponseTopics::default();
                     let current = |v: &&OffsetValue| !is_of_another_topic(at, &asked.name, v);
-                    let value = |p: i32| self.offsets.get(group, &asked.name, p).filter(current);
+                    let value = |p: i32| offsets.get(group, &asked.name, p).filter(current);
                     // Each partition once, however often it is named: each answer may take 4 KiB.
                     let indexes: BTreeSet<i32> = asked.partition_indexes.iter().copied().collect();
                     if let Some((topic, _)) = at.topics.topic(&asked.name) {
@@ -280,7 +289,7 @@ impl GroupCoordinator {
             }
             None => {
                 for (name, partition, value) in
-                    self.offsets.of(group).filter(|(name, _, v)| !is_of_another_topic(at, name, v))
+                    offsets.of(group).filter(|(name, _, v)| !is_of_another_topic(at, name, v))
                 {
                     if response.topics.last().is_none_or(|t| &*t.name.0 != name) {
                         let mut topic = OffsetFetchResponseTopics::default();

@@ -13,11 +13,11 @@ impl GroupCoordinator {
             GroupRecord::OffsetCommit { group, topic, partition, value: Some(value) } => {
                 self.ensure_group(&group, value.commit_timestamp);
                 self.pending.supersede(&group, &topic, partition);
-                self.offsets.put(group, topic, partition, value);
+                self.set_offset(group, topic, partition, Some(value));
             }
             GroupRecord::OffsetCommit { group, topic, partition, value: None } => {
-                self.offsets.remove(&group, &topic, partition);
                 self.pending.remove(&group, &topic, partition);
+                self.set_offset(group, topic, partition, None);
             }
             GroupRecord::GroupMetadata { group, value: Some(value) } => {
                 self.groups.insert(group, Group::Classic(ClassicGroup::from_record(value)));

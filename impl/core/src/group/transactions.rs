@@ -119,7 +119,7 @@ impl GroupCoordinator {
         if let Err(error) = self.check_loaded() {
             return fx.push(GroupEffect::Reply { token, response: GroupRequest::Fetch(group).refuse(error) });
         }
-        let then = self.fetch(at, caller, token, group, true);
+        let then = self.fetch(at, caller, token, group, &self.offsets, true);
         self.write(at, Vec::new(), false, then, fx);
     }
 
@@ -151,7 +151,7 @@ impl GroupCoordinator {
     /// Applies a marker.
     pub(super) fn load_marker(&mut self, producer: i64, commit: bool) {
         for ((group, topic, partition), value) in self.pending.end(producer, commit) {
-            self.offsets.put(group, topic, partition, value);
+            self.set_offset(group, topic, partition, Some(value));
         }
     }
 }

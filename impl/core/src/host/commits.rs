@@ -51,6 +51,11 @@ impl<R, T> Commits<R, T> {
         self.high_watermark >= self.end
     }
 
+    /// The offset below which the log is committed.
+    pub(crate) fn committed_end(&self) -> i64 {
+        self.high_watermark.min(self.end)
+    }
+
     /// An append was requested.
     pub fn append(&mut self, replay: Vec<R>, then: T) {
         self.appending.push_back((replay, vec![then]));

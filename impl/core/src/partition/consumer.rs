@@ -46,8 +46,8 @@ impl Partition {
     /// Whether this replica serves the fetch. Checks in Kafka's order (Partition.fetchRecords, readRecords): the leader
     /// epoch (FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH), leadership (NOT_LEADER_OR_FOLLOWER), divergence if the
     /// consumer names its last epoch (Fetch 12), the offset (OFFSET_OUT_OF_RANGE outside the log). Unlike Kafka, a
-    /// follower that has not heard from the leader of this epoch answers OFFSET_NOT_AVAILABLE: the end of its log may
-    /// not be on the leader.
+    /// follower that has not heard from the leader of this epoch answers NOT_LEADER_OR_FOLLOWER: the end of its log may
+    /// not be on the leader, and this error sends every client there.
     pub fn check_consumer(&self, fetch: &ConsumerFetch) -> Result<ConsumerAnswer, ResponseError> {
         if self.applied.is_none() {
             return Err(ResponseError::NotLeaderOrFollower);
@@ -63,7 +63,7 @@ impl Partition {
             return Err(ResponseError::NotLeaderOrFollower);
         }
         if !self.rules.holds(Rule::ReadFollowerInStep, self.leading.is_some() || self.in_step) {
-            return Err(ResponseError::OffsetNotAvailable);
+            return Err(ResponseError::NotLeaderOrFollower);
         }
         if fetch.last_fetched_epoch >= 0 && self.rules.on(Rule::ConsumerValidatePosition) {
             let last = self.end_of_epoch(fetch.last_fetched_epoch);

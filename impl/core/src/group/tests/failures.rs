@@ -10,12 +10,32 @@ fn writes_are_acknowledged_only_below_the_high_watermark() {
     let commit = w.commit("", -1, "t", 7);
     assert!(w.waits(commit));
     // A read must not return data that may still be lost.
-    let token = w.ask(GroupRequest::Fetch(fetch(Some("t"), None, -1)));
-    assert!(w.waits(token));
+    assert_eq!(w.offset("t"), -1);
     w.replicate();
-    assert_eq!(w.committed(commit), [None]);
-    let Some(GroupResponse::Fetch(found)) = w.answers.get(&token) else { panic!("no answer") };
-    assert_eq!(found.topics[0].partitions[0].committed_offset, 7);
+    assert_eq!((w.committed(commit), w.offset("t")), (vec![None], 7));
+}
+
+#[test]
+fn reads_are_answered_while_the_partition_cannot_commit() {
+    let mut w = world();
+    w.commit("", -1, "t", 5);
+    w.held = true;
+    w.commit("", -1, "t", 6);
+    let halfway = w.log.len() as i64;
+    w.commit("", -1, "t", 7);
+    w.commit("", -1, "u", 1);
+    assert_eq!((w.offset("t"), w.offset("u"), w.state().as_str()), (5, -1, "Empty"));
+    for request in [GroupRequest::Describe(vec!["g".into()]), GroupRequest::ConsumerDescribe(vec!["g".into()])] {
+        let token = w.ask(request);
+        assert!(!w.waits(token));
+    }
+    w.ask(GroupRequest::DeleteGroups(vec!["g".into()]));
+    w.step(|c, at, fx| c.high_watermark(at, halfway, fx));
+    let token = w.ask(GroupRequest::Fetch(fetch(None, None, -1)));
+    let Some(GroupResponse::Fetch(all)) = w.answers.get(&token) else { panic!("no answer") };
+    assert_eq!((all.topics.len(), all.topics[0].partitions[0].committed_offset), (1, 6));
+    w.replicate();
+    assert_eq!((w.offset("t"), w.offset("u")), (-1, -1));
 }
 
 #[test]
@@ -39,9 +59,12 @@ fn requests_not_replicated_in_time_get_an_error() {
     let mut w = world();
     w.held = true;
     let commit = w.commit("", -1, "t", 7);
-    let fetch = w.ask(GroupRequest::Fetch(fetch(Some("t"), None, -1)));
     w.pass(5_000);
     assert_eq!(w.committed(commit), [Some(CoordinatorNotAvailable)]);
+    // A new coordinator cannot tell whether the record was acknowledged, so a read waits for it.
+    w.fail_over();
+    let fetch = w.ask(GroupRequest::Fetch(fetch(Some("t"), None, -1)));
+    w.pass(5_000);
     // Consumers before 3.9 would give up on COORDINATOR_NOT_AVAILABLE here.
     let Some(GroupResponse::Fetch(found)) = w.answers.get(&fetch) else { panic!("no answer") };
     assert_eq!(error(found.error_code), Some(NotCoordinator));

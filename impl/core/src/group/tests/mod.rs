@@ -185,7 +185,8 @@ impl World {
             let _ = c;
             old.resign(fx);
         });
-        self.step(|c, at, fx| c.loaded(at, end, end, fx));
+        let high_watermark = if self.held { 0 } else { end };
+        self.step(|c, at, fx| c.loaded(at, end, high_watermark, fx));
     }
 
     fn joined(&self, token: Token) -> JoinGroupResponse {

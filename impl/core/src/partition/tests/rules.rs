@@ -320,7 +320,7 @@ fn a_consumer_of_another_leader_epoch_is_refused() {
 /// Its log and its high watermark may be from an epoch that lost.
 #[test]
 fn a_follower_serves_consumers_only_after_a_response_in_this_leader_epoch() {
-    let refused = (Err(ResponseError::OffsetNotAvailable), Err(ResponseError::OffsetNotAvailable));
+    let refused = (NOT_LEADER, Err(ResponseError::NotLeaderOrFollower));
     guards(Rule::ReadFollowerInStep, refused, (Ok(ConsumerAnswer::Records), Ok(2)), |rules| {
         let mut p = follower(rules, 2, 2);
         (p.check_consumer(&asks(0, 0, -1)), p.read(&asks(0, 0, -1), 2, &mut Effects::default()))
@@ -331,15 +331,11 @@ fn a_follower_serves_consumers_only_after_a_response_in_this_leader_epoch() {
         p.fetched(&request, 1, answer, &mut Effects::default());
         p.check_consumer(&asks(-1, 1, -1))
     };
-    assert_eq!(
-        answered(&mut p, &diverging(0, 1)),
-        Err(ResponseError::OffsetNotAvailable),
-        "it may have to truncate further"
-    );
+    assert_eq!(answered(&mut p, &diverging(0, 1)), NOT_LEADER, "it may have to truncate further");
     assert_eq!(answered(&mut p, &records(1, &[])), Ok(ConsumerAnswer::Records));
     assert_eq!(p.check_consumer(&ConsumerFetch { any_replica: false, ..asks(0, 0, -1) }), NOT_LEADER);
     p.apply(0, &metadata(101, 3, 1, &[1, 2, 3], 1), &mut Effects::default());
-    assert_eq!(p.check_consumer(&asks(1, 0, -1)), Err(ResponseError::OffsetNotAvailable), "a new epoch, a new leader");
+    assert_eq!(p.check_consumer(&asks(1, 0, -1)), NOT_LEADER, "a new epoch, a new leader");
 }
 
 const NOT_LEADER: Result<ConsumerAnswer, ResponseError> = Err(ResponseError::NotLeaderOrFollower);

@@ -251,7 +251,7 @@ fn consumers_read_up_to_the_high_watermark_and_only_from_leaders() {
         assert_eq!(p.read(&fetch, end, fx), Err(ResponseError::OffsetOutOfRange), "{end}");
     }
     p.apply(0, &metadata(101, 2, 1, &[1, 2], 1), &mut Effects::default());
-    assert_eq!(p.read(&asks(-1, 1, 0), 2, fx), Err(ResponseError::OffsetNotAvailable));
+    assert_eq!(p.read(&asks(-1, 1, 0), 2, fx), Err(ResponseError::NotLeaderOrFollower));
     assert_eq!(fx.0, []);
 }
 

@@ -1,0 +1,65 @@
+//! The offsets as they were at the high watermark, so that OffsetFetch need not wait for records above it.
+
+use std::borrow::Cow;
+use std::collections::VecDeque;
+
+use bellwether_trace::Rule;
+use bellwether_wire::coordinator::OffsetValue;
+
+use super::GroupCoordinator;
+use super::offsets::Offsets;
+
+/// What the records above the high watermark have replaced.
+#[derive(Default, Debug)]
+pub(super) struct Uncommitted {
+    /// The end of the log when it was read. What the records before it have replaced is unknown.
+    pub(super) since: i64,
+    /// In the order of the log.
+    replaced: VecDeque<Replaced>,
+}
+
+#[derive(Debug)]
+struct Replaced {
+    /// The end of the append that has replaced it.
+    end: i64,
+    group: String,
+    topic: String,
+    partition: i32,
+    value: Option<OffsetValue>,
+}
+
+impl Uncommitted {
+    /// Everything below `high_watermark` is committed.
+    pub(super) fn commit(&mut self, high_watermark: i64) {
+        let committed = self.replaced.partition_point(|replaced| replaced.end <= high_watermark);
+        self.replaced.drain(..committed);
+    }
+}
+
+impl GroupCoordinator {
+    /// Stores or removes an offset, for the last record of the log.
+    pub(super) fn set_offset(&mut self, group: String, topic: String, partition: i32, value: Option<OffsetValue>) {
+        if self.loaded && !self.commits.is_committed() {
+            let (end, value) = (self.commits.end(), self.offsets.get(&group, &topic, partition).cloned());
+            let (group, topic) = (group.clone(), topic.clone());
+            self.uncommitted.replaced.push_back(Replaced { end, group, topic, partition, value });
+        }
+        self.offsets.set(group, topic, partition, value);
+    }
+
+    /// Offsets that include those of this group at the high watermark, and that point of the log. None until all that
+    /// this coordinator has loaded is committed: a new leader's high watermark may be below acknowledged commits.
+    pub(super) fn committed_offsets(&self, group: &str) -> Option<(Cow<'_, Offsets>, i64)> {
+        let end = self.commits.committed_end();
+        if end < self.uncommitted.since || !self.rules.on(Rule::OffsetsFetchCommitted) {
+            return None;
+        }
+        let mut replaced = self.uncommitted.replaced.iter().rev().filter(|r| r.group == group).peekable();
+        if replaced.peek().is_none() {
+            return Some((Cow::Borrowed(&self.offsets), end));
+        }
+        let mut offsets = self.offsets.only(group);
+        replaced.for_each(|r| offsets.set(r.group.clone(), r.topic.clone(), r.partition, r.value.clone()));
+        Some((Cow::Owned(offsets), end))
+    }
+}
