@@ -55,3 +55,20 @@ fn usage_errors_exit_with_2() {
         assert_eq!(check(args).status.code(), Some(2), "{args:?}");
     }
 }
+
+#[test]
+fn the_steps_of_the_findings_are_those_that_their_commands_print() {
+    for page in [include_str!("../specs/reassignment.md"), include_str!("../specs/request-twice.md")] {
+        let block = |start| page.split_once(start).and_then(|(_, rest)| rest.split_once("```")).unwrap().0;
+        let command = block("```console\n$ bellwether check");
+        let args: Vec<&str> = command.split_whitespace().filter(|word| *word != "\\").collect();
+        let printed = String::from_utf8(check(&args).stdout).unwrap();
+        let steps = |text: &str| -> Vec<String> {
+            let is_step = |line: &&str| line.split_once(". ").is_some_and(|(number, _)| number.parse::<u8>().is_ok());
+            text.lines().map(str::trim).filter(is_step).map(str::to_owned).collect()
+        };
+        let shown = steps(block("```text\n"));
+        assert!(!shown.is_empty());
+        assert_eq!(shown, steps(&printed), "{command}");
+    }
+}

@@ -100,8 +100,7 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { brokers: 2, crashes: 1, lossy: 1, shrinks: 1, elections: 1, forced: true, ..BASE },
     ];
     let deep = [
-        // Too large for TLC: three brokers, one record, a crash that loses it, a session that expires. 36 million
-        // states.
+        // Three brokers, one record, a crash that loses it, a session that expires: 36 million states.
         Bound { elr: true, crashes: 1, lossy: 1, fences: 1, ..BASE },
         // A lossy crash during the replacement of a replica, without and with eligible leader replicas: 6 million
         // states each.
