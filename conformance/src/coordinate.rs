@@ -211,6 +211,12 @@ impl World {
     /// Moves leadership to the other broker, with its copy of the log. `meanwhile` runs before the new coordinator has
     /// loaded it.
     pub fn fail_over(&mut self, meanwhile: impl FnOnce(&mut World)) {
+        self.elect(meanwhile);
+        self.replicate();
+    }
+
+    /// [`World::fail_over`] up to the load: the new leader has committed nothing yet.
+    fn elect(&mut self, meanwhile: impl FnOnce(&mut World)) {
         self.state.leader_epoch += 1;
         self.state.partition_epoch += 1;
         let next = GroupCoordinator::new(self.config.clone(), self.rules, OFFSETS, self.state.leader_epoch);
@@ -226,7 +232,6 @@ impl World {
         self.apply();
         meanwhile(self);
         self.load();
-        self.replicate();
     }
 
     /// The follower fetches until everything is committed.

@@ -230,7 +230,7 @@ NOT_IN_TWIN = {
         [
             "idempotence.window", "idempotence.sequence", "idempotence.last-five", "idempotence.follower-state",
             "idempotence.truncation", "producer.no-duplicate", "producer.in-order", "producer.judged-by-log",
-            "producer.duplicates", "producer.reorders",
+            "producer.duplicates", "producer.reorders", "idempotence.first-sequence", "producer.keeps-first",
         ],
         "the twin has no producer that sends again",
     ),
@@ -248,7 +248,7 @@ NOT_IN_TWIN = {
     **dict.fromkeys(
         [
             "group.new-generation", "group.sync-generation", "group.heartbeat-generation", "group.stable-same-generation",
-            "group.join-drops-absent", "group.static-join-rebalances",
+            "group.join-drops-absent", "group.static-join-rebalances", "group.sync-committed",
         ],
         "about the classic protocol",
     ),

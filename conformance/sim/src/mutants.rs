@@ -16,6 +16,11 @@ pub const UNNOTICED: &[(Rule, &str)] = &[
         "the controller must decide two copies of a request, before and after a new member returns; the model finds it",
     ),
     (Rule::ElrAssigned, "a replica must join, fall behind and be removed again, all while the ISR is too small"),
+    (
+        Rule::IdempotenceFirstSequence,
+        "our producers send their first batch alone, so a partition must lose all its records while one is writing",
+    ),
+    (Rule::GroupSyncCommitted, "a SyncGroup must reach a new coordinator before its followers have fetched its log"),
     (Rule::OffsetsExpireEmpty, "no offset expires within a simulated day: offsets.retention.minutes is at least 1"),
     (
         Rule::TxnVerifyOnce,

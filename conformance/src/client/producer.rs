@@ -210,8 +210,8 @@ impl Lane {
         }
     }
 
-    /// The number of requests allowed in flight. A broker accepts any first sequence from an unknown producer, so the
-    /// first batch of a producer id goes alone: if it were rejected, the second could be accepted in its place. A
+    /// The number of requests allowed in flight. A log with records accepts any first sequence from an unknown producer,
+    /// so the first batch of a producer id goes alone: if it were rejected, the second could be accepted in its place. A
     /// resent batch also goes alone (`RecordAccumulator.shouldStopDrainBatchesForPartition`): it may already be in the
     /// log, and the broker remembers only the last five.
     fn in_flight(&self) -> usize {

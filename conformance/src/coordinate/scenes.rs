@@ -122,6 +122,15 @@ pub const SCENES: &[(Rule, Scene)] = &[
         w.held = false;
         w.replicate();
     }),
+    (Rule::GroupSyncCommitted, |w| {
+        let a = w.newcomer();
+        w.held = true;
+        w.sync(&a, 1, None);
+        w.fetch(false);
+        w.elect(|_| {});
+        w.sync(&a, 1, None);
+        w.replicate();
+    }),
     (Rule::GroupJoinDropsAbsent, |w| {
         let (a, b) = w.pair();
         w.newcomer();

@@ -96,6 +96,11 @@ impl Batches {
         (standing, forgotten)
     }
 
+    /// Whether a broker has reported a producer as forgotten since its last batch.
+    pub(super) fn has_forgotten(&self, broker: BrokerId, producer: i64) -> bool {
+        self.logs.get(usize::from(broker)).is_some_and(|known| known.forgotten.contains(&producer))
+    }
+
     fn written(&self, place: Place) -> Option<&Written> {
         self.all.get(&place)?.as_ref()
     }

@@ -1,8 +1,9 @@
 //! Checks what events say about clients. The model of a trace has none, so the batches that producers send and the
 //! positions of consumers are checked here, by the same rules.
 
+use bellwether_model::replication::producers::may_begin;
 use bellwether_model::replication::{BrokerId, Log, Offset, Rules, State};
-use bellwether_trace::{Event, ProducerBatch, Rule};
+use bellwether_trace::{Event, Invariant, ProducerBatch, Rule};
 
 use super::batches::{Batches, Standing};
 use super::ledger::{Content, History, View};
@@ -26,10 +27,17 @@ pub fn check<L: Log>(
     };
     let standing = |batch| batches.standing(broker, log_start, batch);
     let marked = |history: Option<History>| history.is_some_and(|h| matches!(h.last.1, Content::Marker { .. }));
+    let begins = |batch: &ProducerBatch| may_begin(b.log.end(), batch.base_sequence.into(), rules);
     match event {
         Event::Produce { producer: Some(batch), base_offset, log_end, .. } => {
             if batch.base_sequence >= 0 && Some(records(batch)) != log_end.checked_sub(*base_offset) {
                 return Err(Why::new(format!("the batch has {} records", records(batch))));
+            }
+            if !begins(batch) && !batches.has_forgotten(broker, batch.id) {
+                let (first, invariant) = (batch.base_sequence, Invariant::ProducerKeepsFirst);
+                let why =
+                    format!("the log begins at sequence number {first}: the records before it are lost ({invariant})");
+                return guard(Rule::IdempotenceFirstSequence, &why);
             }
             let new_epoch = batches.last(broker, batch.id).is_some_and(|last| last.epoch < batch.epoch);
             match standing(batch) {
@@ -67,7 +75,7 @@ pub fn check<L: Log>(
             Standing::There((epoch, _)) if epoch == view.leader_epoch => {
                 guard(Rule::IdempotenceLastFive, "the batch is among the last five of its producer")
             }
-            Standing::New => Err(Why::new("the batch follows the last one of its producer")),
+            Standing::New if begins(producer) => Err(Why::new("the batch follows the last one of its producer")),
             _ => Ok(()),
         },
         Event::Read { fetch_offset, leader_epoch, last_fetched_epoch, end, .. } => {

@@ -16,7 +16,10 @@ impl Walk {
         match event {
             Event::Produce { base_offset, log_end, producer, .. } => {
                 let id = (batches.count() / BATCHES) as i64;
-                *producer = Some(next(batches.last(broker, id), id, 0, (*log_end - *base_offset) as i32));
+                // Every other producer starts shortly before its sequence numbers wrap, which an empty log refuses.
+                let first = if id % 2 == 0 || *base_offset == 0 { 0 } else { i32::MAX - 5 };
+                let first = batches.last(broker, id).map_or(first, |last| after(last.last_sequence, 1));
+                *producer = Some(batch(id, first, (*log_end - *base_offset) as i32));
             }
             Event::Duplicate { end, producer, .. } => {
                 *producer = batches.named(log, *end as u32).expect("all producers are idempotent");
@@ -41,16 +44,17 @@ impl Walk {
         let known = |b: BrokerId| Some((b, batches.last(b, id).filter(|_| state.leads(b))?));
         let Some((broker, last)) = state.ids().find_map(known) else { return };
         let gap = 1 + self.clients.below(9) as i32;
-        let event = Event::OutOfOrder { tp: *tp, producer: next(Some(last), id, gap, 2) };
+        let event = Event::OutOfOrder { tp: *tp, producer: batch(id, after(last.last_sequence, 1 + gap), 2) };
         self.lamport += 1;
         self.lines.push(Line { n: names.node(broker), s: self.lines.len() as u64, l: self.lamport, event });
     }
 }
 
-/// The next batch of a producer, after a gap. Every other producer starts shortly before its sequence numbers wrap.
-fn next(last: Option<ProducerBatch>, id: i64, gap: i32, count: i32) -> ProducerBatch {
-    let after = |sequence: i32, n: i32| ((i64::from(sequence) + i64::from(n)) & i64::from(i32::MAX)) as i32;
-    let first = last.map_or(if id % 2 == 0 { 0 } else { i32::MAX - 5 }, |last| after(last.last_sequence, 1));
-    let base_sequence = after(first, gap);
+/// The sequence number that comes `n` after this one.
+fn after(sequence: i32, n: i32) -> i32 {
+    ((i64::from(sequence) + i64::from(n)) & i64::from(i32::MAX)) as i32
+}
+
+fn batch(id: i64, base_sequence: i32, count: i32) -> ProducerBatch {
     ProducerBatch { id, epoch: 0, base_sequence, last_sequence: after(base_sequence, count - 1) }
 }

@@ -371,8 +371,8 @@ pub enum Event {
         /// The batch.
         producer: ProducerBatch,
     },
-    /// A replica forgets idempotent producers that have written nothing for producer.id.expiration.ms. Their next
-    /// batches may start at any sequence number.
+    /// A replica forgets idempotent producers that have written nothing for producer.id.expiration.ms, or that
+    /// are older than the last reset. Their next batches may start at any sequence number.
     ForgetProducers {
         /// The partition.
         tp: TopicPartition,

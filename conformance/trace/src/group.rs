@@ -233,7 +233,8 @@ pub struct GroupSync {
     pub error: ErrorCode,
 }
 
-/// The leader's assignment is committed, and sent to the members.
+/// The leader's assignment is committed, and sent to the members. Also sent to one member, whose SyncGroup came before
+/// the log that a new coordinator has loaded was committed: `end` is then the end of that log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct GroupStable {
     /// The partition of the offsets topic.

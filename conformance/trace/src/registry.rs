@@ -211,6 +211,8 @@ registry! {
         IdempotenceWindow = "idempotence.window", Judge::Model, "KIP-98, ProducerStateEntry.java";
         /// A batch is appended only if its sequence follows the last one of its producer.
         IdempotenceSequence = "idempotence.sequence", Judge::Model, "KIP-98, ProducerAppendInfo.java";
+        /// A log that has never held a record accepts only a batch with sequence number 0 from an idempotent producer.
+        IdempotenceFirstSequence = "idempotence.first-sequence", Judge::Model, "KAFKA-15591, ProducerAppendInfo.java";
         /// A leader remembers as many batches of a producer as may be in flight: five.
         IdempotenceLastFive = "idempotence.last-five", Judge::Model, "KAFKA-5494, ProducerStateEntry.java";
         /// A follower tracks producers from the batches it copies, so that it recognises duplicates when it becomes
@@ -265,6 +267,8 @@ registry! {
         GroupHeartbeatGeneration = "group.heartbeat-generation", Judge::Model, "GroupMetadataManager.java";
         /// A committed assignment takes effect only if the group is still waiting for it, in the same generation.
         GroupStableSameGeneration = "group.stable-same-generation", Judge::Model, "GroupMetadataManager.java";
+        /// A new coordinator hands out an assignment from its log only when that log is committed.
+        GroupSyncCommitted = "group.sync-committed", Judge::Model, "GroupMetadataManager.java, CoordinatorLoaderImpl.scala";
         /// Dynamic members that have not joined when the rebalance times out are removed.
         GroupJoinDropsAbsent = "group.join-drops-absent", Judge::Model, "KIP-62, GroupMetadataManager.java";
         /// A static member that rejoins before the leader has sent the assignment triggers another rebalance.
@@ -454,6 +458,8 @@ registry! {
         /// A leader reports a batch of an idempotent producer as a duplicate only if its log has it, and as out of
         /// order only if its log does not.
         ProducerJudgedByLog = "producer.judged-by-log", Kind::Always, "KIP-98, KAFKA-5494";
+        /// A log that begins with a record of an idempotent producer has skipped none of that producer's records.
+        ProducerKeepsFirst = "producer.keeps-first", Kind::Always, "KIP-98, KAFKA-15591";
         /// A record that a producer without idempotence resends is in the log twice.
         ProducerDuplicates = "producer.duplicates", Kind::Sometimes, "KIP-98";
         /// A record of a producer without idempotence comes after one that was sent later.

@@ -85,7 +85,7 @@ impl Node {
         let recover = || Recovered::open(&config, &store, listeners.controller_endpoints(&config));
         let mut recovered = config.controller.then(recover).transpose()?;
         let broker = match config.broker {
-            true => Some(Broker::open(&config, &store, &listeners, &sink, clock)?),
+            true => Some(Broker::open(&config, &store, &listeners, &sink, clock, test.first_producer_id)?),
             false => None,
         };
         let logs = broker.as_ref().map_or_else(Vec::new, |broker| broker.api.replicas.recovered());
@@ -112,7 +112,6 @@ impl Node {
         }
         let broker = broker.map(Broker::run);
         if let Some(api) = &broker {
-            api.metadata.count_producer_ids_from(test.first_producer_id);
             let several = listeners.broker.len() > 1;
             let inter_broker = listeners.inter_broker;
             let bound = |OpenListener { name, socket, .. }| {
@@ -269,8 +268,10 @@ impl Broker {
         listeners: &OpenListeners,
         sink: &Arc<TraceSink>,
         clock: Clock,
+        first_producer_id: i64,
     ) -> Result<Broker, StartError> {
         let runtime = Runtime::new(config.clone(), sink.clone(), clock);
+        runtime.count_producer_ids_from(first_producer_id);
         let (outbox, inboxes) = Outbox::new();
         let (replicas, previous_epoch) = Replicas::open(&runtime, store.clone(), outbox)?;
         let link = ControllerLink::new(runtime.clone(), listeners.voter(config.node_id));

@@ -129,6 +129,7 @@ impl Replica {
         runtime: Arc<Runtime>,
         outbox: Arc<Outbox>,
     ) -> Arc<Replica> {
+        let partition = partition.with_first_producer_id(runtime.first_producer_id());
         let tp = partition.tp();
         let mut log = log;
         log.set_config(settings.log_of(random()));

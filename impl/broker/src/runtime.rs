@@ -2,6 +2,7 @@
 
 use std::future::Future;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicI64, Ordering};
 
 use bellwether_env::task::{self, JoinSet};
 use bellwether_trace::{Event, NodeId};
@@ -18,6 +19,7 @@ pub(crate) struct Runtime {
     configured: watch::Sender<Arc<Config>>,
     pub(crate) clock: Clock,
     pub(crate) sink: Arc<TraceSink>,
+    first_producer_id: AtomicI64,
     /// Limits concurrent long-running work.
     long_running: Arc<Semaphore>,
     tasks: Mutex<JoinSet<()>>,
@@ -30,6 +32,7 @@ impl Runtime {
             config,
             clock,
             sink,
+            first_producer_id: AtomicI64::new(0),
             long_running: Arc::new(Semaphore::new(task::parallelism().div_ceil(2))),
             tasks: Mutex::new(JoinSet::new()),
         })
@@ -38,6 +41,16 @@ impl Runtime {
     /// This node's id.
     pub(crate) fn node(&self) -> NodeId {
         self.config.node_id
+    }
+
+    /// Counts producer ids from this one, not from 0. All brokers of the cluster must do the same.
+    pub(crate) fn count_producer_ids_from(&self, first: i64) {
+        self.first_producer_id.store(first, Ordering::Relaxed);
+    }
+
+    /// The lowest producer id that this cluster gives out.
+    pub(crate) fn first_producer_id(&self) -> i64 {
+        self.first_producer_id.load(Ordering::Relaxed)
     }
 
     /// The configuration in effect.

@@ -26,7 +26,7 @@ impl TestBroker {
     pub(crate) fn new(config: Config) -> TestBroker {
         let listeners = OpenListeners { broker: vec![], controller: vec![], inter_broker: "PLAINTEXT".into() };
         let store = Arc::new(Store::open(&config).unwrap());
-        let parts = Broker::open(&config, &store, &listeners, &Arc::new(TraceSink::off()), Clock::start()).unwrap();
+        let parts = Broker::open(&config, &store, &listeners, &Arc::new(TraceSink::off()), Clock::start(), 0).unwrap();
         let controller = Controller::new(9, Rules::all(), ControllerConfig::default());
         let mut broker = TestBroker { parts, controller };
         let founded = broker.controller.found("test".to_owned());

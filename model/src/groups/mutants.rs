@@ -79,6 +79,8 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
             (Bound { members: 3, instances: 2, timeouts: 1, ..CLASSIC }, Caught(Some(Invariant::GroupsConvergence)))
         }
         Rule::GroupStableSameGeneration => (CLASSIC, Caught(Some(Invariant::EpochCommitted))),
+        // The first failover leaves the assignment uncommitted. The second one may lose it.
+        Rule::GroupSyncCommitted => (Bound { failovers: 2, ..CLASSIC }, Caught(Some(Invariant::EpochCommitted))),
         Rule::GroupJoinDropsAbsent => (
             Bound { timeouts: 1, crashes: 1, ..CLASSIC },
             Explained(

@@ -130,15 +130,22 @@ fn replicate(state: &mut State, config: &Config) -> Option<()> {
 }
 
 /// Another broker becomes leader of the offsets partition, with all committed batches and some of the others.
+///
+/// A further failover may still lose those. With KIP-848 every answer waits for the whole log to be committed, so they
+/// count as committed at once, which saves states.
 fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
     if !state.loaded || keep > state.appended {
         return None;
     }
-    if keep > 0 {
-        state.committed = state.pending[usize::from(keep) - 1].group;
-    }
-    state.pending = <[Batch; 2]>::default();
+    let kept = std::mem::take(&mut state.pending).map(|batch| Batch { assigns: false, ..batch });
+    let kept = &kept[..usize::from(keep)];
     state.appended = 0;
+    if config.consumer {
+        state.committed = kept.last().map_or(state.committed, |batch| batch.group);
+    } else if config.holds(Rule::CoordinatorLoadFirst) {
+        state.pending[..kept.len()].copy_from_slice(kept);
+        state.appended = keep;
+    }
     for client in state.clients.iter_mut().filter(|c| c.reply.wait > 0) {
         client.reply = super::Reply::default();
     }
@@ -147,7 +154,7 @@ fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
         state.loaded = true;
         state.committed = Group::default();
     }
-    state.group = state.committed;
+    state.group = *state.last();
     state.used.failovers += 1;
     Some(())
 }

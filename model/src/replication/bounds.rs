@@ -263,9 +263,10 @@ impl Bound {
         let changes = self.brokers > 1 && moves > 0;
         let again = self.records > 0 && (self.acks1 || self.acks_all) && self.resends > 0;
         let applies = |i: &Invariant| match i {
-            Invariant::ProducerNoDuplicate | Invariant::ProducerInOrder | Invariant::ProducerJudgedByLog => {
-                self.idempotent
-            }
+            Invariant::ProducerNoDuplicate
+            | Invariant::ProducerInOrder
+            | Invariant::ProducerJudgedByLog
+            | Invariant::ProducerKeepsFirst => self.idempotent,
             _ if i.kind() == Kind::Always => true,
             Invariant::AckedOneIsLost => self.records > 0 && self.acks1 && changes,
             // With eligible leader replicas, this takes as many crashes as there are copies, and all other replicas out

@@ -183,6 +183,8 @@ pub fn mutant(rule: Rule) -> Option<Mutant> {
         ),
         Rule::IdempotenceWindow => (SENT, Caught(Some(Invariant::ProducerNoDuplicate))),
         Rule::IdempotenceSequence => (SENT, Caught(Some(Invariant::ProducerInOrder))),
+        // The first batch is refused or lost, and the second one arrives before its retry.
+        Rule::IdempotenceFirstSequence => (Bound { records: 2, ..SENT }, Caught(Some(Invariant::ProducerKeepsFirst))),
         Rule::IdempotenceLastFive => (SENT, Caught(Some(Invariant::ProducerJudgedByLog))),
         Rule::IdempotenceFollowerState => {
             (Bound { elections: 1, ..SENT }, Caught(Some(Invariant::ProducerNoDuplicate)))

@@ -9,7 +9,7 @@
 use bellwether_trace::Rule;
 use smallvec::SmallVec;
 
-use super::action::Config;
+use super::action::{Config, Rules};
 use super::log::{Log, Offset};
 use super::state::{BrokerId, State};
 
@@ -102,6 +102,12 @@ pub enum Verdict {
     OutOfOrder,
 }
 
+/// Whether a log that ends at `log_end` may take a batch with this first sequence number. A log without records has
+/// forgotten no producer, so any number but 0 means that earlier batches are missing (KAFKA-15591).
+pub fn may_begin(log_end: Offset, sequence: i64, rules: Rules) -> bool {
+    log_end > 0 || sequence == 0 || !rules.holds(Rule::IdempotenceFirstSequence)
+}
+
 /// Decides how a leader treats a batch. Batches of producers that are not idempotent are always appended.
 ///
 /// A producer's state is a function of the log: its last batches there (ProducerStateEntry, ProducerAppendInfo).
@@ -129,6 +135,7 @@ pub fn verdict<L: Log>(state: &State<L>, broker: BrokerId, sent: Sent, batch: Ba
     match (cut, newest) {
         (Some(at), _) => Verdict::Duplicate { end: at + 1 },
         (None, Some(newest)) if sent.sequence(newest) + 1 != sent.sequence(batch.first) => Verdict::OutOfOrder,
+        _ if !may_begin(b.log.end(), sent.sequence(batch.first).into(), config.rules) => Verdict::OutOfOrder,
         _ => Verdict::Append,
     }
 }
@@ -137,6 +144,12 @@ pub fn verdict<L: Log>(state: &State<L>, broker: BrokerId, sent: Sent, batch: Ba
 pub fn has_batch<L: Log>(state: &State<L>, broker: BrokerId, batch: Batch) -> bool {
     let log = state.broker(broker).map(|b| &b.log);
     log.is_some_and(|log| (0..log.end()).any(|at| log.record(at).is_some_and(|r| r.id == batch.first)))
+}
+
+/// Whether the log is empty, or begins with the first record that its producer sent. Otherwise the earlier ones are
+/// lost: their retries no longer follow the last batch.
+pub fn keeps_first<L: Log>(log: &L, sent: Sent) -> bool {
+    log.record(0).is_none_or(|first| sent.sequence(first.id) == 0)
 }
 
 /// Whether the log contains no record twice.
@@ -229,7 +242,9 @@ mod tests {
             state.brokers[0].log = log(ids);
             verdict(&state, 0, sent(), b, &bound.config())
         };
-        assert_eq!(judge(&[], batch(0, 3, 1)), Verdict::Append);
+        assert_eq!(judge(&[], batch(0, 3, 1)), Verdict::OutOfOrder);
+        assert_eq!(judge(&[], batch(1, 2, 1)), Verdict::Append);
+        assert_eq!(judge(&[2], batch(0, 3, 1)), Verdict::Append);
         assert_eq!(judge(&[0, 2], batch(0, 1, 1)), Verdict::Append);
         assert_eq!(judge(&[0, 2], batch(0, 3, 1)), Verdict::OutOfOrder);
         assert_eq!(judge(&[0, 2, 1], batch(0, 0, 1)), Verdict::Duplicate { end: 1 });

@@ -6,7 +6,7 @@ use bellwether_trace::{Invariant, Kind};
 
 use super::action::Config;
 use super::log::Log;
-use super::producers::{in_order, no_duplicate};
+use super::producers::{in_order, keeps_first, no_duplicate};
 use super::state::{Answer, BrokerId, MetaEntry, Phase, State};
 use super::step::{fetched_outcome, min_isr, reset};
 
@@ -45,9 +45,10 @@ pub fn promised<L: Log>(invariant: Invariant, state: &State<L>, config: &Config)
         Invariant::CommittedSurvives => {
             used.unclean == 0 && unhurt && (used.standing == 0 || survives) && used.lossy < used.min_isr
         }
-        Invariant::ProducerNoDuplicate | Invariant::ProducerInOrder | Invariant::ProducerJudgedByLog => {
-            config.idempotent
-        }
+        Invariant::ProducerNoDuplicate
+        | Invariant::ProducerInOrder
+        | Invariant::ProducerJudgedByLog
+        | Invariant::ProducerKeepsFirst => config.idempotent,
         Invariant::AckedAllIsReplicated | Invariant::CommittedIsReplicated => {
             used.unclean == 0 && used.lossy == 0 && used.reverted == 0
         }
@@ -131,6 +132,7 @@ pub fn holds<L: Log>(invariant: Invariant, state: &State<L>, config: &Config) ->
         Invariant::ProducerNoDuplicate => state.brokers.iter().all(|b| no_duplicate(&b.log)),
         Invariant::ProducerInOrder => state.brokers.iter().all(|b| in_order(&b.log, state.sent)),
         Invariant::ProducerJudgedByLog => state.used.misjudged == 0,
+        Invariant::ProducerKeepsFirst => state.brokers.iter().all(|b| keeps_first(&b.log, state.sent)),
         Invariant::ProducerDuplicates => state.brokers.iter().any(|b| !no_duplicate(&b.log)),
         Invariant::ProducerReorders => state.brokers.iter().any(|b| !in_order(&b.log, state.sent)),
         Invariant::TruncationHappens => truncation_happens(state, config),

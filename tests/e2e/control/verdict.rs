@@ -4,7 +4,7 @@ use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::time::Duration;
 
 use bellwether_broker::Config;
-use bellwether_conformance::client::{Acks, Protocol};
+use bellwether_conformance::client::{Acks, Protocol, ResponseError};
 use bellwether_control::{Local, Recorder, Requests, Target};
 use bellwether_trace::{Event, TopicPartition};
 use serde_json::{Value, json};
@@ -92,6 +92,43 @@ fn a_broker_without_a_rule_fails_until_the_next_reset() {
     assert_eq!((&verdict["ok"], each(&verdict["violations"], "/id")), (&json!(false), json!([rule])), "{verdict}");
     kafka.post("/reset", json!({}));
     good_verdict(&kafka);
+}
+
+/// Sends the batch of one record with this sequence number to `t`, once.
+fn send_sequence(kafka: &Controlled, producer: i64, sequence: i32) -> Result<(), Option<ResponseError>> {
+    let app = Application::new(kafka, "app");
+    let batch = bellwether_wire::batch::build(&[(None, None, -1)], producer, 0, sequence);
+    app.runtime.block_on(attempt(&app.client, "t", 0, Acks::All, batch)).map_err(|error| error.broker_error())
+}
+
+#[test]
+fn an_empty_log_takes_a_later_batch_only_from_a_producer_that_outlived_a_reset() {
+    let kafka = cluster(1, LONG, "--verify --topic t");
+    let new_producer = || {
+        kafka.wait(json!({"until": "leader", "topic": "t"}));
+        let app = Application::new(&kafka, "app");
+        app.runtime.block_on(app.client.init_producer_id()).unwrap().0
+    };
+    let refused = Err(Some(ResponseError::OutOfOrderSequenceNumber));
+    let old = new_producer();
+    assert_eq!([1, 0, 1].map(|sequence| send_sequence(&kafka, old, sequence)), [refused, Ok(()), Ok(())]);
+    good_verdict(&kafka);
+    kafka.post("/reset", json!({}));
+    assert_eq!(send_sequence(&kafka, new_producer(), 1), refused);
+    assert_eq!([2, 2, 3, 5].map(|sequence| send_sequence(&kafka, old, sequence)), [Ok(()), Ok(()), Ok(()), refused]);
+    good_verdict(&kafka);
+}
+
+#[cfg(feature = "mutants")]
+#[test]
+fn a_verdict_notices_that_the_first_batch_of_a_producer_is_lost() {
+    let rule = bellwether_trace::Rule::IdempotenceFirstSequence.id();
+    let kafka = cluster(1, LONG, &format!("--verify --topic t --mutant {rule}"));
+    kafka.wait(json!({"until": "leader", "topic": "t"}));
+    send_sequence(&kafka, 1, 1).unwrap();
+    let verdict = kafka.get("/verdict");
+    assert_eq!((&verdict["ok"], each(&verdict["violations"], "/id")), (&json!(false), json!([rule])), "{verdict}");
+    assert!(verdict["summary"].as_str().unwrap().contains("producer.keeps-first"), "{verdict}");
 }
 
 #[test]

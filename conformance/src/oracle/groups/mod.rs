@@ -14,8 +14,8 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use bellwether_model::replication::Log;
 use bellwether_model::rules::Rules;
 use bellwether_trace::{
-    ErrorCode, Event, GroupLoad, GroupOffset, Invariant, Joining, NodeId, OffsetFetch, Rule, TopicId, TopicPartition,
-    TxnOffsetCommit,
+    ErrorCode, Event, GroupLoad, GroupOffset, GroupStable, Invariant, Joining, NodeId, OffsetFetch, Rule, TopicId,
+    TopicPartition, TxnOffsetCommit,
 };
 
 use super::ledger::{Content, Entry, Position};
@@ -58,6 +58,10 @@ struct Coordinator {
     were: BTreeMap<(String, TopicPartition), VecDeque<(i64, i64)>>,
     /// By producer id: the groups for which its open transaction has offsets.
     open: BTreeMap<i64, BTreeSet<String>>,
+    /// The end of the log that it has loaded.
+    loaded_end: i64,
+    /// The generation of each stable classic group in that log.
+    loaded_generations: BTreeMap<String, i32>,
 }
 
 /// All coordinators of one partition.
@@ -246,7 +250,10 @@ impl Coordinators {
         }
         let ends = VecDeque::from([(log_end, None)]);
         let high_watermark = i64::from(broker.high_watermark);
-        self.nodes.insert(node, Coordinator { groups, ends, high_watermark, open, ..Coordinator::default() });
+        let stable = groups.iter().filter(|(_, group)| !group.consumer && !group.members.is_empty());
+        let loaded_generations = stable.map(|(name, group)| (name.clone(), group.epoch)).collect();
+        let loaded = Coordinator { loaded_end: log_end, loaded_generations, ..Coordinator::default() };
+        self.nodes.insert(node, Coordinator { groups, ends, high_watermark, open, ..loaded });
         Ok(())
     }
 
@@ -342,6 +349,11 @@ impl Coordinator {
         }
     }
 
+    /// Whether this assignment is one that it has loaded, rather than one that it has appended.
+    fn has_loaded(&self, e: &GroupStable) -> bool {
+        e.end == self.loaded_end && self.loaded_generations.get(&e.group) == Some(&e.generation)
+    }
+
     /// Checks whether the coordinator may take this step.
     fn judge(&self, event: &Event, deleted: impl Fn(TopicId) -> bool, rules: Rules) -> Result<(), Why> {
         let committed = |end: i64, rule| match self.high_watermark >= end || !rules.holds(rule) {
@@ -363,6 +375,7 @@ impl Coordinator {
                 committed(e.end, Rule::OffsetsFetchCommitted)?;
                 self.shows(e, deleted)
             }
+            Event::GroupStable(e) if self.has_loaded(e) => committed(e.end, Rule::GroupSyncCommitted),
             Event::GroupStable(e) => {
                 let due = |(end, sync): &&(i64, Option<(String, i32)>)| {
                     *end == e.end && sync.as_ref().is_some_and(|s| s.0 == e.group && s.1 == e.generation)
@@ -492,6 +505,8 @@ impl Coordinator {
                 self.due.push((name, Change::Offsets { by, epoch, offsets, producer }));
             }
             Event::OffsetFetch(e) => self.shown(e.end),
+            // The group has been stable since it was loaded, or has moved on.
+            Event::GroupStable(e) if self.has_loaded(e) => {}
             Event::OffsetDelete(e) => self.due.push((name, Change::Forgotten(e.partitions.clone()))),
             Event::GroupDelete(e) => self.due.push((name, Change::Deleted(e.records))),
             Event::GroupNew(_) => self.at_once(name, Change::New),

@@ -1,7 +1,6 @@
 //! Producer ids, which the controller allocates in blocks.
 
 use std::ops::Range;
-use std::sync::atomic::{AtomicI64, Ordering};
 
 use bellwether_wire::messages::AllocateProducerIdsRequest;
 use bellwether_wire::{ResponseError, ResponseKind};
@@ -13,16 +12,9 @@ use super::Metadata;
 pub(super) struct ProducerIds {
     /// The unused part of the last block.
     block: Mutex<Range<i64>>,
-    /// Added to each block.
-    base: AtomicI64,
 }
 
 impl Metadata {
-    /// Counts producer ids from this one, not from 0. All brokers of the cluster must do the same.
-    pub(crate) fn count_producer_ids_from(&self, first: i64) {
-        self.producer_ids.base.store(first, Ordering::Relaxed);
-    }
-
     /// The next producer id, from the current block or a new one.
     pub(crate) async fn next_producer_id(&self) -> Result<i64, ResponseError> {
         let mut ids = self.producer_ids.block.lock().await;
@@ -34,7 +26,7 @@ impl Metadata {
         body.broker_epoch = self.registration.epoch();
         match self.controller.call(0, body).await {
             Ok(ResponseKind::AllocateProducerIds(response)) if response.error_code == 0 => {
-                let first = response.producer_id_start.0.saturating_add(self.producer_ids.base.load(Ordering::Relaxed));
+                let first = response.producer_id_start.0.saturating_add(self.runtime.first_producer_id());
                 *ids = first..first.saturating_add(i64::from(response.producer_id_len));
                 ids.next().ok_or(ResponseError::UnknownServerError)
             }

@@ -276,7 +276,7 @@ async fn logs_and_producers_are_described() {
     let mut config = config();
     config.log_dir = Some(dir.path().to_path_buf());
     let (_cluster, client) = one_node(&config).await;
-    let sent = batch::build(&[record(None, "v", 1000), record(None, "v", 900)], 77, 3, 5);
+    let sent = batch::build(&[record(None, "v", 1000), record(None, "v", 900)], 77, 3, 0);
     let size = sent.len() as i64;
     assert_eq!(client.produce("t", 0, 1, sent.clone()).await, (0, 0));
     let again = produced(&client, 9, "t", sent).await;
@@ -298,7 +298,7 @@ async fn logs_and_producers_are_described() {
     let ResponseKind::DescribeLogDirs(dirs) = client.call(2, none).await else { panic!("wrong response") };
     assert!(dirs.results[0].topics.is_empty());
 
-    assert_eq!(producers(&client).await, [(77, 3, 6, 1000, (-1, -1))]);
+    assert_eq!(producers(&client).await, [(77, 3, 1, 1000, (-1, -1))]);
 }
 
 /// The producers of partition 0, according to DescribeProducers.
@@ -319,12 +319,12 @@ async fn idle_producers_expire() {
     config.set("producer.id.expiration.check.interval.ms", "20").unwrap();
     let (_cluster, client) = one_node(&config).await;
     let (old, fresh) = (record(None, "v", 1000), record(None, "v", now_ms()));
-    assert_eq!(client.produce("t", 0, 1, batch::build(std::slice::from_ref(&old), 77, 3, 5)).await, (0, 0));
+    assert_eq!(client.produce("t", 0, 1, batch::build(std::slice::from_ref(&old), 77, 3, 0)).await, (0, 0));
     assert_eq!(client.produce("t", 0, 1, batch::build(&[fresh], 78, 0, 0)).await, (0, 1));
     until("the idle producer is forgotten", async || {
         let known = producers(&client).await;
         (known.iter().map(|p| p.0).collect::<Vec<_>>() == [78]).then_some(())
     })
     .await;
-    assert_eq!(client.produce("t", 0, 1, batch::build(&[old], 77, 3, 5)).await, (0, 2), "not detected as a duplicate");
+    assert_eq!(client.produce("t", 0, 1, batch::build(&[old], 77, 3, 0)).await, (0, 2), "not detected as a duplicate");
 }

@@ -11,7 +11,8 @@
 //!
 //! **Committed.** A write is acknowledged when the high watermark has passed it, since only then will every later
 //! coordinator find it. OffsetFetch shows the offsets at the high watermark, so that no client sees one that may still
-//! be lost. Refusals, heartbeats and descriptions of groups are answered immediately. A request that waits longer than
+//! be lost. SyncGroup also waits until the log that a new coordinator has loaded is committed. Refusals, heartbeats and
+//! descriptions of groups are answered immediately. A request that waits longer than
 //! offsets.commit.timeout.ms gets COORDINATOR_NOT_AVAILABLE; its record may still be committed (`CoordinatorRuntime`).
 
 mod admin;
@@ -39,7 +40,7 @@ pub use messages::{Caller, GroupConfig, GroupEffect, GroupRequest, GroupResponse
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use bellwether_trace::{Event, GroupOffset, GroupReply, OffsetFetch, Rule, TopicPartition};
+use bellwether_trace::{Event, GroupOffset, GroupReply, GroupStable, OffsetFetch, Rule, TopicPartition};
 use bellwether_wire::ResponseError;
 use bellwether_wire::coordinator::GroupRecord;
 use bytes::Bytes;
@@ -87,6 +88,8 @@ enum Then {
     NewGroup { group: String, joining: Waiter, before: Option<Box<Group>> },
     /// Applies the leader's assignment.
     Sync { group: String, generation: i32, assignment: BTreeMap<String, Bytes> },
+    /// Sends a member the assignment that was in the loaded log.
+    Loaded { token: Token, response: GroupResponse, assignment: GroupStable },
     /// A static member has another member id.
     StaticRejoin(Box<StaticRejoin>),
 }
@@ -306,6 +309,7 @@ impl GroupCoordinator {
         let committed = self.commits.is_committed();
         let goes_on = match then {
             Then::Fetched { .. } => self.rules.holds(Rule::OffsetsFetchCommitted, committed),
+            Then::Loaded { .. } => self.rules.holds(Rule::GroupSyncCommitted, committed),
             _ => self.rules.holds(Rule::CoordinatorReplyCommitted, committed),
         };
         if goes_on {
@@ -338,6 +342,10 @@ impl GroupCoordinator {
                 fx.push(GroupEffect::Reply { token, response });
             }
             Then::Sync { group, generation, assignment } => self.synced(at, &group, generation, assignment, end, fx),
+            Then::Loaded { token, response, assignment } => {
+                self.trace(Event::GroupStable(assignment), fx);
+                fx.push(GroupEffect::Reply { token, response });
+            }
             Then::StaticRejoin(rejoin) => self.static_rejoined(&rejoin, fx),
         }
     }
@@ -346,7 +354,10 @@ impl GroupCoordinator {
     fn failed(&mut self, at: &Moment<'_>, then: Then, error: ResponseError, fx: &mut Vec<GroupEffect>) {
         match then {
             Then::Nothing | Then::ExpireMore => {}
-            Then::Reply(token, response) | Then::Stored(token, response) | Then::Fetched { token, response, .. } => {
+            Then::Reply(token, response)
+            | Then::Stored(token, response)
+            | Then::Fetched { token, response, .. }
+            | Then::Loaded { token, response, .. } => {
                 fx.push(GroupEffect::Reply { token, response: response.failed(error) });
             }
             Then::NewGroup { group, joining, before } => self.not_created(&group, &joining, before, error, fx),
@@ -412,7 +423,8 @@ impl GroupCoordinator {
         for then in std::mem::take(&mut self.commits).give_up() {
             if let Then::Reply(token, response)
             | Then::Stored(token, response)
-            | Then::Fetched { token, response, .. } = then
+            | Then::Fetched { token, response, .. }
+            | Then::Loaded { token, response, .. } = then
             {
                 fx.push(GroupEffect::Reply { token, response: response.failed(error) });
             }

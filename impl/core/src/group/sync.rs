@@ -65,7 +65,12 @@ impl GroupCoordinator {
         };
         if group.state == ClassicState::Stable {
             let response = group.members.get(&member_id).map(|m| group.assigned(m)).unwrap_or_default();
-            return waiter.synced(response, fx);
+            // A stable group's assignment is committed, unless it comes from the loaded log: the next coordinator may
+            // lack that record, and use its generation again for another assignment.
+            let Some(end) = self.commits.uncommitted_load() else { return waiter.synced(response, fx) };
+            let assignment = GroupStable { tp: self.tp, group: id, generation: group.generation, end };
+            let then = Then::Loaded { token, response: GroupResponse::Sync(response), assignment };
+            return self.write(at, Vec::new(), false, then, fx);
         }
         if let Some(older) = member.syncing.replace(waiter) {
             older.not_synced(ResponseError::RebalanceInProgress, fx);

@@ -9,6 +9,8 @@ use crate::Millis;
 pub struct Commits<R, T> {
     /// The offset after the last record that was read or appended.
     end: i64,
+    /// The offset after the last record that was read.
+    loaded_end: i64,
     high_watermark: i64,
     /// Appends that the host has not answered; at most one, as long as it answers each.
     appending: VecDeque<(Vec<R>, Vec<T>)>,
@@ -26,14 +28,19 @@ struct Waiting<T> {
 
 impl<R, T> Default for Commits<R, T> {
     fn default() -> Commits<R, T> {
-        Commits { end: 0, high_watermark: 0, appending: VecDeque::new(), waiting: VecDeque::new() }
+        Commits { end: 0, loaded_end: 0, high_watermark: 0, appending: VecDeque::new(), waiting: VecDeque::new() }
     }
 }
 
 impl<R, T> Commits<R, T> {
     /// The log has been read up to `end`.
     pub fn loaded(&mut self, end: i64, high_watermark: i64) {
-        (self.end, self.high_watermark) = (end, high_watermark);
+        (self.end, self.loaded_end, self.high_watermark) = (end, end, high_watermark);
+    }
+
+    /// The end of the log that was read, as long as it is not committed.
+    pub(crate) fn uncommitted_load(&self) -> Option<i64> {
+        (self.high_watermark < self.loaded_end).then_some(self.loaded_end)
     }
 
     /// The offset after the last record that was read or appended.

@@ -80,6 +80,7 @@ impl Partition {
             ProducerCheck::Error(ProducerError::OutOfOrderSequence) if self.rules.on(Rule::IdempotenceSequence) => {
                 return Err(self.out_of_order(batch, fx));
             }
+            ProducerCheck::Append if sequenced => self.check_first_sequence(batch, fx)?,
             _ => {}
         }
         if sequenced && self.guards.is_overtaking(batch) {
@@ -91,6 +92,20 @@ impl Partition {
             None => {}
         }
         Ok(self.append(token, acks, batch, end, sequenced.then(|| named(batch)), fx))
+    }
+
+    /// A log that has never held a record has forgotten no producer. So a batch that does not begin at sequence number
+    /// 0 has overtaken others, which could never be appended after it (KAFKA-15591).
+    fn check_first_sequence(&self, batch: &BatchHeader, fx: &mut Effects) -> Result<(), ResponseError> {
+        if self.rules.holds(Rule::IdempotenceFirstSequence, self.log_end > 0 || batch.base_sequence == 0) {
+            return Ok(());
+        }
+        // Its earlier batches went with the previous cluster, and librdkafka would take a refusal as fatal.
+        if batch.producer_id < self.first_producer_id && !batch.is_transactional() {
+            fx.trace(Event::ForgetProducers { tp: self.tp, producers: vec![batch.producer_id] });
+            return Ok(());
+        }
+        Err(self.out_of_order(batch, fx))
     }
 
     /// Whether this replica takes a batch with these acks, whoever has written it. Returns the offset after the batch.

@@ -56,6 +56,8 @@ pub struct Partition {
     high_watermark: i64,
     epochs: EpochCache,
     producers: ProducerStates,
+    /// Producers with lower ids are from before a reset.
+    first_producer_id: i64,
     /// The latest transactions with a marker, in the order of their markers.
     ending: VecDeque<Ending>,
 
@@ -105,6 +107,7 @@ impl Partition {
             high_watermark: high_watermark.clamp(log_start, log_end),
             epochs,
             producers,
+            first_producer_id: 0,
             ending: VecDeque::new(),
             applied: None,
             leader: None,
@@ -124,6 +127,13 @@ impl Partition {
             in_step: false,
             replica_lag: None,
         }
+    }
+
+    /// Sets the lowest producer id that this cluster gives out. Producers with lower ids have outlived a reset, and may
+    /// go on in an empty log with any sequence number.
+    #[must_use]
+    pub fn with_first_producer_id(self, first_producer_id: i64) -> Partition {
+        Partition { first_producer_id, ..self }
     }
 
     /// The partition's topic and index.

@@ -215,7 +215,8 @@ pub(super) fn sync(
         Phase::Completing => state.group.members[i].synced = true,
         Phase::Stable => {
             let (assigned, epoch) = (state.group.members[i].assigned, state.group.epoch);
-            let wait = wait(state, config);
+            // After a failover, the assignment itself may be in an uncommitted batch.
+            let wait = if config.holds(Rule::GroupSyncCommitted) { wait(state, config) } else { 0 };
             say(state, member, Said::Synced, epoch, assigned, wait);
         }
     }

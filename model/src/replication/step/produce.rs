@@ -6,7 +6,7 @@ use super::leader::{lengthen, wait};
 use super::{guard, in_budget, leading, me, me_mut, min_isr, require};
 use crate::replication::action::{Acks, Config, Noted, Refusal};
 use crate::replication::log::{Log, Offset};
-use crate::replication::producers::{Batch, Sent, Verdict, has_batch, verdict};
+use crate::replication::producers::{Batch, Sent, Verdict, has_batch, may_begin, verdict};
 use crate::replication::state::{BrokerId, State};
 
 /// The sent records including this batch, which is either new or a retry of one of its producer's last ones.
@@ -48,6 +48,13 @@ pub(super) fn produce<L: Log>(
     let verdict = verdict(state, broker, sent, batch, config);
     let known = matches!(verdict, Verdict::Duplicate { .. });
     guard(config, Rule::IdempotenceWindow, !known, "the log already contains the batch")?;
+    let begins = !config.idempotent || may_begin(b.log.end(), sent.sequence(batch.first).into(), config.rules);
+    guard(
+        config,
+        Rule::IdempotenceFirstSequence,
+        begins,
+        "the log is empty, and the batch is not its producer's first",
+    )?;
     let follows = verdict != Verdict::OutOfOrder;
     guard(config, Rule::IdempotenceSequence, follows, "the batch does not follow the last one of its producer")?;
     state.sent = sent;

@@ -54,6 +54,42 @@ fn the_assignment_is_sent_once_it_is_committed() {
     assert_eq!(w.state(), "Stable");
 }
 
+/// A member repeats its SyncGroup to a new coordinator, whose log ends with the uncommitted assignment.
+fn sync_after_a_failover() -> (World, String, Token) {
+    let mut w = world();
+    let (a, _) = w.newcomer();
+    let committed = w.log.len() as i64;
+    w.held = true;
+    w.sync(&a, 1, &[(&a, b"a")]);
+    w.fail_over_with(committed);
+    let token = w.sync(&a, 1, &[(&a, b"a")]);
+    assert!(w.waits(token));
+    (w, a, token)
+}
+
+#[test]
+fn a_loaded_assignment_is_sent_once_it_is_committed() {
+    let (mut w, a, token) = sync_after_a_failover();
+    assert_eq!(w.beat(&a, 1), None, "heartbeats do not wait");
+    w.replicate();
+    assert_eq!(&*w.synced(token).assignment, b"a");
+    // Later records do not hold it back.
+    let commit = w.commit(&a, 1, "t", 7);
+    let again = w.sync(&a, 1, &[]);
+    assert!(w.waits(commit));
+    assert_eq!(&*w.synced(again).assignment, b"a");
+}
+
+#[test]
+fn a_loaded_assignment_that_is_never_committed_is_never_sent() {
+    let (mut w, _, token) = sync_after_a_failover();
+    w.pass(5_000);
+    assert_eq!(error(w.synced(token).error_code), Some(CoordinatorNotAvailable));
+    let (mut w, _, token) = sync_after_a_failover();
+    w.fail_over();
+    assert_eq!(error(w.synced(token).error_code), Some(NotCoordinator));
+}
+
 #[test]
 fn requests_not_replicated_in_time_get_an_error() {
     let mut w = world();

@@ -174,6 +174,11 @@ impl World {
 
     /// Another node takes over with the contents of the log.
     fn fail_over(&mut self) {
+        self.fail_over_with(if self.held { 0 } else { self.log.len() as i64 });
+    }
+
+    /// The same, if the new leader has this high watermark.
+    fn fail_over_with(&mut self, high_watermark: i64) {
         let mut next = GroupCoordinator::new(self.config.clone(), Rules::all(), TopicPartition::default(), 0);
         for (key, value) in &self.log {
             next.load(GroupRecord::decode(key, value.as_ref()).expect("a record of ours"));
@@ -185,7 +190,6 @@ impl World {
             let _ = c;
             old.resign(fx);
         });
-        let high_watermark = if self.held { 0 } else { end };
         self.step(|c, at, fx| c.loaded(at, end, high_watermark, fx));
     }
 

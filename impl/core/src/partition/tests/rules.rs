@@ -396,6 +396,23 @@ fn a_sequence_gap_is_refused() {
 }
 
 #[test]
+fn a_second_batch_cannot_overtake_the_first_in_an_empty_log() {
+    let refused = Err(ResponseError::OutOfOrderSequenceNumber);
+    guards(Rule::IdempotenceFirstSequence, [refused, Ok(0), Ok(2)], [Ok(0), refused, Ok(0)], |rules| {
+        let mut p = leader(rules, &[1, 2, 3]);
+        let mut send = |sequence| p.produce(0, 0, 1, &idempotent(0, sequence, 2), &mut Effects::default());
+        [2, 0, 2].map(|sequence| send(sequence).map(|produced| produced.base_offset))
+    });
+}
+
+#[test]
+fn a_log_whose_records_are_all_deleted_accepts_any_first_sequence() {
+    let mut p = Partition::new(TP, 1, Recovered { log_start: 5, ..recovered(5, 5, &[(0, 5)]) }, Rules::all());
+    p.apply(0, &metadata(100, 1, 1, &[1, 2, 3], 0), &mut Effects::default());
+    assert_eq!(p.produce(0, 0, 1, &idempotent(0, 7, 1), &mut Effects::default()).map(|p| p.base_offset), Ok(5));
+}
+
+#[test]
 fn a_duplicate_of_an_older_batch_is_recognised() {
     guards(Rule::IdempotenceLastFive, Ok(true), Err(ResponseError::OutOfOrderSequenceNumber), |rules| {
         let mut p = leader(rules, &[1, 2, 3]);

@@ -194,9 +194,10 @@ fn an_older_producer_epoch_is_fenced_and_a_new_one_starts_at_sequence_0() {
 fn events_name_idempotent_batches_even_if_refused() {
     let fx = &mut Effects::default();
     let mut p = leader(Rules::all(), &[1, 2]);
-    p.produce(0, 0, 1, &idempotent(0, i32::MAX, 3), fx).expect("a producer may start at any sequence");
+    p.produce(0, 0, 1, &batch(1), &mut Effects::default()).expect("a first record");
+    p.produce(0, 0, 1, &idempotent(0, i32::MAX, 3), fx).expect("a producer may then start at any sequence");
     let producer = ProducerBatch { last_sequence: 1, ..named(0, i32::MAX, 1) };
-    let (leader_epoch, base_offset, log_end, acks) = (0, 0, 3, 1);
+    let (leader_epoch, base_offset, log_end, acks) = (0, 1, 4, 1);
     let produced = Event::Produce { tp: TP, leader_epoch, base_offset, log_end, acks, producer: Some(producer) };
     assert_eq!(events(fx), [produced]);
     assert_eq!(p.produce(0, 0, 1, &idempotent(0, 3, 2), fx), Err(ResponseError::OutOfOrderSequenceNumber));

@@ -93,6 +93,8 @@ fn a_permit_of_an_earlier_leader_epoch_gets_an_error_that_producers_retry() {
 #[test]
 fn a_second_batch_cannot_overtake_one_that_the_coordinator_has_delayed() {
     let mut p = leader(Rules::all(), &[1, 2, 3]);
+    // An empty log would refuse both.
+    produce(&mut p, 1, 1);
     let (first, second) = (ask(&mut p, 0, 5, Verification::Confirm), ask(&mut p, 0, 6, Verification::Confirm));
     assert_eq!(append(&mut p, &second, 6), Some(OutOfOrderSequenceNumber));
     assert_eq!((append(&mut p, &first, 5), append(&mut p, &second, 6)), (None, None));
