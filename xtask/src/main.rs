@@ -38,7 +38,7 @@ cargo xtask fuzz 30s     run each fuzz target for this long; a plain number is a
 cargo xtask schemas      regenerate the code for Kafka's messages and records from Kafka's definitions; `--check` only
                          compares it. Needs a JDK, and Maven for the first run
 
-Steps of deep: standard, scope, guarantees, oracle, twin, twin-of-groups, twin-of-transactions, twin-of-quorum, sigkill, hostile, growth, tools, recipes, recipes-without, recipes-kafka, packages-lint, packages-git, page, fuzz, leader
+Steps of deep: standard, scope, guarantees, oracle, twin, twin-of-groups, twin-of-transactions, twin-of-quorum, sigkill, hostile, growth, tools, kafka-go, recipes, recipes-without, recipes-kafka, packages-lint, packages-git, page, fuzz, leader
 Steps of ci: fmt, schemas, test, check, verify, sim, clients, recipes, static, image, packages, clippy, doc, loom, seeded, fuzz-build, fuzz";
 
 /// One step of the gate: its name, and the command line that it runs.

@@ -16,7 +16,7 @@ const MAX_WAITING: usize = 500_000;
 /// The most events of the kinds that the oracle remembers. An idle cluster has none of them.
 const MAX_REMEMBERED: u64 = 2_000_000;
 /// The pause between two rounds of checking. Waking the thread for each step would slow the nodes down.
-const PAUSE: Duration = Duration::from_millis(20);
+const PAUSE: Duration = Duration::from_millis(200);
 
 /// The oracle of one run.
 pub(super) struct Checker {

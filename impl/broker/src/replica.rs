@@ -89,6 +89,8 @@ struct Inner {
     /// Number of records appended since the last flush, and the time of that flush.
     unflushed: u64,
     flushed_at: Millis,
+    /// The replica has asked for the next tick.
+    ticking: bool,
     /// A flush was requested and has not finished.
     flushing: bool,
     /// The error that answers every request: an append, a truncation or a deletion failed and nothing is served until
@@ -129,7 +131,8 @@ impl Replica {
         runtime: Arc<Runtime>,
         outbox: Arc<Outbox>,
     ) -> Arc<Replica> {
-        let partition = partition.with_first_producer_id(runtime.first_producer_id());
+        let mut partition = partition.with_first_producer_id(runtime.first_producer_id());
+        partition.set_replica_lag(runtime.config.replica_lag_ms);
         let tp = partition.tp();
         let mut log = log;
         log.set_config(settings.log_of(random()));
@@ -146,6 +149,7 @@ impl Replica {
             uncleanable: false,
             unflushed: 0,
             flushed_at: 0,
+            ticking: false,
             flushing: false,
             closed: None,
             at_close: None,
@@ -261,6 +265,7 @@ impl Replica {
     /// Periodic work of a leader: removes lagging replicas from the ISR.
     pub(crate) fn tick(self: &Arc<Self>, now: Millis, replica_lag: Millis) {
         let inner = &mut *self.lock();
+        inner.ticking = false;
         if inner.closed.is_none() {
             inner.partition.on_tick(now, replica_lag, &mut inner.fx);
             let _ = self.carry_out(inner, &[]);

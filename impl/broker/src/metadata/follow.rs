@@ -125,7 +125,7 @@ impl Follower {
     async fn ask(&self, peer: &Peer, request: &QuorumRequest) -> Result<QuorumResponse, PeerError> {
         // Not the directory's cluster: a broker must see the id in the log to explain a mismatch.
         let cluster = Some(self.metadata.image.read().cluster_id().to_owned()).filter(|id| !id.is_empty());
-        let sender = Sender::new(&self.metadata.runtime.config, cluster);
+        let sender = Sender::of_broker(&self.metadata.runtime.config, cluster);
         // A controller that is stopped, not killed, keeps its connections, so do not wait forever.
         time::timeout(sender.patience, ask(peer, &sender, request)).await.unwrap_or(Err(PeerError::Lost))
     }

@@ -41,6 +41,12 @@ impl Sender {
             patience,
         }
     }
+
+    /// A broker's. Its fetches may wait longer than a controller's, since no election depends on them.
+    pub(crate) fn of_broker(config: &Config, cluster: Option<String>) -> Sender {
+        let sender = Sender::new(config, cluster);
+        Sender { wait: MAX_WAIT.min(sender.patience / 2), ..sender }
+    }
 }
 
 fn topic_name() -> TopicName {

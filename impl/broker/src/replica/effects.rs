@@ -135,6 +135,10 @@ impl Shell for Step<'_> {
 impl Replica {
     /// Carries out the step's effects. `input` holds the step's input batches.
     pub(super) fn carry_out(self: &Arc<Self>, inner: &mut Inner, input: &[Batch]) -> Result<(), Offline> {
+        if !inner.ticking && inner.partition.needs_tick() {
+            inner.ticking = true;
+            self.outbox.ask_for_tick(self);
+        }
         if inner.fx.0.is_empty() {
             return Ok(());
         }

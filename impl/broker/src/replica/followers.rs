@@ -4,7 +4,6 @@
 //! so that nobody has to look at idle partitions.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 
 use bellwether_core::{FetchIn, Millis, Partition, Responded};
 use bellwether_sync::Bell;
@@ -49,13 +48,13 @@ pub(crate) struct Watch {
     /// Rung when a fetch may be due now.
     pub(crate) bell: Bell,
     changed: Mutex<Vec<TopicPartition>>,
-    /// The time of the session's last request.
-    heard: AtomicU64,
+    /// When the session's last request was received, and until when it may wait.
+    last_request: Mutex<(Millis, Millis)>,
 }
 
 impl Watch {
-    pub(crate) fn heard_at(&self, now: Millis) {
-        self.heard.fetch_max(now, Ordering::Relaxed);
+    pub(crate) fn heard_at(&self, now: Millis, max_wait: Millis) {
+        *self.last_request.lock() = (now, now.saturating_add(max_wait));
     }
 
     /// The partitions that have changed since their fetch was received or reviewed.
@@ -86,10 +85,11 @@ impl WaitingFetch {
         }
     }
 
-    /// Counts the follower as caught up until its session's last request.
+    /// Counts the follower as caught up while its session's last request waits.
     fn credit(&self, partition: &mut Partition) {
         if self.at_end {
-            partition.waited_until(&self.fetch, self.watch.heard.load(Ordering::Relaxed));
+            let (heard, deadline) = *self.watch.last_request.lock();
+            partition.waited(&self.fetch, heard, deadline);
         }
     }
 }

@@ -1,10 +1,11 @@
 //! Work that a replica hands to background tasks, since it must not be done under the replica's lock.
 
-use std::sync::Arc;
+use std::sync::{Arc, Weak};
 
 use bellwether_core::Millis;
 use bellwether_log::Leftovers;
 use bellwether_trace::{IsrMember, NodeId, TopicPartition};
+use parking_lot::Mutex;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 
 use super::{INTERNAL_TOPICS, Replica};
@@ -42,6 +43,8 @@ pub(crate) struct Outbox {
     replication: UnboundedSender<Outgoing>,
     upkeep: UnboundedSender<Upkeep>,
     leadership: UnboundedSender<Arc<Replica>>,
+    /// The leaders that need the next tick. Idle ones do not.
+    ticking: Mutex<Vec<Weak<Replica>>>,
 }
 
 /// The receiving ends, one for each task.
@@ -58,7 +61,16 @@ impl Outbox {
         let (upkeep, upkeep_in) = unbounded_channel();
         let (leadership, leadership_in) = unbounded_channel();
         let inboxes = Inboxes { replication: replication_in, upkeep: upkeep_in, leadership: leadership_in };
-        (Arc::new(Outbox { replication, upkeep, leadership }), inboxes)
+        (Arc::new(Outbox { replication, upkeep, leadership, ticking: Mutex::default() }), inboxes)
+    }
+
+    pub(super) fn ask_for_tick(&self, replica: &Arc<Replica>) {
+        self.ticking.lock().push(Arc::downgrade(replica));
+    }
+
+    pub(super) fn take_ticking(&self) -> Vec<Arc<Replica>> {
+        let ticking = std::mem::take(&mut *self.ticking.lock());
+        ticking.iter().filter_map(Weak::upgrade).collect()
     }
 
     // Sending fails only when the broker stops, which is harmless.

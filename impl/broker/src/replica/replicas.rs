@@ -39,7 +39,7 @@ pub(crate) struct Replicas {
     pub(super) checkpoint_due: Notify,
     pub(super) cleaner: Cleaner,
     pub(crate) throttles: Throttles,
-    outbox: Arc<Outbox>,
+    pub(super) outbox: Arc<Outbox>,
 }
 
 /// A topic's own configurations, and the settings derived from them.
@@ -260,9 +260,11 @@ impl Replicas {
     fn try_checkpoint(&self) -> Result<(), LogError> {
         // An older state must not be written after a newer one.
         let mut deleted = self.checkpointing.lock();
-        let replicas = self.all();
-        let checkpoints: Vec<Checkpoint<'_>> = replicas.iter().map(|r| r.checkpoint()).collect();
-        self.store.checkpoint(&checkpoints)?;
+        if self.runtime.config.log_dir.is_some() {
+            let replicas = self.all();
+            let checkpoints: Vec<Checkpoint<'_>> = replicas.iter().map(|r| r.checkpoint()).collect();
+            self.store.checkpoint(&checkpoints)?;
+        }
         deleted.clear();
         Ok(())
     }

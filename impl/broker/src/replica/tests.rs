@@ -33,7 +33,7 @@ async fn acks_all_waits_for_the_followers() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_waiting_follower_is_caught_up_until_the_last_request_of_its_session() {
+async fn a_waiting_follower_is_caught_up_while_the_last_request_of_its_session_waits() {
     let mut broker = TestBroker::new(Config::default());
     let tp = broker.create("t", &[1, 2]);
     let (replica, watch) = (broker.replica(tp), Arc::new(Watch::default()));
@@ -44,14 +44,34 @@ async fn a_waiting_follower_is_caught_up_until_the_last_request_of_its_session()
         replica.tick(now, 1_000);
         replica.ask(-1, true, |partition, _| Ok(partition.alter_in_flight())).unwrap()
     };
-    watch.heard_at(60_000);
+    watch.heard_at(60_000, 500);
     write(60_100);
     assert_eq!(watch.take_changed(), [tp]);
-    assert!(!shrinks(61_000));
+    assert!(!shrinks(61_100));
     // Requests that leave it behind do not count.
-    watch.heard_at(61_000);
-    write(61_000);
-    assert!(shrinks(61_001));
+    watch.heard_at(61_100, 500);
+    write(61_100);
+    assert!(shrinks(61_101));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn only_a_leader_whose_follower_is_behind_gets_ticks() {
+    let mut broker = TestBroker::new(Config::default());
+    let tp = broker.create("t", &[1, 2]);
+    broker.create("followed", &[2, 1]);
+    let (replica, watch) = (broker.replica(tp), Arc::new(Watch::default()));
+    let replicas = broker.parts.api.replicas.clone();
+    let ticked = || {
+        let due = replica.outbox.take_ticking();
+        due.iter().for_each(|replica| replica.tick(0, 1_000));
+        due.iter().map(|replica| replica.tp).collect::<Vec<_>>()
+    };
+    for end in [0, 1] {
+        assert_eq!([ticked(), ticked()], [[tp], [tp]]);
+        replica.receive(0, &fetch_at(&broker, 2, end), &replicas.throttles.leader, &watch).unwrap();
+        assert_eq!([ticked(), ticked()], [vec![tp], vec![]]);
+        assert!(replica.produce(0, 1, one_batch("a"), None, &Arc::default(), 0).unwrap().is_ok());
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -73,7 +73,7 @@ async fn shrink_isrs(replicas: Arc<Replicas>) {
     loop {
         interval.tick().await;
         let now = replicas.runtime.clock.now();
-        replicas.all().iter().for_each(|r| r.tick(now, lag));
+        replicas.outbox.take_ticking().iter().for_each(|r| r.tick(now, lag));
     }
 }
 

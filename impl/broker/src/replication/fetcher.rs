@@ -25,6 +25,9 @@ use crate::net::{MAX_RESPONSE, Peer, PeerError, kept};
 use crate::replica::Replica;
 use schedule::{FIRST_BACKOFF, Outcome, Schedule};
 
+/// How long a request without partitions may wait: it only keeps the session's fetches alive.
+const IDLE_WAIT_MS: u64 = 500;
+
 /// The fetchers, and the leader that each replica follows.
 pub(crate) struct Fetchers {
     metadata: Arc<Metadata>,
@@ -123,9 +126,15 @@ fn longest_backoff(metadata: &Metadata) -> Duration {
     Duration::from_millis(metadata.runtime.config.replica_fetch_backoff_ms)
 }
 
+/// The wait of a request without partitions. deviation[broker.follower-sessions]
+fn idle_wait_ms(metadata: &Metadata) -> u64 {
+    let config = &metadata.runtime.config;
+    IDLE_WAIT_MS.min(config.replica_lag_ms / 2).max(config.replica_fetch_wait_ms)
+}
+
 /// Timeout for a leader's response. A leader that is stopped, not killed, keeps its connections.
 fn patience(metadata: &Metadata) -> Duration {
-    Duration::from_millis(metadata.runtime.config.replica_fetch_wait_ms + metadata.runtime.config.replica_lag_ms)
+    Duration::from_millis(idle_wait_ms(metadata) + metadata.runtime.config.replica_lag_ms)
 }
 
 /// Processes the response for one partition. Returns true if the next fetch should be delayed.
@@ -215,6 +224,9 @@ impl Fetcher {
         if connection.session_id != 0 {
             connection.session_epoch = connection.session_epoch.checked_add(1).unwrap_or(1);
             (request.session_id, request.session_epoch) = (connection.session_id, connection.session_epoch);
+            if request.topics.is_empty() {
+                request.max_wait_ms = idle_wait_ms(metadata) as i32;
+            }
         } else if request.topics.is_empty() {
             self.wait_until(wake).await;
             return Ok(());

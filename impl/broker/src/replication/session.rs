@@ -56,7 +56,7 @@ impl Session {
     /// Processes the partitions of a request.
     pub(super) fn receive(&mut self, metadata: &Metadata, version: i16, follower: NodeId, request: FetchRequest) {
         let (now, token) = (metadata.runtime.clock.now(), token());
-        self.watch.heard_at(now);
+        self.watch.heard_at(now, u64::try_from(request.max_wait_ms).unwrap_or(0));
         self.epoch = self.epoch.checked_add(1).unwrap_or(1);
         for topic in &request.forgotten_topics_data {
             let id = TopicId(topic.topic_id.as_u128());

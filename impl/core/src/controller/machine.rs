@@ -85,6 +85,8 @@ pub struct ControllerMachine<R> {
     commits: Commits<Decision<()>, Option<(Token, R)>>,
     /// Timed work does not run earlier than this.
     rests_until: Millis,
+    /// When the last request or tick began, in a quorum.
+    awake: Option<Millis>,
 }
 
 type Effects<R> = Vec<HostEffect<Option<R>>>;
@@ -103,6 +105,7 @@ impl<R> ControllerMachine<R> {
             asked: None,
             commits,
             rests_until: 0,
+            awake: None,
         }
     }
 
@@ -132,6 +135,21 @@ impl<R> ControllerMachine<R> {
     /// The current metadata.
     pub fn image(&self) -> &MetadataImage {
         self.controller.image()
+    }
+
+    /// When the next step begins at the latest, unless this controller is too busy or is not running.
+    fn due_awake(&self) -> Option<Millis> {
+        let awake = self.awake.filter(|_| !self.controller.sessions.is_empty())?;
+        Some(awake.saturating_add((self.controller.config.session_timeout_ms / 4).max(1)))
+    }
+
+    /// Extends the brokers' sessions by the time that this step is late: their heartbeats may be waiting behind it.
+    /// deviation[broker.controller-stalls]
+    fn wake(&mut self, now: Millis) {
+        if let Some(late) = self.due_awake().and_then(|due| now.checked_sub(due)) {
+            self.controller.sessions.values_mut().for_each(|session| session.heard += late);
+        }
+        self.awake = self.controller.in_quorum.then_some(now);
     }
 
     /// Founds the cluster unless it has an id. Every step begins with this, because an earlier attempt may have failed.
@@ -218,6 +236,7 @@ impl<R> Machine for ControllerMachine<R> {
         request: ControllerRequest<R>,
         fx: &mut Effects<R>,
     ) {
+        self.wake(at.now);
         self.found();
         let mut decisions =
             Decisions { controller: &mut self.controller, now: at.now, made: Vec::new(), refused: None };
@@ -259,10 +278,11 @@ impl<R> Machine for ControllerMachine<R> {
     }
 
     fn next_timer(&self) -> Option<Millis> {
-        Some(self.controller.next_tick()?.max(self.rests_until))
+        Some(self.controller.next_tick().into_iter().chain(self.due_awake()).min()?.max(self.rests_until))
     }
 
     fn tick(&mut self, at: &Moment<'_>, fx: &mut Effects<R>) {
+        self.wake(at.now);
         self.rests_until = at.now.saturating_add(1);
         self.found();
         self.unwritten.extend(self.controller.tick(at.now));

@@ -125,9 +125,11 @@ impl Partition {
         self.high_watermark > known_high_watermark || self.would_join(fetch.follower)
     }
 
-    /// The follower was still waiting for this fetch at time `at`, when the log ended at the fetch offset. A fetch in a
-    /// session is not repeated, so this takes the place of the repetitions that keep a follower caught up.
-    pub fn waited_until(&mut self, fetch: &FetchIn, at: Millis) {
+    /// The log has ended at this fetch's offset until now, and the follower's last request, received at `heard`, waits
+    /// until `deadline`. A fetch in a session is not repeated, so this takes the place of the repetitions that keep a
+    /// follower caught up.
+    pub fn waited(&mut self, fetch: &FetchIn, heard: Millis, deadline: Millis) {
+        let at = self.leading.as_ref().map_or(heard, |leading| leading.now.min(deadline).max(heard));
         if !self.is_over(fetch)
             && let Some(remote) = self.leading.as_mut().and_then(|l| l.remote_mut(fetch.follower))
         {

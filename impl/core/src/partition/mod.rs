@@ -301,6 +301,14 @@ impl Partition {
         self.settle(fx);
     }
 
+    /// Whether the passing of time alone can give [`Partition::on_tick`] something to do.
+    pub fn needs_tick(&self) -> bool {
+        self.leading.as_ref().is_some_and(|leading| {
+            let behind = |id: NodeId, end| self.isr.contains(&id) && end != Some(self.log_end);
+            self.high_watermark < self.log_end || leading.remotes.iter().any(|r| behind(r.id, r.log_end))
+        })
+    }
+
     /// Moves the high watermark as far as possible, and answers every produce request that waited for it.
     pub fn settle(&mut self, fx: &mut Effects) {
         self.advance_high_watermark(fx);

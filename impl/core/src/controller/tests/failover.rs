@@ -13,10 +13,20 @@ fn the_next_controller_keeps_the_cluster_and_gives_each_broker_a_whole_session()
     hosted.fail_over();
     assert_eq!((hosted.records.len(), hosted.replayed.cluster_id()), (0, "founded at 0"));
     for (passed, unfenced) in [(0, true), (TIMEOUT, true), (1, false)] {
-        hosted.now += passed;
+        hosted.pass(passed);
         hosted.heartbeat(1, false);
-        hosted.step(Machine::tick);
         assert_eq!([1, 2].map(|broker| hosted.replayed.unfenced(broker)), [true, unfenced]);
+    }
+}
+
+#[test]
+fn a_stall_of_the_controller_costs_a_broker_a_quarter_of_its_session() {
+    let mut hosted = Hosted::with_topic();
+    hosted.now += 10 * TIMEOUT;
+    hosted.step(Machine::tick);
+    for (passed, unfenced) in [(0, true), (TIMEOUT - TIMEOUT / 4, true), (1, false)] {
+        hosted.pass(passed);
+        assert_eq!(hosted.replayed.unfenced(2), unfenced);
     }
 }
 

@@ -60,6 +60,16 @@ impl Hosted {
         hosted
     }
 
+    /// Advances the clock, and runs every timer that is due on the way.
+    pub fn pass(&mut self, ms: Millis) {
+        let until = self.now + ms;
+        while let Some(due) = self.machine.next_timer().filter(|due| *due <= until) {
+            self.now = self.now.max(due);
+            self.step(Machine::tick);
+        }
+        self.now = until;
+    }
+
     /// Another controller takes over, from a snapshot.
     pub fn fail_over(&mut self) {
         *self = Hosted::start(self.now, restored(&self.replayed), Vec::new());

@@ -76,7 +76,7 @@ fn act(hosted: &mut Hosted, (kind, n, flag, nodes): (u8, NodeId, bool, Vec<NodeI
             hosted.decide(move |c, _| c.update_features(&update, false))
         }
         16 => {
-            hosted.now += TIMEOUT / 2;
+            hosted.pass(TIMEOUT / 2);
             hosted.step(Machine::tick)
         }
         17 => {
