@@ -232,7 +232,7 @@ impl Config {
     /// The preset for tests and CI: a killed leader is replaced in well under a second, even on a busy machine.
     pub fn test_timeouts(&mut self) {
         self.session_timeout_ms = 500;
-        self.heartbeat_ms = 100;
+        self.heartbeat_ms = 160;
         self.replica_lag_ms = 1_000;
         self.replica_fetch_wait_ms = 100;
         self.replica_fetch_backoff_ms = 50;

@@ -134,6 +134,7 @@ impl Replica {
         let mut partition = partition.with_first_producer_id(runtime.first_producer_id());
         partition.set_replica_lag(runtime.config.replica_lag_ms);
         let tp = partition.tp();
+        settings.flush.announce(&outbox);
         let mut log = log;
         log.set_config(settings.log_of(random()));
         let inner = Inner {
@@ -291,7 +292,7 @@ impl Replica {
         only_leader: bool,
         question: impl FnOnce(&Partition, &Log) -> Result<T, ResponseError>,
     ) -> Result<T, ResponseError> {
-        let inner = self.lock();
+        let inner = self.lock_to_look();
         if let Some(error) = inner.closed {
             return Err(error);
         }
@@ -302,8 +303,19 @@ impl Replica {
         question(&inner.partition, &inner.log)
     }
 
-    /// Takes the lock. A flush may hold it for long, so a waiting task lets others use the thread.
+    /// Takes the lock, to change the replica.
     fn lock(&self) -> MutexGuard<'_, Inner> {
+        let inner = self.lock_to_look();
+        // Reading first keeps busy threads from competing for the flag.
+        if !self.outbox.touched.load(Ordering::SeqCst) {
+            self.outbox.touched.store(true, Ordering::SeqCst);
+        }
+        inner
+    }
+
+    /// Takes the lock, for something that changes no checkpoint. A flush may hold it for long, so a waiting task lets
+    /// others use the thread.
+    fn lock_to_look(&self) -> MutexGuard<'_, Inner> {
         let soon = self.inner.try_lock_for(Duration::from_millis(1));
         soon.unwrap_or_else(|| task::block_in_place(|| self.inner.lock()))
     }

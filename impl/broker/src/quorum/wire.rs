@@ -25,7 +25,7 @@ pub(crate) struct Sender {
     pub(crate) cluster: Option<StrBytes>,
     /// The name of the controllers' listener.
     listener: StrBytes,
-    /// How long a fetch may wait for records.
+    /// How long a fetch may wait for records. deviation[broker.metadata-fetch-wait]
     wait: Duration,
     /// How long the sender waits for a response.
     pub(crate) patience: Duration,
@@ -37,7 +37,7 @@ impl Sender {
         Sender {
             cluster: cluster.map(StrBytes::from),
             listener: config.controller_listener().map_or(StrBytes::from_static_str("CONTROLLER"), StrBytes::from),
-            wait: MAX_WAIT.min(patience.min(config.duration("controller.quorum.fetch.timeout.ms")) / 4),
+            wait: MAX_WAIT.min(patience.min(config.duration("controller.quorum.fetch.timeout.ms")) / 3),
             patience,
         }
     }
@@ -45,7 +45,7 @@ impl Sender {
     /// A broker's. Its fetches may wait longer than a controller's, since no election depends on them.
     pub(crate) fn of_broker(config: &Config, cluster: Option<String>) -> Sender {
         let sender = Sender::new(config, cluster);
-        Sender { wait: MAX_WAIT.min(sender.patience / 2), ..sender }
+        Sender { wait: MAX_WAIT.min(sender.patience * 3 / 4), ..sender }
     }
 }
 

@@ -26,7 +26,7 @@ impl Replica {
         if self.cleaning.load(Ordering::Acquire) {
             return None;
         }
-        let inner = &mut *self.lock();
+        let inner = &mut *self.lock_to_look();
         self.dirty(inner, now).map(|dirty| dirty.ratio)
     }
 

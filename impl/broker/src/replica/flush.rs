@@ -1,12 +1,13 @@
 //! Flushes and closes a replica's log, and supplies its checkpoints.
 
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use bellwether_core::Millis;
 use bellwether_log::{Log, LogConfig};
 use bellwether_wire::ResponseError;
 
-use super::outbox::Upkeep;
+use super::outbox::{Outbox, Upkeep};
 use super::store::Checkpoint;
 use super::{Inner, Replica};
 
@@ -18,10 +19,19 @@ pub(crate) struct Flush {
     pub(crate) ms: Millis,
 }
 
+impl Flush {
+    /// Has the background task look for due flushes from now on, unless flush.ms has its default: never.
+    pub(super) fn announce(self, outbox: &Outbox) {
+        if self.ms < i64::MAX.unsigned_abs() {
+            outbox.flushes_by_time.store(true, Ordering::Relaxed);
+        }
+    }
+}
+
 impl Replica {
     /// Whether flush.ms has passed since the last flush.
     pub(crate) fn flush_is_due(&self, now: Millis) -> bool {
-        let inner = &mut *self.lock();
+        let inner = &mut *self.lock_to_look();
         if inner.unflushed == 0 {
             inner.flushed_at = now;
         }
@@ -86,7 +96,7 @@ impl Replica {
 
     /// The log's entry in the checkpoints.
     pub(crate) fn checkpoint(&self) -> Checkpoint<'_> {
-        let inner = self.lock();
+        let inner = self.lock_to_look();
         let (recovery_point, log_start) = inner.at_close.unwrap_or_else(|| inner.log_bounds());
         Checkpoint {
             topic: &self.topic,

@@ -20,6 +20,7 @@ impl Replica {
         *self.settings.lock() = settings.clone();
         let inner = &mut *self.lock();
         (inner.flush, inner.retention, inner.compaction) = (settings.flush, settings.retention, settings.compaction);
+        settings.flush.announce(&self.outbox);
         inner.throttled = settings.throttled(self.tp.partition);
         inner.log.set_config(settings.log_of(random()));
     }
@@ -42,8 +43,11 @@ impl Replica {
 
     /// Deletes segments that exceed the retention time at `now` (ms since 1970) or the retention size.
     pub(crate) fn clean(self: &Arc<Self>, now: i64, compacted: bool) {
+        if self.lock_to_look().compaction.compact != compacted {
+            return;
+        }
         let inner = &mut *self.lock();
-        if inner.closed.is_some() || inner.compaction.compact != compacted {
+        if inner.closed.is_some() {
             return;
         }
         let expired = inner.retention.expired(&inner.log.segments(), inner.partition.high_watermark(), now);

@@ -1,5 +1,6 @@
 //! Work that a replica hands to background tasks, since it must not be done under the replica's lock.
 
+use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Weak};
 
 use bellwether_core::Millis;
@@ -45,6 +46,10 @@ pub(crate) struct Outbox {
     leadership: UnboundedSender<Arc<Replica>>,
     /// The leaders that need the next tick. Idle ones do not.
     ticking: Mutex<Vec<Weak<Replica>>>,
+    /// A replica may have changed since the checkpoints were written.
+    pub(super) touched: AtomicBool,
+    /// A replica has been given a flush.ms.
+    pub(super) flushes_by_time: AtomicBool,
 }
 
 /// The receiving ends, one for each task.
@@ -61,7 +66,8 @@ impl Outbox {
         let (upkeep, upkeep_in) = unbounded_channel();
         let (leadership, leadership_in) = unbounded_channel();
         let inboxes = Inboxes { replication: replication_in, upkeep: upkeep_in, leadership: leadership_in };
-        (Arc::new(Outbox { replication, upkeep, leadership, ticking: Mutex::default() }), inboxes)
+        let (ticking, touched, flushes_by_time) = (Mutex::default(), AtomicBool::new(true), AtomicBool::new(false));
+        (Arc::new(Outbox { replication, upkeep, leadership, ticking, touched, flushes_by_time }), inboxes)
     }
 
     pub(super) fn ask_for_tick(&self, replica: &Arc<Replica>) {

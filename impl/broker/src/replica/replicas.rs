@@ -251,6 +251,11 @@ impl Replicas {
         Ok(replica)
     }
 
+    /// Whether the last attempt to write the checkpoints has failed.
+    pub(super) fn checkpoint_is_outdated(&self) -> bool {
+        self.store.is_outdated()
+    }
+
     pub(super) fn write_checkpoint(&self) {
         if let Err(error) = self.try_checkpoint() {
             tracing::error!(%error, "the checkpoints cannot be written");
@@ -260,11 +265,9 @@ impl Replicas {
     fn try_checkpoint(&self) -> Result<(), LogError> {
         // An older state must not be written after a newer one.
         let mut deleted = self.checkpointing.lock();
-        if self.runtime.config.log_dir.is_some() {
-            let replicas = self.all();
-            let checkpoints: Vec<Checkpoint<'_>> = replicas.iter().map(|r| r.checkpoint()).collect();
-            self.store.checkpoint(&checkpoints)?;
-        }
+        let replicas = self.all();
+        let checkpoints: Vec<Checkpoint<'_>> = replicas.iter().map(|r| r.checkpoint()).collect();
+        self.store.checkpoint(&checkpoints)?;
         deleted.clear();
         Ok(())
     }

@@ -55,6 +55,20 @@ async fn a_waiting_follower_is_caught_up_while_the_last_request_of_its_session_w
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_write_makes_the_checkpoints_due_and_periodic_checks_do_not() {
+    let mut broker = TestBroker::new(Config::default());
+    let tp = broker.create("t", &[1]);
+    let replica = broker.replica(tp);
+    let is_due = || replica.outbox.touched.swap(false, Ordering::SeqCst);
+    assert!(is_due());
+    assert_eq!((replica.checkpoint().high_watermark, replica.dirtiness(0)), (0, None));
+    replica.clean(0, true);
+    assert!(!replica.flush_is_due(0) && !is_due());
+    assert!(replica.produce(0, 1, one_batch("a"), None, &Arc::default(), 0).unwrap().is_ok());
+    assert!(is_due());
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn only_a_leader_whose_follower_is_behind_gets_ticks() {
     let mut broker = TestBroker::new(Config::default());
     let tp = broker.create("t", &[1, 2]);

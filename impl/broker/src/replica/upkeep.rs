@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use bellwether_env::{task, time};
@@ -107,6 +108,9 @@ async fn flush(replicas: Arc<Replicas>) {
     loop {
         let default = TopicSettings::of(&replicas.runtime.live(), &BTreeMap::new()).flush.ms;
         time::sleep(Duration::from_millis(default.clamp(1, 1_000))).await;
+        if !replicas.outbox.flushes_by_time.load(Ordering::Relaxed) {
+            continue;
+        }
         let now = replicas.runtime.clock.now();
         let mut due = replicas.all();
         due.retain(|r| r.flush_is_due(now));
@@ -125,6 +129,9 @@ async fn checkpoint(replicas: Arc<Replicas>) {
             biased;
             _ = interval.tick() => {}
             () = replicas.checkpoint_due.notified() => {}
+        }
+        if !replicas.outbox.touched.swap(false, Ordering::SeqCst) && !replicas.checkpoint_is_outdated() {
+            continue;
         }
         let replicas = replicas.clone();
         let _ = task::spawn_blocking(move || replicas.write_checkpoint()).await;
