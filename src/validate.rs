@@ -4,7 +4,7 @@ use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use bellwether_conformance::oracle::{Coverage, Verdict, validate_files};
+use bellwether_oracle::{Coverage, Verdict, validate_files};
 use serde_json::{Value, json};
 
 /// Check recorded traces: is each one a behaviour of the model?

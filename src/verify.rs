@@ -7,12 +7,12 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
-use bellwether_conformance::cluster::ClusterSpec;
-use bellwether_conformance::history::TransactionJudgement;
-use bellwether_conformance::oracle::{Coverage, RejectedAt, Verdict, validate_files};
-use bellwether_conformance::verify::{ClusterReport, Plan, QuorumPlan, QuorumReport, run_with_quorum};
 use bellwether_model::bound::Scope;
 use bellwether_model::check::{self, Mutants};
+use bellwether_oracle::{Coverage, RejectedAt, Verdict, validate_files};
+use bellwether_workload::cluster::ClusterSpec;
+use bellwether_workload::history::TransactionJudgement;
+use bellwether_workload::verify::{ClusterReport, Plan, QuorumPlan, QuorumReport, run_with_quorum};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use serde_json::{Value, json};
 use tokio::signal::unix::{SignalKind, signal};
@@ -413,7 +413,7 @@ fn thousands(n: u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bellwether_conformance::history::{Anomaly, Judgement, TransactionAnomalyKind};
+    use bellwether_workload::history::{Anomaly, Judgement, TransactionAnomalyKind};
 
     fn report() -> Report {
         let check = check::Report { command: "check", ok: true, models: Vec::new() };

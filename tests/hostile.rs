@@ -14,7 +14,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
-use bellwether_conformance::client::{Acks, Client, ClientConfig, Consumer, Producer, ProducerConfig};
+use bellwether_client::{Acks, Client, ClientConfig, Consumer, Producer, ProducerConfig};
 use bellwether_wire::batch::{self, Admission};
 use bellwether_wire::compression::Codec;
 use bellwether_wire::messages::create_topics_request::CreatableTopic;

@@ -3,11 +3,11 @@
 
 use std::path::PathBuf;
 
-use bellwether_conformance::coordinate::World;
-use bellwether_conformance::coordinate::quorum::{self, Controllers};
-use bellwether_conformance::coordinate::scenes::{SCENES, config, life};
-use bellwether_conformance::coordinate::transactions::{self, Cluster};
 use bellwether_core::Rules;
+use bellwether_scenes::coordinate::World;
+use bellwether_scenes::coordinate::quorum::{self, Controllers};
+use bellwether_scenes::coordinate::scenes::{SCENES, config, life};
+use bellwether_scenes::coordinate::transactions::{self, Cluster};
 
 fn main() -> std::io::Result<()> {
     let dir = PathBuf::from(std::env::args().nth(1).unwrap_or_else(|| "conformance/traces".into()));

@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
-use bellwether_conformance::walk::{Plan, Walk};
 use bellwether_model::replication::Rules;
+use bellwether_scenes::walk::{Plan, Walk};
 
 fn main() -> std::io::Result<()> {
     let dir = PathBuf::from(std::env::args().nth(1).unwrap_or_else(|| "conformance/traces/good".into()));

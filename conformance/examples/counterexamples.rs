@@ -4,12 +4,12 @@
 
 use std::path::PathBuf;
 
-use bellwether_conformance::oracle::{judge, untold};
-use bellwether_conformance::reader::runs_of;
-use bellwether_conformance::walk::{Plan, Walk, late_messages};
 use bellwether_model::engine::{Explore, Options, Trail, explore};
 use bellwether_model::replication::mutants::{Fate, Mutant, mutant};
 use bellwether_model::replication::{Acks, Action, Batch, BrokerId, Log, Packed, Replication, Rules};
+use bellwether_oracle::reader::runs_of;
+use bellwether_oracle::{judge, untold};
+use bellwether_scenes::walk::{Plan, Walk, late_messages};
 use bellwether_trace::{Event, Invariant, Kind, ProducerBatch, Rule};
 use stateright::Model;
 

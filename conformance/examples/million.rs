@@ -5,9 +5,9 @@
 
 use std::time::Instant;
 
-use bellwether_conformance::oracle::validate_files;
-use bellwether_conformance::walk::{Plan, Walk};
 use bellwether_model::replication::{Acks, Action, Batch, Rules};
+use bellwether_oracle::validate_files;
+use bellwether_scenes::walk::{Plan, Walk};
 use bellwether_trace::{ErrorCode, Event, ProducerBatch};
 
 /// Limit for a million events, or fewer.

@@ -3,8 +3,8 @@
 
 use std::time::Duration;
 
-use bellwether_conformance::cluster::ClusterSpec;
-use bellwether_conformance::verify::{Plan, run};
+use bellwether_workload::cluster::ClusterSpec;
+use bellwether_workload::verify::{Plan, run};
 
 fn main() -> anyhow::Result<()> {
     let mut args = std::env::args().skip(1);

@@ -7,12 +7,12 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::{Context, ensure};
-use bellwether_conformance::client::{Acks, Client, ClientConfig, EARLIEST};
-use bellwether_conformance::cluster::{CONTROLLER, Cluster, ClusterSpec};
-use bellwether_conformance::oracle::{BESIDE, judge};
-use bellwether_conformance::reader::{Run, read_runs, runs_of};
+use bellwether_client::{Acks, Client, ClientConfig, EARLIEST};
+use bellwether_oracle::reader::{Run, read_runs, runs_of};
+use bellwether_oracle::{BESIDE, judge};
 use bellwether_trace::{Event, FORMAT, Header, write_header, write_line};
 use bellwether_wire::batch;
+use bellwether_workload::cluster::{CONTROLLER, Cluster, ClusterSpec};
 use bytes::Bytes;
 
 const TOPIC: &str = "short";

@@ -5,7 +5,7 @@ use std::io::{BufRead, BufReader};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use bellwether_conformance::client::{Acks, Client, ClientConfig, Producer, ProducerConfig};
+use bellwether_client::{Acks, Client, ClientConfig, Producer, ProducerConfig};
 use bytes::Bytes;
 
 fn main() -> anyhow::Result<()> {

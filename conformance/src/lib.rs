@@ -1,16 +1,7 @@
-//! Validates traces against the model, drives the broker along model paths, and checks clusters from outside.
+//! The oracle, the client, the workload and the scenes under their released paths. New code uses those crates directly.
 
-pub mod client;
-pub mod cluster;
-pub mod coordinate;
-pub mod disk;
-pub mod drive;
-pub mod history;
-pub mod load;
-pub mod mutate;
-pub mod oracle;
-pub mod processes;
-pub mod reader;
-pub mod venv;
-pub mod verify;
-pub mod walk;
+pub use bellwether_client as client;
+pub use bellwether_oracle as oracle;
+pub use bellwether_oracle::reader;
+pub use bellwether_scenes::{coordinate, disk, drive, mutate, venv, walk};
+pub use bellwether_workload::{cluster, history, load, processes, verify};

@@ -117,12 +117,12 @@ pub fn compression(data: &[u8]) {
 
 /// A trace file.
 pub fn trace(data: &[u8]) {
-    let runs = bellwether_conformance::reader::runs_of(&[(PathBuf::from("a"), data.to_vec())]);
+    let runs = bellwether_oracle::reader::runs_of(&[(PathBuf::from("a"), data.to_vec())]);
     for run in &runs {
         if let Ok(run) = run {
             assert_eq!(run.lines().count(), run.files.iter().map(|f| f.lines.len()).sum::<usize>());
         }
-        let _ = bellwether_conformance::oracle::judge(run);
+        let _ = bellwether_oracle::judge(run);
     }
     for line in String::from_utf8_lossy(data).lines() {
         if let Ok(line) = bellwether_trace::parse_line(line) {

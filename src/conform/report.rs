@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::process::ExitCode;
 
-use bellwether_conformance::history::TransactionCounts;
-use bellwether_conformance::oracle::Coverage;
+use bellwether_oracle::Coverage;
 use bellwether_sim::{
     ENOUGH, ENOUGH_WITH_TRANSACTIONS, Outcome, Scenario, USUAL_MS, diagram, missing, missing_in_quorum,
     missing_in_transactions,
 };
+use bellwether_workload::history::TransactionCounts;
 use serde_json::{Value, json};
 
 use super::{Args, Clients, SHOWN};

@@ -5,10 +5,10 @@ use std::path::Path;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use bellwether_conformance::client::{self, Acks, ClientConfig, Producer, ProducerConfig};
-use bellwether_conformance::cluster::{Cluster, ClusterSpec};
-use bellwether_conformance::oracle::validate_files;
+use bellwether_client::{self as client, Acks, ClientConfig, Producer, ProducerConfig};
+use bellwether_oracle::validate_files;
 use bellwether_wire::{ResponseError, batch};
+use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use serde_json::{Value, json};
 
 use crate::common::{BELLWETHER, Broker, Client, assert_valid, python, records};

@@ -9,8 +9,8 @@ use std::process::{Child, Command, Stdio};
 use std::sync::mpsc;
 use std::time::Duration;
 
-use bellwether_conformance::history::{History, Judgement, Outcome, Promise, SentIndex};
-use bellwether_conformance::venv;
+use bellwether_scenes::venv;
+use bellwether_workload::history::{History, Judgement, Outcome, Promise, SentIndex};
 use serde_json::Value;
 
 pub use broker::{BELLWETHER, Broker, run};

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use bellwether_conformance::client::{Acks, Client, ClientConfig, LATEST, Topic};
-use bellwether_conformance::cluster::{Cluster, ClusterSpec};
-use bellwether_conformance::oracle::{Verdict, validate_files};
+use bellwether_client::{Acks, Client, ClientConfig, LATEST, Topic};
+use bellwether_oracle::{Verdict, validate_files};
 use bellwether_wire::batch;
+use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use bytes::Bytes;
 
 use crate::common::Dump;

@@ -5,11 +5,11 @@ use std::path::Path;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use bellwether_conformance::client::{self, ClientConfig};
-use bellwether_conformance::cluster::{Cluster, ClusterSpec};
-use bellwether_conformance::history::Judgement;
-use bellwether_conformance::oracle::judge;
-use bellwether_conformance::reader::read_runs;
+use bellwether_client::{self as client, ClientConfig};
+use bellwether_oracle::judge;
+use bellwether_oracle::reader::read_runs;
+use bellwether_workload::cluster::{Cluster, ClusterSpec};
+use bellwether_workload::history::Judgement;
 use serde_json::Value;
 
 use crate::common::{BELLWETHER, Broker, Client, assert_valid, python, records};

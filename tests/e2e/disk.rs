@@ -7,11 +7,11 @@ use std::path::Path;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use bellwether_conformance::client::{self, Acks, Client, ClientConfig, Producer, ProducerConfig};
-use bellwether_conformance::cluster::{Cluster, ClusterSpec};
-use bellwether_conformance::oracle::judge;
-use bellwether_conformance::reader::read_runs;
+use bellwether_client::{self as client, Acks, Client, ClientConfig, Producer, ProducerConfig};
+use bellwether_oracle::judge;
+use bellwether_oracle::reader::read_runs;
 use bellwether_wire::ResponseError;
+use bellwether_workload::cluster::{Cluster, ClusterSpec};
 
 use crate::common::{BELLWETHER, Broker, run};
 

@@ -4,12 +4,12 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
-use bellwether_conformance::client::{Acks, Client, ClientConfig, EARLIEST, LATEST};
-use bellwether_conformance::cluster::{Cluster, ClusterSpec};
-use bellwether_conformance::oracle::validate_files;
-use bellwether_conformance::reader::read_runs;
+use bellwether_client::{Acks, Client, ClientConfig, EARLIEST, LATEST};
+use bellwether_oracle::reader::read_runs;
+use bellwether_oracle::validate_files;
 use bellwether_trace::{Event, FetchEffect};
 use bellwether_wire::batch;
+use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use bytes::Bytes;
 
 use crate::common::Broker;
@@ -122,7 +122,7 @@ fn a_new_replica_starts_where_its_leaders_log_does() {
 fn assert_accepted(traces: &[PathBuf]) -> (u64, usize, usize) {
     let verdicts = validate_files(traces).unwrap();
     assert_eq!(verdicts.iter().map(|v| v.rejected_at.clone()).collect::<Vec<_>>(), [None]);
-    let events: u64 = verdicts.iter().map(bellwether_conformance::oracle::Verdict::events).sum();
+    let events: u64 = verdicts.iter().map(bellwether_oracle::Verdict::events).sum();
     let runs = read_runs(traces).unwrap();
     let lines = runs.iter().flat_map(|run| run.as_ref().unwrap().lines());
     let (mut moved, mut anew) = (0, 0);

@@ -3,10 +3,10 @@
 
 use std::time::Duration;
 
-use bellwether_conformance::cluster::ClusterSpec;
-use bellwether_conformance::oracle::{RejectedAt, validate_files};
-use bellwether_conformance::verify::{ClusterReport, Plan, run};
+use bellwether_oracle::{RejectedAt, validate_files};
 use bellwether_trace::{Judge, Rule};
+use bellwether_workload::cluster::ClusterSpec;
+use bellwether_workload::verify::{ClusterReport, Plan, run};
 
 /// Runs a cluster with these arguments for its brokers, and checks its traces with the oracle.
 fn verdict(arguments: &[&str]) -> (ClusterReport, Option<RejectedAt>) {

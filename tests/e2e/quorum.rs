@@ -9,11 +9,11 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::Duration;
 
-use bellwether_conformance::client::{Acks, Client, ClientConfig, Partition, ResponseError};
-use bellwether_conformance::cluster::{Cluster, ClusterSpec};
-use bellwether_conformance::verify::{Plan, QuorumPlan, run_with_quorum};
+use bellwether_client::{Acks, Client, ClientConfig, Partition, ResponseError};
 use bellwether_trace::NodeId;
 use bellwether_wire::batch;
+use bellwether_workload::cluster::{Cluster, ClusterSpec};
+use bellwether_workload::verify::{Plan, QuorumPlan, run_with_quorum};
 
 use crate::common::{BELLWETHER, assert_valid};
 use contents::{Contents, read, write};

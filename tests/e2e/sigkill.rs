@@ -8,9 +8,9 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
-use bellwether_conformance::client::{self, Acks, Client, ClientConfig, Delivery, Producer, ProducerConfig};
-use bellwether_conformance::disk::{Found, check_partition};
-use bellwether_conformance::history::{History, Outcome, Promise};
+use bellwether_client::{self as client, Acks, Client, ClientConfig, Delivery, Producer, ProducerConfig};
+use bellwether_scenes::disk::{Found, check_partition};
+use bellwether_workload::history::{History, Outcome, Promise};
 use tokio::sync::watch;
 
 use crate::common::{Broker, Dump};

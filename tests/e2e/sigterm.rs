@@ -3,7 +3,7 @@
 use std::fs::{self, File};
 use std::process::Command;
 
-use bellwether_conformance::client::{Client, ClientConfig};
+use bellwether_client::{Client, ClientConfig};
 
 use crate::common::{BELLWETHER, Broker};
 

@@ -1,6 +1,6 @@
 //! Producers write more than fits into memory. They are refused, everything else goes on, and deleting makes room.
 
-use bellwether_conformance::client::Topic;
+use bellwether_client::Topic;
 
 use super::*;
 

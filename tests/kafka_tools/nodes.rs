@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::process::{Child, Command};
 use std::time::{Duration, Instant};
 
-use bellwether_conformance::oracle::validate_files;
+use bellwether_oracle::validate_files;
 use tempfile::TempDir;
 
 use crate::tools::{self, STORAGE};

@@ -21,7 +21,7 @@ def run(*command: str | Path) -> None:
 
 
 def confluent() -> list[str]:
-    """Shares the environment, its lock and its stamp with conformance/src/venv.rs."""
+    """Shares the environment, its lock and its stamp with conformance/scenes/src/venv.rs."""
     folder, requirements = BUILD / "confluent-kafka", SOURCES / "confluent/requirements.txt"
     python, stamp = folder / "bin/python", folder / "made-for.txt"
     BUILD.mkdir(parents=True, exist_ok=True)

@@ -203,7 +203,11 @@ fn orphaned_events(oracle: &str, broker: &str, traces_page: &str) -> Vec<String>
 #[test]
 fn every_event_is_emitted_handled_and_documented() {
     let page = fs::read_to_string(root().join("specs/traces.md")).unwrap();
-    fail_with(orphaned_events(&source(&["conformance/src"]), &source(&["impl/core/src", "impl/broker/src"]), &page));
+    fail_with(orphaned_events(
+        &source(&["conformance/oracle/src"]),
+        &source(&["impl/core/src", "impl/broker/src"]),
+        &page,
+    ));
     assert_eq!(EVENTS[listed(&Event::End { events: 0 })], ("End", Event::End { events: 0 }.name()));
 }
 

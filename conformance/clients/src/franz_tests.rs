@@ -7,7 +7,7 @@ use std::process::Command;
 use std::time::Instant;
 
 use anyhow::Context as _;
-use bellwether_conformance::cluster::{Cluster, ClusterSpec};
+use bellwether_workload::cluster::{Cluster, ClusterSpec};
 
 use crate::judge_traces_if_small;
 use crate::table::Summary;

@@ -7,8 +7,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
-use bellwether_conformance::client::{Client as Looker, ClientConfig, LATEST};
-use bellwether_conformance::cluster::Cluster;
+use bellwether_client::{Client as Looker, ClientConfig, LATEST};
+use bellwether_workload::cluster::Cluster;
 use tokio::task::JoinHandle;
 
 use crate::catalog::{Client, Protocol};
@@ -63,7 +63,7 @@ impl Group<'_> {
         let looker = Looker::connect(&cluster.bootstrap(), ClientConfig::default()).await?;
         let config = [("min.insync.replicas", "2")];
         looker.create_topic(TOPIC, self.records.partitions, 3, &config).await?;
-        let whole = |t: &bellwether_conformance::client::Topic| t.partitions.values().all(|p| p.isr.len() == 3);
+        let whole = |t: &bellwether_client::Topic| t.partitions.values().all(|p| p.isr.len() == 3);
         looker.wait_for_topic(TOPIC, self.patience, whole).await?;
         let mut members = Members {
             group: self,
@@ -314,7 +314,7 @@ async fn look(
     partitions: i32,
     stories: &Stories,
     watched: &Mutex<Watched>,
-) -> Result<(), bellwether_conformance::client::ClientError> {
+) -> Result<(), bellwether_client::ClientError> {
     let mut acknowledged = BTreeMap::new();
     for story in lock(stories).iter() {
         for (partition, offset) in &lock(story).committed {

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context as _, bail, ensure};
-use bellwether_conformance::venv;
+use bellwether_scenes::venv;
 
 use crate::catalog::{Client, Kind};
 use crate::franz_tests::Suite;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_conformance::history::{History, Outcome, Promise};
+use bellwether_workload::history::{History, Outcome, Promise};
 
 use crate::story::{Records, Story};
 

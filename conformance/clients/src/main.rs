@@ -22,9 +22,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail};
-use bellwether_conformance::cluster::{Cluster, ClusterSpec};
-use bellwether_conformance::oracle::validate_files;
+use bellwether_oracle::validate_files;
 use bellwether_trace::NodeId;
+use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use clap::Parser as _;
 
 use catalog::{Client, Processing, Protocol};
@@ -315,7 +315,7 @@ fn judge_traces(traces: &[PathBuf]) -> Result<u64, String> {
     let verdicts = validate_files(traces).map_err(|error| error.to_string())?;
     match verdicts.iter().find_map(|verdict| verdict.rejected_at.as_ref()) {
         Some(at) => Err(format!("{} line {}: {} ({})", at.file.display(), at.line, at.why, at.shown)),
-        None => Ok(verdicts.iter().map(bellwether_conformance::oracle::Verdict::events).sum()),
+        None => Ok(verdicts.iter().map(bellwether_oracle::Verdict::events).sum()),
     }
 }
 

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::{bail, ensure};
-use bellwether_conformance::client::{Client as Looker, ClientConfig, LATEST};
-use bellwether_conformance::cluster::Cluster;
+use bellwether_client::{Client as Looker, ClientConfig, LATEST};
 use bellwether_trace::NodeId;
+use bellwether_workload::cluster::Cluster;
 
 use crate::catalog::{Client, Sends};
 use crate::install::Installed;
@@ -102,7 +102,7 @@ impl Bench<'_> {
             pairs.push(Pair { compression, topic, writer: None, reader: None, wrong: None });
         }
         for pair in &pairs {
-            let whole = |t: &bellwether_conformance::client::Topic| t.partitions.values().all(|p| p.isr.len() == 3);
+            let whole = |t: &bellwether_client::Topic| t.partitions.values().all(|p| p.isr.len() == 3);
             looker.wait_for_topic(&pair.topic, self.patience, whole).await?;
         }
         let bootstrap = cluster.bootstrap().join(",");
@@ -243,7 +243,7 @@ impl Bench<'_> {
         }
         let at_kill: Vec<usize> = pairs.iter().map(Pair::acknowledged).collect();
         for pair in pairs.iter() {
-            let moved = |t: &bellwether_conformance::client::Topic| {
+            let moved = |t: &bellwether_client::Topic| {
                 t.partitions.values().all(|p| p.leader.is_some_and(|leader| leader != victim))
             };
             looker.wait_for_topic(&pair.topic, self.patience, moved).await?;

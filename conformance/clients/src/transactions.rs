@@ -11,9 +11,9 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
-use bellwether_conformance::client::{Client as Looker, ClientConfig, LATEST, Topic};
-use bellwether_conformance::cluster::{Cluster, ClusterSpec};
+use bellwether_client::{Client as Looker, ClientConfig, LATEST, Topic};
 use bellwether_trace::NodeId;
+use bellwether_workload::cluster::{Cluster, ClusterSpec};
 
 use crate::catalog::{Client, Processing};
 use crate::install::Installed;

@@ -5,8 +5,8 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use bellwether_broker::Rules;
-use bellwether_conformance::history::TransactionCounts;
-use bellwether_conformance::oracle::Coverage;
+use bellwether_oracle::Coverage;
+use bellwether_workload::history::TransactionCounts;
 
 use crate::day::{Day, Size};
 use crate::run::{Outcome, run_scenario};

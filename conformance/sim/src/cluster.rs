@@ -5,13 +5,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_broker::{Config, HostPort, Listener, Node, Rules, StartError, Voter};
-use bellwether_conformance::cluster::ClusterError;
-use bellwether_conformance::load::TransactionLoad;
-use bellwether_conformance::processes::Processes;
 use bellwether_env::sim::{HostId, World};
 use bellwether_env::task::JoinHandle;
 use bellwether_env::time;
 use bellwether_trace::NodeId;
+use bellwether_workload::cluster::ClusterError;
+use bellwether_workload::load::TransactionLoad;
+use bellwether_workload::processes::Processes;
 use tokio::sync::oneshot;
 
 use crate::quorum::Quorum;

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use bellwether_conformance::load::{ClientPlan, Command};
 use bellwether_trace::NodeId;
+use bellwether_workload::load::{ClientPlan, Command};
 
 use crate::cluster::{CLIENTS, CONTROLLER};
 

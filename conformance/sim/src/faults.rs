@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use bellwether_conformance::client::Client;
-use bellwether_conformance::load::{self, Happened, SharedHistory};
+use bellwether_client::Client;
 use bellwether_env::task::JoinSet;
 use bellwether_env::time;
 use bellwether_trace::NodeId;
+use bellwether_workload::load::{self, Happened, SharedHistory};
 
 use crate::cluster::{BROKERS, Cluster, host};
 use crate::day::What;

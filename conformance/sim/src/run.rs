@@ -6,15 +6,15 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Duration;
 
 use bellwether_broker::Rules;
-use bellwether_conformance::client::{Client, ClientConfig, ClientError};
-use bellwether_conformance::history::{ClusterHistory, TransactionCounts, TransactionJudgement};
-use bellwether_conformance::load::{self, Load, LoadConfig, SharedHistory, TransactionLoad};
-use bellwether_conformance::oracle::{Verdict, judge};
-use bellwether_conformance::reader::{BadRun, Ending, Run, TraceFile};
-use bellwether_conformance::verify::{Plan, QuorumPlan, QuorumReport, carry_out_with_quorum};
+use bellwether_client::{Client, ClientConfig, ClientError};
 use bellwether_env::sim::{Chance, Counts, Latency, World};
 use bellwether_env::time;
+use bellwether_oracle::reader::{BadRun, Ending, Run, TraceFile};
+use bellwether_oracle::{Verdict, judge};
 use bellwether_trace::{FORMAT, Header, NodeId, write_header, write_line};
+use bellwether_workload::history::{ClusterHistory, TransactionCounts, TransactionJudgement};
+use bellwether_workload::load::{self, Load, LoadConfig, SharedHistory, TransactionLoad};
+use bellwether_workload::verify::{Plan, QuorumPlan, QuorumReport, carry_out_with_quorum};
 
 use crate::cluster::{BROKERS, CLIENTS, Cluster, Shape, host};
 use crate::day::Day;

@@ -1,9 +1,9 @@
 //! A day together with its transactional clients and its controllers, and the faults that are aimed at them.
 
-use bellwether_conformance::client::TransactionProtocol;
-use bellwether_conformance::load::{Command, ProcessorPlan, TransactionLoad, TransactionalPlan};
+use bellwether_client::TransactionProtocol;
 use bellwether_env::sim::Chance;
 use bellwether_trace::NodeId;
+use bellwether_workload::load::{Command, ProcessorPlan, TransactionLoad, TransactionalPlan};
 
 use crate::cluster::CLIENTS;
 use crate::day::{Act, Day, Size, What};

@@ -1,9 +1,9 @@
 //! Generates a day from a seed: its clients, faults and operator commands.
 
-use bellwether_conformance::client::Protocol;
-use bellwether_conformance::load::{ClientPlan, Command, MemberPlan};
+use bellwether_client::Protocol;
 use bellwether_env::sim::Chance;
 use bellwether_trace::NodeId;
+use bellwether_workload::load::{ClientPlan, Command, MemberPlan};
 
 use crate::cluster::{CLIENTS, CONTROLLER};
 use crate::day::{Act, Day, Size, What};

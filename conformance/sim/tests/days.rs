@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use bellwether_broker::Rules;
-use bellwether_conformance::verify::Plan;
 use bellwether_sim::{Day, ENOUGH_WITH_TRANSACTIONS, Scenario, Size, run, run_scenario, verify};
+use bellwether_workload::verify::Plan;
 
 const FULL: Size = Size { lasts_ms: 5_000, full: true };
 

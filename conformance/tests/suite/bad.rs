@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use bellwether_conformance::oracle::{Oracle, UNTOLD, judge, untold};
-use bellwether_conformance::reader::runs_of;
 use bellwether_model::check::{Planned, planned};
 use bellwether_model::rules::Fate;
+use bellwether_oracle::reader::runs_of;
+use bellwether_oracle::{Oracle, UNTOLD, judge, untold};
 use bellwether_trace::{Line, Rule};
 
 fn corpus() -> Vec<(String, Vec<u8>)> {

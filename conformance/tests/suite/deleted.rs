@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
-use bellwether_conformance::oracle::{Verdict, judge};
-use bellwether_conformance::reader::runs_of;
+use bellwether_oracle::reader::runs_of;
+use bellwether_oracle::{Verdict, judge};
 use bellwether_trace::{
     Change, EpochStart, Event, FORMAT, Header, PartitionState, RecoveredLog, TopicId, TopicPartition, write_header,
     write_line,

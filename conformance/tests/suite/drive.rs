@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 #[cfg(feature = "mutants")]
 use std::path::{Path, PathBuf};
 
-use bellwether_conformance::drive::drive;
-use bellwether_conformance::walk::{Plan, Walk};
 use bellwether_core::Rules;
 use bellwether_model::replication;
+use bellwether_scenes::drive::drive;
+use bellwether_scenes::walk::{Plan, Walk};
 
 fn plan(i: u64) -> Plan {
     Plan {
@@ -66,7 +66,7 @@ fn counterexamples() -> BTreeMap<bellwether_trace::Rule, Vec<bellwether_trace::L
             && rule.model() == replication::NAME
         {
             let text = std::fs::read(&path).unwrap();
-            let runs = bellwether_conformance::reader::runs_of(&[(PathBuf::from(name), text)]);
+            let runs = bellwether_oracle::reader::runs_of(&[(PathBuf::from(name), text)]);
             out.insert(rule, runs[0].as_ref().unwrap().files[0].lines.clone());
         }
     }
@@ -95,7 +95,7 @@ fn each_mutants_path_is_followed_without_the_rule_and_refused_with_it() {
 #[cfg(feature = "mutants")]
 #[test]
 fn every_rule_checked_by_the_model_is_driven_or_untold() {
-    use bellwether_conformance::oracle::untold;
+    use bellwether_oracle::untold;
     use bellwether_trace::{Judge, Rule};
     let paths = counterexamples();
     let judged = |r: &&Rule| r.model() == "replication" && r.judge() != Judge::Test;

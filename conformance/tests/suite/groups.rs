@@ -1,11 +1,11 @@
 //! Tests the oracle for groups with the core's coordinators: with all rules they follow the model; without a rule they
 //! are rejected, by that rule's name.
 
-use bellwether_conformance::coordinate::World;
-use bellwether_conformance::coordinate::scenes::{SCENES, config, corners, life};
-use bellwether_conformance::oracle::{OF_GROUPS, RejectedAt, judge};
-use bellwether_conformance::reader::runs_of;
 use bellwether_core::Rules;
+use bellwether_oracle::reader::runs_of;
+use bellwether_oracle::{OF_GROUPS, RejectedAt, judge};
+use bellwether_scenes::coordinate::World;
+use bellwether_scenes::coordinate::scenes::{SCENES, config, corners, life};
 use bellwether_trace::{Judge, Rule};
 
 fn rejected(world: World) -> Option<RejectedAt> {

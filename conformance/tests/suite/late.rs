@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use bellwether_conformance::oracle::Oracle;
-use bellwether_conformance::walk::{Plan, Walk, late_messages};
 use bellwether_model::replication::{Action, BrokerSet, Rules};
+use bellwether_oracle::Oracle;
+use bellwether_scenes::walk::{Plan, Walk, late_messages};
 use bellwether_trace::{
     Change, ErrorCode, Event, FetchAnswer, FetchEffect, IsrMember, Line, NodeId, PartitionState, TopicPartition,
 };

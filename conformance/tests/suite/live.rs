@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use bellwether_conformance::oracle::{LiveOracle, RejectedAt, judge};
-use bellwether_conformance::reader::{Run, read_runs, runs_of};
+use bellwether_oracle::reader::{Run, read_runs, runs_of};
+use bellwether_oracle::{LiveOracle, RejectedAt, judge};
 
 fn corpus(folder: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("traces").join(folder)

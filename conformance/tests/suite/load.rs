@@ -5,11 +5,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_broker::{Config, HostPort, Listener, Node, TraceSink};
-use bellwether_conformance::client::{Client, ClientConfig, Protocol};
-use bellwether_conformance::load::{
+use bellwether_client::{Client, ClientConfig, Protocol};
+use bellwether_env::sim::Chance;
+use bellwether_workload::load::{
     ClientPlan, Command, Happened, Load, LoadConfig, MemberPlan, SharedHistory, carry_out,
 };
-use bellwether_env::sim::Chance;
 
 /// Three nodes, each in its own rack. The first is also the controller.
 async fn cluster() -> Vec<Node> {

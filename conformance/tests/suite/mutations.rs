@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use bellwether_conformance::mutate::{Edit, Mutant, apply, mutants, swap};
-use bellwether_conformance::oracle::{Oracle, judge};
-use bellwether_conformance::reader::runs_of;
-use bellwether_conformance::walk::{Plan, Walk};
 use bellwether_model::replication::Rules;
+use bellwether_oracle::reader::runs_of;
+use bellwether_oracle::{Oracle, judge};
+use bellwether_scenes::mutate::{Edit, Mutant, apply, mutants, swap};
+use bellwether_scenes::walk::{Plan, Walk};
 use bellwether_trace::{Event, Header, Line, NodeId, write_header, write_line};
 
 struct Good {

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use bellwether_conformance::coordinate::quorum::{
+use bellwether_core::Rules;
+use bellwether_oracle::reader::runs_of;
+use bellwether_oracle::{Coverage, OF_QUORUM, Oracle, Verdict, judge};
+use bellwether_scenes::coordinate::quorum::{
     Controllers, DISASTERS, SCENES, STALLS, inheritance, life, lost_decisions, storm, upgrade,
 };
-use bellwether_conformance::oracle::{Coverage, OF_QUORUM, Oracle, Verdict, judge};
-use bellwether_conformance::reader::runs_of;
-use bellwether_core::Rules;
 use bellwether_trace::{Event, Line, PartitionState, Rule, TopicId, TopicPartition};
 
 use crate::transactions::assert_in_corpus;

@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
-use bellwether_conformance::oracle::{BESIDE, Oracle, Verdict, judge};
-use bellwether_conformance::reader::runs_of;
+use bellwether_oracle::reader::runs_of;
+use bellwether_oracle::{BESIDE, Oracle, Verdict, judge};
 use bellwether_trace::{
     Change, EpochStart, ErrorCode, Event, FORMAT, FetchAnswer, FetchEffect, Header, Line, NodeId, PartitionState,
     RecoveredLog, Rule, TopicId, TopicPartition, write_header, write_line,

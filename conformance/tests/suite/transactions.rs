@@ -1,8 +1,8 @@
 //! Tests the oracle for transactions with the core's partitions and coordinators.
 
-use bellwether_conformance::coordinate::transactions::{Cluster, SCENES, age, exhaustion, life, wander};
-use bellwether_conformance::oracle::{OF_TRANSACTIONS, Oracle};
 use bellwether_core::Rules;
+use bellwether_oracle::{OF_TRANSACTIONS, Oracle};
+use bellwether_scenes::coordinate::transactions::{Cluster, SCENES, age, exhaustion, life, wander};
 use bellwether_trace::{Event, Invariant, Line, MarkerOutcome, Rule, TxnChange, TxnName};
 use proptest::prelude::*;
 

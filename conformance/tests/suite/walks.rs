@@ -2,10 +2,10 @@
 
 use std::path::PathBuf;
 
-use bellwether_conformance::oracle::{Coverage, Verdict, judge};
-use bellwether_conformance::reader::runs_of;
-use bellwether_conformance::walk::{Plan, Walk};
 use bellwether_model::replication::Rules;
+use bellwether_oracle::reader::runs_of;
+use bellwether_oracle::{Coverage, Verdict, judge};
+use bellwether_scenes::walk::{Plan, Walk};
 
 fn plan(i: u64, steps: usize) -> Plan {
     Plan {

@@ -6,8 +6,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::Duration;
 
-use bellwether_conformance::oracle::{Interim, LiveOracle};
 use bellwether_model::replication::MAX_BROKERS;
+use bellwether_oracle::{Interim, LiveOracle};
 use bellwether_trace::{Event, Line, LogEnd, NodeId, TopicPartition};
 use parking_lot::{Mutex, MutexGuard};
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use bellwether_conformance::oracle::PartitionUsage;
+use bellwether_oracle::PartitionUsage;
 use bellwether_trace::Invariant::{self, AckedAllIsDurable, ConsistentRead, ProducerInOrder, ProducerNoDuplicate};
 use bellwether_wire::messages::DescribeConfigsRequest;
 use bellwether_wire::messages::describe_configs_request::DescribeConfigsResource;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use bellwether_conformance::oracle::RejectedAt;
+use bellwether_oracle::RejectedAt;
 use serde_json::{Value, json};
 
 use super::checker::Findings;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant, SystemTime};
 
-use bellwether_conformance::client::{
+use bellwether_client::{
     Acks, Client, ClientConfig, ClientError, Member, MemberConfig, Protocol, TransactionProtocol, TransactionalProducer,
 };
 use bellwether_wire::batch::build;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use bellwether_conformance::client::{Acks, Protocol};
+use bellwether_client::{Acks, Protocol};
 use bellwether_control::NewTopic;
 use serde_json::{Value, json};
 

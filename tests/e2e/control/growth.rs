@@ -1,6 +1,6 @@
 //! A cluster with many partitions. `BELLWETHER_GROWTH=full` gives the sizes of `cargo xtask deep`.
 
-use bellwether_conformance::client::Acks;
+use bellwether_client::Acks;
 use serde_json::json;
 
 use super::application::{Application, LONG, cluster};

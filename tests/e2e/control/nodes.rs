@@ -5,7 +5,7 @@ use std::net::TcpStream;
 use std::process::Command;
 use std::time::{Duration, UNIX_EPOCH};
 
-use bellwether_conformance::client::{
+use bellwether_client::{
     Acks, Client, ClientConfig, ClientError, ResponseError, TransactionProtocol, TransactionalProducer,
 };
 use bellwether_wire::batch;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use bellwether_conformance::client::{Client, ClientConfig, Member, MemberConfig, Producer, ProducerConfig, Protocol};
+use bellwether_client::{Client, ClientConfig, Member, MemberConfig, Producer, ProducerConfig, Protocol};
 use serde_json::{Value, json};
 
 use super::{Controlled, PATIENCE};

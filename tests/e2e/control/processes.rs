@@ -2,8 +2,8 @@
 
 use std::process::Command;
 
-use bellwether_conformance::client::{Acks, Protocol};
-use bellwether_conformance::cluster::{Cluster, ClusterSpec};
+use bellwether_client::{Acks, Protocol};
+use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use serde_json::{Value, json};
 
 use super::application::{Application, SHORT, each};

@@ -4,7 +4,7 @@ use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::time::Duration;
 
 use bellwether_broker::Config;
-use bellwether_conformance::client::{Acks, Protocol, ResponseError};
+use bellwether_client::{Acks, Protocol, ResponseError};
 use bellwether_control::{Local, Recorder, Requests, Target};
 use bellwether_trace::{Event, TopicPartition};
 use serde_json::{Value, json};

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use bellwether_conformance::client::{Acks, Protocol};
+use bellwether_client::{Acks, Protocol};
 use serde_json::{Value, json};
 
 use super::Controlled;

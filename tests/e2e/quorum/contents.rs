@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use bellwether_conformance::client::{
+use bellwether_client::{
     Change, Client, ClientError, Consumer, LATEST, Member, MemberConfig, Producer, ProducerConfig, Protocol,
     TransactionProtocol, TransactionalProducer,
 };

@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use bellwether_conformance::client::Client;
-use bellwether_conformance::cluster::Cluster;
+use bellwether_client::Client;
 use bellwether_trace::NodeId;
+use bellwether_workload::cluster::Cluster;
 use tempfile::TempDir;
 use tokio::sync::OnceCell;
 

@@ -5,7 +5,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use anyhow::bail;
-use bellwether_conformance::client::{Client, ClientError, Producer, ProducerConfig};
+use bellwether_client::{Client, ClientError, Producer, ProducerConfig};
 use tokio::task::JoinHandle;
 
 use super::{INPUT, PATIENCE};

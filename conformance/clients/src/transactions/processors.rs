@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
-use bellwether_conformance::client::Client as Looker;
+use bellwether_client::Client as Looker;
 
 use super::{GROUP, INPUT, OUTPUT, PATIENCE, Progress, Run};
 use crate::PARTITIONS;

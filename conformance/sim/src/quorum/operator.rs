@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use bellwether_conformance::client::{Client, ClientError, ResponseError};
+use bellwether_client::{Client, ClientError, ResponseError};
 use bellwether_env::task::JoinSet;
 use bellwether_env::time;
 use bellwether_trace::ReplicaKey;

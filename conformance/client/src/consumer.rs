@@ -1,0 +1,229 @@
+//! The consumer: reads one partition from an offset on, from its leader or from a follower named by the leader
+//! (KIP-392).
+
+use std::time::Duration;
+
+use bellwether_env::time;
+use bellwether_trace::NodeId;
+use bellwether_wire::batch::{self, Batch, Record};
+use bellwether_wire::messages::FetchRequest;
+use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
+use bellwether_wire::messages::fetch_response::PartitionData;
+use bellwether_wire::{ResponseError, ResponseKind, StrBytes, Uuid};
+
+use super::isolation::Aborted;
+use super::{Client, ClientError, EARLIEST, LATEST, topic_name};
+
+/// The result of one fetch.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Fetched {
+    /// Records from the consumer's position on.
+    pub records: Vec<Record>,
+    /// The broker's high watermark in the same response.
+    pub high_watermark: i64,
+    /// Whether a follower answered.
+    pub from_follower: bool,
+}
+
+/// A consumer of one partition without a group (`assign` and `seek` in Kafka's client). By default it reads
+/// uncommitted.
+pub struct Consumer {
+    client: Client,
+    topic: String,
+    partition: i32,
+    position: i64,
+    max_wait: Duration,
+    max_bytes: i32,
+    /// `client.rack`; empty for none.
+    rack: String,
+    /// The id of the topic, known from the first fetch on.
+    topic_id: Option<Uuid>,
+    /// The follower that the leader told it to read from.
+    follower: Option<NodeId>,
+    /// Whether it reports the epoch of the last record it read, so that the leader can detect a diverging log.
+    validates: bool,
+    /// The leader epoch of the last batch read; -1 for none.
+    last_epoch: i32,
+    /// The offset at which the broker's log diverges from what was read.
+    diverged: Option<i64>,
+    read_committed: bool,
+}
+
+impl Consumer {
+    /// Starts reading at `position`. A fetch waits up to `max_wait` for a record (`fetch.max.wait.ms`).
+    pub fn new(client: &Client, topic: &str, partition: i32, position: i64, max_wait: Duration) -> Consumer {
+        Consumer {
+            client: client.clone(),
+            topic: topic.to_owned(),
+            partition,
+            position,
+            max_wait,
+            max_bytes: 1 << 20,
+            rack: String::new(),
+            topic_id: None,
+            follower: None,
+            validates: false,
+            last_epoch: -1,
+            diverged: None,
+            read_committed: false,
+        }
+    }
+
+    /// Makes each fetch carry the leader epoch of the last batch read (KIP-595). If the leader's log diverges, the
+    /// consumer goes back to the point of divergence.
+    pub fn that_validates(self) -> Consumer {
+        Consumer { validates: true, ..self }
+    }
+
+    /// Sets `isolation.level=read_committed`: it skips aborted transactions, and waits for open ones.
+    pub fn read_committed(self) -> Consumer {
+        Consumer { read_committed: true, ..self }
+    }
+
+    /// The offset to which the last poll moved the consumer back, if it did.
+    pub fn went_back(&mut self) -> Option<i64> {
+        self.diverged.take()
+    }
+
+    /// Reads from a replica in this rack, if the leader names one.
+    pub fn in_rack(self, rack: &str) -> Consumer {
+        Consumer { rack: rack.to_owned(), ..self }
+    }
+
+    /// Reads only the topic with this id, not a later one with the same name.
+    pub fn of(self, topic_id: Uuid) -> Consumer {
+        Consumer { topic_id: Some(topic_id), ..self }
+    }
+
+    /// The next offset to read.
+    pub fn position(&self) -> i64 {
+        self.position
+    }
+
+    /// Fetches once, retrying retriable errors until the client's patience runs out. OFFSET_OUT_OF_RANGE from a leader
+    /// is returned as an error: the position was valid once.
+    pub async fn poll(&mut self) -> Result<Fetched, ClientError> {
+        self.poll_batches().await.map(|(fetched, _)| fetched)
+    }
+
+    /// Like [`Consumer::poll`], and also returns all batches of the response, including markers.
+    #[doc(hidden)]
+    pub async fn poll_batches(&mut self) -> Result<(Fetched, Vec<Batch>), ClientError> {
+        let tries = self.client.tries();
+        loop {
+            let follower = self.follower;
+            let tried = self.fetch(follower).await;
+            if follower.is_some() && tried.is_err() {
+                // A follower may lag behind, and knows less than the leader about the log's start and end. Or our
+                // metadata is stale.
+                self.follower = None;
+                let _ = self.client.refresh(&[&self.topic]).await;
+                continue;
+            }
+            self.client.refresh_after(&tried, &self.topic).await;
+            if let Some(outcome) = tries.last(tried).await {
+                let data = outcome?;
+                if data.preferred_read_replica.0 >= 0 {
+                    self.follower = Some(data.preferred_read_replica.0);
+                }
+                let divergence = &data.diverging_epoch;
+                if divergence.epoch >= 0 && divergence.end_offset >= 0 {
+                    self.position = self.position.min(divergence.end_offset);
+                    (self.last_epoch, self.diverged) = (-1, Some(self.position));
+                }
+                let batches = batch::split_fetched(&data.records.unwrap_or_default())?;
+                let aborted = data.aborted_transactions.filter(|_| self.read_committed).unwrap_or_default();
+                let records = self.take(&batches, Aborted::new(&aborted))?;
+                let from_follower = follower.is_some();
+                return Ok((Fetched { records, high_watermark: data.high_watermark, from_follower }, batches));
+            }
+        }
+    }
+
+    async fn fetch(&mut self, follower: Option<NodeId>) -> Result<PartitionData, ClientError> {
+        let what = || format!("Fetch {}-{} at {}", self.topic, self.partition, self.position);
+        let leader = self.client.leader(&self.topic, self.partition).await?;
+        if *self.topic_id.get_or_insert(leader.topic_id) != leader.topic_id {
+            // Either the topic was replaced, or our metadata is still that of an older one.
+            let _ = self.client.refresh(&[&self.topic]).await;
+            return Err(ClientError::Replaced(self.topic.clone()));
+        }
+        let connection = match follower {
+            None => leader.connection,
+            Some(node) => {
+                let metadata = self.client.metadata();
+                let gone = || ClientError::Incomplete(format!("Metadata: no broker {node}"));
+                self.client.connection(metadata.brokers.get(&node).ok_or_else(gone)?).await?
+            }
+        };
+        let timeout = self.client.config().request_timeout + self.max_wait;
+        let answer = connection.call(self.request(leader.epoch, leader.topic_id).into(), timeout).await?;
+        let ResponseKind::Fetch(answer) = answer else { return Err(ClientError::Incomplete(what())) };
+        if let Some(error) = ResponseError::try_from_code(answer.error_code) {
+            return Err(ClientError::Broker { what: what(), error });
+        }
+        let mut partitions = answer.responses.into_iter().flat_map(|topic| topic.partitions);
+        let data = partitions.find(|data| data.partition_index == self.partition);
+        let data = data.ok_or_else(|| ClientError::Incomplete(what()))?;
+        match ResponseError::try_from_code(data.error_code) {
+            Some(error) => Err(ClientError::Broker { what: what(), error }),
+            None => Ok(data),
+        }
+    }
+
+    fn request(&self, epoch: i32, topic_id: Uuid) -> FetchRequest {
+        let asked = FetchPartition::default()
+            .with_partition(self.partition)
+            .with_current_leader_epoch(epoch)
+            .with_fetch_offset(self.position)
+            .with_log_start_offset(-1)
+            .with_last_fetched_epoch(if self.validates { self.last_epoch } else { -1 })
+            .with_partition_max_bytes(self.max_bytes);
+        let asked = FetchTopic::default().with_topic(topic_name(&self.topic)).with_partitions(vec![asked]);
+        FetchRequest::default()
+            .with_replica_id((-1).into())
+            .with_max_wait_ms(i32::try_from(self.max_wait.as_millis()).unwrap_or(i32::MAX))
+            .with_min_bytes(1)
+            .with_isolation_level(self.read_committed.into())
+            .with_max_bytes(self.max_bytes)
+            .with_session_epoch(-1)
+            .with_rack_id(StrBytes::from_string(self.rack.clone()))
+            .with_topics(vec![asked.with_topic_id(topic_id)])
+    }
+
+    /// Decodes the records from the position on, and advances it. The batch that contains the position arrives whole.
+    fn take(&mut self, batches: &[Batch], mut aborted: Aborted) -> Result<Vec<Record>, ClientError> {
+        let mut taken = Vec::new();
+        for batch in batches {
+            if !aborted.contains(batch) && !batch.header.is_control() {
+                let position = self.position;
+                taken.extend(batch::records(batch)?.into_iter().filter(|record| record.offset >= position));
+            }
+            if batch.header.next_offset() > self.position {
+                self.last_epoch = batch.header.leader_epoch;
+            }
+            self.position = self.position.max(batch.header.next_offset());
+        }
+        Ok(taken)
+    }
+}
+
+impl Client {
+    /// Reads a partition from its start up to the current high watermark.
+    pub async fn read_all(&self, topic: &str, partition: i32) -> Result<Vec<Record>, ClientError> {
+        let end = self.list_offset(topic, partition, LATEST).await?;
+        let start = self.list_offset(topic, partition, EARLIEST).await?;
+        let mut consumer = Consumer::new(self, topic, partition, start, Duration::from_millis(100));
+        let mut all = Vec::new();
+        let deadline = time::now() + self.config().patience;
+        while consumer.position() < end {
+            let fetched = consumer.poll().await?;
+            if fetched.records.is_empty() && time::now() >= deadline {
+                let what = format!("records of {topic}-{partition} from {} to {end}", consumer.position());
+                return Err(ClientError::Timeout { what, after: self.config().patience });
+            }
+            all.extend(fetched.records);
+        }
+        Ok(all)
+    }
+}

@@ -1,0 +1,510 @@
+//! A small Kafka client for our checks. It relies only on the protocol, so it works with any Kafka cluster.
+//!
+//! [`Client`] holds connections and metadata, [`Producer`] sends with the retries of an idempotent producer,
+//! [`Consumer`] reads one partition and follows its leader. The client judges nothing: the workload's histories do that.
+
+mod admin;
+mod connection;
+mod consumer;
+mod groups;
+mod isolation;
+mod member;
+mod metadata;
+mod produce;
+mod producer;
+mod quorum;
+#[cfg(test)]
+mod tests;
+mod topics;
+mod transactional;
+
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+use bellwether_env::chance::HashMap;
+use bellwether_env::time::{self, Instant};
+pub use bellwether_wire::ResponseError;
+use bellwether_wire::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
+use bellwether_wire::messages::metadata_request::MetadataRequestTopic;
+use bellwether_wire::messages::{InitProducerIdRequest, ListOffsetsRequest, MetadataRequest, ProducerId, TopicName};
+use bellwether_wire::{ApiKey, BatchError, RequestKind, ResponseKind, StrBytes, Uuid, WireError};
+
+use connection::Connection;
+pub use consumer::{Consumer, Fetched};
+pub use member::{Change, Member, MemberConfig, Protocol};
+pub use metadata::{Metadata, Partition, Topic};
+pub use produce::Acks;
+pub use producer::{Delivered, Delivery, Producer, ProducerConfig};
+pub use quorum::Quorum;
+#[doc(hidden)]
+pub use transactional::{Request, Route};
+pub use transactional::{TransactionProtocol, TransactionalProducer};
+
+/// The timestamp for the end of the log in [`Client::list_offset`]: the high watermark.
+pub const LATEST: i64 = -1;
+/// The timestamp for the start of the log in [`Client::list_offset`].
+pub const EARLIEST: i64 = -2;
+
+/// Leaves the version of a request to the negotiation.
+const ANY_VERSION: RangeInclusive<i16> = 0..=i16::MAX;
+
+/// Client errors, split by what the caller does next.
+#[derive(Clone, PartialEq, Debug, thiserror::Error)]
+pub enum ClientError {
+    /// Connecting failed or the connection broke: whether a request arrived is unknown. Retriable.
+    #[error("connection to {address}: {why}")]
+    Connection {
+        /// The broker.
+        address: String,
+        /// The cause.
+        why: String,
+    },
+    /// No answer in time: whether the request took effect is unknown.
+    #[error("no answer to {what} within {} ms", after.as_millis())]
+    Timeout {
+        /// The request.
+        what: String,
+        /// The timeout.
+        after: Duration,
+    },
+    /// An error returned by the broker.
+    #[error("{what}: {}", error_name(*error))]
+    Broker {
+        /// The request.
+        what: String,
+        /// Kafka's error.
+        error: ResponseError,
+    },
+    /// The partition has no known leader. Retriable.
+    #[error("{topic}-{partition} has no leader")]
+    NoLeader {
+        /// The topic.
+        topic: String,
+        /// The partition.
+        partition: i32,
+    },
+    /// The client and the broker support no common version of an API.
+    #[error("{api:?}: this client supports versions {ours:?}, the broker {theirs:?}")]
+    Version {
+        /// The API.
+        api: ApiKey,
+        /// The first and last version of this client.
+        ours: (i16, i16),
+        /// The first and last version of the broker, if it supports the API at all.
+        theirs: Option<(i16, i16)>,
+    },
+    /// Bytes that violate the protocol.
+    #[error(transparent)]
+    Wire(#[from] WireError),
+    /// Bytes that are not a valid record batch.
+    #[error("record batch: {0}")]
+    Batch(#[from] BatchError),
+    /// A response that lacks the requested data.
+    #[error("the response to {0} lacks the requested data")]
+    Incomplete(String),
+    /// An idempotent producer sent a batch twice, and the broker appended it twice.
+    #[error("a batch that was sent twice is in the log at {first} and at {second}")]
+    Twice {
+        /// Its offset in the first response.
+        first: i64,
+        /// Its offset in the second response.
+        second: i64,
+    },
+    /// The topic was deleted and recreated with the same name: requests for the old topic must not go to the new one,
+    /// which may not even have the partition.
+    #[error("{0} was deleted and recreated")]
+    Replaced(String),
+    /// The producer gave up an earlier batch of this partition, so this one must not be sent again.
+    #[error("abandoned after an earlier batch failed: {0}")]
+    Abandoned(String),
+}
+
+impl ClientError {
+    /// Whether to retry after a metadata refresh.
+    pub fn is_retriable(&self) -> bool {
+        match self {
+            ClientError::Connection { .. } | ClientError::Timeout { .. } | ClientError::NoLeader { .. } => true,
+            ClientError::Broker { error, .. } => error.is_retriable(),
+            _ => false,
+        }
+    }
+
+    /// The error code returned by the broker, if any.
+    pub fn broker_error(&self) -> Option<ResponseError> {
+        match self {
+            ClientError::Broker { error, .. } => Some(*error),
+            _ => None,
+        }
+    }
+}
+
+/// The error's name in Kafka, such as `NOT_LEADER_OR_FOLLOWER` for `NotLeaderOrFollower`.
+fn error_name(error: ResponseError) -> String {
+    let mut name = String::new();
+    for c in format!("{error:?}").chars() {
+        if c.is_ascii_uppercase() && !name.is_empty() {
+            name.push('_');
+        }
+        name.push(c.to_ascii_uppercase());
+    }
+    name
+}
+
+/// Timeouts and retries of a client.
+#[derive(Clone, Debug)]
+pub struct ClientConfig {
+    /// `client.id`.
+    pub client_id: String,
+    /// Timeout for a request and its response.
+    pub request_timeout: Duration,
+    /// Timeout for connecting.
+    pub connect_timeout: Duration,
+    /// How long an operation is retried before its error is returned.
+    pub patience: Duration,
+    /// Pause between two attempts.
+    pub backoff: Duration,
+}
+
+impl Default for ClientConfig {
+    fn default() -> ClientConfig {
+        ClientConfig {
+            client_id: "bellwether-check".into(),
+            request_timeout: Duration::from_secs(5),
+            connect_timeout: Duration::from_secs(2),
+            patience: Duration::from_secs(30),
+            backoff: Duration::from_millis(20),
+        }
+    }
+}
+
+type Slot = Arc<tokio::sync::Mutex<Option<Arc<Connection>>>>;
+
+/// A client of one cluster. Clones share its connections and metadata.
+#[derive(Clone)]
+pub struct Client(Arc<Inner>);
+
+struct Inner {
+    config: ClientConfig,
+    bootstrap: Vec<String>,
+    /// One connection per address. The slot's lock is held while connecting.
+    connections: Mutex<HashMap<String, Slot>>,
+    metadata: Mutex<Arc<Metadata>>,
+    turn: AtomicUsize,
+}
+
+impl Client {
+    /// Connects to the first bootstrap address (`host:port`) that answers, retrying until the patience runs out.
+    pub async fn connect(bootstrap: &[String], config: ClientConfig) -> Result<Client, ClientError> {
+        let client = Client(Arc::new(Inner {
+            config,
+            bootstrap: bootstrap.to_vec(),
+            connections: Mutex::default(),
+            metadata: Mutex::default(),
+            turn: AtomicUsize::new(0),
+        }));
+        let tries = client.tries();
+        loop {
+            let tried = client.refresh(&[]).await;
+            if let Some(outcome) = tries.last(tried).await {
+                return outcome.map(|_| client);
+            }
+        }
+    }
+
+    /// A client of the same cluster with its own connections. Responses on a connection arrive in request order, so a
+    /// request that waits (a produce with acks=all, a long poll) delays all later ones.
+    pub fn sibling(&self) -> Client {
+        self.with(self.0.config.clone())
+    }
+
+    /// A sibling with a different patience. With none, it tries everything once.
+    pub fn with_patience(&self, patience: Duration) -> Client {
+        self.with(ClientConfig { patience, ..self.0.config.clone() })
+    }
+
+    fn with(&self, config: ClientConfig) -> Client {
+        Client(Arc::new(Inner {
+            config,
+            bootstrap: self.0.bootstrap.clone(),
+            connections: Mutex::default(),
+            metadata: Mutex::new(self.metadata()),
+            turn: AtomicUsize::new(0),
+        }))
+    }
+
+    /// The configuration.
+    pub fn config(&self) -> &ClientConfig {
+        &self.0.config
+    }
+
+    /// The cached metadata.
+    pub fn metadata(&self) -> Arc<Metadata> {
+        self.0.metadata.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// Requests the brokers and these topics. Uses a different broker each time, since one may lag behind; if two
+    /// disagree on a partition, the later leader epoch wins.
+    pub async fn refresh(&self, topics: &[&str]) -> Result<Arc<Metadata>, ClientError> {
+        let mut request = MetadataRequest::default();
+        let named = |name: &&str| MetadataRequestTopic::default().with_name(Some(topic_name(name)));
+        request.topics = Some(topics.iter().map(named).collect());
+        request.allow_auto_topic_creation = false;
+        self.0.turn.fetch_add(1, Ordering::Relaxed);
+        let mut addresses = self.addresses();
+        addresses.extend(self.0.bootstrap.iter().cloned());
+        let mut error = ClientError::Incomplete("Metadata without a bootstrap address".into());
+        for address in addresses {
+            match self.call(&address, request.clone().into()).await {
+                Ok(ResponseKind::Metadata(response)) => {
+                    let mut known = self.0.metadata.lock().unwrap_or_else(PoisonError::into_inner);
+                    *known = Arc::new(known.updated(response));
+                    return Ok(known.clone());
+                }
+                Ok(_) => error = ClientError::Incomplete("Metadata".into()),
+                Err(e) => error = e,
+            }
+        }
+        Err(error)
+    }
+
+    /// All known brokers, starting with a different one after each metadata request.
+    fn addresses(&self) -> Vec<String> {
+        let mut addresses: Vec<String> = self.metadata().brokers.values().cloned().collect();
+        let turn = self.0.turn.load(Ordering::Relaxed);
+        if !addresses.is_empty() {
+            let first = turn % addresses.len();
+            addresses.rotate_left(first);
+        }
+        addresses
+    }
+
+    /// The offset for a timestamp in ms, or for [`LATEST`] or [`EARLIEST`].
+    pub async fn list_offset(&self, topic: &str, partition: i32, timestamp: i64) -> Result<i64, ClientError> {
+        self.list_offset_with(topic, partition, timestamp, false).await
+    }
+
+    /// The end of the log for consumers with `read_committed`.
+    pub async fn last_stable_offset(&self, topic: &str, partition: i32) -> Result<i64, ClientError> {
+        self.list_offset_with(topic, partition, LATEST, true).await
+    }
+
+    async fn list_offset_with(
+        &self,
+        topic: &str,
+        partition: i32,
+        timestamp: i64,
+        read_committed: bool,
+    ) -> Result<i64, ClientError> {
+        let tries = self.tries();
+        loop {
+            let tried = self.list_offset_once(topic, partition, timestamp, read_committed).await;
+            self.refresh_after(&tried, topic).await;
+            if let Some(outcome) = tries.last(tried).await {
+                return outcome;
+            }
+        }
+    }
+
+    async fn list_offset_once(
+        &self,
+        topic: &str,
+        partition: i32,
+        timestamp: i64,
+        read_committed: bool,
+    ) -> Result<i64, ClientError> {
+        let what = || format!("ListOffsets {topic}-{partition}");
+        let leader = self.leader(topic, partition).await?;
+        let asked = ListOffsetsPartition::default()
+            .with_partition_index(partition)
+            .with_current_leader_epoch(leader.epoch)
+            .with_timestamp(timestamp);
+        let asked = ListOffsetsTopic::default().with_name(topic_name(topic)).with_partitions(vec![asked]);
+        let request = ListOffsetsRequest::default()
+            .with_replica_id((-1).into())
+            .with_isolation_level(read_committed.into())
+            .with_topics(vec![asked]);
+        let response = leader.connection.call(request.into(), self.0.config.request_timeout).await?;
+        let ResponseKind::ListOffsets(response) = response else { return Err(ClientError::Incomplete(what())) };
+        let mut partitions = response.topics.iter().flat_map(|topic| &topic.partitions);
+        let answer = partitions.next().ok_or_else(|| ClientError::Incomplete(what()))?;
+        match ResponseError::try_from_code(answer.error_code) {
+            None => Ok(answer.offset),
+            Some(error) => Err(ClientError::Broker { what: what(), error }),
+        }
+    }
+
+    /// A new producer id and its epoch, for an idempotent producer (KIP-98).
+    pub async fn init_producer_id(&self) -> Result<(i64, i16), ClientError> {
+        let tries = self.tries();
+        loop {
+            let tried = self.init_producer_id_once().await;
+            if let Some(outcome) = tries.last(tried).await {
+                return outcome;
+            }
+        }
+    }
+
+    async fn init_producer_id_once(&self) -> Result<(i64, i16), ClientError> {
+        let request = InitProducerIdRequest::default()
+            .with_transactional_id(None)
+            .with_transaction_timeout_ms(i32::MAX)
+            .with_producer_id(ProducerId(-1))
+            .with_producer_epoch(-1);
+        let mut error = ClientError::Incomplete("Metadata without a broker".into());
+        for address in self.addresses() {
+            match self.call(&address, request.clone().into()).await {
+                Ok(ResponseKind::InitProducerId(r)) => match ResponseError::try_from_code(r.error_code) {
+                    None => return Ok((r.producer_id.0, r.producer_epoch)),
+                    Some(e) => error = ClientError::Broker { what: "InitProducerId".into(), error: e },
+                },
+                Ok(_) => error = ClientError::Incomplete("InitProducerId".into()),
+                Err(e) => error = e,
+            }
+        }
+        Err(error)
+    }
+
+    /// A partition's leader, from the cached metadata.
+    async fn leader(&self, topic: &str, partition: i32) -> Result<Leader, ClientError> {
+        let no_leader = || ClientError::NoLeader { topic: topic.to_owned(), partition };
+        let mut metadata = self.metadata();
+        if metadata.leader(topic, partition).is_none() {
+            metadata = self.refresh(&[topic]).await?;
+        }
+        let known = metadata.topics.get(topic);
+        if known.is_some_and(|topic| !topic.partitions.contains_key(&partition)) {
+            return Err(ClientError::Replaced(topic.to_owned()));
+        }
+        let (address, epoch) = metadata.leader(topic, partition).ok_or_else(no_leader)?;
+        let topic_id = known.map(|topic| topic.id).unwrap_or_default();
+        Ok(Leader { connection: self.connection(address).await?, epoch, topic_id })
+    }
+
+    /// Refreshes the metadata if the outcome of a request to a partition's leader suggests that it is stale.
+    async fn refresh_after<T>(&self, outcome: &Result<T, ClientError>, topic: &str) {
+        if outcome.as_ref().is_err_and(ClientError::is_retriable) {
+            // Ignore its error: the next attempt shows whether it helped.
+            let _ = self.refresh(&[topic]).await;
+        }
+    }
+
+    /// Starts a series of attempts that ends when the patience runs out.
+    fn tries(&self) -> Tries {
+        Tries { deadline: time::now() + self.0.config.patience, backoff: self.0.config.backoff }
+    }
+
+    async fn call(&self, address: &str, body: RequestKind) -> Result<ResponseKind, ClientError> {
+        self.connection(address).await?.call(body, self.0.config.request_timeout).await
+    }
+
+    /// The connection to an address; reconnects if it is closed.
+    async fn connection(&self, address: &str) -> Result<Arc<Connection>, ClientError> {
+        let slot = {
+            let mut connections = self.0.connections.lock().unwrap_or_else(PoisonError::into_inner);
+            connections.entry(address.to_owned()).or_default().clone()
+        };
+        let mut slot = slot.lock().await;
+        if let Some(connection) = slot.as_ref().filter(|connection| !connection.is_closed()) {
+            return Ok(connection.clone());
+        }
+        let config = &self.0.config;
+        let connecting = Connection::open(address, &config.client_id, config.request_timeout);
+        let connection = time::timeout(config.connect_timeout, connecting).await.unwrap_or_else(|_| {
+            Err(ClientError::Connection { address: address.to_owned(), why: "timed out".into() })
+        })?;
+        Ok(slot.insert(Arc::new(connection)).clone())
+    }
+}
+
+/// A partition's leader.
+struct Leader {
+    connection: Arc<Connection>,
+    /// -1 if the cluster does not report it.
+    epoch: i32,
+    /// The id of the topic in the metadata; all zeros if the cluster does not report it.
+    topic_id: Uuid,
+}
+
+/// A series of attempts at one operation.
+struct Tries {
+    deadline: Instant,
+    backoff: Duration,
+}
+
+impl Tries {
+    /// Returns the outcome if it is final: success, a permanent error, or the patience ran out. Otherwise waits before
+    /// the next attempt.
+    async fn last<T>(&self, tried: Result<T, ClientError>) -> Option<Result<T, ClientError>> {
+        match tried {
+            Err(error) if error.is_retriable() && time::now() < self.deadline => {
+                time::sleep(self.backoff).await;
+                None
+            }
+            outcome => Some(outcome),
+        }
+    }
+}
+
+fn topic_name(name: &str) -> TopicName {
+    TopicName(StrBytes::from_string(name.to_owned()))
+}
+
+/// The versions of each API that this client supports, first and last. Requests carry both the topic's name and its id,
+/// for old and new brokers; Fetch and ListOffsets carry leader epochs (KIP-320).
+fn spoken(api: ApiKey) -> Option<(i16, i16)> {
+    Some(match api {
+        ApiKey::ApiVersions => (0, 0),
+        ApiKey::Metadata => (7, 12),
+        ApiKey::Produce => (7, 13),
+        ApiKey::Fetch => (9, 13),
+        ApiKey::ListOffsets => (4, 7),
+        ApiKey::CreateTopics => (4, 7),
+        // Later versions have the names in a different field.
+        ApiKey::DeleteTopics => (1, 5),
+        ApiKey::InitProducerId => (3, 4),
+        ApiKey::AlterPartitionReassignments => (1, 1),
+        ApiKey::DeleteRecords => (0, 2),
+        ApiKey::ElectLeaders => (1, 2),
+        ApiKey::IncrementalAlterConfigs => (0, 1),
+        // One group per request; later versions have a list.
+        ApiKey::FindCoordinator => (1, 3),
+        ApiKey::OffsetFetch => (2, 7),
+        // The first version with the group's protocol.
+        ApiKey::ListGroups => (5, 5),
+        // The first version with static members (KIP-345).
+        ApiKey::JoinGroup => (5, 9),
+        ApiKey::SyncGroup => (3, 5),
+        ApiKey::Heartbeat => (3, 4),
+        ApiKey::LeaveGroup => (3, 5),
+        ApiKey::OffsetCommit => (7, 9),
+        ApiKey::ConsumerGroupHeartbeat => (0, 1),
+        // Later versions are for brokers.
+        ApiKey::AddPartitionsToTxn => (0, 3),
+        ApiKey::AddOffsetsToTxn => (0, 4),
+        ApiKey::TxnOffsetCommit => (3, 5),
+        ApiKey::EndTxn => (0, 5),
+        // The first version with one error for the whole request.
+        ApiKey::UpdateFeatures => (2, 2),
+        ApiKey::DescribeQuorum => (0, 2),
+        ApiKey::AddRaftVoter | ApiKey::RemoveRaftVoter => (0, 0),
+        _ => return None,
+    })
+}
+
+/// The highest version of an API that both sides support, among the wanted ones.
+fn negotiated(
+    api: ApiKey,
+    wanted: RangeInclusive<i16>,
+    theirs: &BTreeMap<i16, (i16, i16)>,
+) -> Result<i16, ClientError> {
+    let ours = spoken(api).ok_or(ClientError::Version { api, ours: (0, -1), theirs: None })?;
+    let ours = (ours.0.max(*wanted.start()), ours.1.min(*wanted.end()));
+    let theirs = theirs.get(&(api as i16)).copied();
+    match theirs.map(|(min, max)| (ours.0.max(min), ours.1.min(max))) {
+        Some((min, max)) if min <= max => Ok(max),
+        _ => Err(ClientError::Version { api, ours, theirs }),
+    }
+}

@@ -1,0 +1,119 @@
+//! The protocol of KIP-848, in which one heartbeat does everything. The coordinator names the partitions; the member
+//! revokes all others and confirms that, before another member gets them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use bellwether_wire::messages::ConsumerGroupHeartbeatRequest;
+use bellwether_wire::messages::consumer_group_heartbeat_request::TopicPartitions;
+use bellwether_wire::{ResponseError, ResponseKind, Uuid};
+
+use super::{Change, Member, milliseconds, text};
+use crate::groups::group_id;
+use crate::{ClientError, topic_name};
+
+/// Member epochs for leaving for good, and for static members that will return.
+const LEAVES: i32 = -1;
+const LEAVES_FOR_A_WHILE: i32 = -2;
+
+/// Partitions by topic id.
+pub(super) type Partitions = BTreeMap<Uuid, BTreeSet<i32>>;
+
+/// The state that a member and its coordinator have exchanged.
+#[derive(Default)]
+pub(super) struct Reported {
+    /// The assignment from the coordinator.
+    target: Partitions,
+    /// The partitions that the member has.
+    owned: Partitions,
+    /// The partitions last reported to the coordinator. None after an error: then everything is reported again.
+    told: Option<Partitions>,
+}
+
+/// Partitions in the form of the heartbeat request.
+pub(super) fn rows(owned: &Partitions) -> Vec<TopicPartitions> {
+    let row = |(id, partitions): (&Uuid, &BTreeSet<i32>)| {
+        TopicPartitions::default().with_topic_id(*id).with_partitions(partitions.iter().copied().collect())
+    };
+    owned.iter().map(row).collect()
+}
+
+impl Member {
+    pub(super) async fn consumer_heartbeat(&mut self) -> Result<Change, ClientError> {
+        let full = self.epoch == 0 || self.reported.told.is_none();
+        let owned = self.reported.owned.clone();
+        let mut request = self.consumer_request(self.epoch);
+        if full {
+            request.rebalance_timeout_ms = milliseconds(self.config.rebalance_timeout);
+            request.subscribed_topic_names = Some(vec![topic_name(&self.config.topic)]);
+        }
+        if full || self.reported.told.as_ref() != Some(&owned) {
+            request.topic_partitions = Some(rows(&owned));
+        }
+        // Until the response arrives, it is unknown whether the coordinator got this.
+        self.reported.told = None;
+        let timeout = self.client.config().request_timeout;
+        let ResponseKind::ConsumerGroupHeartbeat(answer) = self.call(request.into(), timeout).await?.1 else {
+            return Err(ClientError::Incomplete("ConsumerGroupHeartbeat".into()));
+        };
+        match ResponseError::try_from_code(answer.error_code) {
+            Some(ResponseError::FencedMemberEpoch | ResponseError::UnknownMemberId) => {
+                (self.epoch, self.joined, self.reported) = (0, false, Reported::default());
+                return Ok(Change::Lost);
+            }
+            _ => self.checked("ConsumerGroupHeartbeat", answer.error_code)?,
+        }
+        self.reported.told = Some(owned);
+        self.joined = true;
+        let before = std::mem::replace(&mut self.epoch, answer.member_epoch);
+        self.config.heartbeat = Duration::from_millis(answer.heartbeat_interval_ms.max(1) as u64);
+        if let Some(assignment) = answer.assignment {
+            let row = |row: bellwether_wire::messages::consumer_group_heartbeat_response::TopicPartitions| {
+                (row.topic_id, row.partitions.into_iter().collect())
+            };
+            self.reported.target = assignment.topic_partitions.into_iter().map(row).collect();
+        }
+        // Everything from the response is stored by now: the future may be dropped while it waits.
+        self.repeat_epoch(before).await;
+        self.reconcile().await
+    }
+
+    /// Takes over the coordinator's assignment, for topics in the metadata: it may be older than the assignment.
+    async fn reconcile(&mut self) -> Result<Change, ClientError> {
+        if self.reported.owned == self.reported.target {
+            return Ok(Change::None);
+        }
+        let metadata = self.client.refresh(&[&self.config.topic]).await?;
+        let id = metadata.topics.get(&self.config.topic).map(|topic| topic.id);
+        let known = self.reported.target.iter().filter(|(topic, _)| Some(**topic) == id);
+        let known: Partitions = known.map(|(topic, partitions)| (*topic, partitions.clone())).collect();
+        if self.reported.owned == known {
+            return Ok(Change::None);
+        }
+        let before = std::mem::replace(&mut self.reported.owned, known.clone());
+        if let Some(sent) = &mut self.sent {
+            sent.owned = Some(before);
+        }
+        Ok(Change::Assigned(known.into_values().next().unwrap_or_default()))
+    }
+
+    pub(super) async fn last_heartbeat(&mut self) -> Result<(), ClientError> {
+        let epoch = if self.config.instance.is_some() { LEAVES_FOR_A_WHILE } else { LEAVES };
+        let (request, timeout) = (self.consumer_request(epoch), self.client.config().request_timeout);
+        let ResponseKind::ConsumerGroupHeartbeat(answer) = self.call(request.into(), timeout).await?.1 else {
+            return Err(ClientError::Incomplete("ConsumerGroupHeartbeat".into()));
+        };
+        self.checked("ConsumerGroupHeartbeat", answer.error_code)
+    }
+
+    pub(super) fn consumer_request(&self, epoch: i32) -> ConsumerGroupHeartbeatRequest {
+        ConsumerGroupHeartbeatRequest::default()
+            .with_group_id(group_id(&self.config.group))
+            .with_member_id(text(&self.id))
+            .with_member_epoch(epoch)
+            .with_instance_id(self.config.instance.as_deref().map(text))
+            .with_rebalance_timeout_ms(-1)
+            .with_subscribed_topic_names(None)
+            .with_topic_partitions(None)
+    }
+}

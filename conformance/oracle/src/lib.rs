@@ -1,0 +1,544 @@
+//! Decides whether a trace is a behaviour of the model, with one oracle per partition and one for the quorum.
+//!
+//! Each event is one action of the model. The model must allow it, every field of the event must match the model's
+//! step, and afterwards the invariants that Kafka promises for this configuration must hold. The only exceptions are
+//! listed in `specs/deviations.md`.
+
+mod batches;
+mod clients;
+mod coverage;
+mod events;
+mod explain;
+mod groups;
+mod late;
+mod ledger;
+mod live;
+mod lost;
+mod names;
+mod partition;
+mod projection;
+mod quorum;
+pub mod reader;
+mod registration;
+mod starts;
+mod transactions;
+mod untold;
+mod usage;
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::path::PathBuf;
+use std::time::Instant;
+
+use bellwether_model::replication::{Log, Rules};
+use bellwether_trace::{Event, Line, NodeId, Rule, TopicPartition};
+
+use crate::reader::{BadRun, ReadError, Run, read_runs};
+
+pub use batches::Batches;
+#[doc(hidden)]
+pub use clients::records;
+pub use coverage::{BESIDE, Coverage, OF_GROUPS, OF_QUORUM, OF_TRANSACTIONS, OUTCOMES};
+#[doc(hidden)]
+pub use events::decided;
+pub use events::{action_of, event_of};
+pub use explain::Shown;
+pub use live::{Interim, LiveOracle};
+pub use names::{Names, Nodes};
+pub use partition::PartitionOracle;
+#[doc(hidden)]
+pub use partition::assignments;
+pub use untold::{UNTOLD, untold};
+pub use usage::PartitionUsage;
+
+use coverage::Seen;
+use groups::{Coordinators, OFFSETS_TOPIC};
+use projection::Projections;
+use quorum::Quorum;
+use transactions::Transactions;
+
+/// The result for a run.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Verdict {
+    /// The run id.
+    pub run: String,
+    /// Its files, each with its number of events.
+    pub files: Vec<(PathBuf, u64)>,
+    /// Whether the whole run is a behaviour of the model.
+    pub accepted: bool,
+    /// The first line that the model does not explain, if the run is rejected.
+    pub rejected_at: Option<RejectedAt>,
+    /// The coverage up to that point.
+    pub coverage: Coverage,
+    /// How long the check took.
+    pub seconds: f64,
+}
+
+impl Verdict {
+    /// The number of events in the run, checked or not.
+    pub fn events(&self) -> u64 {
+        self.files.iter().map(|(_, n)| n).sum()
+    }
+}
+
+/// The first line that no behaviour of the model explains.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct RejectedAt {
+    /// The file.
+    pub file: PathBuf,
+    /// The line number, from 1.
+    pub line: u64,
+    /// The event's name.
+    pub event: String,
+    /// The event in one line.
+    pub shown: String,
+    /// The broken rule or invariant, if known.
+    pub id: Option<String>,
+    /// The reason, in one sentence.
+    pub why: String,
+    /// The partition, if the event concerns one.
+    pub partition: Option<TopicPartition>,
+    /// Events that the model would have allowed on that node.
+    pub nearest: Vec<String>,
+    /// The model's state before the event.
+    pub last_state: String,
+    /// The last events of that partition.
+    pub exchange: Vec<String>,
+}
+
+/// Reads and checks files. Returns one verdict per run.
+pub fn validate_files(paths: &[PathBuf]) -> Result<Vec<Verdict>, ReadError> {
+    Ok(read_runs(paths)?.into_iter().map(|run| judge(&run)).collect())
+}
+
+/// Checks a run.
+pub fn judge(run: &Result<Run, BadRun>) -> Verdict {
+    let begun = Instant::now();
+    let mut oracle = Oracle::default();
+    let (id, files, rejected_at) = match run {
+        Err(bad) => {
+            let fault = bad.fault.clone();
+            let rejected = RejectedAt {
+                file: fault.file,
+                line: fault.line,
+                event: fault.event,
+                shown: String::new(),
+                id: None,
+                why: fault.why,
+                partition: None,
+                nearest: Vec::new(),
+                last_state: String::new(),
+                exchange: Vec::new(),
+            };
+            (bad.id.clone(), bad.files.clone(), Some(rejected))
+        }
+        Ok(run) => {
+            let files = run.files.iter().map(|f| (f.path.clone(), f.lines.len() as u64)).collect();
+            let lost = lost::decisions(run);
+            let rejected = run.lines().enumerate().find_map(|(nth, ((file, _), line))| {
+                let rejection = oracle.step_unless_lost(file, line, lost.contains(&nth)).err()?;
+                let path = run.files.get(file).map(|f| f.path.clone()).unwrap_or_default();
+                let mut report = oracle.report(path, run.files.len(), file, line, rejection);
+                if let Some(rule) = root_of(run, &lost, nth, report.id.as_deref()) {
+                    report.id = Some(rule.id().into());
+                }
+                Some(report)
+            });
+            (run.id.clone(), files, rejected)
+        }
+    };
+    Verdict {
+        run: id,
+        files,
+        accepted: rejected_at.is_none(),
+        rejected_at,
+        coverage: oracle.coverage,
+        seconds: begun.elapsed().as_secs_f64(),
+    }
+}
+
+/// Number of events shown with a rejection in the quorum: enough for an election.
+const RECENT_OF_QUORUM: usize = 20;
+
+/// The root cause of a violation is only searched for if the run was rejected within this many events.
+const SHORT: usize = 10_000;
+
+/// Finds the root cause of a high watermark that is too high. It may be an earlier event that broke another rule: then
+/// the model without that rule explains the whole run so far.
+fn root_of(run: &Run, lost: &BTreeSet<usize>, nth: usize, id: Option<&str>) -> Option<Rule> {
+    if id != Some(Rule::HighWatermarkReplicated.id()) || nth > SHORT {
+        return None;
+    }
+    let explains = |rule: &&Rule| {
+        let mut oracle = Oracle { rules: Rules::ALL.without(**rule), ..Oracle::default() };
+        let mut lines = run.lines().enumerate().take(nth + 1);
+        lines.all(|(at, ((file, _), line))| oracle.step_unless_lost(file, line, lost.contains(&at)).is_ok())
+    };
+    Rule::ALL.iter().filter(|rule| **rule != Rule::HighWatermarkReplicated).find(explains).copied()
+}
+
+/// Why an event was rejected, and for which partition.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Rejection {
+    /// The partition, if the event concerns one.
+    pub partition: Option<TopicPartition>,
+    /// The broken rule or invariant, if known.
+    pub id: Option<&'static str>,
+    /// The reason.
+    pub why: String,
+}
+
+impl Rejection {
+    fn of_quorum(why: partition::Why) -> Self {
+        Rejection { partition: Some(TopicPartition::METADATA), id: why.id, why: why.why }
+    }
+}
+
+/// The oracles of all partitions of a run.
+#[derive(Clone, Debug)]
+pub struct Oracle {
+    rules: Rules,
+    nodes: Nodes,
+    partitions: BTreeMap<TopicPartition, PartitionOracle>,
+    /// The partitions with a replica on each node.
+    replicas: BTreeMap<NodeId, Vec<TopicPartition>>,
+    /// The group coordinators of each partition of the offsets topic.
+    groups: BTreeMap<TopicPartition, Coordinators>,
+    transactions: Transactions,
+    quorum: Quorum,
+    /// The last events of the quorum.
+    recent: VecDeque<Shown>,
+    coverage: Coverage,
+}
+
+impl Default for Oracle {
+    fn default() -> Self {
+        Oracle {
+            rules: Rules::ALL,
+            nodes: Nodes::default(),
+            partitions: BTreeMap::new(),
+            replicas: BTreeMap::new(),
+            groups: BTreeMap::new(),
+            transactions: Transactions::default(),
+            quorum: Quorum::default(),
+            recent: VecDeque::new(),
+            coverage: Coverage::default(),
+        }
+    }
+}
+
+impl Oracle {
+    /// Checks the next event, in the order of (l, n, s). After a rejection, no more events can be checked.
+    ///
+    /// Every decision counts here. [`judge`] sees the whole run, and leaves out those that are never committed.
+    pub fn step(&mut self, file: usize, line: &Line) -> Result<(), Rejection> {
+        let (node, event) = (line.n, &line.event);
+        if quorum::judges(event) {
+            return self.step_quorum(file, line);
+        }
+        self.quorum.observe(node, event).map_err(Rejection::of_quorum)?;
+        if let Some(tp) = event.coordinator() {
+            return self.coordinate(file, line, tp);
+        }
+        if let Some(tp) = event.partition().filter(|_| transactions::judges(event)) {
+            return self.transact(file, line, tp);
+        }
+        let whole = |why: String| Rejection { partition: None, id: None, why };
+        let mut seen = Seen::default();
+        let about: Vec<TopicPartition> = match event {
+            Event::End { .. } => return Ok(()),
+            Event::Start { logs, clean } => {
+                let replicas = self.replicas.get(&node).cloned().unwrap_or_default();
+                let (created, mut recovered) = (BTreeSet::from_iter(&replicas), BTreeSet::new());
+                for log in logs {
+                    // A broker that was down may not know of a deletion yet. The recovered metadata log is checked
+                    // by [`lost`].
+                    if self.nodes.is_deleted(log.tp.topic) || log.tp == TopicPartition::METADATA {
+                        continue;
+                    }
+                    if !created.contains(&log.tp) {
+                        return Err(whole(format!("{} was recovered, but was never created here", log.tp)));
+                    }
+                    if !recovered.insert(log.tp) {
+                        return Err(whole(format!("{} was recovered twice", log.tp)));
+                    }
+                }
+                seen.first = self.nodes.incarnation(node) == 0;
+                self.nodes.started(node, *clean);
+                self.groups.values_mut().for_each(|coordinators| coordinators.started(node));
+                replicas
+            }
+            Event::Register { broker, changes, .. }
+            | Event::Fence { broker, changes, .. }
+            | Event::Unfence { broker, changes, .. }
+            | Event::ShutDown { broker, changes, .. } => {
+                // If the broker has replicas, their partitions check this.
+                if let Event::Register { clean, .. } = event
+                    && self.replicas.get(broker).is_none_or(Vec::is_empty)
+                    && *clean != self.nodes.clean(*broker)
+                    && !(*clean && self.nodes.was_clean(*broker))
+                    && (*clean || !self.nodes.may_prove_nothing(*broker))
+                {
+                    let can = if *clean { "cannot" } else { "can" };
+                    let why = format!("the broker {can} prove that its last stop was clean");
+                    return Err(Rejection { partition: None, id: Some(Rule::RegistrationCleanProof.id()), why });
+                }
+                self.nodes.decided(node, event).map_err(whole)?;
+                let replicas = self.replicas.get(broker).cloned().unwrap_or_default();
+                let mut unchanged = BTreeSet::from_iter(&replicas);
+                for change in changes {
+                    if !unchanged.remove(&change.tp) {
+                        let why =
+                            format!("{} must change at most once, and have a replica on broker {broker}", change.tp);
+                        return Err(whole(why));
+                    }
+                    let leader = |p: &PartitionOracle| p.state.controller().leader;
+                    seen.orphan |= self.partitions.get(&change.tp).is_some_and(|p| leader(p).is_none());
+                    let led = |p: &PartitionOracle| p.state.controller().leader.map(|l| p.names.node(l));
+                    seen.led |= self.partitions.get(&change.tp).is_some_and(|p| led(p) != change.state.leader);
+                }
+                replicas
+            }
+            Event::Configure { topic, changes, .. } => {
+                self.nodes.decided(node, event).map_err(whole)?;
+                let partitions: Vec<_> = self.partitions.keys().filter(|tp| tp.topic == *topic).copied().collect();
+                let mut unchanged = BTreeSet::from_iter(&partitions);
+                for change in changes {
+                    if !unchanged.remove(&change.tp) {
+                        return Err(whole(format!("{} must change at most once, and belong to the topic", change.tp)));
+                    }
+                }
+                partitions
+            }
+            Event::DeleteTopic { topic, .. } => {
+                self.nodes.decided(node, event).map_err(whole)?;
+                // Replicas that have not learned of the deletion continue for a while; their events are ignored.
+                self.partitions.retain(|tp, _| tp.topic != *topic);
+                self.groups.retain(|tp, _| tp.topic != *topic);
+                self.transactions.delete(*topic);
+                self.replicas.values_mut().for_each(|tps| tps.retain(|tp| tp.topic != *topic));
+                self.coverage.count(node, event, seen);
+                return Ok(());
+            }
+            Event::Reassign { target, change, .. } => {
+                self.nodes.decided(node, event).map_err(whole)?;
+                if self.nodes.is_deleted(change.tp.topic) {
+                    return Err(whole("the topic was deleted".into()));
+                }
+                for r in target.iter().flatten() {
+                    let told = self.replicas.entry(*r).or_default();
+                    if !told.contains(&change.tp) {
+                        told.push(change.tp);
+                    }
+                }
+                seen.reassigning =
+                    self.partitions.get(&change.tp).is_some_and(|p| p.state.controller().is_reassigning());
+                vec![change.tp]
+            }
+            Event::Create { tp, topic, state, .. } => {
+                self.nodes.decided(node, event).map_err(whole)?;
+                if self.partitions.contains_key(tp) {
+                    return Err(whole("the partition already exists".into()));
+                }
+                let created = PartitionOracle::created(&self.nodes, event, self.rules).map_err(|why| Rejection {
+                    partition: Some(*tp),
+                    id: why.id,
+                    why: why.why,
+                })?;
+                for r in &state.replicas {
+                    self.replicas.entry(*r).or_default().push(*tp);
+                }
+                self.partitions.insert(*tp, created);
+                self.transactions.create(*tp, topic);
+                if topic == OFFSETS_TOPIC {
+                    self.groups.insert(*tp, Coordinators::default());
+                }
+                self.coverage.count(node, event, seen);
+                self.remember(file, line, &[*tp]);
+                return Ok(());
+            }
+            Event::Elect { change, .. } => {
+                self.nodes.decided(node, event).map_err(whole)?;
+                vec![change.tp]
+            }
+            Event::AlterPartition { tp, .. } => {
+                self.nodes.decided(node, event).map_err(whole)?;
+                vec![*tp]
+            }
+            // Ignore replicas of deleted topics.
+            _ => event.partition().filter(|tp| !self.nodes.is_deleted(tp.topic)).into_iter().collect(),
+        };
+        let projections = Projections::of(event);
+        for tp in &about {
+            let event = &*projections.on(*tp);
+            let none = || Rejection { partition: Some(*tp), id: None, why: "the partition was never created".into() };
+            let partition = self.partitions.get_mut(tp).ok_or_else(none)?;
+            let here = partition.names.replica(node);
+            let ends = |p: &PartitionOracle| here.and_then(|b| p.state.broker(b)).map(|b| b.log.end());
+            let before = ends(partition);
+            seen.follows = here.is_some_and(|b| !partition.state.leads(b));
+            seen.isr = here.and_then(|b| partition.state.broker(b)).map_or(0, |b| b.isr.len() as usize);
+            let rejection = |why: partition::Why| Rejection { partition: Some(*tp), id: why.id, why: why.why };
+            partition.step(&self.nodes, node, event).map_err(rejection)?;
+            let entry = self.transactions.replicated(partition, node, event).map_err(rejection)?;
+            seen.shorter |= ends(partition) < before;
+            if matches!(event, Event::Reassign { .. }) {
+                // Nodes whose place was given to another broker are no longer involved.
+                let names = &partition.names;
+                let lost = self.replicas.iter_mut().filter(|(node, _)| names.replica(**node).is_none());
+                lost.for_each(|(_, told)| told.retain(|other| other != tp));
+            }
+            if let Some(coordinators) = self.groups.get_mut(tp) {
+                if matches!(event, Event::LogStart { .. }) {
+                    coordinators.shortened();
+                }
+                coordinators.replicated(partition, node, event, entry).map_err(rejection)?;
+            }
+        }
+        if !about.is_empty() || event.partition().is_none() {
+            self.coverage.count(node, event, seen);
+        }
+        self.remember(file, line, &about);
+        Ok(())
+    }
+
+    /// Like [`Oracle::step`], but of a lost decision it checks only that its node was allowed to decide.
+    fn step_unless_lost(&mut self, file: usize, line: &Line, lost: bool) -> Result<(), Rejection> {
+        if !lost {
+            return self.step(file, line);
+        }
+        self.quorum.observe(line.n, &line.event).map_err(Rejection::of_quorum)?;
+        if self.nodes.committed.is_some() {
+            self.coverage.outcome("decision", "lost");
+        }
+        Ok(())
+    }
+
+    /// Checks the next event of the quorum.
+    fn step_quorum(&mut self, file: usize, line: &Line) -> Result<(), Rejection> {
+        let outcome = self.quorum.step(line.n, &line.event).map_err(Rejection::of_quorum)?;
+        self.nodes.committed = self.quorum.committed();
+        self.coverage.outcome(line.event.name(), outcome);
+        if self.recent.len() == RECENT_OF_QUORUM {
+            self.recent.pop_front();
+        }
+        self.recent.push_back(Shown { file, line: line.s + 2, node: line.n, event: line.event.clone() });
+        Ok(())
+    }
+
+    /// Checks the next event of a group coordinator.
+    fn coordinate(&mut self, file: usize, line: &Line, tp: TopicPartition) -> Result<(), Rejection> {
+        // Ignore deleted topics.
+        if self.nodes.is_deleted(tp.topic) {
+            return Ok(());
+        }
+        let rejection = |why: partition::Why| Rejection { partition: Some(tp), id: why.id, why: why.why };
+        let (Some(coordinators), Some(partition)) = (self.groups.get_mut(&tp), self.partitions.get(&tp)) else {
+            return Err(rejection(partition::Why::new("the offsets topic has no such partition")));
+        };
+        let nodes = &self.nodes;
+        if coordinators.step(partition, line.n, &line.event, |topic| nodes.is_deleted(topic)).map_err(rejection)? {
+            self.coverage.coordinated(&line.event);
+        }
+        self.remember(file, line, &[tp]);
+        Ok(())
+    }
+
+    /// Checks the next event of transactions.
+    fn transact(&mut self, file: usize, line: &Line, tp: TopicPartition) -> Result<(), Rejection> {
+        if self.nodes.is_deleted(tp.topic) {
+            return Ok(());
+        }
+        let checked = self.transactions.step(&self.partitions, tp, line.n, &line.event);
+        checked.map_err(|why| Rejection { partition: Some(tp), id: why.id, why: why.why })?;
+        self.coverage.coordinated(&line.event);
+        self.remember(file, line, &[tp]);
+        Ok(())
+    }
+
+    fn remember(&mut self, file: usize, line: &Line, about: &[TopicPartition]) {
+        let projections = Projections::of(&line.event);
+        for tp in about {
+            if let Some(partition) = self.partitions.get_mut(tp) {
+                partition.remember(Shown {
+                    file,
+                    line: line.s + 2,
+                    node: line.n,
+                    event: projections.on(*tp).into_owned(),
+                });
+            }
+        }
+    }
+
+    /// Builds the report of a rejection.
+    fn report(&self, path: PathBuf, files: usize, file: usize, line: &Line, rejection: Rejection) -> RejectedAt {
+        let Rejection { partition, id, why } = rejection;
+        let oracle = partition.and_then(|tp| self.partitions.get(&tp));
+        let shown = Shown { file, line: line.s + 2, node: line.n, event: line.event.clone() };
+        let coordinators = line.event.coordinator().and_then(|tp| self.groups.get(&tp));
+        let replication = oracle.filter(|_| coordinators.is_none() && !transactions::judges(&line.event));
+        // If the event is explained with all rules, another oracle has rejected it.
+        let refused = replication.filter(|o| !o.explains(&self.nodes, line.n, &line.event));
+        let id = id.or_else(|| refused?.broken_rule(&self.nodes, line.n, &line.event));
+        let transaction = oracle.and_then(|o| self.transactions.describe(o, line.n, &line.event)).unwrap_or_default();
+        let group = coordinators.map(|c| c.describe(line.n, &line.event)).unwrap_or_default();
+        let (nearest, last_state, recent) = match oracle {
+            None if partition == Some(TopicPartition::METADATA) => {
+                (self.quorum.nearest(line.n), self.quorum.describe(), Some(&self.recent))
+            }
+            _ => (
+                replication.map(|o| o.nearest(&self.nodes, line.n, &line.event)).unwrap_or_default(),
+                group + &transaction + &oracle.map(PartitionOracle::describe).unwrap_or_default(),
+                oracle.map(|o| &o.recent),
+            ),
+        };
+        RejectedAt {
+            file: path,
+            line: shown.line,
+            event: line.event.name().into(),
+            shown: explain::line(&line.event),
+            id: id.map(String::from),
+            why: sentence(&why),
+            partition,
+            nearest,
+            last_state,
+            exchange: explain::exchange(recent.into_iter().flatten().chain([&shown]), files, partition),
+        }
+    }
+
+    /// Whether two oracles accept the same future events. Ignores coverage and what they would report.
+    pub fn explains_the_same(&self, other: &Oracle) -> bool {
+        (&self.partitions, &self.nodes, &self.replicas, &self.groups)
+            == (&other.partitions, &other.nodes, &other.replicas, &other.groups)
+            && (&self.transactions, &self.quorum) == (&other.transactions, &other.quorum)
+    }
+
+    /// Like [`Oracle::explains_the_same`], but ignores which of two records from different leaders was written first.
+    pub fn explains_the_same_renumbered(&self, other: &Oracle) -> bool {
+        let renumbered = |o: &Oracle| o.partitions.values().map(PartitionOracle::renumbered).collect::<Vec<_>>();
+        (&self.nodes, &self.replicas, &self.groups) == (&other.nodes, &other.replicas, &other.groups)
+            && (&self.transactions, &self.quorum) == (&other.transactions, &other.quorum)
+            && renumbered(self) == renumbered(other)
+    }
+
+    /// The coverage so far.
+    pub fn coverage(&self) -> &Coverage {
+        &self.coverage
+    }
+
+    /// The oracle of a partition.
+    pub fn partition(&self, tp: TopicPartition) -> Option<&PartitionOracle> {
+        self.partitions.get(&tp)
+    }
+
+    /// What the trace has said about nodes.
+    pub fn nodes(&self) -> &Nodes {
+        &self.nodes
+    }
+}
+
+fn sentence(why: &str) -> String {
+    let mut chars = why.chars();
+    let first = chars.next().map(|c| if why.starts_with('`') { c.to_string() } else { c.to_uppercase().to_string() });
+    let text = format!("{}{}", first.unwrap_or_default(), chars.as_str());
+    if text.ends_with('.') { text } else { format!("{text}.") }
+}

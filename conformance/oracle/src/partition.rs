@@ -1,0 +1,631 @@
+//! The oracle for one partition: a state of the model that follows the events.
+//!
+//! There is a single state, never a set: every choice that the model leaves open is a field of the event. For messages,
+//! a trace may contain more than the model. The oracle keeps the excess outside the state: fetches and responses that
+//! the follower has given up ([`PartitionOracle::given_up`]), and AlterPartition requests ([`PartitionOracle::asked`])
+//! that may still arrive.
+
+use std::collections::{BTreeSet, VecDeque};
+
+use bellwether_model::replication::{
+    Action, Alter, Answer, BrokerId, Config, EpochRuns, Flight, Log, Offset, Phase, Refusal, Rules, State, advance,
+    violations,
+};
+use bellwether_trace::{Event, FetchEffect, NodeId, PartitionState, RecoveredLog, Rule, TopicPartition};
+
+use super::batches::Batches;
+use super::clients;
+use super::events::{action_of, difference, event_of, request_now, request_of};
+use super::explain::{self, Shown};
+use super::late::is_answered;
+use super::ledger::Ledger;
+use super::names::{Names, Nodes};
+use super::projection::project;
+use super::starts::Starts;
+
+/// Number of events shown with a rejection.
+const RECENT: usize = 10;
+
+/// Why an event is not a step of the model.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Why {
+    /// The broken rule or invariant, if known.
+    pub id: Option<&'static str>,
+    /// The reason.
+    pub why: String,
+}
+
+impl Why {
+    pub(super) fn new(why: impl Into<String>) -> Self {
+        Why { id: None, why: why.into() }
+    }
+
+    pub(super) fn named(id: &'static str, why: impl Into<String>) -> Self {
+        Why { id: Some(id), why: why.into() }
+    }
+}
+
+/// A partition's state according to the events.
+#[derive(Clone, Debug)]
+pub struct PartitionOracle {
+    pub(super) tp: TopicPartition,
+    pub(super) names: Names,
+    pub(super) config: Config,
+    pub(super) state: State<EpochRuns>,
+    /// Fetches that their followers (the first field) have given up. A leader may still receive or answer them, and the
+    /// response may arrive late.
+    pub(super) given_up: Vec<(BrokerId, Flight<EpochRuns>)>,
+    /// AlterPartition requests that their senders (the first field) have forgotten. The controller may still decide
+    /// them, even more than once. Decided ones are earlier responses to the request that the sender still waits for.
+    pub(super) asked: Vec<(BrokerId, Alter)>,
+    /// Fetches (follower, leader) that may have reached a leader before it knew of the partition. It rejects them
+    /// without an event.
+    unaware: BTreeSet<(BrokerId, BrokerId)>,
+    /// The highest high watermark of each replica since its start; its checkpoint cannot be higher.
+    highest: Vec<Offset>,
+    /// The metadata offset applied by each replica since its start, or -1 for none.
+    pub(super) applied: Vec<i64>,
+    /// The incarnation of each broker when it got its place here, or last started without a log. It learns that it is a
+    /// replica only after its registration, if at all.
+    pub(super) joined: Vec<u16>,
+    /// Batch boundaries and producers.
+    pub(super) batches: Batches,
+    /// Transactions and their markers.
+    pub(super) ledger: Ledger,
+    /// The log starts, which the model does not know.
+    pub(super) starts: Starts,
+    pub(super) recent: VecDeque<Shown>,
+}
+
+/// The parts to restore if a step fails.
+struct Known {
+    state: State<EpochRuns>,
+    given_up: Vec<(BrokerId, Flight<EpochRuns>)>,
+    asked: Vec<(BrokerId, Alter)>,
+    unaware: BTreeSet<(BrokerId, BrokerId)>,
+    highest: Vec<Offset>,
+    applied: Vec<i64>,
+    joined: Vec<u16>,
+    starts: Starts,
+    replicas: Vec<NodeId>,
+}
+
+/// Equality means that two oracles accept the same future events; their recent events are ignored.
+impl PartialEq for PartitionOracle {
+    fn eq(&self, other: &Self) -> bool {
+        self.state == other.state
+            && self.given_up == other.given_up
+            && self.asked == other.asked
+            && self.unaware == other.unaware
+            && self.highest == other.highest
+            && self.applied == other.applied
+            && self.joined == other.joined
+            && self.batches == other.batches
+            && self.ledger == other.ledger
+            && self.starts == other.starts
+            && self.names == other.names
+            && self.config == other.config
+    }
+}
+
+impl PartitionOracle {
+    /// Creates the oracle from a `create` event.
+    pub(super) fn created(nodes: &Nodes, event: &Event, rules: Rules) -> Result<Self, Why> {
+        let Event::Create { tp, min_isr, unclean, elr, state, .. } = event else {
+            return Err(Why::new("the partition was never created"));
+        };
+        let min_isr = u32::try_from(*min_isr).ok().filter(|n| *n >= 1);
+        let min_isr = min_isr.ok_or(Why::new("min.insync.replicas must be at least 1"))?;
+        let (names, entry, starts) = nodes.create(state, min_isr, *unclean).map_err(Why::new)?;
+        let mut state = State::created(entry, &starts);
+        for (b, node) in state.brokers.iter_mut().zip(&names.replicas) {
+            b.beats_on = nodes.beats_on(*node);
+        }
+        Ok(PartitionOracle {
+            tp: *tp,
+            names,
+            config: Config { rules, ..Config::oracle().with_elr(*elr) },
+            state,
+            given_up: Vec::new(),
+            asked: Vec::new(),
+            unaware: BTreeSet::new(),
+            highest: vec![0; starts.len()],
+            applied: vec![-1; starts.len()],
+            joined: starts.iter().map(|s| s.incarnation).collect(),
+            batches: Batches::new(starts.len()),
+            ledger: Ledger::default(),
+            starts: Starts::new(starts.len()),
+            recent: VecDeque::new(),
+        })
+    }
+
+    /// Checks one event. If the model cannot explain it, returns the reason and leaves the state unchanged.
+    pub(super) fn step(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Why> {
+        let local = project(event, self.tp);
+        let before = self.known();
+        let told = self.check_clients(node, &local);
+        let mut result = self.take(nodes, node, &local);
+        // A violation of one of the model's rules takes precedence.
+        if result.as_ref().err().is_none_or(|why| why.id.is_none()) {
+            result = told.and(result);
+        }
+        if result.is_err() {
+            self.restore(before);
+            return result;
+        }
+        self.state.trim(self.config.rules.holds(Rule::RegistrationCatchUp));
+        for (highest, b) in self.highest.iter_mut().zip(&self.state.brokers) {
+            *highest = b.high_watermark.max(*highest);
+        }
+        self.starts.settle(&self.state);
+        let here = self.names.replica(node);
+        if let (Event::Start { logs, .. }, Some(joined)) =
+            (&local, here.and_then(|b| self.joined.get_mut(usize::from(b))))
+            && logs.is_empty()
+        {
+            // The broker has no log, and may be unable to create one.
+            *joined = nodes.incarnation(node);
+        }
+        match here {
+            Some(here) => self.batches.follow(&self.state, here, &local),
+            None => self.batches.settle(&self.state),
+        }
+        Ok(())
+    }
+
+    /// Checks what an event says about clients, which the model does not include.
+    fn check_clients(&self, node: NodeId, event: &Event) -> Result<(), Why> {
+        let Some(here) = self.names.replica(node) else { return Ok(()) };
+        clients::check(
+            event,
+            here,
+            &self.state,
+            &self.batches,
+            self.ledger.view(here),
+            self.starts.of(here),
+            self.config.rules,
+        )
+    }
+
+    /// Takes a step of the model, or one outside it.
+    fn take(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Why> {
+        self.outside_model(nodes, node, event).unwrap_or_else(|| self.follow(nodes, node, event))
+    }
+
+    fn known(&self) -> Known {
+        Known {
+            state: self.state.clone(),
+            given_up: self.given_up.clone(),
+            asked: self.asked.clone(),
+            unaware: self.unaware.clone(),
+            highest: self.highest.clone(),
+            applied: self.applied.clone(),
+            joined: self.joined.clone(),
+            starts: self.starts.clone(),
+            replicas: self.names.replicas.clone(),
+        }
+    }
+
+    fn restore(&mut self, before: Known) {
+        let Known { state, given_up, asked, unaware, highest, applied, joined, starts, replicas } = before;
+        // Entries written by the step are gone.
+        self.names.offsets.truncate(state.metadata.last_index() as usize + 1);
+        self.names.replicas = replicas;
+        (self.state, self.given_up, self.asked, self.unaware) = (state, given_up, asked, unaware);
+        (self.highest, self.applied, self.joined, self.starts) = (highest, applied, joined, starts);
+    }
+
+    /// Gives places to brokers that have none in this partition.
+    fn assign_places(&mut self, nodes: &Nodes, target: &[NodeId]) -> Result<(), Why> {
+        for place in nodes.assign(&mut self.names, &mut self.state, target).map_err(Why::new)? {
+            let (at, n) = (usize::from(place), self.state.brokers.len());
+            self.highest.resize(n, 0);
+            self.applied.resize(n, -1);
+            self.joined.resize(n, 0);
+            (self.highest[at], self.applied[at]) = (0, -1);
+            self.joined[at] = self.state.brokers[at].incarnation;
+            self.state.brokers[at].beats_on = nodes.beats_on(self.names.node(place));
+            self.starts.assign(place);
+            // Drop messages to and from the place's previous broker.
+            self.given_up.retain(|(f, o)| *f != place && o.leader != place);
+            self.asked.retain(|(b, _)| *b != place);
+            self.unaware.retain(|(f, l)| *f != place && *l != place);
+        }
+        Ok(())
+    }
+
+    /// Keeps an event for the report of a later rejection.
+    pub(super) fn remember(&mut self, shown: Shown) {
+        if self.recent.len() == RECENT {
+            self.recent.pop_front();
+        }
+        self.recent.push_back(shown);
+    }
+
+    /// Takes a step of the model, and checks that it matches the event.
+    pub(super) fn follow(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Why> {
+        let shown = self.steps(nodes, node, event)?.ok_or_else(|| Why::new("the model has no such event here"))?;
+        if let Some(difference) = difference(&shown, &as_compared(&self.names, &shown, event)) {
+            return Err(Why::new(difference));
+        }
+        if self.config.rules != Rules::ALL {
+            // With a rule disabled, invariants are expected to break.
+            return Ok(());
+        }
+        match violations(&self.state, &self.config).first() {
+            None => Ok(()),
+            Some(i) => Err(Why { id: Some(i.id()), why: format!("it breaks an invariant: {}", i.statement()) }),
+        }
+    }
+
+    /// Takes the steps that an event stands for, and returns the event of the last one.
+    fn steps(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<Option<Event>, Why> {
+        if let Event::Reassign { target: Some(target), .. } = event {
+            self.assign_places(nodes, target)?;
+        }
+        let actions = action_of(&self.names, &self.state, node, event).map_err(Why::new)?;
+        let mut shown = None;
+        for action in &actions {
+            if let (Event::Start { logs, .. }, Action::Crash { broker, keep, .. }) = (event, action)
+                && self.starts.came_back(&mut self.state, *broker, logs.first())
+                && let Some(highest) = self.highest.get_mut(usize::from(*broker))
+            {
+                *highest = *keep;
+            }
+            let before = self.state.clone();
+            self.advance(action)?;
+            if let (Event::Start { logs, .. }, Action::Restart { broker }) = (event, action) {
+                self.starts.recovered(&mut self.state, *broker, logs.first()).map_err(Why::new)?;
+            }
+            if let Action::Fetched { follower, .. } = action {
+                self.starts.fetched(&mut self.state, *follower);
+            }
+            // The event has the metadata offset of the entry written by the controller.
+            if self.state.metadata.last_index() > before.metadata.last_index() {
+                self.names.offsets.push(nodes.metadata_end());
+            }
+            shown = event_of(self.tp, &self.names, nodes, &self.config, &before, action, &self.state);
+            self.starts.show(&mut shown, action);
+        }
+        Ok(shown)
+    }
+
+    fn advance(&mut self, action: &Action) -> Result<(), Why> {
+        let refused = |Refusal { rule, why }| Why { id: rule.map(Rule::id), why: why.into() };
+        self.check_batches(action)?;
+        let requests = match *action {
+            Action::Crash { broker, high_watermark, .. } | Action::Stop { broker, high_watermark } => {
+                // A log that is back at its reset point knows that high watermark, and nothing else.
+                let anew = matches!(*action, Action::Crash { keep, .. } if keep == high_watermark)
+                    && self.starts.began_anew_at(high_watermark);
+                if self.highest.get(usize::from(broker)).is_some_and(|h| high_watermark > *h) && !anew {
+                    return Err(Why::new("the recovered high watermark is one that this replica never had"));
+                }
+                // A leader may answer a parked fetch long after its follower has restarted.
+                let fetches = self.state.broker(broker).map(|b| b.fetches.clone()).unwrap_or_default();
+                for flight in fetches.into_iter().filter(|f| f.phase == Phase::Received) {
+                    self.keep_given_up(broker, flight);
+                }
+                self.requests_to(broker)
+            }
+            Action::Fetch { follower, leader } => {
+                self.give_up(follower, leader);
+                Vec::new()
+            }
+            _ => Vec::new(),
+        };
+        // The broker whose AlterPartition request may be forgotten by this step.
+        let asker = match *action {
+            Action::Apply { broker, .. }
+            | Action::Crash { broker, .. }
+            | Action::Stop { broker, .. }
+            | Action::ProposeIsr { broker, .. }
+            | Action::LearnIsr { broker }
+            | Action::AlterPartition { broker, .. } => Some(broker),
+            _ => None,
+        };
+        let alter = asker.and_then(|b| self.state.broker(b)?.alter);
+        let remote = match *action {
+            Action::Receive { follower, leader, .. } => {
+                self.state.broker(leader).and_then(|b| b.remote.get(usize::from(follower)).copied())
+            }
+            _ => None,
+        };
+        let unaware = match *action {
+            Action::Crash { broker, .. } | Action::Stop { broker, .. } if self.is_unaware(broker) => Some(broker),
+            _ => None,
+        };
+        advance(&mut self.state, action, &self.config).map_err(refused)?;
+        if let Some(b) = unaware.and_then(|b| self.state.brokers.get_mut(usize::from(b))) {
+            b.beats_on = true;
+        }
+        if let Action::Receive { follower, leader, nth } = *action {
+            self.starts.received(&mut self.state, follower, leader, nth, remote.flatten());
+        }
+        if let Action::Respond { follower, leader, nth, .. } = *action {
+            self.starts.responded(&self.state, follower, leader, nth);
+        }
+        if let Some((broker, alter)) = asker.zip(alter) {
+            self.keep_request(broker, alter);
+        }
+        match *action {
+            Action::Crash { broker, .. } | Action::Stop { broker, .. } => {
+                if let (Some(highest), Some(b)) =
+                    (self.highest.get_mut(usize::from(broker)), self.state.brokers.get(usize::from(broker)))
+                {
+                    *highest = b.high_watermark;
+                }
+                if let Some(applied) = self.applied.get_mut(usize::from(broker)) {
+                    *applied = -1;
+                }
+                self.given_up.retain(|(f, o)| o.leader != broker && (*f != broker || !is_answered(o)));
+                // A request sent to a broker before its restart may arrive before the broker knows of the partition.
+                for (follower, flight) in requests {
+                    self.unaware.insert((follower, broker));
+                    self.put_back(follower, flight);
+                }
+                self.unaware.retain(|(follower, _)| *follower != broker);
+            }
+            Action::Fetch { follower, leader } if self.state.view(leader).is_none() => {
+                self.unaware.insert((follower, leader));
+            }
+            Action::Fetch { follower, leader } => {
+                self.unaware.remove(&(follower, leader));
+            }
+            // The newest fetch of a follower supersedes its older ones.
+            Action::Receive { follower, leader, .. } => {
+                self.unaware.remove(&(follower, leader));
+                self.given_up.retain(|(f, o)| *f != follower || o.leader != leader || o.phase != Phase::Received);
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Checks that offsets are batch boundaries: the model counts records, but brokers handle batches.
+    fn check_batches(&self, action: &Action) -> Result<(), Why> {
+        let (broker, offset) = match *action {
+            Action::Crash { broker, keep, .. } => (broker, keep),
+            Action::Duplicate { broker, end, .. } | Action::Read { broker, end } => (broker, end),
+            Action::HighWatermark { broker, to } => (broker, to),
+            Action::Respond { leader, end, .. } => (leader, end),
+            _ => return Ok(()),
+        };
+        let whole = self.starts.is_one(offset)
+            || self.state.broker(broker).is_none_or(|b| offset > b.log.end() || self.batches.end_at(&b.log, offset));
+        if whole { Ok(()) } else { Err(Why::new(format!("no batch ends at {offset}"))) }
+    }
+
+    /// Handles events that need more than an action of the model; None for ordinary events. If the event is rejected,
+    /// [`Self::step`] restores the state.
+    fn outside_model(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Option<Result<(), Why>> {
+        // The controller need not be a replica.
+        self.learn_registration(nodes, node, event);
+        if let Event::Unfence { broker, .. } = *event {
+            let b = self.names.replica(broker)?;
+            return self.unfence_unaware(nodes, node, b, event);
+        }
+        if let Event::AlterPartition { broker, metadata_offset, .. } = *event {
+            let broker = self.names.replica(broker)?;
+            // Some brokers write no record when they reject an ISR. They are checked by the consequences.
+            self.config.refused_epochs = metadata_offset.is_some();
+            let result =
+                self.decide_again(nodes, node, broker, event).unwrap_or_else(|| self.follow(nodes, node, event));
+            self.config.refused_epochs = false;
+            return Some(result);
+        }
+        if let Event::Register { broker, clean, .. } = *event {
+            let b = self.names.replica(broker)?;
+            return self.register(nodes, node, b, clean, event);
+        }
+        let here = self.names.replica(node)?;
+        match *event {
+            Event::Start { .. } => {
+                let b = self.state.brokers.get_mut(usize::from(here))?;
+                b.incarnation = nodes.incarnation(node).saturating_sub(1);
+                None
+            }
+            Event::Apply { metadata_offset, .. } => self.apply(nodes, node, here, metadata_offset, event),
+            Event::Receive { follower, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch, .. } => {
+                let (asks, follower) = (follower, self.names.replica(follower)?);
+                let asked = |f: &Flight<EpochRuns>| {
+                    f.leader == here
+                        && f.phase == Phase::Requested
+                        && i64::from(f.leader_epoch) == i64::from(leader_epoch)
+                        && i64::from(f.fetch_offset) == fetch_offset
+                        && f.last_fetched_epoch.map_or(-1, i64::from) == i64::from(last_fetched_epoch)
+                        && nodes.broker_epoch(asks, f.incarnation) == broker_epoch
+                };
+                self.given_up_step(nodes, node, event, follower, here, asked)
+            }
+            Event::Respond { follower, fetch_offset, .. } => {
+                let follower = self.names.replica(follower)?;
+                let asked = |f: &Flight<EpochRuns>| {
+                    f.leader == here && f.phase == Phase::Received && i64::from(f.fetch_offset) == fetch_offset
+                };
+                self.given_up_step(nodes, node, event, follower, here, asked)
+            }
+            Event::OutOfOrder { .. } if self.state.leads(here) => Some(Ok(())),
+            Event::OutOfOrder { .. } => Some(Err(Why::new("the broker does not consider itself the leader"))),
+            Event::ForgetProducers { .. } => Some(Ok(())),
+            Event::LearnIsr { error, .. } => {
+                self.hear(here, error);
+                None
+            }
+            Event::LogStart { log_start, .. } => {
+                Some(self.starts.advanced(&mut self.state, &self.config, here, log_start))
+            }
+            Event::Fetched {
+                leader, request: None, effect: FetchEffect::BegunAnew, log_end, high_watermark, ..
+            } => {
+                let leader = self.names.replica(leader)?;
+                Some(self.starts.begun_anew(&mut self.state, &self.config, here, leader, log_end, high_watermark))
+            }
+            Event::Fetched { leader, request, effect, log_end, high_watermark, .. } => {
+                let leader = self.names.replica(leader)?;
+                let request = request.or_else(|| request_now(&self.state, here))?;
+                let b = self.state.broker(here)?;
+                let life = b.incarnation;
+                let answers = |f: &Flight<EpochRuns>| {
+                    f.leader == leader && is_answered(f) && f.incarnation == life && request_of(f) == request
+                };
+                let same = (i64::from(b.log.end()), i64::from(b.high_watermark)) == (log_end, high_watermark);
+                let unheard = b.fetch_to(leader).filter(|f| !is_answered(f) && request_of(f) == request);
+                // The leader did not know of the partition yet, and rejected the fetch without an event.
+                if effect == FetchEffect::Ignored
+                    && same
+                    && self.unaware.contains(&(here, leader))
+                    && !self.given_up.iter().any(|(f, flight)| *f == here && answers(flight))
+                    && let Some(flight) = unheard.cloned()
+                {
+                    self.unaware.remove(&(here, leader));
+                    // If an identical earlier fetch was given up, that is the one that was rejected.
+                    if !self.given_up.contains(&(here, flight.clone())) {
+                        self.state.brokers.get_mut(usize::from(here))?.fetches.retain(|f| f.leader != leader);
+                        self.keep_given_up(here, flight);
+                    }
+                    return Some(Ok(()));
+                }
+                self.given_up_step(nodes, node, event, here, leader, answers)
+            }
+            _ => None,
+        }
+    }
+
+    /// The rule broken by an event: the model explains the event without that rule.
+    pub(super) fn broken_rule(&self, nodes: &Nodes, node: NodeId, event: &Event) -> Option<&'static str> {
+        let local = project(event, self.tp);
+        let explains = |rule: &&Rule| self.explained_without(**rule, nodes, node, &local);
+        Rule::ALL.iter().find(explains).map(|rule| rule.id())
+    }
+
+    /// Whether the event is a step of the model of replication.
+    pub(super) fn explains(&self, nodes: &Nodes, node: NodeId, event: &Event) -> bool {
+        self.clone().take(nodes, node, &project(event, self.tp)).is_ok()
+    }
+
+    fn explained_without(&self, rule: Rule, nodes: &Nodes, node: NodeId, event: &Event) -> bool {
+        let mut other = self.clone();
+        other.config.rules = other.config.rules.without(rule);
+        other.take(nodes, node, event).is_ok()
+    }
+
+    /// A copy without the numbers that the model gives to records, which depend on the order of appends. By log
+    /// matching, epoch and offset also identify a record.
+    pub(super) fn renumbered(&self) -> Self {
+        let log = |log: &EpochRuns| {
+            let mut out = EpochRuns::default();
+            for at in 0..log.end() {
+                let epoch = log.record(at).map_or(0, |r| r.epoch);
+                out.append(epoch, (epoch << 20).wrapping_add(at), 1);
+            }
+            out.with_epochs(log.epochs())
+        };
+        let mut other = self.clone();
+        // This only matters for how a fetch may have been rejected.
+        other.unaware.clear();
+        let ghosts = [&mut other.state.seen, &mut other.state.acked_all, &mut other.state.acked_one];
+        ghosts.into_iter().chain(other.starts.logs()).for_each(|known| *known = log(known));
+        let flights = other.given_up.iter_mut().map(|(_, flight)| flight);
+        let mut flights: Vec<&mut Flight<EpochRuns>> = flights.collect();
+        for b in &mut other.state.brokers {
+            b.log = log(&b.log);
+            flights.extend(b.fetches.iter_mut());
+        }
+        for flight in flights {
+            if let Phase::Answered(Answer::Records { records, .. }) = &mut flight.phase {
+                *records = log(records);
+            }
+        }
+        // Two identical fetches cannot be told apart by age, and an error response changes nothing.
+        for (follower, b) in (0..).zip(&mut other.state.brokers) {
+            other.given_up.extend(b.fetches.drain(..).map(|flight| (follower, flight)));
+        }
+        other.given_up.retain(|(_, flight)| !matches!(flight.phase, Phase::Answered(Answer::Error(_))));
+        other.given_up.sort_by_key(|kept| format!("{kept:?}"));
+        other
+    }
+
+    /// The leader epoch of a node that considers itself the leader.
+    pub(super) fn leads_in(&self, node: NodeId) -> Option<u32> {
+        let leader = self.names.replica(node).filter(|b| self.state.leads(*b))?;
+        Some(self.state.view(leader)?.leader_epoch)
+    }
+
+    /// The state as text.
+    pub(super) fn describe(&self) -> String {
+        explain::state(&self.names, &self.state)
+    }
+
+    /// The events that the model allows on a node, starting with those of the same kind.
+    pub(super) fn nearest(&self, nodes: &Nodes, node: NodeId, event: &Event) -> Vec<String> {
+        explain::nearest(self, nodes, node, event)
+    }
+
+    /// The model's state, for tests and reports.
+    pub fn state(&self) -> &State<EpochRuns> {
+        &self.state
+    }
+}
+
+/// The event in the form in which the model shows it, with equivalent values unified.
+pub(super) fn as_compared(names: &Names, due: &Event, event: &Event) -> Event {
+    let mut event = event.clone();
+    for (is, due) in assignments(&mut event).into_iter().zip(assignments(&mut due.clone())) {
+        same_order(names, is, due);
+    }
+    match (&mut event, due) {
+        // Clients are checked outside the model.
+        (Event::Produce { producer: is, .. }, Event::Produce { producer: due, .. }) => is.clone_from(due),
+        (Event::Duplicate { producer: is, .. }, Event::Duplicate { producer: due, .. }) => is.clone_from(due),
+        (
+            Event::Read { fetch_offset: position, leader_epoch: knows, last_fetched_epoch: read, .. },
+            Event::Read { fetch_offset, leader_epoch, last_fetched_epoch, .. },
+        ) => (*position, *knows, *read) = (*fetch_offset, *leader_epoch, *last_fetched_epoch),
+        // The model ignores the order of the assignment.
+        (Event::Reassign { target: Some(is), .. }, _) => is.sort_unstable(),
+        // All offsets up to the next entry are equivalent.
+        (Event::Apply { metadata_offset: is, .. }, Event::Apply { metadata_offset: due, .. })
+            if names.index(*is) == names.index(*due) =>
+        {
+            *is = *due;
+        }
+        // A log that was never written to may be missing.
+        (Event::Start { logs: is, .. }, Event::Start { logs: due, .. }) => {
+            let empty = |l: &RecoveredLog| l.log_end == 0 && l.high_watermark == 0 && l.epochs.is_empty();
+            if is.is_empty() && due.iter().all(empty) {
+                is.clone_from(due);
+            }
+        }
+        _ => {}
+    }
+    event
+}
+
+/// The parts of an event that contain the partition's replicas.
+pub fn assignments(event: &mut Event) -> Vec<&mut PartitionState> {
+    match event {
+        Event::Register { changes, .. }
+        | Event::Fence { changes, .. }
+        | Event::Unfence { changes, .. }
+        | Event::ShutDown { changes, .. }
+        | Event::Configure { changes, .. } => changes.iter_mut().map(|c| &mut c.state).collect(),
+        Event::Elect { change, .. } | Event::Reassign { change, .. } => vec![&mut change.state],
+        Event::Apply { state, .. } => vec![state],
+        Event::AlterPartition { completed, .. } => completed.iter_mut().collect(),
+        _ => Vec::new(),
+    }
+}
+
+/// Unifies the order of the replicas, which the model does not know. The original assignment may be left out.
+fn same_order(names: &Names, is: &mut PartitionState, due: &PartitionState) {
+    let ascending = |nodes: &[NodeId]| {
+        let mut nodes = nodes.to_vec();
+        nodes.sort_unstable();
+        nodes
+    };
+    let said = if is.replicas.is_empty() { names.created() } else { &is.replicas };
+    if ascending(said) == due.replicas {
+        is.replicas.clone_from(&due.replicas);
+    }
+}

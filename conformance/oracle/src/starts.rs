@@ -1,0 +1,326 @@
+//! Tracks log starts, which the model does not have: its logs start at 0. A replica that has deleted records has an
+//! epoch cache without the older entries, answers fetches below its log start with OFFSET_OUT_OF_RANGE, and may be
+//! reset (the deviation `trace.log-starts`).
+
+use std::collections::BTreeSet;
+
+use bellwether_model::replication::{
+    Action, Answer, BrokerId, Config, EpochRuns, Log, Offset, Phase, Remote, Rules, State, fetched_outcome, violations,
+};
+use bellwether_trace::{ErrorCode, Event, FetchEffect, RecoveredLog, Rule};
+
+use super::partition::Why;
+
+/// The log starts of a partition's replicas.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(super) struct Starts {
+    /// The log start of each broker.
+    at: Vec<Offset>,
+    /// Followers (the first field) whose leader (the second) has reported that the requested offset is deleted, with
+    /// the leader's log below its start at that time.
+    told: Vec<(BrokerId, BrokerId, EpochRuns)>,
+    /// Offsets at which followers reset their logs. A log that loses everything copied since then ends there.
+    anew: BTreeSet<Offset>,
+    /// Earlier log starts. A log that loses all its records in a power failure may start and end there again.
+    earlier: BTreeSet<Offset>,
+}
+
+impl Starts {
+    pub fn new(brokers: usize) -> Self {
+        Starts { at: vec![0; brokers], ..Starts::default() }
+    }
+
+    /// Clears a place for another broker.
+    pub fn assign(&mut self, broker: BrokerId) {
+        self.at.resize(self.at.len().max(usize::from(broker) + 1), 0);
+        self.set(broker, 0);
+        self.told.retain(|(f, l, _)| *f != broker && *l != broker);
+    }
+
+    /// The logs in `told`.
+    pub fn logs(&mut self) -> impl Iterator<Item = &mut EpochRuns> {
+        self.told.iter_mut().map(|(.., below)| below)
+    }
+
+    /// The log start of a broker.
+    pub fn of(&self, broker: BrokerId) -> Offset {
+        self.at.get(usize::from(broker)).copied().unwrap_or(0)
+    }
+
+    fn set(&mut self, broker: BrokerId, start: Offset) {
+        if let Some(at) = self.at.get_mut(usize::from(broker)) {
+            *at = start;
+        }
+    }
+
+    /// Whether a log starts here, or did: possibly inside a batch.
+    pub fn is_one(&self, offset: Offset) -> bool {
+        offset > 0 && (self.at.contains(&offset) || self.anew.contains(&offset) || self.earlier.contains(&offset))
+    }
+
+    /// Whether a follower has reset its log to this offset.
+    pub fn began_anew_at(&self, offset: Offset) -> bool {
+        self.anew.contains(&offset)
+    }
+
+    /// Handles a `log-start` event.
+    pub fn advanced(
+        &mut self,
+        state: &mut State<EpochRuns>,
+        config: &Config,
+        broker: BrokerId,
+        start: i64,
+    ) -> Result<(), Why> {
+        let unknown = || Why::new("the replica is not running");
+        let b = state.brokers.get_mut(usize::from(broker)).filter(|b| b.alive).ok_or_else(unknown)?;
+        let new = Offset::try_from(start).map_err(|_| Why::new(format!("no log can start at {start}")))?;
+        if new <= self.of(broker) {
+            return Err(Why::new(format!("the log already starts at {}", self.of(broker))));
+        }
+        if new > b.log.end() || (new > b.high_watermark && config.rules.holds(Rule::LogStartBelowHighWatermark)) {
+            let why = format!("records above the high watermark, {}, must not be deleted", b.high_watermark);
+            return Err(Why { id: Some(Rule::LogStartBelowHighWatermark.id()), why });
+        }
+        b.log = std::mem::take(&mut b.log).started_at(new);
+        self.earlier.insert(self.of(broker));
+        self.set(broker, new);
+        Ok(())
+    }
+
+    /// Handles a fetch received by a leader, which has no records below its log start.
+    pub fn received(
+        &mut self,
+        state: &mut State<EpochRuns>,
+        follower: BrokerId,
+        leader: BrokerId,
+        nth: u8,
+        remote: Option<Remote>,
+    ) {
+        self.told.retain(|(f, l, _)| (*f, *l) != (follower, leader));
+        let start = self.of(leader);
+        let flight = state.broker(follower).and_then(|b| b.flight(leader, nth));
+        let is_below = flight.is_some_and(|f| f.phase == Phase::Received && f.fetch_offset < start);
+        let refused = flight.is_some_and(|f| f.phase == Phase::Answered(Answer::Error(ErrorCode::OffsetOutOfRange)));
+        if !is_below && !refused {
+            return;
+        }
+        if let Some(l) = state.brokers.get_mut(usize::from(leader)) {
+            self.told.push((follower, leader, l.log.slice(0, start)));
+            if is_below && let Some(known) = l.remote.get_mut(usize::from(follower)) {
+                *known = remote;
+            }
+        }
+        let fetches = state.brokers.get_mut(usize::from(follower)).map(|b| &mut b.fetches);
+        if is_below && let Some(flight) = fetches.and_then(|f| f.iter_mut().find(|f| f.leader == leader)) {
+            flight.phase = Phase::Answered(Answer::Error(ErrorCode::OffsetOutOfRange));
+        }
+    }
+
+    /// Handles a response to a fetch from exactly the leader's log start, below which it knows nothing.
+    pub fn responded(&mut self, state: &State<EpochRuns>, follower: BrokerId, leader: BrokerId, nth: u8) {
+        let start = self.of(leader);
+        let flight = state.broker(follower).and_then(|b| b.flight(leader, nth));
+        let is_there = flight.is_some_and(|f| f.fetch_offset == start && matches!(f.phase, Phase::Answered(_)));
+        if let Some(l) = state.broker(leader).filter(|_| is_there && start > 0) {
+            self.told.retain(|(f, l, _)| (*f, *l) != (follower, leader));
+            self.told.push((follower, leader, l.log.slice(0, start)));
+        }
+    }
+
+    /// The leader received a fetch that its follower had given up, so the response is ignored. Only if it equals the
+    /// current fetch can the response belong to either.
+    pub fn answered_nobody(&mut self, before: &Starts, same: bool) {
+        let now = std::mem::replace(&mut self.told, before.told.clone());
+        self.told.extend(now.into_iter().filter(|told| same && !before.told.contains(told)));
+    }
+
+    /// Handles a `fetched` event of a follower that resets its log to the leader's log start. Records below that were
+    /// committed, and the leader had them: by log matching this is equivalent to copying them.
+    pub fn begun_anew(
+        &mut self,
+        state: &mut State<EpochRuns>,
+        config: &Config,
+        follower: BrokerId,
+        leader: BrokerId,
+        log_end: i64,
+        high_watermark: i64,
+    ) -> Result<(), Why> {
+        let told = self.told.iter().filter(|(f, l, _)| (*f, *l) == (follower, leader));
+        let starts: Vec<i64> = told.clone().map(|(.., below)| below.end().into()).collect();
+        let last = starts
+            .last()
+            .ok_or_else(|| Why::new("the leader has not reported that the requested offset is deleted"))?;
+        let found =
+            told.clone().find(|(.., below)| (log_end, high_watermark) == (below.end().into(), below.end().into()));
+        let (.., below) = found.cloned().ok_or_else(|| Why::new(format!("the leader's log started at {last}")))?;
+        // Check whether the follower would accept the response, treating it as one without records.
+        let mut heard = state.clone();
+        let place = |state: &mut State<EpochRuns>| -> Option<bool> {
+            let fetches = &mut state.brokers.get_mut(usize::from(follower))?.fetches;
+            let flight = fetches.iter_mut().find(|f| f.leader == leader)?;
+            let refused = flight.phase == Phase::Answered(Answer::Error(ErrorCode::OffsetOutOfRange));
+            let records = matches!(flight.phase, Phase::Answered(Answer::Records { .. }));
+            let none = Answer::Records { records: EpochRuns::default(), high_watermark: 0 };
+            (refused || records).then(|| flight.phase = Phase::Answered(none))?;
+            Some(records)
+        };
+        let records = place(&mut heard).ok_or_else(|| Why::new("no such response is in flight"))?;
+        match fetched_outcome(&heard, follower, leader, 0, config) {
+            Some((FetchEffect::Appended, ..)) => {}
+            Some((.., Some(rule))) => {
+                return Err(Why { id: Some(rule.id()), why: "the response must be dropped".into() });
+            }
+            _ => return Err(Why::new("the response must be dropped")),
+        }
+        let start = self.of(follower);
+        let b = state.brokers.get_mut(usize::from(follower)).ok_or_else(|| Why::new("no such replica"))?;
+        // A response with records only proves that the leader has none of the follower's records.
+        let outlived = records && below.end() == b.log.end() && start < b.log.end();
+        if below.end() <= b.log.end() && !outlived {
+            return Err(Why::new("the log reaches the leader's log start"));
+        }
+        (b.high_watermark, b.log) = (below.end(), below.with_epochs([]));
+        b.fetches.retain(|f| f.leader != leader);
+        let end = b.log.end();
+        self.told.retain(|(f, l, _)| (*f, *l) != (follower, leader));
+        self.set(follower, end);
+        self.anew.insert(end);
+        let broken = if config.rules == Rules::ALL { violations(state, config) } else { Vec::new() };
+        match broken.first() {
+            None => Ok(()),
+            Some(i) => Err(Why { id: Some(i.id()), why: format!("it breaks an invariant: {}", i.statement()) }),
+        }
+    }
+
+    /// A log without records may end at any offset where one has started: a power failure that loses the last renaming
+    /// of its file brings the older name back. Returns whether the log ends there, beyond its previous end.
+    pub fn came_back(&mut self, state: &mut State<EpochRuns>, broker: BrokerId, log: Option<&RecoveredLog>) -> bool {
+        let Some(end) = log.filter(|log| log.log_start == log.log_end && log.epochs.is_empty()).map(|log| log.log_end)
+        else {
+            return false;
+        };
+        let Ok(end) = Offset::try_from(end) else { return false };
+        let below = state.seen.slice(0, end);
+        let Some(b) = state.brokers.get_mut(usize::from(broker)) else { return false };
+        if end <= b.log.end() || below.end() != end || !self.is_one(end) {
+            return false;
+        }
+        (b.high_watermark, b.log) = (end, below.with_epochs([]));
+        self.set(broker, end);
+        true
+    }
+
+    /// Handles the restart of a replica. Its log start checkpoint may be older than the last log start in the trace,
+    /// and its epoch cache anything in between.
+    pub fn recovered(
+        &mut self,
+        state: &mut State<EpochRuns>,
+        broker: BrokerId,
+        log: Option<&RecoveredLog>,
+    ) -> Result<(), String> {
+        let before = self.of(broker);
+        let start = log.map_or(0, |log| log.log_start);
+        let start = Offset::try_from(start).map_err(|_| format!("no log can start at {start}"))?;
+        if start > before && !self.anew.contains(&start) {
+            return Err(format!("the log started at {before}, and recovery cannot advance that"));
+        }
+        let before = before.max(start);
+        self.told.retain(|(f, ..)| *f != broker);
+        if before == 0 {
+            return Ok(());
+        }
+        let first = log.and_then(|log| log.epochs.first()).and_then(|e| Offset::try_from(e.start).ok());
+        let from = first.unwrap_or(start).clamp(start, before);
+        let latest = state.controller().leader_epoch;
+        if let Some(b) = state.brokers.get_mut(usize::from(broker)) {
+            b.log = std::mem::take(&mut b.log).recovered_at(from);
+            // A log that has lost all its records may still know the epoch of the last one.
+            let entry = log.and_then(|log| log.epochs.first()).filter(|_| b.log.end() == from && first == Some(from));
+            if let Some(epoch) = entry.and_then(|entry| entry.epoch.try_into().ok()).filter(|epoch| *epoch <= latest) {
+                b.log = std::mem::take(&mut b.log).with_epochs([(epoch, from)]);
+            }
+        }
+        self.set(broker, start);
+        Ok(())
+    }
+
+    /// A follower takes over its leader's high watermark, but never one below its own log start.
+    pub fn fetched(&self, state: &mut State<EpochRuns>, follower: BrokerId) {
+        let start = self.of(follower);
+        if let Some(b) = state.brokers.get_mut(usize::from(follower)) {
+            b.high_watermark = b.high_watermark.max(start);
+        }
+    }
+
+    /// Adds the log starts to an event from the model, which does not know them.
+    pub fn show(&self, shown: &mut Option<Event>, action: &Action) {
+        if let (Some(Event::Start { logs, .. }), Action::Restart { broker }) = (shown, action) {
+            logs.iter_mut().for_each(|log| log.log_start = self.of(*broker).into());
+        }
+    }
+
+    /// A log that was truncated below its start, or deleted, starts at its end.
+    pub fn settle(&mut self, state: &State<EpochRuns>) {
+        for (at, b) in self.at.iter_mut().zip(&state.brokers) {
+            *at = (*at).min(b.log.end());
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use bellwether_scenes::walk::{Plan, Walk};
+
+    fn plan() -> Plan {
+        Plan {
+            brokers: 2,
+            combined: false,
+            partitions: 1,
+            min_isr: 1,
+            unclean: false,
+            elr: false,
+            lossy: false,
+            spares: 0,
+            operators: false,
+            rules: Rules::ALL,
+            drivable: true,
+            steps: 0,
+        }
+    }
+
+    /// This cannot happen in a valid trace: a follower is only told to reset if it fetched below the leader's log
+    /// start, where its own log ends. The model's own OFFSET_OUT_OF_RANGE is for offsets beyond the leader's end and
+    /// says nothing about log starts; a follower that reset its log because of it would lose the log.
+    #[test]
+    fn a_log_that_reaches_the_leaders_log_start_is_not_reset() {
+        let mut walk = Walk::scripted("starts", plan());
+        assert!(walk.try_take(Action::Fetch { follower: 1, leader: 0 }, None));
+        let mut state = walk.state().clone();
+        state.brokers[1].fetches.iter_mut().for_each(|flight| {
+            flight.phase = Phase::Answered(Answer::Error(ErrorCode::OffsetOutOfRange));
+        });
+        let mut starts = Starts::new(2);
+        starts.told.push((1, 0, EpochRuns::default()));
+        let before = state.clone();
+        let refused = starts.begun_anew(&mut state, &Config::oracle(), 1, 0, 0, 0).unwrap_err();
+        assert_eq!(refused.why, "the log reaches the leader's log start");
+        assert_eq!(state, before);
+    }
+
+    #[test]
+    fn an_empty_log_may_come_back_at_an_earlier_start_only() {
+        let mut state = Walk::scripted("starts", plan()).state().clone();
+        state.seen.append(0, 0, 20);
+        state.brokers[1].log = state.seen.slice(0, 16);
+        let mut starts = Starts::new(2);
+        starts.earlier.insert(17);
+        let tp = bellwether_trace::TopicPartition::METADATA;
+        let log = |at| RecoveredLog { tp, log_start: at, log_end: at, high_watermark: at, epochs: Vec::new() };
+        assert!(!starts.came_back(&mut state, 1, Some(&log(18))), "no log has started there");
+        assert!(!starts.came_back(&mut state, 1, Some(&RecoveredLog { log_start: 0, ..log(17) })), "it has records");
+        assert_eq!(state.brokers[1].log.end(), 16);
+        assert!(starts.came_back(&mut state, 1, Some(&log(17))));
+        assert_eq!((state.brokers[1].log.end(), starts.of(1)), (17, 17));
+    }
+}

@@ -1,0 +1,9 @@
+//! What only tests use: scenes, walks of the models, drivers of the core, and mutations of traces. The binary does not
+//! link it.
+
+pub mod coordinate;
+pub mod disk;
+pub mod drive;
+pub mod mutate;
+pub mod venv;
+pub mod walk;

@@ -1,0 +1,351 @@
+//! A load that exercises the whole cluster, described as data: producers, readers, group members, and operator
+//! commands.
+//!
+//! A [`Load`] runs [`ClientPlan`]s as tasks and records what they see in a [`ClusterHistory`]. It does not know how the
+//! cluster runs, and works the same in real and simulated time. Clients of a cluster in trouble get errors all the
+//! time, so errors are not findings. Only the end must work: the cluster must be healthy before [`Load::finish`].
+
+mod command;
+mod member;
+mod plan;
+mod producer;
+mod reader;
+mod transactions;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::pin::Pin;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use bellwether_env::sim::Chance;
+use bellwether_env::task::{self, JoinHandle};
+use bellwether_env::time;
+use bellwether_wire::Uuid;
+use bellwether_wire::batch::Record;
+use tokio::sync::watch;
+
+use crate::history::{ClusterHistory, Log};
+use bellwether_client::{Client, ClientError, EARLIEST, LATEST, ResponseError, Topic};
+pub use command::{Happened, carry_out};
+pub use plan::{ClientPlan, Command, MemberPlan};
+pub use transactions::{ProcessorPlan, TransactionLoad, TransactionalPlan};
+
+/// A history shared by several tasks.
+pub type SharedHistory = Arc<Mutex<ClusterHistory>>;
+
+pub(crate) fn lock(history: &Mutex<ClusterHistory>) -> MutexGuard<'_, ClusterHistory> {
+    history.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+/// Settings shared by all clients of a load.
+#[derive(Clone, Debug)]
+pub struct LoadConfig {
+    /// Minimum number of bytes per record.
+    pub value_bytes: usize,
+    /// How long a fetch waits for records.
+    pub fetch_wait: Duration,
+    /// How long a coordinator waits for a silent member of the classic protocol.
+    pub session_timeout: Duration,
+    /// How long a rebalance waits for a member.
+    pub rebalance_timeout: Duration,
+    /// Pause between two heartbeats in the classic protocol.
+    pub heartbeat: Duration,
+}
+
+impl Default for LoadConfig {
+    fn default() -> LoadConfig {
+        LoadConfig {
+            value_bytes: 40,
+            fetch_wait: Duration::from_millis(100),
+            session_timeout: Duration::from_secs(2),
+            rebalance_timeout: Duration::from_secs(3),
+            heartbeat: Duration::from_millis(200),
+        }
+    }
+}
+
+/// The phases of a load.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Stage {
+    /// Clients follow their plans.
+    Running,
+    /// Producers write once more and stop; readers read to the end and stop; group members stay.
+    Draining,
+    /// All clients stop.
+    Ending,
+}
+
+/// State shared with each client.
+#[derive(Clone)]
+struct Context {
+    client: Client,
+    config: LoadConfig,
+    history: SharedHistory,
+    stage: watch::Receiver<Stage>,
+    /// Whether group members resend some requests late.
+    repeats: bool,
+}
+
+impl Context {
+    fn is(&self, stage: Stage) -> bool {
+        *self.stage.borrow() >= stage
+    }
+
+    /// Waits until a stage is reached.
+    async fn reaches(&mut self, stage: Stage) {
+        // An error means that the load was dropped, and this task is about to be aborted.
+        let _ = self.stage.wait_for(|now| *now >= stage).await;
+    }
+
+    /// Pauses between two attempts.
+    async fn pause(&self) {
+        time::sleep(self.client.config().backoff).await;
+    }
+
+    /// The id and partition count of a topic, if it exists.
+    async fn topic(&self, name: &str) -> Result<Option<(Uuid, i32)>, ClientError> {
+        let metadata = self.client.refresh(&[name]).await?;
+        let count = |topic: &Topic| i32::try_from(topic.partitions.len()).unwrap_or(i32::MAX);
+        Ok(metadata.topics.get(name).map(|topic| (topic.id, count(topic))))
+    }
+}
+
+/// A running client; its task returns the findings.
+struct Running {
+    plan: ClientPlan,
+    task: JoinHandle<Vec<String>>,
+}
+
+/// The work of a client, which returns its findings.
+pub type Work = Pin<Box<dyn Future<Output = Vec<String>> + Send>>;
+
+/// A running load. Dropping it aborts all clients.
+pub struct Load {
+    context: Context,
+    stage: watch::Sender<Stage>,
+    clients: Vec<Running>,
+}
+
+impl Drop for Load {
+    fn drop(&mut self) {
+        self.clients.iter().for_each(|running| running.task.abort());
+    }
+}
+
+impl Load {
+    /// Starts these clients. Random choices depend on `chance` and on each client's own plan, so removing one client
+    /// does not change the others.
+    pub fn start(
+        client: &Client,
+        config: LoadConfig,
+        plans: &[ClientPlan],
+        history: &SharedHistory,
+        chance: &mut Chance,
+    ) -> Load {
+        Load::begin(client, config, plans, history, chance, false, |_, client| task::spawn(client))
+    }
+
+    /// Like [`Load::start`], for harsher conditions. `spawn` gets each client's index and work, and may run it on a
+    /// separate machine. Group members resend some requests late.
+    pub fn start_on(
+        client: &Client,
+        config: LoadConfig,
+        plans: &[ClientPlan],
+        history: &SharedHistory,
+        chance: &mut Chance,
+        spawn: impl FnMut(usize, Work) -> JoinHandle<Vec<String>>,
+    ) -> Load {
+        Load::begin(client, config, plans, history, chance, true, spawn)
+    }
+
+    fn begin(
+        client: &Client,
+        config: LoadConfig,
+        plans: &[ClientPlan],
+        history: &SharedHistory,
+        chance: &mut Chance,
+        repeats: bool,
+        mut spawn: impl FnMut(usize, Work) -> JoinHandle<Vec<String>>,
+    ) -> Load {
+        let (stage, receiver) = watch::channel(Stage::Running);
+        let context = Context { client: client.clone(), config, history: history.clone(), stage: receiver, repeats };
+        let seed = chance.next();
+        for group in plan::groups_of_both_protocols(plans) {
+            lock(history).group(group).begins_anew();
+        }
+        let start = |(nth, plan): (usize, &ClientPlan)| {
+            let chance = Chance::new(seed ^ plan::hash(plan));
+            // Each client has its own connections.
+            let context = Context { client: client.sibling(), ..context.clone() };
+            let work: Work = match plan.clone() {
+                ClientPlan::Producer { topic, acks, idempotent, batch, every_ms } => {
+                    let writer = producer::Writer::new(&context, topic, (acks, idempotent), (batch, every_ms), chance);
+                    Box::pin(writer.run())
+                }
+                ClientPlan::Reader { topic, partition, rack } => Box::pin(reader::run(context, topic, partition, rack)),
+                ClientPlan::Member(member) => Box::pin(member::run(context, member)),
+            };
+            Running { plan: plan.clone(), task: spawn(nth, work) }
+        };
+        let clients = plans.iter().enumerate().map(start).collect();
+        Load { context, stage, clients }
+    }
+
+    /// Ends the load, once the cluster is healthy. Producers write once more to every partition and wait for all
+    /// responses; each partition's log is read back; readers and groups reach the end; members leave. Returns
+    /// everything that failed.
+    pub async fn finish(mut self) -> Vec<String> {
+        let patience = self.context.client.config().patience;
+        self.stage.send_replace(Stage::Draining);
+        let mut findings =
+            self.join("a producer hangs", 3 * patience, |plan| matches!(plan, ClientPlan::Producer { .. })).await;
+        let topics: BTreeSet<String> = self.clients.iter().map(|client| client.plan.topic().to_owned()).collect();
+        let ends = self.read_back_all(&topics, &mut findings).await;
+        let reads = |plan: &ClientPlan| matches!(plan, ClientPlan::Reader { .. });
+        findings.extend(self.join("a reader does not reach the end", patience, reads).await);
+        findings.extend(self.catch_up(&ends, patience).await);
+        self.stage.send_replace(Stage::Ending);
+        let had_members = !self.clients.is_empty();
+        findings.extend(self.join("a member does not leave", patience, |_| true).await);
+        if had_members {
+            // A producer does not wait for acks=0: its last records may have arrived since, and members may have read them.
+            self.read_back_all(&topics, &mut findings).await;
+        }
+        findings.extend(self.last_offsets(&topics).await);
+        findings
+    }
+
+    /// Waits for the matching clients to finish, and removes them.
+    async fn join(&mut self, late: &str, within: Duration, which: impl Fn(&ClientPlan) -> bool) -> Vec<String> {
+        let mut findings = Vec::new();
+        let deadline = time::now() + within;
+        let (joined, others) = std::mem::take(&mut self.clients).into_iter().partition(|client| which(&client.plan));
+        self.clients = others;
+        let joined: Vec<Running> = joined;
+        for Running { plan, mut task } in joined {
+            match time::timeout_at(deadline, &mut task).await {
+                Ok(Ok(found)) => findings.extend(found),
+                Ok(Err(_)) => findings.push(format!("a client task panicked: {plan:?}")),
+                Err(_) => {
+                    task.abort();
+                    findings.push(format!("{late}: {plan:?}"));
+                }
+            }
+        }
+        findings
+    }
+
+    /// Adds the logs of these topics to the history. Returns their end offsets.
+    async fn read_back_all(
+        &self,
+        topics: &BTreeSet<String>,
+        findings: &mut Vec<String>,
+    ) -> BTreeMap<(String, i32), i64> {
+        let mut ends = BTreeMap::new();
+        for topic in topics {
+            match self.read_back(topic).await {
+                Ok(of_topic) => {
+                    ends.extend(of_topic.into_iter().map(|(partition, end)| ((topic.clone(), partition), end)))
+                }
+                Err(error) => findings.push(format!("cannot read back {topic}: {error}")),
+            }
+        }
+        ends
+    }
+
+    /// Adds the logs of a topic to the history. Returns their end offsets, or an empty map if the topic was deleted.
+    async fn read_back(&self, topic: &str) -> Result<BTreeMap<i32, i64>, ClientError> {
+        let client = &self.context.client;
+        let mut known = self.context.topic(topic).await?;
+        loop {
+            let Some((id, partitions)) = known else {
+                let ended = lock(&self.context.history).may_be_gone(topic);
+                let error = ResponseError::UnknownTopicOrPartition;
+                let unknown = || ClientError::Broker { what: "Metadata".into(), error };
+                return if ended { Ok(BTreeMap::new()) } else { Err(unknown()) };
+            };
+            let (mut logs, mut ends) = (Vec::new(), BTreeMap::new());
+            for partition in 0..partitions {
+                let records = client.read_all(topic, partition).await?;
+                ends.insert(partition, client.list_offset(topic, partition, LATEST).await?);
+                let record = |record: Record| (record.offset, record.value.unwrap_or_default());
+                logs.push((Log::new(topic, id, partition), records.into_iter().map(record).collect()));
+            }
+            // The first metadata may have been that of an earlier topic with this name.
+            known = self.context.topic(topic).await?;
+            if known.is_some_and(|(now, _)| now == id) {
+                let mut history = lock(&self.context.history);
+                logs.into_iter().for_each(|(log, records)| history.found(log, records));
+                return Ok(ends);
+            }
+        }
+    }
+
+    /// Waits until each group with members has committed the end offsets of its partitions.
+    async fn catch_up(&self, ends: &BTreeMap<(String, i32), i64>, within: Duration) -> Vec<String> {
+        let client = self.context.client.with_patience(Duration::ZERO);
+        let deadline = time::now() + within;
+        let mut findings = Vec::new();
+        let members = || self.clients.iter().filter(|client| !client.task.is_finished());
+        let groups: BTreeSet<(&str, &str)> = members().filter_map(|member| member.plan.group()).collect();
+        for (group, topic) in groups {
+            let ends: BTreeMap<i32, i64> = ends
+                .iter()
+                .filter(|((name, _), _)| name == topic)
+                .map(|((_, partition), end)| (*partition, *end))
+                .collect();
+            loop {
+                let committed = client.committed_at(group, topic, ends.len() as i32).await;
+                let committed = committed.map(|(_, offsets)| offsets);
+                let is_behind = |(partition, end): &(&i32, &i64)| {
+                    let committed = committed.as_ref().ok().and_then(|offsets| offsets.get(partition));
+                    **end > committed.copied().unwrap_or_default()
+                };
+                let Some((partition, end)) = ends.iter().find(is_behind) else { break };
+                if !members().any(|member| member.plan.group() == Some((group, topic))) {
+                    break;
+                }
+                if time::now() >= deadline {
+                    let committed = committed.map(|offsets| offsets.get(partition).copied());
+                    findings
+                        .push(format!("{group} does not reach the end {end} of {topic}-{partition}: {committed:?}"));
+                    break;
+                }
+                time::sleep(self.context.config.fetch_wait).await;
+            }
+        }
+        findings
+    }
+
+    /// Fetches the committed offsets of all groups once more, after all commits have ended.
+    async fn last_offsets(&self, topics: &BTreeSet<String>) -> Vec<String> {
+        let (client, history) = (&self.context.client, &self.context.history);
+        let groups: Vec<String> = lock(history).groups().map(str::to_owned).collect();
+        let mut findings = Vec::new();
+        for (group, topic) in groups.iter().flat_map(|group| topics.iter().map(move |topic| (group, topic))) {
+            let Ok(Some((_, partitions))) = self.context.topic(topic).await else { continue };
+            let asked = lock(history).group(group).asks();
+            match client.committed(group, topic, partitions).await {
+                Ok(offsets) => {
+                    let mut history = lock(history);
+                    for partition in 0..partitions {
+                        let place = Log::new(topic, Uuid::nil(), partition).place;
+                        history.group(group).told(asked, None, place, offsets.get(&partition).copied());
+                    }
+                }
+                Err(error) => findings.push(format!("cannot fetch the offsets of {group}: {error}")),
+            }
+        }
+        findings
+    }
+}
+
+/// Whether a cluster in trouble may return this error to a correct client.
+fn is_excusable(error: &ClientError) -> bool {
+    error.is_retriable() || matches!(error, ClientError::Incomplete(_) | ClientError::Replaced(_))
+}
+
+/// Where a reader starts, and where it continues after OFFSET_OUT_OF_RANGE (`auto.offset.reset=earliest`).
+async fn first_offset(client: &Client, topic: &str, partition: i32) -> Result<i64, ClientError> {
+    client.list_offset(topic, partition, EARLIEST).await
+}

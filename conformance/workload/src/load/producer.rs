@@ -1,0 +1,150 @@
+//! A producer: writes to the partitions of a topic in turn, and records acknowledgements in the history.
+
+use std::time::Duration;
+
+use bellwether_env::sim::Chance;
+use bellwether_env::task::JoinSet;
+use bellwether_env::time;
+use bytes::Bytes;
+
+use super::{Context, Stage, lock};
+use crate::history::{Place, ProducerIndex, Promise};
+use bellwether_client::{Acks, ClientError, Producer, ProducerConfig, ResponseError};
+
+/// An idempotent producer sends one in this many batches twice, as if the response had been lost.
+const REPEAT_EVERY: u32 = 10;
+
+pub(super) struct Writer {
+    context: Context,
+    topic: String,
+    index: ProducerIndex,
+    producer: Producer,
+    batch: u64,
+    every_ms: u64,
+    chance: Chance,
+    sends: JoinSet<Result<(), ClientError>>,
+    number: u64,
+}
+
+impl Writer {
+    pub(super) fn new(
+        context: &Context,
+        topic: String,
+        (acks, idempotent): (i16, bool),
+        (batch, every_ms): (usize, u64),
+        chance: Chance,
+    ) -> Writer {
+        let acks = match acks {
+            0 => Acks::Zero,
+            1 => Acks::One,
+            _ => Acks::All,
+        };
+        let idempotent = idempotent && acks == Acks::All;
+        let (promise, config) = match acks {
+            Acks::All if idempotent => (Promise::IDEMPOTENT, ProducerConfig::idempotent()),
+            Acks::All => (Promise::AT_LEAST_ONCE, ProducerConfig::plain(acks)),
+            _ => (Promise::NONE, ProducerConfig::plain(acks)),
+        };
+        let patience = context.client.config();
+        let config = ProducerConfig {
+            request_timeout: patience.request_timeout,
+            delivery_timeout: patience.patience,
+            retry_backoff: patience.backoff,
+            repeat_every: if idempotent { REPEAT_EVERY } else { 0 },
+            ..config
+        };
+        Writer {
+            context: context.clone(),
+            topic,
+            index: lock(&context.history).producer(promise),
+            producer: Producer::new(&context.client.sibling(), config),
+            batch: batch.max(1) as u64,
+            every_ms,
+            chance,
+            sends: JoinSet::new(),
+            number: 0,
+        }
+    }
+
+    pub(super) async fn run(mut self) -> Vec<String> {
+        let mut findings = Vec::new();
+        let mut partitions = 0;
+        while !self.context.is(Stage::Draining) {
+            if partitions == 0 {
+                let topic = self.context.topic(&self.topic).await;
+                partitions = topic.ok().flatten().map_or(0, |(_, partitions)| partitions);
+            }
+            for partition in 0..partitions {
+                self.send(partition).await;
+            }
+            while let Some(ended) = self.sends.try_join_next() {
+                match ended {
+                    Ok(Err(twice @ ClientError::Twice { .. })) => findings.push(twice.to_string()),
+                    // The topic may have been recreated with a different number of partitions.
+                    Ok(Err(_)) => partitions = 0,
+                    _ => {}
+                }
+            }
+            let pause = self.every_ms / 2 + self.chance.below(self.every_ms + 1);
+            let mut context = self.context.clone();
+            // Stop waiting when the load ends.
+            let _ = time::timeout(Duration::from_millis(pause.max(1)), context.reaches(Stage::Draining)).await;
+        }
+        findings.extend(self.write_once_more().await);
+        findings
+    }
+
+    /// The cluster is healthy again, so every partition must accept a batch.
+    async fn write_once_more(&mut self) -> Vec<String> {
+        let earlier = std::mem::take(&mut self.sends).join_all().await;
+        let twice = earlier.into_iter().filter_map(Result::err).filter(|e| matches!(e, ClientError::Twice { .. }));
+        let mut findings: Vec<String> = twice.map(|error| error.to_string()).collect();
+        let partitions = match self.context.topic(&self.topic).await {
+            Ok(topic) => topic.map_or(0, |(_, partitions)| partitions),
+            Err(error) => return vec![format!("no broker answers: {error}")],
+        };
+        for partition in 0..partitions {
+            let last = loop {
+                self.send(partition).await;
+                let last = std::mem::take(&mut self.sends).join_all().await.pop();
+                match &last {
+                    // The producer has just learned that the topic was recreated.
+                    Some(Err(ClientError::Replaced(_))) => {}
+                    // Or that its earlier batches are lost: it continues with a new producer id.
+                    Some(Err(ClientError::Broker { error: ResponseError::OutOfOrderSequenceNumber, .. }))
+                        if lock(&self.context.history).is_at_risk(&self.topic) => {}
+                    _ => break last,
+                }
+            };
+            if let Some(Err(error)) = last {
+                findings.push(format!("{}-{partition}: the last batch is not acknowledged: {error}", self.topic));
+            }
+        }
+        findings
+    }
+
+    /// Sends a batch, as soon as the partition's queue has room.
+    async fn send(&mut self, partition: i32) {
+        let place = Place { topic: self.topic.clone(), partition };
+        let (values, sent) = {
+            let mut history = lock(&self.context.history);
+            let count = 1 + self.chance.below(self.batch);
+            let value = |number: u64| {
+                let name = format!("{}-{partition}-{number:06}", self.index);
+                Bytes::from(format!("{name:.<width$}", width = self.context.config.value_bytes))
+            };
+            let values: Vec<Bytes> = (self.number..self.number + count).map(value).collect();
+            self.number += count;
+            // Values are unique, so the history accepts all of them.
+            let sent: Vec<_> = values.iter().filter_map(|v| history.sent(self.index, &place, v.clone()).ok()).collect();
+            (values, sent)
+        };
+        let delivery = self.producer.send(&self.topic, partition, values).await;
+        let history = self.context.history.clone();
+        self.sends.spawn(async move {
+            let delivered = delivery.outcome().await?;
+            lock(&history).acknowledged(&sent, delivered.topic_id, delivered.base_offset);
+            Ok(())
+        });
+    }
+}

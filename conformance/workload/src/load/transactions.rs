@@ -1,0 +1,193 @@
+//! A load of transactions: processors that consume, transform and produce, and readers with `read_committed`.
+//!
+//! It has its own two topics, which never risk acknowledged records, and runs beside a [`super::Load`] or alone. All
+//! processors read the same input and write to the same partitions, so their transactions interleave.
+
+mod process;
+mod processor;
+mod reader;
+
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use bellwether_env::sim::Chance;
+use bellwether_env::task::JoinHandle;
+use bellwether_env::time;
+use serde::{Deserialize, Serialize};
+
+use super::{Work, plan};
+use crate::history::{TransactionHistory, TransactionJudgement};
+use bellwether_client::{Client, ClientError, LATEST, TransactionProtocol};
+
+const INPUT: &str = "txn-input";
+const OUTPUT: &str = TransactionLoad::OUTPUT;
+const PARTITIONS: i32 = TransactionLoad::PARTITIONS;
+
+/// The plan of one client of a [`TransactionLoad`].
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum TransactionalPlan {
+    /// Writes an output for each input, with the input offsets in the same transaction.
+    Processor(ProcessorPlan),
+    /// Reads a partition of the output with `read_committed`.
+    Reader {
+        /// The partition.
+        partition: i32,
+        /// `client.rack`: reads from a follower if the leader names one (KIP-392).
+        rack: Option<String>,
+    },
+}
+
+/// The plan of the successive processes that use one transactional id.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ProcessorPlan {
+    /// `transactional.id`, and `group.id`.
+    pub id: String,
+    /// The protocol.
+    pub protocol: TransactionProtocol,
+    /// Whether each transaction has a new process. That protects the older protocol from late messages.
+    pub restarts: bool,
+    /// `transaction.timeout.ms`.
+    pub timeout_ms: u64,
+    /// Average pause between two transactions.
+    pub every_ms: u64,
+}
+
+impl ProcessorPlan {
+    /// A processor whose transactions time out after a second.
+    pub fn new(id: &str, protocol: TransactionProtocol, every_ms: u64) -> ProcessorPlan {
+        ProcessorPlan { id: id.to_owned(), protocol, restarts: false, timeout_ms: 1_000, every_ms }
+    }
+}
+
+/// State shared by all clients.
+#[derive(Default)]
+struct Shared {
+    history: Mutex<TransactionHistory>,
+    stopping: AtomicBool,
+}
+
+impl Shared {
+    fn history(&self) -> MutexGuard<'_, TransactionHistory> {
+        self.history.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn is_stopping(&self) -> bool {
+        self.stopping.load(Ordering::Relaxed)
+    }
+}
+
+/// A running load of transactions. Dropping it aborts all clients.
+pub struct TransactionLoad {
+    client: Client,
+    shared: Arc<Shared>,
+    clients: Vec<(TransactionalPlan, JoinHandle<Vec<String>>)>,
+}
+
+impl Drop for TransactionLoad {
+    fn drop(&mut self) {
+        self.clients.iter().for_each(|(_, task)| task.abort());
+    }
+}
+
+impl TransactionLoad {
+    /// The topic that transactions write to.
+    pub const OUTPUT: &str = "txn-output";
+    /// Number of partitions of the input, of the output, and of the coordinators' topics.
+    pub const PARTITIONS: i32 = 2;
+    /// Broker configurations for a short run: few partitions for coordinators, and timeouts that are noticed soon.
+    pub const BROKER_CONFIG: &[(&str, &str)] = &[
+        ("offsets.topic.num.partitions", "2"),
+        ("transaction.state.log.num.partitions", "2"),
+        ("transaction.abort.timed.out.transaction.cleanup.interval.ms", "100"),
+    ];
+
+    /// Creates the topics, including those of the coordinators. Three brokers must be running.
+    pub async fn prepare(client: &Client) -> Result<TransactionLoad, ClientError> {
+        let client = client.sibling();
+        // With short segments, transactions span several, and brokers recover from producer snapshots.
+        let configs = [("min.insync.replicas", "2"), ("segment.ms", "2000")];
+        for topic in [INPUT, OUTPUT] {
+            client.create_topic(topic, PARTITIONS, 3, &configs).await?;
+        }
+        client.coordinator(OUTPUT).await?;
+        client.transaction_coordinator(OUTPUT).await?;
+        Ok(TransactionLoad { client, shared: Arc::default(), clients: Vec::new() })
+    }
+
+    /// Starts a client with `spawn`. Its random choices depend only on `seed` and its plan.
+    pub fn start(&mut self, plan: &TransactionalPlan, seed: u64, spawn: impl FnOnce(Work) -> JoinHandle<Vec<String>>) {
+        let (client, shared, chance) =
+            (self.client.sibling(), self.shared.clone(), Chance::new(seed ^ plan::hash(plan)));
+        let work: Work = match plan.clone() {
+            TransactionalPlan::Processor(plan) => Box::pin(processor::run(client, shared, plan, chance)),
+            TransactionalPlan::Reader { partition, rack } => {
+                Box::pin(reader::run(client, shared, partition, rack.unwrap_or_default(), chance))
+            }
+        };
+        self.clients.push((plan.clone(), spawn(work)));
+    }
+
+    /// The numbers of commits and aborts that were confirmed so far.
+    pub(crate) fn confirmed(&self) -> (usize, usize) {
+        self.shared.history().confirmed()
+    }
+
+    /// Ends the load, once the cluster is healthy. Open transactions must end, each transactional id must commit once
+    /// more, and the output is read back. Returns everything that failed, and the judgement.
+    pub async fn finish(mut self) -> (Vec<String>, TransactionJudgement) {
+        self.shared.stopping.store(true, Ordering::Relaxed);
+        let deadline = time::now() + 2 * self.client.config().patience;
+        let mut findings = Vec::new();
+        for (plan, task) in &mut self.clients {
+            match time::timeout_at(deadline, &mut *task).await {
+                Ok(Ok(found)) => findings.extend(found),
+                Ok(Err(_)) => findings.push(format!("a client task panicked: {plan:?}")),
+                Err(_) => findings.push(format!("a transactional client hangs: {plan:?}")),
+            }
+            task.abort();
+        }
+        let closed = self.close().await;
+        let history = self.shared.history();
+        let judgement = if closed.is_ok() { history.check() } else { history.check_without_log() };
+        findings.extend(closed.err());
+        (findings, judgement)
+    }
+
+    async fn close(&self) -> Result<(), String> {
+        let unreadable = |error| format!("cannot read back {OUTPUT}: {error}");
+        // This comes first, because the next marker of the same producer would end a hanging transaction.
+        self.settle().await.map_err(unreadable)?;
+        // The last commits also ensure that this client reads back from current leaders.
+        for (plan, _) in &self.clients {
+            if let TransactionalPlan::Processor(plan) = plan {
+                let last = processor::commit_once_more(&self.client, &self.shared, plan).await;
+                last.map_err(|error| format!("{} cannot commit in a healthy cluster: {error}", plan.id))?;
+            }
+        }
+        self.settle().await.map_err(unreadable)?;
+        for partition in 0..PARTITIONS {
+            reader::read_back(&self.client, &self.shared, partition).await.map_err(unreadable)?;
+        }
+        Ok(())
+    }
+
+    /// Waits until the transactions in the output are decided, or the patience runs out.
+    async fn settle(&self) -> Result<(), ClientError> {
+        let deadline = time::now() + self.client.config().patience;
+        for partition in 0..PARTITIONS {
+            let end = self.client.list_offset(OUTPUT, partition, LATEST).await?;
+            loop {
+                let stable = self.client.last_stable_offset(OUTPUT, partition).await?;
+                if stable >= end || time::now() >= deadline {
+                    self.shared.history().settled(partition, stable, end);
+                    break;
+                }
+                time::sleep(Duration::from_millis(50)).await;
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,139 @@
+//! One process of a consume-transform-produce loop. Its transactions advance step by step, and enter the history.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::Arc;
+use std::time::Duration;
+
+use bellwether_wire::batch;
+use bytes::Bytes;
+
+use super::{INPUT, OUTPUT, PARTITIONS, ProcessorPlan, Shared};
+use crate::history::TransactionIndex;
+use bellwether_client::{Acks, Client, ClientError, Consumer, TransactionProtocol, TransactionalProducer};
+
+/// Number of records that a process adds to the input when it finds no more.
+const REFILL: usize = 30;
+
+/// A step of a transaction before its end.
+pub(super) enum Step {
+    /// Write a record to this partition of the output.
+    Write(i32, Bytes),
+    /// Send the input offsets.
+    Offsets,
+}
+
+/// An open transaction.
+pub(super) struct Transaction {
+    pub(super) index: TransactionIndex,
+    /// The steps that remain.
+    pub(super) steps: VecDeque<Step>,
+    /// The input offsets if it commits.
+    offsets: BTreeMap<i32, i64>,
+}
+
+pub(super) struct Process {
+    pub(super) producer: TransactionalProducer,
+    /// The committed input offsets.
+    pub(super) offsets: BTreeMap<i32, i64>,
+    /// By partition, the offset up to which it has fetched the input.
+    fetched: BTreeMap<i32, i64>,
+    shared: Arc<Shared>,
+    plan: ProcessorPlan,
+    /// Whether its next transaction has the epoch of an earlier one.
+    shares_epoch: bool,
+}
+
+impl Process {
+    /// Fences earlier processes, and finds out where they stopped.
+    pub(super) async fn start(
+        client: &Client,
+        shared: &Arc<Shared>,
+        plan: &ProcessorPlan,
+    ) -> Result<Self, ClientError> {
+        let timeout = Duration::from_millis(plan.timeout_ms);
+        let mut process = Process {
+            producer: TransactionalProducer::new(client, &plan.id, plan.protocol, timeout),
+            offsets: BTreeMap::new(),
+            fetched: BTreeMap::new(),
+            shared: shared.clone(),
+            plan: plan.clone(),
+            shares_epoch: false,
+        };
+        process.init().await?;
+        Ok(process)
+    }
+
+    /// Gets a new epoch, and continues at the committed offsets.
+    pub(super) async fn init(&mut self) -> Result<(), ClientError> {
+        self.producer.init().await?;
+        self.shared.history().initialised(&self.plan.id);
+        self.fetch_offsets().await
+    }
+
+    /// Continues at the offsets that the group's coordinator has.
+    pub(super) async fn fetch_offsets(&mut self) -> Result<(), ClientError> {
+        self.offsets = self.producer.stable_offsets(&self.plan.id, (INPUT, PARTITIONS), OUTPUT).await?;
+        Ok(())
+    }
+
+    /// Takes the next input from each of these partitions, and plans a transaction that writes their outputs to the
+    /// partitions with the same numbers.
+    pub(super) async fn begin(&mut self, partitions: &[i32]) -> Result<Transaction, ClientError> {
+        let (mut offsets, mut inputs) = (self.offsets.clone(), Vec::new());
+        for partition in partitions {
+            let offset = offsets.entry(*partition).or_default();
+            self.fetch_input(*partition, *offset).await?;
+            inputs.push((*partition, *offset));
+            *offset += 1;
+        }
+        let mut history = self.shared.history();
+        let index = history.begins(&self.plan.id, self.shares_epoch);
+        self.shares_epoch = self.plan.protocol == TransactionProtocol::Older;
+        let writes = inputs.into_iter().map(|input| Step::Write(input.0, history.output(index, input)));
+        Ok(Transaction { index, steps: writes.chain([Step::Offsets]).collect(), offsets })
+    }
+
+    /// Fetches the input up to this offset. Inputs are identified by their offsets, so any process may add more.
+    async fn fetch_input(&mut self, partition: i32, offset: i64) -> Result<(), ClientError> {
+        let (client, fetched) = (self.producer.client(), self.fetched.entry(partition).or_default());
+        while *fetched <= offset {
+            let mut consumer = Consumer::new(client, INPUT, partition, offset, Duration::ZERO).read_committed();
+            if consumer.poll().await?.records.is_empty() {
+                let more = batch::build(&vec![(None, Some("input".into()), -1); REFILL], batch::NO_PRODUCER_ID, -1, -1);
+                client.produce_batch(INPUT, partition, Acks::All, more).await?;
+            }
+            *fetched = consumer.position();
+        }
+        Ok(())
+    }
+
+    /// Takes the next step, if one remains.
+    pub(super) async fn step(&mut self, transaction: &mut Transaction) -> Result<(), ClientError> {
+        match transaction.steps.pop_front() {
+            Some(Step::Write(partition, value)) => self.producer.write(OUTPUT, partition, value).await,
+            Some(Step::Offsets) => self.producer.send_offsets(&self.plan.id, INPUT, &transaction.offsets).await,
+            None => Ok(()),
+        }
+    }
+
+    /// Takes the remaining steps, and commits. A zombie goes on after errors: each of its requests must be refused.
+    pub(super) async fn commit(&mut self, mut transaction: Transaction) -> Result<(), ClientError> {
+        while !transaction.steps.is_empty() {
+            let taken = self.step(&mut transaction).await;
+            if !self.shared.history().is_fenced(transaction.index) {
+                taken?;
+            }
+        }
+        self.shared.history().commits(transaction.index);
+        self.producer.end(true).await?;
+        self.shared.history().ended(transaction.index, true);
+        self.offsets = transaction.offsets;
+        Ok(())
+    }
+
+    pub(super) async fn abort(&mut self, transaction: Transaction) -> Result<(), ClientError> {
+        self.producer.end(false).await?;
+        self.shared.history().ended(transaction.index, false);
+        Ok(())
+    }
+}

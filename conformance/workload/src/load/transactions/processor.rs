@@ -1,0 +1,226 @@
+//! Runs the processes of one transactional id, and chooses what happens to each transaction.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use bellwether_env::sim::Chance;
+use bellwether_env::task::JoinSet;
+use bellwether_env::time;
+
+use super::process::{Process, Step, Transaction};
+use super::{OUTPUT, PARTITIONS, ProcessorPlan, Shared};
+use crate::load::is_excusable;
+use bellwether_client::{Client, ClientError, Request, ResponseError, Route, TransactionProtocol};
+
+/// What happens to a transaction after some of its steps.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Fate {
+    Commit,
+    Abort,
+    /// The process aborts while a record is still on its way.
+    HastyAbort,
+    /// The process stalls for about the transaction's timeout, and then tries to commit.
+    Stall,
+    /// The process dies.
+    Crash,
+    /// The next process starts while this one still tries to commit.
+    Zombie,
+    /// The process gives up the transaction by asking for a new epoch (KIP-360).
+    NewEpoch,
+}
+
+impl Fate {
+    fn choose(chance: &mut Chance) -> Fate {
+        match chance.below(24) {
+            0..3 => Fate::Abort,
+            3..6 => Fate::HastyAbort,
+            6 => Fate::Stall,
+            7 => Fate::Crash,
+            8..10 => Fate::Zombie,
+            10 => Fate::NewEpoch,
+            _ => Fate::Commit,
+        }
+    }
+}
+
+/// Errors that a correct process gets if it is fenced, its transaction has ended, or it asks a broker that has been
+/// replaced.
+const REFUSALS: [ResponseError; 7] = [
+    ResponseError::ProducerFenced,
+    ResponseError::InvalidProducerEpoch,
+    ResponseError::InvalidProducerIdMapping,
+    ResponseError::InvalidTxnState,
+    ResponseError::TransactionAbortable,
+    ResponseError::ConcurrentTransactions,
+    ResponseError::OffsetOutOfRange,
+];
+
+fn is_expected(error: &ClientError, plan: &ProcessorPlan) -> bool {
+    // After a late record of an earlier transaction in the same epoch, Kafka refuses all higher sequence numbers
+    // (`ProducerAppendInfo.checkSequence`).
+    if error.broker_error() == Some(ResponseError::OutOfOrderSequenceNumber) {
+        return plan.protocol == TransactionProtocol::Older && !plan.restarts;
+    }
+    is_excusable(error) || error.broker_error().is_some_and(|error| REFUSALS.contains(&error))
+}
+
+/// Starts one process after the other, until the load stops.
+pub(super) async fn run(client: Client, shared: Arc<Shared>, plan: ProcessorPlan, chance: Chance) -> Vec<String> {
+    let detours = [(); 2].map(|()| Route::new(client.sibling()));
+    let mut processor = Processor { client, shared, plan, chance, detours, background: JoinSet::new() };
+    while !processor.shared.is_stopping() {
+        match processor.run_process().await {
+            Ok(()) => {}
+            Err(error) if is_expected(&error, &processor.plan) => time::sleep(processor.client.config().backoff).await,
+            Err(error) => return vec![format!("{} cannot continue: {error}", processor.plan.id)],
+        }
+    }
+    processor.background.shutdown().await;
+    Vec::new()
+}
+
+/// Commits a last transaction in all partitions, and adds the final input offsets to the history.
+pub(super) async fn commit_once_more(
+    client: &Client,
+    shared: &Arc<Shared>,
+    plan: &ProcessorPlan,
+) -> Result<(), ClientError> {
+    let deadline = time::now() + client.config().patience;
+    loop {
+        let attempt = async {
+            let mut process = Process::start(client, shared, plan).await?;
+            let transaction = process.begin(&Vec::from_iter(0..PARTITIONS)).await?;
+            process.commit(transaction).await?;
+            process.fetch_offsets().await?;
+            shared.history().consumed(&plan.id, process.offsets);
+            Ok(())
+        };
+        match attempt.await {
+            // A late InitProducerId of an earlier process may still fence this one.
+            Err(error) if is_expected(&error, plan) && time::now() < deadline => {
+                time::sleep(10 * client.config().backoff).await;
+            }
+            outcome => return outcome,
+        }
+    }
+}
+
+struct Processor {
+    client: Client,
+    shared: Arc<Shared>,
+    plan: ProcessorPlan,
+    chance: Chance,
+    /// Late requests take turns on these connections, so that other requests can overtake them.
+    detours: [Route; 2],
+    /// Zombies and late requests.
+    background: JoinSet<()>,
+}
+
+impl Processor {
+    async fn run_process(&mut self) -> Result<(), ClientError> {
+        let mut process = Process::start(&self.client, &self.shared, &self.plan).await?;
+        while !self.shared.is_stopping() {
+            while self.background.try_join_next().is_some() {}
+            let transaction = self.open(&mut process).await?;
+            let Some(survivor) = self.end(process, transaction).await? else { break };
+            process = survivor;
+            self.maybe_repeat(process.producer.recent().last());
+            // Often the next request meets the markers of this transaction.
+            match self.chance.below(4) {
+                0 => {}
+                1 => process.fetch_offsets().await?,
+                _ => time::sleep(self.up_to(4 * self.plan.every_ms)).await,
+            }
+            if self.plan.restarts {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Begins a transaction, and takes at least one of its steps.
+    async fn open(&mut self, process: &mut Process) -> Result<Transaction, ClientError> {
+        let (first, count) = (self.chance.below(PARTITIONS as u64) as i32, 1 + self.chance.below(3) as i32);
+        let partitions: Vec<i32> = (first..first + count).map(|n| n % PARTITIONS).collect();
+        let mut transaction = process.begin(&partitions).await?;
+        // The offsets may be sent at any point.
+        let steps = transaction.steps.len() as u64;
+        transaction.steps.rotate_right(self.chance.below(steps) as usize);
+        for _ in 0..=self.chance.below(steps) {
+            process.step(&mut transaction).await?;
+            let recent = process.producer.recent();
+            let any = recent.get(self.chance.below(recent.len() as u64) as usize);
+            self.maybe_repeat(any);
+        }
+        Ok(transaction)
+    }
+
+    /// Returns the process if it goes on to another transaction.
+    async fn end(
+        &mut self,
+        mut process: Process,
+        mut transaction: Transaction,
+    ) -> Result<Option<Process>, ClientError> {
+        let older = self.plan.protocol == TransactionProtocol::Older;
+        match Fate::choose(&mut self.chance) {
+            Fate::Commit => {
+                let abort = process.producer.end_request(false);
+                process.commit(transaction).await?;
+                // An application that misses the answer to its commit may try to abort.
+                self.maybe_repeat(Some(&abort));
+            }
+            Fate::Abort => process.abort(transaction).await?,
+            Fate::HastyAbort => {
+                if let Some(Step::Write(partition, value)) = transaction.steps.pop_front() {
+                    let write = process.producer.prepare_write(OUTPUT, partition, value).await?;
+                    self.send_late(write.clone(), 5);
+                    self.send_late(write, 25);
+                }
+                process.abort(transaction).await?;
+                // Without a new epoch, the partition's next sequence number is unknown.
+                if older {
+                    return Ok(None);
+                }
+            }
+            Fate::Stall => {
+                time::sleep(Duration::from_millis(self.plan.timeout_ms) + self.up_to(200)).await;
+                process.commit(transaction).await?;
+            }
+            Fate::NewEpoch if !older => process.init().await?,
+            Fate::Crash | Fate::NewEpoch => return Ok(None),
+            Fate::Zombie => {
+                // It wakes up while its successor gets an epoch, or while that one works.
+                let longest_ms = if self.chance.below(3) == 0 { 30 } else { 300 };
+                let asleep = self.up_to(longest_ms);
+                self.client = self.client.sibling();
+                self.background.spawn(async move {
+                    time::sleep(asleep).await;
+                    // The history judges the outcome.
+                    let _ = process.commit(transaction).await;
+                });
+                return Ok(None);
+            }
+        }
+        Ok(Some(process))
+    }
+
+    fn maybe_repeat(&mut self, request: Option<&Request>) {
+        if let Some(request) = request.filter(|_| self.chance.below(4) == 0) {
+            self.send_late(request.clone(), 60);
+        }
+    }
+
+    /// Sends a request as a slow network would deliver it: later, and with nobody waiting for the answer.
+    fn send_late(&mut self, request: Request, within_ms: u64) {
+        self.detours.rotate_left(1);
+        let (route, delay) = (self.detours[0].clone(), self.up_to(within_ms));
+        self.background.spawn(async move {
+            time::sleep(delay).await;
+            let _ = route.send_once(&request).await;
+        });
+    }
+
+    fn up_to(&mut self, ms: u64) -> Duration {
+        Duration::from_millis(self.chance.below(ms))
+    }
+}

@@ -1,0 +1,82 @@
+//! Reads the output of transactions: with `read_committed` during the load, and completely at its end.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use bellwether_env::sim::Chance;
+use bellwether_env::time;
+use bellwether_wire::batch;
+
+use super::{OUTPUT, Shared};
+use crate::history::Entry;
+use crate::load::is_excusable;
+use bellwether_client::{Client, ClientError, Consumer, LATEST, ResponseError};
+
+/// Long enough for a transaction to begin and end while a fetch waits.
+const FETCH_WAIT: Duration = Duration::from_millis(300);
+/// After one in this many fetches a reader goes back, often into the middle of a transaction.
+const REWIND_EVERY: u64 = 10;
+
+/// Reads a partition until the load stops.
+pub(super) async fn run(
+    client: Client,
+    shared: Arc<Shared>,
+    partition: i32,
+    rack: String,
+    mut chance: Chance,
+) -> Vec<String> {
+    let client = client.with_patience(Duration::ZERO);
+    let at = |position| Consumer::new(&client, OUTPUT, partition, position, FETCH_WAIT).in_rack(&rack).read_committed();
+    let mut consumer = at(0);
+    while !shared.is_stopping() {
+        match poll(&mut consumer, &shared, partition).await {
+            Ok(()) if chance.below(REWIND_EVERY) == 0 => {
+                consumer = at(chance.below(consumer.position().unsigned_abs()) as i64);
+            }
+            Ok(()) => {}
+            // A leader that has been replaced may lack records that a follower has served.
+            Err(error) if error.broker_error() == Some(ResponseError::OffsetOutOfRange) => consumer = at(0),
+            Err(error) if is_excusable(&error) => time::sleep(FETCH_WAIT / 3).await,
+            Err(error) => return vec![format!("a reader of {OUTPUT}-{partition} cannot continue: {error}")],
+        }
+    }
+    Vec::new()
+}
+
+async fn poll(consumer: &mut Consumer, shared: &Shared, partition: i32) -> Result<(), ClientError> {
+    let from = consumer.position();
+    let records = consumer.poll().await?.records.into_iter().map(|r| (r.offset, r.value.unwrap_or_default()));
+    shared.history().read(partition, from..consumer.position(), records.collect());
+    Ok(())
+}
+
+/// Adds a partition to the history twice: as a consumer with `read_committed` gets it, and with all records and markers.
+pub(super) async fn read_back(client: &Client, shared: &Shared, partition: i32) -> Result<(), ClientError> {
+    let (begun, after) = (time::now(), client.config().patience);
+    let is_below = |consumer: &Consumer, end| match consumer.position() {
+        position if position < end && begun.elapsed() > after => {
+            Err(ClientError::Timeout { what: format!("records of partition {partition} from {position} on"), after })
+        }
+        position => Ok(position < end),
+    };
+    let from_start = || Consumer::new(client, OUTPUT, partition, 0, FETCH_WAIT);
+
+    let (mut consumer, stable) = (from_start().read_committed(), client.last_stable_offset(OUTPUT, partition).await?);
+    while is_below(&consumer, stable)? {
+        poll(&mut consumer, shared, partition).await?;
+    }
+
+    let (mut consumer, end) = (from_start(), client.list_offset(OUTPUT, partition, LATEST).await?);
+    let mut entries = Vec::new();
+    while is_below(&consumer, end)? {
+        for batch in consumer.poll_batches().await?.1 {
+            let marker = batch::marker(&batch).map(|marker| Entry::Marker { commits: marker.commit });
+            for record in batch::records(&batch)? {
+                let entry = marker.clone().unwrap_or(Entry::Record(record.value.unwrap_or_default()));
+                entries.push((record.offset, batch.header.producer_id, entry));
+            }
+        }
+    }
+    shared.history().found(partition, entries);
+    Ok(())
+}
