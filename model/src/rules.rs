@@ -28,6 +28,14 @@ impl Rules {
     }
 }
 
+/// What a guard says: a step is allowed, or breaks this rule.
+pub type Verdict = Result<(), Rule>;
+
+/// Demands a condition, unless its rule is disabled.
+pub fn require(rules: Rules, rule: Rule, condition: bool) -> Verdict {
+    if condition || !rules.holds(rule) { Ok(()) } else { Err(rule) }
+}
+
 /// A rule, and the bound in which to test the protocol without it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Mutant<B> {

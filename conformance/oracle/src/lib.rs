@@ -112,8 +112,13 @@ pub fn validate_files(paths: &[PathBuf]) -> Result<Vec<Verdict>, ReadError> {
 
 /// Checks a run.
 pub fn judge(run: &Result<Run, BadRun>) -> Verdict {
+    judge_with(run, Rules::ALL)
+}
+
+/// Checks a run against the model with only these rules.
+pub fn judge_with(run: &Result<Run, BadRun>, rules: Rules) -> Verdict {
     let begun = Instant::now();
-    let mut oracle = Oracle::default();
+    let mut oracle = Oracle { rules, ..Oracle::default() };
     let (id, files, rejected_at) = match run {
         Err(bad) => {
             let fault = bad.fault.clone();

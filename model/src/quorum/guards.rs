@@ -4,14 +4,7 @@
 use bellwether_trace::{LogEnd, ReplicaKey, Rule};
 
 use crate::rules::Rules;
-
-/// A step is allowed, or breaks this rule.
-pub type Verdict = Result<(), Rule>;
-
-/// Demands a condition, unless its rule is disabled.
-pub fn require(rules: Rules, rule: Rule, condition: bool) -> Verdict {
-    if condition || !rules.holds(rule) { Ok(()) } else { Err(rule) }
-}
+pub use crate::rules::{Verdict, require};
 
 /// Whether `count` is more than half of `voters`.
 pub fn is_majority(count: usize, voters: usize) -> bool {
