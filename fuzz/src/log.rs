@@ -85,7 +85,7 @@ fn write_files(dir: &Path, mut data: &[u8]) {
         let file = FILES[usize::from(name & 15)];
         let mut content = content.to_vec();
         if name & 16 != 0 && file.ends_with(".log") {
-            crate::repair(&mut content);
+            super::repair(&mut content);
         }
         fs::write(dir.join(file), content).expect("a file");
     }

@@ -6,6 +6,8 @@ use std::process::{Command, Stdio};
 
 use serde_json::Value;
 
+use crate::build::{BUILT, cargo};
+
 const MAX_BYTES: usize = 20_000_000;
 const MAX_GZIP_BYTES: usize = 8_000_000;
 
@@ -66,21 +68,20 @@ fn link_flags(target: &str) -> &'static [&'static str] {
 /// slower, and takes seconds. This calls rustc itself: `cargo rustc` would select other features, and rebuild them all.
 pub(crate) fn quick(root: &Path) -> Result<PathBuf, String> {
     // Naming any test selects the features of the tests' build.
-    let build = "build --quiet --workspace --features mutants --test tidy --target-dir target";
-    let built = cargo_json(root, &format!("{build} --message-format json-render-diagnostics"))?;
+    let built = printed_json(cargo("build --quiet --test tidy --message-format json-render-diagnostics")?)?;
     let folder = root.join("target/dist/quick");
     let path = folder.join("bellwether");
     let modified = |path: &Path| fs::metadata(path).and_then(|file| file.modified()).ok();
-    let inputs = ["target/debug/bellwether", "xtask/src/dist.rs", "xtask/src/dist/glibc.c"];
+    let inputs = [&format!("{BUILT}/bellwether"), "xtask/src/dist.rs", "xtask/src/dist/glibc.c"];
     if inputs.iter().all(|input| modified(&root.join(input)) < modified(&path)) {
         return Ok(path);
     }
 
-    let metadata = cargo_json(root, "metadata --no-deps --format-version 1")?;
+    let metadata = printed_json(crate::command("cargo metadata --no-deps --format-version 1"))?;
     let mut packages = metadata.iter().flat_map(|workspace| items(&workspace["packages"]));
     let package = packages.find(|package| package["name"] == "bellwether").ok_or("no package bellwether")?;
     let mut rustc = Command::new("rustc");
-    rustc.args(["src/main.rs", "--crate-name=bellwether", "-Cstrip=symbols", "-Ldependency=target/debug/deps"]);
+    rustc.args(["src/main.rs", "--crate-name=bellwether", "-Cstrip=symbols", &format!("-Ldependency={BUILT}/deps")]);
     rustc.args(["--edition", package["edition"].as_str().unwrap_or_default()]).args(link_flags(&host()?));
     rustc.env("CARGO_PKG_NAME", "bellwether").env("CARGO_PKG_VERSION", env!("CARGO_PKG_VERSION"));
     for dependency in items(&package["dependencies"]).filter(|dependency| dependency["kind"].is_null()) {
@@ -105,10 +106,11 @@ fn items(array: &Value) -> impl Iterator<Item = &Value> {
     array.as_array().into_iter().flatten()
 }
 
-fn cargo_json(root: &Path, arguments: &str) -> Result<Vec<Value>, String> {
-    let printed = output(Command::new("cargo").args(arguments.split(' ')).current_dir(root))?;
+/// Runs Cargo, and returns the JSON values that it prints.
+pub(crate) fn printed_json(mut cargo: Command) -> Result<Vec<Value>, String> {
+    let printed = output(&mut cargo)?;
     let values = serde_json::Deserializer::from_slice(&printed).into_iter();
-    values.collect::<Result<_, _>>().map_err(|e| format!("cargo {arguments}: {e}"))
+    values.collect::<Result<_, _>>().map_err(|e| format!("{cargo:?}: {e}"))
 }
 
 fn host() -> Result<String, String> {

@@ -93,6 +93,9 @@ pub(crate) struct Client {
 /// The client that writes the records for all groups, and reads the output of all transactions.
 pub(crate) const WRITER: &str = "confluent-kafka";
 
+/// The clients of the gate: librdkafka, and one written in each of Java, Python, Go and JavaScript.
+pub(crate) const CLIENTS_GATE: [&str; 5] = ["confluent-kafka", "java", "aiokafka", "franz-go", "kafkajs"];
+
 /// The groups run in CI, which has no time for all: each protocol, and a client in each language.
 pub(crate) const GATE: &[(&str, Protocol)] = &[
     ("confluent-kafka", Protocol::Classic),

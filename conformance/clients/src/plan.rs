@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use crate::catalog::{CLIENTS, COMPRESSIONS, Client, GATE, Processing, Protocol, TRANSACTIONS_GATE};
+use crate::catalog::{CLIENTS, CLIENTS_GATE, COMPRESSIONS, Client, GATE, Processing, Protocol, TRANSACTIONS_GATE};
 use crate::scenario::Scenario;
 
 /// Test every client with records of 1 KiB: acks=all, 6 partitions, replication factor 3, min.insync.replicas 2.
@@ -24,7 +24,7 @@ pub(crate) struct Args {
     #[arg(long, default_value_t = 100_000)]
     pub(crate) records: usize,
     /// Run what CI runs: 5,000 records, 4,500 for groups, 2 kills in transactions and, unless clients are named, only
-    /// some of the groups and one client's transactions
+    /// five clients, some of their groups and one client's transactions
     #[arg(long, conflicts_with_all = ["records", "kills"])]
     pub(crate) ci: bool,
     /// Test only these clients
@@ -80,7 +80,9 @@ impl Plan {
         let wanted = |name: &str| args.clients.is_empty() || args.clients.iter().any(|named| named == name);
         let franz_tests = args.franz_tests || (all_tables && !args.ci && wanted("franz-go"));
         let mut plan = Plan { franz_tests, ..Plan::default() };
-        for client in CLIENTS.iter().filter(|client| wanted(client.name)) {
+        for client in
+            CLIENTS.iter().filter(|client| wanted(client.name) && (!gate || CLIENTS_GATE.contains(&client.name)))
+        {
             if !tables_named && !client.compressions.is_empty() {
                 plan.alone.push(client);
             }
@@ -118,7 +120,7 @@ mod tests {
     fn flags_select_tables_and_rows() {
         for (flags, rows) in [
             ("", (11, 17, 8, true)),
-            ("--ci", (11, 7, 1, false)),
+            ("--ci", (5, 7, 1, false)),
             ("--groups", (0, 17, 0, false)),
             ("--scenario kill", (11, 0, 0, false)),
             ("--transactions --franz-tests", (0, 0, 8, true)),

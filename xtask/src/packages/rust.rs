@@ -55,7 +55,6 @@ fn stage(job: &Job) -> Result<(), String> {
 
 fn cargo(job: &Job, arguments: &str) -> Command {
     let mut cargo = job.command("cargo", arguments);
-    // The gate raises the optimisation level, which this project would not repay.
-    cargo.env("CARGO_TARGET_DIR", job.project.join("target")).env_remove("CARGO_PROFILE_DEV_OPT_LEVEL");
+    cargo.env("CARGO_TARGET_DIR", job.project.join("target"));
     cargo
 }

@@ -1,0 +1,66 @@
+//! The one build that the tests and the gate share, with the profile `gate`.
+//!
+//! Tests repay optimised libraries, but optimising the test programs too would take a third of the build. A Cargo
+//! profile cannot tell them apart, so this program stands between Cargo and rustc and lowers their level.
+
+use std::env;
+use std::ffi::OsString;
+use std::os::unix::process::CommandExt as _;
+use std::process::Command;
+
+/// Where the build puts its programs.
+pub(crate) const BUILT: &str = "target/gate";
+
+/// Selects the build. Any other packages or features would rebuild the libraries.
+const SELECTION: &str = "--workspace --features mutants --profile gate --target-dir target";
+
+/// Set while this program wraps rustc. Its value is the user's own wrapper, or empty.
+const WRAPPING: &str = "XTASK_WRAPS_RUSTC";
+
+/// A Cargo command on this build, such as `test --no-run`.
+pub(crate) fn cargo(subcommand: &str) -> Result<Command, String> {
+    let mut cargo = crate::command(&format!("cargo {subcommand} {SELECTION}"));
+    cargo.env(WRAPPING, env::var_os("RUSTC_WRAPPER").unwrap_or_default()).env("RUSTC_WRAPPER", crate::this_program()?);
+    Ok(cargo)
+}
+
+/// Builds all programs and tests. False if they do not compile.
+pub(crate) fn everything() -> Result<bool, String> {
+    crate::passes(cargo("build --quiet --bins --tests")?)
+}
+
+/// If Cargo started this program in place of rustc, becomes rustc. Returns an error only if that fails.
+pub(crate) fn become_rustc_if_asked() -> Result<(), String> {
+    let Some(wrapper) = env::var_os(WRAPPING) else { return Ok(()) };
+    let mut line = [wrapper].into_iter().filter(|wrapper| !wrapper.is_empty()).chain(lowered(env::args_os().skip(1)));
+    let program = line.next().ok_or("no compiler was named")?;
+    Err(format!("{}: {}", program.display(), Command::new(&program).args(line).exec()))
+}
+
+/// The compiler's command line, without optimisation if it builds a test program at the usual level. A package with a
+/// higher level keeps it: the model's tests compile the generic search themselves.
+fn lowered(line: impl Iterator<Item = OsString>) -> Vec<OsString> {
+    let mut line: Vec<OsString> = line.collect();
+    if line.iter().any(|word| word == "--test")
+        && let Some(level) = line.iter_mut().find(|word| *word == "opt-level=1")
+    {
+        *level = "opt-level=0".into();
+    }
+    line
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_test_programs_at_the_usual_level_lose_their_optimisation() {
+        for (line, expected) in [
+            ("rustc a.rs -C opt-level=1 --test", "rustc a.rs -C opt-level=0 --test"),
+            ("rustc a.rs -C opt-level=2 --test", "rustc a.rs -C opt-level=2 --test"),
+            ("rustc a.rs -C opt-level=1", "rustc a.rs -C opt-level=1"),
+        ] {
+            assert_eq!(lowered(line.split(' ').map(OsString::from)).join(" ".as_ref()), expected);
+        }
+    }
+}
