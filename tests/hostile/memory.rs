@@ -62,6 +62,10 @@ async fn producers_are_refused_at_the_limit_until_records_are_deleted() {
     for mode in [PLAIN, CONTROLLED] {
         let broker = three_nodes(mode);
         let client = connect(&broker).await;
+        // Less than 1 MiB, deleted while there is plenty of room, must not count below.
+        client.create_topic("early", 1, 3, &[]).await.unwrap();
+        write(&client, "early", 2).await;
+        client.delete_records("early", 0, 2).await.unwrap();
         client.create_topic("first", 1, 3, &[]).await.unwrap();
         let (id, epoch) = client.init_producer_id().await.unwrap();
         let repeated = one_record(id, epoch, 0);

@@ -65,7 +65,8 @@ impl MemoryLimit {
 
     /// Whether to end the active segment before the log start moves to `start`, so that deleted records can be freed.
     pub(super) fn ends_segment(self, log: &Log, start: i64) -> bool {
-        let is_worth_it = |size| size >= LARGE_SEGMENT || used() >= self.0 / 2;
+        // What is in use says little to the last replica of a partition: the others have just freed their copies.
+        let is_worth_it = |size| size >= LARGE_SEGMENT.min(self.0 / 64) || used() >= self.0 / 2;
         log.segments().last().is_some_and(|active| active.base_offset < start && is_worth_it(active.size))
     }
 
