@@ -1,4 +1,4 @@
-//! `specs/found-again.md`, the page about bugs of Kafka that the models find again: its rules, steps and times are true.
+//! `specs/findings/found-again.md`, about bugs of Kafka that the models find again: its rules, steps and times are true.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -16,8 +16,8 @@ fn mentions(text: &str, bug: &str) -> bool {
     text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-').any(|word| word == bug)
 }
 
-/// Rows of `specs/found-again.md` that differ from the registry, the mutants or the recorded runs, and bugs that the page
-/// does not mention.
+/// Rows of `specs/findings/found-again.md` that differ from the registry, the mutants or the recorded runs, and bugs
+/// that the page does not mention.
 fn wrong_about_bugs(page: &str, runs: &str) -> Vec<String> {
     let mut wrong = Vec::new();
     let rows = page.lines().filter(|line| line.starts_with("| KAFKA-") || line.contains("| `quorum."));
@@ -53,7 +53,7 @@ fn wrong_about_bugs(page: &str, runs: &str) -> Vec<String> {
 
 #[test]
 fn the_page_about_historical_bugs_is_true() {
-    let page = read("specs/found-again.md");
+    let page = read("specs/findings/found-again.md");
     let run = |model: &&str| read(&format!("model/runs/{model}_mutants.json"));
     let runs: String = MODELS.iter().map(run).collect();
     let bugs: BTreeSet<&str> =
@@ -75,7 +75,7 @@ fn the_page_lists_the_bugs_that_tests_of_the_log_find() {
         let text = read(path);
         text.split(['`', ' ', '(']).filter(|word| word.ends_with("_is_found_again")).map(str::to_owned).collect()
     };
-    let listed = tests("specs/found-again.md");
+    let listed = tests("specs/findings/found-again.md");
     assert!(!listed.is_empty());
     assert_eq!(listed, tests("impl/log/src/compact/tests/histories.rs"));
 }

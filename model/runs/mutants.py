@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Runs all mutants of each model, and saves the results next to this file as MODEL_mutants.json. Also updates the
-figures in specs/found-again.md.
+figures in specs/findings/found-again.md.
 
     cargo build --release && model/runs/mutants.py [BELLWETHER]
 
@@ -21,7 +21,7 @@ ROOT = HERE.parent.parent
 def main():
     program = sys.argv[1] if len(sys.argv) > 1 else ROOT / "target/release/bellwether"
     revision = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=ROOT, check=True, capture_output=True, text=True)
-    page = ROOT / "specs/found-again.md"
+    page = ROOT / "specs/findings/found-again.md"
     found_again = page.read_text()
     for model in ["replication", "groups", "transactions", "quorum"]:
         arguments = ["check", model, "--mutant", "all", "--format", "json"]

@@ -1,4 +1,4 @@
-"""Reads the recipes from specs/recipes.md."""
+"""Reads the recipes from docs/recipes.md."""
 
 import re
 import shlex

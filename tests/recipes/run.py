@@ -1,4 +1,4 @@
-"""Runs the recipes of specs/recipes.md with real clients, and prints a table.
+"""Runs the recipes of docs/recipes.md with real clients, and prints a table.
 
 Exit code 1 means that a recipe failed, 2 that something is missing.
 """
@@ -95,7 +95,7 @@ def table(setup: Setup, recipes: list[page.Recipe], without_faults: bool, jobs: 
 
 def main() -> bool:
     options = arguments()
-    written = page.parse((install.ROOT / "specs/recipes.md").read_text(encoding="utf-8"))
+    written = page.parse((install.ROOT / "docs/recipes.md").read_text(encoding="utf-8"))
     recipes = choose(written.recipes, options.names, options.kafka)
     binary = str(Path(options.binary).resolve(strict=True))
     programs = {client: install.CLIENTS[client]() for client in options.client or install.CLIENTS}

@@ -19,12 +19,12 @@ const USAGE: &str = "\
 cargo xtask ci [STEP…]   check everything, or only these steps; never changes the source tree
 cargo xtask deep [STEP…] run the checks that are too slow for ci: an hour or more; needs a JDK, Maven and Python 3
 cargo xtask bench [ARG…] compare our broker with Apache Kafka and librdkafka's mock cluster under one load; needs a JDK,
-                         Maven and Python 3. `--quick` takes a few minutes, `--out BENCHMARKS.md` writes the tables;
-                         see `--help`
+                         Maven and Python 3. `--quick` takes a few minutes, `--out docs/benchmarks.md` writes the
+                         tables; see `--help`
 cargo xtask bench --baseline FILE
                          compare our broker only with an older build of it; exit code 1 if it is slower
 cargo xtask clients …    test all clients against the broker, and print a table; see `--help`
-cargo xtask recipes …    run the recipes of specs/recipes.md with real clients, and print a table; see `--help`
+cargo xtask recipes …    run the recipes of docs/recipes.md with real clients, and print a table; see `--help`
 cargo xtask answers …    compare our broker's answers with Apache Kafka's; `--record` records Kafka's again; see
                          `--help`
 cargo xtask dist         build the static binary target/dist/bellwether and check its size; `--target TARGET` builds for
@@ -196,7 +196,7 @@ fn deep_steps() -> Vec<Step> {
         step("page", "npm --prefix tests/page run deep"),
         step("fuzz", "cargo xtask fuzz 10000000"),
         // Prints `confirmed:` or `refuted:`; both are answers, so only a run without a verdict fails.
-        step("leader", "mvn -q -f specs/kafka/reelected-leader/pom.xml compile exec:java"),
+        step("leader", "mvn -q -f specs/findings/programs/pom.xml compile exec:java"),
     ]
 }
 

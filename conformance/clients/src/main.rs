@@ -393,7 +393,7 @@ fn heading(count: usize, took: Duration) -> anyhow::Result<String> {
          min.insync.replicas=2. The cluster is a controller and three brokers, each a process of its own that stores\n\
          its data on disk. *ok* means that the records read are those written: complete, identical, and in order\n\
          within each partition. Groups read 12,000 records (4,500 with `--ci`), and\n\
-         [tests/clients](tests/clients/README.md#groups) lists what they must do to pass.\n\n\
+         [tests/clients](../tests/clients/README.md#groups) lists what they must do to pass.\n\n\
          `cargo xtask clients {}` generated this page on {} at revision {},\n\
          on {} {} with {cores} cores, in {:.0} s.\n",
         std::env::args().skip(1).collect::<Vec<_>>().join(" "),

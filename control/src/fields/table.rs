@@ -1,4 +1,4 @@
-//! The table of faults, conditions and their fields. specs/faults.md explains them to users.
+//! The table of faults, conditions and their fields. docs/faults.md explains them to users.
 
 use super::Type::{self, Api, Choice, Configs, ErrorCode, Flag, Millis, Number, Parties, Probability, Text, Topics};
 use super::{Field, Form};

@@ -62,7 +62,7 @@ fn every_subcommand_has_an_example_that_it_accepts() {
 
 #[test]
 fn the_reference_lists_every_form_and_its_fields_in_one_section() {
-    let page = include_str!("../../../specs/faults.md");
+    let page = include_str!("../../../docs/faults.md");
     for (command, form) in forms() {
         let has_row = |section: &&str| ["`", " "].iter().any(|end| section.contains(&format!("\n| `{command}{end}")));
         let section = page.split("\n## ").find(has_row).unwrap_or_else(|| panic!("no row for {command}"));

@@ -82,7 +82,7 @@ fn metrics_report_what_happened_and_leave_out_what_is_unknown() {
     let end = "kafka_topic_partition_current_offset{partition=\"0\",topic=\"orders\"} 3\n";
     let metrics = shows(&broker, "/metrics", &["kafka_brokers 1\n", &lag, produced, end]);
     for name in metrics.lines().filter_map(|line| line.strip_prefix("# TYPE ")?.split(' ').next()) {
-        assert!(include_str!("../../../specs/watching.md").contains(&format!("`{name}`")), "{name} is not documented");
+        assert!(include_str!("../../../docs/watching.md").contains(&format!("`{name}`")), "{name} is not documented");
     }
 
     broker.fault(json!({"kind": "kill"}));

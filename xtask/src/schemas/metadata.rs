@@ -29,7 +29,7 @@ const RECORDS: [&str; 17] = [
     "ClearElr",
 ];
 
-/// The tagged fields that we add to NoOpRecord, which has none in Kafka (`specs/storage.md`).
+/// The tagged fields that we add to NoOpRecord, which has none in Kafka (`docs/storage.md`).
 fn our_fields() -> Value {
     let field =
         |name, tag| json!({ "name": name, "type": "bytes", "versions": "0+", "taggedVersions": "0+", "tag": tag });

@@ -40,7 +40,7 @@ pub(crate) fn markdown(rows: &[Row]) -> String {
          *Committed* outputs are those read with `read_committed`; only `read_uncommitted` shows the *aborted* ones.\n\
          *Exits* counts processors that stopped with a fatal error and were replaced. Last column: the most seconds\n\
          from a kill until a later input was committed in every partition.\n\
-         [tests/clients](tests/clients/README.md#transactions) describes the run.\n\n\
+         [tests/clients](../tests/clients/README.md#transactions) describes the run.\n\n\
          | client | method | kills | exactly once | inputs | committed | aborted | exits | longest pause |\n\
          |---|---|---|---|---|---|---|---|---|\n",
     );

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Counts the states of bounds that differ in one parameter, and draws how they grow: growth.md and growth.svg beside this file.
+"""Counts the states of bounds that differ in one parameter, and draws how they grow: docs/growth.md and its picture.
 
-    cargo build --release && specs/growth.py [BELLWETHER]
+    cargo build --release && model/runs/growth.py [BELLWETHER]
 
 The counts are the same on every machine; a bound that takes longer than LIMIT seconds is left out, and the page says so.
 Needs Python 3.9.
@@ -14,6 +14,7 @@ import sys
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
+ROOT = HERE.parent.parent
 LIMIT = 60
 BASE = {"records": 1, "brokers": 3, "min-isr": 2}
 # Each parameter from what it is in the base, with what it needs besides.
@@ -71,7 +72,7 @@ def draw(rows):
 
 
 def main():
-    program = sys.argv[1] if len(sys.argv) > 1 else HERE.parent / "target/release/bellwether"
+    program = sys.argv[1] if len(sys.argv) > 1 else ROOT / "target/release/bellwether"
     rows, lines = [], []
     for name, values, needs in GROWTH:
         counted = []
@@ -88,8 +89,8 @@ def main():
         lines.append(f"| `{name}` | {besides} | {'; '.join(cells)} | {', '.join(times)} |")
     base = ", ".join(f"{k}={v}" for k, v in BASE.items())
     text = (HERE / "growth.md.in").read_text().replace("{base}", base).replace("{rows}", "\n".join(lines))
-    (HERE / "growth.md").write_text(text)
-    (HERE / "growth.svg").write_text(draw([row for row in rows if len(row[1]) > 1]))
+    (ROOT / "docs/growth.md").write_text(text)
+    (ROOT / "docs/images/growth.svg").write_text(draw([row for row in rows if len(row[1]) > 1]))
 
 
 if __name__ == "__main__":
