@@ -1,5 +1,7 @@
 //! `bellwether guarantees`: derives which promises hold in which configuration, and writes or checks the page about it.
 
+mod pages;
+
 use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -32,10 +34,10 @@ pub struct Args {
     /// transactions for exactly once
     #[arg(value_name = "MODEL", value_parser = PossibleValuesParser::new([replication::NAME, groups::NAME, transactions::NAME]), conflicts_with_all = ["write", "check"])]
     models: Vec<String>,
-    /// Write the page with the table to this file
+    /// Write the page with the tables to this file. If the file links to witnesses.md, the witnesses go there
     #[arg(long, value_name = "FILE", conflicts_with = "check")]
     write: Option<PathBuf>,
-    /// Fail if this file differs from the generated page
+    /// Fail if this file, or the witnesses.md that it links to, differs from the generated page
     #[arg(long, value_name = "FILE")]
     check: Option<PathBuf>,
     /// Number of threads [default: one per processor]
@@ -106,11 +108,14 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         return Ok(ExitCode::from(if report.broken() { 1 } else { 3 }));
     }
     if let Some(path) = &args.write {
-        std::fs::write(path, report.page()).with_context(|| path.display().to_string())?;
+        pages::write(path, &report.page())?;
     }
-    let stale = known.is_some_and(|known| known != report.page());
-    if let Some(path) = args.check.as_ref().filter(|_| stale) {
-        eprintln!("{0} is stale; run: bellwether guarantees --write {0}", path.display());
+    let mut stale = false;
+    if let Some((path, known)) = args.check.as_ref().zip(known) {
+        for file in pages::stale(path, &known, &report.page()) {
+            eprintln!("{} is stale; run: bellwether guarantees --write {}", file.display(), path.display());
+            stale = true;
+        }
     }
     Ok(if report.table.ok && !stale { ExitCode::SUCCESS } else { ExitCode::from(1) })
 }

@@ -8,6 +8,7 @@ mod ladder;
 mod page;
 mod promise;
 mod report;
+mod split;
 pub mod transactions;
 
 use std::collections::BTreeMap;
@@ -24,6 +25,8 @@ pub use consumers::{Fault, Reading, ReadingRow, derive_readings};
 pub use page::{lines, page};
 pub use promise::{Promise, Question};
 pub use report::Report;
+#[doc(hidden)]
+pub use split::{WITNESSES, split};
 
 /// Who may become leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]

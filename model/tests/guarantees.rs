@@ -5,10 +5,13 @@ use std::time::Duration;
 use bellwether_model::engine::{Options, explore};
 use bellwether_model::guarantees::transactions::{self, Fault, Isolation, OffsetCommit};
 use bellwether_model::guarantees::{
-    Election, Limits, Promise, Question, Report, Setting, Table, answer_of, derive, page,
+    Election, Limits, Promise, Question, Report, Setting, Table, answer_of, derive, page, split,
 };
 use bellwether_model::replication::bounds::NOTHING;
 use bellwether_model::replication::{Acks, Bound, Noted};
+
+const TABLES: &str = include_str!("../../specs/guarantees.md");
+const WITNESSES: &str = include_str!("../../specs/witnesses.md");
 
 const LIMITS: Limits = Limits { threads: 2, max_memory: u64::MAX, max_time: Duration::MAX };
 
@@ -148,7 +151,6 @@ fn a_table_that_promises_less_than_kafkas_documentation_is_broken() {
 /// `bellwether guarantees --check`.
 #[test]
 fn the_page_matches_the_witnesses_and_words_of_the_model() {
-    let committed = include_str!("../../specs/guarantees.md");
     let table = table(&failing());
     assert!(table.rows.len() > 24 && table.ok);
     for row in &table.rows {
@@ -158,23 +160,25 @@ fn the_page_matches_the_witnesses_and_words_of_the_model() {
         for w in [&witness.lose, &witness.reread].into_iter().chain(resent) {
             let w = w.as_ref().unwrap_or_else(|| panic!("a witness of {:?}", row.config));
             let exchange = w.numbered();
-            assert!(committed.contains(&exchange), "specs/guarantees.md is stale: {:?}\n{exchange}", row.config);
+            assert!(WITNESSES.contains(&exchange), "specs/witnesses.md is stale: {:?}\n{exchange}", row.config);
         }
     }
     // The prose around the table is part of the page.
-    let now = page(&table);
+    let (now, _) = split(&page(&table));
     let prose = |page: &str| {
         let lines = page.lines().filter(|l| !l.starts_with('|'));
-        lines.take_while(|l| *l != "## The witnesses").map(str::to_owned).collect::<Vec<_>>()
+        lines.take_while(|l| *l != "## Consumers of a group").map(str::to_owned).collect::<Vec<_>>()
     };
-    assert_eq!(prose(committed), prose(&now), "specs/guarantees.md is stale");
+    assert_eq!(prose(TABLES), prose(&format!("{now}\n")), "specs/guarantees.md is stale");
 }
 
 #[test]
 fn exactly_once_needs_kip_890_offsets_in_the_transaction_and_read_committed() {
     let mut rows = transactions::derive(&LIMITS, None);
-    let page = include_str!("../../specs/guarantees.md");
-    assert!(page.ends_with(&transactions::section(&rows)), "specs/guarantees.md is stale");
+    let (section, witnesses) = split(&transactions::section(&rows));
+    assert!(TABLES.ends_with(&section), "specs/guarantees.md is stale");
+    let (head, exchanges) = witnesses.split_once("\n## ").unwrap();
+    assert!(WITNESSES.starts_with(head) && WITNESSES.ends_with(exchanges), "specs/witnesses.md is stale");
     assert!(Report::new(table(&[]), rows.clone()).table.ok);
 
     let setup = |row: &transactions::Row| (row.config.transaction_version, row.config.commit, row.config.isolation);

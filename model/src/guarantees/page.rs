@@ -158,7 +158,8 @@ pub fn lines(table: &Table) -> String {
     out
 }
 
-/// The page `specs/guarantees.md`, up to its section on transactions. The same table always gives the same text.
+/// The tables and their witnesses as one page, up to the section on transactions. The same table always gives the
+/// same text.
 pub fn page(table: &Table) -> String {
     let mut out = String::new();
     // Writing into a string cannot fail.

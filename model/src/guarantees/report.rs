@@ -38,7 +38,7 @@ impl Report {
         lines(&self.table) + &transactions::lines(&self.transactions)
     }
 
-    /// The page `specs/guarantees.md`.
+    /// The tables and their witnesses as one page. `specs/` has them as two.
     pub fn page(&self) -> String {
         page(&self.table) + &transactions::section(&self.transactions)
     }

@@ -29,7 +29,7 @@ pub fn lines(rows: &[Row]) -> String {
     out
 }
 
-/// The last section of `specs/guarantees.md`. The two isolation levels share a line of its table.
+/// The last section of the page. The two isolation levels share a line of its table.
 pub fn section(rows: &[Row]) -> String {
     if rows.is_empty() {
         return String::new();

@@ -1,0 +1,68 @@
+//! The files behind `--write` and `--check`: one page, or two if the page links to its witnesses.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::Context as _;
+use bellwether_model::guarantees::{WITNESSES, split};
+
+/// The files that hold the generated `page` at `path`, with their text. A file keeps the form that it has, and a new one
+/// holds everything: nobody gets a second file without asking for it.
+fn files(path: &Path, old: &str, page: &str) -> Vec<(PathBuf, String)> {
+    if !old.contains(&format!("]({WITNESSES}#")) {
+        return vec![(path.to_owned(), page.to_owned())];
+    }
+    let (tables, witnesses) = split(page);
+    vec![(path.to_owned(), tables), (path.with_file_name(WITNESSES), witnesses)]
+}
+
+pub(super) fn write(path: &Path, page: &str) -> anyhow::Result<()> {
+    // Reading a pipe or a terminal would block.
+    let old = if path.is_file() { fs::read_to_string(path).unwrap_or_default() } else { String::new() };
+    for (file, text) in files(path, &old, page) {
+        fs::write(&file, text).with_context(|| file.display().to_string())?;
+    }
+    Ok(())
+}
+
+/// The files that differ from the generated `page`, or are missing. `old` is the text at `path`.
+pub(super) fn stale(path: &Path, old: &str, page: &str) -> Vec<PathBuf> {
+    let differs = |(file, text): &(PathBuf, String)| match file == path {
+        true => old != text,
+        false => !fs::read_to_string(file).is_ok_and(|there| there == *text),
+    };
+    files(path, old, page).into_iter().filter(differs).map(|(file, _)| file).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PAGE: &str = "# Guarantees\n\nmay ([1](#witness-1))\n\n## The witnesses\n\n### Witness 1\n\n1. crash\n";
+
+    #[test]
+    fn a_new_file_holds_everything() {
+        let dir = tempfile::tempdir().unwrap();
+        let path = dir.path().join("page.md");
+        write(&path, PAGE).unwrap();
+        assert_eq!(fs::read_to_string(&path).unwrap(), PAGE);
+        assert!(!dir.path().join(WITNESSES).exists());
+        assert!(stale(&path, PAGE, PAGE).is_empty());
+        assert_eq!(stale(&path, PAGE, &PAGE.replace("crash", "elect")), [path]);
+    }
+
+    #[test]
+    fn a_page_that_links_to_its_witnesses_is_written_and_checked_with_them() {
+        let dir = tempfile::tempdir().unwrap();
+        let (path, witnesses) = (dir.path().join("page.md"), dir.path().join(WITNESSES));
+        let tables = "# Guarantees\n\nmay ([1](witnesses.md#witness-1))\n";
+        fs::write(&path, tables).unwrap();
+        assert_eq!(stale(&path, tables, PAGE), [witnesses.as_path()], "they are missing");
+
+        write(&path, PAGE).unwrap();
+        assert_eq!(fs::read_to_string(&path).unwrap(), tables);
+        assert!(stale(&path, tables, PAGE).is_empty());
+        assert_eq!(stale(&path, tables, &PAGE.replace("crash", "elect")), [witnesses]);
+        assert_eq!(stale(&path, tables, &PAGE.replace("may", "never")), [path]);
+    }
+}
