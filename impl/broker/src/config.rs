@@ -13,6 +13,8 @@ pub(crate) mod group;
 mod initial;
 mod keys;
 mod listeners;
+#[cfg(test)]
+mod manual;
 mod neighbours;
 pub(crate) mod properties;
 mod table;

@@ -35,6 +35,7 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
     ("connections.max.idle.ms", "How long a connection may be idle before it is closed, in milliseconds."),
     ("controlled.shutdown.enable", "Whether a broker hands its leaderships over before it stops."),
     ("controller.listener.names", "Which listeners belong to the controller."),
+    ("controller.quorum.auto.join.enable", "Whether a controller adds itself to the voters of a dynamic quorum."),
     ("controller.quorum.bootstrap.servers", "Where to find the controllers, as host:port."),
     (
         "controller.quorum.election.backoff.max.ms",
