@@ -53,9 +53,13 @@ pub(crate) fn describe(revision: &str, places: &Places, plan: &Plan, took: Durat
         if plan.has(System::Mock) { format!("; librdkafka {CONFLUENT_KAFKA}'s mock cluster") } else { String::new() };
     let java = said(Command::new("java").arg("--version"));
     let load = read("/proc/loadavg");
+    // The folder tells the build, such as `release` or `dist`. The rest of the path is this machine's own.
+    let folder = places.bellwether.parent().and_then(Path::file_name).unwrap_or_default();
+    let binary = Path::new(folder).join(places.bellwether.file_name().unwrap_or_default());
+    let binary = binary.display();
     format!(
         "- Machine: {cores} cores ({}), {memory:.0} GiB, Linux {}; load average at the end {}\n\
-         - Bellwether {revision}, {:.1} MB; Apache Kafka {}, KRaft, on {}{mock}\n\
+         - Bellwether {revision}, `{binary}`, {:.1} MB; Apache Kafka {}, KRaft, on {}{mock}\n\
          - {}, {} repetitions, {:.0} s in all\n",
         field(&read("/proc/cpuinfo"), "model name"),
         read("/proc/sys/kernel/osrelease").trim(),

@@ -18,6 +18,7 @@ mod plan;
 mod process;
 mod report;
 mod scenario;
+mod summary;
 mod system;
 mod topic;
 mod transactions;
@@ -60,8 +61,12 @@ struct Args {
     #[arg(long, value_name = "FILE", conflicts_with_all = ["without", "out"])]
     baseline: Option<PathBuf>,
     /// Also write the tables to this file: between the marks, if it has them. Transactions have their own marks.
+    /// If it has the marks of a summary, that is rewritten too, with its chart in the folder images.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
+    /// Measure nothing: only rewrite the summary and the chart from the tables in the file of --out.
+    #[arg(long, requires = "out")]
+    redraw: bool,
     /// The binary to measure. [default: target/release/bellwether]
     #[arg(long, value_name = "FILE")]
     bellwether: Option<PathBuf>,
@@ -69,6 +74,11 @@ struct Args {
 
 fn main() -> anyhow::Result<ExitCode> {
     let args = Args::parse();
+    if let Some(out) = args.out.as_ref().filter(|_| args.redraw) {
+        let page = std::fs::read_to_string(out).with_context(|| out.display().to_string())?;
+        ensure!(summary::is_in(&page), "{} lacks the marks of a summary", out.display());
+        return summary::update(out, &page).map(|()| ExitCode::SUCCESS);
+    }
     let Some(old) = &args.baseline else { return measure(&args).map(|()| ExitCode::SUCCESS) };
     Ok(match compare(&args, old) {
         Ok(true) => ExitCode::SUCCESS,
@@ -132,7 +142,11 @@ fn measure(args: &Args) -> anyhow::Result<()> {
         println!("{text}");
         if let Some(out) = &args.out {
             let before = std::fs::read_to_string(out).unwrap_or_default();
-            std::fs::write(out, report::put_into(&before, part, &text)).with_context(|| out.display().to_string())?;
+            let page = report::put_into(&before, part, &text);
+            std::fs::write(out, &page).with_context(|| out.display().to_string())?;
+            if summary::is_in(&page) {
+                summary::update(out, &page)?;
+            }
         }
     }
     Ok(())

@@ -124,10 +124,10 @@ impl Plan {
                 }
                 let mib = |cluster: &Cluster| cluster.processes.resident() as f64 / nodes as f64 / f64::from(1 << 20);
                 sleep(Duration::from_millis(500));
-                add("Idle: resident memory after the start, MiB a node", mib(&cluster));
+                add("Idle: resident memory after the start, MiB per node", mib(&cluster));
                 cluster.create_topic()?;
                 sleep(Duration::from_millis(300));
-                add("Idle: resident memory with a topic of 6 partitions, MiB a node", mib(&cluster));
+                add("Idle: resident memory with a topic of 6 partitions, MiB per node", mib(&cluster));
                 let cpu = cluster.processes.cpu();
                 sleep(Duration::from_secs(1));
                 let cpu = (cluster.processes.cpu() - cpu).as_secs_f64();

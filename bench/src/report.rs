@@ -22,14 +22,18 @@ pub(crate) enum Part {
 }
 
 impl Part {
-    /// Where the part begins and ends. Everything around it stays.
-    fn marks(self) -> (String, String) {
-        let name = match self {
+    /// Its name in the marks.
+    fn name(self) -> &'static str {
+        match self {
             Part::General => "measured",
             Part::Transactions => "transactions",
-        };
-        (format!("<!-- {name}: cargo xtask bench writes from here -->"), format!("<!-- {name}: to here -->"))
+        }
     }
+}
+
+/// Where the generated text of this name begins and ends. Everything around it stays.
+pub(crate) fn marks(name: &str) -> (String, String) {
+    (format!("<!-- {name}: cargo xtask bench writes from here -->"), format!("<!-- {name}: to here -->"))
 }
 
 /// All figures of a run.
@@ -144,7 +148,12 @@ pub(crate) fn number(value: f64) -> String {
 
 /// The text with one generated part replaced. Without marks, that part is added at the end.
 pub(crate) fn put_into(text: &str, part: Part, measured: &str) -> String {
-    let (begin, end) = part.marks();
+    put_between(text, part.name(), measured)
+}
+
+/// The same for the marks of any name.
+pub(crate) fn put_between(text: &str, name: &str, measured: &str) -> String {
+    let (begin, end) = marks(name);
     let marked = format!("{begin}\n\n{}\n\n{end}", measured.trim());
     match text.split_once(&begin).and_then(|(before, rest)| Some((before, rest.split_once(&end)?.1))) {
         Some((before, after)) => format!("{before}{marked}{after}"),

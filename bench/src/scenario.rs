@@ -127,12 +127,12 @@ impl Scenario {
                     add("Produce: latency of a request under that load, p50, ms", Better::Neither, p50);
                     add("Produce: latency of a request under that load, p99, ms", Better::Less, p99);
                 }
-                add("Produce: CPU seconds of the brokers a GB", Better::Less, cpu);
+                add("Produce: broker CPU seconds per GB", Better::Less, cpu);
                 add("Produce: the load generator's part of all CPU seconds, percent", Better::Neither, share);
             }
             Scenario::Consume { .. } => {
                 add("Consume: MB/s", Better::More, rate);
-                add("Consume: CPU seconds of the brokers a GB", Better::Less, cpu);
+                add("Consume: broker CPU seconds per GB", Better::Less, cpu);
                 add("Consume: the load generator's part of all CPU seconds, percent", Better::Neither, share);
             }
             Scenario::Latency { .. } => {
