@@ -57,8 +57,12 @@ fn usage_errors_exit_with_2() {
 }
 
 #[test]
-fn the_steps_of_the_findings_are_those_that_their_commands_print() {
-    for page in [include_str!("../specs/reassignment.md"), include_str!("../specs/findings/request-twice.md")] {
+fn the_steps_of_the_findings_and_the_tour_are_those_that_their_commands_print() {
+    for page in [
+        include_str!("../specs/reassignment.md"),
+        include_str!("../specs/findings/request-twice.md"),
+        include_str!("../docs/checking.md"),
+    ] {
         let block = |start| page.split_once(start).and_then(|(_, rest)| rest.split_once("```")).unwrap().0;
         let command = block("```console\n$ bellwether check");
         let args: Vec<&str> = command.split_whitespace().filter(|word| *word != "\\").collect();

@@ -234,6 +234,15 @@ fn every_page_of_the_specs_is_in_the_summary() {
 }
 
 #[test]
+fn every_page_of_the_manual_is_in_the_readme() {
+    let readme = fs::read_to_string(root().join("README.md")).unwrap();
+    let (_, table) = readme.split_once("\n## Pages\n").unwrap();
+    for (page, _) in files(&["md"]).iter().filter(|(path, _)| path.starts_with("docs/")) {
+        assert!(table.contains(&format!("({page})")), "the table of pages in README.md does not list {page}");
+    }
+}
+
+#[test]
 fn each_check_finds_its_kind_of_problem() {
     assert_eq!(leftovers("a.rs", &format!("// TO{}: later", "DO")).len(), 1);
     assert_eq!(leftovers("a.rs", &format!("    #[{}]", "ignore")).len(), 1);

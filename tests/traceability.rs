@@ -440,47 +440,47 @@ fn invariants_without_a_predicate_or_a_mutant_are_reported() {
     assert_eq!(holds_in("fn promised() {\n A\n}\npub fn holds() {\n B\n}\nfn c() {\n C\n}\n"), Some("() {\n B"));
 }
 
-// The README.
+// The manual.
 
-/// Differences between the README's table of requests and the table of the wire crate.
-fn wrong_versions(readme: &str, wire: &str) -> Vec<String> {
+/// Differences between the manual's table of requests and the table of the wire crate.
+fn wrong_versions(page: &str, wire: &str) -> Vec<String> {
     let mut wrong = Vec::new();
-    let table = readme.split("| request | versions |").nth(1).and_then(|rest| rest.split("\n\n").next()).unwrap_or("");
+    let table = page.split("| request | versions |").nth(1).and_then(|rest| rest.split("\n\n").next()).unwrap_or("");
     let mut rows = 0;
     for row in table.lines().skip(2) {
         let cells: Vec<&str> = row.split('|').map(str::trim).collect();
         let range = cells.get(2).and_then(|versions| versions.split_once('–'));
         let (Some(name), Some((min, max))) = (cells.get(1), range) else {
-            wrong.push(format!("README.md: not a row of requests: {row}"));
+            wrong.push(format!("docs/broker.md: not a row of requests: {row}"));
             continue;
         };
         rows += 1;
         let entries = [format!("ApiKey::{name},{min},{max}"), format!("ApiKey::{name},min:{min},max:{max}")];
         if !entries.iter().any(|entry| wire.contains(entry)) {
-            wrong.push(format!("README.md: the broker does not serve {name} {min}–{max}"));
+            wrong.push(format!("docs/broker.md: the broker does not serve {name} {min}–{max}"));
         }
     }
     let served = wire.split("SUPPORTED:").nth(1).and_then(|rest| rest.split("];").next()).unwrap_or("");
     let there = served.matches("ApiKey::").count();
     if rows != there {
-        wrong.push(format!("README.md has {rows} requests, the broker serves {there}"));
+        wrong.push(format!("docs/broker.md has {rows} requests, the broker serves {there}"));
     }
     wrong
 }
 
 #[test]
-fn the_readme_lists_the_supported_requests() {
-    let readme = fs::read_to_string(root().join("README.md")).unwrap();
-    fail_with(wrong_versions(&readme, &source(&["impl/wire/src"])));
+fn the_manual_lists_the_supported_requests() {
+    let page = fs::read_to_string(root().join("docs/broker.md")).unwrap();
+    fail_with(wrong_versions(&page, &source(&["impl/wire/src"])));
 }
 
 #[test]
-fn wrong_versions_in_the_readme_are_reported() {
+fn wrong_versions_in_the_manual_are_reported() {
     let wire = "SUPPORTED:&[X]=&[range(ApiKey::Fetch,4,17),range(ApiKey::Produce,0,11),];INTERNAL";
-    let readme = "| request | versions | note |\n|---|---|---|\n| Fetch | 4–17 | |\n| Produce | 0–11 | |\n\nMore.";
-    assert_eq!(wrong_versions(readme, wire), [""; 0]);
-    assert_eq!(wrong_versions(&readme.replace("17", "18"), wire).len(), 1);
-    assert_eq!(wrong_versions(&readme.replace("| Produce | 0–11 | |\n", ""), wire).len(), 1);
+    let page = "| request | versions | note |\n|---|---|---|\n| Fetch | 4–17 | |\n| Produce | 0–11 | |\n\nMore.";
+    assert_eq!(wrong_versions(page, wire), [""; 0]);
+    assert_eq!(wrong_versions(&page.replace("17", "18"), wire).len(), 1);
+    assert_eq!(wrong_versions(&page.replace("| Produce | 0–11 | |\n", ""), wire).len(), 1);
 }
 
 // The second opinion.

@@ -1,4 +1,4 @@
-"""The examples under "Getting started" in the project's README, as they are written there."""
+"""The first examples in the project's README and in docs/installing.md, as they are written there."""
 
 import os
 import re
@@ -11,8 +11,9 @@ import pytest
 pytest_plugins = ["pytester"]
 
 
-def blocks(language: str) -> list[str]:
-    section = Path(os.environ["README"]).read_text().split("\n## Getting started\n")[1].split("\n## ")[0]
+def blocks(page: str, heading: str, language: str) -> list[str]:
+    text = (Path(os.environ["README"]).parent / page).read_text()
+    section = text.split(f"\n## {heading}\n")[1].split("\n## ")[0]
     return re.findall(f"```{language}\n(.*?)```", section, re.DOTALL)
 
 
@@ -26,7 +27,7 @@ def environment() -> dict[str, str]:
 
 
 def test_the_shell_example(tmp_path: Path) -> None:
-    _install, example = blocks("sh")
+    (example,) = blocks("docs/installing.md", "A first cluster", "sh")
     # A broker that is slow to start shows on any machine whether the example waits for it.
     slow = 'bellwether() { if [ "$1" = broker ]; then sleep 0.5; fi; command bellwether "$@"; }'
     afterwards = "bellwether fault list; bellwether fault wait leader --topic orders --timeout 1m"
@@ -42,6 +43,6 @@ def test_the_shell_example(tmp_path: Path) -> None:
 
 
 def test_the_pytest_example(pytester: pytest.Pytester) -> None:
-    (example,) = blocks("python")
+    (example,) = blocks("README.md", "Getting started", "python")
     pytester.makepyfile(example)
     pytester.runpytest("-Werror::bellwether.BellwetherWarning").assert_outcomes(passed=1)

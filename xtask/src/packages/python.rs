@@ -41,7 +41,7 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
     Ok(Installed { parent: user("parent.py"), cost: Some(user("cost.py")) })
 }
 
-/// For the README's example: the folder where Debian's kcat is unpacked, or None if the system has one.
+/// For the manual's example: the folder where Debian's kcat is unpacked, or None if the system has one.
 fn kcat(job: &Job) -> Result<Option<PathBuf>, String> {
     if job.command("kcat", "-V").run().is_ok() {
         return Ok(None);
