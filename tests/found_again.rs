@@ -1,4 +1,4 @@
-//! `specs/found-again.md`, the page about bugs of Kafka that the models find again: its rules, steps and times are true.
+//! `specs/findings/found-again.md`, about bugs of Kafka that the models find again: its rules, steps and times are true.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -16,8 +16,8 @@ fn mentions(text: &str, bug: &str) -> bool {
     text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-').any(|word| word == bug)
 }
 
-/// Rows of `specs/found-again.md` that differ from the registry, the mutants or the recorded runs, and bugs that the page
-/// does not mention.
+/// Rows of `specs/findings/found-again.md` that differ from the registry, the mutants or the recorded runs, and bugs
+/// that the page does not mention.
 fn wrong_about_bugs(page: &str, runs: &str) -> Vec<String> {
     let mut wrong = Vec::new();
     let rows = page.lines().filter(|line| line.starts_with("| KAFKA-") || line.contains("| `quorum."));
@@ -53,7 +53,7 @@ fn wrong_about_bugs(page: &str, runs: &str) -> Vec<String> {
 
 #[test]
 fn the_page_about_historical_bugs_is_true() {
-    let page = read("specs/found-again.md");
+    let page = read("specs/findings/found-again.md");
     let run = |model: &&str| read(&format!("model/runs/{model}_mutants.json"));
     let runs: String = MODELS.iter().map(run).collect();
     let bugs: BTreeSet<&str> =
@@ -75,7 +75,31 @@ fn the_page_lists_the_bugs_that_tests_of_the_log_find() {
         let text = read(path);
         text.split(['`', ' ', '(']).filter(|word| word.ends_with("_is_found_again")).map(str::to_owned).collect()
     };
-    let listed = tests("specs/found-again.md");
+    let listed = tests("specs/findings/found-again.md");
     assert!(!listed.is_empty());
     assert_eq!(listed, tests("impl/log/src/compact/tests/histories.rs"));
+}
+
+#[test]
+fn recorded_runs_name_commits_of_this_history() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let git = |args: &[&str]| std::process::Command::new("git").args(args).current_dir(root).output();
+    // An export or a shallow clone lacks the history, so only the form of a revision can be checked there.
+    let has_history = root.join(".git").exists()
+        && git(&["rev-parse", "--is-shallow-repository"]).is_ok_and(|out| out.stdout.starts_with(b"false"));
+    let mut wrong = Vec::new();
+    for entry in std::fs::read_dir(root.join("model/runs")).unwrap() {
+        let name = entry.unwrap().file_name().into_string().unwrap();
+        if !name.ends_with(".json") {
+            continue;
+        }
+        let run: serde_json::Value = serde_json::from_str(&read(&format!("model/runs/{name}"))).unwrap();
+        let revision = run["revision"].as_str().unwrap_or_default();
+        let is_hash = revision.len() >= 7 && revision.chars().all(|c| c.is_ascii_hexdigit());
+        let is_ancestor = || git(&["merge-base", "--is-ancestor", revision, "HEAD"]).unwrap().status.success();
+        if !is_hash || has_history && !is_ancestor() {
+            wrong.push(format!("{name}: '{revision}'"));
+        }
+    }
+    assert!(wrong.is_empty(), "record these runs again, as model/runs/README.md says:\n{}", wrong.join("\n"));
 }

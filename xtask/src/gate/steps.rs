@@ -129,7 +129,7 @@ pub(super) fn deep() -> Vec<Step> {
         step("page", "npm --prefix tests/page run deep"),
         step("fuzz", "cargo xtask fuzz 10000000"),
         // Prints `confirmed:` or `refuted:`; both are answers, so only a run without a verdict fails.
-        step("leader", "mvn -q -f specs/kafka/reelected-leader/pom.xml compile exec:java"),
+        step("leader", "mvn -q -f specs/findings/programs/pom.xml compile exec:java"),
     ]
 }
 
