@@ -2,9 +2,11 @@
 //!
 //! Each check is a function from a file's text to a list of problems, and the last test runs each on a bad text.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
+
+use bellwether_trace::Rule;
 
 /// Maximum number of lines in a Rust file, unless [`LONG`] gives a reason.
 const MAX_LINES: usize = 700;
@@ -190,6 +192,120 @@ fn imports_that_lead_up(path: &str, text: &str) -> Vec<String> {
     })
 }
 
+/// Splits Rust source into its code and the contents of its strings, without comments. Both keep the line breaks.
+fn code_and_strings(text: &str) -> (String, String) {
+    let (mut code, mut strings) = (String::new(), String::new());
+    let mut rest = text;
+    while let Some(first) = rest.chars().next() {
+        let length = if rest.starts_with("//") {
+            rest.find('\n').unwrap_or(rest.len())
+        } else if let Some(quote) = ["'\"'", "'\\\"'"].into_iter().find(|quote| rest.starts_with(quote)) {
+            quote.len()
+        } else if first == '"' {
+            let mut escaped = false;
+            let end = rest[1..].find(|c| {
+                let ends = c == '"' && !escaped;
+                escaped = c == '\\' && !escaped;
+                ends
+            });
+            let string = &rest[..end.map_or(rest.len(), |end| end + 2)];
+            strings.push_str(string);
+            code.extend(string.matches('\n'));
+            string.len()
+        } else {
+            code.push(first);
+            strings.extend((first == '\n').then_some(first));
+            first.len_utf8()
+        };
+        rest = &rest[length..];
+    }
+    (code, strings)
+}
+
+/// Places where the oracle decides a rule itself. It must learn a rule's name from a guard of the model.
+fn rules_decided_in_the_oracle(path: &str, text: &str) -> Vec<String> {
+    let file = path.strip_prefix("conformance/oracle/src/");
+    if file.is_none_or(|file| file == "untold.rs" || file.ends_with("/tests.rs")) {
+        return vec![];
+    }
+    let (code, strings) = code_and_strings(text.split("#[cfg(test)]\nmod tests {").next().unwrap_or(""));
+    let in_code = lines_with(&code, |line| {
+        // `Rule::ALL` and functions such as `Rule::id` name no rule.
+        let names_one = |rest: &str| !rest.starts_with("ALL") && !rest.starts_with(char::is_lowercase);
+        let named = line.split("Rule::").skip(1).any(names_one).then_some("Rule::");
+        let found = named.or([".holds(", "require("].into_iter().find(|call| line.contains(call)))?;
+        Some(format!("`{found}`: call a guard of the model"))
+    });
+    let in_strings = lines_with(&strings, |line| {
+        let mut words = line.split(|c: char| !c.is_alphanumeric() && !".-".contains(c));
+        let rule = words.find_map(|word| word.trim_end_matches('.').parse::<Rule>().ok())?;
+        Some(format!("the id {rule}: take it from a guard of the model"))
+    });
+    [in_code, in_strings].concat()
+}
+
+/// The crates of this workspace, each with those that it needs to be built. The prefix `bellwether-` is left out.
+type Crates = BTreeMap<String, BTreeSet<String>>;
+
+/// The name of a manifest's crate, and its dependencies within this workspace, except those of its tests.
+fn dependencies(manifest: &str) -> (String, BTreeSet<String>) {
+    let short = |name: &str| name.strip_prefix("bellwether-").map(String::from);
+    let (mut name, mut used, mut table) = (String::new(), BTreeSet::new(), Vec::new());
+    for line in manifest.lines().map(str::trim) {
+        if line.starts_with('[') {
+            table = line.trim_matches(['[', ']']).split('.').collect();
+        }
+        let needs = table.iter().any(|part| ["dependencies", "build-dependencies"].contains(part));
+        if needs && table.first() != Some(&"workspace") {
+            // A dependency is a key, the name of a table, or the `package` of a renamed one.
+            let words = line.split('#').next().unwrap_or("").split(|c: char| !c.is_alphanumeric() && c != '-');
+            used.extend(words.filter_map(short));
+        } else if let Some(value) = line.strip_prefix("name = ").filter(|_| table == ["package"]) {
+            let value = value.trim_matches('"');
+            name = short(value).unwrap_or(value.into());
+        }
+    }
+    (name, used)
+}
+
+/// Dependencies that give a crate a second job, or put test support into the binary.
+fn wrong_dependencies(crates: &Crates) -> Vec<String> {
+    let mut wrong = Vec::new();
+    for (name, allowed) in [("oracle", &["trace", "model"][..]), ("client", &["wire", "env", "trace"])] {
+        let others = crates[name].iter().filter(|used| !allowed.contains(&used.as_str()));
+        wrong.extend(others.map(|used| format!("{name} uses {used}, but may use only {allowed:?}")));
+    }
+    for (name, banned) in
+        [("control", &["workload", "scenes", "conformance"][..]), ("bellwether", &["scenes", "conformance"])]
+    {
+        let (mut reached, mut users) = (BTreeSet::new(), vec![name]);
+        while let Some(user) = users.pop() {
+            for used in crates[user].iter().map(String::as_str) {
+                if banned.contains(&used) {
+                    wrong.push(format!("{name} must not link {used}, which {user} uses"));
+                } else if reached.insert(used) {
+                    users.push(used);
+                }
+            }
+        }
+    }
+    wrong
+}
+
+fn crates() -> Crates {
+    files(&["Cargo.toml"]).iter().map(|(_, manifest)| dependencies(manifest)).collect()
+}
+
+#[test]
+fn the_oracle_decides_no_rule_itself() {
+    check(&["rs"], rules_decided_in_the_oracle);
+}
+
+#[test]
+fn crates_use_only_what_their_job_needs() {
+    assert_eq!(wrong_dependencies(&crates()), [""; 0]);
+}
+
 #[test]
 fn the_brokers_shell_imports_in_one_direction() {
     check(&["rs"], imports_that_lead_up);
@@ -251,6 +367,27 @@ fn each_check_finds_its_kind_of_problem() {
     assert_eq!(of("replica/store.rs", "use crate::net::x;\nuse crate::replica::y;\nuse crate::metadata::z;"), 1);
     assert_eq!(of("net.rs", "use crate::{api, sink};"), 1, "a group hides what it imports");
     assert_eq!((of("attic.rs", ""), of("api/fetch.rs", "use crate::host::Groups;")), (1, 0));
+
+    let of = |file: &str, text: &str| rules_decided_in_the_oracle(&format!("conformance/oracle/src/{file}"), text);
+    let bad =
+        "Err(Rule::MemberEpoch)\nrules.holds(rule)\nrequire(a)\nuse Rule::*;\nnamed('\"', \"a \\\" member.epoch.\")";
+    assert_eq!((of("a.rs", bad).len(), of("untold.rs", bad).len()), (5, 0));
+    assert!(of("a.rs", bad)[4].starts_with("line 5 has the id member.epoch"));
+    assert_eq!(of("a.rs", &format!("#[cfg(test)]\nmod tests;\n{bad}")).len(), 5);
+    let good = "Rule::ALL.map(Rule::id); Rules::ALL; member.epoch; \"require(\" // Rule::MemberEpoch\n";
+    assert_eq!(of("a.rs", &format!("{good}#[cfg(test)]\nmod tests {{\n{bad}")), [""; 0]);
+
+    let with = |user: &str, tables: &str| {
+        let mut crates = crates();
+        let (name, used) = dependencies(&format!("[package]\nname = \"bellwether-{user}\"\n{tables}"));
+        crates.get_mut(&name).unwrap().extend(used);
+        wrong_dependencies(&crates).len()
+    };
+    assert_eq!(with("oracle", "[dependencies]\nbellwether-core.workspace = true"), 1);
+    assert_eq!(with("client", "[target.'cfg(unix)'.dependencies.bellwether-model]"), 1);
+    assert_eq!(with("control", "[dependencies]\nload = { package = \"bellwether-workload\" }"), 1);
+    assert_eq!(with("sim", "[dependencies]\nbellwether-scenes.workspace = true"), 1, "the binary uses it");
+    assert_eq!(with("sim", "[dev-dependencies]\nbellwether-scenes.workspace = true"), 0);
 
     let long = "x".repeat(MAX_PROSE + 1);
     assert_eq!(prose_is_broken_into_lines("a.md", &long).len(), 1);

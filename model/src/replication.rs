@@ -3,6 +3,8 @@
 pub mod action;
 pub mod bounds;
 mod describe;
+#[doc(hidden)]
+pub mod guards;
 pub mod log;
 mod model;
 pub mod mutants;

@@ -4,11 +4,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_model::replication::{BrokerId, Epoch, Log, Offset, State};
+use bellwether_model::replication::producers::WINDOW;
+use bellwether_model::replication::{BrokerId, Epoch, Log, Offset, State, guards};
 use bellwether_trace::{Event, FetchEffect, ProducerBatch};
-
-/// Number of batches per producer that a leader recognises as duplicates (KAFKA-5494).
-const WINDOW: usize = 5;
 
 /// Identifies a batch in any log: its leader epoch and end offset.
 pub type Place = (Epoch, Offset);
@@ -85,12 +83,10 @@ impl Batches {
             return (Standing::New, true);
         };
         let forgotten = place.1 <= log_start || known.is_some_and(|k| k.forgotten.contains(&batch.id));
-        let next =
-            if batch.epoch == last.batch.epoch { last.batch.last_sequence.checked_add(1).unwrap_or(0) } else { 0 };
         let standing = match self.last_five(place).find(|(_, written)| written.batch == *batch) {
             _ if batch.epoch < last.batch.epoch => Standing::Fenced,
             Some((place, _)) => Standing::There(place),
-            None if batch.base_sequence == next => Standing::New,
+            None if guards::is_next(last_sequence(&last.batch, batch), batch.base_sequence) => Standing::New,
             None => Standing::OutOfOrder,
         };
         (standing, forgotten)
@@ -108,6 +104,12 @@ impl Batches {
     fn last_five(&self, last: Place) -> impl Iterator<Item = (Place, &Written)> {
         let at = |place: Place| Some((place, self.written(place)?));
         std::iter::successors(at(last), move |(_, written)| at(written.before?)).take(WINDOW)
+    }
+
+    /// The last batches of a producer in a broker's log, newest first, each with the leader epoch that it was appended in.
+    pub(super) fn recent(&self, broker: BrokerId, producer: i64) -> impl Iterator<Item = (Epoch, ProducerBatch)> {
+        let last = self.logs.get(usize::from(broker)).and_then(|known| known.last.get(&producer));
+        last.into_iter().flat_map(|last| self.last_five(*last)).map(|((epoch, _), written)| (epoch, written.batch))
     }
 
     /// The last batch of a producer in a broker's log.
@@ -135,6 +137,11 @@ impl Batches {
             }
         }
     }
+}
+
+/// The sequence number that `batch` must follow, if its producer's `last` one has the same producer epoch.
+pub(super) fn last_sequence(last: &ProducerBatch, batch: &ProducerBatch) -> Option<i32> {
+    (last.epoch == batch.epoch).then_some(last.last_sequence)
 }
 
 impl Known {

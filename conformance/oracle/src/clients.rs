@@ -1,11 +1,12 @@
 //! Checks what events say about clients. The model of a trace has none, so the batches that producers send and the
-//! positions of consumers are checked here, by the same rules.
+//! positions of consumers are checked here, by the guards that its steps use.
 
-use bellwether_model::replication::producers::may_begin;
+use bellwether_model::replication::guards::{self, Position};
 use bellwether_model::replication::{BrokerId, Log, Offset, Rules, State};
-use bellwether_trace::{Event, Invariant, ProducerBatch, Rule};
+use bellwether_model::rules::Verdict;
+use bellwether_trace::{Event, Invariant, ProducerBatch};
 
-use super::batches::{Batches, Standing};
+use super::batches::{Batches, Standing, last_sequence};
 use super::ledger::{Content, History, View};
 use super::partition::Why;
 
@@ -21,50 +22,57 @@ pub fn check<L: Log>(
     rules: Rules,
 ) -> Result<(), Why> {
     let (Some(b), Some(view)) = (state.broker(broker), state.view(broker)) else { return Ok(()) };
-    let guard = |rule: Rule, why: &str| match rules.holds(rule) {
-        true => Err(Why { id: Some(rule.id()), why: why.into() }),
-        false => Ok(()),
-    };
+    let guard = |verdict: Verdict, why: &str| verdict.map_err(|rule| Why::breaks(rule, why));
     let standing = |batch| batches.standing(broker, log_start, batch);
     let marked = |history: Option<History>| history.is_some_and(|h| matches!(h.last.1, Content::Marker { .. }));
-    let begins = |batch: &ProducerBatch| may_begin(b.log.end(), batch.base_sequence.into(), rules);
+    let begins = |batch: &ProducerBatch| guards::may_begin(rules, b.log.end(), batch.base_sequence.into());
+    let known = |producer| {
+        let recent = batches.recent(broker, producer);
+        recent.filter(|(written_in, _)| guards::knows_batch(rules, *written_in, view.leader_epoch))
+    };
+    // The leader epoch in which a batch was appended, if the leader recognises it.
+    let recognised = |batch: &ProducerBatch| {
+        let (later, (written_in, _)) = known(batch.id).enumerate().find(|(_, (_, earlier))| earlier == batch)?;
+        guards::remembers_batch(rules, later).then_some(written_in)
+    };
     match event {
         Event::Produce { producer: Some(batch), base_offset, log_end, .. } => {
             if batch.base_sequence >= 0 && Some(records(batch)) != log_end.checked_sub(*base_offset) {
                 return Err(Why::new(format!("the batch has {} records", records(batch))));
             }
-            if !begins(batch) && !batches.has_forgotten(broker, batch.id) {
-                let (first, invariant) = (batch.base_sequence, Invariant::ProducerKeepsFirst);
+            let first = batch.base_sequence;
+            if let Err(rule) = begins(batch)
+                && !batches.has_forgotten(broker, batch.id)
+            {
+                let invariant = Invariant::ProducerKeepsFirst;
                 let why =
                     format!("the log begins at sequence number {first}: the records before it are lost ({invariant})");
-                return guard(Rule::IdempotenceFirstSequence, &why);
+                return Err(Why::breaks(rule, why));
             }
             let new_epoch = batches.last(broker, batch.id).is_some_and(|last| last.epoch < batch.epoch);
-            match standing(batch) {
-                _ if new_epoch && batch.base_sequence != 0 && marked(transactions.at_least(batch.id)) => {
-                    guard(Rule::IdempotenceSequence, "the first batch of an epoch must begin at sequence number 0")
-                }
-                (Standing::New, _) | (_, true) => Ok(()),
-                // From other leader epochs, it knows only what it has copied, or knew before it became leader.
-                (Standing::There((epoch, _)), _) if epoch == view.leader_epoch => {
-                    guard(Rule::IdempotenceWindow, "the leader has appended this batch before")
-                }
-                (Standing::There(_), _) => guard(
-                    Rule::IdempotenceFollowerState,
-                    "the leader's log has this batch from an earlier leader epoch",
-                ),
-                (Standing::OutOfOrder, _) => {
-                    guard(Rule::IdempotenceSequence, "the batch does not follow the last one of its producer")
-                }
-                (Standing::Fenced, _) => Err(Why::new("the producer has written with a later epoch")),
+            if new_epoch && marked(transactions.at_least(batch.id)) {
+                let why = "the first batch of an epoch must begin at sequence number 0";
+                guard(guards::may_continue(rules, None, first), why)?;
             }
+            match standing(batch) {
+                (_, true) => return Ok(()),
+                (Standing::Fenced, _) => return Err(Why::new("the producer has written with a later epoch")),
+                _ => {}
+            }
+            let recognised = recognised(batch);
+            let why = match recognised == Some(view.leader_epoch) {
+                true => "the leader has appended this batch before",
+                false => "the leader's log has this batch from an earlier leader epoch",
+            };
+            guard(guards::may_append(rules, recognised, view.leader_epoch), why)?;
+            let Some((_, last)) = known(batch.id).next().filter(|_| recognised.is_none()) else { return Ok(()) };
+            let follows = guards::may_continue(rules, last_sequence(&last, batch), first);
+            guard(follows, "the batch does not follow the last one of its producer")
         }
         Event::Duplicate { end, producer, .. } => {
-            let there = Offset::try_from(*end).ok().and_then(|end| batches.named(&b.log, end));
-            match there == Some(*producer) {
-                true => Ok(()),
-                false => guard(Rule::IdempotenceTruncation, "the leader's log does not have this batch at that offset"),
-            }
+            let found = Offset::try_from(*end).ok().and_then(|end| batches.named(&b.log, end));
+            let why = "the leader's log does not have this batch at that offset";
+            guard(guards::may_confirm(rules, *producer, found), why)
         }
         Event::OutOfOrder { producer, .. } => match standing(producer).0 {
             // A producer that is known only from its marker must begin at 0.
@@ -72,30 +80,30 @@ pub fn check<L: Log>(
                 Ok(())
             }
             // After a restart, and in a compacted log, only the last batch is certain to be known.
-            Standing::There((epoch, _)) if epoch == view.leader_epoch => {
-                guard(Rule::IdempotenceLastFive, "the batch is among the last five of its producer")
+            Standing::There(_) => {
+                let is_certain = recognised(producer) == Some(view.leader_epoch);
+                guard(guards::may_refuse(rules, is_certain), "the batch is among the last five of its producer")
             }
-            Standing::New if begins(producer) => Err(Why::new("the batch follows the last one of its producer")),
+            Standing::New if begins(producer).is_ok() => {
+                Err(Why::new("the batch follows the last one of its producer"))
+            }
             _ => Ok(()),
         },
         Event::Read { fetch_offset, leader_epoch, last_fetched_epoch, end, .. } => {
             if !(0..=*end).contains(fetch_offset) || *leader_epoch < -1 || *last_fetched_epoch < -1 {
                 return Err(Why::new("no valid fetch has these fields for the records sent"));
             }
-            if *leader_epoch >= 0 && u32::try_from(*leader_epoch) != Ok(view.leader_epoch) {
-                return guard(Rule::ReadLeaderEpoch, "the consumer's leader epoch differs from the broker's");
+            if let Ok(named) = u32::try_from(*leader_epoch) {
+                let why = "the consumer's leader epoch differs from the broker's";
+                guard(guards::may_serve(rules, named, view.leader_epoch), why)?;
             }
-            let Ok(last) = u32::try_from(*last_fetched_epoch) else { return Ok(()) };
-            match b.log.end_for(last) {
-                Some((epoch, end)) if i64::from(end) >= *fetch_offset => match epoch == last {
-                    true => Ok(()),
-                    false => guard(
-                        Rule::ConsumerCommonEpoch,
-                        "the log does not have the epoch of the consumer's last record",
-                    ),
-                },
-                _ => guard(Rule::ConsumerValidatePosition, "the consumer's last record is not in the log"),
-            }
+            let Ok(last_epoch) = u32::try_from(*last_fetched_epoch) else { return Ok(()) };
+            let epoch_end = b.log.end_for(last_epoch);
+            let why = match epoch_end.is_some_and(|(_, end)| i64::from(end) >= *fetch_offset) {
+                true => "the log does not have the epoch of the consumer's last record",
+                false => "the consumer's last record is not in the log",
+            };
+            guard(guards::may_keep_position(rules, Position { offset: *fetch_offset, last_epoch, epoch_end }), why)
         }
         _ => Ok(()),
     }

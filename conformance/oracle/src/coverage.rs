@@ -283,7 +283,7 @@ impl Coverage {
         let mut outcome = |prefix: &str, rest: &str| {
             let rest = if rest.is_empty() { prefix.to_string() } else { format!("{prefix} {rest}") };
             let known = OUTCOMES.iter().chain(BESIDE).find(|name| **name == rest);
-            debug_assert!(known.is_some(), "the outcome {rest} is not listed");
+            debug_assert!(known.is_some() || seen.mutant, "the outcome {rest} is not listed");
             if let Some(name) = known {
                 *self.outcomes.entry(name).or_default() += 1;
             }
@@ -402,6 +402,8 @@ impl Coverage {
 /// Facts besides the event that determine an outcome.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct Seen {
+    /// The model lacks a rule, so it has outcomes that are not listed.
+    pub mutant: bool,
     /// It is the node's first start.
     pub first: bool,
     /// A log became shorter.

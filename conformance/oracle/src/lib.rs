@@ -29,7 +29,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::path::PathBuf;
 use std::time::Instant;
 
-use bellwether_model::replication::{Log, Rules};
+use bellwether_model::replication::{Log, Rules, guards};
 use bellwether_trace::{Event, Line, NodeId, Rule, TopicPartition};
 
 use crate::reader::{BadRun, ReadError, Run, read_runs};
@@ -138,12 +138,12 @@ pub fn judge_with(run: &Result<Run, BadRun>, rules: Rules) -> Verdict {
         }
         Ok(run) => {
             let files = run.files.iter().map(|f| (f.path.clone(), f.lines.len() as u64)).collect();
-            let lost = lost::decisions(run);
+            let lost = lost::decisions(run, rules);
             let rejected = run.lines().enumerate().find_map(|(nth, ((file, _), line))| {
                 let rejection = oracle.step_unless_lost(file, line, lost.contains(&nth)).err()?;
                 let path = run.files.get(file).map(|f| f.path.clone()).unwrap_or_default();
                 let mut report = oracle.report(path, run.files.len(), file, line, rejection);
-                if let Some(rule) = root_of(run, &lost, nth, report.id.as_deref()) {
+                if let Some(rule) = root_of(run, rules, &lost, nth, report.id.as_deref()) {
                     report.id = Some(rule.id().into());
                 }
                 Some(report)
@@ -167,18 +167,21 @@ const RECENT_OF_QUORUM: usize = 20;
 /// The root cause of a violation is only searched for if the run was rejected within this many events.
 const SHORT: usize = 10_000;
 
-/// Finds the root cause of a high watermark that is too high. It may be an earlier event that broke another rule: then
-/// the model without that rule explains the whole run so far.
-fn root_of(run: &Run, lost: &BTreeSet<usize>, nth: usize, id: Option<&str>) -> Option<Rule> {
-    if id != Some(Rule::HighWatermarkReplicated.id()) || nth > SHORT {
-        return None;
-    }
-    let explains = |rule: &&Rule| {
-        let mut oracle = Oracle { rules: Rules::ALL.without(**rule), ..Oracle::default() };
+/// Finds the root cause of a rejection. It may be an earlier event that broke another rule: then the model without that
+/// rule explains the whole run so far.
+fn root_of(run: &Run, rules: Rules, lost: &BTreeSet<usize>, nth: usize, id: Option<&str>) -> Option<Rule> {
+    let broken = id?.parse().ok().filter(|rule| guards::may_have_earlier_cause(*rule) && nth <= SHORT)?;
+    let explains = |rules| {
+        let mut oracle = Oracle { rules, ..Oracle::default() };
         let mut lines = run.lines().enumerate().take(nth + 1);
         lines.all(|(at, ((file, _), line))| oracle.step_unless_lost(file, line, lost.contains(&at)).is_ok())
     };
-    Rule::ALL.iter().filter(|rule| **rule != Rule::HighWatermarkReplicated).find(explains).copied()
+    rule_to_blame(rules, Some(broken), explains)
+}
+
+/// The first rule, other than `except`, without which the model explains what it does not with all of these.
+fn rule_to_blame(rules: Rules, except: Option<Rule>, explains: impl Fn(Rules) -> bool) -> Option<Rule> {
+    Rule::ALL.iter().copied().find(|rule| Some(*rule) != except && explains(rules.without(*rule)))
 }
 
 /// Why an event was rejected, and for which partition.
@@ -240,7 +243,7 @@ impl Oracle {
         if quorum::judges(event) {
             return self.step_quorum(file, line);
         }
-        self.quorum.observe(node, event).map_err(Rejection::of_quorum)?;
+        self.quorum.observe(self.rules, node, event).map_err(Rejection::of_quorum)?;
         if let Some(tp) = event.coordinator() {
             return self.coordinate(file, line, tp);
         }
@@ -248,7 +251,7 @@ impl Oracle {
             return self.transact(file, line, tp);
         }
         let whole = |why: String| Rejection { partition: None, id: None, why };
-        let mut seen = Seen::default();
+        let mut seen = Seen { mutant: self.rules != Rules::ALL, ..Seen::default() };
         let about: Vec<TopicPartition> = match event {
             Event::End { .. } => return Ok(()),
             Event::Start { logs, clean } => {
@@ -279,13 +282,15 @@ impl Oracle {
                 // If the broker has replicas, their partitions check this.
                 if let Event::Register { clean, .. } = event
                     && self.replicas.get(broker).is_none_or(Vec::is_empty)
-                    && *clean != self.nodes.clean(*broker)
-                    && !(*clean && self.nodes.was_clean(*broker))
-                    && (*clean || !self.nodes.may_prove_nothing(*broker))
                 {
-                    let can = if *clean { "cannot" } else { "can" };
-                    let why = format!("the broker {can} prove that its last stop was clean");
-                    return Err(Rejection { partition: None, id: Some(Rule::RegistrationCleanProof.id()), why });
+                    let has_proof = self.nodes.clean(*broker) || *clean && self.nodes.was_clean(*broker);
+                    guards::may_register(self.rules, *clean, has_proof).map_err(|rule| Rejection {
+                        id: Some(rule.id()),
+                        ..whole("the broker cannot prove that its last stop was clean".into())
+                    })?;
+                    if has_proof && !*clean && !self.nodes.may_prove_nothing(*broker) {
+                        return Err(whole("the broker can prove that its last stop was clean".into()));
+                    }
                 }
                 self.nodes.decided(node, event).map_err(whole)?;
                 let replicas = self.replicas.get(broker).cloned().unwrap_or_default();
@@ -411,7 +416,7 @@ impl Oracle {
         if !lost {
             return self.step(file, line);
         }
-        self.quorum.observe(line.n, &line.event).map_err(Rejection::of_quorum)?;
+        self.quorum.observe(self.rules, line.n, &line.event).map_err(Rejection::of_quorum)?;
         if self.nodes.committed.is_some() {
             self.coverage.outcome("decision", "lost");
         }
@@ -420,7 +425,7 @@ impl Oracle {
 
     /// Checks the next event of the quorum.
     fn step_quorum(&mut self, file: usize, line: &Line) -> Result<(), Rejection> {
-        let outcome = self.quorum.step(line.n, &line.event).map_err(Rejection::of_quorum)?;
+        let outcome = self.quorum.step(self.rules, line.n, &line.event).map_err(Rejection::of_quorum)?;
         self.nodes.committed = self.quorum.committed();
         self.coverage.outcome(line.event.name(), outcome);
         if self.recent.len() == RECENT_OF_QUORUM {
@@ -488,7 +493,7 @@ impl Oracle {
         let group = coordinators.map(|c| c.describe(line.n, &line.event)).unwrap_or_default();
         let (nearest, last_state, recent) = match oracle {
             None if partition == Some(TopicPartition::METADATA) => {
-                (self.quorum.nearest(line.n), self.quorum.describe(), Some(&self.recent))
+                (self.quorum.nearest(self.rules, line.n), self.quorum.describe(), Some(&self.recent))
             }
             _ => (
                 replication.map(|o| o.nearest(&self.nodes, line.n, &line.event)).unwrap_or_default(),

@@ -45,7 +45,7 @@ impl LiveOracle {
         if self.judged.rejected_at.is_some() {
             return;
         }
-        self.fates.follow(self.judged.events + self.held.len(), &line);
+        self.fates.follow(self.judged.oracle.rules, self.judged.events + self.held.len(), &line);
         self.held.push_back(line);
         while !self.fates.is_open(self.judged.events)
             && let Some(line) = self.held.pop_front()

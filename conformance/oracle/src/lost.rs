@@ -4,20 +4,21 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use bellwether_model::rules::Rules;
 use bellwether_trace::{Event, Line, LogEnd, NodeId, TopicPartition};
 
 use super::quorum::{self, Quorum};
 use crate::reader::Run;
 
 /// The positions of these events in the run.
-pub(super) fn decisions(run: &Run) -> BTreeSet<usize> {
-    &unflushed(run) | &uncommitted(run)
+pub(super) fn decisions(run: &Run, rules: Rules) -> BTreeSet<usize> {
+    &unflushed(run) | &uncommitted(run, rules)
 }
 
 /// The decisions of a quorum whose batch is not committed by the end of the run, or by the quorum's first wrong step.
-fn uncommitted(run: &Run) -> BTreeSet<usize> {
+fn uncommitted(run: &Run, rules: Rules) -> BTreeSet<usize> {
     let mut fates = Fates::default();
-    run.lines().enumerate().for_each(|(nth, (_, line))| fates.follow(nth, line));
+    run.lines().enumerate().for_each(|(nth, (_, line))| fates.follow(rules, nth, line));
     fates.uncommitted
 }
 
@@ -36,13 +37,13 @@ pub(super) struct Fates {
 
 impl Fates {
     /// Takes the event at this position.
-    pub fn follow(&mut self, nth: usize, &Line { n: node, ref event, .. }: &Line) {
+    pub fn follow(&mut self, rules: Rules, nth: usize, &Line { n: node, ref event, .. }: &Line) {
         let Fates { quorum, broken, waiting, batches, uncommitted } = self;
         *broken = *broken
             || if quorum::judges(event) {
-                quorum.step(node, event).is_err()
+                quorum.step(rules, node, event).is_err()
             } else {
-                quorum.observe(node, event).is_err()
+                quorum.observe(rules, node, event).is_err()
             };
         match event {
             _ if *broken => {}

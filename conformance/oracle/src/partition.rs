@@ -43,6 +43,11 @@ impl Why {
     pub(super) fn named(id: &'static str, why: impl Into<String>) -> Self {
         Why { id: Some(id), why: why.into() }
     }
+
+    /// A guard of the model has named this rule.
+    pub(super) fn breaks(rule: Rule, why: impl Into<String>) -> Self {
+        Why::named(rule.id(), why)
+    }
 }
 
 /// A partition's state according to the events.
@@ -153,7 +158,7 @@ impl PartitionOracle {
             self.restore(before);
             return result;
         }
-        self.state.trim(self.config.rules.holds(Rule::RegistrationCatchUp));
+        self.state.trim_under(self.config.rules);
         for (highest, b) in self.highest.iter_mut().zip(&self.state.brokers) {
             *highest = b.high_watermark.max(*highest);
         }

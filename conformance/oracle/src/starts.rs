@@ -5,9 +5,10 @@
 use std::collections::BTreeSet;
 
 use bellwether_model::replication::{
-    Action, Answer, BrokerId, Config, EpochRuns, Log, Offset, Phase, Remote, Rules, State, fetched_outcome, violations,
+    Action, Answer, BrokerId, Config, EpochRuns, Log, Offset, Phase, Remote, Rules, State, fetched_outcome, guards,
+    violations,
 };
-use bellwether_trace::{ErrorCode, Event, FetchEffect, RecoveredLog, Rule};
+use bellwether_trace::{ErrorCode, Event, FetchEffect, RecoveredLog};
 
 use super::partition::Why;
 
@@ -77,9 +78,11 @@ impl Starts {
         if new <= self.of(broker) {
             return Err(Why::new(format!("the log already starts at {}", self.of(broker))));
         }
-        if new > b.log.end() || (new > b.high_watermark && config.rules.holds(Rule::LogStartBelowHighWatermark)) {
-            let why = format!("records above the high watermark, {}, must not be deleted", b.high_watermark);
-            return Err(Why { id: Some(Rule::LogStartBelowHighWatermark.id()), why });
+        guards::may_delete(config.rules, new, b.high_watermark).map_err(|rule| {
+            Why::breaks(rule, format!("records above the high watermark, {}, must not be deleted", b.high_watermark))
+        })?;
+        if new > b.log.end() {
+            return Err(Why::new(format!("the log ends at {}", b.log.end())));
         }
         b.log = std::mem::take(&mut b.log).started_at(new);
         self.earlier.insert(self.of(broker));

@@ -11,7 +11,7 @@ use bellwether_oracle::reader::runs_of;
 use bellwether_oracle::{Oracle, UNTOLD, judge, untold};
 use bellwether_trace::{Line, Rule};
 
-fn corpus() -> Vec<(String, Vec<u8>)> {
+pub fn corpus() -> Vec<(String, Vec<u8>)> {
     let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("traces/bad");
     let mut paths: Vec<PathBuf> = fs::read_dir(dir).unwrap().map(|e| e.unwrap().path()).collect();
     paths.sort();

@@ -4,6 +4,7 @@ mod bad;
 mod deleted;
 mod drive;
 mod groups;
+mod guards;
 mod late;
 mod live;
 mod load;

@@ -1,7 +1,7 @@
 //! The guards of the quorum that concern voters and logs, as functions of plain values. The model's steps and the oracle
 //! both use them. Those that concern a node's role are in [`super::standing`].
 
-use bellwether_trace::{LogEnd, ReplicaKey, Rule};
+use bellwether_trace::{LogEnd, QuorumRole, ReplicaKey, Rule};
 
 use crate::rules::Rules;
 pub use crate::rules::{Verdict, require};
@@ -13,8 +13,19 @@ pub fn is_majority(count: usize, voters: usize) -> bool {
 
 /// Whether a replica is the given voter. A voter without a directory id is its node with any disk.
 pub fn is_voter(rules: Rules, voter: ReplicaKey, replica: ReplicaKey) -> bool {
-    let same_disk = voter.directory == 0 || voter.directory == replica.directory;
-    voter.id == replica.id && require(rules, Rule::QuorumDiskIdentity, same_disk).is_ok()
+    voter.id == replica.id && may_act_as(rules, voter, replica).is_ok()
+}
+
+/// Whether a replica may act as a voter that has the same node id.
+#[doc(hidden)]
+pub fn may_act_as(rules: Rules, voter: ReplicaKey, replica: ReplicaKey) -> Verdict {
+    require(rules, Rule::QuorumDiskIdentity, voter.directory == 0 || voter.directory == replica.directory)
+}
+
+/// Whether a node may have this role when it starts.
+#[doc(hidden)]
+pub fn may_start_as(rules: Rules, role: QuorumRole) -> Verdict {
+    require(rules, Rule::QuorumNeverLeadAgain, role != QuorumRole::Leader)
 }
 
 /// Whether a node may ask for pre-votes. `leaving`: the last change of voters in its log removes it, and is not below
@@ -107,6 +118,12 @@ pub fn may_keep_leading(rules: Rules, support: Support) -> Verdict {
 pub fn may_change_voters(rules: Rules, high_watermark: i64, epoch_start: i64, last_change: i64) -> Verdict {
     require(rules, Rule::QuorumChangeAfterOwnEpoch, high_watermark > epoch_start)?;
     require(rules, Rule::QuorumOneChange, high_watermark >= last_change)
+}
+
+/// Whether one batch may add and remove so many voters.
+#[doc(hidden)]
+pub fn may_change_at_once(rules: Rules, added: usize, removed: usize) -> Verdict {
+    require(rules, Rule::QuorumOneChange, added + removed <= 1)
 }
 
 /// Whether a node may take a snapshot up to `offset`.

@@ -4,7 +4,7 @@
 
 use bellwether_trace::{Election, LogEnd, NodeId, QuorumRole as Role, ReplicaKey, Rule};
 
-use super::guards::{Verdict, require};
+use super::guards::{Verdict, may_start_as, require};
 use crate::rules::Rules;
 
 /// Where a node stands in its epoch. `N` names a leader, and `K` a candidate.
@@ -55,7 +55,7 @@ impl<N: Copy + Eq, K: Copy + Eq> Standing<N, K> {
             Standing::unattached(log.epoch)
         } else if self.leader != Some(me) {
             self.passive()
-        } else if !rules.holds(Rule::QuorumNeverLeadAgain) {
+        } else if may_start_as(rules, Role::Leader).is_ok() {
             Standing { role: Role::Leader, ..self }
         } else if !rules.holds(Rule::QuorumVoteKept) {
             Standing::unattached(self.epoch)

@@ -12,7 +12,7 @@ pub fn normalise(state: &mut State<PackedLog>, config: &Config) {
     drop_ineffective_fetches(state, config);
     drop_settled_alters(state, config);
     clear_unused_fields(state, config);
-    state.trim(config.rules.holds(Rule::RegistrationCatchUp));
+    state.trim_under(config.rules);
     rebase(state);
 }
 

@@ -6,11 +6,11 @@
 //! only stores which records belong to whom. Whether a response arrived is never decided: an acknowledged batch is
 //! simply not retried.
 
-use bellwether_trace::Rule;
 use smallvec::SmallVec;
 
 use super::action::{Config, Rules};
-use super::log::{Log, Offset};
+use super::guards;
+use super::log::{Epoch, Log, Offset};
 use super::state::{BrokerId, State};
 
 /// Number of batches that a log remembers per producer: as many as can be in flight (KAFKA-5494).
@@ -105,38 +105,56 @@ pub enum Verdict {
 /// Whether a log that ends at `log_end` may take a batch with this first sequence number. A log without records has
 /// forgotten no producer, so any number but 0 means that earlier batches are missing (KAFKA-15591).
 pub fn may_begin(log_end: Offset, sequence: i64, rules: Rules) -> bool {
-    log_end > 0 || sequence == 0 || !rules.holds(Rule::IdempotenceFirstSequence)
+    guards::may_begin(rules, log_end, sequence).is_ok()
 }
 
 /// Decides how a leader treats a batch. Batches of producers that are not idempotent are always appended.
-///
-/// A producer's state is a function of the log: its last batches there (ProducerStateEntry, ProducerAppendInfo).
 pub fn verdict<L: Log>(state: &State<L>, broker: BrokerId, sent: Sent, batch: Batch, config: &Config) -> Verdict {
     let Some(b) = state.broker(broker).filter(|_| config.idempotent) else { return Verdict::Append };
-    let epoch = state.view(broker).map(|v| v.leader_epoch);
-    let window = if config.rules.holds(Rule::IdempotenceLastFive) { WINDOW } else { 1 };
+    let first = sent.sequence(batch.first);
+    match recall(state, broker, sent, batch, config.rules) {
+        Recalled::Batch { end, .. } => Verdict::Duplicate { end },
+        Recalled::Producer { last } if !guards::is_next(Some(last), first as i32) => Verdict::OutOfOrder,
+        _ if !may_begin(b.log.end(), first.into(), config.rules) => Verdict::OutOfOrder,
+        _ => Verdict::Append,
+    }
+}
+
+/// What a leader knows when a batch of an idempotent producer arrives.
+#[derive(Clone, Copy)]
+pub(super) enum Recalled {
+    /// The batch itself: the leader epoch in which it was appended, and its end.
+    Batch { written_in: Epoch, end: Offset },
+    /// Only the producer's last sequence number.
+    Producer { last: i32 },
+    /// Not even the producer.
+    Nothing,
+}
+
+/// A producer's state is a function of the log: its last batches there (ProducerStateEntry, ProducerAppendInfo).
+pub(super) fn recall<L: Log>(state: &State<L>, broker: BrokerId, sent: Sent, batch: Batch, rules: Rules) -> Recalled {
+    let Some(b) = state.broker(broker) else { return Recalled::Nothing };
+    let leader_epoch = state.view(broker).map_or(Epoch::MAX, |view| view.leader_epoch);
     let last = batch.first + batch.count - 1;
     let mut newest = None;
-    let mut seen = 0;
+    let mut later = 0;
     for at in (0..b.log.end()).rev() {
         let Some(record) = b.log.record(at) else { continue };
-        // A broker that ignores the batches it copied only knows those it appended itself.
-        let known = Some(record.epoch) == epoch || config.rules.holds(Rule::IdempotenceFollowerState);
+        let known = guards::knows_batch(rules, record.epoch, leader_epoch);
         if !known || sent.producer(record.id) != batch.producer || !sent.ends_batch(record.id) {
             continue;
         }
-        newest = newest.or(Some(record.id));
-        seen += 1;
-        if record.id == last && seen <= window {
-            return Verdict::Duplicate { end: at + 1 };
+        if record.id == last && guards::remembers_batch(rules, later) {
+            return Recalled::Batch { written_in: record.epoch, end: at + 1 };
         }
+        newest = newest.or(Some(record.id));
+        later += 1;
     }
-    let cut = (0..b.remembered.end()).find(|at| b.remembered.record(*at).is_some_and(|r| r.id == last));
+    let cut = (0..b.remembered.end()).find_map(|at| Some((at, b.remembered.record(at).filter(|r| r.id == last)?)));
     match (cut, newest) {
-        (Some(at), _) => Verdict::Duplicate { end: at + 1 },
-        (None, Some(newest)) if sent.sequence(newest) + 1 != sent.sequence(batch.first) => Verdict::OutOfOrder,
-        _ if !may_begin(b.log.end(), sent.sequence(batch.first).into(), config.rules) => Verdict::OutOfOrder,
-        _ => Verdict::Append,
+        (Some((at, record)), _) => Recalled::Batch { written_in: record.epoch, end: at + 1 },
+        (None, Some(newest)) => Recalled::Producer { last: sent.sequence(newest) as i32 },
+        (None, None) => Recalled::Nothing,
     }
 }
 

@@ -477,6 +477,12 @@ impl<L: Log> State<L> {
         c.leader.filter(|l| self.leads(*l) && self.view(*l).is_some_and(|v| v.leader_epoch == c.leader_epoch))
     }
 
+    /// Like [`State::trim`], for brokers with these rules.
+    #[doc(hidden)]
+    pub fn trim_under(&mut self, rules: crate::rules::Rules) {
+        self.trim(rules.holds(bellwether_trace::Rule::RegistrationCatchUp));
+    }
+
     /// Drops the metadata entries that no broker can act on any more. Indices do not change.
     pub fn trim(&mut self, catch_up: bool) {
         let last = self.metadata.last_index();

@@ -1,7 +1,8 @@
 //! The protocol: which actions are possible in a state, and what each does. One file per participant.
 //!
-//! Every guard that is a rule of the registry is checked with [`guard`], so that mutants can disable it and refusals
-//! name it. All guards of an action come before its first effect: a refused action leaves the state unchanged.
+//! Every guard that is a rule of the registry is checked with [`guard`] or [`allowed`], so that mutants can disable it
+//! and refusals name it. All guards of an action come before its first effect: a refused action leaves the state
+//! unchanged.
 
 mod alter;
 mod consumer;
@@ -25,6 +26,7 @@ pub use reassign::{keeps_leader, reassigned};
 use super::action::{Action, Config, Refusal};
 use super::log::Log;
 use super::state::{Broker, BrokerId, MetaEntry, State};
+use crate::rules::Verdict;
 
 /// The state after `action`, or why it is impossible.
 pub fn step<L: Log>(state: &State<L>, action: &Action, config: &Config) -> Result<State<L>, Refusal> {
@@ -110,6 +112,11 @@ fn require(condition: bool, why: &'static str) -> Result<(), Refusal> {
 /// A condition required by a rule, if the rule is enabled.
 fn guard(config: &Config, rule: Rule, condition: bool, why: &'static str) -> Result<(), Refusal> {
     if condition || !config.rules.holds(rule) { Ok(()) } else { Err(Refusal { rule: Some(rule), why }) }
+}
+
+/// The verdict of one of the [`guards`](super::guards).
+fn allowed(verdict: Verdict, why: &'static str) -> Result<(), Refusal> {
+    verdict.map_err(|rule| Refusal { rule: Some(rule), why })
 }
 
 fn in_budget(used: u32, more: u32, limit: u32) -> Result<(), Refusal> {

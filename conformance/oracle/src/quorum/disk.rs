@@ -2,11 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use bellwether_model::quorum::guards::{self, require};
+use bellwether_model::quorum::guards;
 use bellwether_model::quorum::standing::Standing;
-use bellwether_trace::{Election, Invariant, LogEnd, QuorumRole, QuorumStart, Rule};
+use bellwether_trace::{Election, Invariant, LogEnd, QuorumRole, QuorumStart};
 
-use super::{Checked, History, Logs, Member, Message, Outcome, RULES, Step, Why, distinct, guard, invariant, need};
+use super::{
+    Checked, History, Logs, Member, Message, Outcome, Rules, Step, Why, distinct, guard, invariant, need, rule_to_blame,
+};
 
 /// A node's disk. An event comes before its write, so a crash may leave more than one state.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -28,7 +30,7 @@ pub(super) struct Disk {
 impl Step<'_> {
     pub(super) fn store(&mut self, election: Election) -> Outcome {
         let due = self.me.standing.election();
-        guard(guards::may_send_vote(RULES, election.voted == due.voted), "the stored vote is not the node's")?;
+        guard(guards::may_send_vote(self.rules, election.voted == due.voted), "the stored vote is not the node's")?;
         need(election == due, "that is not the node's election state")?;
         need(!self.me.disk.unstored.is_empty(), "that is stored already")?;
         self.all.note_leader(election)?;
@@ -52,7 +54,7 @@ impl Step<'_> {
         self.has(log)?;
         let unwritten = before.offset.max(self.me.disk.flushed.offset)..self.me.log.offset;
         need(unwritten.contains(&log.offset), "only unflushed batches of the last write can be refused")?;
-        guard(guards::may_truncate(RULES, log.offset, self.me.high_watermark), "committed records are refused")?;
+        guard(guards::may_truncate(self.rules, log.offset, self.me.high_watermark), "committed records are refused")?;
         if self.me.standing.leader == Some(self.me.key.id) {
             self.all.logs.retract(self.me.standing.epoch, log.offset);
         }
@@ -61,7 +63,10 @@ impl Step<'_> {
     }
 
     pub(super) fn snapshot(&mut self, log: LogEnd) -> Outcome {
-        guard(guards::may_snapshot(RULES, log.offset, self.me.high_watermark), "it ends above the high watermark")?;
+        guard(
+            guards::may_snapshot(self.rules, log.offset, self.me.high_watermark),
+            "it ends above the high watermark",
+        )?;
         self.has(log)?;
         need(self.me.disk.snapshots.last() < Some(&log.offset), "the node has this snapshot or a later one")?;
         self.keep_snapshot(log.offset);
@@ -104,6 +109,7 @@ impl History {
 
 /// Checks a `quorum-start` against the node's previous life, if it had one. Returns the node and the outcome.
 pub(super) fn recover(
+    rules: Rules,
     before: Option<&Member>,
     start: &QuorumStart,
     all: &mut History,
@@ -112,7 +118,7 @@ pub(super) fn recover(
     need(before.is_none_or(|before| !before.running), "the node is in the quorum already")?;
     need(all.logs.contains(log, log), "no log ends there")?;
     need((0..=log.offset).contains(&high_watermark), "the snapshot must end within the log")?;
-    guard(require(RULES, Rule::QuorumNeverLeadAgain, role != QuorumRole::Leader), "the node starts as the leader")?;
+    guard(guards::may_start_as(rules, role), "the node starts as the leader")?;
     let is_empty = (election, log) == Default::default();
     let outcome = match before {
         None if is_empty => "first",
@@ -123,14 +129,14 @@ pub(super) fn recover(
         }
         Some(before) if is_empty && before.key != replica => "new-disk",
         Some(before) => {
-            check_election(before, start)?;
+            check_election(rules, before, start)?;
             let outcome = check_log(before, start, all)?;
             check_voters(start, &all.logs)?;
             outcome
         }
     };
     let standing = Standing::new(election, role);
-    need(standing.restart(RULES, replica.id, log) == standing, "the role does not fit the election state and the log")?;
+    need(standing.restart(rules, replica.id, log) == standing, "the role does not fit the election state and the log")?;
     distinct(voters)?;
     let ends = [high_watermark].into_iter().chain(start.changes.iter().map(|change| change.end));
     let in_order = ends.is_sorted_by(|a, b| a < b) && start.changes.iter().all(|change| change.end <= log.offset);
@@ -154,20 +160,20 @@ pub(super) fn recover(
         disk: Disk { election, unstored, flushed: log, ..Disk::default() },
         ..Member::default()
     };
-    Step { me: &mut member, all }.keep_snapshot(high_watermark);
+    Step { rules, me: &mut member, all }.keep_snapshot(high_watermark);
     Ok((member, outcome))
 }
 
 /// Checks that a node starts with the election state that it stored last, or with a later one.
-fn check_election(before: &Member, start: &QuorumStart) -> Checked {
+fn check_election(rules: Rules, before: &Member, start: &QuorumStart) -> Checked {
     let explained_by = |rules| {
         let restart = |stored: &Election| Standing::new(*stored, start.role).restart(rules, before.key.id, start.log);
         let mut possible = before.disk.unstored.iter().chain([&before.disk.election]);
         possible.any(|stored| restart(stored).election() == start.election)
     };
-    let forgets_leading = explained_by(RULES.without(Rule::QuorumVoteKept));
-    let rule = if forgets_leading { Rule::QuorumVoteKept } else { Rule::QuorumVoteDurable };
-    guard(require(RULES, rule, explained_by(RULES)), "the node has stored another election state")
+    let is_stored = guards::may_send_vote(rules, explained_by(rules));
+    let blame = |rule| rule_to_blame(rules, None, explained_by).unwrap_or(rule);
+    guard(is_stored.map_err(blame), "the node has stored another election state")
 }
 
 /// Checks that a node finds the voters that its snapshot and its log name.

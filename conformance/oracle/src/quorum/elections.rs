@@ -1,10 +1,10 @@
 //! Judges votes and changes of role.
 
-use bellwether_model::quorum::guards::{self, require};
+use bellwether_model::quorum::guards;
 use bellwether_model::quorum::standing::Standing;
-use bellwether_trace::{Invariant, NodeId, QuorumLearn, QuorumVote, QuorumWin, Rule};
+use bellwether_trace::{Invariant, NodeId, QuorumLearn, QuorumVote, QuorumWin};
 
-use super::{Checked, Message, Outcome, RULES, Step, Term, Why, guard, invariant, is_among, need};
+use super::{Checked, Message, Outcome, Step, Term, Why, guard, invariant, is_among, need};
 
 impl Step<'_> {
     /// Takes a transition of the model that needs no message.
@@ -23,10 +23,11 @@ impl Step<'_> {
 
     pub(super) fn prospect(&mut self, epoch: i32) -> Outcome {
         let pending = self.all.logs.last_change(self.me.log).filter(|change| change.end > self.me.high_watermark);
-        let leaving = pending.is_some_and(|change| is_among(&change.before, self.me.key));
-        if !guards::may_prospect(RULES, self.is_voter(), leaving) {
-            let replaced = self.voters().iter().any(|voter| voter.id == self.me.key.id);
-            guard(require(RULES, Rule::QuorumDiskIdentity, !replaced), "the voter has another directory")?;
+        let leaving = pending.is_some_and(|change| is_among(self.rules, &change.before, self.me.key));
+        if !guards::may_prospect(self.rules, self.is_voter(), leaving) {
+            if let Some(voter) = self.voters().iter().find(|voter| voter.id == self.me.key.id) {
+                guard(guards::may_act_as(self.rules, *voter, self.me.key), "the voter has another directory")?;
+            }
             return Err(Why::new("the node is not a voter"));
         }
         self.change_role(self.me.standing.prospect(), epoch)?;
@@ -36,23 +37,22 @@ impl Step<'_> {
     pub(super) fn vote(&mut self, &QuorumVote { candidate, voter, epoch, log, pre_vote }: &QuorumVote) -> Outcome {
         let (me, standing) = (self.me.key, self.me.standing);
         need(voter.id == me.id && candidate.id != me.id, "the request must come from another node to this one")?;
-        let addressed = require(RULES, Rule::QuorumDiskIdentity, guards::is_voter(RULES, voter, me));
-        guard(addressed, "the request is addressed to another directory")?;
+        guard(guards::may_act_as(self.rules, voter, me), "the request is addressed to another directory")?;
         need(epoch == standing.epoch, "the node is in another epoch")?;
         let request = Message::Ask { candidate, epoch, log, pre_vote };
         self.receive(request, "the candidate has not asked for this, in this epoch and with this log")?;
         if pre_vote {
             // Whether a follower is in touch with its leader depends on messages that have no event.
-            guard(standing.pre_vote(RULES, false, log, self.me.log), "the node must refuse this pre-vote")?;
+            guard(standing.pre_vote(self.rules, false, log, self.me.log), "the node must refuse this pre-vote")?;
             self.all.messages.grant(candidate.id, me, epoch, true, Ok(()));
             return Ok("pre-vote");
         }
-        self.enter(guard(standing.vote(RULES, candidate, log, self.me.log), "the node must refuse this vote")?);
+        self.enter(guard(standing.vote(self.rules, candidate, log, self.me.log), "the node must refuse this vote")?);
         Ok("vote")
     }
 
     pub(super) fn stand(&mut self, QuorumWin { epoch, votes }: &QuorumWin) -> Outcome {
-        guard(guards::may_stand(RULES, votes.len(), self.voters().len()), "the node has too few pre-votes")?;
+        guard(guards::may_stand(self.rules, votes.len(), self.voters().len()), "the node has too few pre-votes")?;
         let next = allowed(self.me.standing.stand(self.me.key), *epoch)?;
         self.count(votes, true)?;
         self.enter(next);
@@ -61,7 +61,7 @@ impl Step<'_> {
 
     pub(super) fn lead(&mut self, &QuorumWin { epoch, ref votes }: &QuorumWin) -> Outcome {
         let next = allowed(self.me.standing.lead(self.me.key.id), epoch)?;
-        guard(guards::may_lead(RULES, votes.len(), self.voters().len()), "the node has too few votes")?;
+        guard(guards::may_lead(self.rules, votes.len(), self.voters().len()), "the node has too few votes")?;
         self.count(votes, false)?;
         // A single voter may win an epoch twice, if it was killed before it stored the first victory.
         let is_first = epoch > self.all.inherited_epoch && !self.all.leaders.contains_key(&epoch);
@@ -90,7 +90,7 @@ impl Step<'_> {
             let Some(may_leave) = grant(pre_vote).or(grant(false)) else {
                 let why = format!("voter {voter} has granted nothing in this round");
                 if let Some((epoch, pre_vote)) = self.all.messages.last_grant(candidate, voter) {
-                    guard(self.me.standing.counts_vote(RULES, epoch, pre_vote), &why)?;
+                    guard(self.me.standing.counts_vote(self.rules, epoch, pre_vote), &why)?;
                 }
                 return Err(Why::new(why));
             };

@@ -3,7 +3,7 @@
 use bellwether_model::quorum::guards;
 use bellwether_trace::{Invariant, QuorumFetched, QuorumRole};
 
-use super::{Message, Outcome, RULES, Step, Term, Why, guard, invariant, need};
+use super::{Message, Outcome, Step, Term, Why, guard, invariant, need};
 
 impl Step<'_> {
     pub(super) fn copy(&mut self, &QuorumFetched { epoch, log, high_watermark }: &QuorumFetched) -> Outcome {
@@ -13,7 +13,7 @@ impl Step<'_> {
         need(logs.contains(logs.tip(epoch), log), "no batch of the leader's log ends there")?;
         invariant(Invariant::QuorumLogMatching, logs.contains(log, before), "the records do not continue this log")?;
         if log != before {
-            guard(guards::may_send(RULES, log.offset, term.flushed), "the leader has not flushed these records")?;
+            guard(guards::may_send(self.rules, log.offset, term.flushed), "the leader has not flushed these records")?;
         }
         // If any high watermark of the leader explains the follower's, then the lowest one that reaches it does.
         let leaders = term.high_watermarks.range(high_watermark..).next();
@@ -36,14 +36,14 @@ impl Step<'_> {
     }
 
     pub(super) fn truncate(&mut self, &QuorumFetched { epoch, log, high_watermark }: &QuorumFetched) -> Outcome {
-        guard(guards::may_truncate(RULES, log.offset, self.me.high_watermark), "committed records are cut off")?;
+        guard(guards::may_truncate(self.rules, log.offset, self.me.high_watermark), "committed records are cut off")?;
         self.answering(epoch)?;
         let (logs, before) = (&self.all.logs, self.me.log);
         self.has(log)?;
         need(log.offset < before.offset, "the log must become shorter")?;
         need(high_watermark == self.me.high_watermark, "a truncation does not change the high watermark")?;
         let diverging = logs.epoch_end(logs.tip(epoch), before.epoch);
-        need(guards::is_prefix(RULES, before, diverging).is_err(), "the leader has all of this log")?;
+        need(guards::is_prefix(self.rules, before, diverging).is_err(), "the leader has all of this log")?;
         let own = logs.epoch_end(before, diverging.epoch);
         // Where an epoch ends inside an inherited log is unknown.
         let is_known = diverging.epoch <= before.epoch && own.epoch <= diverging.epoch;
@@ -55,7 +55,7 @@ impl Step<'_> {
 
     pub(super) fn install(&mut self, &QuorumFetched { epoch, log, high_watermark }: &QuorumFetched) -> Outcome {
         self.answering(epoch)?;
-        guard(guards::may_truncate(RULES, log.offset, self.me.high_watermark), "committed records are dropped")?;
+        guard(guards::may_truncate(self.rules, log.offset, self.me.high_watermark), "committed records are dropped")?;
         let (logs, before) = (&self.all.logs, self.me.log);
         need(logs.contains(logs.tip(epoch), log), "no batch of the leader's log ends there")?;
         let snapshot = Message::Snapshot { node: self.me.standing.leader.unwrap_or(-1), offset: log.offset };
@@ -73,7 +73,7 @@ impl Step<'_> {
 
     /// Checks that the node takes an answer of this epoch, and returns what its sender knew.
     fn answering(&self, epoch: i32) -> Result<&Term, Why> {
-        guard(self.me.standing.takes_answer(RULES, epoch), "the answer is from another epoch")?;
+        guard(self.me.standing.takes_answer(self.rules, epoch), "the answer is from another epoch")?;
         need(self.me.standing.role == QuorumRole::Follower, "the node is not a follower")?;
         let fetch = Message::Fetch { replica: self.me.key, epoch, log: self.me.log };
         self.receive(fetch, "the node has not fetched with this log")?;

@@ -2,16 +2,16 @@
 
 use std::ops::Bound::{Excluded, Unbounded};
 
-use bellwether_model::quorum::guards::{self, Support, require};
-use bellwether_trace::{Invariant, LogEnd, QuorumAppend, QuorumFetch, QuorumRole, ReplicaKey, Rule};
+use bellwether_model::quorum::guards::{self, Support};
+use bellwether_trace::{Invariant, LogEnd, QuorumAppend, QuorumFetch, QuorumRole, ReplicaKey};
 
 use super::logs::Change;
-use super::{Checked, Message, Outcome, RULES, Rules, Step, Term, distinct, guard, invariant, is_among, need};
+use super::{Checked, Message, Outcome, Rules, Step, Term, distinct, guard, invariant, is_among, need, rule_to_blame};
 
 impl Step<'_> {
     pub(super) fn activate(&mut self, replayed: LogEnd) -> Outcome {
         self.leads()?;
-        let allowed = guards::may_activate(RULES, replayed.offset, self.epoch_start(), self.me.high_watermark);
+        let allowed = guards::may_activate(self.rules, replayed.offset, self.epoch_start(), self.me.high_watermark);
         guard(allowed, "the leader has not replayed up to a committed record of its epoch")?;
         self.has(replayed)?;
         self.me.activated = Some(self.me.standing.epoch);
@@ -20,8 +20,11 @@ impl Step<'_> {
 
     /// Checks a decision whose last record has this offset.
     pub(super) fn decide(&mut self, offset: Option<i64>) -> Checked {
-        let was_activated = require(RULES, Rule::QuorumActiveAfterReplay, self.me.activated.is_some());
-        guard(was_activated, "the node's controller has not been activated")?;
+        if self.me.activated.is_none() {
+            // It decides as a controller that has replayed nothing.
+            let allowed = guards::may_activate(self.rules, 0, self.epoch_start(), self.me.high_watermark);
+            guard(allowed, "the node's controller has not been activated")?;
+        }
         if !self.me.is_active() {
             // The controller has yet to notice that its epoch is over. No batch will hold this decision.
             return Ok(());
@@ -55,30 +58,30 @@ impl Step<'_> {
         if before == after {
             return Ok("same-voters");
         }
-        if before.len() == after.len() && after.iter().all(|voter| is_among(self.voters(), *voter)) {
+        if before.len() == after.len() && after.iter().all(|voter| is_among(self.rules, self.voters(), *voter)) {
             return Ok("directories");
         }
         need(!after.is_empty(), "the last voter cannot be removed")?;
-        let is_single = before.symmetric_difference(&after).count() == 1;
-        guard(require(RULES, Rule::QuorumOneChange, is_single), "a batch may add or remove only one voter")?;
+        let (added, removed) = (after.difference(&before).count(), before.difference(&after).count());
+        guard(guards::may_change_at_once(self.rules, added, removed), "a batch may add or remove only one voter")?;
         let last_change = self.all.logs.last_change(self.me.log).map_or(0, |change| change.end);
-        let allowed = guards::may_change_voters(RULES, self.me.high_watermark, self.epoch_start(), last_change);
+        let allowed = guards::may_change_voters(self.rules, self.me.high_watermark, self.epoch_start(), last_change);
         guard(allowed, "the voters must not change yet")?;
         Ok(if after.len() > before.len() { "adds" } else { "removes" })
     }
 
     pub(super) fn fetch(&mut self, &QuorumFetch { replica, epoch, log }: &QuorumFetch) -> Outcome {
-        guard(self.me.standing.serves_fetch(RULES, epoch), "the node must refuse this fetch")?;
+        guard(self.me.standing.serves_fetch(self.rules, epoch), "the node must refuse this fetch")?;
         need(replica.id != self.me.key.id, "a leader does not fetch")?;
         self.receive(Message::Fetch { replica, epoch, log }, "the replica has not had this log in this epoch")?;
         if !self.all.logs.is_inherited(log) {
             let epoch_end = self.all.logs.epoch_end(self.me.log, log.epoch);
-            guard(guards::is_prefix(RULES, log, epoch_end), "the replica has records that the leader lacks")?;
+            guard(guards::is_prefix(self.rules, log, epoch_end), "the replica has records that the leader lacks")?;
         }
         self.has(log)?;
         let known = self.term().progress.entry(replica).or_default();
         *known = log.offset.max(*known);
-        Ok(if is_among(self.voters(), replica) { "voter" } else { "observer" })
+        Ok(if is_among(self.rules, self.voters(), replica) { "voter" } else { "observer" })
     }
 
     pub(super) fn commit(&mut self, log: LogEnd) -> Outcome {
@@ -87,9 +90,9 @@ impl Step<'_> {
         need(log.offset > self.me.high_watermark, "the high watermark must rise")?;
         let (epoch, start, flushed) = (self.me.standing.epoch, self.epoch_start(), self.me.disk.flushed.offset);
         let allowed = |rules| guards::may_commit(rules, log.offset, start, flushed, self.support(rules, log.offset));
-        let any_disk = RULES.without(Rule::QuorumDiskIdentity);
-        let blame = |rule| if allowed(any_disk).is_ok() { Rule::QuorumDiskIdentity } else { rule };
-        guard(allowed(RULES).map_err(blame), "the leader must not commit this much")?;
+        // A majority may be missing because the leader has counted a replica that another rule excludes.
+        let blame = |rule| rule_to_blame(self.rules, Some(rule), |rules| allowed(rules).is_ok()).unwrap_or(rule);
+        guard(allowed(self.rules).map_err(blame), "the leader must not commit this much")?;
         // A deposed leader may still commit, but only what its successors have.
         let logs = &self.all.logs;
         let mut later = self.all.terms.range((Excluded(epoch), Unbounded));
@@ -112,7 +115,7 @@ impl Step<'_> {
 
     fn leads(&self) -> Checked {
         need(self.me.standing.role == QuorumRole::Leader, "the node is not the leader")?;
-        guard(guards::may_send_vote(RULES, self.is_stored()), "the leader has not stored its election")
+        guard(guards::may_send_vote(self.rules, self.is_stored()), "the leader has not stored its election")
     }
 
     /// The offset of the leader's first record.

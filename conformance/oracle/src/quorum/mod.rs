@@ -21,12 +21,10 @@ use bellwether_trace::{Event, Invariant, LogEnd, NodeId, QuorumRole, ReplicaKey,
 
 use super::lost::last_record;
 use super::partition::Why;
+use super::rule_to_blame;
 use disk::Disk;
 use logs::Logs;
 use messages::{Message, Messages};
-
-/// The oracle always judges with the full model.
-const RULES: Rules = Rules::ALL;
 
 type Checked = Result<(), Why>;
 /// An accepted step's outcome for the coverage, empty if it has only one.
@@ -87,6 +85,7 @@ struct Term {
 
 /// A node that takes a step. Each step makes all its checks before it changes anything.
 struct Step<'a> {
+    rules: Rules,
     me: &'a mut Member,
     all: &'a mut History,
 }
@@ -98,15 +97,15 @@ pub(super) fn judges(event: &Event) -> bool {
 
 impl Quorum {
     /// Checks an event that this oracle [`judges`].
-    pub fn step(&mut self, node: NodeId, event: &Event) -> Outcome {
+    pub fn step(&mut self, rules: Rules, node: NodeId, event: &Event) -> Outcome {
         if let Event::QuorumStart(start) = event {
             need(start.replica.id == node, "the replica is another node")?;
-            let (mut member, outcome) = disk::recover(self.members.get(&node), start, &mut self.history)?;
-            Step { me: &mut member, all: &mut self.history }.send();
+            let (mut member, outcome) = disk::recover(rules, self.members.get(&node), start, &mut self.history)?;
+            Step { rules, me: &mut member, all: &mut self.history }.send();
             self.members.insert(node, member);
             return Ok(outcome);
         }
-        let mut step = self.at(node)?;
+        let mut step = self.at(rules, node)?;
         let standing = step.me.standing;
         let outcome = match event {
             Event::QuorumStore(election) => step.store(*election),
@@ -135,10 +134,10 @@ impl Quorum {
     }
 
     /// Checks the quorum's part in any other event: a start, a decision, or a broker that applies the metadata log.
-    pub fn observe(&mut self, node: NodeId, event: &Event) -> Checked {
+    pub fn observe(&mut self, rules: Rules, node: NodeId, event: &Event) -> Checked {
         let Some(committed) = self.committed() else { return Ok(()) };
         match (event, last_record(event)) {
-            (_, Some(offset)) => self.at(node)?.decide(offset),
+            (_, Some(offset)) => self.at(rules, node)?.decide(offset),
             (Event::Start { .. }, _) => {
                 self.members.entry(node).and_modify(|member| member.running = false);
                 Ok(())
@@ -170,10 +169,10 @@ impl Quorum {
         self.history.commits.values().next_back().copied().unwrap_or_default()
     }
 
-    fn at(&mut self, node: NodeId) -> Result<Step<'_>, Why> {
+    fn at(&mut self, rules: Rules, node: NodeId) -> Result<Step<'_>, Why> {
         let me = self.members.get_mut(&node).filter(|member| member.running);
         let me = me.ok_or_else(|| Why::new("the node has had no `quorum-start` since it started"))?;
-        Ok(Step { me, all: &mut self.history })
+        Ok(Step { rules, me, all: &mut self.history })
     }
 }
 
@@ -194,7 +193,7 @@ impl Step<'_> {
     }
 
     fn is_voter(&self) -> bool {
-        is_among(self.voters(), self.me.key)
+        is_among(self.rules, self.voters(), self.me.key)
     }
 
     fn is_stored(&self) -> bool {
@@ -208,8 +207,8 @@ impl Step<'_> {
     /// Notes the messages that the node can send in its present state.
     fn send(&mut self) {
         let Member { key, log, standing: Standing { epoch, leader, voted, role }, .. } = *self.me;
-        let stored = guards::may_send_vote(RULES, self.is_stored());
-        let flushed = guards::may_fetch(RULES, self.is_voter(), log.offset, self.me.disk.flushed.offset);
+        let stored = guards::may_send_vote(self.rules, self.is_stored());
+        let flushed = guards::may_fetch(self.rules, self.is_voter(), log.offset, self.me.disk.flushed.offset);
         let messages = &mut self.all.messages;
         messages.add(Message::Epoch { epoch, leader: None }, stored);
         messages.add(Message::Epoch { epoch, leader }, stored);
@@ -236,8 +235,8 @@ impl Step<'_> {
     }
 }
 
-fn is_among(voters: &[ReplicaKey], replica: ReplicaKey) -> bool {
-    voters.iter().any(|voter| guards::is_voter(RULES, *voter, replica))
+fn is_among(rules: Rules, voters: &[ReplicaKey], replica: ReplicaKey) -> bool {
+    voters.iter().any(|voter| guards::is_voter(rules, *voter, replica))
 }
 
 /// Checks a list of voters, and returns them as a set.

@@ -2,7 +2,7 @@
 
 use bellwether_trace::{Election, Event, LogEnd, NodeId, QuorumEpoch, QuorumPrefix, QuorumRole};
 
-use super::{Member, Quorum};
+use super::{Member, Quorum, Rules};
 use crate::explain;
 
 impl Quorum {
@@ -32,7 +32,7 @@ impl Quorum {
     }
 
     /// The steps that a node could take without receiving anything.
-    pub fn nearest(&self, node: NodeId) -> Vec<String> {
+    pub fn nearest(&self, rules: Rules, node: NodeId) -> Vec<String> {
         let Some(Member { standing, log, high_watermark, disk, .. }) = self.members.get(&node) else {
             return Vec::new();
         };
@@ -49,7 +49,7 @@ impl Quorum {
         events.extend((disk.flushed != *log).then(|| Event::QuorumFlush(up_to(log.offset))));
         let known = self.history.terms.get(&standing.epoch).into_iter().flat_map(|term| term.progress.values());
         events.extend(known.chain([&disk.flushed.offset]).map(|offset| Event::QuorumCommit(up_to(*offset))));
-        let allowed = events.iter().filter(|event| self.clone().step(node, event).is_ok());
+        let allowed = events.iter().filter(|event| self.clone().step(rules, node, event).is_ok());
         let mut lines: Vec<String> = allowed.map(explain::line).collect();
         lines.sort();
         lines.dedup();

@@ -38,6 +38,8 @@ impl Step<'_> {
         let adds = !old.nodes.contains(voter);
         let nodes = if adds { old.nodes.with(voter) } else { old.nodes.without(voter) };
         (!nodes.is_empty()).then_some(())?;
+        let (added, removed) = (nodes.minus(old.nodes).len(), old.nodes.minus(nodes).len());
+        guards::may_change_at_once(self.rules, added as usize, removed as usize).ok()?;
         if !adds && !self.model.is_among(&self.state, voter, old) {
             // That offset belongs to the lost disk.
             self.state.node_mut(me).matched[usize::from(voter)] = 0;

@@ -4,8 +4,9 @@
 use bellwether_trace::Rule;
 
 use super::leader::lengthen;
-use super::{guard, leading, me, require};
+use super::{allowed, guard, leading, me, require};
 use crate::replication::action::{Config, Refusal, Rules};
+use crate::replication::guards::{self, Position};
 use crate::replication::log::{Log, Offset};
 use crate::replication::state::{BrokerId, Consumer, State};
 
@@ -31,8 +32,8 @@ pub(super) fn read<L: Log>(
     require(end <= b.log.end(), "the log has no such records")?;
     guard(config, Rule::ReadHighWatermark, end <= b.high_watermark, "the high watermark has not passed these records")?;
     if let Some(consumer) = &state.consumer {
-        let same = view.leader_epoch == consumer.epoch;
-        guard(config, Rule::ReadLeaderEpoch, same, "the consumer's leader epoch differs from the broker's")?;
+        let same = guards::may_serve(config.rules, consumer.epoch, view.leader_epoch);
+        allowed(same, "the consumer's leader epoch differs from the broker's")?;
         require(end > consumer.log.end(), "the consumer has already read these records")?;
     }
     let log = b.log.clone();
@@ -49,15 +50,14 @@ pub(super) fn read<L: Log>(
 /// position is valid. A consumer that has read nothing has nothing to validate.
 /// (`SubscriptionState.maybeCompleteValidation`)
 pub fn reset<L: Log>(consumer: &Consumer<L>, log: &L, rules: Rules) -> Option<Offset> {
-    let position = consumer.log.end();
-    let last = consumer.log.record(position.checked_sub(1)?)?.epoch;
-    match log.end_for(last) {
-        None => Some(0),
-        Some((_, end)) if end < position => Some(end),
-        // There are records of an older epoch instead. The consumer cannot tell how many of them it has read.
-        Some((epoch, _)) if epoch < last && rules.holds(Rule::ConsumerCommonEpoch) => Some(position),
-        Some(_) => None,
-    }
+    let position = position(consumer, log).filter(|position| position.fails(rules).is_some())?;
+    Some(position.epoch_end.map_or(0, |(_, end)| end.min(consumer.log.end())))
+}
+
+fn position<L: Log>(consumer: &Consumer<L>, log: &L) -> Option<Position> {
+    let offset = consumer.log.end();
+    let last_epoch = consumer.log.record(offset.checked_sub(1)?)?.epoch;
+    Some(Position { offset: offset.into(), last_epoch, epoch_end: log.end_for(last_epoch) })
 }
 
 pub(super) fn validate<L: Log>(state: &mut State<L>, broker: BrokerId, config: &Config) -> Result<(), Refusal> {
@@ -70,7 +70,7 @@ pub(super) fn validate<L: Log>(state: &mut State<L>, broker: BrokerId, config: &
     )?;
     consumer.epoch = view.leader_epoch;
     let log = &me(state, broker).log;
-    if config.rules.holds(Rule::ConsumerValidatePosition)
+    if position(&consumer, log).is_some_and(|position| guards::may_keep_position(config.rules, position).is_err())
         && let Some(to) = reset(&consumer, log, config.rules)
     {
         consumer.log = log.slice(0, to);

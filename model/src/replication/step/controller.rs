@@ -2,8 +2,9 @@
 
 use bellwether_trace::Rule;
 
-use super::{guard, in_budget, me, me_mut, require};
+use super::{allowed, guard, in_budget, me, me_mut, require};
 use crate::replication::action::{Config, Refusal};
+use crate::replication::guards;
 use crate::replication::log::Log;
 use crate::replication::state::{Broker, BrokerId, BrokerSet, MetaEntry, State};
 
@@ -213,7 +214,7 @@ pub(super) fn register<L: Log>(
     let mut entry = *state.controller();
     require(b.alive, "the broker is down")?;
     require(b.incarnation > entry.incarnations[usize::from(broker)], "this incarnation has already registered")?;
-    guard(config, Rule::RegistrationCleanProof, b.clean || !clean, "the broker cannot prove a clean shutdown")?;
+    allowed(guards::may_register(config.rules, clean, b.clean), "the broker cannot prove a clean shutdown")?;
     require(clean || !b.clean, "the broker proves a clean shutdown")?;
     entry.incarnations[usize::from(broker)] = b.incarnation;
     entry.stopping = entry.stopping.without(broker);

@@ -3,10 +3,11 @@
 use bellwether_trace::Rule;
 
 use super::leader::{lengthen, wait};
-use super::{guard, in_budget, leading, me, me_mut, min_isr, require};
+use super::{allowed, guard, in_budget, leading, me, me_mut, min_isr, require};
 use crate::replication::action::{Acks, Config, Noted, Refusal};
+use crate::replication::guards;
 use crate::replication::log::{Log, Offset};
-use crate::replication::producers::{Batch, Sent, Verdict, has_batch, may_begin, verdict};
+use crate::replication::producers::{Batch, Recalled, Sent, Verdict, has_batch, recall, verdict};
 use crate::replication::state::{BrokerId, State};
 
 /// The sent records including this batch, which is either new or a retry of one of its producer's last ones.
@@ -45,18 +46,18 @@ pub(super) fn produce<L: Log>(
         let enough = b.isr.len() >= min_isr(state, broker);
         guard(config, Rule::AckMinIsr, enough, "the ISR is smaller than min.insync.replicas")?;
     }
-    let verdict = verdict(state, broker, sent, batch, config);
-    let known = matches!(verdict, Verdict::Duplicate { .. });
-    guard(config, Rule::IdempotenceWindow, !known, "the log already contains the batch")?;
-    let begins = !config.idempotent || may_begin(b.log.end(), sent.sequence(batch.first).into(), config.rules);
-    guard(
-        config,
-        Rule::IdempotenceFirstSequence,
-        begins,
-        "the log is empty, and the batch is not its producer's first",
-    )?;
-    let follows = verdict != Verdict::OutOfOrder;
-    guard(config, Rule::IdempotenceSequence, follows, "the batch does not follow the last one of its producer")?;
+    if config.idempotent {
+        let (rules, first) = (config.rules, sent.sequence(batch.first));
+        let recalled = recall(state, broker, sent, batch, rules);
+        let recognised = if let Recalled::Batch { written_in, .. } = recalled { Some(written_in) } else { None };
+        allowed(guards::may_append(rules, recognised, view.leader_epoch), "the log already contains the batch")?;
+        let begins = guards::may_begin(rules, b.log.end(), first.into());
+        allowed(begins, "the log is empty, and the batch is not its producer's first")?;
+        if let Recalled::Producer { last } = recalled {
+            let follows = guards::may_continue(rules, Some(last), first as i32);
+            allowed(follows, "the batch does not follow the last one of its producer")?;
+        }
+    }
     state.sent = sent;
     state.used.resends += u32::from(again);
     state.used.records = state.used.records.max(batch.first + batch.count);
@@ -92,8 +93,8 @@ pub(super) fn out_of_order<L: Log>(
     let sent = send(state, batch, config)?;
     let verdict = verdict(state, broker, sent, batch, config);
     require(verdict != Verdict::Append, "the batch follows the last one of its producer")?;
-    let unknown = verdict == Verdict::OutOfOrder;
-    guard(config, Rule::IdempotenceLastFive, unknown, "the batch is among the last ones of its producer")?;
+    let recognised = verdict != Verdict::OutOfOrder;
+    allowed(guards::may_refuse(config.rules, recognised), "the batch is among the last ones of its producer")?;
     state.used.misjudged |= u32::from(has_batch(state, broker, batch));
     Ok(())
 }
@@ -110,6 +111,9 @@ pub(super) fn duplicate<L: Log>(
         let sent = send(state, batch, config)?;
         let known = verdict(state, broker, sent, batch, config) == Verdict::Duplicate { end };
         require(known, "the leader knows no such batch at that offset")?;
+        let found = me(state, broker).log.record(end - 1).map(|record| record.id);
+        let there = guards::may_confirm(config.rules, batch.first + batch.count - 1, found);
+        allowed(there, "the log does not have this batch at that offset")?;
         state.used.resends += 1;
         state.used.misjudged |= u32::from(!has_batch(state, broker, batch));
     } else {

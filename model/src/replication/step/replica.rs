@@ -3,8 +3,9 @@
 use bellwether_trace::Rule;
 
 use super::leader::lengthen;
-use super::{guard, in_budget, me, me_mut, require};
+use super::{allowed, guard, in_budget, me, me_mut, require};
 use crate::replication::action::{Config, Refusal};
+use crate::replication::guards;
 use crate::replication::log::{Log, Offset};
 use crate::replication::state::{AlterStatus, BrokerId, MAX_BROKERS, MetaEntry, Phase, State};
 
@@ -115,8 +116,10 @@ pub(super) fn delete<L: Log>(
     let b = me(state, broker);
     require(b.alive, "the broker is down")?;
     require(end <= b.log.end(), "the log has no such records")?;
-    let passed = end <= b.high_watermark;
-    guard(config, Rule::LogStartBelowHighWatermark, passed, "the high watermark has not passed these records")?;
+    allowed(
+        guards::may_delete(config.rules, end, b.high_watermark),
+        "the high watermark has not passed these records",
+    )?;
     let log = b.log.clone();
     lengthen(&mut state.seen, &log, end);
     Ok(())
