@@ -105,12 +105,14 @@ impl Quorum {
         self.check_sender(candidate.id, epoch)?;
         self.learn(now, &Leadership { epoch, leader: None, endpoint: None }, fx);
         self.check_addressee(voter)?;
-        let up_to_date = self.rules.holds(Rule::QuorumVoteUpToDate, log >= self.log.end());
         let Election { leader, voted, .. } = self.election;
+        // A vote is repeated whatever the node has learned or fetched since.
+        let again = !pre_vote && voted == Some(candidate);
+        let up_to_date = self.rules.holds(Rule::QuorumVoteUpToDate, again || log >= self.log.end());
         let is_free = if pre_vote {
             self.role != Leader && !self.round.heard
         } else {
-            let unused = leader.is_none() && voted.is_none_or(|voted| voted == candidate);
+            let unused = again || leader.is_none() && voted.is_none();
             matches!(self.role, Unattached | Prospective) && self.rules.holds(Rule::QuorumOneVote, unused)
         };
         let granted = is_free && up_to_date && (self.config.may_found || log.offset > 0);

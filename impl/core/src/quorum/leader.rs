@@ -162,7 +162,10 @@ impl Quorum {
             return Err(ResponseError::InvalidRequest);
         }
         self.check_leader(current)?;
-        Ok(match self.log.end_of(epoch).filter(|_| offset > 0 && offset >= self.log.start) {
+        // A log that differs below the start of this one needs records that only the snapshot has.
+        let start = self.log.prefix(self.log.start);
+        let reaches_start = epoch >= start.epoch && offset > start.offset || fetch.log == start;
+        Ok(match self.log.end_of(epoch).filter(|_| offset > 0 && reaches_start) {
             None => self.log.snapshot().map(|snapshot| QuorumAnswer::Snapshot(snapshot.end)),
             Some(end) if self.rules.holds(Rule::QuorumDivergence, end.epoch == epoch && offset <= end.offset) => None,
             Some(end) => Some(QuorumAnswer::Diverging(end)),
