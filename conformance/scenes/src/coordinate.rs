@@ -106,7 +106,7 @@ const CONTROLLER: NodeId = 100;
 /// The epochs of the two brokers: the offsets of their registrations.
 const BROKER_EPOCHS: [i64; 2] = [0, 2];
 
-fn record(lines: &mut Vec<Line>, n: NodeId, event: Event) {
+pub(crate) fn record(lines: &mut Vec<Line>, n: NodeId, event: Event) {
     let s = lines.len() as u64;
     lines.push(Line { n, s, l: 1_000 + s, event });
 }
@@ -125,7 +125,7 @@ fn two_brokers() -> (Vec<Line>, i64) {
     (lines, BROKER_EPOCHS[1] + 1)
 }
 
-fn file(mut lines: Vec<Line>, run: &str, rules_off: Vec<bellwether_trace::Rule>) -> Vec<u8> {
+pub(crate) fn file(mut lines: Vec<Line>, run: &str, rules_off: Vec<bellwether_trace::Rule>) -> Vec<u8> {
     let nodes: Vec<NodeId> = lines.iter().map(|line| line.n).collect::<BTreeSet<_>>().into_iter().collect();
     let events = lines.len() as u64;
     record(&mut lines, nodes.last().copied().unwrap_or(CONTROLLER), Event::End { events });

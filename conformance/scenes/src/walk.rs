@@ -168,6 +168,20 @@ impl Walk {
         self.emit(node, event);
     }
 
+    /// The leader of the first partition deletes its committed records, if it has any. No step may follow, since the
+    /// model's logs keep what is deleted.
+    #[doc(hidden)]
+    pub fn end_with_deletion(&mut self) -> bool {
+        let state = &mut self.partitions[0].2;
+        let Some(broker) = state.current_leader() else { return false };
+        let end = state.brokers[usize::from(broker)].high_watermark;
+        let deletes = end > 0 && advance(state, &Action::Delete { broker, end }, &self.config).is_ok();
+        if deletes {
+            self.say(broker, |tp| Event::LogStart { tp, log_start: end.into() });
+        }
+        deletes
+    }
+
     /// Truncates the trace to this number of lines.
     pub fn truncate(&mut self, lines: usize) {
         self.lines.truncate(lines);
@@ -498,7 +512,7 @@ impl Walk {
                 }
                 let event = event_of(*tp, names, &self.nodes, &self.config, &before, &action, state);
                 let mut event = event.unwrap_or_else(|| panic!("{action:?} has an event"));
-                state.trim(self.config.rules.holds(Rule::RegistrationCatchUp));
+                state.trim_under(self.config.rules);
                 if decides {
                     self.decide(event);
                 } else {
@@ -573,7 +587,7 @@ impl Walk {
             let (_, names, state) = &mut self.partitions[place];
             names.offsets.push(metadata_offset);
             *state = after;
-            state.trim(self.config.rules.holds(Rule::RegistrationCatchUp));
+            state.trim_under(self.config.rules);
         }
     }
 

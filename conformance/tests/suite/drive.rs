@@ -2,12 +2,13 @@
 
 #[cfg(feature = "mutants")]
 use std::collections::BTreeMap;
-use std::collections::BTreeSet;
 #[cfg(feature = "mutants")]
 use std::path::{Path, PathBuf};
 
 use bellwether_core::Rules;
 use bellwether_model::replication;
+use bellwether_oracle::reader::runs_of;
+use bellwether_oracle::{Coverage, judge};
 use bellwether_scenes::drive::drive;
 use bellwether_scenes::walk::{Plan, Walk};
 
@@ -24,31 +25,31 @@ fn plan(i: u64) -> Plan {
         lossy: i % 4 == 3,
         rules: replication::Rules::ALL,
         drivable: true,
-        steps: 400,
+        // Some states are reached only by long walks.
+        steps: if i < 15 { 400 } else { 10 },
     }
 }
 
 #[test]
-fn the_state_machines_follow_every_walk_of_the_model() {
-    let mut kinds = BTreeSet::new();
-    let mut followed = 0;
-    for seed in 0..60 {
-        let walk = Walk::new(seed, plan(seed));
-        match drive(walk.lines(), Rules::all()) {
-            Ok(n) => followed += n,
-            Err(r) => {
-                let from = r.at.saturating_sub(12);
-                let before: Vec<_> =
-                    walk.lines()[from..=r.at].iter().map(|l| format!("{} {:?}", l.n, l.event)).collect();
-                panic!("seed {seed}, line {}: {} is refused: {}\n{}", r.at, r.event, r.why, before.join("\n"));
-            }
+fn a_thousand_paths_are_accepted_and_replayed() {
+    let (mut coverage, mut deletes) = (Coverage::default(), 0);
+    for seed in 0..1_000 {
+        let mut walk = Walk::new(seed, plan(seed));
+        deletes += usize::from(walk.end_with_deletion());
+        let verdict = judge(&runs_of(&[("path".into(), walk.one_file())])[0]);
+        assert!(verdict.accepted, "seed {seed}: {:#?}", verdict.rejected_at);
+        coverage.add(&verdict.coverage);
+        if let Err(r) = drive(walk.lines(), Rules::all()) {
+            let from = r.at.saturating_sub(12);
+            let before: Vec<_> = walk.lines()[from..=r.at].iter().map(|l| format!("{} {:?}", l.n, l.event)).collect();
+            panic!("seed {seed}, line {}: {} is refused: {}\n{}", r.at, r.event, r.why, before.join("\n"));
         }
-        kinds.extend(walk.lines().iter().map(|l| l.event.name()));
     }
-    println!("{followed} steps followed");
-    let hidden = |n: &&str| ["crash", "stop", "restart"].contains(n) || replication::Action::UNTRACED.contains(n);
-    let all: BTreeSet<&str> = replication::Action::NAMES.iter().copied().filter(|n| !hidden(n)).collect();
-    assert!(kinds.is_superset(&all), "never driven: {:?}", all.difference(&kinds));
+    println!("{:?}, {deletes} deletions", coverage.actions);
+    assert_eq!(coverage.missing_actions(), [""; 0]);
+    // The coverage counts neither of these. The first is a step of a consumer, which neither a trace nor the core has.
+    assert_eq!(replication::Action::UNTRACED, ["validate", "delete"]);
+    assert!(deletes > 0);
 }
 
 /// The bad traces. Each is a behaviour of the model without a rule that ends with a broken invariant or, if another
@@ -66,7 +67,7 @@ fn counterexamples() -> BTreeMap<bellwether_trace::Rule, Vec<bellwether_trace::L
             && rule.model() == replication::NAME
         {
             let text = std::fs::read(&path).unwrap();
-            let runs = bellwether_oracle::reader::runs_of(&[(PathBuf::from(name), text)]);
+            let runs = runs_of(&[(PathBuf::from(name), text)]);
             out.insert(rule, runs[0].as_ref().unwrap().files[0].lines.clone());
         }
     }

@@ -9,6 +9,7 @@ mod late;
 mod live;
 mod load;
 mod mutations;
+mod paths_quorum;
 mod quorum;
 mod starts;
 mod transactions;

@@ -8,10 +8,10 @@ use bellwether_wire::batch::{self, Batch, SnapshotFile};
 use bytes::Bytes;
 
 /// A response has at most this many batches, so that followers stop in the middle of a log.
-const BATCHES_PER_FETCH: usize = 3;
+pub(super) const BATCHES_PER_FETCH: usize = 3;
 
 #[derive(Default)]
-pub(super) struct Disk {
+pub(crate) struct Disk {
     pub directory: u128,
     /// The formatted or configured voters.
     pub voters: Voters,
@@ -34,10 +34,10 @@ impl Disk {
         Some(LogEnd { epoch: batch.header.leader_epoch, offset })
     }
 
-    pub fn read(&self, range: Range<i64>) -> Bytes {
+    pub fn read(&self, range: Range<i64>, batches: usize) -> Bytes {
         let mut out = Vec::new();
         let wanted = self.batches.iter().filter(|batch| range.contains(&batch.header.base_offset));
-        for Batch { header, bytes } in wanted.take(BATCHES_PER_FETCH) {
+        for Batch { header, bytes } in wanted.take(batches) {
             let stamp = batch::stamp(header, header.base_offset, header.leader_epoch);
             out.extend(stamp.iter().chain(&bytes[stamp.len()..]));
         }
@@ -84,13 +84,13 @@ impl Disk {
 }
 
 /// A snapshot that holds only the voters.
-pub(super) fn snapshot(end: LogEnd, voters: &Voters) -> Snapshot {
+pub(crate) fn snapshot(end: LogEnd, voters: &Voters) -> Snapshot {
     let file = SnapshotFile { voters: voters.is_dynamic().then(|| voters.records()), values: Vec::new() };
     Snapshot { end, bytes: file.encode(end.epoch, 0).expect("a small snapshot") }
 }
 
 /// The batch of a decision.
-pub(super) fn two_records() -> Batch {
-    let bytes = batch::build(&[(None, None, 0), (None, None, 0)], -1, -1, -1);
+pub(crate) fn records(count: usize) -> Batch {
+    let bytes = batch::build(&vec![(None, None, 0); count], -1, -1, -1);
     Batch { header: batch::validate(&bytes).expect("a batch of ours"), bytes }
 }

@@ -4,7 +4,7 @@
 //! clock and a random network.
 
 mod disasters;
-mod disk;
+pub(crate) mod disk;
 mod life;
 mod scenes;
 mod script;
@@ -27,13 +27,13 @@ pub use storm::storm;
 
 /// The nodes at which a controller searches for a leader.
 const NODES: [NodeId; 5] = [1, 2, 3, 4, 5];
-const FETCH_TIMEOUT: Millis = 500;
+pub(crate) const FETCH_TIMEOUT: Millis = 500;
 
 /// Up to five controllers.
 #[derive(Default)]
 pub struct Controllers {
     rules: Rules,
-    now: Millis,
+    pub(crate) now: Millis,
     nodes: BTreeMap<NodeId, Node>,
     /// The number of directories so far.
     directories: u128,
@@ -43,10 +43,10 @@ pub struct Controllers {
 }
 
 #[derive(Default)]
-struct Node {
-    disk: Disk,
+pub(crate) struct Node {
+    pub disk: Disk,
     /// None while the node is down.
-    machine: Option<Quorum>,
+    pub machine: Option<Quorum>,
     /// The number of its starts: a response reaches only the process that asked.
     starts: u64,
     /// The epoch in which its controller was activated.
@@ -54,13 +54,13 @@ struct Node {
     /// Whether it asks to become a voter.
     joins: bool,
     /// Whether it flushes only when told to.
-    lazy: bool,
-    fault: Option<Fault>,
+    pub lazy: bool,
+    pub fault: Option<Fault>,
 }
 
 /// What happens at a node's next write.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Fault {
+pub(crate) enum Fault {
     /// The disk refuses an append.
     Refuses,
     KilledBefore,
@@ -69,24 +69,24 @@ enum Fault {
 
 /// A request, and its response once there is one.
 #[derive(Clone)]
-struct Call {
+pub(crate) struct Call {
     from: NodeId,
     starts: u64,
-    call: QuorumCall,
-    response: Option<QuorumResponse>,
+    pub call: QuorumCall,
+    pub response: Option<QuorumResponse>,
 }
 
 impl Call {
-    fn to(&self) -> NodeId {
+    pub fn to(&self) -> NodeId {
         self.call.to.port.into()
     }
 }
 
-fn endpoint(id: NodeId) -> Endpoint {
+pub(crate) fn endpoint(id: NodeId) -> Endpoint {
     Endpoint { host: "controller".into(), port: id as u16 }
 }
 
-fn endpoints(id: NodeId) -> Endpoints {
+pub(crate) fn endpoints(id: NodeId) -> Endpoints {
     [("CONTROLLER".into(), endpoint(id))].into()
 }
 
@@ -108,11 +108,11 @@ impl Controllers {
         super::file(self.lines, run, rules_off)
     }
 
-    fn node(&mut self, id: NodeId) -> &mut Node {
+    pub(crate) fn node(&mut self, id: NodeId) -> &mut Node {
         self.nodes.entry(id).or_default()
     }
 
-    fn machine(&self, id: NodeId) -> Option<&Quorum> {
+    pub(crate) fn machine(&self, id: NodeId) -> Option<&Quorum> {
         self.nodes.get(&id)?.machine.as_ref()
     }
 
@@ -144,7 +144,7 @@ impl Controllers {
     }
 
     /// Starts a node, after killing it if it runs.
-    fn start(&mut self, id: NodeId) {
+    pub(crate) fn start(&mut self, id: NodeId) {
         record(&mut self.lines, id, Event::Start { logs: vec![], clean: false });
         let mut config = QuorumConfig::new(self.key(id), endpoints(id));
         config.bootstrap = NODES.into_iter().filter(|other| *other != id).map(endpoint).collect();
@@ -162,7 +162,7 @@ impl Controllers {
     }
 
     /// Runs a step of a node and carries out its effects. None if the node is down before or afterwards.
-    fn step<T>(
+    pub(crate) fn step<T>(
         &mut self,
         id: NodeId,
         step: impl FnOnce(&mut Quorum, Millis, &mut Vec<QuorumEffect>) -> T,
@@ -197,13 +197,13 @@ impl Controllers {
     }
 
     /// The requests that a node sends now.
-    fn calls(&mut self, from: NodeId) -> Vec<Call> {
+    pub(crate) fn calls(&mut self, from: NodeId) -> Vec<Call> {
         let calls = self.step(from, |machine, now, _| machine.calls(now)).unwrap_or_default();
         calls.into_iter().map(|call| Call { from, starts: self.nodes[&from].starts, call, response: None }).collect()
     }
 
     /// A request arrives, and gets its response.
-    fn answer(&mut self, call: Call) -> Call {
+    pub(crate) fn answer(&mut self, call: Call) -> Call {
         let handled = self.step(call.to(), |machine, now, fx| match &call.call.request {
             QuorumRequest::Vote(vote) => Some(machine.vote(now, vote, fx)),
             QuorumRequest::Begin(of, voter) => Some(machine.begin_epoch(now, of, *voter, fx)),
@@ -219,16 +219,17 @@ impl Controllers {
             }
         });
         let response = match (&call.call.request, self.machine(call.to())) {
-            (QuorumRequest::Fetch(fetch), Some(machine)) => {
-                Some(machine.answer_fetch(fetch, |range| Ok(self.nodes[&call.to()].disk.read(range))))
-            }
+            (QuorumRequest::Fetch(fetch), Some(machine)) => Some(
+                machine
+                    .answer_fetch(fetch, |range| Ok(self.nodes[&call.to()].disk.read(range, disk::BATCHES_PER_FETCH))),
+            ),
             _ => handled.flatten(),
         };
         Call { response, ..call }
     }
 
     /// The sender gets the response, or stops waiting if there is none.
-    fn deliver(&mut self, call: &Call) {
+    pub(crate) fn deliver(&mut self, call: &Call) {
         if self.node(call.from).starts == call.starts {
             self.step(call.from, |machine, now, fx| machine.answered(now, &call.call, call.response.as_ref(), fx));
         }
@@ -244,7 +245,7 @@ impl Controllers {
         let Some(epoch) = self.node(id).active else { return };
         self.step(id, |machine, _, fx| {
             fx.push(QuorumEffect::Trace(registration(machine.log().end().offset + 1)));
-            machine.append(epoch, disk::two_records(), fx)
+            machine.append(epoch, disk::records(2), fx)
         });
     }
 
@@ -290,6 +291,6 @@ impl Node {
     }
 }
 
-fn registration(offset: i64) -> Event {
+pub(crate) fn registration(offset: i64) -> Event {
     Event::Register { broker: 1, broker_epoch: offset, clean: false, metadata_offset: offset, changes: vec![] }
 }
