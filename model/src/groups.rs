@@ -3,6 +3,8 @@
 pub mod action;
 pub mod bounds;
 pub mod describe;
+#[doc(hidden)]
+pub mod guards;
 mod model;
 pub mod mutants;
 mod pack;

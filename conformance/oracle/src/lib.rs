@@ -355,7 +355,7 @@ impl Oracle {
                 self.partitions.insert(*tp, created);
                 self.transactions.create(*tp, topic);
                 if topic == OFFSETS_TOPIC {
-                    self.groups.insert(*tp, Coordinators::default());
+                    self.groups.insert(*tp, Coordinators::new(self.rules));
                 }
                 self.coverage.count(node, event, seen);
                 self.remember(file, line, &[*tp]);
@@ -441,7 +441,9 @@ impl Oracle {
             return Err(rejection(partition::Why::new("the offsets topic has no such partition")));
         };
         let nodes = &self.nodes;
-        if coordinators.step(partition, line.n, &line.event, |topic| nodes.is_deleted(topic)).map_err(rejection)? {
+        let judged = coordinators.step(partition, line.n, &line.event, |topic| nodes.is_deleted(topic));
+        // A mutant has outcomes that the protocol does not.
+        if judged.map_err(rejection)? && self.rules == Rules::ALL {
             self.coverage.coordinated(&line.event);
         }
         self.remember(file, line, &[tp]);

@@ -2,6 +2,7 @@
 //!
 //! Every number of a state within a bound fits into four bits, so packed states use half a byte for each.
 
+use super::guards::{AWAY, Progress, Round};
 use crate::half::enumerated;
 pub use crate::set::Set;
 
@@ -39,6 +40,26 @@ enumerated! {
     }
 }
 
+impl From<bellwether_trace::Status> for Status {
+    fn from(status: bellwether_trace::Status) -> Self {
+        match status {
+            bellwether_trace::Status::Stable => Status::Stable,
+            bellwether_trace::Status::Unrevoked => Status::Unrevoked,
+            bellwether_trace::Status::Unreleased => Status::Unreleased,
+        }
+    }
+}
+
+impl From<Status> for bellwether_trace::Status {
+    fn from(status: Status) -> Self {
+        match status {
+            Status::Stable => Self::Stable,
+            Status::Unrevoked => Self::Unrevoked,
+            Status::Unreleased => Self::Unreleased,
+        }
+    }
+}
+
 /// A member's state in the coordinator.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Member {
@@ -66,6 +87,22 @@ impl Member {
     /// KIP-848: the partitions that no other member may have.
     pub fn holds(&self) -> Set {
         self.assigned.union(self.revoking)
+    }
+
+    /// KIP-848: the member as the guards see it.
+    #[doc(hidden)]
+    pub fn progress(&self) -> Progress<Set> {
+        let Member { previous, status, assigned, revoking, .. } = *self;
+        let epoch = if self.away { AWAY } else { self.epoch.into() };
+        Progress { epoch, previous: previous.into(), status, assigned, revoking }
+    }
+
+    /// KIP-848: the member after a guard's decision. [`AWAY`] does not fit into a state, so a flag stands for it.
+    pub(super) fn with(self, progress: Progress<Set>) -> Member {
+        let Progress { epoch, previous, status, assigned, revoking } = progress;
+        let stored = |epoch| u8::try_from(epoch).unwrap_or(self.epoch);
+        let away = epoch == AWAY;
+        Member { epoch: stored(epoch), previous: stored(previous), status, assigned, revoking, away, ..self }
     }
 }
 
@@ -112,6 +149,11 @@ impl Group {
     /// A member's partitions in the target assignment.
     pub fn target_of(&self, member: MemberId) -> Set {
         (0..PARTITIONS as u8).filter(|p| self.target[usize::from(*p)] == member + 1).fold(Set::default(), Set::with)
+    }
+
+    /// Classic: the group as the guards see it.
+    pub(super) fn round(&self) -> Round {
+        Round { phase: self.phase, generation: self.epoch.into() }
     }
 
     /// One member.

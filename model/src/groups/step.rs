@@ -1,4 +1,5 @@
-//! The step function: the effect of each action, or that it is impossible. All guards are here.
+//! The step function: the effect of each action, or that it is impossible. The coordinator decides by
+//! [`super::guards`].
 
 mod classic;
 mod client;
@@ -8,6 +9,7 @@ mod offsets;
 use bellwether_trace::Rule;
 
 use super::action::{Action, Call, Config, Target};
+use super::guards::{self, Holder};
 use super::state::{Batch, Group, Late, Letter, MEMBERS, MemberId, PARTITIONS, Said, Set, Stage, State};
 
 pub use client::is_zombie;
@@ -34,7 +36,7 @@ fn apply(state: &mut State, action: &Action, config: &Config) -> Option<()> {
             | Action::Failover { .. }
             | Action::Load
     );
-    if handled && !state.loaded {
+    if handled && guards::may_serve(config.rules, state.loaded).is_err() {
         return None;
     }
     match *action {
@@ -91,6 +93,11 @@ pub fn holder(group: &Group, member: MemberId, config: &Config) -> Option<Member
     }
 }
 
+/// Whether the sender of a request is the [`holder`] of its id.
+fn holder_of(group: &Group, sender: MemberId, config: &Config) -> Holder {
+    Holder::of(holder(group, sender, config), sender)
+}
+
 /// Appends records. None if the maximum number of batches is uncommitted, so that the request cannot be handled yet.
 fn append(state: &mut State, group: Group, assigns: bool, config: &Config) -> Option<()> {
     if u32::from(state.appended) >= config.uncommitted {
@@ -103,7 +110,7 @@ fn append(state: &mut State, group: Group, assigns: bool, config: &Config) -> Op
 
 /// Number of uncommitted batches that a response sent now must wait for.
 fn wait(state: &State, config: &Config) -> u8 {
-    if config.holds(Rule::CoordinatorReplyCommitted) { state.appended } else { 0 }
+    if guards::may_reply(config.rules, state.appended.into(), 0).is_ok() { 0 } else { state.appended }
 }
 
 /// The high watermark passes the oldest batch.
@@ -123,7 +130,7 @@ fn replicate(state: &mut State, config: &Config) -> Option<()> {
         }
     }
     // Without the rule, the assignment was already sent when it was appended.
-    if batch.assigns && config.holds(Rule::CoordinatorReplyCommitted) {
+    if batch.assigns && guards::may_reply(config.rules, 1, 0).is_err() {
         classic::stabilise(state, &batch.group, config);
     }
     Some(())
@@ -139,10 +146,11 @@ fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
     }
     let kept = std::mem::take(&mut state.pending).map(|batch| Batch { assigns: false, ..batch });
     let kept = &kept[..usize::from(keep)];
+    let loads = guards::may_serve(config.rules, false).is_err();
     state.appended = 0;
     if config.consumer {
         state.committed = kept.last().map_or(state.committed, |batch| batch.group);
-    } else if config.holds(Rule::CoordinatorLoadFirst) {
+    } else if loads {
         state.pending[..kept.len()].copy_from_slice(kept);
         state.appended = keep;
     }
@@ -150,7 +158,7 @@ fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
         client.reply = super::Reply::default();
     }
     state.loaded = false;
-    if !config.holds(Rule::CoordinatorLoadFirst) {
+    if !loads {
         state.loaded = true;
         state.committed = Group::default();
     }
@@ -205,7 +213,7 @@ fn arrive(state: &mut State, member: MemberId, target: Option<Target>, config: &
         Late::Sync => {
             let waited = state.group.member(member).synced;
             let heard = state.client(member).reply;
-            classic::sync(state, member, letter.epoch, letter.set, target, config)?;
+            _ = classic::sync(state, member, letter.epoch, letter.set, target, config)?;
             // The response is dropped, because the client has given up the request.
             state.group.members[usize::from(member)].synced = waited;
             state.clients[usize::from(member)].reply = heard;
@@ -261,7 +269,7 @@ pub fn choices(state: &State, action: &Action, config: &Config) -> Vec<Target> {
     match letter {
         Some(Letter { kind: Late::Heartbeat, epoch, set, .. }) => {
             match consumer::admit(&state.group, member, epoch, set, config) {
-                Ok((group, _)) if group.epoch > group.target_epoch => targets(group.present(), config),
+                Ok((group, _)) if consumer::needs_target(&group) => targets(group.present(), config),
                 _ => Vec::new(),
             }
         }

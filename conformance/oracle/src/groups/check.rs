@@ -1,22 +1,23 @@
-//! The guards of the model's coordinator, with the names of its rules, for groups of any size.
+//! Compares each event of a coordinator with what the model's guards decide, given the group as the trace has left it.
 //!
 //! A check changes nothing, so it can be repeated without one rule: if it then passes, that rule is broken.
 
 use std::collections::BTreeSet;
 
+use bellwether_model::groups::Phase;
+use bellwether_model::groups::guards::{self, AWAY, Admission, Heartbeat, Holder, Progress, Return};
 use bellwether_model::rules::Rules;
 use bellwether_trace::{
     ErrorCode, Event, GroupGeneration, GroupHeartbeat, GroupJoin, GroupMember, GroupUpgrade, Invariant, Joining,
-    LoadedMember, OffsetCommit, Rule, Status, TopicPartition,
+    LoadedMember, OffsetCommit, TopicPartition,
 };
 
 use super::super::partition::Why;
-use super::state::{Group, Member, Phase};
+use super::state::{Group, Member};
 
 type Checked = Result<(), Why>;
 
-/// The member epoch of a static member that has left temporarily.
-const AWAY: i32 = -2;
+type Partitions = BTreeSet<TopicPartition>;
 
 fn no(why: impl Into<String>) -> Checked {
     Err(Why::new(why))
@@ -37,9 +38,10 @@ fn ascending<T: Ord>(items: &[T]) -> bool {
 
 /// Whether the event is allowed for the group; None if no group has that name.
 pub(super) fn check(group: Option<&Group>, event: &Event, rules: Rules) -> Checked {
-    if let Some(is_static) = group.and_then(|g| g.owes_rebalance)
+    if let Some(group) = group
+        && let Some(returned) = group.owes_rebalance
         && !matches!(event, Event::GroupRebalance(_))
-        && (!is_static || rules.holds(Rule::GroupStaticJoinRebalances))
+        && !(returned && guards::static_return(rules, group.phase) == Return::Answered)
     {
         return no("a member has joined or left, so a rebalance must begin first");
     }
@@ -63,13 +65,10 @@ pub(super) fn check(group: Option<&Group>, event: &Event, rules: Rules) -> Check
                 Event::GroupDelete(_) => need(group.members.is_empty(), || "the group has members".into()),
                 Event::OffsetDelete(e) => {
                     need(ascending(&e.partitions), || "partitions must be sorted and unique".into())?;
-                    let read = |p: &&TopicPartition| !group.members.is_empty() && group.topics.contains(&p.topic);
-                    match e.partitions.iter().find(read) {
-                        Some(p) if rules.holds(Rule::OffsetsExpireEmpty) => {
-                            no(format!("members are subscribed to {p}"))
-                        }
-                        _ => Ok(()),
-                    }
+                    let read = |p: &&TopicPartition| {
+                        guards::may_expire(rules, group.members.len(), group.topics.contains(&p.topic)).is_err()
+                    };
+                    e.partitions.iter().find(read).map_or(Ok(()), |p| no(format!("members are subscribed to {p}")))
                 }
                 Event::GroupDowngrade(e) => downgrade(group, e),
                 _ if group.consumer => no("the group uses the KIP-848 protocol"),
@@ -90,10 +89,12 @@ fn removable(group: &Group, members: &[String]) -> Checked {
 /// Checks the group epoch after members have joined or left, or something else has changed.
 fn new_epoch(group: &Group, epoch: Option<i32>, due: bool, rules: Rules) -> Checked {
     match epoch {
+        // A trace does not show changes of subscriptions and topics, which also begin an epoch.
         Some(epoch) => {
-            need(epoch.checked_sub(1) == Some(group.epoch), || format!("the group epoch is {}", group.epoch))
+            let next = guards::next_group_epoch(Rules::ALL, group.epoch);
+            need(epoch == next, || format!("the group epoch is {}", group.epoch))
         }
-        None if due && (group.epoch == 0 || rules.holds(Rule::MemberNewGroupEpoch)) => {
+        None if due && guards::next_group_epoch(rules, group.epoch) != group.epoch => {
             no("members have joined or left without a new group epoch")
         }
         None => Ok(()),
@@ -133,56 +134,32 @@ fn downgrade(group: &Group, e: &GroupGeneration) -> Checked {
 
 // KIP-848.
 
-/// The member that a heartbeat belongs to.
-pub(super) enum Admitted<'a> {
-    New,
-    /// A new member that replaces this one.
-    Replaces(&'a str),
-    Known(&'a str),
+fn progress(state: &GroupMember) -> Progress<Partitions> {
+    let (assigned, revoking) = (state.assigned.iter().copied().collect(), state.revoking.iter().copied().collect());
+    Progress { epoch: state.epoch, previous: state.previous, status: state.status.into(), assigned, revoking }
 }
 
-/// Corresponds to `admit` in the model.
-pub(super) fn admit<'a>(group: &'a Group, e: &'a GroupHeartbeat, rules: Rules) -> Result<Admitted<'a>, ErrorCode> {
-    let joins = e.epoch == 0;
-    let who = match group.bearer(&e.member, e.instance.as_deref()) {
-        None if joins => return Ok(Admitted::New),
-        None => return Err(ErrorCode::UnknownMemberId),
-        Some(old) if joins && e.instance.is_some() => {
-            // Members of the classic protocol do not announce that they leave temporarily.
-            let classic = e.state.as_ref().is_some_and(|s| s.classic);
-            let away = classic || group.members.get(old).is_some_and(|m| m.state.epoch == AWAY || m.state.classic);
-            if !away && rules.holds(Rule::MemberInstanceUnreleased) {
-                return Err(ErrorCode::UnreleasedInstanceId);
-            }
-            return Ok(Admitted::Replaces(old));
-        }
-        Some(other) if other != e.member && rules.holds(Rule::MemberInstanceFenced) => {
-            return Err(ErrorCode::FencedInstanceId);
-        }
-        Some(who) => who,
-    };
-    let known = group.members.get(who).ok_or(ErrorCode::UnknownMemberId)?;
-    if e.epoch == AWAY {
-        return Ok(Admitted::Known(who));
-    }
-    let has_no_more = e.owned.as_ref().is_some_and(|owned| {
-        let assigned: BTreeSet<_> = known.state.assigned.iter().collect();
-        owned.iter().all(|p| assigned.contains(p))
-    });
-    let lags = e.epoch == known.state.previous
-        && e.epoch < known.state.epoch
-        && (has_no_more || !rules.holds(Rule::MemberPreviousOwned));
-    if e.epoch != known.state.epoch && !lags && rules.holds(Rule::MemberEpoch) {
-        return Err(ErrorCode::FencedMemberEpoch);
-    }
-    Ok(Admitted::Known(who))
+fn traced(progress: Progress<Partitions>, classic: bool) -> GroupMember {
+    let Progress { epoch, previous, status, assigned, revoking } = progress;
+    let (assigned, revoking) = (Vec::from_iter(assigned), Vec::from_iter(revoking));
+    GroupMember { epoch, previous, status: status.into(), assigned, revoking, classic }
 }
 
 fn consumer_heartbeat(group: Option<&Group>, e: &GroupHeartbeat, rules: Rules) -> Checked {
     let empty = Group::default();
     let group = group.filter(|g| g.consumer || !g.members.is_empty()).unwrap_or(&empty);
     need(group.consumer || group.members.is_empty(), || "the group uses the classic protocol".into())?;
-    let admitted = admit(group, e, rules);
+    let bearer = group.bearer(&e.member, e.instance.as_deref());
+    let nobody = GroupMember::default();
+    let stored = bearer.and_then(|id| group.members.get(id)).map_or(&nobody, |m| &m.state);
+    let known = progress(stored);
+    let heartbeat = Heartbeat {
+        epoch: e.epoch,
+        owned: e.owned.as_ref().map(|owned| owned.iter().copied().collect()),
+        is_static: e.instance.is_some(),
+        classic: stored.classic || e.state.as_ref().is_some_and(|state| state.classic),
+    };
+    let admitted = guards::admit(rules, &heartbeat, Holder::of(bearer, e.member.as_str()), &known);
     if e.error != ErrorCode::None {
         same_error(admitted.map(|_| ()), e.error)?;
         let nothing = e.state.is_none() && e.group_epoch.is_none() && e.target.is_none() && !e.unsubscribed && !e.about;
@@ -193,32 +170,25 @@ fn consumer_heartbeat(group: Option<&Group>, e: &GroupHeartbeat, rules: Rules) -
         Err(due) => return same_error(Err(due), e.error),
     };
     let Some(after) = &e.state else { return no("the member's state is missing") };
-    let is_new = matches!(admitted, Admitted::New);
-    let nobody = GroupMember::default();
-    let known = |id: &str| group.members.get(id).map_or(&nobody, |m| &m.state);
-    let before = match admitted {
-        Admitted::New => nobody.clone(),
-        Admitted::Replaces(old) => GroupMember { epoch: 0, previous: 0, ..known(old).clone() },
-        Admitted::Known(who) => known(who).clone(),
+    let is_new = admitted == Admission::New;
+    let (who, gone, before) = match admitted {
+        Admission::New => (e.member.as_str(), None, Progress::default()),
+        Admission::Replaces => (e.member.as_str(), bearer, guards::take_place(known)),
+        Admission::Known => (bearer.unwrap_or(&e.member), None, known),
     };
     if e.epoch == AWAY {
         need(e.group_epoch.is_none() && e.target.is_none() && !is_new, || {
             "a temporary leave must not change the group".into()
         })?;
-        let due = GroupMember { epoch: AWAY, revoking: Vec::new(), ..before };
+        let due = traced(guards::go_away(before), stored.classic);
         return need(*after == due, || format!("its new state must be {due:?}"));
     }
     need(is_new || !e.unsubscribed, || "it is already a member".into())?;
     new_epoch(group, e.group_epoch, is_new && !e.unsubscribed, rules)?;
     let epoch = e.group_epoch.unwrap_or(group.epoch);
-    need((epoch > group.target_epoch) == e.target.is_some(), || {
+    need(guards::needs_target(epoch, group.target_epoch) == e.target.is_some(), || {
         "a new target assignment is computed exactly once per group epoch".into()
     })?;
-    let (who, gone) = match admitted {
-        Admitted::New => (e.member.as_str(), None),
-        Admitted::Replaces(old) => (e.member.as_str(), Some(old)),
-        Admitted::Known(who) => (who, None),
-    };
     if let Some(target) = &e.target {
         let mut given = BTreeSet::new();
         let ids: Vec<&str> = target.iter().map(|t| t.member.as_str()).collect();
@@ -237,63 +207,18 @@ fn consumer_heartbeat(group: Option<&Group>, e: &GroupHeartbeat, rules: Rules) -
             }
         }
     }
-    let target: BTreeSet<TopicPartition> = match &e.target {
+    let target: Partitions = match &e.target {
         Some(target) => target.iter().filter(|t| t.member == who).flat_map(|t| &t.partitions).copied().collect(),
         None => group.target.get(gone.unwrap_or(who)).into_iter().flatten().copied().collect(),
     };
     let target_epoch = if e.target.is_some() { epoch } else { group.target_epoch };
-    let taken = |p: &TopicPartition| group.owners.get(p).is_some_and(|o| o != who && Some(&**o) != gone);
-    let due = match before.status == Status::Stable && before.epoch == target_epoch {
-        true => before,
-        false => advance(&before, target_epoch, &target, e.owned.as_deref(), taken, rules),
-    };
-    let changes = is_new || gone.is_some() || e.group_epoch.is_some() || e.target.is_some() || due != *known(who);
+    let held = |wanted: &Partitions| wanted.iter().filter(|p| group.owners.contains_key(p)).copied().collect();
+    let next = guards::advance(rules, &before, heartbeat.owned.as_ref(), (target_epoch, &target), held);
+    let due = traced(next.unwrap_or(before), stored.classic);
+    let changes = is_new || gone.is_some() || e.group_epoch.is_some() || e.target.is_some() || due != *stored;
     need(!e.about || !changes, || "more has changed than the member's own data".into())?;
     let due = GroupMember { classic: after.classic, ..due };
     need(*after == due, || format!("its new state must be {due:?}"))
-}
-
-/// Corresponds to `advance` in the model: moves a member as close to its target assignment as possible.
-fn advance(
-    before: &GroupMember,
-    target_epoch: i32,
-    target: &BTreeSet<TopicPartition>,
-    owned: Option<&[TopicPartition]>,
-    taken: impl Fn(&TopicPartition) -> bool,
-    rules: Rules,
-) -> GroupMember {
-    let owned: Option<BTreeSet<&TopicPartition>> = owned.map(|owned| owned.iter().collect());
-    // A member that does not report its partitions still has all of them.
-    let waits = |revoking: &[TopicPartition]| {
-        let has = |p: &TopicPartition| owned.as_ref().is_none_or(|owned| owned.contains(p));
-        revoking.iter().any(has) && rules.holds(Rule::AssignmentRevokeFirst)
-    };
-    // If the member already has to revoke partitions, it must report `owned`, even if there is nothing left to revoke.
-    let unsaid = before.status == Status::Unrevoked && owned.is_none() && rules.holds(Rule::AssignmentRevokeFirst);
-    if before.status == Status::Unrevoked && (unsaid || waits(&before.revoking)) {
-        return before.clone();
-    }
-    let (mut kept, revoking): (Vec<TopicPartition>, Vec<TopicPartition>) =
-        before.assigned.iter().partition(|p| target.contains(p));
-    if !revoking.is_empty() && waits(&revoking) {
-        let epoch = if rules.holds(Rule::AssignmentOldEpoch) { before.epoch } else { target_epoch };
-        let (previous, classic) = (before.epoch, before.classic);
-        return GroupMember { epoch, previous, status: Status::Unrevoked, assigned: kept, revoking, classic };
-    }
-    let has: BTreeSet<TopicPartition> = kept.iter().copied().collect();
-    let wanted = target.iter().filter(|p| !has.contains(p));
-    let (unreleased, free): (Vec<TopicPartition>, Vec<TopicPartition>) =
-        wanted.partition(|p| taken(p) && rules.holds(Rule::AssignmentReleaseFirst));
-    kept.extend(free);
-    kept.sort_unstable();
-    GroupMember {
-        epoch: target_epoch,
-        previous: before.epoch,
-        status: if unreleased.is_empty() { Status::Stable } else { Status::Unreleased },
-        assigned: kept,
-        revoking: Vec::new(),
-        classic: before.classic,
-    }
 }
 
 // The classic protocol.
@@ -301,44 +226,35 @@ fn advance(
 fn classic(group: &Group, event: &Event, rules: Rules) -> Checked {
     match event {
         Event::GroupHeartbeat(e) => {
-            let due =
-                generation(group, &e.member, e.instance.as_deref(), e.epoch, Rule::GroupHeartbeatGeneration, rules);
-            same_error(due, e.error)?;
+            let holder = group.holder(&e.member, e.instance.as_deref());
+            same_error(guards::check_heartbeat(rules, group.round(), holder, e.epoch), e.error)?;
             let silent = matches!(e.error, ErrorCode::None | ErrorCode::RebalanceInProgress);
             need(!silent || e.epoch != group.epoch, || "a heartbeat that changes nothing is not traced".into())?;
             let nothing = e.owned.is_none() && e.group_epoch.is_none() && e.target.is_none() && !e.unsubscribed;
             need(nothing, || "the group uses the classic protocol".into())
         }
         Event::GroupSync(e) => {
-            let due =
-                generation(group, &e.member, e.instance.as_deref(), e.generation, Rule::GroupSyncGeneration, rules);
-            same_error(due, e.error)?;
+            let holder = group.holder(&e.member, e.instance.as_deref());
+            same_error(guards::check_sync(rules, group.round(), holder, e.generation), e.error)?;
             let brings = group.phase == Phase::Completing || e.generation != group.epoch;
             need(e.error != ErrorCode::None || brings, || "no member is waiting for an assignment".into())
         }
-        Event::GroupJoin(e) => joins(group, e),
+        Event::GroupJoin(e) => joins(group, e, rules),
         Event::GroupRebalance(_) => {
             need(group.phase != Phase::Preparing, || "a rebalance is already in progress".into())
         }
         Event::GroupGeneration(e) => {
             need(group.phase == Phase::Preparing, || "no rebalance is in progress".into())?;
-            let next = match rules.holds(Rule::GroupNewGeneration) {
-                true => group.epoch.checked_add(1).unwrap_or(0),
-                false => group.epoch.max(1),
-            };
+            let next = guards::next_generation(rules, group.epoch);
             need(e.generation == next, || format!("the next generation is {next}"))?;
             need(ascending(&e.topics), || "topics must be sorted and unique".into())?;
-            let drops = rules.holds(Rule::GroupJoinDropsAbsent);
-            let stays = group.members.iter().filter(|(_, m)| m.joined || m.instance.is_some() || !drops);
+            let stays = group.members.iter().filter(|(_, m)| guards::stays(rules, m.joined, m.instance.is_some()));
             let due: Vec<&String> = stays.map(|(id, _)| id).collect();
             need(e.members.iter().eq(due.iter().copied()), || format!("the members that have joined are {due:?}"))
         }
-        Event::GroupStable(e) => {
-            let awaited = group.phase == Phase::Completing && group.epoch == e.generation;
-            need(awaited || !rules.holds(Rule::GroupStableSameGeneration), || {
-                format!("the group is {:?} in generation {}", group.phase, group.epoch)
-            })
-        }
+        Event::GroupStable(e) => need(guards::may_stabilise(rules, group.round(), e.generation).is_ok(), || {
+            format!("the group is {:?} in generation {}", group.phase, group.epoch)
+        }),
         Event::GroupRemove(e) => {
             need(e.group_epoch.is_none(), || "a classic group has no epoch".into())?;
             removable(group, &e.members)
@@ -347,45 +263,12 @@ fn classic(group: &Group, event: &Event, rules: Rules) -> Checked {
     }
 }
 
-/// Checks member and generation. Errors: FENCED_INSTANCE_ID, UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION,
-/// REBALANCE_IN_PROGRESS.
-fn generation(
-    group: &Group,
-    member: &str,
-    instance: Option<&str>,
-    generation: i32,
-    rule: Rule,
-    rules: Rules,
-) -> Result<(), ErrorCode> {
-    is_member(group, member, instance, rules)?;
-    if generation != group.epoch && rules.holds(rule) {
-        return Err(ErrorCode::IllegalGeneration);
-    }
-    match group.phase {
-        Phase::Empty => Err(ErrorCode::UnknownMemberId),
-        Phase::Preparing => Err(ErrorCode::RebalanceInProgress),
-        Phase::Completing | Phase::Stable => Ok(()),
-    }
-}
-
-fn is_member(group: &Group, member: &str, instance: Option<&str>, rules: Rules) -> Result<(), ErrorCode> {
-    if let Some(instance) = instance {
-        match group.instances.get(instance) {
-            None => return Err(ErrorCode::UnknownMemberId),
-            Some(other) if other == member => {}
-            Some(_) if rules.holds(Rule::MemberInstanceFenced) => return Err(ErrorCode::FencedInstanceId),
-            Some(_) => return Ok(()),
-        }
-    }
-    if group.members.contains_key(member) { Ok(()) } else { Err(ErrorCode::UnknownMemberId) }
-}
-
-fn joins(group: &Group, e: &GroupJoin) -> Checked {
+fn joins(group: &Group, e: &GroupJoin, rules: Rules) -> Checked {
     let bearer = e.instance.as_ref().and_then(|i| group.instances.get(i));
     match &e.replaces {
         Some(old) => {
             need(bearer == Some(old) && *old != e.member, || format!("{old} does not have this instance id"))?;
-            let stored = e.joining != Joining::Stored || group.phase == Phase::Stable;
+            let stored = e.joining != Joining::Stored || guards::static_return(rules, group.phase) == Return::Stored;
             need(stored, || "it can only rejoin a stable group without a rebalance".into())
         }
         None => {
@@ -403,7 +286,8 @@ fn commit_in_transaction(group: Option<&Group>, e: &OffsetCommit, rules: Rules) 
     if no_epoch && e.member.is_empty() && e.instance.is_none() {
         return commit(None, e, Ok(()));
     }
-    let due = match accepts(group, e, rules.without(Rule::OffsetsCommitCompleting)) {
+    let due = match accepts(group, e, rules) {
+        Err(ErrorCode::RebalanceInProgress) => Ok(()),
         Err(ErrorCode::StaleMemberEpoch) => Err(ErrorCode::IllegalGeneration),
         due => due,
     };
@@ -430,7 +314,7 @@ fn commit(group: Option<&Group>, e: &OffsetCommit, due: Result<(), ErrorCode>) -
     Ok(())
 }
 
-/// Corresponds to `accepts` in the model, and also covers commits by non-members.
+/// The answer to a commit. A group without members also takes those of clients that assign partitions themselves.
 fn accepts(group: Option<&Group>, e: &OffsetCommit, rules: Rules) -> Result<(), ErrorCode> {
     let Some(group) = group else {
         return if e.epoch < 0 { Ok(()) } else { Err(ErrorCode::IllegalGeneration) };
@@ -440,28 +324,12 @@ fn accepts(group: Option<&Group>, e: &OffsetCommit, rules: Rules) -> Result<(), 
     }
     if group.consumer {
         let known = group.members.get(&e.member);
-        if known.is_none() && rules.holds(Rule::OffsetsCommitMember) {
-            return Err(ErrorCode::UnknownMemberId);
-        }
-        return match known.filter(|m| m.state.epoch != e.epoch && rules.holds(Rule::OffsetsCommitEpoch)) {
-            Some(m) if m.state.classic => Err(ErrorCode::IllegalGeneration),
-            Some(_) => Err(ErrorCode::StaleMemberEpoch),
-            None => Ok(()),
+        return match guards::check_consumer_commit(rules, known.map(|m| m.state.epoch), e.epoch) {
+            Err(_) if known.is_some_and(|m| m.state.classic) => Err(ErrorCode::IllegalGeneration),
+            answer => answer,
         };
     }
-    if e.epoch >= 0 || !e.member.is_empty() || e.instance.is_some() {
-        match is_member(group, &e.member, e.instance.as_deref(), rules) {
-            Err(ErrorCode::UnknownMemberId) if !rules.holds(Rule::OffsetsCommitMember) => {}
-            checked => checked?,
-        }
-        if e.epoch != group.epoch && rules.holds(Rule::OffsetsCommitGeneration) {
-            return Err(ErrorCode::IllegalGeneration);
-        }
-    } else if group.phase != Phase::Empty && rules.holds(Rule::OffsetsCommitMember) {
-        return Err(ErrorCode::UnknownMemberId);
-    }
-    match group.phase == Phase::Completing && rules.holds(Rule::OffsetsCommitCompleting) {
-        true => Err(ErrorCode::RebalanceInProgress),
-        false => Ok(()),
-    }
+    let named = e.epoch >= 0 || !e.member.is_empty() || e.instance.is_some();
+    let sender = named.then(|| (group.holder(&e.member, e.instance.as_deref()), e.epoch));
+    guards::check_classic_commit(rules, group.round(), sender)
 }

@@ -1,9 +1,9 @@
 //! The oracle for the groups of one partition of the offsets topic.
 //!
-//! The model `groups` has a single small group, real traces do not. So its guards are implemented again ([`mod@check`])
-//! for states of any size, with the names of the model's rules, actions and fields. Where the model makes assumptions
-//! about the log, the trace has the facts: an append is the partition's own `produce`, its `high-watermark` says what
-//! is committed, and a new coordinator must find what is in its node's log, which [`PartitionOracle`] knows.
+//! The model `groups` has a single small group, real traces do not. So the oracle keeps states of any size, and asks
+//! the model's [`guards`] for each decision. Where the model makes assumptions about the log, the trace has the facts:
+//! an append is the partition's own `produce`, its `high-watermark` says what is committed, and a new coordinator must
+//! find what is in its node's log, which [`PartitionOracle`] knows.
 
 mod check;
 mod pending;
@@ -11,8 +11,9 @@ mod state;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use bellwether_model::groups::{Phase, guards};
 use bellwether_model::replication::Log;
-use bellwether_model::rules::Rules;
+use bellwether_model::rules::{Rules, Verdict};
 use bellwether_trace::{
     ErrorCode, Event, GroupLoad, GroupOffset, GroupStable, Invariant, Joining, NodeId, OffsetFetch, Rule, TopicId,
     TopicPartition, TxnOffsetCommit,
@@ -20,8 +21,8 @@ use bellwether_trace::{
 
 use super::ledger::{Content, Entry, Position};
 use super::partition::{PartitionOracle, Why};
-use check::{Admitted, admit, check};
-use state::{Change, Group, Groups, Phase, apply};
+use check::check;
+use state::{Change, Group, Groups, apply};
 
 /// The topic that stores groups and offsets.
 pub(super) const OFFSETS_TOPIC: &str = "__consumer_offsets";
@@ -41,6 +42,8 @@ struct Write {
 struct Coordinator {
     /// It lost leadership while it was loading the log, so its steps have no visible effect.
     late: bool,
+    /// It serves requests without having loaded the log, which only a mutant of the model allows.
+    early: bool,
     /// The groups in its memory.
     groups: Groups,
     /// Changes since the last append, which the next append must contain.
@@ -65,8 +68,9 @@ struct Coordinator {
 }
 
 /// All coordinators of one partition.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(super) struct Coordinators {
+    rules: Rules,
     /// The groups according to the committed log, up to its last batch (`last`: end offset and leader epoch).
     committed: Groups,
     last: Option<(i64, i32)>,
@@ -94,6 +98,20 @@ fn has(partition: &PartitionOracle, node: NodeId, end: i64, leader_epoch: i32) -
 }
 
 impl Coordinators {
+    /// The coordinators of a new partition, which must follow these rules.
+    pub(super) fn new(rules: Rules) -> Self {
+        let (committed, writes, nodes, led) = Default::default();
+        Coordinators { rules, committed, last: None, writes, nodes, led, lost: false }
+    }
+
+    /// The coordinator that takes a step on this node.
+    fn serving(&mut self, node: NodeId) -> Result<&mut Coordinator, Why> {
+        guards::may_serve(self.rules, self.nodes.contains_key(&node))
+            .map_err(|rule| Why::named(rule.id(), "no coordinator has loaded this partition here"))?;
+        let early = || Coordinator { early: true, ends: VecDeque::from([(0, None)]), ..Coordinator::default() };
+        Ok(self.nodes.entry(node).or_insert_with(early))
+    }
+
     /// A node lost its memory.
     pub(super) fn started(&mut self, node: NodeId) {
         self.nodes.remove(&node);
@@ -154,7 +172,7 @@ impl Coordinators {
         leader_epoch: i32,
         entry: Option<Entry>,
     ) -> Result<(), Why> {
-        let Some(coordinator) = self.nodes.get_mut(&node) else { return Err(not_loaded()) };
+        let coordinator = self.serving(node)?;
         let changes = coordinator.changes_in(end - base, entry)?;
         coordinator.before = None;
         let answered = coordinator.ends.front().map_or(0, |(end, _)| *end);
@@ -183,7 +201,8 @@ impl Coordinators {
             self.load(partition, node, load, deleted)?;
             return Ok(self.nodes.get(&node).is_some_and(|coordinator| !coordinator.late));
         }
-        let Some(coordinator) = self.nodes.get_mut(&node) else { return Err(not_loaded()) };
+        let rules = self.rules;
+        let coordinator = self.serving(node)?;
         let judged = !coordinator.late;
         if matches!(event, Event::GroupUnload { .. }) {
             self.nodes.remove(&node);
@@ -196,8 +215,8 @@ impl Coordinators {
             return Err(Why::new("the changes of the previous step are not in the log yet"));
         }
         let judge = |rules| coordinator.judge(event, &deleted, rules);
-        if let Err(why) = judge(Rules::ALL) {
-            let explains = |rule: &&Rule| rule.model() == "groups" && judge(Rules::ALL.without(**rule)).is_ok();
+        if let Err(why) = judge(rules) {
+            let explains = |rule: &&Rule| rule.model() == "groups" && judge(rules.without(**rule)).is_ok();
             // The later rule is more specific: it says what an epoch permits, not only that it is wrong.
             let id = why.id.or_else(|| Rule::ALL.iter().rev().find(explains).map(|rule| rule.id()));
             return Err(Why { id, ..why });
@@ -213,7 +232,7 @@ impl Coordinators {
         load: &GroupLoad,
         deleted: impl Fn(TopicId) -> bool,
     ) -> Result<(), Why> {
-        if self.nodes.contains_key(&node) {
+        if self.nodes.get(&node).is_some_and(|coordinator| !coordinator.early) {
             return Err(Why::new("the previous coordinator has not unloaded the partition"));
         }
         let broker = partition.names.replica(node).filter(|b| partition.state.leads(*b));
@@ -243,7 +262,7 @@ impl Coordinators {
         // Compaction leaves nothing of a group that had only aborted offsets.
         let aborted = Group { implied: true, ..Group::default() };
         groups.retain(|name, group| *group != aborted || load.groups.binary_search_by(|g| g.group.cmp(name)).is_ok());
-        compare(&groups, load, deleted)?;
+        compare(&groups, load, deleted, self.rules)?;
         let mut open: BTreeMap<i64, BTreeSet<String>> = BTreeMap::new();
         for (name, group) in &groups {
             group.pending.all().for_each(|(_, producer)| _ = open.entry(producer).or_default().insert(name.clone()));
@@ -265,19 +284,14 @@ impl Coordinators {
     }
 }
 
-fn not_loaded() -> Why {
-    let why = "no coordinator has loaded this partition here".into();
-    Why { id: Some(Rule::CoordinatorLoadFirst.id()), why }
-}
-
 /// What a coordinator breaks if it has this offset instead of the committed one.
-fn broken_by(group: Option<&Group>, wrong: Option<&GroupOffset>) -> &'static str {
+fn broken_by(group: Option<&Group>, wrong: Option<&GroupOffset>, rules: Rules) -> &'static str {
     let early = group.zip(wrong).is_some_and(|(group, wrong)| group.pending.has(wrong.partition, wrong.offset));
-    if early { Rule::TxnOffsetsCommitted.id() } else { Invariant::OffsetsDurable.id() }
+    guards::may_use_offset(rules, early).map_or_else(Rule::id, |()| Invariant::OffsetsDurable.id())
 }
 
 /// Checks that a new coordinator has loaded what is in its log.
-fn compare(groups: &Groups, load: &GroupLoad, deleted: impl Fn(TopicId) -> bool) -> Result<(), Why> {
+fn compare(groups: &Groups, load: &GroupLoad, deleted: impl Fn(TopicId) -> bool, rules: Rules) -> Result<(), Why> {
     let names: Vec<&String> = load.groups.iter().map(|g| &g.group).collect();
     if let Some(lost) = groups.keys().find(|name| names.binary_search(name).is_err()) {
         let id = Some(Invariant::EpochCommitted.id());
@@ -296,7 +310,7 @@ fn compare(groups: &Groups, load: &GroupLoad, deleted: impl Fn(TopicId) -> bool)
         if due.offsets != found.offsets {
             let why = format!("the offsets of {} in the log are {:?}", found.group, due.offsets);
             let wrong = found.offsets.iter().find(|offset| !due.offsets.contains(offset));
-            return Err(Why::named(broken_by(Some(group), wrong), why));
+            return Err(Why::named(broken_by(Some(group), wrong, rules), why));
         }
         if due != found {
             let why = format!("the log has {}", group.describe(&found.group).replace('\n', "; "));
@@ -356,9 +370,9 @@ impl Coordinator {
 
     /// Checks whether the coordinator may take this step.
     fn judge(&self, event: &Event, deleted: impl Fn(TopicId) -> bool, rules: Rules) -> Result<(), Why> {
-        let committed = |end: i64, rule| match self.high_watermark >= end || !rules.holds(rule) {
-            true => Ok(()),
-            false => Err(Why::new(format!("the high watermark is {}", self.high_watermark))),
+        let committed = |guard: fn(Rules, i64, i64) -> Verdict, end: i64| {
+            let refused = |rule: Rule| Why::named(rule.id(), format!("the high watermark is {}", self.high_watermark));
+            guard(rules, end, self.high_watermark).map_err(refused)
         };
         let group = event.group().and_then(|name| self.groups.get(name));
         match event {
@@ -369,13 +383,13 @@ impl Coordinator {
                 if !due {
                     return Err(Why::new("no request is waiting for this offset"));
                 }
-                committed(e.end, Rule::CoordinatorReplyCommitted)
+                committed(guards::may_reply, e.end)
             }
             Event::OffsetFetch(e) => {
-                committed(e.end, Rule::OffsetsFetchCommitted)?;
-                self.shows(e, deleted)
+                committed(guards::may_show_offsets, e.end)?;
+                self.shows(e, deleted, rules)
             }
-            Event::GroupStable(e) if self.has_loaded(e) => committed(e.end, Rule::GroupSyncCommitted),
+            Event::GroupStable(e) if self.has_loaded(e) => committed(guards::may_hand_out, e.end),
             Event::GroupStable(e) => {
                 let due = |(end, sync): &&(i64, Option<(String, i32)>)| {
                     *end == e.end && sync.as_ref().is_some_and(|s| s.0 == e.group && s.1 == e.generation)
@@ -383,7 +397,7 @@ impl Coordinator {
                 if self.ends.iter().skip(1).find(due).is_none() {
                     return Err(Why::new("no assignment of this generation is waiting for this offset"));
                 }
-                committed(e.end, Rule::CoordinatorReplyCommitted)?;
+                committed(guards::may_reply, e.end)?;
                 check(group, event, rules)
             }
             Event::OffsetDelete(e) => {
@@ -401,7 +415,7 @@ impl Coordinator {
     }
 
     /// Whether these are the offsets according to the log up to `e.end`.
-    fn shows(&self, e: &OffsetFetch, deleted: impl Fn(TopicId) -> bool) -> Result<(), Why> {
+    fn shows(&self, e: &OffsetFetch, deleted: impl Fn(TopicId) -> bool, rules: Rules) -> Result<(), Why> {
         if !self.ends.iter().any(|(end, _)| *end == e.end) {
             return Err(Why::new("no append ends at that offset"));
         }
@@ -412,7 +426,7 @@ impl Coordinator {
             let then = were.into_iter().flatten().find(|(end, _)| *end > e.end).map_or(now, |(_, offset)| *offset);
             if then != *offset {
                 let why = format!("the committed offset of {partition} is {then} at that point");
-                return Err(Why::named(broken_by(self.groups.get(&e.group), Some(shown)), why));
+                return Err(Why::named(broken_by(self.groups.get(&e.group), Some(shown), rules), why));
             }
         }
         Ok(())
@@ -478,10 +492,9 @@ impl Coordinator {
             Event::GroupHeartbeat(e) => {
                 let Some(state) = &e.state else { return };
                 let group = self.groups.get(&name).filter(|g| g.consumer);
-                let replaces = match group.map(|g| admit(g, e, Rules::ALL)) {
-                    Some(Ok(Admitted::Replaces(old))) => Some(old.to_owned()),
-                    _ => None,
-                };
+                let bearer = group.and_then(|g| g.bearer(&e.member, e.instance.as_deref()));
+                // It was admitted, so a static member that joins has taken the place of the one with its instance id.
+                let replaces = bearer.filter(|_| e.epoch == 0 && e.instance.is_some()).map(str::to_owned);
                 let same = group.and_then(|g| g.members.get(&e.member)).is_some_and(|m| m.state == *state);
                 if same && replaces.is_none() && e.group_epoch.is_none() && e.target.is_none() {
                     self.due.extend(e.about.then_some((name, Change::About)));
@@ -563,6 +576,7 @@ impl Coordinator {
 impl Group {
     /// Applies a step of a classic group. Returns whether it is stored.
     fn follow(&mut self, event: &Event) -> bool {
+        self.owes_rebalance = None;
         match event {
             Event::GroupJoin(e) => {
                 let before = e.replaces.as_ref().and_then(|old| self.members.get(old).cloned());
@@ -577,13 +591,12 @@ impl Group {
                     };
                 }
                 if e.joining == Joining::Waits && self.phase != Phase::Preparing {
-                    self.owes_rebalance = Some(self.phase == Phase::Completing && e.replaces.is_some());
+                    self.owes_rebalance = Some(e.replaces.is_some());
                 }
                 e.joining == Joining::Stored
             }
             Event::GroupRebalance(_) => {
                 self.phase = Phase::Preparing;
-                self.owes_rebalance = None;
                 false
             }
             Event::GroupGeneration(e) => {

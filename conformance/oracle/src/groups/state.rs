@@ -4,22 +4,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
+use bellwether_model::groups::Phase;
+use bellwether_model::groups::guards::{Holder, Round};
 use bellwether_trace::{GroupMember, GroupOffset, LoadedGroup, LoadedMember, Status, Target, TopicId, TopicPartition};
 
 use super::pending::Pending;
 
 /// The groups of one partition of the offsets topic, by name.
 pub(super) type Groups = BTreeMap<String, Group>;
-
-/// The state of a classic group.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(super) enum Phase {
-    #[default]
-    Empty,
-    Preparing,
-    Completing,
-    Stable,
-}
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Member {
@@ -257,6 +249,16 @@ impl Group {
             Some(instance) => self.instances.get(instance).map(String::as_str),
             None => self.members.contains_key(member).then_some(member),
         }
+    }
+
+    /// Whether the sender of a request is the [`Group::bearer`] of its id.
+    pub(super) fn holder(&self, member: &str, instance: Option<&str>) -> Holder {
+        Holder::of(self.bearer(member, instance), member)
+    }
+
+    /// Classic: the group as the guards see it.
+    pub(super) fn round(&self) -> Round {
+        Round { phase: self.phase, generation: self.epoch }
     }
 
     /// The record that stores a classic group.

@@ -1,23 +1,11 @@
 //! The coordinator of the classic protocol: JoinGroup, SyncGroup, generations. (GroupMetadataManager, ClassicGroup.)
 
-use bellwether_trace::Rule;
+use bellwether_trace::ErrorCode;
 
-use super::{append, client, everybody, holder, say, wait};
+use super::{append, client, everybody, holder, holder_of, say, wait};
 use crate::groups::action::{Config, Target};
+use crate::groups::guards::{self, Holder, Return};
 use crate::groups::state::{Group, Member, MemberId, Phase, Said, Set, Stage, State};
-
-/// The result of a SyncGroup.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Outcome {
-    /// It waits or is answered.
-    Waits,
-    /// REBALANCE_IN_PROGRESS or ILLEGAL_GENERATION: the client rejoins with the same member id.
-    Rejoin,
-    /// UNKNOWN_MEMBER_ID: the client joins as a new member.
-    Unknown,
-    /// FENCED_INSTANCE_ID.
-    Fenced,
-}
 
 /// The group as stored in the log: without pending joins, with or without an assignment.
 fn stored(state: &State) -> Group {
@@ -89,19 +77,19 @@ fn replace(state: &mut State, old: MemberId, new: MemberId, config: &Config) -> 
     }
     let i = usize::from(new);
     state.group.members[i] = Member { joined: false, synced: false, ..before };
-    match state.group.phase {
-        Phase::Stable => {
+    match guards::static_return(config.rules, state.group.phase) {
+        Return::Stored => {
             let group = stored(state);
             append(state, group, false, config)?;
             let wait = wait(state, config);
             answer_join(state, new, wait);
             Some(())
         }
-        Phase::Completing if !config.holds(Rule::GroupStaticJoinRebalances) => {
+        Return::Answered => {
             answer_join(state, new, 0);
             Some(())
         }
-        _ => {
+        Return::Rebalances => {
             state.group.members[i].joined = true;
             rebalance(state, config)
         }
@@ -141,7 +129,7 @@ pub(super) fn rebalance_timeout(state: &mut State, config: &Config) -> Option<()
     }
     // If nobody has joined, the timer is only restarted.
     let absent = |m: MemberId| state.group.member(m).present && !state.group.member(m).joined;
-    let stays = |m: MemberId| config.is_static(m) || !config.holds(Rule::GroupJoinDropsAbsent);
+    let stays = |m: MemberId| guards::stays(config.rules, false, config.is_static(m));
     let joined = state.group.members.iter().any(|m| m.joined);
     if !joined && everybody().any(|m| absent(m) && stays(m)) {
         return None;
@@ -153,7 +141,7 @@ pub(super) fn rebalance_timeout(state: &mut State, config: &Config) -> Option<()
 fn complete(state: &mut State, config: &Config) -> Option<()> {
     for m in everybody() {
         let known = state.group.member(m);
-        if known.present && !known.joined && !config.is_static(m) && config.holds(Rule::GroupJoinDropsAbsent) {
+        if known.present && !guards::stays(config.rules, known.joined, config.is_static(m)) {
             remove(state, m);
         }
     }
@@ -162,11 +150,7 @@ fn complete(state: &mut State, config: &Config) -> Option<()> {
     if !everybody().any(|m| leads(m) && joined(&m)) {
         state.group.leader = everybody().find(joined).map_or(state.group.leader, |m| m + 1);
     }
-    if config.holds(Rule::GroupNewGeneration) {
-        state.group.epoch += 1;
-    } else {
-        state.group.epoch = state.group.epoch.max(1);
-    }
+    state.group.epoch = guards::next_generation(config.rules, state.group.epoch.into()) as u8;
     state.group.initial = false;
     if state.group.present().is_empty() {
         state.group.phase = Phase::Empty;
@@ -185,7 +169,7 @@ fn complete(state: &mut State, config: &Config) -> Option<()> {
 /// Whether a SyncGroup contains the assignment that the group is waiting for.
 pub(super) fn is_awaited(group: &Group, member: MemberId, generation: u8, config: &Config) -> bool {
     let leads = group.leader == member + 1 && group.phase == Phase::Completing;
-    leads && (generation == group.epoch || !config.holds(Rule::GroupSyncGeneration))
+    leads && guards::check_sync(config.rules, group.round(), Holder::Sender, generation.into()).is_ok()
 }
 
 /// Handles a SyncGroup. None if that is not possible yet.
@@ -196,29 +180,27 @@ pub(super) fn sync(
     list: Set,
     target: Option<Target>,
     config: &Config,
-) -> Option<Outcome> {
+) -> Option<Result<(), ErrorCode>> {
     let i = usize::from(member);
     if is_awaited(&state.group, member, generation, config) != target.is_some() {
         return None;
     }
-    match holder(&state.group, member, config) {
-        None => return Some(Outcome::Unknown),
-        Some(other) if other != member => return Some(Outcome::Fenced),
-        Some(_) => {}
+    let holder = holder_of(&state.group, member, config);
+    if let Err(error) = guards::check_sync(config.rules, state.group.round(), holder, generation.into()) {
+        return Some(Err(error));
     }
-    if generation != state.group.epoch && config.holds(Rule::GroupSyncGeneration) {
-        return Some(Outcome::Rejoin);
+    // A mutant lets a replaced member get this far, but has no assignment for its id.
+    if holder != Holder::Sender {
+        return Some(Err(ErrorCode::UnknownMemberId));
     }
-    match state.group.phase {
-        Phase::Empty => return Some(Outcome::Unknown),
-        Phase::Preparing => return Some(Outcome::Rejoin),
-        Phase::Completing => state.group.members[i].synced = true,
-        Phase::Stable => {
-            let (assigned, epoch) = (state.group.members[i].assigned, state.group.epoch);
-            // After a failover, the assignment itself may be in an uncommitted batch.
-            let wait = if config.holds(Rule::GroupSyncCommitted) { wait(state, config) } else { 0 };
-            say(state, member, Said::Synced, epoch, assigned, wait);
-        }
+    if state.group.phase == Phase::Stable {
+        let (assigned, epoch) = (state.group.members[i].assigned, state.group.epoch);
+        // After a failover, the assignment itself may be in an uncommitted batch.
+        let at_once = guards::may_hand_out(config.rules, state.appended.into(), 0).is_ok();
+        let wait = if at_once { 0 } else { wait(state, config) };
+        say(state, member, Said::Synced, epoch, assigned, wait);
+    } else {
+        state.group.members[i].synced = true;
     }
     if let Some(target) = target {
         let mut group = stored(state);
@@ -229,17 +211,16 @@ pub(super) fn sync(
             known.assigned = if known.present { assigned } else { Set::default() };
         }
         append(state, group, true, config)?;
-        if !config.holds(Rule::CoordinatorReplyCommitted) {
+        if wait(state, config) == 0 {
             stabilise(state, &group, config);
         }
     }
-    Some(Outcome::Waits)
+    Some(Ok(()))
 }
 
 /// The leader's assignment is committed.
 pub(super) fn stabilise(state: &mut State, committed: &Group, config: &Config) {
-    let same = state.group.phase == Phase::Completing && state.group.epoch == committed.epoch;
-    if !same && config.holds(Rule::GroupStableSameGeneration) {
+    if guards::may_stabilise(config.rules, state.group.round(), committed.epoch.into()).is_err() {
         return;
     }
     for m in everybody() {
@@ -259,25 +240,22 @@ pub(super) fn heartbeat(state: &mut State, member: MemberId, config: &Config) ->
     if !matches!(client.stage, Stage::In | Stage::Syncing) || client.reply.said != Said::Nothing {
         return None;
     }
-    let stale = client.epoch != state.group.epoch && config.holds(Rule::GroupHeartbeatGeneration);
-    let rejoins = stale || state.group.phase == Phase::Preparing;
-    let bearer = holder(&state.group, member, config);
+    let holder = holder_of(&state.group, member, config);
+    let error = guards::check_heartbeat(config.rules, state.group.round(), holder, client.epoch.into()).err()?;
     // A member that has missed a rebalance has lost its partitions, and need not finish any work.
-    if !stale && bearer == Some(member) && client::is_busy(state, member, client.owned, config) {
+    let current = error == ErrorCode::RebalanceInProgress && holder == Holder::Sender;
+    if current && client::is_busy(state, member, client.owned, config) {
         return None;
     }
     let client = &mut state.clients[usize::from(member)];
-    match bearer {
-        None => client.reset(Stage::Joining),
-        Some(other) if other != member && config.holds(Rule::MemberInstanceFenced) => client.reset(Stage::Gone),
-        // The client is mistaken for the current member.
-        Some(other) if other != member && !rejoins => return None,
-        Some(_) if rejoins => {
+    match error {
+        ErrorCode::UnknownMemberId => client.reset(Stage::Joining),
+        ErrorCode::FencedInstanceId => client.reset(Stage::Gone),
+        _ => {
             client.stage = Stage::Joining;
             client.list = Set::default();
             client.own(Set::default());
         }
-        Some(_) => return None,
     }
     Some(())
 }

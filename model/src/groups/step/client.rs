@@ -1,8 +1,8 @@
 //! The actions of clients, and their handling of responses.
 
-use bellwether_trace::Rule;
+use bellwether_trace::{ErrorCode, Rule};
 
-use super::consumer::{self, Refusal};
+use super::consumer::{self, UNTOLD};
 use super::{append, classic, holder, wait};
 use crate::groups::action::{Call, Config, Target};
 use crate::groups::state::{Client, Late, Letter, MemberId, PARTITIONS, Reply, Said, Set, Stage, State};
@@ -23,10 +23,6 @@ impl Client {
         }
     }
 }
-
-/// Stands for unreported partitions: it includes any that the client may have to revoke, and more than can be assigned
-/// to it.
-const UNTOLD: Set = Set(0b111);
 
 fn idle(client: &Client) -> bool {
     client.reply.said == Said::Nothing
@@ -97,9 +93,9 @@ pub(super) fn heartbeat(state: &mut State, member: MemberId, target: Option<Targ
             state.clients[usize::from(member)].reply = Reply { said: Said::Heartbeat, wait, epoch, set };
         }
         // The client retries until the other member has left.
-        Err(Refusal::Unreleased) => return None,
-        Err(Refusal::FencedInstance) => state.clients[usize::from(member)].reset(Stage::Gone),
-        Err(Refusal::Unknown | Refusal::Fenced) => state.clients[usize::from(member)].reset(Stage::Joining),
+        Err(ErrorCode::UnreleasedInstanceId) => return None,
+        Err(ErrorCode::FencedInstanceId) => state.clients[usize::from(member)].reset(Stage::Gone),
+        Err(_) => state.clients[usize::from(member)].reset(Stage::Joining),
     }
     Some(())
 }
@@ -111,10 +107,11 @@ pub(super) fn sync(state: &mut State, member: MemberId, target: Option<Target>, 
         return None;
     }
     match classic::sync(state, member, sent.epoch, sent.set, target, config)? {
-        classic::Outcome::Waits => {}
-        classic::Outcome::Rejoin => state.clients[usize::from(member)].stage = Stage::Joining,
-        classic::Outcome::Unknown => state.clients[usize::from(member)].reset(Stage::Joining),
-        classic::Outcome::Fenced => state.clients[usize::from(member)].reset(Stage::Gone),
+        Ok(()) => {}
+        Err(ErrorCode::UnknownMemberId) => state.clients[usize::from(member)].reset(Stage::Joining),
+        Err(ErrorCode::FencedInstanceId) => state.clients[usize::from(member)].reset(Stage::Gone),
+        // It rejoins with the same member id.
+        Err(_) => state.clients[usize::from(member)].stage = Stage::Joining,
     }
     Some(())
 }

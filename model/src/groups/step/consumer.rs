@@ -1,23 +1,19 @@
 //! The coordinator of KIP-848: epochs, the target assignment, and each member's progress towards it.
 //! (GroupMetadataManager, CurrentAssignmentBuilder, ConsumerGroup.)
 
-use bellwether_trace::Rule;
+use bellwether_trace::{ErrorCode, Rule};
 
 use super::holder;
 use crate::groups::action::{Config, Target};
-use crate::groups::state::{Group, Member, MemberId, PARTITIONS, Set, Status};
+use crate::groups::guards::{self, Admission, Heartbeat, Holder};
+use crate::groups::state::{Group, Member, MemberId, Set};
 
-/// Why a heartbeat is refused.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Refusal {
-    /// UNKNOWN_MEMBER_ID.
-    Unknown,
-    /// FENCED_MEMBER_EPOCH.
-    Fenced,
-    /// UNRELEASED_INSTANCE_ID.
-    Unreleased,
-    /// FENCED_INSTANCE_ID.
-    FencedInstance,
+/// Stands for unreported partitions: it has more than there are.
+pub(super) const UNTOLD: Set = Set(0b111);
+
+/// The partitions that a heartbeat reports, if it does.
+pub(super) fn reported(owned: Set) -> Option<Set> {
+    (owned != UNTOLD).then_some(owned)
 }
 
 /// Validates a heartbeat. Returns the group including its sender, and the member that it counts for.
@@ -27,40 +23,28 @@ pub fn admit(
     epoch: u8,
     owned: Set,
     config: &Config,
-) -> Result<(Group, MemberId), Refusal> {
+) -> Result<(Group, MemberId), ErrorCode> {
+    let holder = holder(group, member, config);
+    let known = holder.unwrap_or(member);
+    let heartbeat =
+        Heartbeat { epoch: epoch.into(), owned: reported(owned), is_static: config.is_static(member), classic: false };
+    let admission =
+        guards::admit(config.rules, &heartbeat, Holder::of(holder, member), &group.member(known).progress())?;
     let mut group = *group;
-    let joins = epoch == 0;
-    let mut who = member;
-    match holder(&group, member, config) {
-        None if joins => {
+    match admission {
+        Admission::New => {
             group.members[usize::from(member)] = Member { present: true, ..Member::default() };
             change(&mut group, config);
-            return Ok((group, who));
         }
-        None => return Err(Refusal::Unknown),
-        Some(old) if joins && config.is_static(member) => {
-            if !group.member(old).away && config.holds(Rule::MemberInstanceUnreleased) {
-                return Err(Refusal::Unreleased);
-            }
-            take_place(&mut group, old, member, config);
-            return Ok((group, who));
-        }
-        Some(other) if other != member => {
-            if config.holds(Rule::MemberInstanceFenced) {
-                return Err(Refusal::FencedInstance);
-            }
-            who = other;
-        }
-        Some(_) => {}
+        Admission::Replaces => take_place(&mut group, known, member, config),
+        Admission::Known => return Ok((group, known)),
     }
-    let known = group.member(who);
-    let lags = epoch == known.previous
-        && epoch < known.epoch
-        && (owned.minus(known.assigned).is_empty() || !config.holds(Rule::MemberPreviousOwned));
-    if (known.away || epoch != known.epoch && !lags) && config.holds(Rule::MemberEpoch) {
-        return Err(Refusal::Fenced);
-    }
-    Ok((group, who))
+    Ok((group, member))
+}
+
+/// Whether the assignor is called.
+pub(super) fn needs_target(group: &Group) -> bool {
+    guards::needs_target(group.epoch.into(), group.target_epoch.into())
 }
 
 /// Handles a heartbeat. None if an assignor's choice is missing, or given without being needed.
@@ -71,29 +55,24 @@ pub fn heartbeat(
     owned: Set,
     target: Option<Target>,
     config: &Config,
-) -> Option<Result<(Group, MemberId), Refusal>> {
+) -> Option<Result<(Group, MemberId), ErrorCode>> {
     let (mut group, who) = match admit(group, member, epoch, owned, config) {
         Ok(admitted) => admitted,
         Err(refusal) => return target.is_none().then_some(Err(refusal)),
     };
-    if (group.epoch > group.target_epoch) != target.is_some() {
+    if needs_target(&group) != target.is_some() {
         return None;
     }
     if let Some(target) = target {
         (group.target, group.target_epoch) = (target, group.epoch);
     }
-    let known = *group.member(who);
-    if known.status != Status::Stable || known.epoch != group.target_epoch {
-        advance(&mut group, who, owned, config);
-    }
+    advance(&mut group, who, owned, config);
     Some(Ok((group, who)))
 }
 
 /// Members have joined or left, so a new target assignment is needed.
 fn change(group: &mut Group, config: &Config) {
-    if group.epoch == 0 || config.holds(Rule::MemberNewGroupEpoch) {
-        group.epoch += 1;
-    }
+    group.epoch = guards::next_group_epoch(config.rules, group.epoch.into()) as u8;
 }
 
 /// Removes a member.
@@ -111,9 +90,9 @@ pub fn remove(group: &mut Group, member: MemberId, config: &Config) {
 /// A static member leaves temporarily.
 pub fn leave_for_now(group: &mut Group, member: MemberId) {
     let known = *group.member(member);
-    free(group, known.revoking);
-    let known = &mut group.members[usize::from(member)];
-    (known.away, known.revoking) = (true, Set::default());
+    let after = known.with(guards::go_away(known.progress()));
+    free(group, known.holds().minus(after.holds()));
+    group.members[usize::from(member)] = after;
 }
 
 /// A client replaces a static member.
@@ -123,8 +102,7 @@ fn take_place(group: &mut Group, old: MemberId, new: MemberId, config: &Config) 
     for to in group.target.iter_mut().filter(|to| **to == old + 1) {
         *to = new + 1;
     }
-    let after = Member { epoch: 0, previous: 0, away: false, ..before };
-    update(group, new, after, config);
+    update(group, new, before.with(guards::take_place(before.progress())), config);
 }
 
 fn free(group: &mut Group, partitions: Set) {
@@ -158,31 +136,9 @@ fn update(group: &mut Group, member: MemberId, after: Member, config: &Config) {
 /// Moves a member as close to its target assignment as possible.
 fn advance(group: &mut Group, who: MemberId, owned: Set, config: &Config) {
     let known = *group.member(who);
-    let waits = |revoking: Set| !owned.both(revoking).is_empty() && config.holds(Rule::AssignmentRevokeFirst);
-    if known.status == Status::Unrevoked && waits(known.revoking) {
-        return;
+    let target = (group.target_epoch.into(), &group.target_of(who));
+    let held = |wanted: &Set| wanted.iter().filter(|p| group.partition_epoch[usize::from(*p)] != 0).collect();
+    if let Some(after) = guards::advance(config.rules, &known.progress(), reported(owned).as_ref(), target, held) {
+        update(group, who, known.with(after), config);
     }
-    let target = group.target_of(who);
-    let kept = known.assigned.both(target);
-    let revoking = known.assigned.minus(target);
-    let mut after = Member { previous: known.epoch, assigned: kept, revoking, ..known };
-    if waits(revoking) {
-        after.status = Status::Unrevoked;
-        if !config.holds(Rule::AssignmentOldEpoch) {
-            after.epoch = group.target_epoch;
-        }
-    } else {
-        let taken = |p: &u8| group.partition_epoch[usize::from(*p)] != 0 && !known.revoking.contains(*p);
-        let wanted = target.minus(kept);
-        let unreleased = match config.holds(Rule::AssignmentReleaseFirst) {
-            true => wanted.iter().filter(taken).fold(Set::default(), Set::with),
-            false => Set::default(),
-        };
-        after.status = if unreleased.is_empty() { Status::Stable } else { Status::Unreleased };
-        after.epoch = group.target_epoch;
-        after.assigned = kept.union(wanted.minus(unreleased));
-        after.revoking = Set::default();
-    }
-    debug_assert!(after.assigned.iter().all(|p| usize::from(p) < PARTITIONS));
-    update(group, who, after, config);
 }

@@ -1,25 +1,29 @@
 //! Committed offsets: who may commit, where a new owner starts, and which records are processed.
 //! (OffsetMetadataManager.)
 
-use bellwether_trace::Rule;
+use bellwether_trace::ErrorCode;
 
-use super::{append, holder, wait};
+use super::{append, holder_of, wait};
 use crate::groups::action::Config;
-use crate::groups::state::{Committed, Group, MemberId, Phase, Reply, Said, Set, Stage, State};
+use crate::groups::guards;
+use crate::groups::state::{Committed, Group, MemberId, Reply, Said, Set, Stage, State};
 
 /// Whether an OffsetCommit from a member is accepted.
 pub fn accepts(group: &Group, member: MemberId, epoch: u8, config: &Config) -> bool {
-    let known = group.member(member);
+    check_commit(group, member, epoch, config).is_ok()
+}
+
+/// The answer to an OffsetCommit from a member.
+pub(super) fn check_commit(group: &Group, member: MemberId, epoch: u8, config: &Config) -> Result<(), ErrorCode> {
     if config.consumer {
-        let same = known.epoch == epoch && !known.away || !config.holds(Rule::OffsetsCommitEpoch);
-        return (known.present || !config.holds(Rule::OffsetsCommitMember)) && (same || !known.present);
+        let known = group.member(member);
+        return guards::check_consumer_commit(
+            config.rules,
+            known.present.then(|| known.progress().epoch),
+            epoch.into(),
+        );
     }
-    let fenced = holder(group, member, config).is_some_and(|other| other != member);
-    !(fenced && config.holds(Rule::MemberInstanceFenced)
-        || !fenced && !known.present && config.holds(Rule::OffsetsCommitMember)
-        || epoch != group.epoch && config.holds(Rule::OffsetsCommitGeneration)
-        || group.phase == Phase::Completing && config.holds(Rule::OffsetsCommitCompleting)
-        || group.phase == Phase::Empty)
+    guards::check_classic_commit(config.rules, group.round(), Some((holder_of(group, member, config), epoch.into())))
 }
 
 /// Writes an accepted offset.
@@ -87,7 +91,8 @@ pub(super) fn commit(state: &mut State, member: MemberId, partition: u8, config:
 pub(super) fn resume(state: &mut State, member: MemberId, partition: u8, config: &Config) -> Option<()> {
     let client = state.client(member);
     let asks = client.stage == Stage::In && client.owned.contains(partition) && !client.resumed.contains(partition);
-    let source = if config.holds(Rule::OffsetsFetchCommitted) { &state.committed } else { &state.group };
+    let newest = guards::may_show_offsets(config.rules, state.appended.into(), 0).is_ok();
+    let source = if newest { &state.group } else { &state.committed };
     let known = source.member(member);
     let refused = config.consumer && !(known.present && known.epoch == client.epoch && !known.away);
     if !asks || refused {
@@ -122,11 +127,11 @@ pub(super) fn process(state: &mut State, member: MemberId, partition: u8, config
 
 /// Removes expired offsets, which only happens in groups without members.
 pub(super) fn retain(state: &mut State, config: &Config) -> Option<()> {
-    let empty = state.group.present().is_empty();
-    if !empty && config.holds(Rule::OffsetsExpireEmpty) || state.group.offsets.iter().all(|o| o.offset == 0) {
+    let members = state.group.present().len() as usize;
+    if guards::may_expire(config.rules, members, true).is_err() || state.group.offsets.iter().all(|o| o.offset == 0) {
         return None;
     }
-    if empty {
+    if members == 0 {
         state.acked = Default::default();
     }
     state.group.offsets = Default::default();
