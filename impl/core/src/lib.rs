@@ -48,6 +48,8 @@ pub use controller::{
 pub use effect::{Action, Cut, Effect, Effects, Millis, Shell, Token};
 pub use features::{FEATURES, Feature};
 pub use fetch_sessions::{FetchSessions, SessionFetch, SessionPartition, SessionRequest, SessionTopic};
+#[doc(hidden)]
+pub use group::Timer as GroupTimer;
 pub use group::{
     Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupResponse, MigrationPolicy, Moment, Topics,
     partition_for,

@@ -83,9 +83,11 @@ fn visit(v: &mut impl Visit, s: &mut State, config: &Config) {
     v.flag(&mut s.loaded);
     v.number(&mut s.appended);
     group(v, &mut s.committed, config);
-    for Batch { group: g, assigns } in &mut s.pending[..usize::from(s.appended)] {
+    for Batch { group: g, assigns, returns, loaded } in &mut s.pending[..usize::from(s.appended)] {
         group(v, g, config);
-        v.flag(assigns);
+        let mut all = *returns << 2 | u8::from(*loaded) << 1 | u8::from(*assigns);
+        v.number(&mut all);
+        (*returns, *loaded, *assigns) = (all >> 2, all & 2 != 0, all & 1 != 0);
     }
     if config.consumer {
         // With KIP-848, the coordinator's memory equals the state according to the log.

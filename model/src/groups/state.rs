@@ -271,6 +271,10 @@ pub struct Batch {
     pub group: Group,
     /// Classic: whether they contain the leader's assignment, which makes the group stable once committed.
     pub assigns: bool,
+    /// Classic: the static member whose new id they store, plus 1; 0 for none. It is answered once they are committed.
+    pub returns: u8,
+    /// Classic: whether an earlier coordinator appended them.
+    pub loaded: bool,
 }
 
 /// How much of the bound's budget for faults and client decisions is used.

@@ -5,6 +5,7 @@ mod classic;
 mod client;
 mod consumer;
 mod offsets;
+mod request;
 
 use bellwether_trace::Rule;
 
@@ -14,6 +15,8 @@ use super::state::{Batch, Group, Late, Letter, MEMBERS, MemberId, PARTITIONS, Sa
 
 pub use client::is_zombie;
 pub use offsets::accepts;
+#[doc(hidden)]
+pub use {consumer::reported, request::request};
 
 /// Takes a step. None if the action is impossible or changes nothing.
 pub fn step(state: &State, action: &Action, config: &Config) -> Option<State> {
@@ -103,7 +106,7 @@ fn append(state: &mut State, group: Group, assigns: bool, config: &Config) -> Op
     if u32::from(state.appended) >= config.uncommitted {
         return None;
     }
-    state.pending[usize::from(state.appended)] = Batch { group, assigns };
+    state.pending[usize::from(state.appended)] = Batch { group, assigns, ..Batch::default() };
     state.appended += 1;
     Some(())
 }
@@ -133,6 +136,9 @@ fn replicate(state: &mut State, config: &Config) -> Option<()> {
     if batch.assigns && guards::may_reply(config.rules, 1, 0).is_err() {
         classic::stabilise(state, &batch.group, config);
     }
+    if let Some(member) = batch.returns.checked_sub(1) {
+        classic::end_join(state, member);
+    }
     Some(())
 }
 
@@ -144,7 +150,8 @@ fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
     if !state.loaded || keep > state.appended {
         return None;
     }
-    let kept = std::mem::take(&mut state.pending).map(|batch| Batch { assigns: false, ..batch });
+    let kept =
+        std::mem::take(&mut state.pending).map(|batch| Batch { group: batch.group, loaded: true, ..Batch::default() });
     let kept = &kept[..usize::from(keep)];
     let loads = guards::may_serve(config.rules, false).is_err();
     state.appended = 0;

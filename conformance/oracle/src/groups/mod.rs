@@ -37,6 +37,13 @@ struct Write {
     changes: Vec<(String, Change)>,
 }
 
+/// What is committed on any node.
+#[derive(Clone, Copy)]
+struct CommittedLog<'a> {
+    groups: &'a Groups,
+    end: i64,
+}
+
 /// The coordinator on one node.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Coordinator {
@@ -97,19 +104,19 @@ fn has(partition: &PartitionOracle, node: NodeId, end: i64, leader_epoch: i32) -
     log.is_some_and(|log| Position { end, leader_epoch }.is_in(log))
 }
 
+/// The coordinator that takes a step on this node.
+fn serving(nodes: &mut BTreeMap<NodeId, Coordinator>, node: NodeId, rules: Rules) -> Result<&mut Coordinator, Why> {
+    guards::may_serve(rules, nodes.contains_key(&node))
+        .map_err(|rule| Why::named(rule.id(), "no coordinator has loaded this partition here"))?;
+    let early = || Coordinator { early: true, ends: VecDeque::from([(0, None)]), ..Coordinator::default() };
+    Ok(nodes.entry(node).or_insert_with(early))
+}
+
 impl Coordinators {
     /// The coordinators of a new partition, which must follow these rules.
     pub(super) fn new(rules: Rules) -> Self {
         let (committed, writes, nodes, led) = Default::default();
         Coordinators { rules, committed, last: None, writes, nodes, led, lost: false }
-    }
-
-    /// The coordinator that takes a step on this node.
-    fn serving(&mut self, node: NodeId) -> Result<&mut Coordinator, Why> {
-        guards::may_serve(self.rules, self.nodes.contains_key(&node))
-            .map_err(|rule| Why::named(rule.id(), "no coordinator has loaded this partition here"))?;
-        let early = || Coordinator { early: true, ends: VecDeque::from([(0, None)]), ..Coordinator::default() };
-        Ok(self.nodes.entry(node).or_insert_with(early))
     }
 
     /// A node lost its memory.
@@ -172,7 +179,7 @@ impl Coordinators {
         leader_epoch: i32,
         entry: Option<Entry>,
     ) -> Result<(), Why> {
-        let coordinator = self.serving(node)?;
+        let coordinator = serving(&mut self.nodes, node, self.rules)?;
         let changes = coordinator.changes_in(end - base, entry)?;
         coordinator.before = None;
         let answered = coordinator.ends.front().map_or(0, |(end, _)| *end);
@@ -202,7 +209,7 @@ impl Coordinators {
             return Ok(self.nodes.get(&node).is_some_and(|coordinator| !coordinator.late));
         }
         let rules = self.rules;
-        let coordinator = self.serving(node)?;
+        let coordinator = serving(&mut self.nodes, node, rules)?;
         let judged = !coordinator.late;
         if matches!(event, Event::GroupUnload { .. }) {
             self.nodes.remove(&node);
@@ -214,7 +221,8 @@ impl Coordinators {
         if !coordinator.goes_on(event) {
             return Err(Why::new("the changes of the previous step are not in the log yet"));
         }
-        let judge = |rules| coordinator.judge(event, &deleted, rules);
+        let log = CommittedLog { groups: &self.committed, end: self.last.map_or(0, |(end, _)| end) };
+        let judge = |rules| coordinator.judge(event, log, &deleted, rules);
         if let Err(why) = judge(rules) {
             let explains = |rule: &&Rule| rule.model() == "groups" && judge(rules.without(**rule)).is_ok();
             // The later rule is more specific: it says what an epoch permits, not only that it is wrong.
@@ -369,7 +377,13 @@ impl Coordinator {
     }
 
     /// Checks whether the coordinator may take this step.
-    fn judge(&self, event: &Event, deleted: impl Fn(TopicId) -> bool, rules: Rules) -> Result<(), Why> {
+    fn judge(
+        &self,
+        event: &Event,
+        log: CommittedLog<'_>,
+        deleted: impl Fn(TopicId) -> bool,
+        rules: Rules,
+    ) -> Result<(), Why> {
         let committed = |guard: fn(Rules, i64, i64) -> Verdict, end: i64| {
             let refused = |rule: Rule| Why::named(rule.id(), format!("the high watermark is {}", self.high_watermark));
             guard(rules, end, self.high_watermark).map_err(refused)
@@ -387,7 +401,7 @@ impl Coordinator {
             }
             Event::OffsetFetch(e) => {
                 committed(guards::may_show_offsets, e.end)?;
-                self.shows(e, deleted, rules)
+                self.shows(e, log, deleted, rules)
             }
             Event::GroupStable(e) if self.has_loaded(e) => committed(guards::may_hand_out, e.end),
             Event::GroupStable(e) => {
@@ -415,14 +429,22 @@ impl Coordinator {
     }
 
     /// Whether these are the offsets according to the log up to `e.end`.
-    fn shows(&self, e: &OffsetFetch, deleted: impl Fn(TopicId) -> bool, rules: Rules) -> Result<(), Why> {
-        if !self.ends.iter().any(|(end, _)| *end == e.end) {
+    fn shows(
+        &self,
+        e: &OffsetFetch,
+        log: CommittedLog<'_>,
+        deleted: impl Fn(TopicId) -> bool,
+        rules: Rules,
+    ) -> Result<(), Why> {
+        // A new leader's high watermark may be too low, so within the loaded log only the committed end will do.
+        let early = e.end < self.loaded_end && e.end == log.end;
+        if !early && !self.ends.iter().any(|(end, _)| *end == e.end) {
             return Err(Why::new("no append ends at that offset"));
         }
-        let offsets = self.groups.get(&e.group).map(|g| &g.offsets);
+        let offsets = if early { log.groups } else { &self.groups }.get(&e.group).map(|g| &g.offsets);
         for shown @ GroupOffset { partition, offset } in e.offsets.iter().filter(|o| !deleted(o.partition.topic)) {
             let now = offsets.and_then(|o| o.get(partition)).map_or(-1, |c| c.offset);
-            let were = self.were.get(&(e.group.clone(), *partition));
+            let were = self.were.get(&(e.group.clone(), *partition)).filter(|_| !early);
             let then = were.into_iter().flatten().find(|(end, _)| *end > e.end).map_or(now, |(_, offset)| *offset);
             if then != *offset {
                 let why = format!("the committed offset of {partition} is {then} at that point");

@@ -306,7 +306,7 @@ pub fn corners(w: &mut World) {
     w.offset(3);
 }
 
-pub(super) fn text(value: &str) -> StrBytes {
+pub(crate) fn text(value: &str) -> StrBytes {
     StrBytes::from(value.to_string())
 }
 
@@ -316,7 +316,7 @@ fn rows(partitions: &[i32]) -> Vec<TopicPartitions> {
     if partitions.is_empty() { Vec::new() } else { vec![row] }
 }
 
-pub(super) fn commit_request(
+pub(crate) fn commit_request(
     group: &str,
     member: &str,
     epoch: i32,

@@ -152,16 +152,6 @@ impl ConsumerGroup {
         }
     }
 
-    /// For OffsetFetch, whose sender need not be a member. Kafka has no proper answer to an epoch without a member.
-    pub(super) fn check_epoch(&self, id: Option<&str>, epoch: i32) -> Result<(), ResponseError> {
-        if id.is_none() && epoch < 0 {
-            return Ok(());
-        }
-        let id = id.ok_or(ResponseError::UnknownServerError)?;
-        let member = self.members.get(id).ok_or(ResponseError::UnknownMemberId)?;
-        if member.epoch == epoch { Ok(()) } else { Err(member.epoch_error()) }
-    }
-
     /// Whether any member has this partition, or has not given it up yet.
     pub(super) fn is_owned(&self, topic: &Uuid, partition: i32) -> bool {
         let has = |assignment: &Assignment| assignment.get(topic).is_some_and(|p| p.contains(&partition));

@@ -36,6 +36,7 @@ mod transactions;
 mod uncommitted;
 
 pub use messages::{Caller, GroupConfig, GroupEffect, GroupRequest, GroupResponse, MigrationPolicy, Moment, Topics};
+pub use timers::Timer;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -52,7 +53,7 @@ use consumer::ConsumerGroup;
 use heartbeat::{Refusal, Written};
 use join::StaticRejoin;
 use offsets::Offsets;
-use timers::{Timer, Timers};
+use timers::Timers;
 use transactions::PendingOffsets;
 use uncommitted::Uncommitted;
 
@@ -291,6 +292,7 @@ impl GroupCoordinator {
         match outcome {
             Ok(_) => {
                 let turned = replay.iter().find_map(|(_, record)| self.turned_classic(at, record));
+                replay.iter().for_each(|(_, record)| self.remember_member(record));
                 replay.into_iter().for_each(|(producer, record)| self.load_from(producer, record));
                 if let Some((id, group)) = turned {
                     self.finish_downgrade(at, &id, group, fx);
@@ -369,6 +371,12 @@ impl GroupCoordinator {
     /// The time of the next call of [`GroupCoordinator::tick`].
     pub fn next_timer(&self) -> Option<Millis> {
         [self.commits.deadline(), self.timers.next()].into_iter().flatten().min()
+    }
+
+    /// Makes a timer due, if it is set. In the model any timeout may come first, and tests replay its paths.
+    #[doc(hidden)]
+    pub fn make_due(&mut self, timer: Timer) {
+        self.timers.make_due(timer);
     }
 
     /// Does one piece of work that is due, if there is any. The shell calls it until [`GroupCoordinator::next_timer`]

@@ -229,6 +229,21 @@ impl GroupCoordinator {
         }
     }
 
+    /// Whether the sender of an OffsetFetch has the epoch that it names, at the point of the log whose offsets it gets
+    /// (ConsumerGroup.validateOffsetFetch). It need not be a member.
+    fn check_fetch(&self, asked: &OffsetFetchRequestGroup, stable: bool) -> Result<(), ResponseError> {
+        let Some(group) = self.consumer(&asked.group_id) else { return Ok(()) };
+        let member = match asked.member_id.as_deref() {
+            None if asked.member_epoch < 0 => return Ok(()),
+            // Kafka has no proper answer to an epoch without a member.
+            None => return Err(ResponseError::UnknownServerError),
+            Some(id) if stable => group.members.get(id),
+            Some(id) => self.committed_member(&asked.group_id, id),
+        };
+        let member = member.ok_or(ResponseError::UnknownMemberId)?;
+        if member.epoch == asked.member_epoch { Ok(()) } else { Err(member.epoch_error()) }
+    }
+
     /// OffsetFetch for one group: the answer to send, from these `offsets`. With `stable`, partitions with pending offsets are refused.
     pub(super) fn fetch(
         &self,
@@ -242,9 +257,8 @@ impl GroupCoordinator {
         let mut response = OffsetFetchResponseGroup::default();
         response.group_id = asked.group_id.clone();
         let group = asked.group_id.as_str();
-        if let Some(Group::Consumer(consumer)) = self.groups.get(group)
-            && caller.version >= KNOWS_MEMBER_EPOCHS
-            && let Err(error) = consumer.check_epoch(asked.member_id.as_deref(), asked.member_epoch)
+        if caller.version >= KNOWS_MEMBER_EPOCHS
+            && let Err(error) = self.check_fetch(&asked, stable)
         {
             response.error_code = error.code();
             return Then::Reply(token, GroupResponse::Fetch(response));

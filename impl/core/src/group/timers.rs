@@ -6,7 +6,9 @@ use crate::Millis;
 
 /// The purpose of a timer. Each timer exists once; setting it again moves it.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(super) enum Timer {
+#[doc(hidden)]
+#[non_exhaustive]
+pub enum Timer {
     /// A classic group continues with the members that have joined.
     Join { group: String },
     /// Members of a classic group that have not asked for their assignment are dropped.
@@ -59,6 +61,13 @@ impl Timers {
     pub(super) fn set_if_absent(&mut self, timer: Timer, when: Millis) {
         if !self.set.contains_key(&timer) {
             self.set(timer, when);
+        }
+    }
+
+    /// Moves a timer before all others, if it is set.
+    pub(super) fn make_due(&mut self, timer: Timer) {
+        if let Some((_, detail)) = self.set.get(&timer) {
+            self.set_for(timer, 0, *detail);
         }
     }
 

@@ -1,12 +1,13 @@
-//! The offsets as they were at the high watermark, so that OffsetFetch need not wait for records above it.
+//! The offsets and members as they were at the high watermark, so that OffsetFetch need not wait for records above it.
 
 use std::borrow::Cow;
 use std::collections::VecDeque;
 
 use bellwether_trace::Rule;
-use bellwether_wire::coordinator::OffsetValue;
+use bellwether_wire::coordinator::{GroupRecord, OffsetValue};
 
 use super::GroupCoordinator;
+use super::consumer::ConsumerMember;
 use super::offsets::Offsets;
 
 /// What the records above the high watermark have replaced.
@@ -16,6 +17,18 @@ pub(super) struct Uncommitted {
     pub(super) since: i64,
     /// In the order of the log.
     replaced: VecDeque<Replaced>,
+    /// Likewise.
+    members: VecDeque<ReplacedMember>,
+}
+
+#[derive(Debug)]
+struct ReplacedMember {
+    /// The end of the append that has changed it.
+    end: i64,
+    group: String,
+    id: String,
+    /// None if it was no member before.
+    member: Option<ConsumerMember>,
 }
 
 #[derive(Debug)]
@@ -33,10 +46,31 @@ impl Uncommitted {
     pub(super) fn commit(&mut self, high_watermark: i64) {
         let committed = self.replaced.partition_point(|replaced| replaced.end <= high_watermark);
         self.replaced.drain(..committed);
+        let committed = self.members.partition_point(|replaced| replaced.end <= high_watermark);
+        self.members.drain(..committed);
     }
 }
 
 impl GroupCoordinator {
+    /// Remembers the member of a consumer group whose epoch this record of the last append is about to replace.
+    pub(super) fn remember_member(&mut self, record: &GroupRecord) {
+        if let GroupRecord::CurrentAssignment { group, member: id, .. } = record
+            && !self.commits.is_committed()
+            && let Some(known) = self.consumer(group)
+        {
+            let (end, member) = (self.commits.end(), known.members.get(id).cloned());
+            self.uncommitted.members.push_back(ReplacedMember { end, group: group.clone(), id: id.clone(), member });
+        }
+    }
+
+    /// A member of a consumer group at the high watermark.
+    pub(super) fn committed_member(&self, group: &str, id: &str) -> Option<&ConsumerMember> {
+        match self.uncommitted.members.iter().find(|replaced| replaced.group == group && replaced.id == id) {
+            Some(replaced) => replaced.member.as_ref(),
+            None => self.consumer(group)?.members.get(id),
+        }
+    }
+
     /// Stores or removes an offset, for the last record of the log.
     pub(super) fn set_offset(&mut self, group: String, topic: String, partition: i32, value: Option<OffsetValue>) {
         if self.loaded && !self.commits.is_committed() {

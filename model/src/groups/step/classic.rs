@@ -52,18 +52,25 @@ pub(super) fn join(state: &mut State, member: MemberId, config: &Config) -> Opti
         }
         Phase::Completing | Phase::Stable => {
             // Nothing has changed for this member, which only missed the response.
-            answer_join(state, member, 0);
+            answer_join(state, member);
             Some(())
         }
         Phase::Empty => None,
     }
 }
 
-fn answer_join(state: &mut State, member: MemberId, wait: u8) {
+fn answer_join(state: &mut State, member: MemberId) {
     let group = &state.group;
     let leads = group.leader == member + 1 && group.phase == Phase::Completing;
     let list = if leads { group.present() } else { Set::default() };
-    say(state, member, Said::Joined, state.group.epoch, list, wait);
+    say(state, member, Said::Joined, state.group.epoch, list, 0);
+}
+
+/// Answers a member's JoinGroup, if one is waiting.
+pub(super) fn end_join(state: &mut State, member: MemberId) {
+    if std::mem::take(&mut state.group.members[usize::from(member)].joined) {
+        answer_join(state, member);
+    }
 }
 
 /// A client with a new member id replaces a static member.
@@ -75,25 +82,21 @@ fn replace(state: &mut State, old: MemberId, new: MemberId, config: &Config) -> 
     if state.group.leader == old + 1 {
         state.group.leader = new + 1;
     }
-    let i = usize::from(new);
-    state.group.members[i] = Member { joined: false, synced: false, ..before };
+    // Until it is answered it counts as joined, also for a rebalance that begins while its id is being stored.
+    state.group.members[usize::from(new)] = Member { joined: true, synced: false, ..before };
     match guards::static_return(config.rules, state.group.phase) {
         Return::Stored => {
             let group = stored(state);
             append(state, group, false, config)?;
-            let wait = wait(state, config);
-            answer_join(state, new, wait);
-            Some(())
+            match wait(state, config) {
+                0 => end_join(state, new),
+                batches => state.pending[usize::from(batches) - 1].returns = new + 1,
+            }
         }
-        Return::Answered => {
-            answer_join(state, new, 0);
-            Some(())
-        }
-        Return::Rebalances => {
-            state.group.members[i].joined = true;
-            rebalance(state, config)
-        }
+        Return::Answered => end_join(state, new),
+        Return::Rebalances => rebalance(state, config)?,
     }
+    Some(())
 }
 
 /// Begins a rebalance, or completes it if all members have joined.
@@ -158,11 +161,7 @@ fn complete(state: &mut State, config: &Config) -> Option<()> {
         return append(state, group, false, config);
     }
     state.group.phase = Phase::Completing;
-    for m in everybody() {
-        if std::mem::take(&mut state.group.members[usize::from(m)].joined) {
-            answer_join(state, m, 0);
-        }
-    }
+    everybody().for_each(|m| end_join(state, m));
     Some(())
 }
 
@@ -196,7 +195,8 @@ pub(super) fn sync(
     if state.group.phase == Phase::Stable {
         let (assigned, epoch) = (state.group.members[i].assigned, state.group.epoch);
         // After a failover, the assignment itself may be in an uncommitted batch.
-        let at_once = guards::may_hand_out(config.rules, state.appended.into(), 0).is_ok();
+        let loaded = state.pending.iter().filter(|batch| batch.loaded).count();
+        let at_once = guards::may_hand_out(config.rules, loaded as i64, 0).is_ok();
         let wait = if at_once { 0 } else { wait(state, config) };
         say(state, member, Said::Synced, epoch, assigned, wait);
     } else {

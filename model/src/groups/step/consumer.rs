@@ -12,7 +12,7 @@ use crate::groups::state::{Group, Member, MemberId, Set};
 pub(super) const UNTOLD: Set = Set(0b111);
 
 /// The partitions that a heartbeat reports, if it does.
-pub(super) fn reported(owned: Set) -> Option<Set> {
+pub fn reported(owned: Set) -> Option<Set> {
     (owned != UNTOLD).then_some(owned)
 }
 
