@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use bellwether_core::Rules;
-use bellwether_model::groups::Action;
+use bellwether_model::groups::scopes::BASE;
+use bellwether_model::groups::{Action, Bound};
 use bellwether_model::rules::Rules as ModelRules;
 use bellwether_oracle::judge_with;
 use bellwether_oracle::reader::runs_of;
@@ -44,6 +45,29 @@ fn a_thousand_paths_are_accepted_as_traces_and_replayed_in_the_core() {
 #[test]
 fn paths_with_choices_that_the_core_lacks_are_accepted_as_traces() {
     check_paths(1_000..1_300, false);
+}
+
+/// Random paths rarely get here.
+#[test]
+fn a_new_coordinator_may_show_committed_offsets_before_all_of_its_log_is_committed() {
+    let (member, partition) = (0, 0);
+    let actions = [
+        Action::Enter { member },
+        Action::Join { member },
+        Action::CompleteJoin,
+        Action::Receive { member },
+        Action::Sync { member, target: Some([1, 1]) },
+        Action::Replicate,
+        Action::Receive { member },
+        Action::Resume { member, partition },
+        Action::Process { member, partition },
+        Action::Commit { member, partition },
+        Action::Failover { keep: 1 },
+        Action::Load,
+        Action::Resume { member, partition: 1 },
+    ];
+    let path = Path::of(Bound { consumer: false, records: 1, failovers: 1, ..BASE }, &actions).unwrap();
+    assert_eq!(rejection(&path, ModelRules::ALL), None);
 }
 
 #[cfg(feature = "mutants")]

@@ -55,6 +55,16 @@ impl Path {
         path
     }
 
+    /// The path with these actions. None if the model does not allow one of them.
+    pub fn of(bound: Bound, actions: &[Action]) -> Option<Path> {
+        let mut path = Path { model: Groups::new(bound), steps: Vec::new() };
+        for action in actions {
+            let next = next_steps(&path.model, &path.end()).into_iter().find(|step| step.action == *action)?;
+            path.steps.push(next);
+        }
+        Some(path)
+    }
+
     /// The shortest drivable paths of the model without a rule that end with the first step which the rule forbids: at
     /// most `most`, within the bound of the rule's mutant.
     pub fn against(rule: Rule, most: usize) -> Vec<Path> {
@@ -66,7 +76,8 @@ impl Path {
             let config = &path.model.config;
             let drivable = |step: &Step| is_drivable(&path, step, config) && !replaces_itself(step, config);
             for next in next_steps(&path.model, &path.end()).into_iter().filter(drivable) {
-                let allowed = step(&state, &next.action, &full).unwrap_or(state);
+                // A rule may change what a step takes from the budget, which no coordinator sees.
+                let allowed = step(&state, &next.action, &full).map_or(state, |s| State { used: next.after.used, ..s });
                 let answer = |state, config| step::request(state, &next.action, config).map(|(_, error)| error);
                 // What a failover does shows only in the next request.
                 let shows = state == next.before && !matches!(next.action, Action::Failover { .. });
