@@ -10,6 +10,7 @@ mod live;
 mod load;
 mod mutations;
 mod paths_quorum;
+mod paths_groups;
 mod quorum;
 mod starts;
 mod transactions;

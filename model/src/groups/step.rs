@@ -1,17 +1,22 @@
-//! The step function: the effect of each action, or that it is impossible. All guards are here.
+//! The step function: the effect of each action, or that it is impossible. The coordinator decides by
+//! [`super::guards`].
 
 mod classic;
 mod client;
 mod consumer;
 mod offsets;
+mod request;
 
 use bellwether_trace::Rule;
 
 use super::action::{Action, Call, Config, Target};
+use super::guards::{self, Holder};
 use super::state::{Batch, Group, Late, Letter, MEMBERS, MemberId, PARTITIONS, Said, Set, Stage, State};
 
 pub use client::is_zombie;
 pub use offsets::accepts;
+#[doc(hidden)]
+pub use {consumer::reported, request::request};
 
 /// Takes a step. None if the action is impossible or changes nothing.
 pub fn step(state: &State, action: &Action, config: &Config) -> Option<State> {
@@ -34,7 +39,7 @@ fn apply(state: &mut State, action: &Action, config: &Config) -> Option<()> {
             | Action::Failover { .. }
             | Action::Load
     );
-    if handled && !state.loaded {
+    if handled && guards::may_serve(config.rules, state.loaded).is_err() {
         return None;
     }
     match *action {
@@ -91,19 +96,24 @@ pub fn holder(group: &Group, member: MemberId, config: &Config) -> Option<Member
     }
 }
 
+/// Whether the sender of a request is the [`holder`] of its id.
+fn holder_of(group: &Group, sender: MemberId, config: &Config) -> Holder {
+    Holder::of(holder(group, sender, config), sender)
+}
+
 /// Appends records. None if the maximum number of batches is uncommitted, so that the request cannot be handled yet.
 fn append(state: &mut State, group: Group, assigns: bool, config: &Config) -> Option<()> {
     if u32::from(state.appended) >= config.uncommitted {
         return None;
     }
-    state.pending[usize::from(state.appended)] = Batch { group, assigns };
+    state.pending[usize::from(state.appended)] = Batch { group, assigns, ..Batch::default() };
     state.appended += 1;
     Some(())
 }
 
 /// Number of uncommitted batches that a response sent now must wait for.
 fn wait(state: &State, config: &Config) -> u8 {
-    if config.holds(Rule::CoordinatorReplyCommitted) { state.appended } else { 0 }
+    if guards::may_reply(config.rules, state.appended.into(), 0).is_ok() { 0 } else { state.appended }
 }
 
 /// The high watermark passes the oldest batch.
@@ -123,8 +133,11 @@ fn replicate(state: &mut State, config: &Config) -> Option<()> {
         }
     }
     // Without the rule, the assignment was already sent when it was appended.
-    if batch.assigns && config.holds(Rule::CoordinatorReplyCommitted) {
+    if batch.assigns && guards::may_reply(config.rules, 1, 0).is_err() {
         classic::stabilise(state, &batch.group, config);
+    }
+    if let Some(member) = batch.returns.checked_sub(1) {
+        classic::end_join(state, member);
     }
     Some(())
 }
@@ -137,12 +150,14 @@ fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
     if !state.loaded || keep > state.appended {
         return None;
     }
-    let kept = std::mem::take(&mut state.pending).map(|batch| Batch { assigns: false, ..batch });
+    let kept =
+        std::mem::take(&mut state.pending).map(|batch| Batch { group: batch.group, loaded: true, ..Batch::default() });
     let kept = &kept[..usize::from(keep)];
+    let loads = guards::may_serve(config.rules, false).is_err();
     state.appended = 0;
     if config.consumer {
         state.committed = kept.last().map_or(state.committed, |batch| batch.group);
-    } else if config.holds(Rule::CoordinatorLoadFirst) {
+    } else if loads {
         state.pending[..kept.len()].copy_from_slice(kept);
         state.appended = keep;
     }
@@ -150,7 +165,7 @@ fn fail_over(state: &mut State, keep: u8, config: &Config) -> Option<()> {
         client.reply = super::Reply::default();
     }
     state.loaded = false;
-    if !config.holds(Rule::CoordinatorLoadFirst) {
+    if !loads {
         state.loaded = true;
         state.committed = Group::default();
     }
@@ -205,7 +220,7 @@ fn arrive(state: &mut State, member: MemberId, target: Option<Target>, config: &
         Late::Sync => {
             let waited = state.group.member(member).synced;
             let heard = state.client(member).reply;
-            classic::sync(state, member, letter.epoch, letter.set, target, config)?;
+            _ = classic::sync(state, member, letter.epoch, letter.set, target, config)?;
             // The response is dropped, because the client has given up the request.
             state.group.members[usize::from(member)].synced = waited;
             state.clients[usize::from(member)].reply = heard;
@@ -261,7 +276,7 @@ pub fn choices(state: &State, action: &Action, config: &Config) -> Vec<Target> {
     match letter {
         Some(Letter { kind: Late::Heartbeat, epoch, set, .. }) => {
             match consumer::admit(&state.group, member, epoch, set, config) {
-                Ok((group, _)) if group.epoch > group.target_epoch => targets(group.present(), config),
+                Ok((group, _)) if consumer::needs_target(&group) => targets(group.present(), config),
                 _ => Vec::new(),
             }
         }
