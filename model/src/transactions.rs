@@ -3,6 +3,10 @@
 pub mod action;
 pub mod bounds;
 pub mod describe;
+#[doc(hidden)]
+pub mod facts;
+#[doc(hidden)]
+pub mod guards;
 mod model;
 pub mod mutants;
 mod pack;

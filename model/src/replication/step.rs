@@ -136,3 +136,9 @@ fn me<L>(state: &State<L>, b: BrokerId) -> &Broker<L> {
 fn me_mut<L>(state: &mut State<L>, b: BrokerId) -> &mut Broker<L> {
     &mut state.brokers[usize::from(b)]
 }
+
+/// Whether a broker may take a producer's request. The oracle of transactions asks this of a leader's other steps too.
+#[doc(hidden)]
+pub fn may_produce(rules: crate::rules::Rules, leads: bool) -> crate::rules::Verdict {
+    crate::rules::require(rules, Rule::ProduceLeader, leads)
+}

@@ -69,7 +69,7 @@ impl Pipeline {
             return None;
         }
         let before = state.protocol;
-        apply(&mut state.protocol, &action, &self.protocol.config)?;
+        apply(&mut state.protocol, &action, &self.protocol.config, &mut |_| {})?;
         if self.commit != OffsetCommit::InTransaction {
             state.protocol.offset = before.offset;
         }

@@ -1,14 +1,14 @@
-//! The step function: the effect of each action, or that it is impossible. All guards are here.
+//! The step function: the effect of each action, or that it is impossible. The rules are in [`super::guards`].
 
 mod coordinator;
 mod partition;
 mod producer;
 mod reader;
 
-use bellwether_trace::Rule;
-
 use super::action::{Action, Config};
-use super::state::{Attempt, Fate, Guard, Late, Letter, State};
+use super::facts::Fact;
+use super::guards;
+use super::state::{Attempt, Fate, Late, Letter, State};
 
 /// The answer to a request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,28 +26,36 @@ pub(crate) enum Answer {
 /// Takes a step. None if the action is impossible or changes nothing.
 pub fn step(state: &State, action: &Action, config: &Config) -> Option<State> {
     let mut next = *state;
-    apply(&mut next, action, config)?;
+    apply(&mut next, action, config, &mut |_| {})?;
     tidy(&mut next);
     (next != *state).then_some(next)
 }
 
-pub(super) fn apply(state: &mut State, action: &Action, config: &Config) -> Option<()> {
+/// The messages that an action causes, in order. A request that only has to be repeated has some, although it is no step.
+#[doc(hidden)]
+pub fn facts(state: &State, action: &Action, config: &Config) -> Vec<Fact> {
+    let mut facts = Vec::new();
+    apply(&mut { *state }, action, config, &mut |fact| facts.push(fact));
+    facts
+}
+
+pub(super) fn apply(state: &mut State, action: &Action, config: &Config, see: &mut impl FnMut(Fact)) -> Option<()> {
     match *action {
         Action::Start { producer } => producer::start(state, producer),
-        Action::Init { producer } => producer::init(state, producer, config),
+        Action::Init { producer } => producer::init(state, producer, config, see),
         Action::Begin { producer } => producer::begin(state, producer, config),
-        Action::Add { producer, partition } => producer::add(state, producer, partition, config),
-        Action::Produce { producer, partition } => producer::produce(state, producer, partition, config),
-        Action::End { producer, commit } => producer::end(state, producer, commit, config),
+        Action::Add { producer, partition } => producer::add(state, producer, partition, config, see),
+        Action::Produce { producer, partition } => producer::produce(state, producer, partition, config, see),
+        Action::End { producer, commit } => producer::end(state, producer, commit, config, see),
         Action::Crash { producer } => producer::crash(state, producer),
-        Action::Marker { partition } => coordinator::mark(state, partition, config),
+        Action::Marker { partition } => coordinator::mark(state, partition, config, see),
         Action::Complete => coordinator::complete(state, config),
         Action::Timeout => coordinator::time_out(state, config),
         Action::Replicate => {
             state.logged = state.txn;
             Some(())
         }
-        Action::Failover => coordinator::fail_over(state, config),
+        Action::Failover => coordinator::fail_over(state, config, see),
         Action::Delay { call } => {
             let letter = producer::letter(state, call, config)?;
             let place = state.late.iter_mut().find(|place| place.kind == Late::Nothing)?;
@@ -55,42 +63,38 @@ pub(super) fn apply(state: &mut State, action: &Action, config: &Config) -> Opti
             state.used.late += 1;
             Some(())
         }
-        Action::Arrive { nth } => arrive(state, nth, config),
+        Action::Arrive { nth } => arrive(state, nth, config, see),
         Action::Forget { partition } => partition::forget(state, partition, config),
         Action::Look => reader::look(state),
-        Action::Read => reader::read(state, config),
+        Action::Read => reader::read(state, config, see),
     }
 }
 
 impl Config {
-    pub(super) fn holds(&self, rule: Rule) -> bool {
-        self.rules.holds(rule)
-    }
-
     /// Whether each transaction has its own epoch.
     fn raises(&self) -> bool {
-        !self.older && self.holds(Rule::TxnNewEpoch)
+        guards::raises(self.rules, self.older)
     }
 }
 
 /// A late message is handled. Nobody hears the answer.
-fn arrive(state: &mut State, nth: u8, config: &Config) -> Option<()> {
+fn arrive(state: &mut State, nth: u8, config: &Config, see: &mut impl FnMut(Fact)) -> Option<()> {
     let place = state.late.get_mut(usize::from(nth))?;
     let letter = std::mem::take(place);
     let Letter { epoch, partition, attempt, commit, .. } = letter;
     match letter.kind {
         Late::Nothing => return None,
-        Late::Init => drop(coordinator::init(state, config)),
-        Late::Add => drop(coordinator::add(state, epoch, partition, config)),
+        Late::Init => drop(coordinator::init(state, config, see)),
+        Late::Add => drop(coordinator::add(state, epoch, partition, config, see)),
         Late::Produce => {
-            if let Ok(guard) = partition::ask(state, epoch, partition, config) {
+            if let Ok(guard) = partition::ask(state, epoch, partition, config, see) {
                 state.late[usize::from(nth)] = Letter { kind: Late::Asked, guard, ..letter };
             }
         }
-        Late::Asked => drop(partition::append(state, attempt, epoch, partition, letter.guard, config)),
-        Late::End => drop(coordinator::end(state, epoch, commit, config)),
-        Late::Marker => drop(partition::mark(state, partition, epoch, letter.coordinator, commit, config)),
-        Late::Complete => coordinator::complete_again(state, commit, config),
+        Late::Asked => drop(partition::append(state, attempt, epoch, partition, letter.guard, config, see)),
+        Late::End => drop(coordinator::end(state, epoch, commit, config, see)),
+        Late::Marker => drop(partition::mark(state, &letter, config, see)),
+        Late::Complete => coordinator::write_completion(state, commit, true, config),
     }
     Some(())
 }
@@ -146,13 +150,4 @@ pub(super) fn tidy(state: &mut State) {
     state.reader.aborted = (0..order.len() as u8)
         .filter(|to| aborted.contains(order[usize::from(*to)]))
         .fold(super::Set::default(), super::Set::with);
-}
-
-/// Invalidates the permissions to append to a partition.
-fn spend_guards(state: &mut State, partition: u8) {
-    for letter in state.late.iter_mut().filter(|l| l.kind == Late::Asked && l.partition == partition) {
-        if letter.guard == Guard::Valid {
-            letter.guard = Guard::Spent;
-        }
-    }
 }

@@ -4,12 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_model::replication::EpochRuns;
 use bellwether_model::rules::Rules;
-use bellwether_trace::{Event, Invariant, NodeId, Rule, TxnLoad, TxnOutcome, TxnState};
+use bellwether_model::transactions::guards;
+use bellwether_trace::{Event, Invariant, NodeId, TxnLoad, TxnOutcome, TxnState};
 
 use super::super::ledger::Position;
 use super::super::partition::{PartitionOracle, Why};
-use super::steps::{Before, decision, describe};
-use super::{Checked, need, rule, transactional_id};
+use super::steps::{Before, decision, describe, stored};
+use super::{Checked, guard, need, transactional_id};
 
 /// All coordinators of one partition.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -50,15 +51,20 @@ pub(super) fn stored_by(event: &Event) -> Option<&TxnState> {
     if let TxnOutcome::Stores(state) = outcome { Some(state) } else { None }
 }
 
-fn not_loaded() -> Why {
-    Why::named(Rule::TxnLoadFirst.id(), "no coordinator has loaded this partition here")
-}
-
 impl Coordinators {
     /// The epoch of a node's coordinator, and its state of a transactional id.
     pub(super) fn state(&self, node: NodeId, id: &str) -> Option<(i32, &TxnState)> {
         let coordinator = self.nodes.get(&node)?;
         Some((coordinator.leader_epoch, coordinator.states.get(id)?))
+    }
+
+    /// The coordinator that takes a step on a node, in this leader epoch if the event names one.
+    fn serving(&mut self, rules: Rules, node: NodeId, leader_epoch: Option<i32>) -> Result<&mut Coordinator, Why> {
+        let loaded = self.nodes.get(&node).map(|coordinator| coordinator.leader_epoch);
+        // No leader has the epoch -1.
+        let due = leader_epoch.or(loaded).unwrap_or(-1);
+        guard(guards::may_serve(rules, loaded, Some(due)), "no coordinator has loaded this partition here")?;
+        Ok(self.nodes.entry(node).or_default())
     }
 
     /// Handles the events of the partition's replicas.
@@ -73,13 +79,13 @@ impl Coordinators {
                 self.led.extend(partition.leads_in(node).map(|epoch| ((node, epoch.into()), high_watermark)));
             }
             Event::Produce { leader_epoch, base_offset, log_end, .. } => {
-                let coordinator = self.nodes.get_mut(&node).filter(|c| c.leader_epoch == leader_epoch);
-                let coordinator = coordinator.ok_or_else(not_loaded)?;
+                let coordinator = self.serving(partition.config.rules, node, Some(leader_epoch))?;
                 let due = coordinator.due.take().filter(|_| log_end - base_offset == 1);
                 let (id, step) = due.ok_or_else(|| Why::new("no step of the coordinator explains these records"))?;
                 let position = Position { end: log_end, leader_epoch };
-                self.records.entry(id.clone()).or_default().push((position, stored_by(&step).cloned()));
-                coordinator.pending.insert(id, (position, step));
+                let record = (position, stored_by(&step).cloned());
+                coordinator.pending.insert(id.clone(), (position, step));
+                self.records.entry(id).or_default().push(record);
             }
             _ => {}
         }
@@ -98,7 +104,8 @@ impl Coordinators {
         if let Event::TxnLoad(load) = event {
             return self.load(partition, node, load).map(|()| None);
         }
-        let coordinator = self.nodes.get_mut(&node).ok_or_else(not_loaded)?;
+        let rules = partition.config.rules;
+        let coordinator = self.serving(rules, node, None)?;
         match event {
             Event::TxnUnload { .. } => _ = self.nodes.remove(&node),
             Event::TxnRefused { .. } => need(coordinator.due.take().is_some(), "no append was pending")?,
@@ -106,17 +113,18 @@ impl Coordinators {
             Event::TxnStored(e) => {
                 let pending = coordinator.pending.remove(&e.id);
                 let (position, step) = pending.ok_or_else(|| Why::new("no change of this id is pending"))?;
-                let committed = self.led.get(&(node, position.leader_epoch.into())) >= Some(&position.end);
-                rule(Rule::TxnDecisionCommitted, committed, "the change is not below the high watermark")?;
+                let high_watermark = self.led.get(&(node, position.leader_epoch.into())).copied().unwrap_or(0);
+                let committed = guards::may_act(rules, position.end, high_watermark);
+                guard(committed, "the change is not below the high watermark")?;
                 self.committed = self.committed.max(position);
-                coordinator.apply(&e.id, &step);
+                self.nodes.entry(node).or_default().apply(&e.id, &step);
                 return Ok(Some(step));
             }
             _ => {
                 let id = transactional_id(event).unwrap_or_default();
                 let (state, pending) = (coordinator.states.get(id), coordinator.pending.contains_key(id));
                 let retry_epoch = coordinator.retry_epochs.get(id).copied();
-                Before { state, pending, retry_epoch, own_id, rules: Rules::ALL }.judge(event)?;
+                Before { state, pending, retry_epoch, own_id, rules }.judge(event)?;
                 if stored_by(event).is_some() || matches!(event, Event::TxnExpire(_)) {
                     coordinator.due = Some((id.to_owned(), event.clone()));
                 }
@@ -126,12 +134,12 @@ impl Coordinators {
     }
 
     fn load(&mut self, partition: &PartitionOracle, node: NodeId, load: &TxnLoad) -> Checked {
-        let leader_epoch = load.leader_epoch;
+        let (rules, leader_epoch) = (partition.config.rules, load.leader_epoch);
         need(!self.nodes.contains_key(&node), "the previous coordinator has not unloaded the partition")?;
         let Some(high_watermark) = self.led.get(&(node, leader_epoch.into())) else {
             return Err(Why::new(format!("the node is not the leader in epoch {leader_epoch}")));
         };
-        rule(Rule::TxnDecisionCommitted, load.log_end <= *high_watermark, "what it has read is not all committed")?;
+        guard(guards::may_act(rules, load.log_end, *high_watermark), "what it has read is not all committed")?;
         need(load.transactions.is_sorted_by(|a, b| a.id < b.id), "transactional ids must be sorted and unique")?;
         let states = load.transactions.iter().map(|txn| (txn.id.clone(), txn.state.clone())).collect();
         // If its leadership has ended meanwhile, the log is not the one that it has read.
@@ -139,32 +147,34 @@ impl Coordinators {
             && let Some(broker) = partition.names.replica(node).and_then(|b| partition.state.broker(b))
         {
             let last = Position::last_of(&broker.log);
-            rule(Rule::TxnLoadFirst, load.log_end == last.end, "it has not read the log to its end")?;
+            guard(guards::may_serve(rules, load.log_end, last.end), "it has not read the log to its end")?;
             self.lost |= self.committed.leader_epoch < leader_epoch && !self.committed.is_in(&broker.log);
             self.committed = self.committed.max(last);
             if !self.lost {
-                self.compare(&broker.log, &states)?;
+                self.compare(rules, &broker.log, &states)?;
             }
         }
-        let resumed = load.transactions.iter().all(|txn| txn.resumes == decision(&txn.state).is_some());
-        rule(Rule::TxnResumeMarkers, resumed, "exactly the decided transactions must get their markers again")?;
+        for txn in &load.transactions {
+            let resumed = guards::may_take_over(rules, stored(&txn.state).phase, txn.resumes);
+            guard(resumed, "exactly the decided transactions must get their markers again")?;
+        }
         self.nodes.insert(node, Coordinator { leader_epoch, states, ..Coordinator::default() });
         Ok(())
     }
 
     /// Checks that a new coordinator has found what is in its log.
-    fn compare(&self, log: &EpochRuns, found: &BTreeMap<String, TxnState>) -> Checked {
+    fn compare(&self, rules: Rules, log: &EpochRuns, found: &BTreeMap<String, TxnState>) -> Checked {
         for id in self.records.keys().chain(found.keys()).collect::<BTreeSet<_>>() {
             let last = self.records.get(id).and_then(|records| records.iter().rfind(|(at, _)| at.is_in(log)));
             let (due, found) = (last.and_then(|(_, state)| state.as_ref()), found.get(id));
             // With transaction.version 0, records have no field for the next producer id.
-            if due != found && due.map(|due| TxnState { next_id: None, ..due.clone() }).as_ref() != found {
+            let shortened = || due.map(|due| TxnState { next_id: None, ..due.clone() });
+            if let Err(rule) = guards::may_serve(rules, found, due)
+                && guards::may_serve(rules, found, shortened().as_ref()).is_err()
+            {
                 let why = format!("for {id}, the log has {}", due.map_or("nothing".into(), describe));
                 let decided = due.and_then(decision).is_some();
-                return Err(Why::named(
-                    if decided { Invariant::TxnOutcomeKept.id() } else { Rule::TxnLoadFirst.id() },
-                    why,
-                ));
+                return Err(Why::named(if decided { Invariant::TxnOutcomeKept.id() } else { rule.id() }, why));
             }
         }
         Ok(())

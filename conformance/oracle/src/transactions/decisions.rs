@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_trace::{Invariant, Producer, Rule, TxnMarker, TxnPartition, TxnState};
+use bellwether_model::rules::Rules;
+use bellwether_model::transactions::guards;
+use bellwether_trace::{Invariant, Producer, TxnMarker, TxnPartition, TxnState};
 
 use super::super::ledger::{Content, Entry, Position};
-use super::super::partition::Why;
 use super::steps::decision;
-use super::{Checked, invariant, need};
+use super::{Checked, guard, invariant, need};
 
 /// The markers that were sent, by producer, coordinator epoch and whether they commit. None is ever dropped, because a
 /// marker may arrive at any later time.
@@ -35,15 +36,20 @@ impl Decisions {
     }
 
     /// Checks that a coordinator has sent a marker to this partition.
-    pub(super) fn check(&self, partition: &TxnPartition, e: &TxnMarker) -> Checked {
+    pub(super) fn check(&self, rules: Rules, partition: &TxnPartition, e: &TxnMarker) -> Checked {
         let sent = |commit| {
             self.0.get(&(e.producer, e.coordinator_epoch, commit)).filter(|sent| sent.appended.contains_key(partition))
         };
-        if let Some(sent) = sent(e.commit) {
-            return need(if e.raised { sent.raised } else { sent.older }, "the decision is of the other protocol");
-        }
-        invariant(Invariant::TxnAllOrNothing, sent(!e.commit).is_none(), "the coordinator has decided the opposite")?;
-        Err(Why::named(Rule::TxnDecisionCommitted.id(), "no committed decision explains this marker"))
+        let decided = [e.commit, !e.commit].into_iter().find_map(|commit| Some((commit, sent(commit)?)));
+        let committed = decided.map(|(commit, _)| commit);
+        invariant(
+            Invariant::TxnAllOrNothing,
+            committed != Some(!e.commit),
+            "the coordinator has decided the opposite",
+        )?;
+        guard(guards::may_send_marker(rules, committed, e.commit), "no committed decision explains this marker")?;
+        let fits = decided.is_none_or(|(_, sent)| if e.raised { sent.raised } else { sent.older });
+        need(fits, "the decision is of the other protocol")
     }
 
     /// A leader has appended a batch.

@@ -1,12 +1,15 @@
-//! The guards of the model's partition: questions to the coordinator, records and markers, for any number of producers.
+//! Asks the model's guards about a leader's questions, records and markers, for any number of producers.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::{Invariant, MarkerOutcome, Producer, Rule, TxnAppend, TxnAsk, TxnError, TxnMarker};
+use bellwether_model::rules::Rules;
+use bellwether_model::transactions::Guard;
+use bellwether_model::transactions::guards::{self, Known, Marker};
+use bellwether_trace::{Invariant, MarkerOutcome, Producer, TxnAppend, TxnAsk, TxnError, TxnMarker};
 
 use super::super::ledger::{History, View};
 use super::super::partition::Why;
-use super::{Checked, invariant, need, rule};
+use super::{Checked, guard, invariant, need};
 
 /// A leader's questions in one leader epoch.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -32,21 +35,31 @@ pub(super) enum Asked {
     Add,
 }
 
-/// Corresponds to `is_ongoing` in the model.
-fn is_ongoing(history: Option<History>, producer: Producer) -> bool {
-    history.is_some_and(|history| history.open.is_some() && history.epoch == producer.epoch)
+/// A producer's history as the guards see it. Kafka's "no epoch" is -1, and anything below that is stale.
+fn known(history: Option<History>) -> Known {
+    Known {
+        epoch: history.map_or(-1, |history| history.epoch.into()),
+        coordinator: history.and_then(|history| history.marker).map_or(-1, |(_, epoch)| epoch),
+        open: history.is_some_and(|history| history.open.is_some()),
+    }
 }
 
-pub(super) fn check_epoch(view: &View, producer: Producer) -> Checked {
-    let current = view.at_least(producer.id).is_none_or(|history| history.epoch <= producer.epoch);
-    rule(Rule::TxnRecordEpoch, current, "the partition knows a later epoch of this producer")
+pub(super) fn check_epoch(rules: Rules, view: &View, producer: Producer) -> Checked {
+    let Some(history) = view.at_least(producer.id) else { return Ok(()) };
+    let current = guards::may_write(rules, known(Some(history)), producer.epoch.into());
+    guard(current, "the partition knows a later epoch of this producer")
+}
+
+fn check_not_open(rules: Rules, view: &View, producer: Producer) -> Checked {
+    let ongoing = guards::is_ongoing(rules, known(view.at_least(producer.id)), producer.epoch.into());
+    need(!ongoing, "the transaction is open here already")
 }
 
 impl Questions {
-    pub(super) fn ask(&mut self, view: &View, e: &TxnAsk) -> Checked {
+    pub(super) fn ask(&mut self, rules: Rules, view: &View, e: &TxnAsk) -> Checked {
         let Producer { id, epoch } = e.producer;
-        check_epoch(view, e.producer)?;
-        need(!is_ongoing(view.at_least(id), e.producer), "the transaction is open here already")?;
+        check_epoch(rules, view, e.producer)?;
+        check_not_open(rules, view, e.producer)?;
         // A question may be replaced at any time: it expires without an event.
         if e.guard == self.count + 1 {
             self.count = e.guard;
@@ -66,72 +79,68 @@ impl Questions {
         }
     }
 
-    pub(super) fn append(&mut self, view: &View, e: &TxnAppend) -> Checked {
+    pub(super) fn append(&mut self, rules: Rules, view: &View, e: &TxnAppend) -> Checked {
         let Producer { id, epoch } = e.producer;
-        check_epoch(view, e.producer)?;
+        check_epoch(rules, view, e.producer)?;
         let question = self.open.remove(&id);
+        let unasked = |known| guards::may_skip_question(rules, known, epoch.into());
         if e.guard.is_none() && !e.unverified {
-            let history = view.at_most(id);
-            let open = history.is_some_and(|history| history.open.is_some());
-            rule(Rule::TxnVerifyFirst, open, "the batch opens a transaction without a question to the coordinator")?;
-            return rule(
-                Rule::TxnOpenSameEpoch,
-                is_ongoing(history, e.producer),
-                "the open transaction has another epoch",
-            );
+            let known = known(view.at_most(id));
+            let why = match known.open {
+                true => "the open transaction has another epoch",
+                false => "the batch opens a transaction without a question to the coordinator",
+            };
+            return guard(unasked(known), why);
         }
-        need(!is_ongoing(view.at_least(id), e.producer), "the transaction is open here already")?;
-        let Some(guard) = e.guard else { return Ok(()) };
+        check_not_open(rules, view, e.producer)?;
+        let Some(number) = e.guard else { return Ok(()) };
         need(!e.unverified, "a leader that does not verify asks no questions")?;
-        rule(Rule::TxnVerifyFirst, (1..=self.count).contains(&guard), "the leader has not asked this question")?;
-        let question = question.ok_or_else(|| Why::named(Rule::TxnVerifyGuard.id(), "the question is spent"))?;
-        rule(Rule::TxnVerifyOnce, question.guard == guard, "the question is spent, and the open one is another")?;
-        let agreed = question.agreed.contains(&epoch);
+        if !(1..=self.count).contains(&number) {
+            return guard(unasked(known(None)), "the leader has not asked this question");
+        }
+        let (permission, why) = match &question {
+            Some(question) if question.guard == number => (Guard::Valid, ""),
+            Some(_) => (Guard::Spent, "the question is spent, and the open one is another"),
+            None => (Guard::Spent, "the question is spent"),
+        };
+        guard(guards::may_open(rules, permission, question.is_some()), why)?;
+        let agreed = question.is_some_and(|question| question.agreed.contains(&epoch));
         invariant(Invariant::TxnOpenIsKnown, agreed, "no coordinator has agreed since the leader asked")
     }
 
     /// `written` is the epoch of the producer's last batch, which need not belong to a transaction.
-    pub(super) fn mark(&mut self, view: &View, written: Option<i16>, e: &TxnMarker) -> Checked {
+    pub(super) fn mark(&mut self, rules: Rules, view: &View, written: Option<i16>, e: &TxnMarker) -> Checked {
         let id = e.producer.id;
+        let marker = Marker { epoch: e.producer.epoch.into(), coordinator: e.coordinator_epoch, raised: e.raised };
+        let (most, least) = (known(view.at_most(id)), known(view.at_least(id)));
         match e.outcome {
-            MarkerOutcome::Refuses(TxnError::InvalidProducerEpoch) if written > Some(e.producer.epoch) => Ok(()),
             MarkerOutcome::Refuses(error) => {
-                let reasons = [view.at_most(id), view.at_least(id)].map(|history| objection(history, e));
-                if reasons.iter().flatten().any(|(due, _)| *due == error) {
+                // All that such a batch tells is its epoch.
+                let by_batch = written.filter(|_| error == TxnError::InvalidProducerEpoch);
+                let by_batch = by_batch.map(|epoch| Known { epoch: epoch.into(), coordinator: -1, open: false });
+                let objects = |known| guards::objection(rules, known, marker).is_some_and(|(due, _)| due == error);
+                if [most, least].into_iter().chain(by_batch).any(objects) {
                     return Ok(());
                 }
-                let again = view.at_most(id).is_some_and(|h| h.open.is_none() && h.epoch == e.producer.epoch);
-                let id = again.then_some(Rule::TxnMarkerAgain.id());
+                let id = guards::may_refuse_marker(rules, most, marker).err().map(|rule| rule.id());
                 Err(Why { id, why: format!("the partition has no reason to answer {error:?}") })
             }
             MarkerOutcome::Appends { epoch, .. } => {
-                if let Some((error, broken)) = objection(view.at_least(id), e) {
+                if let Some((error, broken)) = guards::objection(rules, least, marker) {
                     return Err(Why::named(broken.id(), format!("the partition must answer {error:?}")));
                 }
                 let forward = view.at_least(id).is_none_or(|history| history.epoch <= epoch);
                 invariant(Invariant::TxnEpochForward, forward, "the producer's epoch goes back")?;
-                rule(Rule::TxnMarkerRaises, epoch == e.producer.epoch, "the producer must get the marker's epoch")?;
-                // A question to add the partition in the marker's epoch belongs to the transaction after it.
-                if self.open.get(&id).and_then(|question| question.asked.last()) != Some(&(Asked::Add, epoch)) {
+                let raised = guards::may_have_epoch(rules, epoch.into(), marker);
+                guard(raised, "the producer must get the marker's epoch")?;
+                let last = self.open.get(&id).and_then(|question| question.asked.last());
+                if !last.is_some_and(|(how, asked)| {
+                    guards::outlives_marker(*how == Asked::Add, (*asked).into(), marker.epoch)
+                }) {
                     self.open.remove(&id);
                 }
                 Ok(())
             }
         }
-    }
-}
-
-/// Corresponds to `mark` in the model: the error for a marker, and the rule that demands it.
-fn objection(history: Option<History>, e: &TxnMarker) -> Option<(TxnError, Rule)> {
-    // Kafka's "no epoch" is -1, and anything below that is stale.
-    let epoch = history.map_or(-1, |history| history.epoch);
-    let coordinator = history.and_then(|history| history.marker).map_or(-1, |(_, epoch)| epoch);
-    if e.producer.epoch < epoch {
-        Some((TxnError::InvalidProducerEpoch, Rule::TxnMarkerEpoch))
-    } else if e.raised && is_ongoing(history, e.producer) {
-        Some((TxnError::InvalidProducerEpoch, Rule::TxnMarkerNewer))
-    } else {
-        (e.coordinator_epoch < coordinator)
-            .then_some((TxnError::TransactionCoordinatorFenced, Rule::TxnMarkerCoordinator))
     }
 }

@@ -1,7 +1,7 @@
 //! The oracle for transactions. Unlike the others it spans partitions.
 //!
-//! The guards of the model `transactions` are implemented again for any number of ids, producers and partitions: those
-//! of the coordinator in [`steps`], of a partition in [`leader`], and of a consumer in [`reads`]. This module joins them.
+//! It keeps the state of any number of ids, producers and partitions, and asks the model's [`guards`] about each step:
+//! of a coordinator in [`steps`], of a partition in [`leader`], and of a consumer in [`reads`]. This module joins them.
 //! A transaction's first record needs a coordinator's answer, a marker needs a committed decision, and a completion
 //! needs committed markers. What is stored and committed comes from the logs that [`PartitionOracle`] follows.
 
@@ -14,8 +14,10 @@ mod steps;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use bellwether_model::rules::Rules;
+use bellwether_model::transactions::guards::{self, Verdict};
 use bellwether_trace::{
-    Event, Invariant, NodeId, Producer, Rule, TopicId, TopicPartition, TxnOutcome, TxnPartition, TxnState,
+    Event, Invariant, NodeId, Producer, TopicId, TopicPartition, TxnOutcome, TxnPartition, TxnState,
 };
 
 use super::ledger::Entry;
@@ -88,8 +90,9 @@ fn need(condition: bool, why: &str) -> Checked {
     if condition { Ok(()) } else { Err(Why::new(why)) }
 }
 
-fn rule(rule: Rule, holds: bool, why: &str) -> Checked {
-    if holds { Ok(()) } else { Err(Why::named(rule.id(), why)) }
+/// Reports the verdict of one of the model's guards.
+fn guard(verdict: Verdict, why: impl Into<String>) -> Checked {
+    verdict.map_err(|rule| Why::named(rule.id(), why))
 }
 
 fn invariant(invariant: Invariant, holds: bool, why: &str) -> Checked {
@@ -145,7 +148,9 @@ impl Transactions {
         // The coordinators of a deleted topic go on for a while, and their events are ignored.
         let unseen = self.deleted.contains(STATE_TOPIC);
         match event {
-            Event::TxnMarker(e) if !e.forced && !unseen => self.decisions.check(&replicas.name, e)?,
+            Event::TxnMarker(e) if !e.forced && !unseen => {
+                self.decisions.check(partition.config.rules, &replicas.name, e)?
+            }
             Event::TxnAppend(e) if unseen => {
                 [Asked::Verify, Asked::Add].into_iter().for_each(|asked| replicas.agree(asked, e.producer))
             }
@@ -173,7 +178,9 @@ impl Transactions {
             (Event::TxnAdd(e), ..) if e.outcome == TxnOutcome::Repeats => {
                 self.agree(Asked::Add, e.producer, &e.partitions)
             }
-            (Event::TxnComplete(_), _, Some((epoch, state))) => self.check_marked(partitions, epoch, state)?,
+            (Event::TxnComplete(_), _, Some((epoch, state))) => {
+                self.check_marked(log.config.rules, partitions, epoch, state)?
+            }
             (_, Some(Event::TxnAdd(e)), _) => self.agree(Asked::Add, e.producer, &e.partitions),
             (_, Some(Event::TxnEnd(e)), Some((epoch, state))) => self.decisions.send(epoch, state, Some(e.older)),
             (_, Some(_), Some((epoch, state))) => self.decisions.send(epoch, state, None),
@@ -196,17 +203,17 @@ impl Transactions {
     }
 
     /// Checks that each partition of a decided transaction has committed its marker, or does not exist.
-    fn check_marked(&self, partitions: &Partitions, coordinator_epoch: i32, state: &TxnState) -> Checked {
-        for name in state.partitions.iter().filter(|name| !self.deleted.contains(&name.topic)) {
+    fn check_marked(&self, rules: Rules, partitions: &Partitions, coordinator_epoch: i32, state: &TxnState) -> Checked {
+        let lacks_marker = |name: &&TxnPartition| {
             let found = self.find(name).and_then(|tp| self.replicas.get(&tp).zip(partitions.get(&tp)));
-            let Some((replicas, partition)) = found else { continue };
             let markers = self.decisions.markers(coordinator_epoch, state, name);
-            if !markers.iter().any(|marker| replicas.has_committed(partition, *marker)) {
-                let why = format!("{}-{} has not committed its marker", name.topic, name.partition);
-                return Err(Why::named(Rule::TxnCompleteMarked.id(), why));
-            }
-        }
-        Ok(())
+            found.is_some_and(|(replicas, partition)| !markers.iter().any(|at| replicas.has_committed(partition, *at)))
+        };
+        let existing = state.partitions.iter().filter(|name| !self.deleted.contains(&name.topic));
+        let unmarked: Vec<_> = existing.filter(lacks_marker).collect();
+        let why =
+            unmarked.first().map(|name| format!("{}-{} has not committed its marker", name.topic, name.partition));
+        guard(guards::is_marked(rules, unmarked.len()), why.unwrap_or_default())
     }
 
     /// The event's transactional id or producer as text, as its node knows it.

@@ -2,11 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::{AbortedTxn, Invariant, Rule, TxnRead};
+use bellwether_model::rules::Rules;
+use bellwether_model::transactions::{Fate, guards};
+use bellwether_trace::{AbortedTxn, Invariant, TxnRead};
 
 use super::super::ledger::{Span, View};
 use super::super::partition::Why;
-use super::{Checked, need, rule};
+use super::{Checked, guard, need};
 
 /// A `read`, with the state of its replica.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -20,26 +22,23 @@ pub(super) struct Read {
 
 impl Read {
     /// `compacted`: aborted transactions may have been removed from the log.
-    pub(super) fn check(&self, view: &View, e: &TxnRead, compacted: bool) -> Checked {
+    pub(super) fn check(&self, rules: Rules, view: &View, e: &TxnRead, compacted: bool) -> Checked {
         let (lowest, mut highest) = self.last_stable(view);
         if compacted && !self.leads {
             // It may have copied a part of the log from which a transaction is gone, but not yet the marker.
             highest = self.high_watermark;
         }
-        if self.end > highest.max(self.from) {
-            // The arrival of a fetch has no event. One that finds nothing stable waits, and so looks twice.
-            let broken = if self.from == highest { Rule::TxnReadOneBound } else { Rule::TxnReadStable };
-            return Err(Why::named(
-                broken.id(),
-                format!("the transaction at offset {highest} has no committed marker"),
-            ));
-        }
+        // The arrival of a fetch has no event. One that finds nothing stable waits, and so looks twice.
+        let below = |bound: i64| guards::may_read(rules, self.end, bound.max(self.from), self.from != highest);
+        below(highest).map_err(|rule| {
+            Why::named(rule.id(), format!("the transaction at offset {highest} has no committed marker"))
+        })?;
         if !(lowest..=highest).contains(&e.last_stable) {
             let id = (e.last_stable > highest).then_some(Invariant::TxnNoDirtyRead.id());
             return Err(Why { id, why: format!("the last stable offset is {lowest}") });
         }
-        rule(Rule::TxnReadStable, self.end <= e.last_stable.max(self.from), "the records pass the last stable offset")?;
-        self.check_aborted(view, &e.aborted, compacted)
+        guard(below(e.last_stable), "the records pass the last stable offset")?;
+        self.check_aborted(rules, view, &e.aborted, compacted)
     }
 
     /// The last stable offset by all that the replica can know, and by what it must know.
@@ -55,7 +54,7 @@ impl Read {
     }
 
     /// As in Kafka, the list may go on with transactions that begin after the records.
-    fn check_aborted(&self, view: &View, listed: &[AbortedTxn], compacted: bool) -> Checked {
+    fn check_aborted(&self, rules: Rules, view: &View, listed: &[AbortedTxn], compacted: bool) -> Checked {
         let below = listed.iter().map(|txn| txn.first_offset.saturating_add(1)).fold(self.end, i64::max);
         let aborted = view.aborted.overlapping(self.from, below).into_iter();
         let aborted: BTreeMap<_, _> = aborted.map(|(span, marker)| ((span.producer, marker), span)).collect();
@@ -68,18 +67,18 @@ impl Read {
             let next = aborted.range((producer, first_offset)..=(producer, i64::MAX)).next();
             let Some(((_, marker), _)) = next.filter(|(_, span)| begins(span)) else {
                 let why = format!("no aborted transaction of producer {producer} reaches here from {first_offset}");
-                return Err(Why::named(Rule::TxnReadAbortedList.id(), why));
+                guard(guards::may_list(rules, Fate::Committed, true), why)?;
+                continue;
             };
             need(markers.last() < Some(marker), "aborted transactions must be in the order of their markers")?;
             markers.insert(*marker);
         }
         let sent = |span: &Span| self.from < self.end && span.remains_at(view.deleted).is_some_and(|at| at < self.end);
-        match aborted.iter().find(|((_, marker), span)| !compacted && sent(span) && !markers.contains(marker)) {
-            Some((_, Span { producer, first, .. })) => {
-                let why = format!("the transaction of producer {producer} from offset {first} is aborted");
-                Err(Why::named(Rule::TxnReadAbortedList.id(), why))
-            }
-            None => Ok(()),
+        for ((_, marker), Span { producer, first, .. }) in aborted.iter().filter(|(_, span)| !compacted && sent(span)) {
+            guards::may_list(rules, Fate::Aborted, markers.contains(marker)).map_err(|rule| {
+                Why::named(rule.id(), format!("the transaction of producer {producer} from offset {first} is aborted"))
+            })?;
         }
+        Ok(())
     }
 }

@@ -2,14 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_trace::{Event, Invariant, MarkerOutcome, NodeId, Producer, ProducerBatch, Rule, TxnPartition};
+use bellwether_model::replication::step::may_produce;
+use bellwether_model::rules::Rules;
+use bellwether_model::transactions::guards;
+use bellwether_trace::{Event, Invariant, MarkerOutcome, NodeId, Producer, ProducerBatch, TxnPartition};
 
 use super::super::groups::OFFSETS_TOPIC;
 use super::super::ledger::{Content, Entry, Position, View};
 use super::super::partition::{PartitionOracle, Why};
 use super::leader::{Asked, Questions, check_epoch};
 use super::reads::Read;
-use super::{Checked, invariant, need, rule};
+use super::{Checked, guard, invariant, need};
 
 const UNFINISHED: &str = "the previous event of this replica announces another one";
 
@@ -65,21 +68,21 @@ impl Replicas {
     pub(super) fn step(&mut self, partition: &PartitionOracle, node: NodeId, event: &Event) -> Checked {
         let here = partition.names.replica(node).ok_or_else(|| Why::new("the node has no replica of the partition"))?;
         need(!self.announced.contains_key(&node), UNFINISHED)?;
-        let (view, read) = (partition.ledger.view(here), self.reads.remove(&node));
+        let (rules, view, read) = (partition.config.rules, partition.ledger.view(here), self.reads.remove(&node));
         let next = match event {
             Event::TxnRead(e) => {
                 self.compacted |= e.compacted;
                 let read = read.ok_or_else(|| Why::new("the previous event of this replica is not a `read`"))?;
-                return read.check(view, e, self.compacted);
+                return read.check(rules, view, e, self.compacted);
             }
-            Event::TxnAsk(e) => return self.leader(partition, node)?.ask(view, e),
+            Event::TxnAsk(e) => return self.leader(partition, node)?.ask(rules, view, e),
             Event::TxnAppend(e) => {
-                self.leader(partition, node)?.append(view, e)?;
+                self.leader(partition, node)?.append(rules, view, e)?;
                 Announced::Batch(Entry { producer: e.producer, content: Content::Transactional })
             }
             Event::TxnMarker(e) => {
                 let written = partition.batches.last(here, e.producer.id).map(|batch| batch.epoch);
-                self.leader(partition, node)?.mark(view, written, e)?;
+                self.leader(partition, node)?.mark(rules, view, written, e)?;
                 let MarkerOutcome::Appends { timestamp, .. } = e.outcome else { return Ok(()) };
                 let content = Content::Marker { commit: e.commit, coordinator_epoch: e.coordinator_epoch, timestamp };
                 Announced::Batch(Entry { producer: e.producer, content })
@@ -92,8 +95,9 @@ impl Replicas {
     }
 
     fn leader(&mut self, partition: &PartitionOracle, node: NodeId) -> Result<&mut Questions, Why> {
-        let follows = || Why::named(Rule::ProduceLeader.id(), "the broker does not consider itself the leader");
-        let epoch = partition.leads_in(node).ok_or_else(follows)?;
+        let epoch = partition.leads_in(node);
+        guard(may_produce(partition.config.rules, epoch.is_some()), "the broker does not consider itself the leader")?;
+        let epoch = epoch.unwrap_or_default();
         let known = self.questions.entry(node).or_default();
         if known.0 != epoch {
             *known = (epoch, Questions::default());
@@ -111,21 +115,22 @@ impl Replicas {
     ) -> Result<Option<(Position, Entry)>, Why> {
         let Some(here) = partition.names.replica(node) else { return Ok(None) };
         let (view, log_start) = (partition.ledger.view(here), partition.starts.of(here).into());
+        let rules = partition.config.rules;
         self.reads.remove(&node);
         let mut appended = None;
         match (self.announced.remove(&node), event) {
             (_, Event::Start { .. }) => _ = self.questions.remove(&node),
             (announced, &Event::Produce { leader_epoch, base_offset, log_end, producer, .. }) => {
-                if let Some(entry) = self.entry(view, announced, producer, log_end - base_offset)? {
+                if let Some(entry) = self.entry(rules, view, announced, producer, log_end - base_offset)? {
                     let position = Position { end: log_end, leader_epoch };
                     partition.ledger.insert(position, base_offset, entry);
                     self.committed.entry(leader_epoch.into()).or_default();
                     appended = Some((position, entry));
                 }
             }
-            (None, Event::ForgetProducers { producers, .. }) => check_forgotten(view, producers, None)?,
+            (None, Event::ForgetProducers { producers, .. }) => check_forgotten(rules, view, producers, None)?,
             (Some(Announced::Forget { since }), Event::ForgetProducers { producers, .. }) => {
-                check_forgotten(view, producers, Some(since))?;
+                check_forgotten(rules, view, producers, Some(since))?;
             }
             (Some(_), _) => return Err(Why::new(UNFINISHED)),
             (None, &Event::Read { fetch_offset: from, end, high_watermark, .. }) => {
@@ -144,6 +149,7 @@ impl Replicas {
     /// Checks a `produce` against the event before it.
     fn entry(
         &self,
+        rules: Rules,
         view: &View,
         announced: Option<Announced>,
         batch: Option<ProducerBatch>,
@@ -161,7 +167,7 @@ impl Replicas {
             Some(Announced::Forget { .. }) => Err(Why::new(UNFINISHED)),
             None => {
                 let Some(producer) = named.filter(|named| view.at_most(named.id).is_some()) else { return Ok(None) };
-                check_epoch(view, producer)?;
+                check_epoch(rules, view, producer)?;
                 let open = view.at_least(producer.id).is_some_and(|history| history.open.is_some());
                 need(!open, "the producer has an open transaction, to which this batch does not belong")?;
                 Ok(Some(Entry { producer, content: Content::Plain }))
@@ -170,14 +176,14 @@ impl Replicas {
     }
 }
 
-/// Corresponds to `forget` in the model. `since` is from the `txn-forget`, if there is one.
-fn check_forgotten(view: &View, producers: &[i64], since: Option<i64>) -> Checked {
+/// Checks that a replica may forget these producers. `since` is from the `txn-forget`, if there is one.
+fn check_forgotten(rules: Rules, view: &View, producers: &[i64], since: Option<i64>) -> Checked {
     for history in producers.iter().filter_map(|id| view.at_least(*id)) {
         invariant(Invariant::TxnOpenIsKnown, history.open.is_none(), "a producer has an open transaction")?;
         if let (_, Content::Marker { timestamp, coordinator_epoch, .. }) = history.last {
             // An administrator's marker may have no coordinator epoch, and then leaves no sign in the producer's state.
-            let silent = since.map_or(coordinator_epoch < 0, |since| timestamp <= since);
-            rule(Rule::TxnExpireSilent, silent, "the last marker of a producer is too recent")?;
+            let since = since.or((coordinator_epoch < 0).then_some(timestamp));
+            guard(guards::may_forget(rules, timestamp, since), "the last marker of a producer is too recent")?;
         }
     }
     Ok(())

@@ -1,16 +1,20 @@
-//! The guards of the model's coordinator, with the names of its rules, for any partitions and producer ids.
+//! Asks the model's guards what a coordinator must do, and adds what the model leaves out: any number of partitions and
+//! producer ids, a repeated InitProducerId (KIP-360), and ids that run out of epochs.
 //!
 //! A check changes nothing, so it can be repeated without one rule: if it then passes, that rule is broken.
 
 use std::collections::BTreeSet;
 
 use bellwether_model::rules::Rules;
+use bellwether_model::transactions::Phase;
+use bellwether_model::transactions::guards::{self, Reply, Stored};
 use bellwether_trace::TxnOutcome::{Refuses, Repeats, Stores};
-use bellwether_trace::TxnPhase::{CompleteAbort, CompleteCommit, Empty, Ongoing, PrepareAbort, PrepareCommit};
-use bellwether_trace::{Event, Invariant, Producer, Rule, TxnAdd, TxnEnd, TxnError, TxnOutcome, TxnState};
+use bellwether_trace::{
+    Event, Invariant, Producer, TxnAdd, TxnEnd, TxnError, TxnOutcome, TxnPartition, TxnPhase, TxnState,
+};
 
 use super::super::partition::Why;
-use super::{Checked, invariant, need, rule};
+use super::{Checked, guard, invariant, need};
 
 /// No producer gets this epoch: it is for the markers that end the last transaction of a producer id.
 const EXHAUSTED: i16 = i16::MAX;
@@ -29,19 +33,29 @@ pub(super) struct Before<'a> {
     pub rules: Rules,
 }
 
+/// A state as the guards see it.
+pub(super) fn stored(state: &TxnState) -> Stored {
+    Stored { phase: state.phase.into(), epoch: state.producer.epoch.into() }
+}
+
 /// The outcome that markers carry in this state: whether the transaction commits.
 pub(super) fn decision(state: &TxnState) -> Option<bool> {
-    matches!(state.phase, PrepareCommit | PrepareAbort).then_some(state.phase == PrepareCommit)
+    guards::decision(state.phase.into())
 }
 
-/// Corresponds to `decide` in the model.
-fn decide(state: &TxnState, commit: bool, raise: bool) -> TxnState {
-    let producer = Producer { epoch: state.producer.epoch.saturating_add(raise.into()), ..state.producer };
-    TxnState { producer, phase: if commit { PrepareCommit } else { PrepareAbort }, ..state.clone() }
+/// The state with the phase and the epoch that a guard has chosen.
+fn changed(state: &TxnState, next: Stored) -> TxnState {
+    let producer = Producer { epoch: next.epoch.try_into().unwrap_or(EXHAUSTED), ..state.producer };
+    TxnState { producer, phase: next.phase.into(), ..state.clone() }
 }
 
-fn is_current(state: &TxnState, producer: Producer) -> bool {
-    state.producer == producer && producer.epoch != EXHAUSTED
+/// The epoch of a request as the guards see it. Once the epochs are exhausted, every request is stale.
+fn epoch_of(state: &TxnState, producer: Producer) -> i32 {
+    if state.producer.epoch == EXHAUSTED { -1 } else { producer.epoch.into() }
+}
+
+fn includes(state: &TxnState, partitions: &[TxnPartition]) -> bool {
+    partitions.iter().all(|partition| state.partitions.binary_search(partition).is_ok())
 }
 
 /// `due` is None if the request has to wait.
@@ -74,8 +88,7 @@ impl Before<'_> {
             checked.or_else(|why| if forgetful.into_iter().any(passes) { Ok(()) } else { Err(why) })
         };
         check(self.rules).map_err(|why| {
-            // The later rule is more specific.
-            let broken = Rule::ALL.iter().rev().find(|rule| check(self.rules.without(**rule)).is_ok());
+            let broken = guards::broken_rule(self.rules, |rules| check(rules).is_ok());
             Why { id: why.id.or(broken.map(|rule| rule.id())), ..why }
         })
     }
@@ -87,14 +100,27 @@ impl Before<'_> {
                 need(e.partitions.is_sorted_by(|a, b| a < b), "partitions must be sorted and unique")?;
                 compare(self.add(e), &e.outcome)
             }
-            Event::TxnEnd(e) => compare(self.end(e), &e.outcome),
+            Event::TxnEnd(e) => {
+                let due = self.end(e);
+                if let (Some(state), Some(Refuses(TxnError::InvalidTxnState)), Repeats) = (self.state, &due, &e.outcome)
+                {
+                    let kept = guards::keeps_outcome(self.rules, state.phase.into(), e.commit);
+                    guard(kept, "the coordinator must answer InvalidTxnState")?;
+                }
+                compare(due, &e.outcome)
+            }
             Event::TxnVerify(e) => {
-                let current = self.state.filter(|state| is_current(state, e.producer));
-                invariant(Invariant::TxnZombieFenced, current.is_some(), "this is not the current producer")?;
+                let state = self.state.filter(|state| state.producer.id == e.producer.id);
+                let reply = state.map_or(Reply::Fenced, |state| {
+                    guards::verify(stored(state), epoch_of(state, e.producer), includes(state, &e.partitions))
+                });
+                invariant(Invariant::TxnZombieFenced, reply != Reply::Fenced, "this is not the current producer")?;
                 need(!e.partitions.is_empty(), "an answer that confirms nothing is not traced")?;
-                let open = current.filter(|state| state.phase == Ongoing);
-                let has = |state: &TxnState| e.partitions.iter().all(|p| state.partitions.binary_search(p).is_ok());
-                invariant(Invariant::TxnOpenIsKnown, open.is_some_and(has), "no open transaction has these partitions")
+                invariant(
+                    Invariant::TxnOpenIsKnown,
+                    reply == Reply::Repeats,
+                    "no open transaction has these partitions",
+                )
             }
             _ => self.unasked(event),
         }
@@ -104,23 +130,25 @@ impl Before<'_> {
     fn unasked(self, event: &Event) -> Checked {
         let state = self.state.ok_or_else(|| Why::new("the transactional id does not exist"))?;
         need(!self.pending, "the previous change is not committed yet")?;
-        let (due, stored) = match event {
+        let (due, found) = match event {
             Event::TxnTimeout(e) => {
-                need(state.phase == Ongoing, "no transaction is open")?;
-                (decide(state, false, self.rules.holds(Rule::TxnTimeoutEpoch)), &e.state)
+                let next = guards::time_out(self.rules, stored(state));
+                (changed(state, next.ok_or_else(|| Why::new("no transaction is open"))?), &e.state)
             }
             Event::TxnComplete(e) => {
-                rule(Rule::TxnCompleteOnce, decision(state).is_some(), "no transaction waits for its completion")?;
-                let phase = if state.phase == PrepareCommit { CompleteCommit } else { CompleteAbort };
+                // A trace does not tell which decision has prompted a completion.
+                let awaited = guards::may_complete(self.rules, state.phase.into(), false);
+                guard(awaited, "no transaction waits for its completion")?;
+                let phase = guards::completed(decision(state) == Some(true)).into();
                 let producer = state.next_id.map_or(state.producer, |id| Producer { id, epoch: 0 });
                 (TxnState { producer, phase, ..TxnState::default() }, &e.state)
             }
             _ => {
-                let idle = matches!(state.phase, Empty | CompleteCommit | CompleteAbort);
+                let idle = state.phase != TxnPhase::Ongoing && decision(state).is_none();
                 return invariant(Invariant::TxnOpenIsKnown, idle, "its transaction is not complete");
             }
         };
-        compare(Some(Stores(due)), &Stores(stored.clone()))
+        compare(Some(Stores(due)), &Stores(found.clone()))
     }
 
     /// The producer id for a step that needs a new one. The choice is the coordinator's, so it is taken from the event.
@@ -134,73 +162,63 @@ impl Before<'_> {
         self.own_id && producer.id != state.producer.id && producer.epoch >= EXHAUSTED - 1 && state.producer.epoch == 0
     }
 
-    /// Corresponds to `init` in the model.
+    /// The outcome that stands for a guard's reply. `store` makes the new state from what the guard has chosen.
+    fn outcome(self, reply: Reply, store: impl FnOnce(Stored) -> TxnState) -> Option<TxnOutcome> {
+        match reply {
+            Reply::Fenced => Some(Refuses(TxnError::ProducerFenced)),
+            _ if self.pending => None,
+            Reply::Waits => None,
+            Reply::Stores(next) | Reply::StoresAndWaits(next) => Some(Stores(store(next))),
+            Reply::Repeats => Some(Repeats),
+            Reply::Invalid => Some(Refuses(TxnError::InvalidTxnState)),
+        }
+    }
+
+    /// InitProducerId. `claimed` is the producer that the request names (KIP-360).
     fn init(self, claimed: Option<Producer>, new_id: i64) -> Option<TxnOutcome> {
-        let empty = |id, epoch| Stores(TxnState { producer: Producer { id, epoch }, ..TxnState::default() });
+        let empty = |id, epoch| TxnState { producer: Producer { id, epoch }, ..TxnState::default() };
         let Some(state) = self.state.filter(|_| !self.pending) else {
-            return (!self.pending).then(|| empty(new_id, 0));
+            return (!self.pending).then(|| Stores(empty(new_id, 0)));
         };
         let Producer { id, epoch } = state.producer;
         let stranger = claimed.is_some_and(|claimed| claimed.id != id && !self.is_replaced(state, claimed));
-        let next = match (state.phase, claimed.map(|claimed| claimed.epoch).filter(|claimed| *claimed != epoch)) {
-            (PrepareCommit | PrepareAbort, _) if self.rules.holds(Rule::TxnInitWaits) => return None,
-            _ if stranger => return Some(Refuses(TxnError::ProducerFenced)),
-            (Ongoing, _) if self.rules.holds(Rule::TxnInitAborts) => {
-                return Some(Stores(decide(state, false, self.rules.holds(Rule::TxnFenceEpoch))));
-            }
-            (_, None) => epoch.saturating_add(self.rules.holds(Rule::TxnInitEpoch).into()),
-            (_, earlier) if earlier == self.retry_epoch => epoch,
-            (_, Some(_)) => return Some(Refuses(TxnError::ProducerFenced)),
+        let earlier = claimed.map(|claimed| claimed.epoch).filter(|claimed| *claimed != epoch);
+        let reply = match guards::init(self.rules, stored(state)) {
+            Reply::Waits => Reply::Waits,
+            _ if stranger => Reply::Fenced,
+            Reply::Stores(_) if earlier.is_some() && earlier != self.retry_epoch => Reply::Fenced,
+            // The request is repeated, and gets the same epoch again.
+            Reply::Stores(next) if earlier.is_some() => Reply::Stores(Stored { epoch: epoch.into(), ..next }),
+            reply => reply,
         };
-        Some(if next == EXHAUSTED { empty(new_id, 0) } else { empty(id, next) })
+        self.outcome(reply, |next| match changed(state, next) {
+            abort if next.phase != Phase::Empty => abort,
+            fresh if fresh.producer.epoch == EXHAUSTED => empty(new_id, 0),
+            fresh => empty(id, fresh.producer.epoch),
+        })
     }
 
-    /// Corresponds to `add` in the model.
     fn add(self, e: &TxnAdd) -> Option<TxnOutcome> {
         let Some(state) = self.state.filter(|state| state.producer.id == e.producer.id) else {
             return Some(Refuses(TxnError::InvalidProducerIdMapping));
         };
-        if !is_current(state, e.producer) && self.rules.holds(Rule::TxnAddEpoch) {
-            return Some(Refuses(TxnError::ProducerFenced));
-        }
-        let phase = match state.phase {
-            _ if self.pending => return None,
-            PrepareCommit | PrepareAbort if self.rules.holds(Rule::TxnAddWaits) => return None,
-            PrepareCommit | PrepareAbort => state.phase,
-            Ongoing if e.partitions.iter().all(|p| state.partitions.binary_search(p).is_ok()) => return Some(Repeats),
-            _ => Ongoing,
-        };
-        let partitions: BTreeSet<_> = state.partitions.iter().chain(&e.partitions).cloned().collect();
-        Some(Stores(TxnState { phase, partitions: partitions.into_iter().collect(), ..*state }))
+        let reply = guards::add(self.rules, stored(state), epoch_of(state, e.producer), includes(state, &e.partitions));
+        self.outcome(reply, |next| {
+            let partitions: BTreeSet<_> = state.partitions.iter().chain(&e.partitions).cloned().collect();
+            TxnState { partitions: partitions.into_iter().collect(), ..changed(state, next) }
+        })
     }
 
-    /// Corresponds to `end` in the model.
     fn end(self, e: &TxnEnd) -> Option<TxnOutcome> {
-        let raises = !e.older && self.rules.holds(Rule::TxnNewEpoch);
-        let replaced = |state| raises && self.is_replaced(state, e.producer);
+        let replaced = |state| guards::raises(self.rules, e.older) && self.is_replaced(state, e.producer);
         let Some(state) = self.state.filter(|state| state.producer.id == e.producer.id || replaced(state)) else {
             return Some(Refuses(TxnError::InvalidProducerIdMapping));
         };
-        let previous = is_current(state, Producer { epoch: e.producer.epoch.saturating_add(1), ..e.producer });
-        let decided = !matches!(state.phase, Empty | Ongoing);
-        let repeated = raises && decided && (previous || replaced(state)) && self.rules.holds(Rule::TxnEndRetry);
-        if !repeated && !is_current(state, e.producer) && self.rules.holds(Rule::TxnEndEpoch) {
-            return Some(Refuses(TxnError::ProducerFenced));
-        }
-        let same = matches!(state.phase, PrepareCommit | CompleteCommit) == e.commit;
-        let overturns = !self.rules.holds(Rule::TxnOneOutcome);
-        let ends = || {
-            let next = decide(state, e.commit, raises);
-            Stores(TxnState { next_id: (next.producer.epoch == EXHAUSTED).then(|| self.new_id(&e.outcome)), ..next })
-        };
-        Some(match state.phase {
-            _ if self.pending => return None,
-            Ongoing => ends(),
-            PrepareCommit | PrepareAbort if same => return None,
-            PrepareCommit | PrepareAbort if overturns => Stores(decide(state, e.commit, false)),
-            CompleteCommit | CompleteAbort if (same || overturns) && (repeated || !raises) => Repeats,
-            Empty | CompleteCommit | CompleteAbort if raises && !e.commit && !repeated => ends(),
-            _ => Refuses(TxnError::InvalidTxnState),
+        // The last epoch of the replaced id comes just before the first one of the new id.
+        let epoch = if replaced(state) { -1 } else { epoch_of(state, e.producer) };
+        self.outcome(guards::end(self.rules, stored(state), epoch, e.commit, e.older), |next| {
+            let next = changed(state, next);
+            TxnState { next_id: (next.producer.epoch == EXHAUSTED).then(|| self.new_id(&e.outcome)), ..next }
         })
     }
 }

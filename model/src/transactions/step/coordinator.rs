@@ -1,176 +1,134 @@
 //! The coordinator: it stores the state of the transactional id, decides, and writes markers.
 
-use bellwether_trace::Rule;
+use super::super::guards::{self, Reply, Stored};
+use super::super::state::{Late, Letter, Set, State, Txn};
+use super::{Answer, Config, Fact, partition};
 
-use super::super::state::{Late, Letter, Phase, Set, State, Txn};
-use super::{Answer, Config, partition};
+fn stored(state: &State) -> Stored {
+    Stored { phase: state.txn.phase, epoch: state.txn.epoch.into() }
+}
 
 /// Stores a new state. An answer leaves only when it is replicated, so this is one step.
-fn store(state: &mut State, txn: Txn, config: &Config) {
-    state.txn = txn;
-    if !txn.phase.is_prepared() || config.holds(Rule::TxnDecisionCommitted) {
-        state.logged = txn;
+fn store(state: &mut State, next: Stored, partitions: Set, config: &Config) {
+    state.txn = Txn { phase: next.phase, epoch: next.epoch as u8, partitions };
+    // The new record ends one offset above the high watermark.
+    let early = next.phase.is_prepared() && guards::may_act(config.rules, 1, 0).is_ok();
+    if !early {
+        state.logged = state.txn;
     }
 }
 
-/// Decides the outcome of the open transaction.
-fn decide(state: &mut State, commit: bool, raise: bool, config: &Config) {
-    let phase = if commit { Phase::PrepareCommit } else { Phase::PrepareAbort };
-    let txn = Txn { phase, epoch: state.txn.epoch + u8::from(raise), ..state.txn };
-    state.unmarked = txn.partitions;
-    store(state, txn, config);
+/// Stores a state in which no partition is added: a decision, whose markers are then due, or one without partitions.
+fn conclude(state: &mut State, next: Stored, config: &Config) {
+    state.unmarked = if next.phase.is_prepared() { state.txn.partitions } else { Set::default() };
+    store(state, next, state.unmarked, config);
+}
+
+/// What the sender hears, if success leaves it with this epoch.
+fn answer(reply: Reply, epoch: u8) -> Answer {
+    match reply {
+        Reply::Stores(_) | Reply::Repeats => Answer::Done(epoch),
+        Reply::StoresAndWaits(_) | Reply::Waits => Answer::Again,
+        Reply::Fenced => Answer::Fenced,
+        Reply::Invalid => Answer::Invalid,
+    }
+}
+
+/// Carries out the reply to InitProducerId or EndTxn.
+fn carry_out(state: &mut State, reply: Reply, config: &Config) -> Answer {
+    if let Reply::Stores(next) | Reply::StoresAndWaits(next) = reply {
+        conclude(state, next, config);
+    }
+    answer(reply, state.txn.epoch)
 }
 
 /// InitProducerId.
-pub(super) fn init(state: &mut State, config: &Config) -> Answer {
-    match state.txn.phase {
-        phase if phase.is_prepared() && config.holds(Rule::TxnInitWaits) => Answer::Again,
-        Phase::Ongoing if config.holds(Rule::TxnInitAborts) => {
-            decide(state, false, config.holds(Rule::TxnFenceEpoch), config);
-            Answer::Again
-        }
-        _ => {
-            let next = state.txn.epoch == 0 || config.holds(Rule::TxnInitEpoch);
-            let epoch = state.txn.epoch + u8::from(next);
-            state.unmarked = Set::default();
-            store(state, Txn { phase: Phase::Empty, epoch, partitions: Set::default() }, config);
-            Answer::Done(epoch)
-        }
-    }
+pub(super) fn init(state: &mut State, config: &Config, see: &mut impl FnMut(Fact)) -> Answer {
+    let reply = match guards::init(config.rules, stored(state)) {
+        // The first process gets the epoch 1, whatever the rules.
+        Reply::Stores(next) => Reply::Stores(Stored { epoch: next.epoch.max(1), ..next }),
+        reply => reply,
+    };
+    see(Fact::Init { reply });
+    carry_out(state, reply, config)
 }
 
 /// AddPartitionsToTxn, from a producer or, with KIP-890, from the partition's leader.
-pub(super) fn add(state: &mut State, epoch: u8, partition: u8, config: &Config) -> Answer {
-    let txn = state.txn;
-    if epoch != txn.epoch && config.holds(Rule::TxnAddEpoch) {
-        return Answer::Fenced;
+pub(super) fn add(state: &mut State, epoch: u8, partition: u8, config: &Config, see: &mut impl FnMut(Fact)) -> Answer {
+    let reply = guards::add(config.rules, stored(state), epoch.into(), state.txn.partitions.contains(partition));
+    see(Fact::Add { epoch, partition, reply });
+    if let Reply::Stores(next) = reply {
+        store(state, next, state.txn.partitions.with(partition), config);
     }
-    let partitions = txn.partitions.with(partition);
-    if txn.phase.is_prepared() {
-        if config.holds(Rule::TxnAddWaits) {
-            return Answer::Again;
-        }
-        // It joins a transaction whose markers are on their way.
-        store(state, Txn { partitions, ..txn }, config);
-        return Answer::Done(epoch);
-    }
-    store(state, Txn { phase: Phase::Ongoing, partitions, ..txn }, config);
-    Answer::Done(epoch)
+    answer(reply, epoch)
 }
 
 /// Older protocol: a partition's leader asks whether the partition is in the open transaction.
-pub(super) fn verify(state: &State, epoch: u8, partition: u8) -> Answer {
-    let txn = state.txn;
-    if epoch != txn.epoch {
-        Answer::Fenced
-    } else if txn.phase.is_prepared() {
-        Answer::Again
-    } else if txn.partitions.contains(partition) {
-        Answer::Done(epoch)
-    } else {
-        Answer::Invalid
-    }
+pub(super) fn verify(state: &State, epoch: u8, partition: u8, see: &mut impl FnMut(Fact)) -> Answer {
+    let reply = guards::verify(stored(state), epoch.into(), state.txn.partitions.contains(partition));
+    see(Fact::Verify { epoch, partition, reply });
+    answer(reply, epoch)
 }
 
-/// EndTxn. With KIP-890 every end raises the epoch, so that a repeated request has the previous one.
-pub(super) fn end(state: &mut State, epoch: u8, commit: bool, config: &Config) -> Answer {
-    let txn = state.txn;
-    let raises = config.raises();
-    let repeated = raises && txn.epoch == epoch + 1 && config.holds(Rule::TxnEndRetry);
-    let current = txn.epoch == epoch;
-    let valid = match txn.phase {
-        Phase::Ongoing | Phase::Empty => current,
-        _ if !raises => current,
-        Phase::PrepareCommit | Phase::PrepareAbort => repeated,
-        Phase::CompleteCommit | Phase::CompleteAbort => repeated || current,
-    };
-    if !valid && config.holds(Rule::TxnEndEpoch) {
-        return Answer::Fenced;
-    }
-    let same = match txn.phase {
-        Phase::PrepareCommit | Phase::CompleteCommit => commit,
-        _ => !commit,
-    };
-    match txn.phase {
-        Phase::Ongoing => {
-            decide(state, commit, raises, config);
-            Answer::Done(state.txn.epoch)
-        }
-        Phase::PrepareCommit | Phase::PrepareAbort if same => Answer::Again,
-        Phase::PrepareCommit | Phase::PrepareAbort if !config.holds(Rule::TxnOneOutcome) => {
-            decide(state, commit, false, config);
-            Answer::Again
-        }
-        Phase::CompleteCommit | Phase::CompleteAbort if same && (repeated || !raises) => Answer::Done(txn.epoch),
-        // With KIP-890 a producer may abort although no partition was added.
-        Phase::Empty | Phase::CompleteCommit | Phase::CompleteAbort if raises && !commit && !repeated => {
-            decide(state, false, true, config);
-            Answer::Done(state.txn.epoch)
-        }
-        _ => Answer::Invalid,
-    }
+/// EndTxn.
+pub(super) fn end(state: &mut State, epoch: u8, commit: bool, config: &Config, see: &mut impl FnMut(Fact)) -> Answer {
+    let reply = guards::end(config.rules, stored(state), epoch.into(), commit, config.older);
+    see(Fact::End { epoch, commit, reply });
+    carry_out(state, reply, config)
 }
 
 /// Writes the decision to a partition.
-pub(super) fn mark(state: &mut State, partition: u8, config: &Config) -> Option<()> {
-    let Letter { epoch, coordinator, commit, .. } = marker(state, partition)?;
+pub(super) fn mark(state: &mut State, partition: u8, config: &Config, see: &mut impl FnMut(Fact)) -> Option<()> {
+    let letter = marker(state, partition, config)?;
     // After an error, the coordinator gives this transaction up.
-    partition::mark(state, partition, epoch, coordinator, commit, config).then_some(())?;
+    partition::mark(state, &letter, config, see).then_some(())?;
     state.unmarked = state.unmarked.without(partition);
     Some(())
 }
 
 /// The marker that a partition needs.
-pub(super) fn marker(state: &State, partition: u8) -> Option<Letter> {
-    let commit = state.txn.phase == Phase::PrepareCommit;
+pub(super) fn marker(state: &State, partition: u8, config: &Config) -> Option<Letter> {
+    let commit = guards::decision(state.txn.phase).filter(|_| state.unmarked.contains(partition))?;
+    guards::may_send_marker(config.rules, guards::decision(state.logged.phase), commit).ok()?;
     let (epoch, coordinator) = (state.txn.epoch, state.coordinator);
-    let due = state.txn.phase.is_prepared() && state.unmarked.contains(partition);
-    due.then_some(Letter { kind: Late::Marker, epoch, partition, commit, coordinator, ..Letter::default() })
+    Some(Letter { kind: Late::Marker, epoch, partition, commit, coordinator, ..Letter::default() })
 }
 
 /// All partitions have their marker.
 pub(super) fn complete(state: &mut State, config: &Config) -> Option<()> {
-    let marked = state.unmarked.is_empty() || !config.holds(Rule::TxnCompleteMarked);
-    if !state.txn.phase.is_prepared() || !marked {
-        return None;
-    }
-    completed(state, state.txn.phase == Phase::PrepareCommit, config);
+    let commit = guards::decision(state.txn.phase)?;
+    guards::is_marked(config.rules, state.unmarked.len() as usize).ok()?;
+    write_completion(state, commit, false, config);
     Some(())
 }
 
-fn completed(state: &mut State, commit: bool, config: &Config) {
-    let phase = if commit { Phase::CompleteCommit } else { Phase::CompleteAbort };
-    state.unmarked = Set::default();
-    store(state, Txn { phase, partitions: Set::default(), ..state.txn }, config);
-}
-
-/// The completion of an earlier transaction is written again.
-pub(super) fn complete_again(state: &mut State, commit: bool, config: &Config) {
-    if !config.holds(Rule::TxnCompleteOnce) {
-        completed(state, commit, config);
+/// Writes the completion of a transaction, unless it is that of an earlier one, which comes `again`.
+pub(super) fn write_completion(state: &mut State, commit: bool, again: bool, config: &Config) {
+    if guards::may_complete(config.rules, state.txn.phase, again).is_ok() {
+        conclude(state, Stored { phase: guards::completed(commit), ..stored(state) }, config);
     }
 }
 
 /// Aborts a transaction that has been open for too long.
 pub(super) fn time_out(state: &mut State, config: &Config) -> Option<()> {
-    if state.txn.phase != Phase::Ongoing {
-        return None;
-    }
+    let next = guards::time_out(config.rules, stored(state))?;
     let abandoned = state.producers.iter().all(|producer| !producer.is_busy());
-    decide(state, false, config.holds(Rule::TxnTimeoutEpoch), config);
+    conclude(state, next, config);
     state.used.timeouts += u8::from(!abandoned);
     Some(())
 }
 
 /// The next coordinator has what was replicated. Which partitions have their marker is not in the log.
-pub(super) fn fail_over(state: &mut State, config: &Config) -> Option<()> {
+pub(super) fn fail_over(state: &mut State, config: &Config, see: &mut impl FnMut(Fact)) -> Option<()> {
     state.coordinator += 1;
     state.used.failovers += 1;
-    if !config.holds(Rule::TxnLoadFirst) {
+    let loaded = guards::may_serve(config.rules, None, Some(state.logged)).is_err();
+    see(Fact::Serve { loaded });
+    if !loaded {
         state.logged = Txn::default();
     }
     state.txn = state.logged;
-    let resumes = state.txn.phase.is_prepared() && config.holds(Rule::TxnResumeMarkers);
+    let resumes = guards::may_take_over(config.rules, state.txn.phase, false).is_err();
     state.unmarked = if resumes { state.txn.partitions } else { Set::default() };
     state.late.iter_mut().filter(|letter| letter.kind == Late::Complete).for_each(|letter| *letter = Letter::default());
     Some(())

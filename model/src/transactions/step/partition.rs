@@ -1,33 +1,64 @@
 //! A partition: it accepts records of the open transaction, and the markers that end it.
 
-use bellwether_trace::Rule;
+use bellwether_trace::TxnError;
 
-use super::super::state::{Fate, Guard, Late, OFFSETS, OUTPUT, Partition, State};
-use super::{Answer, Config, coordinator, spend_guards};
+use super::super::facts::Appended;
+use super::super::guards::{self, Known, Marker};
+use super::super::state::{Fate, Guard, Late, Letter, OFFSETS, OUTPUT, Partition, State};
+use super::{Answer, Config, Fact, coordinator};
 
-/// Whether a transaction of this epoch is open.
-fn is_ongoing(state: &State, epoch: u8, partition: u8, config: &Config) -> bool {
-    let same = state.partitions[usize::from(partition)].epoch == epoch || !config.holds(Rule::TxnOpenSameEpoch);
-    state.is_open(partition) && same
+fn known(state: &State, partition: u8) -> Known {
+    let Partition { epoch, coordinator, .. } = state.partitions[usize::from(partition)];
+    Known { epoch: epoch.into(), coordinator: coordinator.into(), open: state.is_open(partition) }
 }
 
 /// The leader gets permission to append a record: if no transaction is open, it asks the coordinator.
-pub(super) fn ask(state: &mut State, epoch: u8, partition: u8, config: &Config) -> Result<Guard, Answer> {
-    if epoch < state.partitions[usize::from(partition)].epoch && config.holds(Rule::TxnRecordEpoch) {
-        return Err(Answer::Fenced);
-    }
-    if is_ongoing(state, epoch, partition, config) {
-        return Ok(Guard::Unneeded);
-    }
-    let answer = match config.older {
-        _ if !config.holds(Rule::TxnVerifyFirst) => Answer::Done(epoch),
-        true => coordinator::verify(state, epoch, partition),
-        false => coordinator::add(state, epoch, partition, config),
+pub(super) fn ask(
+    state: &mut State,
+    epoch: u8,
+    partition: u8,
+    config: &Config,
+    see: &mut impl FnMut(Fact),
+) -> Result<Guard, Answer> {
+    let (rules, known) = (config.rules, known(state, partition));
+    let asks = match guards::may_write(rules, known, epoch.into()) {
+        Ok(()) => Ok(guards::may_skip_question(rules, known, epoch.into()).is_err()),
+        Err(_) => Err(TxnError::InvalidProducerEpoch),
+    };
+    see(Fact::Ask { epoch, partition, asks });
+    let answer = match asks {
+        Err(_) => Answer::Fenced,
+        Ok(false) if guards::is_ongoing(rules, known, epoch.into()) => return Ok(Guard::Unneeded),
+        Ok(false) => Answer::Done(epoch),
+        Ok(true) if config.older => coordinator::verify(state, epoch, partition, see),
+        Ok(true) => coordinator::add(state, epoch, partition, config, see),
     };
     match answer {
         Answer::Done(_) => Ok(Guard::Valid),
         refused => Err(refused),
     }
+}
+
+/// What the leader does with a record whose earlier copies have this fate.
+fn admit(
+    state: &State,
+    record: Fate,
+    epoch: u8,
+    partition: u8,
+    guard: Guard,
+    config: &Config,
+) -> Result<Appended, TxnError> {
+    let (rules, known, epoch) = (config.rules, known(state, partition), i32::from(epoch));
+    guards::may_write(rules, known, epoch).map_err(|_| TxnError::InvalidProducerEpoch)?;
+    if record != Fate::Missing && known.epoch == epoch {
+        return Ok(Appended::Duplicate { open: record == Fate::Open });
+    }
+    if guards::is_ongoing(rules, known, epoch) {
+        return Ok(Appended::Joins);
+    }
+    let asking = |l: &Letter| l.kind == Late::Produce || l.kind == Late::Asked && l.guard == Guard::Valid;
+    let another = state.late.iter().any(|letter| letter.partition == partition && asking(letter));
+    guards::may_open(rules, guard, another).map(|()| Appended::Opens).map_err(|_| TxnError::InvalidTxnState)
 }
 
 /// Appends a record, unless it is already there.
@@ -38,41 +69,45 @@ pub(super) fn append(
     partition: u8,
     guard: Guard,
     config: &Config,
+    see: &mut impl FnMut(Fact),
 ) -> Answer {
-    let at = usize::from(partition);
-    let known = state.partitions[at].epoch;
-    if epoch < known && config.holds(Rule::TxnRecordEpoch) {
-        return Answer::Fenced;
+    let (attempt, at) = (usize::from(attempt), usize::from(partition));
+    let input = state.attempts[attempt].input;
+    let outcome = admit(state, state.attempts[attempt].records[at], epoch, partition, guard, config);
+    see(Fact::Append { epoch, partition, input, outcome });
+    match outcome {
+        Err(TxnError::InvalidProducerEpoch) => return Answer::Fenced,
+        Err(_) => return Answer::Invalid,
+        Ok(Appended::Duplicate { .. }) => return Answer::Done(epoch),
+        Ok(Appended::Opens | Appended::Joins) => {}
     }
-    let record = state.attempts[usize::from(attempt)].records[at];
-    if record != Fate::Missing && known == epoch {
-        return Answer::Done(epoch);
-    }
-    if !is_ongoing(state, epoch, partition, config) {
-        // The leader is asking for another record.
-        let another = || {
-            let asking =
-                |l: &super::Letter| l.kind == Late::Produce || l.kind == Late::Asked && l.guard == Guard::Valid;
-            state.late.iter().any(|letter| letter.partition == partition && asking(letter))
-        };
-        let allowed = match guard {
-            Guard::Valid => true,
-            _ if !config.holds(Rule::TxnVerifyGuard) => true,
-            Guard::Spent => !config.holds(Rule::TxnVerifyOnce) && another(),
-            Guard::Unneeded => false,
-        };
-        if !allowed {
-            return Answer::Invalid;
-        }
-    }
-    state.attempts[usize::from(attempt)].records[at] = Fate::Open;
-    if partition == OFFSETS && !config.holds(Rule::TxnOffsetsCommitted) {
-        state.offset = state.offset.max(state.attempts[usize::from(attempt)].input + 1);
-    }
+    set_fate(state, attempt, partition, Fate::Open, config);
     state.zombie |= epoch < state.newest;
     learn(state, epoch, partition);
-    spend_guards(state, partition);
+    spend_guards(state, partition, |_| false);
     Answer::Done(epoch)
+}
+
+/// Gives an attempt's record its fate, with the effect on the outputs and the committed offset.
+fn set_fate(state: &mut State, attempt: usize, partition: u8, fate: Fate, config: &Config) {
+    let attempt = &mut state.attempts[attempt];
+    attempt.records[usize::from(partition)] = fate;
+    if partition == OUTPUT && fate == Fate::Committed {
+        let outputs = &mut state.outputs[usize::from(attempt.input)];
+        *outputs = (*outputs + 1).min(2);
+    }
+    if partition == OFFSETS && guards::may_count_offset(config.rules, fate).is_ok() {
+        state.offset = state.offset.max(attempt.input + 1);
+    }
+}
+
+/// Invalidates the permissions to append to a partition, except those for an epoch that `stays`.
+fn spend_guards(state: &mut State, partition: u8, stays: impl Fn(u8) -> bool) {
+    for letter in state.late.iter_mut().filter(|l| l.kind == Late::Asked && l.partition == partition) {
+        if letter.guard == Guard::Valid && !stays(letter.epoch) {
+            letter.guard = Guard::Spent;
+        }
+    }
 }
 
 fn learn(state: &mut State, epoch: u8, partition: u8) {
@@ -83,56 +118,40 @@ fn learn(state: &mut State, epoch: u8, partition: u8) {
 }
 
 /// A marker ends the open transaction. Returns whether the partition accepts it.
-pub(super) fn mark(
-    state: &mut State,
-    partition: u8,
-    epoch: u8,
-    coordinator: u8,
-    commit: bool,
-    config: &Config,
-) -> bool {
-    let at = usize::from(partition);
-    let known = state.partitions[at];
-    if epoch < known.epoch && config.holds(Rule::TxnMarkerEpoch) {
+pub(super) fn mark(state: &mut State, letter: &Letter, config: &Config, see: &mut impl FnMut(Fact)) -> bool {
+    let Letter { partition, epoch, coordinator, commit, .. } = *letter;
+    let (at, known) = (usize::from(partition), known(state, partition));
+    let marker = Marker { epoch: epoch.into(), coordinator: coordinator.into(), raised: config.raises() };
+    let outcome = guards::objection(config.rules, known, marker).map_or(Ok(()), |(error, _)| Err(error));
+    see(Fact::Marker { partition, marker, commit, outcome });
+    if outcome.is_err() {
         return false;
     }
-    if coordinator < known.coordinator && config.holds(Rule::TxnMarkerCoordinator) {
-        return false;
+    if commit && known.open {
+        state.zombie |= known.epoch < state.newest.into();
     }
-    if config.raises() && epoch == known.epoch {
-        let open = state.is_open(partition);
-        if open && config.holds(Rule::TxnMarkerNewer) || !open && !config.holds(Rule::TxnMarkerAgain) {
-            return false;
+    for attempt in 0..state.attempts.len() {
+        if state.attempts[attempt].records[at] == Fate::Open {
+            set_fate(state, attempt, partition, if commit { Fate::Committed } else { Fate::Aborted }, config);
         }
     }
-    if commit && state.is_open(partition) {
-        state.zombie |= known.epoch < state.newest;
-    }
-    for attempt in state.attempts.iter_mut().filter(|attempt| attempt.records[at] == Fate::Open) {
-        attempt.records[at] = if commit { Fate::Committed } else { Fate::Aborted };
-        if commit && partition == OUTPUT {
-            let outputs = &mut state.outputs[usize::from(attempt.input)];
-            *outputs = (*outputs + 1).min(2);
-        }
-        if commit && partition == OFFSETS {
-            state.offset = state.offset.max(attempt.input + 1);
-        }
-    }
-    if config.holds(Rule::TxnMarkerRaises) {
+    if guards::may_have_epoch(config.rules, known.epoch, marker).is_err() {
         learn(state, epoch, partition);
     }
     state.partitions[at].coordinator = coordinator;
-    spend_guards(state, partition);
+    spend_guards(state, partition, |asked| guards::outlives_marker(marker.raised, asked.into(), marker.epoch));
     true
 }
 
 /// Forgets a producer that was silent for longer than any message takes.
 pub(super) fn forget(state: &mut State, partition: u8, config: &Config) -> Option<()> {
     let known = state.partitions[usize::from(partition)];
-    let silent = state.late.iter().all(|letter| letter.kind == Late::Nothing) || !config.holds(Rule::TxnExpireSilent);
-    if known.epoch == 0 || state.is_open(partition) || !silent {
+    if known.epoch == 0 || state.is_open(partition) {
         return None;
     }
+    // The model has no clock: everything happens at the time 0, which is long ago once no message is on its way.
+    let since = state.late.iter().all(|letter| letter.kind == Late::Nothing).then_some(0);
+    guards::may_forget(config.rules, 0, since).ok()?;
     state.partitions[usize::from(partition)] = Partition { seen: known.seen, ..Partition::default() };
     state.used.expiries += 1;
     Some(())

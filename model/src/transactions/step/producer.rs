@@ -3,7 +3,7 @@
 
 use super::super::action::Call;
 use super::super::state::{Attempt, Fate, Late, Letter, OUTPUT, PARTITIONS, Phase, Producer, Set, Stage, State, Told};
-use super::{Answer, Config, coordinator, partition};
+use super::{Answer, Config, Fact, coordinator, partition};
 
 fn of(state: &mut State, producer: u8) -> Option<&mut Producer> {
     state.producers.get_mut(usize::from(producer))
@@ -31,11 +31,11 @@ pub(super) fn crash(state: &mut State, producer: u8) -> Option<()> {
     stop(state, producer)
 }
 
-pub(super) fn init(state: &mut State, producer: u8, config: &Config) -> Option<()> {
+pub(super) fn init(state: &mut State, producer: u8, config: &Config, see: &mut impl FnMut(Fact)) -> Option<()> {
     if of(state, producer)?.stage != Stage::Starting {
         return None;
     }
-    if let Answer::Done(epoch) = coordinator::init(state, config) {
+    if let Answer::Done(epoch) = coordinator::init(state, config, see) {
         state.newest = state.newest.max(epoch);
         *of(state, producer)? = Producer { stage: Stage::Ready, epoch, fresh: true, ..Producer::default() };
     }
@@ -57,9 +57,15 @@ pub(super) fn begin(state: &mut State, producer: u8, config: &Config) -> Option<
     Some(())
 }
 
-pub(super) fn add(state: &mut State, producer: u8, partition: u8, config: &Config) -> Option<()> {
+pub(super) fn add(
+    state: &mut State,
+    producer: u8,
+    partition: u8,
+    config: &Config,
+    see: &mut impl FnMut(Fact),
+) -> Option<()> {
     let letter = letter(state, Call::Add(producer, partition), config)?;
-    match coordinator::add(state, letter.epoch, partition, config) {
+    match coordinator::add(state, letter.epoch, partition, config, see) {
         Answer::Done(_) => {
             let this = of(state, producer)?;
             this.added = this.added.with(partition);
@@ -70,11 +76,17 @@ pub(super) fn add(state: &mut State, producer: u8, partition: u8, config: &Confi
     }
 }
 
-pub(super) fn produce(state: &mut State, producer: u8, partition: u8, config: &Config) -> Option<()> {
+pub(super) fn produce(
+    state: &mut State,
+    producer: u8,
+    partition: u8,
+    config: &Config,
+    see: &mut impl FnMut(Fact),
+) -> Option<()> {
     let letter = letter(state, Call::Produce(producer, partition), config)?;
-    let asked = partition::ask(state, letter.epoch, partition, config);
+    let asked = partition::ask(state, letter.epoch, partition, config, see);
     let answer = match asked {
-        Ok(guard) => partition::append(state, letter.attempt, letter.epoch, partition, guard, config),
+        Ok(guard) => partition::append(state, letter.attempt, letter.epoch, partition, guard, config, see),
         Err(refused) => refused,
     };
     match answer {
@@ -88,9 +100,15 @@ pub(super) fn produce(state: &mut State, producer: u8, partition: u8, config: &C
     }
 }
 
-pub(super) fn end(state: &mut State, producer: u8, commit: bool, config: &Config) -> Option<()> {
+pub(super) fn end(
+    state: &mut State,
+    producer: u8,
+    commit: bool,
+    config: &Config,
+    see: &mut impl FnMut(Fact),
+) -> Option<()> {
     let letter = letter(state, Call::End(producer, commit), config)?;
-    let answer = coordinator::end(state, letter.epoch, commit, config);
+    let answer = coordinator::end(state, letter.epoch, commit, config, see);
     let this = of(state, producer)?;
     match answer {
         Answer::Done(epoch) => {
@@ -158,7 +176,7 @@ pub(super) fn letter(state: &mut State, call: Call, config: &Config) -> Option<L
             }
             Some(Letter { kind: Late::End, epoch: this.epoch, commit, ..Letter::default() })
         }
-        Call::Marker(partition) => coordinator::marker(state, partition),
+        Call::Marker(partition) => coordinator::marker(state, partition, config),
         Call::Complete => {
             let due = state.txn.phase.is_prepared() && state.unmarked.is_empty();
             let commit = state.txn.phase == Phase::PrepareCommit;

@@ -1,9 +1,8 @@
 //! A consumer of the output with `read_committed`. Its fetch has two halves, because it may wait for records in between.
 
-use bellwether_trace::Rule;
-
+use super::super::guards;
 use super::super::state::{Fate, OUTPUT, Reader, Set, State};
-use super::Config;
+use super::{Config, Fact};
 
 pub(super) fn look(state: &mut State) -> Option<()> {
     if state.reader.waits {
@@ -16,21 +15,24 @@ pub(super) fn look(state: &mut State) -> Option<()> {
 }
 
 /// Returns the records below the last stable offset, without the aborted ones.
-pub(super) fn read(state: &mut State, config: &Config) -> Option<()> {
+pub(super) fn read(state: &mut State, config: &Config, see: &mut impl FnMut(Fact)) -> Option<()> {
     let reader = std::mem::take(&mut state.reader);
     if !reader.waits {
         return None;
     }
-    let unbounded = !config.holds(Rule::TxnReadStable);
-    let stretched = !config.holds(Rule::TxnReadOneBound) && !reader.open;
+    let (mut unstable, mut unlisted) = (false, false);
     for (at, attempt) in (0u8..).zip(&state.attempts) {
-        state.dirty |= match attempt.records[usize::from(OUTPUT)] {
-            // Above the last stable offset.
-            Fate::Open => unbounded || stretched,
-            // In the list of aborted transactions, which belongs to the same moment as the records.
-            Fate::Aborted => !config.holds(Rule::TxnReadAbortedList) && !reader.aborted.contains(at),
-            Fate::Missing | Fate::Committed => false,
-        };
+        match attempt.records[usize::from(OUTPUT)] {
+            // It ends at least one offset above the last stable one.
+            Fate::Open => unstable |= guards::may_read(config.rules, 1, 0, reader.open).is_ok(),
+            // The list of the first look lacks it.
+            Fate::Aborted if !reader.aborted.contains(at) => {
+                unlisted |= guards::may_list(config.rules, Fate::Aborted, false).is_ok();
+            }
+            Fate::Missing | Fate::Committed | Fate::Aborted => {}
+        }
     }
+    see(Fact::Read { unstable, unlisted });
+    state.dirty |= unstable || unlisted;
     Some(())
 }
