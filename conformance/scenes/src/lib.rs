@@ -5,5 +5,7 @@ pub mod coordinate;
 pub mod disk;
 pub mod drive;
 pub mod mutate;
+#[doc(hidden)]
+pub mod paths;
 pub mod venv;
 pub mod walk;

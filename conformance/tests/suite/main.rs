@@ -8,6 +8,7 @@ mod late;
 mod live;
 mod load;
 mod mutations;
+mod paths_transactions;
 mod quorum;
 mod starts;
 mod transactions;

@@ -1,18 +1,16 @@
 //! What producers, consumers and the sender of markers do in a scene.
 
 use bellwether_core::{
-    Caller, ConsumerFetch, GroupRequest, Machine, Markers, Permit, TransactionMarker, TxnReply, TxnRequest,
-    Verification,
+    Caller, ConsumerFetch, GroupRequest, Machine, Markers, Permit, ReadCommitted, TransactionMarker, TxnReply,
+    TxnRequest, TxnResponse, Verification,
 };
 use bellwether_trace::Producer;
-use bellwether_wire::Uuid;
 use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
+use bellwether_wire::{ResponseError, Uuid};
 
 use super::super::scenes::{commit_request, text};
 use super::logs::{Batch, Topic};
-use super::{Cluster, TIMEOUT, effects};
-
-const GROUP: &str = "g";
+use super::{Cluster, GROUP, TIMEOUT, effects};
 
 fn caller() -> Caller {
     Caller { client_id: "client".into(), client_host: "/127.0.0.1".into(), version: 9, fresh: Uuid::nil() }
@@ -21,10 +19,15 @@ fn caller() -> Caller {
 impl Cluster {
     /// Sends a request to the transaction coordinator. None if it is refused, or has to wait.
     fn request(&mut self, request: TxnRequest) -> Option<TxnReply> {
+        self.respond(self.token as i64 + 1, request)?.ok()
+    }
+
+    /// The transaction coordinator's answer to a request, for which it may use a producer id. None if it comes later.
+    pub(crate) fn respond(&mut self, unused_id: i64, request: TxnRequest) -> Option<TxnResponse> {
         (self.token, self.answer) = (self.token + 1, None);
         let token = self.token;
-        self.coordinate(|c, at, fx| c.request(at, token, &Some(token as i64), request, fx));
-        self.answer.take()?.ok()
+        self.coordinate(|c, at, fx| c.request(at, token, &Some(unused_id), request, fx));
+        self.answer.take()
     }
 
     fn producer_after(&mut self, request: TxnRequest) -> Option<Producer> {
@@ -58,9 +61,19 @@ impl Cluster {
         self.ask_for(producer, topic, if self.older { Verification::Confirm } else { Verification::Add })
     }
 
-    pub(super) fn ask_for(&mut self, producer: Producer, topic: Topic, how: Verification) -> Option<Permit> {
+    /// The leader's part of [`Cluster::ask`].
+    pub(crate) fn permit(
+        &mut self,
+        producer: Producer,
+        topic: Topic,
+        how: Verification,
+    ) -> Result<Permit, ResponseError> {
         let (wall, sequence) = (self.wall(), (topic == Topic::Data).then(|| self.sequence(producer)));
-        let permit = self.logs.step(topic, |p, fx| p.ask(wall, producer, sequence, how, fx)).ok()?;
+        self.logs.step(topic, |p, fx| p.ask(wall, producer, sequence, how, fx))
+    }
+
+    pub(super) fn ask_for(&mut self, producer: Producer, topic: Topic, how: Verification) -> Option<Permit> {
+        let permit = self.permit(producer, topic, how).ok()?;
         let agreed = match how {
             _ if !permit.needs_answer() => true,
             Verification::Add => self.add(producer, topic),
@@ -72,19 +85,24 @@ impl Cluster {
         agreed.then_some(permit)
     }
 
-    fn sequence(&self, producer: Producer) -> i32 {
+    /// The sequence number that the leader of `t` expects next.
+    pub(crate) fn sequence(&self, producer: Producer) -> i32 {
         let known = self.logs.leader(Topic::Data).producers().producer(producer.id);
         known.filter(|known| known.epoch == producer.epoch).map_or(0, |known| known.last_sequence + 1)
     }
 
     /// The leader of `t` goes on with the batch for which it has asked.
     pub(super) fn append(&mut self, permit: Option<Permit>) {
-        let Some(producer) = permit.map(|permit| permit.producer()) else { return };
-        let mut batch = Batch::new(self.wall(), Some(producer), Vec::new());
-        batch.header.base_sequence = self.sequence(producer);
-        if self.logs.append(Topic::Data, batch, permit).is_ok() {
-            self.replicate(Topic::Data);
+        if let Some(permit) = permit {
+            _ = self.append_numbered(permit, self.sequence(permit.producer()));
         }
+    }
+
+    /// [`Cluster::append`] with this sequence number. Returns the offset after the batch.
+    pub(crate) fn append_numbered(&mut self, permit: Permit, sequence: i32) -> Result<i64, ResponseError> {
+        let mut batch = Batch::new(self.wall(), Some(permit.producer()), Vec::new());
+        batch.header.base_sequence = sequence;
+        self.logs.append(Topic::Data, batch, Some(permit)).inspect(|_| self.replicate(Topic::Data))
     }
 
     /// [`Cluster::ask`], after a producer of the older protocol has added the partition.
@@ -109,13 +127,13 @@ impl Cluster {
     }
 
     /// Takes the markers that the coordinator wants delivered.
-    pub(super) fn markers(&mut self) -> Vec<Markers> {
+    pub(crate) fn markers(&mut self) -> Vec<Markers> {
         self.request(TxnRequest::NextMarkers);
         std::mem::take(&mut self.outbox)
     }
 
     /// A marker reaches a leader. Returns whether it is committed.
-    pub(super) fn mark(&mut self, topic: Topic, marker: TransactionMarker) -> bool {
+    pub(crate) fn mark(&mut self, topic: Topic, marker: TransactionMarker) -> bool {
         let batch = Batch::marker(self.wall(), marker);
         let append = || self.logs.append(topic, batch, None);
         let appended = match topic {
@@ -127,7 +145,7 @@ impl Cluster {
     }
 
     /// Tells the coordinator that a partition has its marker.
-    pub(super) fn report(&mut self, markers: &Markers, topic: Topic) {
+    pub(crate) fn report(&mut self, markers: &Markers, topic: Topic) {
         let (id, decision) = (markers.id.clone(), markers.decision);
         self.request(TxnRequest::Marked { id, decision, partitions: vec![topic.name()] });
     }
@@ -156,11 +174,22 @@ impl Cluster {
 
     /// TxnOffsetCommit. A generation other than -1 needs a member, and the group has none.
     pub(super) fn commit_in_transaction(&mut self, producer: Producer, generation: i32, offset: i64) {
-        let Some(permit) = self.send(producer, Topic::Offsets) else { return };
-        let request = commit_request(GROUP, "", generation, 0, offset);
+        if let Some(permit) = self.send(producer, Topic::Offsets) {
+            self.commit_with(permit, generation, offset);
+        }
+    }
+
+    /// The group coordinator goes on with the offset for which its leader has asked. Returns the outcome of the append.
+    pub(crate) fn commit_with(
+        &mut self,
+        permit: Permit,
+        generation: i32,
+        offset: i64,
+    ) -> Option<Result<i64, ResponseError>> {
+        let (producer, request) = (permit.producer(), commit_request(GROUP, "", generation, 0, offset));
         let fx =
             effects(self.now, |at, fx| self.groups.commit_in_transaction(at, 0, &caller(), producer.id, request, fx));
-        self.store_offsets(Some(permit), fx);
+        self.store_offsets(Some(permit), fx)
     }
 
     /// OffsetCommit.
@@ -169,7 +198,7 @@ impl Cluster {
     }
 
     /// OffsetFetch for all partitions.
-    pub(super) fn fetch_offsets(&mut self) {
+    pub(crate) fn fetch_offsets(&mut self) {
         let mut request = OffsetFetchRequestGroup::default();
         (request.group_id, request.member_epoch, request.topics) = (text(GROUP).into(), -1, None);
         self.ask_groups(GroupRequest::Fetch(request));
@@ -184,13 +213,19 @@ impl Cluster {
     pub(super) fn read(&mut self, offset: i64, meanwhile: impl FnOnce(&mut Cluster)) {
         let look = self.logs.leader(Topic::Data).look();
         meanwhile(self);
-        let end = self.logs.leader(Topic::Data).stable_bound(&look);
+        self.answer_fetch(offset, &look);
+    }
+
+    /// The second half of [`Cluster::read`]. Returns the consumer's position afterwards.
+    pub(crate) fn answer_fetch(&mut self, offset: i64, look: &ReadCommitted) -> i64 {
+        let end = self.logs.leader(Topic::Data).stable_bound(look);
         let aborted = self.logs.aborted(Topic::Data, offset, end);
         let fetch = ConsumerFetch { leader_epoch: -1, offset, last_fetched_epoch: -1, any_replica: false };
         if offset < end {
-            let read = self.logs.step(Topic::Data, |p, fx| p.read_committed(&fetch, &look, end, &aborted, false, fx));
+            let read = self.logs.step(Topic::Data, |p, fx| p.read_committed(&fetch, look, end, &aborted, false, fx));
             read.expect("the leader has these records");
         }
+        end.max(offset)
     }
 
     /// The leader of `t` forgets the producers that have been silent for this many ms.

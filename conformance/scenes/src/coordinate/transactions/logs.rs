@@ -12,7 +12,7 @@ use bellwether_trace::{
 };
 use bellwether_wire::{BatchHeader, ResponseError};
 
-use super::super::{BROKER_EPOCHS, CONTROLLER, Record, record, two_brokers};
+use super::super::{BROKER_EPOCHS, CONTROLLER, Record, file, record, two_brokers};
 
 /// Attributes of a batch.
 const TRANSACTIONAL: i16 = 0x10;
@@ -20,7 +20,7 @@ const CONTROL: i16 = 0x20;
 
 /// The topics, each with one partition.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Topic {
+pub(crate) enum Topic {
     State,
     Offsets,
     Data,
@@ -40,7 +40,7 @@ impl Topic {
 
 /// A batch. Only those of coordinators need their records.
 #[derive(Clone)]
-pub(super) struct Batch {
+pub(crate) struct Batch {
     pub header: BatchHeader,
     pub records: Vec<Record>,
     pub marker: Option<TransactionMarker>,
@@ -83,7 +83,7 @@ struct Pair {
 }
 
 /// The partitions of all topics, and the trace.
-pub(super) struct Logs {
+pub(crate) struct Logs {
     pub lines: Vec<Line>,
     pairs: [Pair; 3],
     metadata_offset: i64,
@@ -189,6 +189,11 @@ impl Logs {
             });
         }
         logs
+    }
+
+    /// The trace so far as a single file.
+    pub fn file(&self, run: &str) -> Vec<u8> {
+        file(self.lines.clone(), run, Vec::new())
     }
 
     /// Makes the follower the leader.

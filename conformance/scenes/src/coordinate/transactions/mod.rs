@@ -4,14 +4,14 @@
 
 mod clients;
 mod life;
-mod logs;
+pub(crate) mod logs;
 mod scenes;
 
 use std::sync::Arc;
 
 use bellwether_core::{
-    GroupConfig, GroupCoordinator, HostEffect, Machine, Markers, Millis, Moment, Permit, Rules, TransactionConfig,
-    TransactionCoordinator, TxnEffect, TxnReply, TxnResponse,
+    GroupConfig, GroupCoordinator, HostEffect, Machine, Markers, Millis, Moment, Permit, Rules, Topics,
+    TransactionConfig, TransactionCoordinator, TxnEffect, TxnReply, TxnResponse,
 };
 use bellwether_trace::{Line, Rule};
 use bellwether_wire::{ResponseError, Uuid};
@@ -22,20 +22,24 @@ use logs::{Batch, Logs, Topic};
 pub use scenes::{SCENES, Scene};
 
 /// The wall clock when a scene begins, in ms since 1970.
-const BEGINNING: i64 = 1_000_000;
+pub(crate) const BEGINNING: i64 = 1_000_000;
 /// The timeout of transactions, and how long an unused transactional id is kept.
-const TIMEOUT: Millis = 20_000;
+pub(crate) const TIMEOUT: Millis = 20_000;
 const EXPIRATION: Millis = 100_000;
+/// The group whose offsets transactions commit.
+pub(crate) const GROUP: &str = "g";
 
 /// Two brokers with one partition each of `__transaction_state`, `__consumer_offsets` and a topic `t`.
 pub struct Cluster {
-    logs: Logs,
+    pub(crate) logs: Logs,
     transactions: TransactionCoordinator,
     groups: GroupCoordinator,
     rules: Rules,
-    now: Millis,
+    pub(crate) now: Millis,
+    /// Gives the cluster a transaction.version before KIP-890.
+    pub(crate) older_cluster: bool,
     /// Stops the follower of this topic from fetching, so that nothing more is committed.
-    held: Option<Topic>,
+    pub(crate) held: Option<Topic>,
     /// Makes the transaction coordinator's appends fail.
     refuses: bool,
     /// The transactional id that clients use, and whether they speak the protocol before KIP-890.
@@ -66,6 +70,31 @@ fn effects<R>(now: Millis, step: impl FnOnce(&Moment<'_>, &mut Vec<HostEffect<R>
     fx
 }
 
+/// The same topics in a cluster with transaction.version 1.
+struct BeforeKip890<'a>(&'a dyn Topics);
+
+impl Topics for BeforeKip890<'_> {
+    fn topic(&self, name: &str) -> Option<(Uuid, i32)> {
+        self.0.topic(name)
+    }
+
+    fn name(&self, id: Uuid) -> Option<String> {
+        self.0.name(id)
+    }
+
+    fn names(&self) -> Vec<String> {
+        self.0.names()
+    }
+
+    fn offset(&self) -> i64 {
+        self.0.offset()
+    }
+
+    fn transaction_version(&self) -> i16 {
+        1
+    }
+}
+
 /// Lets a coordinator read its log.
 fn load<M: Machine>(machine: &mut M, logs: &Logs, topic: Topic, now: Millis) -> Vec<HostEffect<M::Response>> {
     for Batch { header, records, marker } in logs.batches(topic) {
@@ -93,6 +122,7 @@ impl Cluster {
             groups: group_coordinator(rules, 0),
             rules,
             now: 0,
+            older_cluster: false,
             held: None,
             refuses: false,
             id: "a",
@@ -122,7 +152,7 @@ impl Cluster {
     }
 
     /// Moves leadership to the other broker, whose coordinator has yet to load its log.
-    fn elect(&mut self, topic: Topic) {
+    pub(crate) fn elect(&mut self, topic: Topic) {
         let (rules, epoch) = (self.rules, self.logs.leader(topic).leader_epoch() + 1);
         match topic {
             Topic::State => {
@@ -138,7 +168,7 @@ impl Cluster {
         self.logs.elect(topic);
     }
 
-    fn load(&mut self, topic: Topic) {
+    pub(crate) fn load(&mut self, topic: Topic) {
         match topic {
             Topic::State => {
                 let fx = load(&mut self.transactions, &self.logs, topic, self.now);
@@ -168,7 +198,7 @@ impl Cluster {
     }
 
     /// The follower fetches until everything is committed, unless it is held.
-    fn replicate(&mut self, topic: Topic) {
+    pub(crate) fn replicate(&mut self, topic: Topic) {
         if self.held == Some(topic) {
             return;
         }
@@ -185,7 +215,10 @@ impl Cluster {
 
     /// Runs a step of the transaction coordinator.
     fn coordinate(&mut self, step: impl FnOnce(&mut TransactionCoordinator, &Moment<'_>, &mut Vec<TxnEffect>)) {
-        let fx = effects(self.now, |at, fx| step(&mut self.transactions, at, fx));
+        let fx = effects(self.now, |at, fx| match self.older_cluster {
+            true => step(&mut self.transactions, &Moment { topics: &BeforeKip890(at.topics), ..*at }, fx),
+            false => step(&mut self.transactions, at, fx),
+        });
         self.store_states(fx);
     }
 
@@ -210,7 +243,13 @@ impl Cluster {
     }
 
     /// Carries out the effects of the group coordinator. With a permit, its records belong to a transaction.
-    fn store_offsets<R>(&mut self, permit: Option<Permit>, fx: Vec<HostEffect<R>>) {
+    /// Returns the outcome of its append, if it makes one.
+    fn store_offsets<R>(
+        &mut self,
+        permit: Option<Permit>,
+        fx: Vec<HostEffect<R>>,
+    ) -> Option<Result<i64, ResponseError>> {
+        let mut appended = None;
         for effect in fx {
             match effect {
                 HostEffect::Trace(event) => self.logs.record(Topic::Offsets, event),
@@ -221,13 +260,15 @@ impl Cluster {
                     let fx = effects(self.now, |at, fx| self.groups.appended(at, end, fx));
                     self.store_offsets(None, fx);
                     self.replicate(Topic::Offsets);
+                    appended = Some(end);
                 }
             }
         }
+        appended
     }
 
     /// Advances the clock, and fires the transaction coordinator's timers.
-    fn pass(&mut self, ms: Millis) {
+    pub(crate) fn pass(&mut self, ms: Millis) {
         let until = self.now + ms;
         while let Some(due) = self.transactions.next_timer().filter(|due| *due <= until) {
             self.now = self.now.max(due);

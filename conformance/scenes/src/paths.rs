@@ -1,0 +1,3 @@
+//! Paths of the models of groups, transactions and the quorum: written as traces, and replayed in the core.
+
+pub mod transactions;
