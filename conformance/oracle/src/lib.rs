@@ -455,7 +455,10 @@ impl Oracle {
         }
         let checked = self.transactions.step(&self.partitions, tp, line.n, &line.event);
         checked.map_err(|why| Rejection { partition: Some(tp), id: why.id, why: why.why })?;
-        self.coverage.coordinated(&line.event);
+        // The model without a rule has outcomes that coverage does not list.
+        if self.rules == Rules::ALL {
+            self.coverage.coordinated(&line.event);
+        }
         self.remember(file, line, &[tp]);
         Ok(())
     }
