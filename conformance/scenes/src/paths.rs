@@ -2,3 +2,4 @@
 
 pub mod quorum;
 pub mod groups;
+pub mod transactions;

@@ -11,6 +11,7 @@ mod load;
 mod mutations;
 mod paths_quorum;
 mod paths_groups;
+mod paths_transactions;
 mod quorum;
 mod starts;
 mod transactions;

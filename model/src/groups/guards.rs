@@ -339,8 +339,3 @@ pub fn check_classic_commit(rules: Rules, group: Round, sender: Option<(Holder, 
 pub fn may_expire(rules: Rules, members: usize, subscribed: bool) -> Verdict {
     require(rules, Rule::OffsetsExpireEmpty, members == 0 || !subscribed)
 }
-
-/// Whether an offset may count as committed. `pending`: it belongs to a transaction whose marker has not arrived.
-pub fn may_use_offset(rules: Rules, pending: bool) -> Verdict {
-    require(rules, Rule::TxnOffsetsCommitted, !pending)
-}

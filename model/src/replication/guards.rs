@@ -101,3 +101,8 @@ pub fn may_keep_position(rules: Rules, position: Position) -> Verdict {
 pub fn may_have_earlier_cause(rule: Rule) -> bool {
     rule == Rule::HighWatermarkReplicated
 }
+
+/// Whether a broker may take a producer's request. The oracle of transactions asks this of a leader's other steps too.
+pub fn may_produce(rules: Rules, leads: bool) -> Verdict {
+    require(rules, Rule::ProduceLeader, leads)
+}

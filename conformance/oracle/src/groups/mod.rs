@@ -11,6 +11,7 @@ mod state;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use bellwether_model::transactions::guards::{Fate, may_count_offset};
 use bellwether_model::groups::{Phase, guards};
 use bellwether_model::replication::Log;
 use bellwether_model::rules::{Rules, Verdict};
@@ -295,7 +296,8 @@ impl Coordinators {
 /// What a coordinator breaks if it has this offset instead of the committed one.
 fn broken_by(group: Option<&Group>, wrong: Option<&GroupOffset>, rules: Rules) -> &'static str {
     let early = group.zip(wrong).is_some_and(|(group, wrong)| group.pending.has(wrong.partition, wrong.offset));
-    guards::may_use_offset(rules, early).map_or_else(Rule::id, |()| Invariant::OffsetsDurable.id())
+    let fate = if early { Fate::Open } else { Fate::Committed };
+    may_count_offset(rules, fate).map_or_else(Rule::id, |()| Invariant::OffsetsDurable.id())
 }
 
 /// Checks that a new coordinator has loaded what is in its log.
