@@ -7,6 +7,7 @@
 mod dist;
 mod fuzz;
 mod image;
+mod lint;
 mod packages;
 mod schemas;
 
@@ -32,6 +33,7 @@ cargo xtask dist         build the static binary target/dist/bellwether and chec
 cargo xtask image        write the container image, from that binary, from `--quick` or from each `--binary FILE`;
                          `--test` tests it. Needs apt-get
 cargo xtask packages …   write the packages for Python, Node.js, Java, Go and Rust; `--test` tests them; see `--help`
+cargo xtask lint …       run the linters and type checkers of all languages but the workspace's Rust; see `--help`
 cargo xtask fix          format the code and apply clippy's suggestions
 cargo xtask fuzz 30s     run each fuzz target for this long; a plain number is a total number of inputs; `--build` only
                          builds them
@@ -63,6 +65,7 @@ fn main() -> ExitCode {
         ["dist", options @ ..] => dist::dist(&root(), options),
         ["image", options @ ..] => image::image(&root(), options),
         ["packages", options @ ..] => packages::packages(&root(), options),
+        ["lint", options @ ..] => lint::lint(&root(), options),
         ["fix"] => fix(),
         ["fuzz", "--build"] => fuzz::build(&root(), fuzz::Amount::Seconds(0)),
         ["fuzz", amount] => match fuzz::Amount::parse(amount) {

@@ -16,7 +16,9 @@ use std::time::Instant;
 use std::{env, fs, thread};
 
 use crate::dist::{self, at};
-use job::{Job, Run as _};
+pub(crate) use java::SPRING_BOOT;
+use job::Job;
+pub(crate) use job::{Run, copy};
 use platform::Platform;
 
 const USAGE: &str = "\
@@ -42,7 +44,6 @@ struct Package {
     build: fn(&Job, &Binary, &Path) -> Result<(), String>,
     /// Installs the package in a new project, and runs its tests.
     test: fn(&Job, &Binary, Source) -> Result<Installed, String>,
-    lint: fn(&Job) -> Result<(), String>,
 }
 
 /// The program that the packages carry.
@@ -101,7 +102,8 @@ fn run(root: &Path, scratch: &Path, options: &Options) -> Result<bool, String> {
     let job = |package: &Package, step| Job::new(root, package.name, scratch.join(step).join(package.name), &proxy);
     let chosen = |package: &Package| options.names.is_empty() || options.names.contains(&package.name);
     if options.mode == Mode::Lint {
-        return Ok(each("lint", chosen, |package| (package.lint)(&job(package, "lint")?)).is_some());
+        let names: Vec<_> = PACKAGES.iter().filter(|package| chosen(package)).map(|package| package.name).collect();
+        return crate::lint::packages(root, &names);
     }
 
     let binary = options.binary(root)?;

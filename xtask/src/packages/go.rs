@@ -7,7 +7,7 @@ use super::{Binary, Installed, Package, Source, VERSION};
 use crate::dist::at;
 
 pub(super) const PACKAGE: Package =
-    Package { name: "go", file: |_| format!("bellwether-go-{VERSION}.tar.gz"), build, test, lint };
+    Package { name: "go", file: |_| format!("bellwether-go-{VERSION}.tar.gz"), build, test };
 
 const FOLDER: &str = "bellwether-go";
 
@@ -37,15 +37,4 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
     };
     user("tests", "-test.timeout=5m").run()?;
     Ok(Installed { parent: user("parent", ""), cost: None })
-}
-
-fn lint(job: &Job) -> Result<(), String> {
-    job.stage(".")?;
-    for module in [".", "tests"] {
-        for linter in ["vet", "run honnef.co/go/tools/cmd/staticcheck@v0.8.2"] {
-            job.command("go", &format!("-C {module} {linter} ./...")).run()?;
-        }
-    }
-    let unformatted = job.command("gofmt", "-l .").printed()?;
-    if unformatted.is_empty() { Ok(()) } else { Err(format!("gofmt would change {unformatted}")) }
 }

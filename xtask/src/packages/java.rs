@@ -6,17 +6,12 @@ use std::process::Command;
 use super::job::{Job, Run as _, copy};
 use super::{Binary, Installed, Package, Source, VERSION};
 
-pub(super) const PACKAGE: Package = Package {
-    name: "java",
-    file: |platform| format!("bellwether-{VERSION}-{}.jar", platform.name()),
-    build,
-    test,
-    lint,
-};
+pub(super) const PACKAGE: Package =
+    Package { name: "java", file: |platform| format!("bellwether-{VERSION}-{}.jar", platform.name()), build, test };
 
 /// Older versions of this plugin do not read the POM in the jar.
 const INSTALL_FILE: &str = "org.apache.maven.plugins:maven-install-plugin:3.1.4:install-file";
-const SPRING_BOOT: [&str; 2] = ["3.5.16", "4.2.0"];
+pub(crate) const SPRING_BOOT: [&str; 2] = ["3.5.16", "4.2.0"];
 
 fn build(job: &Job, binary: &Binary, file: &Path) -> Result<(), String> {
     job.stage(".")?;
@@ -54,11 +49,6 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
     let mut parent = job.as_user(job.command("java", "Parent"), binary, source);
     parent.env("CLASSPATH", format!("{}:target/test-classes", jar.display()));
     Ok(Installed { parent, cost: None })
-}
-
-fn lint(job: &Job) -> Result<(), String> {
-    job.stage(".")?;
-    maven(job, "compile -Dmaven.compiler.failOnWarning").run()
 }
 
 fn maven(job: &Job, arguments: &str) -> Command {

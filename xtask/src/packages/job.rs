@@ -98,7 +98,7 @@ impl Binary {
 }
 
 /// Runs a command that must succeed. Several run at once, so the output is shown only as part of an error.
-pub(super) trait Run {
+pub(crate) trait Run {
     fn printed(&mut self) -> Result<String, String>;
 
     fn run(&mut self) -> Result<(), String> {
@@ -117,7 +117,7 @@ impl Run for Command {
 }
 
 /// Copies a file, or a folder without its hidden and generated files.
-pub(super) fn copy(from: &Path, to: &Path) -> Result<(), String> {
+pub(crate) fn copy(from: &Path, to: &Path) -> Result<(), String> {
     if !from.is_dir() {
         to.parent().map_or(Ok(()), fs::create_dir_all).map_err(at(to))?;
         return fs::copy(from, to).map(drop).map_err(at(from));

@@ -6,13 +6,8 @@ use std::process::Command;
 use super::job::{Job, Run as _, copy};
 use super::{Binary, Installed, Package, Source, VERSION};
 
-pub(super) const PACKAGE: Package = Package {
-    name: "node",
-    file: |platform| format!("bellwether-{VERSION}-{}.tgz", platform.name()),
-    build,
-    test,
-    lint,
-};
+pub(super) const PACKAGE: Package =
+    Package { name: "node", file: |platform| format!("bellwether-{VERSION}-{}.tgz", platform.name()), build, test };
 
 fn build(job: &Job, binary: &Binary, file: &Path) -> Result<(), String> {
     compile(job)?;
@@ -42,11 +37,6 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
     let user = |arguments| job.as_user(job.command("node", arguments), binary, source);
     user("--test --test-reporter=spec example.test.mjs broker.test.mjs command.test.mjs").run()?;
     Ok(Installed { parent: user("parent.cjs"), cost: None })
-}
-
-fn lint(job: &Job) -> Result<(), String> {
-    compile(job)?;
-    npm(job, "run lint").run()
 }
 
 fn compile(job: &Job) -> Result<(), String> {

@@ -12,7 +12,6 @@ pub(super) const PACKAGE: Package = Package {
     file: |platform| format!("bellwether-{VERSION}-py3-none-{}.whl", platform.wheel_tag()),
     build,
     test,
-    lint,
 };
 
 fn build(job: &Job, binary: &Binary, file: &Path) -> Result<(), String> {
@@ -56,13 +55,6 @@ fn kcat(job: &Job) -> Result<Option<PathBuf>, String> {
     let script = format!("cd ..; {fetch} || (apt-get update -qq && {fetch}); {unpack}");
     job.command("sh", "-ec").arg(script).run()?;
     Ok(Some(job.folder.join("kcat")))
-}
-
-fn lint(job: &Job) -> Result<(), String> {
-    job.stage(".")?;
-    copy(&job.root.join("packages/stand_in.py"), &job.project.join("tests/stand_in.py"))?;
-    installer(job, &job.sources.join("requirements-lint.txt"))?.run()?;
-    ["-m ruff check", "-m ruff format --diff", "-m mypy"].iter().try_for_each(|linter| python(job, linter).run())
 }
 
 /// Creates the virtual environment `venv` beside the project, and returns the command that fills it.

@@ -11,7 +11,6 @@ pub(super) const PACKAGE: Package = Package {
     file: |platform| format!("bellwether-testing-{VERSION}-{}.crate", platform.name()),
     build,
     test,
-    lint,
 };
 
 const FOLDER: &str = concat!("bellwether-testing-", env!("CARGO_PKG_VERSION"));
@@ -37,14 +36,6 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
     job.as_user(cargo(job, "test --offline"), binary, source).run()?;
     let parent = job.as_user(job.command(job.project.join("target/debug/user"), ""), binary, source);
     Ok(Installed { parent, cost: None })
-}
-
-/// The crate itself is linted with the workspace.
-fn lint(job: &Job) -> Result<(), String> {
-    stage(job)?;
-    cargo(job, "add --path").arg(&job.sources).run()?;
-    cargo(job, "fmt --check").run()?;
-    cargo(job, "clippy --all-targets -- -D warnings").run()
 }
 
 /// With the workspace's lock file, the dependencies are those that are already downloaded.
