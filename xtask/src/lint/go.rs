@@ -20,6 +20,7 @@ const SYSTEMS: [&str; 4] = ["", "linux", "darwin", "windows"];
 const EXCLUDED: &str = "{{range .IgnoredGoFiles}}{{$.Dir}}/{{.}}\n{{end}}";
 
 pub(super) fn vet(tools: &Tools, files: &[&str]) -> Findings {
+    version(tools)?;
     let mut found = each_package(tools, files, |folder| tools.command(folder, "go", "vet"))?;
     // gofmt's exit code does not tell in all versions. `go vet` has reported what it cannot parse.
     let mut gofmt = tools.command("", "gofmt", "-l");
@@ -38,8 +39,12 @@ pub(super) fn staticcheck(tools: &Tools, files: &[&str]) -> Findings {
     })
 }
 
+fn version(tools: &Tools) -> Result<String, String> {
+    tools.command("", "go", "env GOVERSION").printed().map_err(|why| format!("Go is missing ({why})"))
+}
+
 fn install_staticcheck(tools: &Tools) -> Result<PathBuf, String> {
-    let go = tools.command("", "go", "env GOVERSION").printed()?;
+    let go = version(tools)?;
     if !tools.builds_staticcheck
         && go.starts_with(PREBUILT.1)
         && let Some(program) = tools.prebuilt("staticcheck", PREBUILT.0)

@@ -31,8 +31,8 @@ fn compare(listed: &[&str], count: usize, exists: impl Fn(&str) -> bool, before:
     let mut problems = Vec::new();
     for file in listed {
         if !exists(file) {
-            problems.push(format!("{file} is gone: remove it from {LIST}"));
-        } else if before.is_some_and(|files| !files.split('\0').any(|old| old == *file)) {
+            problems.push(format!("{file} is gone: remove it from {LIST}, or correct its path if it has moved"));
+        } else if before.is_some_and(|files| !files.split('\0').any(|old| name(old) == name(file))) {
             problems.push(format!("{file} is not an older file: remove it from {LIST}, and make it pass its linter"));
         }
     }
@@ -42,6 +42,11 @@ fn compare(listed: &[&str], count: usize, exists: impl Fn(&str) -> bool, before:
         problems.push(format!("{LIST} has shrunk: set COUNT in older.rs to {}", listed.len()));
     }
     problems
+}
+
+/// An older file may move with its folder, so the history is searched for its name.
+fn name(file: &str) -> &str {
+    file.rsplit('/').next().unwrap_or(file)
 }
 
 #[cfg(test)]
@@ -54,6 +59,7 @@ mod tests {
         let history = Some("a\0b\0c\0gone\0");
         assert_eq!(problems(&["a", "b"], history), "");
         assert_eq!(problems(&["a", "b"], None), "");
+        assert_eq!(problems(&["a", "moved/b"], history), "");
         assert!(problems(&["a", "gone"], None).starts_with("gone is gone"));
         assert!(problems(&["a", "new"], history).starts_with("new is not an older file"));
         assert!(problems(&["a", "b", "c"], None).contains("has grown"));
