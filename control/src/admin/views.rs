@@ -36,7 +36,7 @@ pub struct BrokerView {
     /// Whether the cluster leaves it out of the metadata for clients.
     pub fenced: bool,
     /// Whether it runs in another process, out of the reach of faults.
-    pub in_other_process: bool,
+    pub(crate) in_other_process: bool,
 }
 
 /// A topic.
