@@ -1,8 +1,12 @@
 //! Our broker's responses match those recorded from Apache Kafka in every step, or the difference is declared.
 
+mod support;
+
 use std::path::Path;
 
 use bellwether_answers::{check, scripts, summary};
+
+use crate::support::BELLWETHER;
 
 /// With more than this, deviations would no longer be exceptions.
 const DEVIATIONS: usize = 20;
@@ -10,7 +14,7 @@ const DEVIATIONS: usize = 20;
 #[test]
 fn every_response_matches_apache_kafka_or_is_declared_and_the_readme_has_the_figure() {
     let scripts = scripts(&[]).unwrap();
-    let verdict = check(Path::new(env!("CARGO_BIN_EXE_bellwether")), &scripts);
+    let verdict = check(Path::new(BELLWETHER), &scripts);
     assert!(verdict.wrong.is_empty(), "{}", verdict.wrong.join("\n\n"));
     let (summary, readme) = (summary(&verdict, &scripts).unwrap(), include_str!("../README.md"));
     let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");

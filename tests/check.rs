@@ -1,11 +1,15 @@
 //! `bellwether check` from outside: its JSON, its exit codes and its text output.
 
-use std::process::{Command, Output};
+mod support;
+
+use std::process::Output;
 
 use serde_json::Value;
 
+use crate::support::bellwether;
+
 fn check(args: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_bellwether")).arg("check").args(args).output().unwrap()
+    bellwether(["check"].iter().chain(args))
 }
 
 fn json(args: &[&str]) -> (Value, Option<i32>) {

@@ -1,11 +1,10 @@
 //! The command line's contract: help with an example, output formats, exit codes.
 
-use std::io::{BufRead, BufReader};
+mod support;
+
 use std::process::{Command, Output, Stdio};
 
-fn bellwether(args: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_bellwether")).args(args).output().unwrap()
-}
+use crate::support::{BELLWETHER, bellwether, launch_broker};
 
 fn stdout(output: &Output) -> String {
     String::from_utf8_lossy(&output.stdout).into_owned()
@@ -13,7 +12,7 @@ fn stdout(output: &Output) -> String {
 
 /// The subcommands, as `--help` lists them.
 fn commands() -> Vec<String> {
-    let help = stdout(&bellwether(&["--help"]));
+    let help = stdout(&bellwether(["--help"]));
     let list = help.split("Commands:\n").nth(1).and_then(|rest| rest.split("\n\n").next()).unwrap();
     let names = list.lines().filter(|line| line.starts_with("  ") && !line.starts_with("   "));
     let names: Vec<String> = names.filter_map(|line| line.split_whitespace().next()).map(str::to_string).collect();
@@ -25,7 +24,7 @@ fn every_command_has_help_with_an_example_and_a_format_option() {
     let commands = commands();
     assert!(commands.contains(&"spec".to_string()), "{commands:?}");
     for command in commands {
-        let output = bellwether(&[&command, "--help"]);
+        let output = bellwether([&command, "--help"]);
         let help = stdout(&output);
         assert!(output.status.success(), "{command}");
         assert!(help.contains("Example"), "{command} --help has no example:\n{help}");
@@ -42,15 +41,15 @@ fn usage_errors_exit_with_2_and_suggest_a_correction() {
         assert_eq!(output.status.code(), Some(2), "{args:?}");
         assert!(!output.stderr.is_empty() && output.stdout.is_empty(), "{args:?}");
     }
-    let near = bellwether(&["spec", "fetch.leader-epok"]);
+    let near = bellwether(["spec", "fetch.leader-epok"]);
     assert!(String::from_utf8_lossy(&near.stderr).contains("fetch.leader-epoch"));
 }
 
 #[test]
 fn spec_explains_a_rule_in_both_formats() {
-    let human = bellwether(&["spec", "isr.expand-epoch-start"]);
+    let human = bellwether(["spec", "isr.expand-epoch-start"]);
     assert!(human.status.success() && stdout(&human).contains("KAFKA-7128"));
-    let json = bellwether(&["spec", "isr.expand-epoch-start", "--format", "json"]);
+    let json = bellwether(["spec", "isr.expand-epoch-start", "--format", "json"]);
     let json: serde_json::Value = serde_json::from_slice(&json.stdout).unwrap();
     assert_eq!(json["source"], "KAFKA-7128");
     assert!(json["without_it"].as_str().is_some_and(|text| text.contains("committed")));
@@ -58,7 +57,7 @@ fn spec_explains_a_rule_in_both_formats() {
 
 #[test]
 fn a_reader_that_closes_the_pipe_early_is_not_an_error() {
-    let mut child = Command::new(env!("CARGO_BIN_EXE_bellwether"))
+    let mut child = Command::new(BELLWETHER)
         .args(["spec", "--format", "json"])
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
@@ -84,17 +83,7 @@ fn nodes_start_with_the_settings_of_kafkas_configuration_files() {
             dir.path().join(roles.len().to_string()).display(),
         );
         std::fs::write(&file, text).unwrap();
-        let mut child = Command::new(env!("CARGO_BIN_EXE_bellwether"))
-            .args(["broker", "--config"])
-            .arg(&file)
-            .stdout(Stdio::piped())
-            .stderr(Stdio::null())
-            .spawn()
-            .unwrap();
-        let mut line = String::new();
-        BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
-        child.kill().unwrap();
-        child.wait().unwrap();
-        assert!(line.starts_with("ready bootstrap=127.0.0.1:"), "{roles}: '{line}'");
+        let broker = launch_broker(&["--config", file.to_str().unwrap()]);
+        assert!(broker.stdout()[0].starts_with("ready bootstrap=127.0.0.1:"), "{roles}: {:?}", broker.stdout());
     }
 }

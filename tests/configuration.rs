@@ -2,41 +2,35 @@
 
 #[path = "configuration/containers.rs"]
 mod containers;
+mod support;
 
 use std::fs;
-use std::io::{BufRead, BufReader, Read};
-use std::net::TcpStream;
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
-use std::sync::Arc;
+use std::process::Command;
 
-use bellwether_broker::{Peer, TraceSink};
+use bellwether_client::raw::RawConnection;
 use bellwether_wire::messages::describe_configs_request::DescribeConfigsResource;
 use bellwether_wire::messages::{
     ConsumerGroupDescribeRequest, ConsumerGroupHeartbeatRequest, DescribeConfigsRequest, MetadataRequest,
 };
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
+use bellwether_workload::launcher::Process;
 
-struct Broker {
-    process: Child,
-    /// The line that it prints when it is ready; empty if it exited instead.
-    ready: String,
+use crate::support::{BELLWETHER, PROCESS_TIMEOUT, launch_broker, spawn};
+
+/// A process that is ready, and the questions that these tests ask it.
+struct Broker(Process);
+
+/// The standard error of a broker that must exit with these arguments, and print nothing else.
+fn refusal(args: &[&str]) -> String {
+    let mut process = spawn(Command::new(BELLWETHER).arg("broker").args(args));
+    assert!(process.next_line(PROCESS_TIMEOUT).is_err() && process.exited().is_some(), "{:?}", process.stdout());
+    process.stderr()
 }
 
 impl Broker {
     fn start(args: &[&str]) -> Broker {
-        Broker::spawn(Command::new(env!("CARGO_BIN_EXE_bellwether")).arg("broker").args(args)).ready()
-    }
-
-    fn spawn(command: &mut Command) -> Broker {
-        let process = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
-        Broker { process, ready: String::new() }
-    }
-
-    /// Waits for its first line.
-    fn ready(mut self) -> Broker {
-        BufReader::new(self.process.stdout.take().unwrap()).read_line(&mut self.ready).unwrap();
-        self
+        Broker(launch_broker(args))
     }
 
     /// Starts a broker with a configuration file of this content.
@@ -48,7 +42,7 @@ impl Broker {
 
     /// The address of the first node that clients are told to connect to.
     fn address(&self) -> (&str, u16) {
-        let address = self.ready.strip_prefix("ready bootstrap=").and_then(|rest| rest.split([' ', ',']).next());
+        let address = self.0.bootstrap().split(',').next();
         let (host, port) = address.and_then(|address| address.rsplit_once(':')).expect("a broker that is ready");
         (host, port.parse().unwrap())
     }
@@ -56,12 +50,8 @@ impl Broker {
     fn ask(&self, version: i16, request: impl Into<RequestKind>) -> ResponseKind {
         let (host, port) = self.address();
         let host = if host.starts_with("127.") { host } else { "127.0.0.1" };
-        let (address, request) = (format!("{host}:{port}"), request.into());
-        let runtime = tokio::runtime::Runtime::new().unwrap();
-        runtime.block_on(async {
-            let peer = Peer::connect(&address.parse().unwrap(), "test", Arc::new(TraceSink::off()), 1 << 20).await;
-            peer.unwrap().call(version, &request).await.unwrap()
-        })
+        let mut connection = RawConnection::connect((host, port), PROCESS_TIMEOUT).unwrap();
+        connection.call(version, request).unwrap().expect("the connection was closed")
     }
 
     fn ids(&self) -> Vec<i32> {
@@ -82,17 +72,8 @@ impl Broker {
 
     /// Stops the broker and returns what it has printed to stderr.
     fn messages(mut self) -> String {
-        let _ = self.process.kill();
-        let mut messages = String::new();
-        self.process.stderr.take().unwrap().read_to_string(&mut messages).unwrap();
-        messages
-    }
-}
-
-impl Drop for Broker {
-    fn drop(&mut self) {
-        let _ = self.process.kill();
-        let _ = self.process.wait();
+        self.0.kill();
+        self.0.stderr()
     }
 }
 
@@ -157,9 +138,7 @@ fn nodes_start_with_kafkas_own_files() {
 fn an_unknown_name_is_an_error_on_the_command_line_and_a_warning_in_a_file() {
     let dir = tempfile::tempdir().unwrap();
     let hint = "did you mean num.partitions?";
-    let typed = Broker::start(&["--listen", "127.0.0.1:0", "-c", "num.partition=3"]);
-    assert_eq!(typed.ready, "");
-    assert!(typed.messages().contains(hint));
+    assert!(refusal(&["--listen", "127.0.0.1:0", "-c", "num.partition=3"]).contains(hint));
     let file = Broker::configured(dir.path(), "listeners=PLAINTEXT://127.0.0.1:0\nnum.partition=3\n");
     assert_eq!(file.value("num.partitions").0.as_deref(), Some("1"));
     let messages = file.messages();
@@ -180,9 +159,8 @@ fn the_node_id_comes_from_the_configuration_unless_given_on_the_command_line() {
     assert_eq!(start(&["-c", "broker.id=7", "--nodes", "3"]).ids(), [7, 8, 9]);
     assert_eq!(start(&["-c", "node.id=7", "--node-id", "5"]).ids(), [5]);
     assert_eq!(Broker::configured(dir.path(), "broker.id=4\nlisteners=PLAINTEXT://127.0.0.1:0\n").ids(), [4]);
-    let none_left = start(&["-c", "node.id=2147483647", "--nodes", "2"]);
-    assert_eq!(none_left.ready, "");
-    assert!(none_left.messages().contains("node.id"));
+    let none_left = refusal(&[&here[..], &["-c", "node.id=2147483647", "--nodes", "2"]].concat());
+    assert!(none_left.contains("node.id"));
 }
 
 /// Older versions ignored node.id for a cluster in one process, so its data always belongs to node 1.
@@ -241,9 +219,9 @@ fn a_listener_without_a_host_listens_on_every_interface() {
     let broker = Broker::start(&["-c", "listeners=PLAINTEXT://:0"]);
     let (host, port) = broker.address();
     assert!(!["", "0.0.0.0", "::"].contains(&host), "{host}");
-    TcpStream::connect(("127.0.0.1", port)).unwrap();
+    RawConnection::connect(("127.0.0.1", port), PROCESS_TIMEOUT).unwrap();
     if std::net::TcpListener::bind("[::1]:0").is_ok() {
-        TcpStream::connect(("::1", port)).unwrap();
+        RawConnection::connect(("::1", port), PROCESS_TIMEOUT).unwrap();
     }
     let anywhere = Broker::start(&["--listen", "0.0.0.0:0"]);
     assert_eq!(anywhere.address().0, "localhost");

@@ -1,10 +1,14 @@
 //! `bellwether conform`: a seed always gives the same files, and reports describe the run.
 
+mod support;
+
 use std::path::Path;
-use std::process::{Command, Output};
+use std::process::Output;
+
+use crate::support::bellwether;
 
 fn conform(arguments: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_bellwether")).arg("conform").args(arguments).output().unwrap()
+    bellwether(["conform"].iter().chain(arguments))
 }
 
 #[test]
@@ -21,7 +25,7 @@ fn a_seed_always_gives_the_same_trace_and_the_oracle_accepts_it() {
     let first = run("a");
     assert_eq!(first, run("b"));
     let kept: &Path = &dir.path().join("a/seed-7.ndjson");
-    let judged = Command::new(env!("CARGO_BIN_EXE_bellwether")).arg("validate").arg(kept).output().unwrap();
+    let judged = bellwether([Path::new("validate"), kept]);
     assert!(judged.status.success(), "{}", String::from_utf8_lossy(&judged.stdout));
 }
 

@@ -1,12 +1,16 @@
 //! `bellwether guarantees` from outside: explorations that are cut short, and its page options. (Whether the page is up
 //! to date is a separate step of the gate, since it takes an optimised build; the model's tests cover parts of it.)
 
-use std::process::{Command, Output};
+mod support;
+
+use std::process::Output;
 
 use serde_json::Value;
 
+use crate::support::bellwether;
+
 fn guarantees(args: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_bellwether")).arg("guarantees").args(args).output().unwrap()
+    bellwether(["guarantees"].iter().chain(args))
 }
 
 #[test]

@@ -6,31 +6,32 @@
 
 #[path = "hostile/memory.rs"]
 mod memory;
+mod support;
 
-use std::fs::File;
-use std::io::{BufRead, BufReader};
-use std::process::{Child, Command, Stdio};
+use std::io::Write;
+use std::process::Command;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
+use bellwether_client::raw::{RawConnection, framed, is_closed};
 use bellwether_client::{Acks, Client, ClientConfig, Consumer, Producer, ProducerConfig};
+use bellwether_env::sim::Chance;
 use bellwether_wire::batch::{self, Admission};
 use bellwether_wire::compression::Codec;
 use bellwether_wire::messages::create_topics_request::CreatableTopic;
 use bellwether_wire::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
 use bellwether_wire::messages::produce_request::{PartitionProduceData, TopicProduceData};
 use bellwether_wire::messages::{
-    AllocateProducerIdsRequest, AlterPartitionRequest, BrokerHeartbeatRequest, BrokerRegistrationRequest,
-    CreateTopicsRequest, ListOffsetsRequest, ProduceRequest,
+    AllocateProducerIdsRequest, AlterPartitionRequest, ApiVersionsRequest, BrokerHeartbeatRequest,
+    BrokerRegistrationRequest, CreateTopicsRequest, ListOffsetsRequest, ProduceRequest,
 };
 use bellwether_wire::sample::{self, SampleRng};
-use bellwether_wire::{
-    Batch, INTERNAL, RequestKind, ResponseError, ResponseKind, SUPPORTED, StrBytes, decode_response, encode_request,
-};
+use bellwether_wire::{Batch, INTERNAL, RequestKind, ResponseError, ResponseKind, SUPPORTED, StrBytes};
+use bellwether_workload::launcher::Process;
 use bytes::Bytes;
-use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::net::TcpStream;
+
+use crate::support::{BELLWETHER, launch};
 
 /// The most memory that the process may use, in KiB.
 const MAX_RSS: u64 = 200 << 10;
@@ -41,62 +42,41 @@ fn seconds() -> u64 {
     std::env::var("BELLWETHER_HOSTILE_SECONDS").map_or(6, |n| n.parse().expect("BELLWETHER_HOSTILE_SECONDS"))
 }
 
-/// A broker process and its directory, which includes its stderr.
+/// A broker process with a limit on its resources.
 struct Broker {
-    child: Child,
-    address: String,
-    /// The control address, if it has one.
-    control: String,
-    dir: tempfile::TempDir,
-}
-
-impl Drop for Broker {
-    fn drop(&mut self) {
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-    }
+    process: Process,
+    /// Its data, unless that is in memory.
+    dir: Option<tempfile::TempDir>,
 }
 
 impl Broker {
-    /// Starts a broker with this limit of file descriptors.
+    /// Starts a broker with its data on disk and this limit of file descriptors.
     fn start(descriptors: usize, config: &[&str]) -> Broker {
         let dir = tempfile::tempdir().unwrap();
         let data = format!("log.dirs={}", dir.path().join("data").display());
-        Broker::run(dir, descriptors, &[config, &[&data]].concat())
-    }
-
-    fn run(dir: tempfile::TempDir, descriptors: usize, config: &[&str]) -> Broker {
-        let flags: Vec<_> = config.iter().flat_map(|pair| ["-c", pair]).collect();
-        Broker::launch(dir, &format!("-n {descriptors}"), &flags)
+        let flags: Vec<_> = config.iter().copied().chain([data.as_str()]).flat_map(|pair| ["-c", pair]).collect();
+        let mut broker = Broker::launch(&format!("-n {descriptors}"), &flags);
+        broker.dir = Some(dir);
+        broker
     }
 
     /// `limit` is an option of `ulimit` with its value.
-    fn launch(dir: tempfile::TempDir, limit: &str, flags: &[&str]) -> Broker {
-        let mut child = Command::new("sh")
-            .args(["-c", "ulimit $0 && exec \"$@\"", limit])
-            .args([env!("CARGO_BIN_EXE_bellwether"), "broker", "--listen", "127.0.0.1:0"])
-            .args(flags)
-            .stdout(Stdio::piped())
-            .stderr(File::create(dir.path().join("stderr")).unwrap())
-            .spawn()
-            .unwrap();
-        let mut line = String::new();
-        BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
-        let word = |prefix| line.split_whitespace().find_map(|word| word.strip_prefix(prefix)).map(String::from);
-        let address = word("bootstrap=").unwrap_or_else(|| panic!("not ready: '{line}'"));
-        Broker { child, address, control: word("control=").unwrap_or_default(), dir }
+    fn launch(limit: &str, flags: &[&str]) -> Broker {
+        let mut command = Command::new("sh");
+        command.args(["-c", "ulimit $0 && exec \"$@\"", limit, BELLWETHER, "broker", "--listen", "127.0.0.1:0"]);
+        Broker { process: launch(command.args(flags)), dir: None }
     }
 
     /// The value of a line in /proc/PID/status, in KiB.
     fn memory(&self, what: &str) -> u64 {
-        let path = format!("/proc/{}/status", self.child.id());
+        let path = format!("/proc/{}/status", self.process.id());
         let status = std::fs::read_to_string(path).expect("the broker is alive");
         let line = status.lines().find(|l| l.starts_with(what)).expect("the line");
         line.split_whitespace().nth(1).and_then(|n| n.parse().ok()).expect("a number")
     }
 
     fn log(&self) -> String {
-        String::from_utf8_lossy(&std::fs::read(self.dir.path().join("stderr")).unwrap()).into_owned()
+        self.process.stderr()
     }
 }
 
@@ -114,7 +94,7 @@ struct Attack {
 impl Attack {
     fn on(broker: &Broker) -> Attack {
         Attack {
-            address: broker.address.clone(),
+            address: broker.process.bootstrap().to_owned(),
             over: AtomicBool::new(false),
             connections: AtomicU64::new(0),
             requests: AtomicU64::new(0),
@@ -127,60 +107,63 @@ impl Attack {
         !self.over.load(Ordering::Relaxed)
     }
 
-    async fn connect(&self) -> Option<TcpStream> {
-        let stream = TcpStream::connect(&self.address).await.ok()?;
+    fn connect(&self) -> Option<RawConnection> {
+        // Responses may remain unread, so give up when the socket does not accept more.
+        let stream = RawConnection::connect(&self.address, Duration::from_millis(500)).ok()?;
         self.connections.fetch_add(1, Ordering::Relaxed);
         Some(stream)
     }
 
-    async fn send(&self, stream: &mut TcpStream, bytes: &[u8]) -> bool {
-        // Responses may remain unread, so give up when the socket does not accept more.
-        let sent = tokio::time::timeout(Duration::from_millis(500), stream.write_all(bytes)).await;
+    fn send(&self, stream: &mut RawConnection, bytes: &[u8]) -> bool {
+        let sent = stream.write_all(bytes);
         self.bytes.fetch_add(bytes.len() as u64, Ordering::Relaxed);
-        match sent {
-            Ok(Ok(())) => true,
-            Ok(Err(_)) => {
-                self.ended.fetch_add(1, Ordering::Relaxed);
-                false
-            }
-            Err(_) => false,
+        if sent.as_ref().is_err_and(is_closed) {
+            self.ended.fetch_add(1, Ordering::Relaxed);
         }
+        sent.is_ok()
     }
 
     /// Reads what arrives within a short time.
-    async fn read_some(&self, stream: &mut TcpStream, within: Duration) {
-        let mut bytes = [0; 1 << 14];
-        let ended = async { while stream.read(&mut bytes).await.is_ok_and(|n| n > 0) {} };
-        if tokio::time::timeout(within, ended).await.is_ok() {
+    fn read_some(&self, stream: &mut RawConnection, within: Duration) {
+        if stream.wait_closed(within).is_ok() {
             self.ended.fetch_add(1, Ordering::Relaxed);
         }
     }
 }
 
+/// Ends an attack when it is dropped, so that the attackers' threads do not outlive a test that fails.
+struct Ending<'a>(&'a Attack);
+
+impl Drop for Ending<'_> {
+    fn drop(&mut self) {
+        self.0.over.store(true, Ordering::Relaxed);
+    }
+}
+
 /// Sends random bytes.
-async fn noise(attack: Arc<Attack>) {
-    let rng = &mut SampleRng::new(1);
+fn noise(attack: &Attack) {
+    let rng = &mut Chance::new(1);
     while attack.goes_on() {
-        let Some(mut stream) = attack.connect().await else { continue };
+        let Some(mut stream) = attack.connect() else { continue };
         for _ in 0..1 + rng.below(5) {
             let bytes: Vec<u8> = (0..1 + rng.below(20_000)).map(|_| rng.next() as u8).collect();
-            if !attack.send(&mut stream, &bytes).await {
+            if !attack.send(&mut stream, &bytes) {
                 break;
             }
         }
-        attack.read_some(&mut stream, Duration::from_millis(20)).await;
+        attack.read_some(&mut stream, Duration::from_millis(20));
     }
 }
 
 /// Sends frames that are too long, have a wrong length, or end early; and sometimes one of the maximum length.
-async fn frames(attack: Arc<Attack>) {
-    let rng = &mut SampleRng::new(2);
+fn frames(attack: &Attack) {
+    let rng = &mut Chance::new(2);
     let megabyte = vec![0x5a; 1 << 20];
     for round in 0u64.. {
         if !attack.goes_on() {
             return;
         }
-        let Some(mut stream) = attack.connect().await else { continue };
+        let Some(mut stream) = attack.connect() else { continue };
         let length: i32 = match rng.below(6) {
             0 => i32::MAX,
             1 => -1 - rng.below(1 << 30) as i32,
@@ -191,27 +174,27 @@ async fn frames(attack: Arc<Attack>) {
         };
         let mut begin = length.to_be_bytes().to_vec();
         begin.extend((0..rng.below(2000)).map(|_| rng.next() as u8));
-        attack.send(&mut stream, &begin).await;
+        attack.send(&mut stream, &begin);
         if length == 100 << 20 || round.is_multiple_of(40) {
             // The header of a Produce request of version 9, followed by megabytes of data.
-            let Some(mut stream) = attack.connect().await else { continue };
+            let Some(mut stream) = attack.connect() else { continue };
             let mut begin = (100i32 << 20).to_be_bytes().to_vec();
             begin.extend_from_slice(b"\0\0\0\x09\0\0\0\x01\xff\xff\0");
-            let mut goes = attack.send(&mut stream, &begin).await;
+            let mut goes = attack.send(&mut stream, &begin);
             for _ in 0..100 {
-                goes = goes && attack.goes_on() && attack.send(&mut stream, &megabyte).await;
+                goes = goes && attack.goes_on() && attack.send(&mut stream, &megabyte);
             }
-            attack.read_some(&mut stream, Duration::from_millis(20)).await;
+            attack.read_some(&mut stream, Duration::from_millis(20));
         }
     }
 }
 
 /// Sends requests of every API and version: valid ones, ones with changed bytes, and ones with absurd counts.
-async fn bodies(attack: Arc<Attack>) {
+fn bodies(attack: &Attack) {
     let rng = &mut SampleRng::new(3);
     let apis: Vec<_> = SUPPORTED.iter().chain(INTERNAL).collect();
     while attack.goes_on() {
-        let Some(mut stream) = attack.connect().await else { continue };
+        let Some(mut stream) = attack.connect() else { continue };
         for _ in 0..20 {
             let range = apis[rng.below(apis.len())];
             let version = range.min + rng.below((range.max - range.min + 1) as usize) as i16;
@@ -222,13 +205,12 @@ async fn bodies(attack: Arc<Attack>) {
                 sample::mutate(&mut body, rng);
                 frame.extend(body);
             }
-            frame.splice(0..0, (frame.len() as i32).to_be_bytes());
             attack.requests.fetch_add(1, Ordering::Relaxed);
-            if !attack.send(&mut stream, &frame).await {
+            if !attack.send(&mut stream, &framed(&frame)) {
                 break;
             }
             if rng.below(3) == 0 {
-                attack.read_some(&mut stream, Duration::from_millis(2)).await;
+                attack.read_some(&mut stream, Duration::from_millis(2));
             }
         }
     }
@@ -236,42 +218,41 @@ async fn bodies(attack: Arc<Attack>) {
 
 /// Slow clients: one sends a frame byte by byte, some request all data repeatedly without reading it, and many send
 /// nothing at all.
-async fn slow_clients(attack: Arc<Attack>) {
+fn slow_clients(attack: &Attack) {
     let fetch = fetch_all();
     while attack.goes_on() {
         let mut silent = Vec::new();
         for _ in 0..100 {
-            silent.extend(attack.connect().await);
+            silent.extend(attack.connect());
         }
         let mut readers = Vec::new();
         for _ in 0..4 {
-            readers.extend(attack.connect().await);
+            readers.extend(attack.connect());
         }
         for reader in &mut readers {
             for _ in 0..200 {
                 attack.requests.fetch_add(1, Ordering::Relaxed);
-                if !attack.send(reader, &fetch).await {
+                if !attack.send(reader, &fetch) {
                     break;
                 }
             }
         }
-        let Some(mut dripping) = attack.connect().await else { continue };
-        attack.send(&mut dripping, &[0, 0, 1, 0]).await;
+        let Some(mut dripping) = attack.connect() else { continue };
+        attack.send(&mut dripping, &[0, 0, 1, 0]);
         for _ in 0..30 {
-            if !attack.goes_on() || !attack.send(&mut dripping, &[0]).await {
+            if !attack.goes_on() || !attack.send(&mut dripping, &[0]) {
                 break;
             }
-            tokio::time::sleep(Duration::from_millis(100)).await;
+            std::thread::sleep(Duration::from_millis(100));
         }
     }
 }
 
 /// A Fetch request of version 4 for all of "big".
-fn fetch_all() -> Vec<u8> {
+fn fetch_all() -> Bytes {
     let mut request = b"\0\x01\0\x04\0\0\0\x01\xff\xff\xff\xff\xff\xff\0\0\0\0\0\0\0\x01\x7f\xff\xff\xff\0".to_vec();
     request.extend_from_slice(b"\0\0\0\x01\0\x03big\0\0\0\x01\0\0\0\0\0\0\0\0\0\0\0\0\x7f\xff\xff\xff");
-    request.splice(0..0, (request.len() as i32).to_be_bytes());
-    request
+    framed(&request)
 }
 
 /// Results of the good client.
@@ -312,7 +293,7 @@ async fn good(client: Client, attack: Arc<Attack>) -> Good {
 async fn random_hostile_input_does_no_harm() {
     let broker = Broker::start(1024, &["bellwether.connection.stall.ms=2000"]);
     let config = ClientConfig { request_timeout: PATIENCE, patience: Duration::ZERO, ..ClientConfig::default() };
-    let client = Client::connect(std::slice::from_ref(&broker.address), config).await.unwrap();
+    let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     for topic in ["good", "big"] {
         client.create_topic(topic, 1, 1, &[]).await.unwrap();
     }
@@ -323,22 +304,21 @@ async fn random_hostile_input_does_no_harm() {
     }
     let attack = Arc::new(Attack::on(&broker));
     let good = tokio::spawn(good(client.clone(), attack.clone()));
-    let attackers = [
-        tokio::spawn(noise(attack.clone())),
-        tokio::spawn(frames(attack.clone())),
-        tokio::spawn(bodies(attack.clone())),
-        tokio::spawn(slow_clients(attack.clone())),
-    ];
+    let ending = Ending(&attack);
+    let attackers = [noise, frames, bodies, slow_clients].map(|attacker| {
+        let attack = attack.clone();
+        std::thread::spawn(move || attacker(&attack))
+    });
     let end = Instant::now() + Duration::from_secs(seconds());
     let mut most = 0;
     while Instant::now() < end && !good.is_finished() {
         most = most.max(broker.memory("VmRSS:"));
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
-    attack.over.store(true, Ordering::Relaxed);
+    drop(ending);
     let good = good.await.expect("the good client was served");
     for attacker in attackers {
-        attacker.await.unwrap();
+        attacker.join().unwrap();
     }
     most = most.max(broker.memory("VmRSS:"));
     let peak = broker.memory("VmHWM:");
@@ -362,26 +342,21 @@ async fn random_hostile_input_does_no_harm() {
 }
 
 /// Sends a request on a new connection. Returns None if the broker closes it without a response.
-async fn ask(attack: &Attack, version: i16, body: impl Into<RequestKind>) -> Option<ResponseKind> {
-    let body = body.into();
-    let frame = encode_request(body.api_key(), version, 1, None, None, &body).expect("a request");
-    let mut stream = attack.connect().await?;
-    stream.write_all(&frame).await.ok()?;
-    let mut answer = vec![0; usize::try_from(stream.read_i32().await.ok()?).expect("a length")];
-    stream.read_exact(&mut answer).await.ok()?;
-    Some(decode_response(body.api_key(), version, answer.into()).expect("an answer").2)
+fn ask(address: &str, version: i16, body: impl Into<RequestKind>) -> Option<ResponseKind> {
+    let mut connection = RawConnection::connect(address, 6 * PATIENCE).expect("the broker listens");
+    connection.call(version, body).expect("an answer or a close")
 }
 
 /// Pretends to the controller to be broker 1: it wants to shut down, registers again, and proposes another ISR.
-async fn impersonate_broker(attack: &Attack) {
+fn impersonate_broker(address: &str) {
     for epoch in 0..20 {
         let stop = BrokerHeartbeatRequest::default().with_broker_id(1.into()).with_broker_epoch(epoch);
-        assert_eq!(ask(attack, 0, stop.with_want_shut_down(true)).await, None);
+        assert_eq!(ask(address, 0, stop.with_want_shut_down(true)), None);
         let ids = AllocateProducerIdsRequest::default().with_broker_id(1.into()).with_broker_epoch(epoch);
-        assert_eq!(ask(attack, 0, ids).await, None);
+        assert_eq!(ask(address, 0, ids), None);
     }
-    assert_eq!(ask(attack, 3, BrokerRegistrationRequest::default().with_broker_id(1.into())).await, None);
-    assert_eq!(ask(attack, 3, AlterPartitionRequest::default().with_broker_id(1.into())).await, None);
+    assert_eq!(ask(address, 3, BrokerRegistrationRequest::default().with_broker_id(1.into())), None);
+    assert_eq!(ask(address, 3, AlterPartitionRequest::default().with_broker_id(1.into())), None);
 }
 
 /// A batch with one record of this many zeros, compressed with this codec. `lies` are changes to its header; the CRC is
@@ -400,43 +375,47 @@ fn bomb(codec: Codec, zeros: usize, lies: &[(usize, &[u8])]) -> Bytes {
 }
 
 /// Sends batches with wrong headers and a large uncompressed size, and then searches them by timestamp.
-async fn send_bombs(attack: &Attack) {
-    let produce = async |batch: &Bytes| {
+fn send_bombs(address: &str) {
+    let produce = |batch: &Bytes| {
         let data = PartitionProduceData::default().with_records(Some(batch.clone()));
         let topic = TopicProduceData::default().with_name(StrBytes::from_static_str("bombs").into());
         let topic = topic.with_partition_data(vec![data]);
         let request = ProduceRequest::default().with_acks(1).with_timeout_ms(1_000).with_topic_data(vec![topic]);
-        let Some(ResponseKind::Produce(answer)) = ask(attack, 9, request).await else { panic!("no answer") };
+        let Some(ResponseKind::Produce(answer)) = ask(address, 9, request) else { panic!("no answer") };
         answer.responses[0].partition_responses[0].error_code
     };
     let (offsets, count) = ((i32::MAX - 1).to_be_bytes(), i32::MAX.to_be_bytes());
     let two_billion = bomb(Codec::Gzip, 0, &[(23, &offsets), (57, &count)]);
     for _ in 0..100 {
-        assert_eq!(produce(&two_billion).await, ResponseError::InvalidRecord.code());
+        assert_eq!(produce(&two_billion), ResponseError::InvalidRecord.code());
     }
     // Half an hour from now, according to the header.
     let soon = SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_millis() as i64 + 1_800_000;
     for codec in [Codec::Zstd, Codec::Lz4, Codec::Gzip] {
         let late = bomb(codec, 60 << 20, &[(35, &soon.to_be_bytes())]);
         for _ in 0..8 {
-            assert_eq!(produce(&late).await, 0);
+            assert_eq!(produce(&late), 0);
         }
     }
-    let search = async || {
+    let search = || {
         let partition = ListOffsetsPartition::default().with_timestamp(2_000).with_current_leader_epoch(-1);
         let topic = ListOffsetsTopic::default().with_name(StrBytes::from_static_str("bombs").into());
         let topic = topic.with_partitions(vec![partition]);
         let request = ListOffsetsRequest::default().with_replica_id((-1).into()).with_topics(vec![topic]);
-        let Some(ResponseKind::ListOffsets(answer)) = ask(attack, 7, request).await else { panic!("no answer") };
+        let Some(ResponseKind::ListOffsets(answer)) = ask(address, 7, request) else { panic!("no answer") };
         assert_eq!(answer.topics[0].partitions[0].offset, -1, "no record has such a late timestamp");
     };
     for _ in 0..5 {
-        tokio::join!(search(), search(), search(), search());
+        std::thread::scope(|scope| {
+            for _ in 0..4 {
+                scope.spawn(search);
+            }
+        });
     }
 }
 
 /// Creates many topics, and then checks as many names that could collide with theirs.
-async fn create_many_topics(attack: &Attack) {
+fn create_many_topics(address: &str) {
     for (prefix, validate_only) in [("a", false), ("b", true), ("c", true)] {
         let topic = |n| {
             let topic = CreatableTopic::default().with_name(StrBytes::from(format!("{prefix}_{n}")).into());
@@ -444,7 +423,7 @@ async fn create_many_topics(attack: &Attack) {
         };
         let request = CreateTopicsRequest::default().with_topics((0..5_000).map(topic).collect());
         let request = request.with_timeout_ms(10_000).with_validate_only(validate_only);
-        let Some(ResponseKind::CreateTopics(answer)) = ask(attack, 7, request).await else { panic!("no answer") };
+        let Some(ResponseKind::CreateTopics(answer)) = ask(address, 7, request) else { panic!("no answer") };
         assert!(answer.topics.iter().all(|t| t.error_code == 0));
     }
 }
@@ -452,20 +431,20 @@ async fn create_many_topics(attack: &Attack) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn attacks_that_once_stopped_a_broker_do_no_harm() {
     // In memory, because there will be more topics than the process can have open files.
-    let broker = Broker::run(tempfile::tempdir().unwrap(), 1024, &[]);
+    let broker = Broker::launch("-n 1024", &[]);
     let config = ClientConfig { request_timeout: PATIENCE, patience: Duration::ZERO, ..ClientConfig::default() };
-    let client = Client::connect(std::slice::from_ref(&broker.address), config).await.unwrap();
+    let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     for topic in ["good", "bombs"] {
         client.create_topic(topic, 1, 1, &[]).await.unwrap();
     }
     let attack = Arc::new(Attack::on(&broker));
     let good = tokio::spawn(good(client.clone(), attack.clone()));
     let began = Instant::now();
-    impersonate_broker(&attack).await;
+    impersonate_broker(&attack.address);
     let usurped = began.elapsed();
-    send_bombs(&attack).await;
+    send_bombs(&attack.address);
     let smuggled = began.elapsed();
-    create_many_topics(&attack).await;
+    create_many_topics(&attack.address);
     let told = format!("usurped {usurped:?}, smuggled {smuggled:?}, named {:?}", began.elapsed());
     attack.over.store(true, Ordering::Relaxed);
     let good = good.await.expect("the good client was served");
@@ -480,12 +459,12 @@ async fn attacks_that_once_stopped_a_broker_do_no_harm() {
 async fn a_broker_out_of_file_descriptors_serves_existing_connections() {
     let broker = Broker::start(512, &["log.segment.bytes=10000"]);
     let config = ClientConfig { request_timeout: PATIENCE, ..ClientConfig::default() };
-    let client = Client::connect(std::slice::from_ref(&broker.address), config).await.unwrap();
+    let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     client.create_topic("t", 1, 1, &[]).await.unwrap();
     let mut crowd = Vec::new();
     // More connections than there are file descriptors.
     for _ in 0..600 {
-        crowd.extend(TcpStream::connect(&broker.address).await);
+        crowd.extend(RawConnection::connect(broker.process.bootstrap(), PATIENCE));
     }
     let mut producer = Producer::new(&client, ProducerConfig::plain(Acks::All));
     for n in 0..10 {
@@ -506,7 +485,7 @@ async fn a_broker_out_of_file_descriptors_serves_existing_connections() {
 async fn logs_that_use_up_all_file_descriptors_keep_working() {
     let broker = Broker::start(100, &["log.segment.bytes=10000"]);
     let config = ClientConfig { request_timeout: PATIENCE, ..ClientConfig::default() };
-    let client = Client::connect(std::slice::from_ref(&broker.address), config).await.unwrap();
+    let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     for topic in ["old", "new"] {
         client.create_topic(topic, 1, 1, &[("flush.messages", "1")]).await.unwrap();
     }
@@ -522,7 +501,7 @@ async fn logs_that_use_up_all_file_descriptors_keep_working() {
     // Logs leave a few descriptors to connections. Further ones are closed, and do not wait for an answer.
     let mut crowd = Vec::new();
     for _ in 0..30 {
-        crowd.extend(served(&broker.address).await);
+        crowd.extend(served(broker.process.bootstrap()));
     }
     assert!((3..30).contains(&crowd.len()), "{} connections are served", crowd.len());
     let advice = "new connections are closed: out of file descriptors (the limit is 100)";
@@ -539,11 +518,9 @@ async fn logs_that_use_up_all_file_descriptors_keep_working() {
 }
 
 /// A new connection on which a request was answered. `None` if the broker closes it.
-async fn served(address: &str) -> Option<TcpStream> {
-    let mut stream = TcpStream::connect(address).await.ok()?;
-    // ApiVersions, version 0.
-    stream.write_all(b"\0\0\0\x0a\0\x12\0\0\0\0\0\x01\xff\xff").await.ok()?;
-    tokio::time::timeout(PATIENCE, stream.read_i32()).await.expect("the connection hangs").ok()?;
+fn served(address: &str) -> Option<RawConnection> {
+    let mut stream = RawConnection::connect(address, PATIENCE).ok()?;
+    stream.call(0, ApiVersionsRequest::default()).expect("the connection hangs")?;
     Some(stream)
 }
 
@@ -551,7 +528,7 @@ async fn served(address: &str) -> Option<TcpStream> {
 async fn a_topic_with_more_partitions_than_file_descriptors_can_be_deleted() {
     let broker = Broker::start(100, &[]);
     let config = ClientConfig { request_timeout: PATIENCE, ..ClientConfig::default() };
-    let client = Client::connect(std::slice::from_ref(&broker.address), config).await.unwrap();
+    let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     client.create_topic("large", 100, 1, &[]).await.unwrap();
     let deadline = Instant::now() + PATIENCE;
     while !broker.log().contains("out of file descriptors (the limit is 100): raise") {

@@ -1,17 +1,20 @@
 //! `bellwether validate` from outside: exit codes, JSON and text output.
 
+mod support;
+
 use std::path::PathBuf;
-use std::process::{Command, Output};
+use std::process::Output;
 
 use serde_json::Value;
+
+use crate::support::bellwether;
 
 fn corpus(file: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("conformance/traces").join(file)
 }
 
 fn validate(args: &[&str], files: &[PathBuf]) -> Output {
-    let program = env!("CARGO_BIN_EXE_bellwether");
-    Command::new(program).arg("validate").args(args).args(files).output().expect("the binary runs")
+    bellwether(["validate"].iter().chain(args).map(PathBuf::from).chain(files.iter().cloned()))
 }
 
 fn json(output: &Output) -> Value {

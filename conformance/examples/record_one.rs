@@ -1,29 +1,25 @@
 //! Records the corpus trace from a real broker: three nodes in one process, a few produces and reads. `cargo run -p
 //! bellwether-conformance --example record_one PROGRAM FILE`.
 
-use std::io::{BufRead, BufReader};
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::time::Duration;
 
 use bellwether_client::{Acks, Client, ClientConfig, Producer, ProducerConfig};
+use bellwether_workload::launcher::Process;
 use bytes::Bytes;
+
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 fn main() -> anyhow::Result<()> {
     let mut args = std::env::args().skip(1);
     let (program, file) = args.next().zip(args.next()).ok_or(anyhow::anyhow!("PROGRAM FILE"))?;
-    let mut child = Command::new(program)
-        .args(["broker", "--nodes", "3", "--listen", "127.0.0.1:0", "--test-timeouts", "--trace", &file])
-        .stdout(Stdio::piped())
-        .spawn()?;
-    let mut ready = String::new();
-    BufReader::new(child.stdout.take().ok_or(anyhow::anyhow!("no stdout"))?).read_line(&mut ready)?;
-    let bootstrap = ready.split_whitespace().find_map(|w| w.strip_prefix("bootstrap=")).unwrap_or_default();
-    let bootstrap: Vec<String> = bootstrap.split(',').map(String::from).collect();
+    let flags = ["broker", "--nodes", "3", "--listen", "127.0.0.1:0", "--test-timeouts", "--trace", &file];
+    let mut broker = Process::spawn(Command::new(program).args(flags))?;
+    broker.wait_ready(TIMEOUT).map_err(|e| anyhow::anyhow!("no ready line: {e}\n{}", broker.tail()))?;
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
-    runtime.block_on(talk(&bootstrap))?;
+    runtime.block_on(talk(&broker.addresses()))?;
     // Stop cleanly, so that the trace has its `end`.
-    Command::new("kill").args(["-TERM", &child.id().to_string()]).status()?;
-    child.wait()?;
+    broker.stop(TIMEOUT)?;
     Ok(())
 }
 

@@ -375,15 +375,12 @@ proptest! {
     }
 
     #[test]
-    fn a_refused_action_leaves_the_state_unchanged(choices in prop::collection::vec(any::<u16>(), 1..60), seed in any::<u64>()) {
-        let model = Replication::new(Bound { idempotent: seed % 2 == 0, ..rough() });
-        let mut mix = seed | 1;
-        let mut pick = |n: u64| {
-            mix = mix.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-            ((mix >> 33) % n) as u8
-        };
+    fn a_refused_action_leaves_the_state_unchanged(choices in prop::collection::vec(any::<u16>(), 1..60), idempotent in any::<bool>(), picks in any::<[[u8; 3]; 60]>()) {
+        let model = Replication::new(Bound { idempotent, ..rough() });
+        let mut picks = picks.into_iter();
         walk(&model, &choices, |state| {
-            let (a, b, n) = (pick(4), pick(4), u32::from(pick(4)));
+            let [a, b, n] = picks.next().expect("one for each choice").map(|pick| pick % 4);
+            let n = u32::from(n);
             for action in [
                 Action::Register { broker: a, leader: (n > 0).then_some(b), clean: n > 1 },
                 Action::Stop { broker: a, high_watermark: n },

@@ -1,7 +1,6 @@
 //! The image's start script, with a folder for the container's files and an address of loopback for its network.
 
 use std::fs;
-use std::net::TcpListener;
 use std::path::Path;
 use std::process::Command;
 use std::time::{Duration, Instant};
@@ -10,22 +9,30 @@ use bellwether_wire::messages::describe_quorum_request::{PartitionData, TopicDat
 use bellwether_wire::messages::metadata_request::MetadataRequestTopic;
 use bellwether_wire::messages::{DescribeQuorumRequest, MetadataRequest, MetadataResponse};
 use bellwether_wire::{ResponseKind, StrBytes};
+use bellwether_workload::launcher::Process;
+use bellwether_workload::ports::Ports;
 use tempfile::{TempDir, tempdir};
 
 use super::Broker;
+use crate::support::{self, BELLWETHER, PROCESS_TIMEOUT};
 
 const LISTENER: &str = "KAFKA_LISTENERS=PLAINTEXT://127.0.0.1:0";
 const COMBINED: &str = "KAFKA_PROCESS_ROLES=broker,controller KAFKA_CONTROLLER_LISTENER_NAMES=C";
 
 /// Starts the script with variables like `A=1 B=2`, in which `+` stands for a space.
-fn spawn(root: &TempDir, variables: &str) -> Broker {
-    let binaries = Path::new(env!("CARGO_BIN_EXE_bellwether")).parent().unwrap();
+fn spawn(root: &TempDir, variables: &str) -> Process {
+    let binaries = Path::new(BELLWETHER).parent().unwrap();
     let mut script = Command::new("sh");
     script.arg(concat!(env!("CARGO_MANIFEST_DIR"), "/packages/image/scripts/run")).env_clear();
     script.env("PATH", format!("{}:{}", binaries.display(), std::env::var("PATH").unwrap()));
     let pairs = variables.split_whitespace().map(|pair| pair.split_once('=').unwrap());
     script.envs(pairs.map(|(name, value)| (name, value.replace('+', " "))));
-    Broker::spawn(script.env("BELLWETHER_DATA_ROOT", root.path()))
+    support::spawn(script.env("BELLWETHER_DATA_ROOT", root.path()))
+}
+
+/// Like [`spawn`], and waits until the node is ready.
+fn start(root: &TempDir, variables: &str) -> Broker {
+    Broker(support::ready(spawn(root, variables)))
 }
 
 fn mount(root: &TempDir, folder: &str, text: &str) {
@@ -33,10 +40,9 @@ fn mount(root: &TempDir, folder: &str, text: &str) {
     fs::write(root.path().join(folder).join("server.properties"), text).unwrap();
 }
 
-/// A free port at an address that other tests do not use, so that it stays free.
-fn address(host: u8) -> String {
-    let [_, _, high, low] = std::process::id().to_be_bytes();
-    TcpListener::bind(format!("127.{high}.{low}.{host}:0")).unwrap().local_addr().unwrap().to_string()
+/// The first of these ports in the container with this number.
+fn address(ports: &Ports, host: u8) -> String {
+    format!("127.1.0.{host}:{}", ports.numbers().start)
 }
 
 fn has_data(root: &TempDir) -> bool {
@@ -71,8 +77,7 @@ impl Broker {
     }
 
     fn terminate(&mut self) {
-        assert!(Command::new("sh").arg("-c").arg(format!("kill {}", self.process.id())).status().unwrap().success());
-        assert!(self.process.wait().unwrap().success());
+        assert!(self.0.stop(PROCESS_TIMEOUT).unwrap().success());
     }
 }
 
@@ -85,7 +90,7 @@ fn variables_override_apaches_file_and_bitnamis_file_replaces_them() {
         mount(&root, folder, "\u{feff}listeners=PLAINTEXT://127.0.0.1:0\r\nnum.partitions=3\r\nbroker.rack=r\r\n");
         fs::write(root.path().join("id"), "abc\n").unwrap();
         let variables = format!("KAFKA_NUM_PARTITIONS=5 KAFKA_CLUSTER_ID_FILE={}/id", root.path().display());
-        let broker = spawn(&root, &variables).ready();
+        let broker = start(&root, &variables);
         assert_eq!(["num.partitions", "broker.rack"].map(|name| broker.value(name).0.unwrap()), [partitions, "r"]);
         assert_eq!(broker.metadata(None).cluster_id.as_deref(), Some("abc"));
         assert_eq!(broker.messages().contains("KAFKA_NUM_PARTITIONS: ignored"), partitions == "3", "{folder}");
@@ -100,7 +105,7 @@ fn what_a_mounted_file_asks_in_vain_is_a_warning() {
     ] {
         let root = tempdir().unwrap();
         mount(&root, "mnt/shared/config", &format!("{line}\nnum.partitions=3\n"));
-        let broker = spawn(&root, LISTENER).ready();
+        let broker = start(&root, LISTENER);
         assert_eq!(broker.value("num.partitions").0.as_deref(), Some(partitions));
         assert!(broker.messages().contains(warning), "{line}");
     }
@@ -109,8 +114,7 @@ fn what_a_mounted_file_asks_in_vain_is_a_warning() {
 #[test]
 fn a_command_can_give_the_node_id_and_ignored_variables_are_named() {
     let ignored = "KAFKA_JMX_PORT=1 KAFKA_ZOOKEEPER_CONNECT=z:2181 KAFKA_NUM_PARTITIONS=2 KAFKA_CFG_NUM_PARTITIONS=3";
-    let broker =
-        spawn(&tempdir().unwrap(), &format!("{LISTENER} {ignored} KAFKA_NODE_ID_COMMAND=echo+$((3*2))")).ready();
+    let broker = start(&tempdir().unwrap(), &format!("{LISTENER} {ignored} KAFKA_NODE_ID_COMMAND=echo+$((3*2))"));
     assert_eq!(broker.ids(), [6]);
     let messages = broker.messages();
     for warning in ["no JMX port", "a cluster of its own", "KAFKA_NUM_PARTITIONS is ignored"] {
@@ -120,14 +124,15 @@ fn a_command_can_give_the_node_id_and_ignored_variables_are_named() {
 
 #[test]
 fn a_controller_and_a_broker_keep_their_data_when_they_restart() {
-    let (quorum, roots) = (address(1), [tempdir().unwrap(), tempdir().unwrap()]);
+    let ports = Ports::reserve(1).unwrap();
+    let (quorum, roots) = (address(&ports, 1), [tempdir().unwrap(), tempdir().unwrap()]);
     let common = format!("KAFKA_CONTROLLER_QUORUM_VOTERS=1@{quorum} KAFKA_CONTROLLER_LISTENER_NAMES=C");
     // The roles may come from a file.
     mount(&roots[0], "mnt/shared/config", &format!("process.roles=controller\nlisteners=C://{quorum}\n"));
     for topic in [Some("kept"), None] {
-        let _controller = spawn(&roots[0], &common).ready();
+        let _controller = start(&roots[0], &common);
         let variables = format!("{common} {LISTENER} KAFKA_NODE_ID=2 KAFKA_PROCESS_ROLES=broker");
-        let mut broker = spawn(&roots[1], &variables).ready();
+        let mut broker = start(&roots[1], &variables);
         until("the topic exists", || broker.metadata(topic).topics.iter().any(|topic| topic.error_code == 0));
         broker.terminate();
     }
@@ -141,19 +146,21 @@ fn the_only_voter_stays_in_memory_unless_it_expects_brokers() {
         ("KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS=OWN", false),
         ("KAFKA_CONTROLLER_QUORUM_VOTERS=1@OWN KAFKA_DEFAULT_REPLICATION_FACTOR=2", true),
     ] {
-        let (root, own) = (tempdir().unwrap(), address(2));
-        let voter = spawn(&root, &format!("{COMBINED} {LISTENER},C://OWN {more}").replace("OWN", &own)).ready();
+        let ports = Ports::reserve(1).unwrap();
+        let (root, own) = (tempdir().unwrap(), address(&ports, 2));
+        let voter = start(&root, &format!("{COMBINED} {LISTENER},C://OWN {more}").replace("OWN", &own));
         let variables =
             format!("{LISTENER} KAFKA_NODE_ID=2 KAFKA_PROCESS_ROLES=broker KAFKA_CONTROLLER_QUORUM_VOTERS=1@{own}");
         let other = tempdir().unwrap();
-        assert_eq!(spawn(&other, &variables).ready().ids(), [1, 2]);
+        assert_eq!(start(&other, &variables).ids(), [1, 2]);
         assert_eq!((has_data(&root), voter.messages().contains("all topics are lost")), (is_kept, !is_kept), "{more}");
     }
 }
 
 #[test]
 fn controllers_that_name_each_other_form_one_cluster_without_an_id() {
-    let addresses = [3, 4, 5].map(address);
+    let ports = Ports::reserve(1).unwrap();
+    let addresses = [3, 4, 5].map(|host| address(&ports, host));
     let [a, b, c] = &addresses;
     let id = "A".repeat(20);
     for (naming, directories) in [
@@ -161,11 +168,11 @@ fn controllers_that_name_each_other_form_one_cluster_without_an_id() {
         (format!("KAFKA_INITIAL_CONTROLLERS=1@{a}:{id}ZA,2@{b}:{id}ZQ,3@{c}:{id}Zg"), Some([100, 101, 102])),
     ] {
         let roots = [(); 3].map(|()| tempdir().unwrap());
-        let start = |i: usize| {
+        let node = |i: usize| {
             let own = format!("KAFKA_NODE_ID={} {LISTENER},C://{}", i + 1, addresses[i]);
             spawn(&roots[i], &format!("{COMBINED} {naming} {own} BELLWETHER_ARGS=--test-timeouts"))
         };
-        let [mut first, second, third] = [0, 1, 2].map(start).map(Broker::ready);
+        let [mut first, second, third] = [0, 1, 2].map(node).map(support::ready).map(Broker);
         until("all are voters", || third.voters().len() == 3 && third.ids() == [1, 2, 3]);
         assert!(roots.iter().all(has_data));
         let voters = third.voters();
@@ -175,7 +182,7 @@ fn controllers_that_name_each_other_form_one_cluster_without_an_id() {
             // The founder must not found another cluster when its container is replaced.
             fs::remove_dir_all(roots[0].path().join("var")).unwrap();
         }
-        let first = start(0).ready();
+        let first = Broker(support::ready(node(0)));
         assert_eq!(first.metadata(None).cluster_id, second.metadata(None).cluster_id);
     }
 }
@@ -183,13 +190,14 @@ fn controllers_that_name_each_other_form_one_cluster_without_an_id() {
 #[test]
 fn without_a_controlled_shutdown_a_broker_stays_listed() {
     for (is_controlled, listed) in [(true, &[1][..]), (false, &[1, 2])] {
-        let (roots, own) = ([tempdir().unwrap(), tempdir().unwrap()], address(6));
+        let ports = Ports::reserve(1).unwrap();
+        let (roots, own) = ([tempdir().unwrap(), tempdir().unwrap()], address(&ports, 6));
         let common =
             format!("KAFKA_CONTROLLER_QUORUM_VOTERS=1@{own} KAFKA_BROKER_SESSION_TIMEOUT_MS=600000 {LISTENER}");
-        let voter = spawn(&roots[0], &common).ready();
+        let voter = start(&roots[0], &common);
         let own =
             format!("KAFKA_NODE_ID=2 KAFKA_PROCESS_ROLES=broker KAFKA_CONTROLLED_SHUTDOWN_ENABLE={is_controlled}");
-        spawn(&roots[1], &format!("{common} {own}")).ready().terminate();
+        start(&roots[1], &format!("{common} {own}")).terminate();
         // Once it knows of this topic, it knows of all that came before.
         until("the topic exists", || voter.metadata(Some("later")).topics[0].error_code == 0);
         until("the brokers are listed", || voter.ids() == listed);
@@ -198,7 +206,9 @@ fn without_a_controlled_shutdown_a_broker_stays_listed() {
 
 #[test]
 fn three_nodes_start_with_the_voters_and_adjacent_ports_of_testcontainers() {
-    let (root, first) = (tempdir().unwrap(), address(7));
+    // The other two nodes take the ports that follow.
+    let ports = Ports::reserve(9).unwrap();
+    let (root, first) = (tempdir().unwrap(), address(&ports, 7));
     let (host, port) = first.rsplit_once(':').unwrap();
     let [second, third] = [1, 2].map(|more| format!("{host}:{}", port.parse::<u16>().unwrap() + more));
     let variables = format!(
@@ -207,8 +217,8 @@ fn three_nodes_start_with_the_voters_and_adjacent_ports_of_testcontainers() {
          KAFKA_INTER_BROKER_LISTENER_NAME=BROKER KAFKA_CONTROLLER_QUORUM_VOTERS=1@{third} \
          KAFKA_DEFAULT_REPLICATION_FACTOR=3 BELLWETHER_ARGS=--nodes+3"
     );
-    let cluster = spawn(&root, &variables).ready();
-    assert!(cluster.ready.contains(&first), "{}", cluster.messages());
+    let cluster = start(&root, &variables);
+    assert!(cluster.0.bootstrap().contains(&first), "{}", cluster.messages());
     assert_eq!(cluster.ids(), [1, 2, 3]);
     assert!(!root.path().join("var").exists(), "a whole cluster stays in memory");
 }

@@ -6,12 +6,14 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use bellwether_client::{self as client, Acks, ClientConfig, Producer, ProducerConfig};
+use bellwether_env::sim::Chance;
 use bellwether_oracle::validate_files;
 use bellwether_wire::{ResponseError, batch};
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use serde_json::{Value, json};
 
-use crate::common::{BELLWETHER, Broker, Client, assert_valid, python, records};
+use crate::common::{Client, assert_valid, python, records};
+use crate::support::{BELLWETHER, launch_broker, stop};
 
 const TOPIC: &str = "e2e";
 const TWICE: &str = "twice";
@@ -19,34 +21,22 @@ const PARTITIONS: i32 = 6;
 const LEADER_CHANGES: i32 = 200;
 const WITHIN: Duration = Duration::from_secs(30);
 
-/// Random numbers from a seed (xorshift64*).
-struct SampleRng(u64);
-
-impl SampleRng {
-    fn below(&mut self, bound: usize) -> usize {
-        self.0 ^= self.0 >> 12;
-        self.0 ^= self.0 << 25;
-        self.0 ^= self.0 >> 27;
-        (self.0.wrapping_mul(0x2545_f491_4f6c_dd1d) >> 33) as usize % bound
-    }
-}
-
 /// Sends one random administrative request for partitions 0 to 5 and three brokers. Errors that only say that the
 /// request is pointless at the moment are ignored.
-async fn operate(look: &client::Client, rng: &mut SampleRng) -> &'static str {
-    let partition = rng.below(6) as i32;
-    let (what, outcome) = match rng.below(6) {
+async fn operate(look: &client::Client, rng: &mut Chance) -> &'static str {
+    let partition = rng.index(6) as i32;
+    let (what, outcome) = match rng.index(6) {
         0 | 1 => {
             let mut replicas = vec![1, 2, 3];
-            replicas.rotate_left(rng.below(3));
-            replicas.truncate(2 + rng.below(2));
+            replicas.rotate_left(rng.index(3));
+            replicas.truncate(2 + rng.index(2));
             ("reassign", look.reassign(TOPIC, partition, Some(&replicas)).await)
         }
         2 => ("cancel", look.reassign(TOPIC, partition, None).await),
         3 | 4 => ("elect", look.elect_leader(TOPIC, partition, false).await),
         _ => {
-            let (name, min_isr) = ("min.insync.replicas", ["2", "3"][rng.below(2)]);
-            let outcome = match rng.below(3) {
+            let (name, min_isr) = ("min.insync.replicas", ["2", "3"][rng.index(2)]);
+            let outcome = match rng.index(3) {
                 0 => look.alter_config(TOPIC, name, Some(min_isr)).await,
                 // Falls back to the default for all brokers.
                 1 => look.alter_config(TOPIC, name, None).await,
@@ -91,7 +81,7 @@ fn partitions_move_and_leaders_change_while_records_are_written_and_a_broker_is_
         let look = client::Client::connect(&bootstrap, ClientConfig::default()).await.unwrap();
         look.wait_for_topic(TOPIC, WITHIN, |t| t.partitions.len() == 6).await.unwrap();
         look.alter_brokers_config("min.insync.replicas", Some("2")).await.unwrap();
-        let mut rng = SampleRng(0x5eed);
+        let mut rng = Chance::new(0x5eed);
         let mut done = std::collections::BTreeMap::new();
         for step in 0..60 {
             if step == 30 {
@@ -128,9 +118,9 @@ fn confluent_kafkas_admin_client_works() {
     let dir = tempfile::tempdir().unwrap();
     let trace = dir.path().join("trace.ndjson");
     let path = trace.to_string_lossy();
-    let broker = Broker::start(&["--nodes", "3", "--listen", "127.0.0.1:0", "--test-timeouts", "--trace", &path]);
+    let broker = launch_broker(&["--nodes", "3", "--listen", "127.0.0.1:0", "--test-timeouts", "--trace", &path]);
     let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/clients/administer.py");
-    let output = Command::new(python()).arg(script).arg(&broker.bootstrap).output().unwrap();
+    let output = Command::new(python()).arg(script).arg(broker.bootstrap()).output().unwrap();
     let text = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success(), "{text}{}", String::from_utf8_lossy(&output.stderr));
     let said: Vec<Value> = text.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
@@ -147,7 +137,7 @@ fn confluent_kafkas_admin_client_works() {
         json!(["done"]),
     ];
     assert_eq!(said, expected);
-    broker.stop();
+    stop(broker);
     assert_valid(&[trace]);
 }
 

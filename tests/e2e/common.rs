@@ -1,19 +1,18 @@
-//! Shared parts of the end-to-end tests: a Python environment, a broker process, Kafka's dump tool, a client's history.
+//! Shared parts of the end-to-end tests: a Python environment, Kafka's dump tool, a client's history.
 
-mod broker;
 mod dump;
 
-use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
-use std::sync::mpsc;
+use std::process::Command;
 use std::time::Duration;
 
 use bellwether_scenes::venv;
 use bellwether_workload::history::{History, Judgement, Outcome, Promise, SentIndex};
+use bellwether_workload::launcher::Process;
 use serde_json::Value;
 
-pub use broker::{BELLWETHER, Broker, run};
+use crate::support::{BELLWETHER, spawn};
+
 pub use dump::Dump;
 
 /// Number of records written by a run: BELLWETHER_RECORDS, or 5,000.
@@ -30,19 +29,11 @@ pub fn python() -> PathBuf {
 
 /// A running Python client.
 pub struct Client {
-    child: Child,
-    lines: mpsc::Receiver<String>,
+    process: Process,
     said: Vec<Value>,
     records: usize,
     partitions: usize,
     idempotent: bool,
-}
-
-impl Drop for Client {
-    fn drop(&mut self) {
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-    }
 }
 
 impl Client {
@@ -50,26 +41,21 @@ impl Client {
     pub fn start(bootstrap: &str, records: usize, idempotent: bool, seconds: u32) -> Client {
         let partitions = 6;
         let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/clients/write_and_read.py");
-        let mut child = Command::new(python())
+        let mut command = Command::new(python());
+        command
             .arg(script)
             .args(["--bootstrap", bootstrap, "--topic", "e2e", "--records", &records.to_string()])
             .args(["--partitions", &partitions.to_string(), "--seconds", &seconds.to_string()])
-            .args(["--idempotence", if idempotent { "on" } else { "off" }])
-            .stdout(Stdio::piped())
-            .spawn()
-            .unwrap();
-        let stdout = BufReader::new(child.stdout.take().unwrap());
-        let (sender, lines) = mpsc::channel();
-        std::thread::spawn(move || stdout.lines().map_while(Result::ok).try_for_each(|line| sender.send(line)));
-        Client { child, lines, said: Vec::new(), records, partitions, idempotent }
+            .args(["--idempotence", if idempotent { "on" } else { "off" }]);
+        Client { process: spawn(&mut command), said: Vec::new(), records, partitions, idempotent }
     }
 
     /// Waits until the client prints this.
     pub fn wait_for(&mut self, word: &str) {
         loop {
-            let line = self.lines.recv_timeout(Duration::from_secs(180));
+            let line = self.process.next_line(Duration::from_secs(180));
             let line = line.unwrap_or_else(|e| panic!("the client never printed '{word}': {e}"));
-            let said: Value = serde_json::from_str(&line).unwrap_or_else(|e| panic!("'{line}': {e}"));
+            let said: Value = serde_json::from_str(line).unwrap_or_else(|e| panic!("'{line}': {e}"));
             let found = said[0] == word;
             self.said.push(said);
             if found {

@@ -12,6 +12,7 @@ use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use bytes::Bytes;
 
 use crate::common::Dump;
+use crate::support::BELLWETHER;
 
 const TOPIC: &str = "table";
 const WITHIN: Duration = Duration::from_secs(30);
@@ -81,7 +82,7 @@ async fn check(client: &Client, batches: usize) {
 fn a_compacted_topic_keeps_the_last_value_of_each_key_on_every_replica() {
     let dir = tempfile::tempdir().unwrap();
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
-    let mut spec = ClusterSpec::new(env!("CARGO_BIN_EXE_bellwether"), dir.path());
+    let mut spec = ClusterSpec::new(BELLWETHER, dir.path());
     spec.config.push(("log.cleaner.backoff.ms".into(), "20".into()));
     let mut cluster = runtime.block_on(Cluster::start(spec)).unwrap();
     runtime.block_on(async {
@@ -140,7 +141,7 @@ fn a_compacted_topic_keeps_the_last_value_of_each_key_on_every_replica() {
 fn a_log_truncated_in_a_gap_is_copied_completely() {
     let dir = tempfile::tempdir().unwrap();
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
-    let mut spec = ClusterSpec::new(env!("CARGO_BIN_EXE_bellwether"), dir.path());
+    let mut spec = ClusterSpec::new(BELLWETHER, dir.path());
     spec.config.push(("log.cleaner.backoff.ms".into(), "20".into()));
     let mut cluster = runtime.block_on(Cluster::start(spec)).unwrap();
     runtime.block_on(async {

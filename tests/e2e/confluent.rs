@@ -12,7 +12,8 @@ use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use bellwether_workload::history::Judgement;
 use serde_json::Value;
 
-use crate::common::{BELLWETHER, Broker, Client, assert_valid, python, records};
+use crate::common::{Client, assert_valid, python, records};
+use crate::support::{BELLWETHER, launch_broker, stop};
 
 /// Every record was acknowledged and is in the log; with idempotence exactly once and in order.
 fn assert_kept(judgement: &Judgement, failed: u64, idempotent: bool) {
@@ -26,11 +27,11 @@ fn nodes_in_one_process(idempotent: bool) {
     let dir = tempfile::tempdir().unwrap();
     let trace = dir.path().join("trace.ndjson");
     let path = trace.to_string_lossy();
-    let broker = Broker::start(&["--nodes", "3", "--listen", "127.0.0.1:0", "--test-timeouts", "--trace", &path]);
+    let broker = launch_broker(&["--nodes", "3", "--listen", "127.0.0.1:0", "--test-timeouts", "--trace", &path]);
     let start = Instant::now();
-    let (judgement, failed) = Client::start(&broker.bootstrap, records(), idempotent, 0).finish();
+    let (judgement, failed) = Client::start(broker.bootstrap(), records(), idempotent, 0).finish();
     let seconds = start.elapsed().as_secs_f32();
-    broker.stop();
+    stop(broker);
     assert_kept(&judgement, failed, idempotent);
     let events = assert_valid(&[trace]);
     assert!(events > 100, "{events} events");

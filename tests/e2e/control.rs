@@ -18,21 +18,20 @@ mod requests;
 mod verdict;
 mod warnings;
 
-use std::io::{BufRead, BufReader};
-use std::process::{Child, Command, Stdio};
-use std::sync::mpsc;
+use std::process::{Command, Stdio};
 use std::time::Duration;
 
+use bellwether_workload::launcher::Process;
 use serde_json::Value;
 
-use crate::common::BELLWETHER;
+use crate::support::{BELLWETHER, ready, spawn};
 
 /// How long a test waits for what should take a moment.
 const PATIENCE: Duration = Duration::from_secs(60);
 
 /// A process with a control address, killed when dropped.
 struct Controlled {
-    child: Child,
+    process: Process,
     agent: ureq::Agent,
     /// `host:port` of every node, separated by commas.
     bootstrap: String,
@@ -40,29 +39,17 @@ struct Controlled {
     control: String,
 }
 
-impl Drop for Controlled {
-    fn drop(&mut self) {
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-    }
-}
-
 /// A process whose addresses are not known yet.
-struct Starting {
-    process: Controlled,
-    lines: mpsc::Receiver<String>,
-}
+struct Starting(Process);
 
 impl Starting {
     /// Waits for its ready line.
-    fn ready(mut self) -> Controlled {
-        let line = self.lines.recv_timeout(PATIENCE).expect("no ready line");
-        let word = |prefix: &str| {
-            let found = line.split(' ').find_map(|word| word.strip_prefix(prefix));
-            found.unwrap_or_else(|| panic!("no {prefix} in '{line}'")).to_string()
-        };
-        (self.process.bootstrap, self.process.control) = (word("bootstrap="), word("control="));
-        self.process
+    fn ready(self) -> Controlled {
+        let process = ready(self.0);
+        let control = process.control().expect("no control address in the ready line").to_owned();
+        let config = ureq::Agent::config_builder().proxy(None).http_status_as_error(false);
+        let agent = config.timeout_recv_response(Some(2 * PATIENCE)).build().into();
+        Controlled { bootstrap: process.bootstrap().to_owned(), control, agent, process }
     }
 }
 
@@ -85,13 +72,16 @@ impl Controlled {
             command.args(["--listen", "127.0.0.1:0"]);
         }
         command.args(["--control", "127.0.0.1:0", "--until-stdin-closes"]);
-        let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
-        let stdout = BufReader::new(child.stdout.take().unwrap());
-        let (sender, lines) = mpsc::channel();
-        std::thread::spawn(move || stdout.lines().map_while(Result::ok).try_for_each(|line| sender.send(line)));
-        let config = ureq::Agent::config_builder().proxy(None).http_status_as_error(false);
-        let agent = config.timeout_recv_response(Some(2 * PATIENCE)).build().into();
-        Starting { process: Controlled { child, agent, bootstrap: String::new(), control: String::new() }, lines }
+        Starting(spawn(command.stdin(Stdio::piped())))
+    }
+
+    /// Closes its standard input, after which it must exit successfully. Returns its standard error.
+    #[track_caller]
+    fn finish(mut self) -> String {
+        self.process.close_stdin();
+        let status = self.process.wait(PATIENCE).expect("it exits");
+        assert!(status.success(), "{status}");
+        self.process.stderr()
     }
 
     /// The status and the answer. `Value::Null` sends no body; an answer that is not JSON becomes a string.

@@ -12,8 +12,9 @@ use bellwether_oracle::judge;
 use bellwether_oracle::reader::read_runs;
 use bellwether_wire::ResponseError;
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
+use bellwether_workload::launcher::Process;
 
-use crate::common::{BELLWETHER, Broker, run};
+use crate::support::{BELLWETHER, launch, run, stop};
 
 /// Maximum size of broker 1's files, in blocks of 512 bytes. A write beyond it fails, as on a full disk.
 const BLOCKS: u32 = 1_000;
@@ -28,6 +29,13 @@ fn limited(dir: &Path) -> std::path::PathBuf {
     std::fs::write(&script, text).unwrap();
     std::fs::set_permissions(&script, std::fs::Permissions::from_mode(0o755)).unwrap();
     script
+}
+
+/// Sets the maximum size of a process's files, including that of its standard error. A write beyond it fails, as on a
+/// full disk. The process must ignore the signal sent at the limit, since a full disk sends none.
+fn limit_files(process: &Process, bytes: Option<u64>) {
+    let soft = bytes.map_or("unlimited".to_string(), |bytes| bytes.to_string());
+    run(Command::new("prlimit").args(["--pid", &process.id().to_string(), &format!("--fsize={soft}:")]));
 }
 
 fn values(from: usize, count: usize) -> Vec<String> {
@@ -107,18 +115,16 @@ async fn a_controller_with_a_full_disk_continues_once_there_is_space() {
     let mut command = Command::new("sh");
     command.args(["-c", "trap '' XFSZ; exec \"$0\" \"$@\"", BELLWETHER, "broker", "--listen", "127.0.0.1:0"]);
     command.arg("--data-dir").arg(dir.path()).arg("--test-timeouts");
-    // Its messages about the disk go to the same disk.
-    command.stderr(std::fs::File::create(dir.path().join("stderr")).unwrap());
-    let broker = Broker::run(&mut command);
+    let broker = launch(&mut command);
     let patience = Duration::from_secs(2);
     let config = ClientConfig { patience, ..ClientConfig::default() };
-    let client = Client::connect(std::slice::from_ref(&broker.bootstrap), config).await.unwrap();
+    let client = Client::connect(&broker.addresses(), config).await.unwrap();
     client.create_topic("before", 1, 1, &[]).await.unwrap();
-    broker.limit_files(Some(0));
+    limit_files(&broker, Some(0));
     // This takes longer than a session, but the broker is not fenced.
     let refused = client.create_topic("after", 1, 1, &[]).await.unwrap_err();
     assert!(refused.is_retriable(), "{refused}");
-    broker.limit_files(None);
+    limit_files(&broker, None);
     // The topic does not exist yet, unless a request that the client had given up was handled after all.
     let created = client.create_topic("after", 1, 1, &[]).await;
     let error = created.err().and_then(|e| e.broker_error());
@@ -129,7 +135,7 @@ async fn a_controller_with_a_full_disk_continues_once_there_is_space() {
         let delivered = producer.send(topic, 0, vec!["here".into()]).await.outcome().await.unwrap();
         assert_eq!(delivered.base_offset, Some(0));
     }
-    broker.stop();
+    stop(broker);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -151,8 +157,8 @@ async fn retention_frees_space_on_a_full_disk() {
     for config in soon.into_iter().chain(["log.segment.bytes=500000"]) {
         command.args(["-c", config]);
     }
-    let broker = Broker::run(&mut command);
-    let client = Client::connect(std::slice::from_ref(&broker.bootstrap), ClientConfig::default()).await.unwrap();
+    let broker = launch(&mut command);
+    let client = Client::connect(&broker.addresses(), ClientConfig::default()).await.unwrap();
     client.create_topic("t", 1, 1, &[]).await.unwrap();
     let mut producer = Producer::new(&client, ProducerConfig::idempotent());
     for _ in 0..40 {
@@ -178,7 +184,7 @@ async fn retention_frees_space_on_a_full_disk() {
     tokio::time::sleep(Duration::from_millis(200)).await;
     let delivered = producer.send("t", 0, vec!["there is room".into()]).await.outcome().await.unwrap();
     assert_eq!(delivered.base_offset, Some(40));
-    broker.stop();
+    stop(broker);
 }
 
 /// A library that delays every fsync of a process by this time while the file named in SLOW_DISK exists.
@@ -205,8 +211,9 @@ async fn a_slow_disk_only_delays_requests_that_need_it() {
     let mut command = Command::new(BELLWETHER);
     command.env("LD_PRELOAD", slow_disk(dir.path(), turn)).env("SLOW_DISK", &slow);
     command.args(["broker", "--listen", "127.0.0.1:0", "-c", "log.flush.interval.messages=1", "--data-dir"]);
-    let broker = Broker::run(command.arg(dir.path().join("data")));
-    let connect = || Client::connect(std::slice::from_ref(&broker.bootstrap), ClientConfig::default());
+    let broker = launch(command.arg(dir.path().join("data")));
+    let addresses = broker.addresses();
+    let connect = || Client::connect(&addresses, ClientConfig::default());
     let client = connect().await.unwrap();
     let partitions = 4;
     client.create_topic("t", partitions, 1, &[]).await.unwrap();
@@ -247,5 +254,5 @@ async fn a_slow_disk_only_delays_requests_that_need_it() {
     client.alter_config("t", "retention.ms", Some("1000000")).await.unwrap();
     assert!(asked.elapsed() >= turn, "it was not on disk after {:?}", asked.elapsed());
     std::fs::remove_file(&slow).unwrap();
-    broker.stop();
+    stop(broker);
 }

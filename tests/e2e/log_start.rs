@@ -12,7 +12,7 @@ use bellwether_wire::batch;
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use bytes::Bytes;
 
-use crate::common::Broker;
+use crate::support::{BELLWETHER, launch_broker, stop};
 
 const TOPIC: &str = "short";
 const WITHIN: Duration = Duration::from_secs(30);
@@ -35,7 +35,7 @@ async fn write(client: &Client, from: usize, batches: usize) {
 fn the_oracle_accepts_advancing_log_starts_and_followers_that_reset() {
     let dir = tempfile::tempdir().unwrap();
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
-    let mut spec = ClusterSpec::new(env!("CARGO_BIN_EXE_bellwether"), dir.path());
+    let mut spec = ClusterSpec::new(BELLWETHER, dir.path());
     let often = ["log.retention.check.interval.ms=50", "log.initial.task.delay.ms=0"];
     spec.arguments.extend(often.iter().flat_map(|c| ["-c".to_owned(), (*c).to_owned()]));
     let mut cluster = runtime.block_on(Cluster::start(spec)).unwrap();
@@ -89,10 +89,10 @@ fn a_new_replica_starts_where_its_leaders_log_does() {
         "-c",
         "auto.leader.rebalance.enable=false",
     ]);
-    let broker = Broker::start(&args);
+    let broker = launch_broker(&args);
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
     runtime.block_on(async {
-        let bootstrap: Vec<_> = broker.bootstrap.split(',').map(str::to_owned).collect();
+        let bootstrap = broker.addresses();
         let client = Client::connect(&bootstrap, ClientConfig::default()).await.unwrap();
         client.create_topic(TOPIC, 1, 2, &[("retention.ms", "-1")]).await.unwrap();
         write(&client, 0, 4).await;
@@ -109,7 +109,7 @@ fn a_new_replica_starts_where_its_leaders_log_does() {
         write(&client, 5, 1).await;
         assert_eq!(client.list_offset(TOPIC, 0, EARLIEST).await.unwrap(), 15);
     });
-    broker.stop();
+    stop(broker);
     let (events, moved, anew) = assert_accepted(std::slice::from_ref(&trace));
     // Two replicas for the first deletion, three for the second.
     assert_eq!((moved, anew), (5, 1), "{events} events");

@@ -12,5 +12,7 @@ mod mutants;
 mod quorum;
 mod sigkill;
 mod sigterm;
+#[path = "../support/mod.rs"]
+mod support;
 mod transaction_files;
 mod verify;

@@ -8,10 +8,12 @@ use bellwether_trace::{Judge, Rule};
 use bellwether_workload::cluster::ClusterSpec;
 use bellwether_workload::verify::{ClusterReport, Plan, run};
 
+use crate::support::BELLWETHER;
+
 /// Runs a cluster with these arguments for its brokers, and checks its traces with the oracle.
 fn verdict(arguments: &[&str]) -> (ClusterReport, Option<RejectedAt>) {
     let dir = tempfile::tempdir().unwrap();
-    let mut spec = ClusterSpec::new(env!("CARGO_BIN_EXE_bellwether"), dir.path());
+    let mut spec = ClusterSpec::new(BELLWETHER, dir.path());
     spec.arguments = arguments.iter().map(ToString::to_string).collect();
     let plan = Plan { starve: true, patience: Duration::from_secs(5), ..Plan::default() };
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap();

@@ -15,7 +15,8 @@ use bellwether_wire::batch;
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use bellwether_workload::verify::{Plan, QuorumPlan, run_with_quorum};
 
-use crate::common::{BELLWETHER, assert_valid};
+use crate::common::assert_valid;
+use crate::support::BELLWETHER;
 use contents::{Contents, read, write};
 
 /// A cluster whose nodes have both roles and are all down.

@@ -9,11 +9,15 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use bellwether_client::{self as client, Acks, Client, ClientConfig, Delivery, Producer, ProducerConfig};
+use bellwether_env::sim::Chance;
 use bellwether_scenes::disk::{Found, check_partition};
 use bellwether_workload::history::{History, Outcome, Promise};
+use bellwether_workload::launcher::Process;
+use bellwether_workload::ports::Ports;
 use tokio::sync::watch;
 
-use crate::common::{Broker, Dump};
+use crate::common::Dump;
+use crate::support::{launch_broker, stop};
 
 /// Number of kills per topic. The whole topic is checked after each.
 const KILLS_PER_TOPIC: usize = 10;
@@ -24,18 +28,6 @@ const PARTITIONS: i32 = 2;
 /// A number from an environment variable.
 fn setting(name: &str) -> Option<u64> {
     std::env::var(name).ok().map(|n| n.parse().unwrap_or_else(|_| panic!("{name} is not a number")))
-}
-
-/// Random numbers for times and sizes, the same for the same seed (SplitMix64).
-struct Random(u64);
-
-impl Random {
-    fn below(&mut self, n: u64) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let z = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        let z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        (z ^ (z >> 31)) % n
-    }
 }
 
 /// A record that a writer sent: the writer, the partition, the value, and the offset once it is acknowledged.
@@ -70,7 +62,7 @@ impl Writers {
             };
             let config = ProducerConfig { retry_backoff: Duration::from_millis(5), ..config };
             let (client, topic, log) = (client.sibling(), topic.to_owned(), log.clone());
-            tasks.spawn(write(client, topic, writer, config, log, Random(seed ^ writer as u64), open.subscribe()));
+            tasks.spawn(write(client, topic, writer, config, log, Chance::new(seed ^ writer as u64), open.subscribe()));
         }
         Writers { topic: topic.to_owned(), log, _tasks: tasks }
     }
@@ -141,7 +133,7 @@ async fn write(
     writer: usize,
     config: ProducerConfig,
     log: Arc<Mutex<Log>>,
-    mut random: Random,
+    mut random: Chance,
     mut open: watch::Receiver<bool>,
 ) {
     let mut producer = Producer::new(&client, config);
@@ -150,8 +142,8 @@ async fn write(
         // Batches in flight are retried even while this waits.
         let _ = open.wait_for(|open| *open).await;
         let partition = (batch % i64::from(PARTITIONS)) as i32;
-        let count = 1 + random.below(3) as usize;
-        let fill = "x".repeat([10, 50, 200, 3_000][random.below(4) as usize]);
+        let count = 1 + random.index(3);
+        let fill = "x".repeat([10, 50, 200, 3_000][random.index(4)]);
         let values: Vec<String> = (0..count).map(|i| format!("{writer} {batch} {i} {fill}")).collect();
         let first = {
             let mut log = log.lock().unwrap();
@@ -211,7 +203,7 @@ fn check_disk(dir: &Path, part: &str, growing: bool) -> Found {
     all
 }
 
-fn start(listen: &str, dir: &Path) -> Broker {
+fn start(listen: &str, dir: &Path) -> Process {
     let dir = dir.to_string_lossy();
     let mut args = vec!["--nodes", "1", "--listen", listen, "--data-dir", &dir, "--test-timeouts"];
     for config in [
@@ -226,7 +218,7 @@ fn start(listen: &str, dir: &Path) -> Broker {
     ] {
         args.extend(["-c", config]);
     }
-    Broker::start(&args)
+    launch_broker(&args)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -235,11 +227,12 @@ async fn acknowledged_records_survive_every_sigkill() {
     let clock = || std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_nanos() as u64;
     let seed = setting("BELLWETHER_SEED").unwrap_or_else(clock);
     println!("BELLWETHER_SEED={seed}");
-    let mut random = Random(seed);
+    let mut random = Chance::new(seed);
     let dump = Dump::find();
     let dir = tempfile::tempdir().unwrap();
-    let mut broker = start("127.0.0.1:0", dir.path());
-    let address = broker.bootstrap.clone();
+    let ports = Ports::reserve(1).unwrap();
+    let address = format!("127.0.0.1:{}", ports.numbers().start);
+    let mut broker = start(&address, dir.path());
     let config = ClientConfig { backoff: Duration::from_millis(5), ..ClientConfig::default() };
     let client = Client::connect(std::slice::from_ref(&address), config).await.unwrap();
     // Writers send nothing new while the log is checked.
@@ -290,7 +283,7 @@ async fn acknowledged_records_survive_every_sigkill() {
             }
         }
     }
-    broker.stop();
+    stop(broker);
     // Also check the files after a clean shutdown.
     let closed = check_disk(dir.path(), "", false);
     dump.read(&partitions(dir.path()));
@@ -305,10 +298,11 @@ async fn acknowledged_records_survive_every_sigkill() {
 async fn a_node_killed_while_creating_topics_restarts() {
     const PARTITIONS: i32 = 20;
     let kills = setting("BELLWETHER_KILLS").unwrap_or(100) / 10;
-    let mut random = Random(setting("BELLWETHER_SEED").unwrap_or(1));
+    let mut random = Chance::new(setting("BELLWETHER_SEED").unwrap_or(1));
     let dir = tempfile::tempdir().unwrap();
-    let mut broker = start("127.0.0.1:0", dir.path());
-    let address = broker.bootstrap.clone();
+    let ports = Ports::reserve(1).unwrap();
+    let address = format!("127.0.0.1:{}", ports.numbers().start);
+    let mut broker = start(&address, dir.path());
     let config = ClientConfig { backoff: Duration::from_millis(5), ..ClientConfig::default() };
     let client = Client::connect(std::slice::from_ref(&address), config).await.unwrap();
     for kill in 0..kills {
@@ -328,5 +322,5 @@ async fn a_node_killed_while_creating_topics_restarts() {
             assert_eq!(delivered.base_offset, Some(0), "{topic}-{partition}");
         }
     }
-    broker.stop();
+    stop(broker);
 }

@@ -3,7 +3,8 @@
 use std::path::Path;
 use std::process::Command;
 
-use crate::common::{BELLWETHER, Broker, Dump, python, run};
+use crate::common::{Dump, python};
+use crate::support::{BELLWETHER, launch, run, stop};
 
 /// Each round fills a segment, which takes a file descriptor. The broker may open only this many files, too.
 const ROUNDS: usize = 40;
@@ -15,11 +16,11 @@ fn kafkas_tool_reads_markers_indexes_snapshots_and_the_transaction_log() {
     limited.args(["-c", "ulimit -n \"$0\" && exec \"$@\"", &ROUNDS.to_string(), BELLWETHER, "broker"]);
     limited.args(["--listen", "127.0.0.1:0", "--data-dir"]).arg(dir.path());
     limited.args(["-c", "log.segment.bytes=320", "-c", "transaction.state.log.num.partitions=1"]);
-    let broker = Broker::run(&mut limited);
+    let broker = launch(&mut limited);
     let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/clients/commit_and_abort.py");
-    let args = ["--bootstrap", &broker.bootstrap, "--topic", "t", "--rounds", &ROUNDS.to_string()];
+    let args = ["--bootstrap", broker.bootstrap(), "--topic", "t", "--rounds", &ROUNDS.to_string()];
     run(Command::new(python()).arg(script).args(args));
-    broker.stop();
+    stop(broker);
 
     let (dump, topic) = (Dump::find(), [dir.path().join("t-0")]);
     let Some(said) = dump.print(&topic, &["log", "txnindex", "snapshot"], &["--deep-iteration"]) else { return };

@@ -1,12 +1,14 @@
 //! `bellwether verify` as a user runs it: its report, its exit codes, and the files that it keeps.
 
 use std::path::Path;
-use std::process::{Command, Output};
+use std::process::Output;
 
 use serde_json::Value;
 
+use crate::support::bellwether;
+
 fn verify(args: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_bellwether")).arg("verify").args(args).output().unwrap()
+    bellwether(["verify"].iter().chain(args))
 }
 
 fn json(output: &Output) -> Value {
@@ -67,7 +69,7 @@ fn verify_finds_a_broken_rule_and_keeps_the_evidence() {
     assert_eq!((report["ok"].as_bool(), report["accepted"].as_bool()), (Some(false), Some(false)));
     assert_eq!(report["rejected_at"]["id"], "read.high-watermark");
     let traces: Vec<&str> = report["traces"].as_array().unwrap().iter().map(|t| t.as_str().unwrap()).collect();
-    let judged = Command::new(env!("CARGO_BIN_EXE_bellwether")).arg("validate").args(&traces).output().unwrap();
+    let judged = bellwether(["validate".into()].iter().chain(&traces));
     assert_eq!(judged.status.code(), Some(1));
     let kept = Path::new(traces[0]).parent().and_then(Path::parent).unwrap();
     assert!(kept.starts_with(std::env::temp_dir()), "{}", kept.display());

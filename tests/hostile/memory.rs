@@ -3,6 +3,7 @@
 use bellwether_client::Topic;
 
 use super::*;
+use crate::support::run;
 
 const VALUE: usize = 500_000;
 const PLAIN: &[&str] = &[];
@@ -15,8 +16,7 @@ fn one_record(producer: i64, epoch: i16, sequence: i32) -> Bytes {
 
 async fn connect(broker: &Broker) -> Client {
     let config = ClientConfig { request_timeout: PATIENCE, ..ClientConfig::default() };
-    let addresses: Vec<_> = broker.address.split(',').map(String::from).collect();
-    Client::connect(&addresses, config).await.unwrap()
+    Client::connect(&broker.process.addresses(), config).await.unwrap()
 }
 
 /// Writes until there is room for a batch, and then until there is none. Returns how many were accepted, at most `most`.
@@ -40,13 +40,13 @@ async fn fill(client: &Client, topic: &str, most: usize) -> usize {
 }
 
 /// The message with which the leader of a partition refuses a batch.
-async fn refusal(client: &Client, broker: &Broker, topic: &'static str) -> String {
+fn refusal(client: &Client, topic: &'static str) -> String {
     let address = client.metadata().leader(topic, 0).unwrap().0.to_owned();
     let data = PartitionProduceData::default().with_records(Some(one_record(-1, -1, -1)));
     let topic = TopicProduceData::default().with_name(StrBytes::from_static_str(topic).into());
     let topics = vec![topic.with_partition_data(vec![data])];
     let request = ProduceRequest::default().with_acks(1).with_timeout_ms(1_000).with_topic_data(topics);
-    let answer = ask(&Attack { address, ..Attack::on(broker) }, 9, request).await;
+    let answer = ask(&address, 9, request);
     let Some(ResponseKind::Produce(answer)) = answer else { panic!("no answer") };
     answer.responses[0].partition_responses[0].error_message.as_deref().unwrap_or_default().to_owned()
 }
@@ -54,7 +54,7 @@ async fn refusal(client: &Client, broker: &Broker, topic: &'static str) -> Strin
 /// Three nodes with room for eight batches on each.
 fn three_nodes(mode: &[&str]) -> Broker {
     let flags = ["--nodes", "3", "-c", "bellwether.memory.max.bytes=12000000"];
-    Broker::launch(tempfile::tempdir().unwrap(), "-n 1024", &[mode, &flags].concat())
+    Broker::launch("-n 1024", &[mode, &flags].concat())
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -69,7 +69,7 @@ async fn producers_are_refused_at_the_limit_until_records_are_deleted() {
         assert_eq!(client.produce_batch("first", 0, Acks::All, repeated.clone()).await.unwrap(), Some(1));
         assert_eq!(fill(&client, "first", 30).await, 6, "{mode:?}");
         assert_eq!(client.produce_batch("first", 0, Acks::All, repeated).await.unwrap(), Some(1), "a retry");
-        let message = refusal(&client, &broker, "first").await;
+        let message = refusal(&client, "first");
         assert!(message.contains("12000000") && message.contains("raise bellwether.memory.max.bytes"), "{message}");
         assert_eq!(broker.log().matches(&message).count(), 1, "{}", broker.log());
         assert_eq!(client.read_all("first", 0).await.unwrap().len(), 8);
@@ -97,11 +97,8 @@ async fn room_is_left_for_a_follower_that_is_down() {
     let broker = three_nodes(CONTROLLED);
     let client = connect(&broker).await;
     let leader = client.create_topic("t", 1, 3, &[]).await.unwrap().partitions[&0].leader.unwrap();
-    let fault = |arguments: &[&str]| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_bellwether"));
-        let output = command.arg("fault").args(arguments).args(["--control", &broker.control]).output().unwrap();
-        assert!(output.status.success(), "{output:?}");
-    };
+    let control = ["--control", broker.process.control().unwrap()];
+    let fault = |arguments: &[&str]| run(Command::new(BELLWETHER).arg("fault").args(arguments).args(control));
     fault(&["stop", "--node", &(leader % 3 + 1).to_string()]);
     let in_sync = |count| move |topic: &Topic| topic.partitions[&0].isr.len() == count;
     client.wait_for_topic("t", 3 * PATIENCE, in_sync(2)).await.unwrap();
@@ -118,7 +115,7 @@ async fn room_is_left_for_a_follower_that_is_down() {
 async fn the_default_limit_fits_the_address_space_and_records_take_their_size() {
     const LIMIT: usize = 256 << 20;
     for mode in [PLAIN, CONTROLLED] {
-        let broker = Broker::launch(tempfile::tempdir().unwrap(), &format!("-v {}", (4 * LIMIT) >> 10), mode);
+        let broker = Broker::launch(&format!("-v {}", (4 * LIMIT) >> 10), mode);
         let client = connect(&broker).await;
         client.create_topic("t", 1, 1, &[]).await.unwrap();
         let before = broker.memory("VmHWM:");
@@ -135,7 +132,7 @@ async fn retention_frees_memory_whatever_the_segment_size_and_the_delay() {
         ["log.retention.check.interval.ms=10", "log.initial.task.delay.ms=0", "bellwether.memory.max.bytes=8000000"];
     let flags: Vec<_> = flags.iter().flat_map(|pair| ["-c", pair]).collect();
     for mode in [PLAIN, CONTROLLED] {
-        let broker = Broker::launch(tempfile::tempdir().unwrap(), "-n 1024", &[mode, &flags].concat());
+        let broker = Broker::launch("-n 1024", &[mode, &flags].concat());
         let client = connect(&broker).await;
         let configs = [("retention.bytes", "1000000"), ("file.delete.delay.ms", "3600000")];
         client.create_topic("t", 1, 1, &configs).await.unwrap();

@@ -2,6 +2,8 @@
 //! and Maven.
 
 mod nodes;
+#[path = "../support/mod.rs"]
+mod support;
 mod tools;
 
 use serde_json::Value;

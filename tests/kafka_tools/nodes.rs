@@ -1,15 +1,16 @@
 //! Our processes, set up as an operator sets up Kafka: nodes 1 to 3 have both roles, and node 4 is only a broker.
 
 use std::collections::BTreeMap;
-use std::fs::{self, File};
-use std::net::TcpListener;
+use std::fs;
 use std::path::PathBuf;
-use std::process::{Child, Command};
-use std::time::{Duration, Instant};
+use std::process::Command;
 
 use bellwether_oracle::validate_files;
+use bellwether_workload::launcher::Process;
+use bellwether_workload::ports::Ports;
 use tempfile::TempDir;
 
+use crate::support::{BELLWETHER, PROCESS_TIMEOUT, ready, spawn};
 use crate::tools::{self, STORAGE};
 
 pub const CLUSTER_ID: &str = "YmVsbHdldGhlci10b29scw";
@@ -22,17 +23,16 @@ pub enum Voters {
 
 /// Node 1 has the files `1.properties` and `data-1`, and so on. Dropping this kills the processes.
 pub struct Nodes {
+    processes: BTreeMap<usize, Process>,
     dir: TempDir,
-    ports: Vec<u16>,
-    processes: BTreeMap<usize, Child>,
+    ports: Ports,
     traces: Vec<PathBuf>,
 }
 
 impl Nodes {
     /// Writes the configuration files, which end with `more`.
     pub fn new(voters: Voters, more: &str) -> Nodes {
-        let sockets = [(); 8].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
-        let ports = sockets.iter().map(|socket| socket.local_addr().unwrap().port()).collect();
+        let ports = Ports::reserve(8).unwrap();
         let nodes = Nodes { dir: tempfile::tempdir().unwrap(), ports, processes: BTreeMap::new(), traces: Vec::new() };
         let (key, list) = match voters {
             Voters::Configured => ("voters", [1, 2, 3].map(|id| format!("{id}@{}", nodes.controller(id)))),
@@ -56,12 +56,12 @@ impl Nodes {
     }
 
     fn broker(&self, id: usize) -> String {
-        format!("127.0.0.1:{}", self.ports[id - 1])
+        format!("127.0.0.1:{}", self.ports.numbers().nth(id - 1).unwrap())
     }
 
     /// The address of a node's controller listener.
     pub fn controller(&self, id: usize) -> String {
-        format!("127.0.0.1:{}", self.ports[id + 3])
+        format!("127.0.0.1:{}", self.ports.numbers().nth(id + 3).unwrap())
     }
 
     /// The two options with which a tool reaches the cluster through this node: by its broker, and by its controller.
@@ -82,26 +82,21 @@ impl Nodes {
 
     /// Starts these nodes, and waits until they are ready.
     pub fn start(&mut self, ids: &[usize]) {
-        let out = |id| self.dir.path().join(format!("{id}.out"));
+        let mut starting = Vec::new();
         for id in ids {
             let trace = self.dir.path().join(format!("{id}.ndjson"));
-            let mut node = Command::new(env!("CARGO_BIN_EXE_bellwether"));
+            let mut node = Command::new(BELLWETHER);
             node.args(["broker", "--config", &format!("{id}.properties"), "--trace"]).arg(&trace);
             node.args(["-c", "bellwether.run.id=tools"]);
             self.traces.push(trace);
-            node.current_dir(&self.dir).stdout(File::create(out(id)).unwrap());
-            self.processes.insert(*id, node.spawn().unwrap());
+            starting.push((*id, spawn(node.current_dir(&self.dir))));
         }
-        let is_ready = |id| fs::read_to_string(out(id)).unwrap().starts_with("ready ");
-        eventually("the nodes are ready", || ids.iter().all(is_ready).then_some(()));
+        self.processes.extend(starting.into_iter().map(|(id, process)| (id, ready(process))));
     }
 
     /// Stops a node with SIGTERM.
     pub fn stop(&mut self, id: usize) {
-        let process = self.processes.get_mut(&id).unwrap();
-        assert!(Command::new("kill").args(["-TERM", &process.id().to_string()]).status().unwrap().success());
-        assert!(eventually("the node stops", || process.try_wait().unwrap()).success());
-        self.processes.remove(&id);
+        assert!(self.processes.remove(&id).unwrap().stop(PROCESS_TIMEOUT).unwrap().success());
     }
 
     /// The directory id that formatting has given a node.
@@ -135,21 +130,5 @@ impl Drop for Nodes {
     fn drop(&mut self) {
         // A failed test leaves its files behind.
         self.dir.disable_cleanup(std::thread::panicking());
-        for process in self.processes.values_mut() {
-            let _ = process.kill();
-            let _ = process.wait();
-        }
-    }
-}
-
-/// Repeats an attempt until it has a result.
-fn eventually<T>(what: &str, mut attempt: impl FnMut() -> Option<T>) -> T {
-    let deadline = Instant::now() + Duration::from_secs(60);
-    loop {
-        if let Some(result) = attempt() {
-            return result;
-        }
-        assert!(Instant::now() < deadline, "timed out waiting until {what}");
-        std::thread::sleep(Duration::from_millis(100));
     }
 }

@@ -2,15 +2,16 @@
 //! configuration file format.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs::{self, File};
+use std::fs;
 use std::net::TcpListener;
-use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
 use bellwether_kafka::Kafka;
-use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process, waitid};
+use bellwether_workload::launcher::Process;
+use bellwether_workload::ports::Ports;
 use tempfile::TempDir;
 
 use crate::ask;
@@ -78,9 +79,11 @@ replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector
 pub struct Cluster {
     system: System,
     shape: Shape,
+    /// Before the folder and the ports, so that it is dropped first.
+    processes: BTreeMap<i32, Process>,
     folder: TempDir,
     ports: BTreeMap<i32, u16>,
-    processes: BTreeMap<i32, Child>,
+    _reserved: Ports,
     paused: BTreeSet<i32>,
     /// Only for a controller without brokers: the address of the controllers that a script plays. Nothing answers there.
     silent: Option<TcpListener>,
@@ -98,13 +101,15 @@ impl Cluster {
             Shape::One => &[1][..],
             Shape::Three => &[100, 1, 2, 3],
         };
-        let ports = free_ports(2 * nodes.len())?;
+        let reserved = Ports::reserve(2 * nodes.len())?;
+        let ports: Vec<u16> = reserved.numbers().collect();
         let controller = format!("{}@127.0.0.1:{}", nodes[0], ports[0]);
         let mut cluster = Cluster {
             system: system.clone(),
             shape,
             folder: tempfile::tempdir()?,
             ports: nodes.iter().copied().zip(ports[nodes.len()..].iter().copied()).collect(),
+            _reserved: reserved,
             processes: BTreeMap::new(),
             paused: BTreeSet::new(),
             silent: None,
@@ -145,7 +150,8 @@ impl Cluster {
     /// `$own` is its port and `$silent` that of the other controllers.
     pub(crate) fn start_controller(system: &System, properties: &str) -> anyhow::Result<Cluster> {
         let (silent, folder) = (TcpListener::bind(("127.0.0.1", 0))?, tempfile::tempdir()?);
-        let own = free_ports(1)?[0];
+        let reserved = Ports::reserve(1)?;
+        let own = reserved.numbers().start;
         let text = format!(
             "node.id=1\nprocess.roles=controller\ncontroller.quorum.voters=1@127.0.0.1:$own\n\
              listeners=CONTROLLER://127.0.0.1:$own\ncontroller.listener.names=CONTROLLER\nlog.dirs={}\n{COMMON}{properties}",
@@ -157,6 +163,7 @@ impl Cluster {
             shape: Shape::One,
             folder,
             ports: BTreeMap::from([(1, own)]),
+            _reserved: reserved,
             processes: BTreeMap::new(),
             paused: BTreeSet::new(),
             silent: Some(silent),
@@ -206,15 +213,9 @@ impl Cluster {
                 command
             }
         };
-        let log = File::options().create(true).append(true).open(self.log(node))?;
-        command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
-        let child = command.spawn().with_context(|| format!("{command:?}"))?;
-        self.processes.insert(node, child);
+        let process = Process::spawn(command.stdin(Stdio::null())).with_context(|| format!("{command:?}"))?;
+        self.processes.insert(node, process);
         Ok(())
-    }
-
-    fn log(&self, node: i32) -> PathBuf {
-        self.folder.path().join(format!("log-{node}"))
     }
 
     /// Waits until each of these brokers knows all of them. A controller without brokers only has to answer.
@@ -222,10 +223,11 @@ impl Cluster {
         let deadline = Instant::now() + PATIENCE;
         for node in brokers {
             while !self.knows(*node, brokers) {
-                if let Some(ended) = self.processes.get_mut(node).and_then(|child| child.try_wait().transpose()) {
-                    bail!("node {node} exited: {}\n{}", ended?, tail(&self.log(*node)));
+                let process = self.process(*node)?;
+                if let Some(status) = process.exited() {
+                    bail!("node {node} exited: {status}\n{}", process.tail());
                 }
-                ensure!(Instant::now() < deadline, "node {node} did not become ready\n{}", tail(&self.log(*node)));
+                ensure!(Instant::now() < deadline, "node {node} did not become ready\n{}", process.tail());
                 std::thread::sleep(Duration::from_millis(10));
             }
         }
@@ -249,50 +251,25 @@ impl Cluster {
             let running = self.running();
             return self.settle(&running);
         }
-        let child = self.processes.get_mut(&node).with_context(|| format!("node {node} is not running"))?;
-        let signal = match what {
-            "stop" => Signal::TERM,
-            "kill" => Signal::KILL,
-            "pause" => Signal::STOP,
-            _ => Signal::CONT,
-        };
-        kill_process(Pid::from_child(child), signal)?;
+        let process = self.process(node)?;
+        match what {
+            "stop" => drop(process.stop(PATIENCE).with_context(|| format!("node {node} did not stop"))?),
+            "kill" => process.kill(),
+            "pause" => process.pause()?,
+            _ => process.resume()?,
+        }
         if what == "pause" {
-            // Its other threads go on until one of them has taken the signal.
-            waitid(
-                WaitId::Pid(Pid::from_child(child)),
-                WaitIdOptions::STOPPED | WaitIdOptions::EXITED | WaitIdOptions::NOWAIT,
-            )?;
             self.paused.insert(node);
         } else {
             self.paused.remove(&node);
         }
         if ["stop", "kill"].contains(&what) {
-            child.wait()?;
             self.processes.remove(&node);
         }
         Ok(())
     }
-}
 
-impl Drop for Cluster {
-    fn drop(&mut self) {
-        for child in self.processes.values_mut() {
-            // Both fail only if the process has already exited.
-            let _ = child.kill();
-            let _ = child.wait();
-        }
+    fn process(&mut self, node: i32) -> anyhow::Result<&mut Process> {
+        self.processes.get_mut(&node).with_context(|| format!("node {node} is not running"))
     }
-}
-
-/// Finds free ports. Holds all of them until the last one is found, so that they differ.
-fn free_ports(count: usize) -> anyhow::Result<Vec<u16>> {
-    let sockets: Vec<_> = (0..count).map(|_| TcpListener::bind(("127.0.0.1", 0))).collect::<Result<_, _>>()?;
-    Ok(sockets.iter().map(|socket| Ok(socket.local_addr()?.port())).collect::<Result<_, std::io::Error>>()?)
-}
-
-fn tail(log: &Path) -> String {
-    let text = fs::read_to_string(log).unwrap_or_default();
-    let lines: Vec<_> = text.lines().collect();
-    lines[lines.len().saturating_sub(15)..].join("\n")
 }

@@ -13,6 +13,8 @@ mod metadata;
 mod produce;
 mod producer;
 mod quorum;
+#[doc(hidden)]
+pub mod raw;
 #[cfg(test)]
 mod tests;
 mod topics;

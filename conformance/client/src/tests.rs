@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::future::poll_fn;
 
 use bellwether_env::net::{TcpListener, TcpStream};
-use bellwether_env::sim::{Latency, World};
+use bellwether_env::sim::{Chance, Latency, World};
 use bellwether_env::task;
 use bellwether_wire::batch;
 use bellwether_wire::messages::api_versions_response::ApiVersion;
@@ -331,14 +331,8 @@ async fn an_idempotent_producer_writes_each_record_once_under_random_faults() {
     let (refused, doubt) = (Refuse(ResponseError::NotEnoughReplicas), Doubt(ResponseError::RequestTimedOut));
     let kinds = [Fine, Fine, Away, CloseBefore, CloseAfter, MoveLeader, refused, doubt, doubt];
     for seed in 0..30u64 {
-        let mut random = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1;
-        let mut next = || {
-            random ^= random << 13;
-            random ^= random >> 7;
-            random ^= random << 17;
-            kinds[(random % kinds.len() as u64) as usize]
-        };
-        let script: Vec<Fault> = (0..25).map(|_| next()).collect();
+        let mut chance = Chance::new(seed);
+        let script: Vec<Fault> = (0..25).map(|_| kinds[chance.index(kinds.len())]).collect();
         let config = ProducerConfig { repeat_every: 4, ..ProducerConfig::idempotent() };
         let (outcomes, values) = send_twenty_with(&script, config, Duration::from_micros(seed * 10)).await;
         assert!(outcomes.iter().all(Result::is_ok), "seed {seed}: {outcomes:?}");
@@ -494,9 +488,10 @@ async fn a_version_mismatch_reports_the_versions_of_both_sides() {
 
 #[tokio::test]
 async fn an_unreachable_bootstrap_address_is_a_connection_error() {
-    let listener = TcpListener::bind(("127.0.0.1", 0)).await.unwrap();
-    let address = listener.local_addr().unwrap().to_string();
-    drop(listener);
+    // It keeps the port from others, and does not listen.
+    let unused = tokio::net::TcpSocket::new_v4().unwrap();
+    unused.bind(([127, 0, 0, 1], 0).into()).unwrap();
+    let address = unused.local_addr().unwrap().to_string();
     let config = ClientConfig { patience: Duration::from_millis(50), ..patient() };
     let error = Client::connect(std::slice::from_ref(&address), config).await.err().unwrap();
     assert!(matches!(&error, ClientError::Connection { address: a, .. } if *a == address), "{error}");

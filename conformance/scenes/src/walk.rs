@@ -6,6 +6,7 @@ mod scripts;
 
 use std::collections::BTreeMap;
 
+use bellwether_env::sim::Chance;
 use bellwether_model::replication::step::min_isr;
 use bellwether_model::replication::{
     Action, BrokerId, Config, Departure, EpochRuns, Log, Rules, State, advance, departed, electable,
@@ -22,17 +23,17 @@ pub use scripts::late_messages;
 
 use choices::{REASSIGNS_ONE_IN, REFUSES_ONE_IN, actor, candidates, weight};
 
-/// A small random number generator (SplitMix64): the same seed gives the same walk on every machine.
+/// [`Chance`] with a public state: the same seed gives the same walk on every machine.
 #[derive(Clone, Debug)]
 pub struct Random(pub u64);
 
 impl Random {
     /// The next number.
     pub fn number(&mut self) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
-        let z = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        let z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        z ^ (z >> 31)
+        let mut chance = Chance::new(self.0);
+        let number = chance.next();
+        self.0 = chance.state();
+        number
     }
 
     /// A number below `n`, which is not 0.

@@ -3,20 +3,20 @@
 //! The brokers are nodes 1, 2, 3, …. By default, node 100 is the only controller.
 //!
 //! Each process has its own data and traces, and runs a program chosen by the caller, as `broker --node-id … --roles …
-//! --voters … --listen … --data-dir … --trace … --test-timeouts -c …`. The processes stay in the process group of their
-//! parent, so that Ctrl-C at a terminal ends them too. They are killed when the [`Cluster`] is dropped, even by a panic.
+//! --voters … --listen … --data-dir … --trace … --test-timeouts -c …`. The processes are killed when the [`Cluster`] is
+//! dropped, even by a panic.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
-use std::io::{self, BufRead, BufReader};
-use std::net::TcpListener;
+use std::io;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 use std::time::{Duration, Instant};
 
 use bellwether_trace::NodeId;
-use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process, waitid};
-use tokio::sync::oneshot;
+
+use crate::launcher::{POLL, Process};
+use crate::ports::Ports;
 
 /// The node id of the first controller that is not a broker.
 pub const CONTROLLER: NodeId = 100;
@@ -119,21 +119,8 @@ pub struct Cluster {
     incarnations: BTreeMap<NodeId, u32>,
     traces: Vec<PathBuf>,
     kills: u32,
-}
-
-#[derive(Debug)]
-struct Process {
-    child: Child,
-    log: PathBuf,
-    ready: Option<oneshot::Receiver<String>>,
-}
-
-impl Drop for Process {
-    fn drop(&mut self) {
-        // Both fail only if the process has already exited.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
-    }
+    /// Keeps the port of a node that is down. It comes after `processes`, so that it is dropped after them.
+    _ports: Ports,
 }
 
 impl Cluster {
@@ -150,7 +137,9 @@ impl Cluster {
             let dir = spec.dir.join(dir);
             std::fs::create_dir_all(&dir).map_err(|source| io_error("create", &dir, source))?;
         }
-        let mut ports = free_ports((1..=spec.brokers).count() + controllers.len())?.into_iter();
+        let reserved = Ports::reserve((1..=spec.brokers).count() + controllers.len())
+            .map_err(|none| ClusterError::Ports(none.searched.start, none.searched.end))?;
+        let mut ports = reserved.numbers();
         Ok(Cluster {
             brokers: (1..=spec.brokers).zip(&mut ports).collect(),
             controllers: controllers.iter().copied().zip(ports).collect(),
@@ -159,6 +148,7 @@ impl Cluster {
             incarnations: BTreeMap::new(),
             traces: Vec::new(),
             kills: 0,
+            _ports: reserved,
         })
     }
 
@@ -185,8 +175,8 @@ impl Cluster {
     pub fn kill(&mut self, node: NodeId) -> Result<(), ClusterError> {
         let mut process = self.processes.remove(&node).ok_or(ClusterError::NoSuchNode(node))?;
         // A node that exited earlier failed on its own: do not count that as our kill.
-        if let Ok(Some(status)) = process.child.try_wait() {
-            return Err(ClusterError::Died { node, status, log: tail(&process.log) });
+        if let Some(status) = process.exited() {
+            return Err(ClusterError::Died { node, status, log: process.tail() });
         }
         self.kills += 1;
         drop(process);
@@ -195,25 +185,20 @@ impl Cluster {
 
     /// Pauses a node with SIGSTOP: it stays alive but does nothing until [`Cluster::resume`].
     pub fn pause(&mut self, node: NodeId) -> Result<(), ClusterError> {
-        self.signal(node, Signal::STOP)?;
-        // Its other threads go on until one of them has taken the signal.
-        let process = self.processes.get(&node).ok_or(ClusterError::NoSuchNode(node))?;
-        let options = WaitIdOptions::STOPPED | WaitIdOptions::EXITED | WaitIdOptions::NOWAIT;
-        let stopped = waitid(WaitId::Pid(Pid::from_child(&process.child)), options);
-        stopped
-            .map(drop)
-            .map_err(|e| ClusterError::Io { what: format!("cannot wait for node {node}"), source: e.into() })
+        self.signal(node, Process::pause)
     }
 
     /// Resumes a paused node.
     pub fn resume(&mut self, node: NodeId) -> Result<(), ClusterError> {
-        self.signal(node, Signal::CONT)
+        self.signal(node, Process::resume)
     }
 
-    fn signal(&self, node: NodeId, signal: Signal) -> Result<(), ClusterError> {
-        let process = self.processes.get(&node).ok_or(ClusterError::NoSuchNode(node))?;
-        kill_process(Pid::from_child(&process.child), signal)
-            .map_err(|e| ClusterError::Io { what: format!("cannot signal node {node}"), source: e.into() })
+    fn signal(&mut self, node: NodeId, send: fn(&mut Process) -> io::Result<()>) -> Result<(), ClusterError> {
+        let process = self.processes.get_mut(&node).ok_or(ClusterError::NoSuchNode(node))?;
+        send(process).map_err(|source| match process.exited() {
+            Some(status) => ClusterError::Died { node, status, log: process.tail() },
+            None => ClusterError::Io { what: format!("cannot signal node {node}"), source },
+        })
     }
 
     /// Stops a node with SIGTERM, within [`ClusterSpec::stop_within`].
@@ -237,8 +222,8 @@ impl Cluster {
     /// Fails if a node exited although the test did not kill it.
     pub fn check_alive(&mut self) -> Result<(), ClusterError> {
         for (node, process) in &mut self.processes {
-            if let Ok(Some(status)) = process.child.try_wait() {
-                return Err(ClusterError::Died { node: *node, status, log: tail(&process.log) });
+            if let Some(status) = process.exited() {
+                return Err(ClusterError::Died { node: *node, status, log: process.tail() });
             }
         }
         Ok(())
@@ -277,7 +262,8 @@ impl Cluster {
         let incarnation = self.incarnations.entry(node).and_modify(|n| *n += 1).or_insert(1);
         let trace = self.spec.dir.join("traces").join(format!("node-{node}.{incarnation}.ndjson"));
         let log = self.spec.dir.join("logs").join(format!("node-{node}.{incarnation}.log"));
-        let stderr = File::create(&log).map_err(|source| io_error("create", &log, source))?;
+        let stderr = File::options().read(true).write(true).create(true).truncate(true).open(&log);
+        let stderr = stderr.map_err(|source| io_error("create", &log, source))?;
         let mut command = Command::new(&self.spec.program);
         command
             .args(["broker", "--node-id", &node.to_string()])
@@ -293,10 +279,9 @@ impl Cluster {
         for (key, value) in &self.spec.config {
             command.args(["-c", &format!("{key}={}", value.replace("{node}", &node.to_string()))]);
         }
-        command.args(&self.spec.arguments).stdin(Stdio::null()).stdout(Stdio::piped()).stderr(stderr);
-        let mut child = command.spawn().map_err(|source| io_error("run", &self.spec.program, source))?;
-        let ready = child.stdout.take().map(watch_for_ready);
-        self.processes.insert(node, Process { child, log, ready });
+        command.args(&self.spec.arguments).stdin(Stdio::null());
+        let process = Process::spawn_with_log(&mut command, stderr);
+        self.processes.insert(node, process.map_err(|source| io_error("run", &self.spec.program, source))?);
         self.traces.push(trace);
         Ok(())
     }
@@ -304,98 +289,52 @@ impl Cluster {
     async fn wait_ready(&mut self, node: NodeId) -> Result<(), ClusterError> {
         let within = self.spec.ready_within;
         let process = self.processes.get_mut(&node).ok_or(ClusterError::NoSuchNode(node))?;
-        let Some(ready) = process.ready.take() else { return Ok(()) };
-        let why = match tokio::time::timeout(within, ready).await {
-            Ok(Ok(_)) => return Ok(()),
-            Ok(Err(_)) => match process.child.wait() {
-                Ok(status) => format!("it exited ({status})"),
-                Err(e) => format!("it exited ({e})"),
-            },
-            Err(_) => format!("no ready line within {} s", within.as_secs_f32()),
+        let why = match poll(Instant::now() + within, || process.wait_ready(Duration::ZERO)).await {
+            Some(Ok(())) => return Ok(()),
+            Some(Err(e)) => e.to_string(),
+            None => format!("no ready line within {} s", within.as_secs_f32()),
         };
-        Err(ClusterError::NotReady { node, why, log: tail(&process.log) })
+        Err(ClusterError::NotReady { node, why, log: process.tail() })
     }
 
     async fn stop_nodes(&mut self, nodes: Vec<NodeId>) -> Result<(), ClusterError> {
-        for process in nodes.iter().filter_map(|node| self.processes.get(node)) {
+        for (_, process) in self.processes.iter_mut().filter(|(node, _)| nodes.contains(node)) {
             // Fails only if the process has already exited, which the loop below detects.
-            let _ = kill_process(Pid::from_child(&process.child), Signal::TERM);
+            let _ = process.terminate();
         }
         let deadline = Instant::now() + self.spec.stop_within;
         let mut outcome = Ok(());
         for node in nodes {
             let Some(mut process) = self.processes.remove(&node) else { continue };
-            let why = loop {
-                match process.child.try_wait() {
-                    Ok(Some(status)) if status.success() => break None,
-                    Ok(Some(status)) => break Some(status.to_string()),
-                    Err(e) => break Some(e.to_string()),
-                    Ok(None) if Instant::now() >= deadline => {
-                        break Some(format!("still running {} s after SIGTERM", self.spec.stop_within.as_secs_f32()));
-                    }
-                    Ok(None) => tokio::time::sleep(Duration::from_millis(5)).await,
-                }
+            let why = match poll(deadline, || process.wait(Duration::ZERO)).await {
+                Some(Ok(status)) => (!status.success()).then(|| status.to_string()),
+                Some(Err(e)) => Some(e.to_string()),
+                None => Some(format!("still running {} s after SIGTERM", self.spec.stop_within.as_secs_f32())),
             };
             if let (Some(why), Ok(())) = (why, &outcome) {
-                outcome = Err(ClusterError::NotStopped { node, why, log: tail(&process.log) });
+                outcome = Err(ClusterError::NotStopped { node, why, log: process.tail() });
             }
         }
         outcome
     }
 }
 
-/// Reads a node's standard output to the end, so that the node never blocks on it, and forwards the ready line.
-fn watch_for_ready(stdout: std::process::ChildStdout) -> oneshot::Receiver<String> {
-    let (sender, receiver) = oneshot::channel();
-    std::thread::spawn(move || {
-        let mut sender = Some(sender);
-        for line in BufReader::new(stdout).lines().map_while(Result::ok) {
-            if line.starts_with("ready ")
-                && let Some(sender) = sender.take()
-            {
-                // Fails only if the receiver is gone because the cluster is being dropped.
-                let _ = sender.send(line);
-            }
+/// Repeats a wait that times out at once, so that other tasks can run meanwhile. `None` if the deadline passes.
+async fn poll<T>(deadline: Instant, mut wait: impl FnMut() -> io::Result<T>) -> Option<io::Result<T>> {
+    loop {
+        match wait() {
+            Err(e) if e.kind() == io::ErrorKind::TimedOut => {}
+            outcome => return Some(outcome),
         }
-    });
-    receiver
-}
-
-/// Finds free ports below the ephemeral range: an outgoing connection must not take the port of a node that is down,
-/// and a client that connects to such a port must not reach itself.
-fn free_ports(count: usize) -> Result<Vec<u16>, ClusterError> {
-    const FIRST: u16 = 10_000;
-    let range = std::fs::read_to_string("/proc/sys/net/ipv4/ip_local_port_range").unwrap_or_default();
-    let ephemeral = range.split_whitespace().next().and_then(|first| first.parse().ok()).unwrap_or(32_768u16);
-    let span =
-        ephemeral.checked_sub(FIRST).filter(|span| *span > 1_000).ok_or(ClusterError::Ports(FIRST, ephemeral))?;
-    let start = uuid::Uuid::new_v4().as_u128() % u128::from(span);
-    let mut held = Vec::new();
-    let mut ports = Vec::new();
-    for i in 0..u128::from(span) {
-        let port = FIRST + u16::try_from((start + i) % u128::from(span)).unwrap_or(0);
-        if ports.len() == count {
-            break;
+        if Instant::now() >= deadline {
+            return None;
         }
-        // Hold the listeners until all ports are found, so that no port is found twice.
-        if let Ok(listener) = TcpListener::bind(("127.0.0.1", port)) {
-            held.push(listener);
-            ports.push(port);
-        }
+        tokio::time::sleep(POLL).await;
     }
-    if ports.len() == count { Ok(ports) } else { Err(ClusterError::Ports(FIRST, ephemeral)) }
 }
 
 fn io_error(verb: &str, path: &Path, source: io::Error) -> ClusterError {
     ClusterError::Io { what: format!("cannot {verb} {}", path.display()), source }
-}
-
-/// The last lines of a log file, for an error message.
-fn tail(path: &Path) -> String {
-    let text = std::fs::read(path).unwrap_or_default();
-    let text = String::from_utf8_lossy(&text);
-    let lines: Vec<&str> = text.lines().collect();
-    lines[lines.len().saturating_sub(20)..].join("\n")
 }
 
 #[cfg(test)]
@@ -423,7 +362,7 @@ mod tests {
     }
 
     fn pids(cluster: &Cluster) -> Vec<u32> {
-        cluster.processes.values().map(|process| process.child.id()).collect()
+        cluster.processes.values().map(Process::id).collect()
     }
 
     #[tokio::test]
@@ -433,7 +372,7 @@ mod tests {
         assert_eq!(cluster.bootstrap().len(), 2);
         let before = pids(&cluster);
         assert_eq!(before.len(), 3);
-        let killed = cluster.processes[&2].child.id();
+        let killed = cluster.processes[&2].id();
         cluster.kill(2).unwrap();
         assert!(!runs(killed));
         assert_eq!(cluster.down(), [2]);
@@ -494,7 +433,7 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let mut cluster = Cluster::start(spec(dir.path(), WELL_BEHAVED)).await.unwrap();
         let state = |cluster: &Cluster| {
-            let stat = std::fs::read_to_string(format!("/proc/{}/stat", cluster.processes[&1].child.id())).unwrap();
+            let stat = std::fs::read_to_string(format!("/proc/{}/stat", cluster.processes[&1].id())).unwrap();
             stat.rsplit_once(") ").unwrap().1.chars().next().unwrap()
         };
         cluster.pause(1).unwrap();

@@ -2,6 +2,8 @@
 
 pub mod cluster;
 pub mod history;
+pub mod launcher;
 pub mod load;
+pub mod ports;
 pub mod processes;
 pub mod verify;

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use bellwether_env::sim::Chance;
 use parking_lot::Mutex;
 use tokio::sync::watch;
 use tokio::time::{Instant, timeout_at};
@@ -110,10 +111,7 @@ impl Drop for Claim {
     }
 }
 
-/// The `n`-th number of a seed's sequence, from 0 up to but excluding 1 (SplitMix64).
+/// The `n`-th number of a seed's sequence, from 0 up to but excluding 1.
 fn draw(seed: u64, n: u64) -> f64 {
-    let mut bits = seed.wrapping_add(n.wrapping_mul(0x9e37_79b9_7f4a_7c15));
-    bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-    ((bits ^ (bits >> 31)) >> 11) as f64 / (1u64 << 53) as f64
+    (Chance::new(seed).nth(n) >> 11) as f64 / (1u64 << 53) as f64
 }

@@ -1,8 +1,8 @@
 //! A Kafka client that sends exactly the requests that a test writes.
 
-use std::io::{ErrorKind, Read, Write};
-use std::net::TcpStream;
+use std::io::Write;
 
+use bellwether_client::raw::{RawConnection, framed};
 use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
 use bellwether_wire::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
 use bellwether_wire::messages::metadata_request::MetadataRequestTopic;
@@ -10,21 +10,18 @@ use bellwether_wire::messages::produce_request::{PartitionProduceData, TopicProd
 use bellwether_wire::messages::{FetchRequest, ListOffsetsRequest, MetadataRequest, ProduceRequest, TopicName};
 use bellwether_wire::tree::{Exchange, RequestTree, ResponseTree, Struct};
 use bellwether_wire::{RequestKind, Uuid, batch, decode_response, encode_request};
-use bytes::Bytes;
 
 use super::PATIENCE;
 
 pub struct Client {
-    pub stream: TcpStream,
+    pub stream: RawConnection,
     sent: i32,
 }
 
 impl Client {
     /// Connects to the first of these addresses, with the client id "app".
     pub fn connect(bootstrap: &str) -> Client {
-        let stream = TcpStream::connect(bootstrap.split(',').next().unwrap()).unwrap();
-        stream.set_read_timeout(Some(PATIENCE)).unwrap();
-        stream.set_nodelay(true).unwrap();
+        let stream = RawConnection::connect(bootstrap.split(',').next().unwrap(), PATIENCE).unwrap();
         Client { stream, sent: 0 }
     }
 
@@ -39,9 +36,9 @@ impl Client {
 
     /// The next response, which must be the one to this request.
     pub fn receive(&mut self, exchange: Exchange) -> Struct {
-        let frame = read_frame(&mut self.stream).expect("the connection was closed");
-        decode_response(exchange.api, exchange.version, frame.slice(4..)).unwrap();
-        ResponseTree::read(exchange, &[frame]).unwrap().body
+        let frame = self.stream.read_frame().unwrap().expect("the connection was closed");
+        decode_response(exchange.api, exchange.version, frame.clone()).unwrap();
+        ResponseTree::read(exchange, &[framed(&frame)]).unwrap().body
     }
 
     pub fn call(&mut self, version: i16, request: impl Into<RequestKind>) -> Struct {
@@ -51,15 +48,12 @@ impl Client {
 
     /// Whether the connection ends without another response.
     pub fn is_closed(&mut self) -> bool {
-        read_frame(&mut self.stream).is_none()
+        self.stream.read_frame().unwrap().is_none()
     }
 
     /// Whether the connection is open, and nothing has arrived so far.
     pub fn is_silent(&self) -> bool {
-        self.stream.set_nonblocking(true).unwrap();
-        let silent = self.stream.peek(&mut [0]).is_err_and(|error| error.kind() == ErrorKind::WouldBlock);
-        self.stream.set_nonblocking(false).unwrap();
-        silent
+        self.stream.is_silent().unwrap()
     }
 
     pub fn topic_id(&mut self, topic: &str) -> Uuid {
@@ -74,18 +68,6 @@ impl Client {
             self.call(7, ListOffsetsRequest::default().with_replica_id((-1).into()).with_topics(vec![topic]));
         by_partition(&response, "offset")[0].1
     }
-}
-
-/// The next frame with its length prefix, or `None` if the connection ends first.
-pub fn read_frame(stream: &mut TcpStream) -> Option<Bytes> {
-    let mut prefix = [0; 4];
-    if let Err(error) = stream.read_exact(&mut prefix) {
-        assert!(matches!(error.kind(), ErrorKind::UnexpectedEof | ErrorKind::ConnectionReset), "{error}");
-        return None;
-    }
-    let mut frame = prefix.to_vec();
-    stream.take(u32::from_be_bytes(prefix).into()).read_to_end(&mut frame).unwrap();
-    Some(frame.into())
 }
 
 /// The index and this field of each partition in a response, sorted.

@@ -8,7 +8,7 @@ use bellwether_control::fields::{self, Form};
 use serde_json::{Value, json};
 
 use super::Controlled;
-use crate::common::BELLWETHER;
+use crate::support::BELLWETHER;
 
 /// The exit code, stdout and stderr.
 fn fault(control: &str, arguments: &str) -> (i32, String, String) {

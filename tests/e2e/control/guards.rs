@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::Controlled;
 use super::raw::{eventually, exchange, receive, request, send};
-use crate::common::BELLWETHER;
+use crate::support::BELLWETHER;
 
 #[test]
 fn a_page_of_another_origin_can_do_nothing() {
@@ -72,12 +72,7 @@ fn slow_clients_give_way_and_waits_block_nothing() {
     let mut waits: Vec<_> = (0..129).map(|_| send(&broker.control, &wait)).collect();
     let mut refused = None;
     eventually(|| {
-        refused = waits.iter().position(|stream| {
-            stream.set_nonblocking(true).unwrap();
-            let answered = stream.peek(&mut [0]).is_ok();
-            stream.set_nonblocking(false).unwrap();
-            answered
-        });
+        refused = waits.iter().position(|stream| !stream.is_silent().unwrap());
         refused.is_some()
     });
     assert_eq!(receive(waits.swap_remove(refused.unwrap())).error(), "128 calls are waiting already");

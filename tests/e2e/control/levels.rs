@@ -1,7 +1,6 @@
 //! An injected error is where Kafka puts it, in every API and version, inside a broker and in a proxy.
 
 use std::collections::BTreeSet;
-use std::io::Write as _;
 
 use bellwether_wire::ResponseError::{self, *};
 use bellwether_wire::messages::add_partitions_to_txn_request::AddPartitionsToTxnTopic;
@@ -14,7 +13,7 @@ use bellwether_wire::{ApiKey, RequestKind, SUPPORTED, decode_request, decode_res
 use bytes::Bytes;
 use serde_json::json;
 
-use super::client::{Client, by_partition, fetch, metadata, name, read_frame};
+use super::client::{Client, by_partition, fetch, metadata, name};
 use super::requests::both;
 
 const TOP: &str = "";
@@ -160,9 +159,10 @@ fn the_error_decides_its_level_in_every_api_and_version_whatever_chose_the_reque
                 let mut fault = json!({"kind": "error", "api": format!("{api:?}"), "error": error.code(), "times": 1});
                 selector.iter().for_each(|(field, name)| fault[*field] = json!(name));
                 let fault = kafka.fault(fault);
-                client.stream.write_all(&[&(frame.len() as u32).to_be_bytes(), &frame[..]].concat()).unwrap();
-                let response = read_frame(&mut client.stream).unwrap_or_else(|| panic!("closed: {fault} {version}"));
-                let (.., response) = decode_response(api, version, response.slice(4..)).unwrap();
+                client.stream.write_frame(&frame).unwrap();
+                let response =
+                    client.stream.read_frame().unwrap().unwrap_or_else(|| panic!("closed: {fault} {version}"));
+                let (.., response) = decode_response(api, version, response).unwrap();
                 let (found, expected) =
                     (places(&format!("{response:#?}"), error.code()), in_kafka(api, version, *error));
                 if !found.iter().eq(expected) || kafka.clear(&fault)["struck"] != 1 {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_control::fields::{self, Field, Form, Type};
+use bellwether_env::sim::Chance;
 use serde_json::{Value, json};
 
 use super::Controlled;
@@ -11,13 +12,12 @@ use super::raw::{exchange, request};
 /// A bad request, the status that it deserves, and words that its error must contain.
 struct Case(Vec<u8>, u16, String);
 
-/// A linear congruential generator.
-struct Dice(u64);
+/// Makes up requests and their mistakes.
+struct Dice(Chance);
 
 impl Dice {
     fn below(&mut self, bound: usize) -> usize {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        (self.0 >> 33) as usize % bound
+        self.0.index(bound)
     }
 
     fn pick<T>(&mut self, items: impl IntoIterator<Item = T>) -> T {
@@ -186,7 +186,7 @@ fn snapshot(broker: &Controlled) -> [Value; 4] {
 fn ten_thousand_malformed_requests_change_nothing() {
     let broker = furnished();
     let before = snapshot(&broker);
-    let (mut dice, mut sent, mut counts) = (Dice(1), BTreeSet::new(), BTreeMap::new());
+    let (mut dice, mut sent, mut counts) = (Dice(Chance::new(1)), BTreeSet::new(), BTreeMap::new());
     while sent.len() < 10_000 {
         let mistake = dice.pick(MISTAKES);
         let Some(Case(bytes, status, words)) = dice.case(mistake).filter(|case| sent.insert(case.0.clone())) else {

@@ -1,10 +1,9 @@
 //! Faults of nodes, jumps in time and resets, as a client sees them.
 
 use std::io::ErrorKind;
-use std::net::TcpStream;
-use std::process::Command;
 use std::time::{Duration, UNIX_EPOCH};
 
+use bellwether_client::raw::RawConnection;
 use bellwether_client::{
     Acks, Client, ClientConfig, ClientError, ResponseError, TransactionProtocol, TransactionalProducer,
 };
@@ -13,7 +12,6 @@ use serde_json::{Value, json};
 use tokio::time::{sleep, timeout};
 
 use super::{Controlled, PATIENCE};
-use crate::common::BELLWETHER;
 
 const HOUR_MS: u64 = 3_600_000;
 /// How long a test looks for something that must not happen.
@@ -73,7 +71,10 @@ async fn only_a_power_cut_loses_records_and_only_unflushed_ones() {
         for (fault, left) in [(json!({"kind": "stop"}), 1), (json!({"kind": "kill"}), 2), (power_cut, 1)] {
             write(&connect(&kafka).await, "t").await.unwrap();
             let fault = kafka.fault(fault);
-            assert_eq!(TcpStream::connect(&kafka.bootstrap).unwrap_err().kind(), ErrorKind::ConnectionRefused);
+            assert_eq!(
+                RawConnection::connect(&kafka.bootstrap, PATIENCE).unwrap_err().kind(),
+                ErrorKind::ConnectionRefused
+            );
             kafka.clear(&fault);
             assert_eq!(extent(&kafka, "t").await, (0, left), "{fault}");
         }
@@ -177,7 +178,7 @@ async fn a_reset_ends_faults_and_empties_topics_but_reuses_no_producer_id() {
 #[tokio::test]
 async fn resets_leave_no_descriptors_behind() {
     let kafka = Controlled::broker(&["--topic", "t"]);
-    let open = || std::fs::read_dir(format!("/proc/{}/fd", kafka.child.id())).unwrap().count();
+    let open = || std::fs::read_dir(format!("/proc/{}/fd", kafka.process.id())).unwrap().count();
     let before = open();
     for _ in 0..20 {
         connect(&kafka).await.coordinator("group").await.unwrap();
@@ -188,19 +189,15 @@ async fn resets_leave_no_descriptors_behind() {
 
 #[tokio::test]
 async fn the_broker_ends_with_its_standard_input_even_if_nodes_are_paused_or_down() {
-    let mut kafka = Controlled::broker(&["--nodes", "3", "--verify"]);
+    let kafka = Controlled::broker(&["--nodes", "3", "--verify"]);
     kafka.fault(json!({"kind": "pause", "node": 2}));
     kafka.fault(json!({"kind": "kill", "node": 3}));
-    drop(kafka.child.stdin.take());
-    eventually(async || kafka.child.try_wait().unwrap().is_some()).await;
-    assert_eq!(kafka.child.wait().unwrap().code(), Some(0));
+    kafka.finish();
 }
 
 #[tokio::test]
 async fn a_node_that_waits_for_its_disk_can_jump_and_be_killed() {
-    let log = tempfile::NamedTempFile::new().unwrap();
-    let kafka =
-        Controlled::run(Command::new(BELLWETHER).args(["broker", "--topic", "t"]).stderr(log.reopen().unwrap()));
+    let kafka = Controlled::broker(&["--topic", "t"]);
     for fault in [json!({"kind": "jump", "ms": 8 * 24 * HOUR_MS}), json!({"kind": "kill"})] {
         let client = connect(&kafka).await;
         kafka.fault(json!({"kind": "disk-slow", "ms": 60_000}));
@@ -209,6 +206,6 @@ async fn a_node_that_waits_for_its_disk_can_jump_and_be_killed() {
         kafka.delete("/faults");
     }
     kafka.wait(json!({"until": "ready"}));
-    let log = std::fs::read_to_string(log.path()).unwrap();
+    let log = kafka.process.stderr();
     assert!(!log.contains("panicked"), "{log}");
 }

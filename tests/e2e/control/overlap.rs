@@ -1,7 +1,6 @@
 //! The list of faults matches the cluster when faults overlap, fail or are abandoned. The cluster here only takes notes.
 
 use std::io::Read as _;
-use std::net::Shutdown;
 use std::ops::RangeInclusive;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
@@ -184,7 +183,7 @@ fn a_fault_is_listed_although_its_client_hung_up() {
     let scene = Scene::new();
     let mut client = send(&scene.address, &request("POST /faults", &[], r#"{"kind":"stop","node":3}"#));
     eventually(|| scene.news() == "3 +Stop");
-    client.shutdown(Shutdown::Write).unwrap();
+    client.close_write().unwrap();
     assert_eq!(client.read(&mut [0]).unwrap(), 0);
     assert_eq!(scene.fault(json!({"kind": "count"})), 200);
     scene.cluster.release.notify_one();

@@ -3,34 +3,34 @@
 use std::process::Command;
 
 use bellwether_client::{Acks, Protocol};
-use bellwether_workload::cluster::{Cluster, ClusterSpec};
+use bellwether_workload::launcher::Process;
+use bellwether_workload::ports::Ports;
 use serde_json::{Value, json};
 
 use super::application::{Application, SHORT, each};
 use super::cluster::{assert_fails, assert_unmet, eventually};
 use super::{Controlled, Starting};
-use crate::common::{BELLWETHER, Broker};
+use crate::support::{BELLWETHER, launch};
 
 /// The flags that the nodes of one cluster share.
 struct Layout {
     flags: String,
     /// The address of each voter.
     voters: Vec<String>,
+    _ports: Ports,
 }
 
 impl Layout {
     fn new(voters: &[i32]) -> Layout {
-        // A cluster that is never started has free ports, which no outgoing connection can take.
-        let dir = tempfile::tempdir().unwrap();
-        let spec = ClusterSpec { brokers: voters.len() as i32, ..ClusterSpec::new(BELLWETHER, dir.path()) };
-        let addresses = Cluster::new(spec, &[]).unwrap().bootstrap();
+        let ports = Ports::reserve(voters.len()).unwrap();
+        let addresses: Vec<_> = ports.numbers().map(|port| format!("127.0.0.1:{port}")).collect();
         let voters: Vec<_> = voters.iter().zip(&addresses).map(|(id, address)| format!("{id}@{address}")).collect();
         let flags = format!(
             "--voters {} -c broker.session.timeout.ms={SHORT} -c broker.heartbeat.interval.ms=100 \
              -c controller.quorum.election.timeout.ms=200 -c offsets.topic.num.partitions=3",
             voters.join(",")
         );
-        Layout { flags, voters: addresses }
+        Layout { flags, voters: addresses, _ports: ports }
     }
 
     fn command(&self, id: i32, flags: &str) -> Command {
@@ -44,8 +44,8 @@ impl Layout {
     }
 
     /// A node without a control address or topics.
-    fn plain(&self, id: i32, flags: &str) -> Broker {
-        Broker::run(self.command(id, flags).args(["--listen", "127.0.0.1:0"]))
+    fn plain(&self, id: i32, flags: &str) -> Process {
+        launch(self.command(id, flags).args(["--listen", "127.0.0.1:0"]))
     }
 }
 

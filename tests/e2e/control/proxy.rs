@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 use std::io::{ErrorKind, Write};
-use std::net::{TcpListener, TcpStream};
-use std::process::Command;
+use std::net::TcpListener;
 
+use bellwether_client::raw::{RawConnection, framed};
 use bellwether_wire::messages::api_versions_response::ApiVersion;
 use bellwether_wire::messages::metadata_response::MetadataResponseBroker;
 use bellwether_wire::messages::{ApiVersionsRequest, ApiVersionsResponse, DescribeClusterRequest, MetadataResponse};
@@ -14,9 +14,9 @@ use bellwether_wire::{ApiKey, MAX_FRAME, encode_response};
 use bytes::Bytes;
 use serde_json::json;
 
-use super::Controlled;
-use super::client::{Client, by_partition, metadata, produce, read_frame};
-use crate::common::BELLWETHER;
+use super::client::{Client, by_partition, metadata, produce};
+use super::{Controlled, PATIENCE};
+use crate::support::bellwether;
 
 /// The fields of responses that list brokers.
 const LISTS: [&str; 3] = ["brokers", "coordinators", "node_endpoints"];
@@ -26,19 +26,15 @@ fn addresses(response: &Struct) -> BTreeSet<String> {
     brokers.filter_map(|one| Some(format!("{}:{}", one.text("host")?, one.int("port")?))).collect()
 }
 
-fn prefixed(frame: &[u8]) -> Bytes {
-    [&(frame.len() as u32).to_be_bytes(), frame].concat().into()
-}
-
 /// Starts a server that answers with a function of the request and its own port. `None` closes the connection.
 fn mock(answer: fn(&RequestTree, u16) -> Option<Bytes>) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();
     std::thread::spawn(move || {
-        for mut stream in listener.incoming().map_while(Result::ok) {
+        for mut stream in listener.incoming().map_while(Result::ok).map(RawConnection::from) {
             std::thread::spawn(move || -> Option<()> {
                 loop {
-                    let request = RequestTree::read(&read_frame(&mut stream)?.slice(4..)).ok()?;
+                    let request = RequestTree::read(&stream.read_frame().ok()??).ok()?;
                     stream.write_all(&answer(&request, address.port())?).ok()?;
                 }
             });
@@ -51,7 +47,7 @@ fn mock(answer: fn(&RequestTree, u16) -> Option<Bytes>) -> String {
 fn future_kafka(request: &RequestTree, port: u16) -> Option<Bytes> {
     let Exchange { api, version, correlation_id, .. } = request.exchange;
     if request.client_id.is_empty() {
-        let random = |seed| prefixed(&sample::response(api, version, &mut SampleRng::new(seed)).unwrap());
+        let random = |seed| framed(&sample::response(api, version, &mut SampleRng::new(seed)).unwrap());
         let responses = (0..20).map(|seed| ResponseTree::read(request.exchange, &[random(seed)]).unwrap());
         let mut response = responses.max_by_key(|response| addresses(&response.body).len())?;
         let place = |broker: &mut Struct| {
@@ -101,8 +97,8 @@ fn a_new_broker_gets_a_port_in_whichever_response_it_appears() {
     for api in ApiKey::iter().filter(|api| !of_controllers.contains(api)) {
         for version in tree::versions(api).into_iter().flatten() {
             let request = Bytes::from(sample::request(api, version, &mut SampleRng::new(1)).unwrap());
-            client.stream.write_all(&prefixed(&request)).unwrap();
-            let frame = read_frame(&mut client.stream).unwrap();
+            client.stream.write_frame(&request).unwrap();
+            let frame = framed(&client.stream.read_frame().unwrap().unwrap());
             let response = ResponseTree::read(RequestTree::read(&request).unwrap().exchange, &[frame]).unwrap();
             for address in addresses(&response.body) {
                 assert!(address != real && address != proxy.bootstrap, "{api:?} {version}");
@@ -122,14 +118,14 @@ fn a_new_broker_gets_a_port_in_whichever_response_it_appears() {
 fn clients_are_offered_only_versions_that_the_proxy_can_read() {
     let proxy = Controlled::proxy(&mock(future_kafka));
     let mut client = Client::connect(&proxy.bootstrap);
-    client.stream.write_all(&prefixed(&sample::frame(ApiKey::ApiVersions, 99, &[]))).unwrap();
-    assert_eq!(read_frame(&mut client.stream).unwrap()[8..], [0, 35, 0, 0, 0, 1, 0, 18, 0, 0, 0, 4]);
+    client.stream.write_frame(&sample::frame(ApiKey::ApiVersions, 99, &[])).unwrap();
+    assert_eq!(client.stream.read_frame().unwrap().unwrap()[4..], [0, 35, 0, 0, 0, 1, 0, 18, 0, 0, 0, 4]);
     let response = client.call(3, ApiVersionsRequest::default());
     let range = |one: &Struct| ["api_key", "min_version", "max_version"].map(|field| one.int(field).unwrap());
     assert_eq!(response.structs("api_keys").map(range).collect::<Vec<_>>(), [[0, 0, 13], [1, 4, 18], [3, 0, 13]]);
 
     let too_long = Bytes::copy_from_slice(&(MAX_FRAME as u32 + 1).to_be_bytes());
-    for bad in [prefixed(&sample::frame(ApiKey::Metadata, 99, &[])), prefixed(&[]), too_long] {
+    for bad in [framed(&sample::frame(ApiKey::Metadata, 99, &[])), framed(&[]), too_long] {
         let mut other = Client::connect(&proxy.bootstrap);
         other.stream.write_all(&bad).unwrap();
         assert!(other.is_closed());
@@ -146,7 +142,10 @@ fn node_faults_are_those_that_clients_can_see() {
         client.end(0);
         proxy.fault(json!({"kind": kind}));
         assert!(client.is_closed());
-        assert_eq!(TcpStream::connect(&proxy.bootstrap).unwrap_err().kind(), ErrorKind::ConnectionRefused);
+        assert_eq!(
+            RawConnection::connect(&proxy.bootstrap, PATIENCE).unwrap_err().kind(),
+            ErrorKind::ConnectionRefused
+        );
         proxy.fault(json!({"kind": "restart"}));
     }
     let (mut client, mut direct) = (Client::connect(&proxy.bootstrap), Client::connect(&broker.bootstrap));
@@ -188,8 +187,7 @@ fn a_cluster_that_cannot_be_used_is_explained() {
         (kafka.clone(), "0.0.0.0:0", "--advertise"),
         (kafka.clone(), &kafka, "cannot listen"),
     ] {
-        let output =
-            Command::new(BELLWETHER).args(["proxy", "--bootstrap", &bootstrap, "--listen", listen]).output().unwrap();
+        let output = bellwether(["proxy", "--bootstrap", &bootstrap, "--listen", listen]);
         let said = String::from_utf8_lossy(&output.stderr);
         assert!(output.status.code() == Some(2) && said.contains(why), "{why}: {said}");
     }

@@ -1,9 +1,9 @@
 //! HTTP by hand, for requests that a client library would not send.
 
 use std::io::{Read as _, Write as _};
-use std::net::TcpStream;
 use std::time::{Duration, Instant};
 
+use bellwether_client::raw::RawConnection;
 use serde_json::Value;
 
 use super::PATIENCE;
@@ -29,14 +29,13 @@ pub fn request(line: &str, headers: &[&str], body: impl AsRef<[u8]>) -> Vec<u8> 
     [head.as_bytes(), body].concat()
 }
 
-pub fn send(address: &str, bytes: &[u8]) -> TcpStream {
-    let mut stream = TcpStream::connect(address).unwrap();
-    stream.set_read_timeout(Some(PATIENCE)).unwrap();
+pub fn send(address: &str, bytes: &[u8]) -> RawConnection {
+    let mut stream = RawConnection::connect(address, PATIENCE).unwrap();
     stream.write_all(bytes).unwrap();
     stream
 }
 
-pub fn receive(mut stream: TcpStream) -> Answer {
+pub fn receive(mut stream: RawConnection) -> Answer {
     let mut text = String::new();
     stream.read_to_string(&mut text).unwrap();
     let (head, body) = text.split_once("\r\n\r\n").unwrap_or_else(|| panic!("not an answer: {text:?}"));

@@ -20,11 +20,6 @@ fn good_verdict(kafka: &Controlled) -> Value {
     verdict
 }
 
-fn stop(mut kafka: Controlled) {
-    drop(kafka.child.stdin.take());
-    assert!(kafka.child.wait().unwrap().success());
-}
-
 #[test]
 fn a_verdict_names_the_promises_that_were_never_made() {
     let kafka = cluster(3, LONG, "--verify -c min.insync.replicas=2 --topic safe --topic hasty --topic single:1:1");
@@ -137,7 +132,7 @@ fn a_run_that_the_oracle_has_not_seen_from_its_start_is_never_ok() {
     let flags = ["--verify", "--topic", "t", "--data-dir", dir.path().to_str().unwrap()];
     let unverified = Controlled::broker(&flags[1..]);
     assert_eq!(unverified.call("GET", "/verdict", Value::Null).0, 409);
-    stop(unverified);
+    unverified.finish();
     let verdict = Controlled::broker(&flags).get("/verdict");
     assert_eq!(json!([verdict["ok"], verdict["complete"], verdict["violations"]]), json!([false, false, []]));
 }
@@ -205,6 +200,6 @@ fn random_node_faults_under_load_leave_good_verdicts_and_a_valid_trace() {
     kafka.post("/reset", json!({}));
     kafka.fault(json!({"kind": "kill", "node": 2}));
     let after = good_verdict(&kafka)["events"].as_u64().unwrap();
-    stop(kafka);
+    kafka.finish();
     assert!(assert_valid(&[trace]) > before + after);
 }

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::Controlled;
 use super::application::{Application, LONG, cluster};
 use super::client::{Client, metadata};
-use crate::common::BELLWETHER;
+use crate::support::BELLWETHER;
 
 const MISSPELT: &str = "(drop topic='ordres') never struck: no request matched it. Did you mean the topic 'orders'?";
 
@@ -47,13 +47,10 @@ fn a_fault_that_never_struck_gets_a_warning_until_it_is_removed() {
 fn the_broker_and_the_proxy_log_such_faults_when_they_stop() {
     let behind = Controlled::broker(&["--topic", "orders"]);
     for arguments in [["broker", "--topic", "orders"], ["proxy", "--bootstrap", &behind.bootstrap]] {
-        let log = tempfile::NamedTempFile::new().unwrap();
         let mut command = Command::new(BELLWETHER);
-        let mut kafka = Controlled::run(command.args(arguments).env_remove("RUST_LOG").stderr(log.reopen().unwrap()));
+        let kafka = Controlled::run(command.args(arguments).env_remove("RUST_LOG"));
         misspell(&kafka);
-        drop(kafka.child.stdin.take());
-        assert!(kafka.child.wait().unwrap().success());
-        let log = std::fs::read_to_string(log.path()).unwrap();
+        let log = kafka.finish();
         assert!(log.contains(MISSPELT) && log.matches("never struck").count() == 1, "{log}");
     }
 }

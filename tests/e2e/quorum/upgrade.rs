@@ -10,12 +10,13 @@ use std::time::Duration;
 use bellwether_client::Client;
 use bellwether_trace::NodeId;
 use bellwether_workload::cluster::Cluster;
+use bellwether_workload::launcher::Process;
 use tempfile::TempDir;
 use tokio::sync::OnceCell;
 
 use super::contents::{self, Contents};
 use super::{combined, connect, settled};
-use crate::common::{BELLWETHER, Broker, run};
+use crate::support::{BELLWETHER, launch, run, stop};
 
 const OLD: Contents = Contents("old");
 const NEW: Contents = Contents("new");
@@ -25,14 +26,14 @@ fn archive(nodes: NodeId) -> PathBuf {
 }
 
 /// Runs `broker --nodes` on the folder `data`.
-async fn start(program: &str, nodes: NodeId, dir: &TempDir) -> (Broker, Client) {
+async fn start(program: &str, nodes: NodeId, dir: &TempDir) -> (Process, Client) {
     let mut command = Command::new(program);
     command.args(["broker", "--nodes", &nodes.to_string(), "--listen", "127.0.0.1:0", "--test-timeouts"]);
     for (name, value) in contents::config(nodes) {
         command.args(["-c", &format!("{name}={value}")]);
     }
-    let broker = Broker::run(command.arg("--data-dir").arg(dir.path().join("data")));
-    let client = connect(&Vec::from_iter(broker.bootstrap.split(',').map(String::from))).await;
+    let broker = launch(command.arg("--data-dir").arg(dir.path().join("data")));
+    let client = connect(&broker.addresses()).await;
     (broker, client)
 }
 
@@ -46,7 +47,7 @@ async fn write_archives(program: &str) {
         if nodes == 1 {
             drop(broker)
         } else {
-            broker.stop()
+            stop(broker);
         }
         let mut tar = Command::new("tar");
         tar.args(["--sort=name", "--owner=0", "--group=0", "--numeric-owner", "-czf"]).arg(archive(nodes));
@@ -76,13 +77,13 @@ async fn opens_in_one_process(nodes: NodeId) {
     all_vote(&client, nodes).await;
     OLD.check(&client).await;
     NEW.begin(&client).await.finish().await;
-    broker.stop();
+    stop(broker);
 
     let (broker, client) = start(BELLWETHER, nodes, &dir).await;
     all_vote(&client, nodes).await;
     OLD.check(&client).await;
     NEW.check(&client).await;
-    broker.stop();
+    stop(broker);
 }
 
 #[tokio::test]

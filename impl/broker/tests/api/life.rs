@@ -1,15 +1,17 @@
 //! A node's life cycle: start, stop, restart with its data directory, and invalid input on its port.
 
+use std::io::{Read, Write};
 use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_broker::{Cluster, Config, Listener, Node, StartError, TraceSink};
+use bellwether_env::sim::Chance;
 use bellwether_trace::{Event, TopicPartition};
 use bellwether_wire::ResponseError;
 
-use crate::common::{Client, config, start, start_traced, values};
-use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::net::TcpStream;
+use crate::common::{Client, config, connect_raw, start, start_traced, values};
+
+const TIMEOUT: Duration = Duration::from_secs(10);
 
 fn on_disk(dir: &std::path::Path) -> Config {
     Config { log_dir: Some(dir.to_path_buf()), ..config() }
@@ -87,19 +89,13 @@ async fn invalid_input_does_not_affect_other_connections() {
     let good = Client::connect(&address).await;
     assert_eq!(good.create("t", 1, 1).await, 0);
     // Frames of random bytes, frames that start like requests, lengths without bytes, and partial frames.
-    let mut seed = 0x9e37_79b9_7f4a_7c15_u64;
-    let mut random = move || {
-        seed ^= seed << 13;
-        seed ^= seed >> 7;
-        seed ^= seed << 17;
-        seed
-    };
+    let mut chance = Chance::new(0);
     for round in 0..300u64 {
-        let mut stream = TcpStream::connect((address.host.as_str(), address.port)).await.unwrap();
-        let mut body: Vec<u8> = (0..random() % 200).map(|_| random() as u8).collect();
+        let mut stream = connect_raw(&address, TIMEOUT);
+        let mut body: Vec<u8> = (0..chance.below(200)).map(|_| chance.next() as u8).collect();
         if round % 3 == 0 {
             // A supported API and version, followed by nonsense.
-            let head = [0, (random() % 64) as u8, 0, (random() % 14) as u8, 0, 0, 0, 1, 0xff, 0xff];
+            let head = [0, chance.below(64) as u8, 0, chance.below(14) as u8, 0, 0, 0, 1, 0xff, 0xff];
             body.splice(0..0, head);
         }
         let length = match round % 5 {
@@ -110,12 +106,10 @@ async fn invalid_input_does_not_affect_other_connections() {
         };
         let mut frame = length.to_be_bytes().to_vec();
         frame.extend(body);
-        let _ = stream.write_all(&frame).await;
+        let _ = stream.write_all(&frame);
         if round % 2 == 0 {
-            let _ = stream.shutdown().await;
-            let mut sink = Vec::new();
-            let end = tokio::time::timeout(Duration::from_secs(10), stream.read_to_end(&mut sink)).await;
-            assert!(end.is_ok(), "the connection of round {round} hangs");
+            let _ = stream.close_write();
+            assert!(stream.wait_closed(TIMEOUT).is_ok(), "the connection of round {round} hangs");
         }
     }
     assert_eq!(good.produce("t", 0, 1, values(&["a"])).await, (0, 0));
@@ -128,21 +122,20 @@ async fn invalid_input_does_not_affect_other_connections() {
 async fn newer_clients_get_the_supported_versions_in_version_0() {
     let cluster = start(1, &config()).await;
     let address = cluster.nodes()[0].address();
-    let mut stream = TcpStream::connect((address.host.as_str(), address.port)).await.unwrap();
+    let mut stream = connect_raw(address, TIMEOUT);
     // ApiVersions version 99, correlation id 7, no client id, no tags.
-    stream.write_all(&[0, 0, 0, 11, 0, 18, 0, 99, 0, 0, 0, 7, 0xff, 0xff, 0]).await.unwrap();
+    stream.write_all(&[0, 0, 0, 11, 0, 18, 0, 99, 0, 0, 0, 7, 0xff, 0xff, 0]).unwrap();
     let mut response = [0; 20];
-    stream.read_exact(&mut response).await.unwrap();
+    stream.read_exact(&mut response).unwrap();
     // Length 16, correlation id 7, error 35, one entry: key 18, versions 0 to 4.
     assert_eq!(response, [0, 0, 0, 16, 0, 0, 0, 7, 0, 35, 0, 0, 0, 1, 0, 18, 0, 0, 0, 4]);
     // The connection stays open. An unsupported API closes it.
-    stream.write_all(&[0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 8, 0xff, 0xff]).await.unwrap();
+    stream.write_all(&[0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 8, 0xff, 0xff]).unwrap();
     let mut head = [0; 10];
-    stream.read_exact(&mut head).await.unwrap();
+    stream.read_exact(&mut head).unwrap();
     assert_eq!(head[4..], [0, 0, 0, 8, 0, 0]);
-    stream.write_all(&[0, 0, 0, 10, 0, 42, 0, 0, 0, 0, 0, 9, 0xff, 0xff]).await.unwrap();
-    let mut rest = Vec::new();
-    tokio::time::timeout(Duration::from_secs(10), stream.read_to_end(&mut rest)).await.unwrap().unwrap();
+    stream.write_all(&[0, 0, 0, 10, 0, 42, 0, 0, 0, 0, 0, 9, 0xff, 0xff]).unwrap();
+    stream.read_to_end(&mut Vec::new()).unwrap();
     cluster.shutdown().await;
 }
 

@@ -1,40 +1,30 @@
 //! A listener's limits on connections, bytes and time. Rejected clients do not affect others.
 
+use std::io::Write;
 use std::time::Duration;
 
 use bellwether_broker::{Config, HostPort};
+use bellwether_client::raw::RawConnection;
 use bellwether_wire::batch;
 use bytes::Bytes;
 
-use crate::common::{Client, alter, config, start, until, values};
-use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::net::TcpStream;
+use crate::common::{Client, alter, config, connect_raw, start, until, values};
 
 /// ApiVersions version 0, correlation id 8.
 const ASK: &[u8] = &[0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 8, 0xff, 0xff];
 
-async fn connect(address: &HostPort) -> TcpStream {
-    TcpStream::connect((address.host.as_str(), address.port)).await.unwrap()
+fn connect(address: &HostPort) -> RawConnection {
+    connect_raw(address, SOON)
 }
 
 /// Requests the versions. Returns false if the connection ends instead, or the response is late.
-async fn is_served(stream: &mut TcpStream, within: Duration) -> bool {
-    let mut head = [0; 10];
-    stream.write_all(ASK).await.is_ok()
-        && matches!(tokio::time::timeout(within, stream.read_exact(&mut head)).await, Ok(Ok(10)))
-        && matches!(tokio::time::timeout(within, drain(stream, &head)).await, Ok(true))
+fn is_served(stream: &mut RawConnection, within: Duration) -> bool {
+    stream.write_all(ASK).is_ok() && is_answered(stream, within)
 }
 
-async fn drain(stream: &mut TcpStream, head: &[u8; 10]) -> bool {
-    let length = i32::from_be_bytes([head[0], head[1], head[2], head[3]]) as usize;
-    stream.read_exact(&mut vec![0; length - 6]).await.is_ok()
-}
-
-/// Waits for the end of a connection, ignoring any data before it.
-async fn ends(stream: &mut TcpStream) -> bool {
-    let mut bytes = vec![0; 1 << 16];
-    let end = async { while stream.read(&mut bytes).await.is_ok_and(|n| n > 0) {} };
-    tokio::time::timeout(Duration::from_secs(20), end).await.is_ok()
+fn is_answered(stream: &mut RawConnection, within: Duration) -> bool {
+    stream.set_timeout(within).unwrap();
+    stream.read_frame().is_ok_and(|frame| frame.is_some_and(|frame| frame.starts_with(&ASK[8..12])))
 }
 
 const SOON: Duration = Duration::from_secs(20);
@@ -51,8 +41,8 @@ async fn connections_beyond_the_limit_per_address_are_closed() {
     let mut kept = Vec::new();
     let mut refused = 0;
     for _ in 0..20 {
-        let mut stream = connect(address).await;
-        match is_served(&mut stream, SOON).await {
+        let mut stream = connect(address);
+        match is_served(&mut stream, SOON) {
             true => kept.push(stream),
             false => refused += 1,
         }
@@ -62,8 +52,8 @@ async fn connections_beyond_the_limit_per_address_are_closed() {
     kept.pop();
     let mut served = false;
     for _ in 0..500 {
-        let mut stream = connect(address).await;
-        served = is_served(&mut stream, SOON).await;
+        let mut stream = connect(address);
+        served = is_served(&mut stream, SOON);
         if served {
             break;
         }
@@ -79,9 +69,9 @@ async fn connections_beyond_max_connections_wait() {
     let address = cluster.nodes()[0].address();
     let mut kept = Vec::new();
     let mut waiting = loop {
-        let mut stream = connect(address).await;
+        let mut stream = connect(address);
         // The kernel accepts the connection, but the node does not.
-        match is_served(&mut stream, Duration::from_millis(500)).await {
+        match is_served(&mut stream, Duration::from_millis(500)) {
             true => kept.push(stream),
             false => break stream,
         }
@@ -89,9 +79,7 @@ async fn connections_beyond_max_connections_wait() {
     };
     assert_eq!(kept.len(), 12);
     kept.pop();
-    let mut head = [0; 10];
-    tokio::time::timeout(SOON, waiting.read_exact(&mut head)).await.expect("its turn comes").unwrap();
-    assert_eq!(head[4..8], [0, 0, 0, 8]);
+    assert!(is_answered(&mut waiting, SOON), "its turn comes");
     cluster.shutdown().await;
 }
 
@@ -99,16 +87,13 @@ async fn connections_beyond_max_connections_wait() {
 async fn only_idle_connections_are_closed() {
     let cluster = start(1, &Config { connections_max_idle_ms: 800, ..config() }).await;
     let address = cluster.nodes()[0].address().clone();
-    let mut silent = connect(&address).await;
-    let mut speaks = connect(&address).await;
-    let talk = async {
-        for _ in 0..30 {
-            tokio::time::sleep(Duration::from_millis(100)).await;
-            assert!(is_served(&mut speaks, SOON).await);
-        }
-    };
-    let (closed, ()) = tokio::join!(ends(&mut silent), talk);
-    assert!(closed);
+    let mut silent = connect(&address);
+    let mut speaks = connect(&address);
+    for _ in 0..30 {
+        tokio::time::sleep(Duration::from_millis(100)).await;
+        assert!(is_served(&mut speaks, SOON));
+    }
+    silent.wait_closed(SOON).expect("it is closed");
     cluster.shutdown().await;
 }
 
@@ -116,12 +101,12 @@ async fn only_idle_connections_are_closed() {
 async fn slowly_sent_frames_time_out() {
     let cluster = start(1, &Config { connection_stall_ms: 500, ..config() }).await;
     let address = cluster.nodes()[0].address();
-    let mut patient = connect(address).await;
-    let mut dripping = connect(address).await;
-    dripping.write_all(&[0, 0, 0, 100]).await.unwrap();
+    let mut patient = connect(address);
+    let mut dripping = connect(address);
+    dripping.write_all(&[0, 0, 0, 100]).unwrap();
     let mut closed = false;
     for _ in 0..200 {
-        if dripping.write_all(&[0]).await.is_err() {
+        if dripping.write_all(&[0]).is_err() {
             closed = true;
             break;
         }
@@ -129,7 +114,7 @@ async fn slowly_sent_frames_time_out() {
     }
     assert!(closed);
     // No frame has started here, so there is no timeout.
-    assert!(is_served(&mut patient, SOON).await);
+    assert!(is_served(&mut patient, SOON));
     cluster.shutdown().await;
 }
 
@@ -154,10 +139,9 @@ async fn clients_that_do_not_read_are_disconnected_and_delay_no_others() {
     // Fetch version 4 of everything, fifty times, without reading any response.
     let mut request = b"\0\x01\0\x04\0\0\0\x01\xff\xff\xff\xff\xff\xff\0\0\0\0\0\0\0\x01\x7f\xff\xff\xff\0".to_vec();
     request.extend_from_slice(b"\0\0\0\x01\0\x01t\0\0\0\x01\0\0\0\0\0\0\0\0\0\0\0\0\x7f\xff\xff\xff");
-    request.splice(0..0, (request.len() as i32).to_be_bytes());
-    let mut greedy = connect(address).await;
+    let mut greedy = connect(address);
     for _ in 0..50 {
-        greedy.write_all(&request).await.unwrap();
+        greedy.write_frame(&request).unwrap();
     }
     let began = std::time::Instant::now();
     let mut rounds = 0;
@@ -167,14 +151,7 @@ async fn clients_that_do_not_read_are_disconnected_and_delay_no_others() {
     }
     assert!(rounds > 3);
     // The client gets the data in flight, and then the end of the connection: less than half of what it requested.
-    let mut taken = 0;
-    let mut bytes = vec![0; 1 << 16];
-    let end = async {
-        while let Ok(n @ 1..) = greedy.read(&mut bytes).await {
-            taken += n;
-        }
-    };
-    tokio::time::timeout(SOON, end).await.expect("the connection has ended");
+    let taken = greedy.wait_closed(SOON).expect("the connection has ended");
     assert!(taken < 24 * 900_000 * 25, "{taken}");
     assert_eq!(good.produce("t", 0, 1, values(&["after"])).await.0, 0);
     cluster.shutdown().await;
@@ -216,14 +193,14 @@ async fn a_full_client_listener_does_not_lock_out_brokers() {
     let node = &cluster.nodes()[0];
     let mut crowd = Vec::new();
     for _ in 0..3 {
-        let mut stream = connect(&node.address_of("CLIENTS").unwrap()).await;
-        assert!(is_served(&mut stream, SOON).await);
+        let mut stream = connect(&node.address_of("CLIENTS").unwrap());
+        assert!(is_served(&mut stream, SOON));
         crowd.push(stream);
     }
-    let mut late = connect(&node.address_of("CLIENTS").unwrap()).await;
-    assert!(!is_served(&mut late, Duration::from_millis(300)).await);
-    let mut broker = connect(node.address()).await;
-    assert!(is_served(&mut broker, SOON).await);
+    let mut late = connect(&node.address_of("CLIENTS").unwrap());
+    assert!(!is_served(&mut late, Duration::from_millis(300)));
+    let mut broker = connect(node.address());
+    assert!(is_served(&mut broker, SOON));
     cluster.shutdown().await;
 }
 
@@ -233,12 +210,11 @@ async fn a_listener_can_have_its_own_connection_limit() {
     config.set("listener.name.plaintext.max.connections", "1").unwrap();
     let cluster = start(1, &config).await;
     let address = cluster.nodes()[0].address();
-    let (mut first, mut second) = (connect(address).await, connect(address).await);
-    assert!(is_served(&mut first, SOON).await);
-    assert!(!is_served(&mut second, Duration::from_millis(300)).await);
+    let (mut first, mut second) = (connect(address), connect(address));
+    assert!(is_served(&mut first, SOON));
+    assert!(!is_served(&mut second, Duration::from_millis(300)));
     drop(first);
-    let answered = tokio::time::timeout(SOON, second.read_exact(&mut [0; 10])).await;
-    assert!(matches!(answered, Ok(Ok(10))), "it is accepted");
+    assert!(is_answered(&mut second, SOON), "it is accepted");
     cluster.shutdown().await;
 }
 
@@ -251,13 +227,11 @@ async fn the_connection_limit_can_change_at_run_time() {
     assert_eq!(alter(&client, (4, "1"), 0, ("max.connections", Some("0"))).await, (0, String::new()));
     // The first connection may still be accepted.
     let mut waiting = until("no connection is accepted", async || {
-        let mut stream = connect(address).await;
-        (!is_served(&mut stream, Duration::from_millis(300)).await).then_some(stream)
+        let mut stream = connect(address);
+        (!is_served(&mut stream, Duration::from_millis(300))).then_some(stream)
     })
     .await;
     assert_eq!(alter(&client, (4, "1"), 1, ("max.connections", None)).await, (0, String::new()));
-    let mut head = [0; 10];
-    let answered = tokio::time::timeout(SOON, waiting.read_exact(&mut head)).await;
-    assert!(matches!(answered, Ok(Ok(10))), "it is accepted");
+    assert!(is_answered(&mut waiting, SOON), "it is accepted");
     cluster.shutdown().await;
 }

@@ -2,6 +2,7 @@
 //! requests for the controller.
 
 use std::collections::BTreeSet;
+use std::io::{Read, Write};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -12,9 +13,7 @@ use bellwether_wire::messages::{
 };
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
 
-use crate::common::{Client, config, start, values};
-use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::net::TcpStream;
+use crate::common::{Client, config, connect_raw, start, values};
 
 /// BrokerHeartbeat version 0 of broker 1 with epoch 0, which requests a controlled shutdown.
 const WANTS_TO_STOP: [u8; 38] = {
@@ -30,10 +29,10 @@ async fn clients_cannot_send_requests_to_the_controller() {
     let address = cluster.nodes()[0].address();
     let client = Client::connect(address).await;
     assert_eq!(client.create("t", 1, 1).await, 0);
-    let mut stranger = TcpStream::connect((address.host.as_str(), address.port)).await.unwrap();
-    stranger.write_all(&WANTS_TO_STOP).await.unwrap();
+    let mut stranger = connect_raw(address, Duration::from_secs(10));
+    stranger.write_all(&WANTS_TO_STOP).unwrap();
     let mut answer = Vec::new();
-    tokio::time::timeout(Duration::from_secs(10), stranger.read_to_end(&mut answer)).await.unwrap().unwrap();
+    stranger.read_to_end(&mut answer).unwrap();
     assert!(answer.is_empty(), "the connection ends, as for an unknown API");
     // Longer than a broker session.
     tokio::time::sleep(Duration::from_millis(700)).await;

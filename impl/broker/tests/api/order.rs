@@ -1,59 +1,21 @@
 //! Requests of one connection run one at a time, in order (`SocketServer.processCompletedReceives`). Only produce
 //! requests overlap, which clients cannot notice.
 
+use std::io::Write;
 use std::time::Duration;
 
 use bellwether_broker::{Cluster, Config, Node};
+use bellwether_client::raw::RawConnection;
 use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
 use bellwether_wire::messages::join_group_request::JoinGroupRequestProtocol;
 use bellwether_wire::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
-use bellwether_wire::messages::{ApiKey, FetchRequest, FindCoordinatorRequest, JoinGroupRequest, ListOffsetsRequest};
-use bellwether_wire::{RequestKind, ResponseKind, StrBytes, decode_response, encode_request};
-use bytes::Bytes;
+use bellwether_wire::messages::{FetchRequest, FindCoordinatorRequest, JoinGroupRequest, ListOffsetsRequest};
+use bellwether_wire::{RequestKind, ResponseKind, StrBytes};
 
-use crate::common::{Client, config, name, produce_request, start, start_node, until, values};
-use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::net::TcpStream;
+use crate::common::{Client, config, connect_raw, name, produce_request, start, start_node, until, values};
 
-/// A connection that sends all its requests at once.
-struct Pipeline {
-    stream: TcpStream,
-    sent: Vec<(ApiKey, i16)>,
-    received: usize,
-}
-
-impl Pipeline {
-    async fn connect(node: &Node) -> Pipeline {
-        let address = node.address();
-        let stream = TcpStream::connect((address.host.as_str(), address.port)).await.unwrap();
-        Pipeline { stream, sent: Vec::new(), received: 0 }
-    }
-
-    async fn send(&mut self, requests: Vec<(i16, RequestKind)>) {
-        let mut frames = Vec::new();
-        for (version, body) in requests {
-            let key = body.api_key();
-            frames.extend(encode_request(key, version, self.sent.len() as i32, Some("test"), None, &body).unwrap());
-            self.sent.push((key, version));
-        }
-        self.stream.write_all(&frames).await.unwrap();
-    }
-
-    /// The next response, or `None` if the broker has closed the connection.
-    async fn next(&mut self) -> Option<ResponseKind> {
-        tokio::time::timeout(Duration::from_secs(20), async {
-            let length = self.stream.read_i32().await.ok()?;
-            let mut frame = vec![0; length as usize];
-            self.stream.read_exact(&mut frame).await.unwrap();
-            let (key, version) = self.sent[self.received];
-            let (id, _, body) = decode_response(key, version, Bytes::from(frame)).unwrap();
-            assert_eq!(id as usize, self.received);
-            self.received += 1;
-            Some(body)
-        })
-        .await
-        .expect("an answer in time")
-    }
+fn connect(node: &Node) -> RawConnection {
+    connect_raw(node.address(), Duration::from_secs(20))
 }
 
 /// A consumer's fetch of `t` that waits for records.
@@ -111,11 +73,11 @@ async fn one_node(config: &Config) -> Cluster {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_fetch_does_not_see_records_produced_after_it() {
     let cluster = one_node(&config()).await;
-    let mut pipeline = Pipeline::connect(&cluster.nodes()[0]).await;
-    pipeline.send(vec![fetch(Duration::from_millis(500)), produce("t", 1), fetch(Duration::ZERO)]).await;
-    assert_eq!(outcome(pipeline.next().await), 0);
-    assert_eq!(outcome(pipeline.next().await), 0, "the first record");
-    assert_eq!(outcome(pipeline.next().await), values(&["a"]).len() as i64);
+    let mut pipeline = connect(&cluster.nodes()[0]);
+    pipeline.send(vec![fetch(Duration::from_millis(500)), produce("t", 1), fetch(Duration::ZERO)]).unwrap();
+    assert_eq!(outcome(pipeline.receive().unwrap()), 0);
+    assert_eq!(outcome(pipeline.receive().unwrap()), 0, "the first record");
+    assert_eq!(outcome(pipeline.receive().unwrap()), values(&["a"]).len() as i64);
     cluster.shutdown().await;
 }
 
@@ -128,18 +90,18 @@ async fn requests_wait_for_the_one_before() {
     let group = StrBytes::from_static_str("g");
     other.call(6, FindCoordinatorRequest::default().with_coordinator_keys(vec![group])).await;
     until("the coordinator is there", async || {
-        let mut pipeline = Pipeline::connect(&cluster.nodes()[0]).await;
-        pipeline.send(vec![join()]).await;
-        (outcome(pipeline.next().await) == 0).then_some(())
+        let mut pipeline = connect(&cluster.nodes()[0]);
+        pipeline.send(vec![join()]).unwrap();
+        (outcome(pipeline.receive().unwrap()) == 0).then_some(())
     })
     .await;
     for (round, waits) in [fetch(Duration::from_millis(1000)), join()].into_iter().enumerate() {
-        let mut pipeline = Pipeline::connect(&cluster.nodes()[0]).await;
-        pipeline.send(vec![waits, latest("u", -1)]).await;
+        let mut pipeline = connect(&cluster.nodes()[0]);
+        pipeline.send(vec![waits, latest("u", -1)]).unwrap();
         tokio::time::sleep(Duration::from_millis(100)).await;
         assert_eq!(other.produce("u", 0, 1, values(&["a"])).await, (0, round as i64));
-        assert_eq!(outcome(pipeline.next().await), 0);
-        assert_eq!(outcome(pipeline.next().await), round as i64 + 1, "{round}");
+        assert_eq!(outcome(pipeline.receive().unwrap()), 0);
+        assert_eq!(outcome(pipeline.receive().unwrap()), round as i64 + 1, "{round}");
     }
     cluster.shutdown().await;
 }
@@ -151,11 +113,11 @@ async fn requests_after_a_produce_see_its_records_committed() {
     assert_eq!(client.create("t", 1, 3).await, 0);
     Client::to_leader(&cluster, "t", 0).await;
     let leader = client.leader("t", 0).await;
-    let mut pipeline = Pipeline::connect(&cluster.nodes()[leader as usize - 1]).await;
+    let mut pipeline = connect(&cluster.nodes()[leader as usize - 1]);
     for round in 0..20 {
-        pipeline.send(vec![produce("t", -1), latest("t", -1)]).await;
-        assert_eq!(outcome(pipeline.next().await), round);
-        assert_eq!(outcome(pipeline.next().await), round + 1);
+        pipeline.send(vec![produce("t", -1), latest("t", -1)]).unwrap();
+        assert_eq!(outcome(pipeline.receive().unwrap()), round);
+        assert_eq!(outcome(pipeline.receive().unwrap()), round + 1);
     }
     cluster.shutdown().await;
 }
@@ -181,9 +143,9 @@ async fn produce_requests_do_not_wait_for_each_others_replicas() {
     .await;
     assert_eq!(client.produce("t", partition, -1, values(&["a"])).await, (0, 0), "both are there");
     drop(second);
-    let mut pipeline = Pipeline::connect(&first).await;
+    let mut pipeline = connect(&first);
     let to = |acks| (9, produce_request("t", partition, acks, values(&["a"])).into());
-    pipeline.send(vec![to(-1), to(-1), to(1)]).await;
+    pipeline.send(vec![to(-1), to(-1), to(1)]).unwrap();
     let appended = async || {
         let (version, mut asks) = latest("t", 9);
         if let RequestKind::ListOffsets(asks) = &mut asks {
@@ -201,25 +163,24 @@ async fn pending_responses_are_sent_before_an_error_closes_the_connection() {
     let cluster = one_node(&config()).await;
     let failing = produce("missing", 0);
     for round in 0..3 {
-        let mut pipeline = Pipeline::connect(&cluster.nodes()[0]).await;
+        let mut pipeline = connect(&cluster.nodes()[0]);
         let due = vec![latest("t", -1), fetch(Duration::from_millis(300)), latest("t", -1)];
         match round {
-            0 => pipeline.send([due, vec![failing.clone(), produce("t", 1)]].concat()).await,
+            0 => pipeline.send([due, vec![failing.clone(), produce("t", 1)]].concat()).unwrap(),
             1 => {
-                pipeline.send(due).await;
+                pipeline.send(due).unwrap();
                 let request = [&9_999i16.to_be_bytes()[..], &[0; 8]].concat();
-                let frame = [&(request.len() as i32).to_be_bytes()[..], &request].concat();
-                pipeline.stream.write_all(&frame).await.unwrap();
+                pipeline.write_frame(&request).unwrap();
             }
             _ => {
-                pipeline.send(due).await;
-                pipeline.stream.write_all(&(-1i32).to_be_bytes()).await.unwrap();
+                pipeline.send(due).unwrap();
+                pipeline.write_all(&(-1i32).to_be_bytes()).unwrap();
             }
         }
         for _ in 0..3 {
-            assert_eq!(outcome(pipeline.next().await), 0, "{round}");
+            assert_eq!(outcome(pipeline.receive().unwrap()), 0, "{round}");
         }
-        assert_eq!(pipeline.next().await, None, "{round}");
+        assert_eq!(pipeline.receive().unwrap(), None, "{round}");
     }
     let client = Client::connect(cluster.nodes()[0].address()).await;
     assert_eq!(client.list("t", 0, -1).await, (0, 0), "nothing after the error was executed");

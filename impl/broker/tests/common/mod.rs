@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_broker::{Cluster, Config, HostPort, Listener, Node, Peer, PeerError, TraceSink};
+use bellwether_client::raw::RawConnection;
 use bellwether_wire::messages::create_topics_request::CreatableTopic;
 use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
 use bellwether_wire::messages::incremental_alter_configs_request::{AlterConfigsResource, AlterableConfig};
@@ -52,6 +53,11 @@ pub async fn until<T>(what: &str, mut ask: impl AsyncFnMut() -> Option<T>) -> T 
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
     panic!("never: {what}");
+}
+
+/// A connection that blocks the test's own thread. The nodes run on the runtime's workers.
+pub fn connect_raw(address: &HostPort, timeout: Duration) -> RawConnection {
+    RawConnection::connect((address.host.as_str(), address.port), timeout).unwrap()
 }
 
 pub fn name(topic: &str) -> TopicName {

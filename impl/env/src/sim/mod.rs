@@ -216,13 +216,31 @@ impl Chance {
     /// The next number.
     #[expect(clippy::should_implement_trait, reason = "it never ends")]
     pub fn next(&mut self) -> u64 {
-        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        self.nth(1)
+    }
+
+    /// Advances by `n` numbers in constant time, and returns the last of them.
+    #[doc(hidden)]
+    pub fn nth(&mut self, n: u64) -> u64 {
+        self.0 = self.0.wrapping_add(n.wrapping_mul(0x9e37_79b9_7f4a_7c15));
         mixed(self.0)
+    }
+
+    /// The seed of a generator that continues this one's sequence.
+    #[doc(hidden)]
+    pub fn state(&self) -> u64 {
+        self.0
     }
 
     /// A number below `n`.
     pub fn below(&mut self, n: u64) -> u64 {
         self.next() % n.max(1)
+    }
+
+    /// [`Chance::below`] for indexes and lengths.
+    #[doc(hidden)]
+    pub fn index(&mut self, len: usize) -> usize {
+        self.below(len as u64) as usize
     }
 
     /// How much of something is lost or kept: often nothing, and often all of it.
