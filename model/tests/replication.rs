@@ -82,17 +82,6 @@ fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
     assert!(all.iter().filter(|m| m.caught_by.is_some()).count() >= 22);
 }
 
-#[test]
-fn the_full_protocol_holds_in_the_bound_of_every_mutant() {
-    let bounds: std::collections::HashSet<Bound> = Rule::ALL.iter().filter_map(|r| Some(mutant(*r)?.bound)).collect();
-    for bound in bounds {
-        let out = explore(&Replication::new(bound), &Options { convergence: true, ..Options::default() }, None);
-        let kinds = bound.properties();
-        let broken = kinds.iter().zip(&out.discoveries).find(|(i, t)| i.kind() == Kind::Always && t.is_some());
-        assert!(out.complete() && broken.is_none() && out.unhealed.is_none(), "{bound:?} {broken:?}");
-    }
-}
-
 /// KIP-966's promise: fewer crashes than min.insync.replicas lose nothing acknowledged with acks=all. `promised` allows
 /// no exceptions here, and the loss that the same bound witnesses without an ELR must not occur.
 #[test]
@@ -477,4 +466,21 @@ fn renumbered(state: &Packed, old: [u8; 3]) -> Packed {
         b.fetches.sort_by_key(|f| f.leader);
     }
     out
+}
+
+/// Without a violation to stop at, these bounds take half a minute.
+mod deep {
+    use super::*;
+
+    #[test]
+    fn the_full_protocol_holds_in_the_bound_of_every_mutant() {
+        let bounds: std::collections::HashSet<Bound> =
+            Rule::ALL.iter().filter_map(|r| Some(mutant(*r)?.bound)).collect();
+        for bound in bounds {
+            let out = explore(&Replication::new(bound), &Options { convergence: true, ..Options::default() }, None);
+            let kinds = bound.properties();
+            let broken = kinds.iter().zip(&out.discoveries).find(|(i, t)| i.kind() == Kind::Always && t.is_some());
+            assert!(out.complete() && broken.is_none() && out.unhealed.is_none(), "{bound:?} {broken:?}");
+        }
+    }
 }

@@ -221,9 +221,12 @@ fn start(listen: &str, dir: &Path) -> Process {
     launch_broker(&args)
 }
 
+/// `cargo xtask deep sigkill` asks for 1,000.
+const KILLS: u64 = 30;
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn acknowledged_records_survive_every_sigkill() {
-    let kills = setting("BELLWETHER_KILLS").unwrap_or(100) as usize;
+    let kills = setting("BELLWETHER_KILLS").unwrap_or(KILLS) as usize;
     let clock = || std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_nanos() as u64;
     let seed = setting("BELLWETHER_SEED").unwrap_or_else(clock);
     println!("BELLWETHER_SEED={seed}");
@@ -297,7 +300,7 @@ async fn acknowledged_records_survive_every_sigkill() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_killed_while_creating_topics_restarts() {
     const PARTITIONS: i32 = 20;
-    let kills = setting("BELLWETHER_KILLS").unwrap_or(100) / 10;
+    let kills = setting("BELLWETHER_KILLS").unwrap_or(KILLS) / 10;
     let mut random = Chance::new(setting("BELLWETHER_SEED").unwrap_or(1));
     let dir = tempfile::tempdir().unwrap();
     let ports = Ports::reserve(1).unwrap();

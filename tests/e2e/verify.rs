@@ -60,18 +60,23 @@ fn verify_passes_and_reports_states_events_kills_and_records() {
     assert!(String::from_utf8_lossy(&again.stderr).contains("contains the data of an earlier run"));
 }
 
+/// Each run of `verify` explores the models again.
 #[cfg(feature = "mutants")]
-#[test]
-fn verify_finds_a_broken_rule_and_keeps_the_evidence() {
-    let output = verify(&["--format", "json", "--mutant", "read.high-watermark"]);
-    let report = json(&output);
-    assert_eq!(output.status.code(), Some(1), "{report:#}");
-    assert_eq!((report["ok"].as_bool(), report["accepted"].as_bool()), (Some(false), Some(false)));
-    assert_eq!(report["rejected_at"]["id"], "read.high-watermark");
-    let traces: Vec<&str> = report["traces"].as_array().unwrap().iter().map(|t| t.as_str().unwrap()).collect();
-    let judged = bellwether(["validate".into()].iter().chain(&traces));
-    assert_eq!(judged.status.code(), Some(1));
-    let kept = Path::new(traces[0]).parent().and_then(Path::parent).unwrap();
-    assert!(kept.starts_with(std::env::temp_dir()), "{}", kept.display());
-    std::fs::remove_dir_all(kept).unwrap();
+mod deep {
+    use super::*;
+
+    #[test]
+    fn verify_finds_a_broken_rule_and_keeps_the_evidence() {
+        let output = verify(&["--format", "json", "--mutant", "read.high-watermark"]);
+        let report = json(&output);
+        assert_eq!(output.status.code(), Some(1), "{report:#}");
+        assert_eq!((report["ok"].as_bool(), report["accepted"].as_bool()), (Some(false), Some(false)));
+        assert_eq!(report["rejected_at"]["id"], "read.high-watermark");
+        let traces: Vec<&str> = report["traces"].as_array().unwrap().iter().map(|t| t.as_str().unwrap()).collect();
+        let judged = bellwether(["validate".into()].iter().chain(&traces));
+        assert_eq!(judged.status.code(), Some(1));
+        let kept = Path::new(traces[0]).parent().and_then(Path::parent).unwrap();
+        assert!(kept.starts_with(std::env::temp_dir()), "{}", kept.display());
+        std::fs::remove_dir_all(kept).unwrap();
+    }
 }

@@ -102,6 +102,18 @@ fn without_clients(mut line: serde_json::Value) -> serde_json::Value {
 
 #[test]
 fn extreme_numbers_are_rejected_without_a_panic() {
+    reject_extremes(29);
+}
+
+mod deep {
+    #[test]
+    fn more_extreme_numbers_are_rejected_without_a_panic() {
+        super::reject_extremes(5);
+    }
+}
+
+/// Tries every `nth` extreme number in the bad traces.
+fn reject_extremes(nth: usize) {
     let mut judged = 0;
     // Those of transactions and of the quorum repeat each other, and the next tests cover their events.
     for (id, text) in corpus().into_iter().filter(|(id, _)| !id.starts_with("txn.") && !id.starts_with("quorum.")) {
@@ -112,7 +124,7 @@ fn extreme_numbers_are_rejected_without_a_panic() {
             let line = serde_json::from_str(line).unwrap();
             with_extremes(&line, &mut changed);
             let known = without_clients(line);
-            for value in changed.into_iter().skip(at % 5).step_by(5) {
+            for value in changed.into_iter().skip(at % nth).step_by(nth) {
                 let new = value.to_string();
                 let mut all = lines.clone();
                 all[at] = &new;

@@ -133,13 +133,16 @@ fn declared() -> BTreeSet<String> {
     kinds.collect()
 }
 
-#[test]
-fn exactly_the_declared_kinds_of_mutations_are_missed() {
-    let mut tally: BTreeMap<String, (u64, u64, String)> = BTreeMap::new();
+/// For each kind of mutation: how many were tried, how many were accepted, and where the first of those is.
+type Tally = BTreeMap<String, (u64, u64, String)>;
+
+/// Mutates every `nth` line of the good traces, and asserts that the oracle misses only declared kinds.
+fn mutate_every(nth: usize) -> Tally {
+    let mut tally = Tally::new();
     let mut compared = 0;
     for good in goods() {
         let nodes: &[NodeId] = &good.header.nodes;
-        for at in good.places() {
+        for at in good.places().into_iter().step_by(nth) {
             for (i, mutant) in mutants(&good.lines, at, nodes).into_iter().enumerate() {
                 let rejected = good.judged(&mutant);
                 if let Some(line) = rejected {
@@ -172,17 +175,32 @@ fn exactly_the_declared_kinds_of_mutations_are_missed() {
     for (kind, (of, n, first)) in &missed {
         println!("  {kind}: {n} of {of}, first {first}");
     }
-    // These kinds only occur in the trace with advancing log starts: declaring a miss must not hide that others of the
-    // kind are detected.
-    for kind in ["log-start.*:drop", "log-start.*:double", "log-start.log_start:+1", "start.logs.log_start:+1"] {
-        assert!(tally.get(kind).is_some_and(|(of, accepted, _)| of > accepted), "{kind} is never detected");
-    }
-    let found: BTreeSet<String> = missed.keys().map(|k| (*k).clone()).collect();
     let declared = declared();
-    let undeclared: Vec<_> = found.difference(&declared).collect();
-    let unfounded: Vec<_> = declared.difference(&found).collect();
+    let undeclared: Vec<_> = missed.keys().filter(|kind| !declared.contains(**kind)).collect();
     assert!(undeclared.is_empty(), "accepted, but not declared: {undeclared:#?}");
-    assert!(unfounded.is_empty(), "declared, but always detected: {unfounded:#?}");
+    tally
+}
+
+#[test]
+fn a_sample_of_mutations_is_missed_only_as_declared() {
+    assert!(mutate_every(7).len() > 100);
+}
+
+mod deep {
+    use super::*;
+
+    #[test]
+    fn exactly_the_declared_kinds_of_mutations_are_missed() {
+        let tally = mutate_every(1);
+        // These kinds only occur in the trace with advancing log starts: declaring a miss must not hide that others of
+        // the kind are detected.
+        for kind in ["log-start.*:drop", "log-start.*:double", "log-start.log_start:+1", "start.logs.log_start:+1"] {
+            assert!(tally.get(kind).is_some_and(|(of, accepted, _)| of > accepted), "{kind} is never detected");
+        }
+        let is_missed = |kind: &String| tally.get(kind).is_some_and(|(_, accepted, _)| *accepted > 0);
+        let unfounded: Vec<_> = declared().into_iter().filter(|kind| !is_missed(kind)).collect();
+        assert!(unfounded.is_empty(), "declared, but always detected: {unfounded:#?}");
+    }
 }
 
 #[test]

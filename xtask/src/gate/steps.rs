@@ -20,9 +20,8 @@ pub(super) struct Step {
 /// The name of the step that builds them.
 pub(super) const BUILD_STEP: &str = "build";
 
-/// The gate must judge a change, not chance, so it draws the same inputs each time. Runs by hand draw new ones, and kill a
-/// broker twice as often; `deep` does so 1,000 times.
-const IN_THE_GATE: Variables = &[("PROPTEST_RNG_SEED", "1"), ("BELLWETHER_KILLS", "50")];
+/// The gate must judge a change, not chance, so it draws the same inputs each time. Runs by hand draw new ones.
+const IN_THE_GATE: Variables = &[("PROPTEST_RNG_SEED", "1")];
 
 /// The documentation is for people who work on this code, so it includes private items, which may be linked to.
 const RUSTDOC: Variables = &[("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links")];

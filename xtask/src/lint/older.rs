@@ -7,7 +7,7 @@ use crate::packages::Run as _;
 
 const LIST: &str = "xtask/src/lint/older.txt";
 /// The length of the list. Never raise it.
-const COUNT: usize = 61;
+const COUNT: usize = 58;
 /// A commit from before the rule.
 const BEFORE: &str = "e2e1865";
 

@@ -14,7 +14,8 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use bellwether_model::groups::{Phase, guards};
 use bellwether_model::replication::Log;
 use bellwether_model::rules::{Rules, Verdict};
-use bellwether_model::transactions::guards::{Fate, may_count_offset};
+use bellwether_model::transactions::guards::may_count_offset;
+use bellwether_model::transactions::state::Fate;
 use bellwether_trace::{
     ErrorCode, Event, GroupLoad, GroupOffset, GroupStable, Invariant, Joining, NodeId, OffsetFetch, Rule, TopicId,
     TopicPartition, TxnOffsetCommit,

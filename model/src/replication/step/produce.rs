@@ -38,7 +38,7 @@ pub(super) fn produce<L: Log>(
     let view = state.view(broker).copied();
     let view = view.ok_or(Refusal { rule: None, why: "the broker has no view of the partition yet" })?;
     let leads = view.leader == Some(broker);
-    crate::replication::guards::may_produce(config.rules, leads)
+    guards::may_produce(config.rules, leads)
         .map_err(|rule| Refusal { rule: Some(rule), why: "the broker does not consider itself the leader" })?;
     let sent = send(state, batch, config)?;
     let again = batch.first < state.used.records;

@@ -67,6 +67,7 @@ pub(super) enum Input {
 }
 
 #[derive(Clone, PartialEq, Debug)]
+#[expect(clippy::large_enum_variant, reason = "most effects are events")]
 pub(super) enum Effect {
     Trace(Event),
     Append { end: i64 },
