@@ -118,11 +118,12 @@ impl Quorum {
         let granted = is_free && up_to_date && (self.config.may_found || log.offset > 0);
         if granted {
             if !pre_vote {
-                if self.role == Prospective {
+                // A follower grants no vote, so returning to a known leader is part of the vote's own event.
+                if self.role == Prospective && leader.is_none() {
                     self.give_up(now, fx);
                 }
                 self.election.voted = Some(candidate);
-                self.enter(now, self.role);
+                self.enter(now, if leader.is_some() { Follower } else { Unattached });
             }
             fx.push(Trace(Event::QuorumVote(request.clone())));
         } else if is_free && pre_vote && (leader.is_some() || voted.is_none()) && self.may_stand() {
