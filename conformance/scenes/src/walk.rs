@@ -344,8 +344,10 @@ impl Walk {
 
     /// Whether the broker has a replica for this step: the model lets other brokers take steps without effect.
     fn has_machine(&self, place: usize, action: &Action) -> bool {
-        let state = &self.partitions[place].2;
-        let gone = |b: BrokerId| state.view(b).is_some_and(|v| !v.replicas.contains(b));
+        let (_, names, state) = &self.partitions[place];
+        // A spare broker gets its replica when it applies the assignment.
+        let is_spare = |b: BrokerId| names.node(b) > self.plan.brokers - self.plan.spares;
+        let gone = |b: BrokerId| state.view(b).map_or(is_spare(b), |v| !v.replicas.contains(b));
         match *action {
             Action::Apply { broker, index } => {
                 let b = &state.brokers[usize::from(broker)];

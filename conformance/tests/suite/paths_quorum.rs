@@ -92,7 +92,9 @@ fn each_mutants_path_is_followed_without_the_rule_and_refused_with_it() {
 
     let mut wrong = Vec::new();
     for rule in Rule::ALL.iter().copied().filter(|rule| rule.model() == NAME && untold(*rule).is_none()) {
-        let found = (0..3_000).find_map(|seed| {
+        // That mutant's step is rare, so its search starts near a seed that leads to it.
+        let first = if rule == Rule::QuorumResponseEpoch { 2_500 } else { 0 };
+        let found = (first..first + 10_000).find_map(|seed| {
             let bound = match rule {
                 // Only a leader that lacks committed records asks for such a truncation.
                 Rule::QuorumKeepCommitted => Bound { static_voters: true, wipe: true, ..WIDE },

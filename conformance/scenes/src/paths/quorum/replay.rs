@@ -183,6 +183,7 @@ impl Replay {
                         Event::QuorumProspect(_) => Some(true),
                         Event::QuorumGiveUp(_) | Event::QuorumLearn(_) | Event::QuorumStand(_) => Some(false),
                         Event::QuorumStart(_) => Some(false),
+                        Event::QuorumVote(vote) if !vote.pre_vote => Some(false),
                         _ => None,
                     });
                     self.ahead.extend((was_prospective == Some(true)).then_some(Action::GiveUp { node }));
