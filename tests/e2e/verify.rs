@@ -73,7 +73,7 @@ mod deep {
         assert_eq!((report["ok"].as_bool(), report["accepted"].as_bool()), (Some(false), Some(false)));
         assert_eq!(report["rejected_at"]["id"], "read.high-watermark");
         let traces: Vec<&str> = report["traces"].as_array().unwrap().iter().map(|t| t.as_str().unwrap()).collect();
-        let judged = bellwether(["validate".into()].iter().chain(&traces));
+        let judged = bellwether(["validate"].iter().chain(&traces));
         assert_eq!(judged.status.code(), Some(1));
         let kept = Path::new(traces[0]).parent().and_then(Path::parent).unwrap();
         assert!(kept.starts_with(std::env::temp_dir()), "{}", kept.display());
