@@ -150,6 +150,23 @@ fn an_interrupted_addition_blocks_elections_while_a_voter_is_away() {
 }
 
 #[test]
+fn an_observer_that_follows_a_stopped_leader_blocks_the_election_that_needs_it() {
+    let model = Quorum::new(Bound { observers: 1, changes: 1, stops: 1, ..BASE });
+    let take = |state, action| model.next_state(&state, action).unwrap_or_else(|| panic!("{action:?}"));
+    let catch_up = |state, node| {
+        std::iter::successors(Some(state), |state| model.next_state(state, fetch(node, 0, 0))).last().unwrap()
+    };
+    let vote = Action::Vote { call: call(0, 1) };
+    let elected = [Action::Prospect { node: 0 }, vote, vote].into_iter().fold(State::default(), take);
+    let adding = take([1, 3].into_iter().fold(elected, catch_up), Action::Change { node: 0, voter: 3 });
+    let stopped = take(catch_up(adding, 1), Action::Stop { node: 0 });
+    let stuck = recovery(&model, stopped).last().unwrap();
+    let convergence = Invariant::QuorumConvergence;
+    assert!(promised(convergence, &stopped, &model));
+    assert!(!holds(convergence, &stuck, &model) && !promised(convergence, &stuck, &model));
+}
+
+#[test]
 fn packing_loses_no_state_and_symmetry_loses_no_class() {
     let one = Bound { elections: 1, ..DIRECT };
     for bound in

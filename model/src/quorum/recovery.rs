@@ -22,13 +22,14 @@ pub(super) fn majority_talks(state: &State, model: &Quorum) -> bool {
 }
 
 /// Whether recovery has ended without a leader at the protocol's known limit: a voter is out of reach, and the one that
-/// an uncommitted change adds has a more recent log without that change. That node neither grants its vote nor stands.
+/// an uncommitted change adds lacks that change. That node does not stand. It grants no vote if its log is more recent,
+/// and no pre-vote if it still follows a leader that has answered it.
 pub(super) fn is_blocked_by_observer(state: &State, model: &Quorum) -> bool {
     let blocked = |me| {
         let (node, voters) = (state.node(me), model.voters(state, me));
         let blocks = |n| {
             let other = &state.node(n).log;
-            other.log_end() > node.log.log_end()
+            (other.log_end() > node.log.log_end() || state.node(n).fetched)
                 && node.log.changes().next().is_some_and(|(end, _)| end > node.log.common(other))
                 && !model.votes(state, n)
                 && !model.is_leaving(state, n)
