@@ -1,6 +1,6 @@
 //! Paths of the model of groups: written as traces for the oracle, and replayed in the core's coordinator.
 //!
-//! [`script`] says from the model's states alone what reaches a coordinator in each step, and what leaves it. A trace is
+//! `script` says from the model's states alone what reaches a coordinator in each step, and what leaves it. A trace is
 //! that script on a replicated log; [`replay`] gives its inputs to the core, and expects its outputs.
 
 mod choices;
