@@ -7,6 +7,7 @@ use std::time::Duration;
 use bellwether_broker::{Config, HostPort, Listener, Node, TraceSink};
 use bellwether_client::{Client, ClientConfig, Protocol};
 use bellwether_env::sim::Chance;
+use bellwether_workload::history::GroupJudgement;
 use bellwether_workload::load::{
     ClientPlan, Command, Happened, Load, LoadConfig, MemberPlan, SharedHistory, carry_out,
 };
@@ -131,6 +132,16 @@ async fn all_kinds_of_clients_and_commands_run_without_anomalies() {
         tokio::time::sleep(Duration::from_millis(250)).await;
         happened.push(carry_out(&client, &history, &command).await);
     }
+    // On a busy machine the groups need longer than the commands. Four members join, and two leave.
+    let has_done_enough = |group: &GroupJudgement| {
+        group.assignments >= 6 && group.commits > 20 && group.fetched > 5 && group.delivered > 100
+    };
+    for _ in 0..240 {
+        if history.lock().unwrap().check().groups.values().all(has_done_enough) {
+            break;
+        }
+        tokio::time::sleep(Duration::from_millis(250)).await;
+    }
     assert_eq!(load.finish().await, Vec::<String>::new());
 
     let judgement = history.lock().unwrap().check();
@@ -154,9 +165,7 @@ async fn all_kinds_of_clients_and_commands_run_without_anomalies() {
     }
     assert_eq!(judgement.topics["brief"].len(), 2, "both topics with this name are covered");
     for (name, group) in &judgement.groups {
-        // Four members joined, and two left.
-        assert!(group.assignments >= 6, "{name}: {group:?}");
-        assert!(group.commits > 20 && group.fetched > 5 && group.delivered > 100, "{name}: {group:?}");
+        assert!(has_done_enough(group), "{name}: {group:?}");
     }
     for node in nodes.into_iter().rev() {
         node.shutdown().await;

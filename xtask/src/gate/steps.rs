@@ -79,13 +79,13 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         step("seeded", &format!("{EXPLORE} --features seeded")).with(LOOM).background().after("loom"),
         step("test", &command_of(readme, "cargo xtask test")?).with(IN_THE_GATE).needs_build(),
         ours("sim", "conform --level sim --seeds 100 --twice --lasts 4000").background(),
-        // These start clusters and wait for them. One at a time runs beside the tests.
-        step("static", "cargo xtask dist --quick").needs_build(),
+        // The tests keep both cores busy. These mostly wait for clusters, so two run at a time.
+        step("static", "cargo xtask dist --quick").needs_build().after("test"),
         step("packages", "cargo xtask packages --quick --test").needs_build().after("static"),
         step("image", "cargo xtask image --quick --test").needs_build().after("packages"),
         step("recipes", "cargo xtask recipes --client confluent-kafka --client franz-go").needs_build().after("image"),
-        step("clients", "cargo xtask clients --ci").needs_build().after("recipes"),
         ours("verify", verify.trim_start_matches("cargo run --release -- ")).after("test"),
+        step("clients", "cargo xtask clients --ci").needs_build().after("verify"),
     ])
 }
 
