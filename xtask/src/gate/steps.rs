@@ -73,10 +73,6 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
             .with(RUSTDOC)
             .after("clippy-shipped"),
         step(BUILD_STEP, "cargo xtask build").after("doc"),
-        // Tests every interleaving of the state that threads share, then again with a bug in each part, which must be
-        // found.
-        step("loom", EXPLORE).with(LOOM).background(),
-        step("seeded", &format!("{EXPLORE} --features seeded")).with(LOOM).background().after("loom"),
         step("test", &command_of(readme, "cargo xtask test")?).with(IN_THE_GATE).needs_build(),
         ours("sim", "conform --level sim --seeds 100 --twice --lasts 4000").background(),
         // The tests keep both cores busy. These mostly wait for clusters, so two run at a time.
@@ -89,21 +85,31 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
     ])
 }
 
-/// Steps that `ci` runs only if they are named. `verify` explores the same bounds as `check`; the tests replay the
-/// fuzz corpus, and `deep` fuzzes.
+/// Steps that `ci` runs only if they are named. `verify` explores the same bounds as `check`, and the tests replay the
+/// fuzz corpus. `deep` fuzzes, and runs loom.
 pub(super) fn on_request() -> Vec<Step> {
+    let [loom, seeded] = loom();
     vec![
         ours("check", "check --scope quick"),
+        loom,
+        seeded,
         Step::new("fuzz-build", "cargo xtask fuzz --build"),
         Step::new("fuzz", "cargo xtask fuzz 3s"),
     ]
 }
 
+/// Tests every interleaving of the state that threads share, then again with a bug in each part, which must be found.
+fn loom() -> [Step; 2] {
+    [Step::new("loom", EXPLORE).with(LOOM), Step::new("seeded", &format!("{EXPLORE} --features seeded")).with(LOOM)]
+}
+
 /// The slow checks: larger bounds, TLC besides the engine, all clients, and Kafka's own code.
 pub(super) fn deep() -> Vec<Step> {
-    let step = Step::new;
+    let (step, [loom, seeded]) = (Step::new, loom());
     vec![
         step("tests", "cargo xtask test --deep"),
+        loom,
+        seeded,
         step("standard", "cargo run --release -- check --scope standard"),
         step("scope", "cargo run --release -- check --scope deep"),
         step("guarantees", "cargo run --release -- guarantees --check specs/guarantees.md"),
