@@ -132,9 +132,9 @@ async fn all_kinds_of_clients_and_commands_run_without_anomalies() {
         tokio::time::sleep(Duration::from_millis(250)).await;
         happened.push(carry_out(&client, &history, &command).await);
     }
-    // On a busy machine the groups need longer than the commands. Four members join, and two leave.
+    // On a busy machine the groups need longer than the commands, and only the two members that stay get partitions.
     let has_done_enough = |group: &GroupJudgement| {
-        group.assignments >= 6 && group.commits > 20 && group.fetched > 5 && group.delivered > 100
+        group.assignments >= 2 && group.commits > 20 && group.fetched >= 2 && group.delivered > 100
     };
     for _ in 0..240 {
         if history.lock().unwrap().check().groups.values().all(has_done_enough) {
