@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, anyhow, bail};
+use anyhow::{Context as _, anyhow, bail, ensure};
 
 use crate::codec::{bytes_of, decode, encode, text_of};
 use crate::connection::Connection;
@@ -18,8 +18,6 @@ const UNTIL: Duration = Duration::from_secs(40);
 const LOADING: Duration = Duration::from_secs(5);
 /// If a request allows at least this much time, in ms, the answer states whether all of it was used.
 const LONG_WAIT: i64 = 1_000;
-/// How long to wait for a possible metadata change to reach all brokers.
-const LEARN: Duration = Duration::from_millis(300);
 
 /// After these requests, a broker may answer the next one from outdated metadata.
 const CHANGES: &[&str] = &[
@@ -130,7 +128,6 @@ impl<'a> Player<'a> {
         let began = Instant::now();
         let place = self.answers.len();
         self.answers.push(None);
-        let before = CHANGES.contains(&ask.api.as_str()).then(|| self.epochs());
         loop {
             let connection = self.fill(&Value::Text(ask.connection.clone()), version)?.to_string();
             self.send(ask, version, &connection, place)?;
@@ -138,8 +135,8 @@ impl<'a> Player<'a> {
                 return Ok(());
             }
             let answer = self.read_all(ask.node, &connection)?.unwrap_or(Value::Null);
-            if let Some(before) = before.as_ref().filter(|_| has_succeeded(&answer)) {
-                self.learn(before);
+            if CHANGES.contains(&ask.api.as_str()) && has_succeeded(&answer) {
+                self.learn()?;
             }
             // COORDINATOR_LOAD_IN_PROGRESS and COORDINATOR_NOT_AVAILABLE; for a single node also NOT_COORDINATOR.
             let loading = if self.cluster.running().len() == 1 { 14..=16 } else { 14..=15 };
@@ -296,22 +293,25 @@ impl<'a> Player<'a> {
         })
     }
 
-    /// The metadata offset reached by each running broker.
-    fn epochs(&self) -> BTreeMap<i32, i64> {
-        let epoch = |node| {
-            let versions = crate::ask(&self.cluster.address(node), "ApiVersions", 3, &crate::software()).ok()?;
-            Some((node, versions.get("finalizedFeaturesEpoch")?.int()?))
+    /// Waits until each running broker has applied the metadata that is committed.
+    fn learn(&self) -> anyhow::Result<()> {
+        let number = |node, api, version, body: &Value, path| {
+            crate::ask(&self.cluster.address(node), api, version, body).ok()?.at(path)?.int()
         };
-        self.cluster.running().into_iter().filter_map(epoch).collect()
-    }
-
-    /// Waits until all brokers have applied new metadata, or there was none.
-    fn learn(&self, before: &BTreeMap<i32, i64>) {
-        let began = Instant::now();
-        while began.elapsed() < LEARN && self.epochs().iter().any(|(node, epoch)| before.get(node) == Some(epoch)) {
-            std::thread::sleep(Duration::from_millis(2));
+        let log = Value::parse("{topics: [{topicName: __cluster_metadata, partitions: [{partitionIndex: 0}]}]}");
+        let log = log.map_err(|why| anyhow!("{why}"))?;
+        let (nodes, began) = (self.cluster.running(), Instant::now());
+        let end = |node: &i32| number(*node, "DescribeQuorum", 0, &log, "topics.0.partitions.0.highWatermark");
+        let committed = nodes.iter().find_map(end).unwrap_or(0) - 1;
+        for node in nodes {
+            let applied = || number(node, "ApiVersions", 3, &crate::software(), "finalizedFeaturesEpoch");
+            while applied().is_some_and(|offset| offset < committed) {
+                ensure!(began.elapsed() < UNTIL, "broker {node} does not reach offset {committed} of the metadata");
+                std::thread::sleep(Duration::from_millis(2));
+            }
         }
         // A broker still has to process the metadata that it has read.
         std::thread::sleep(self.cluster.pause_after_changes());
+        Ok(())
     }
 }
