@@ -42,7 +42,7 @@ pub struct Args {
     /// Run only part I of N of the seeds, to split them between N machines
     #[arg(long, value_name = "I/N", value_parser = shard)]
     shard: Option<(u64, u64)>,
-    /// Write one trace file per seed to this directory
+    /// Write one trace file per seed to this directory; with --mutant, RULE.ndjson for the day that detects each rule
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
     /// Use one producer, at 20 records per second, and one reader instead of the full load

@@ -51,3 +51,13 @@ fn usage_errors_exit_with_2() {
         assert_eq!(conform(wrong).status.code(), Some(2), "{wrong:?}");
     }
 }
+
+#[test]
+#[cfg(feature = "mutants")]
+fn the_day_that_detects_a_mutant_is_kept() {
+    let (dir, rule) = (tempfile::tempdir().unwrap(), "acks.all-high-watermark");
+    assert!(conform(&["--mutant", rule, "--light", "--out", dir.path().to_str().unwrap()]).status.success());
+    let judged = bellwether([Path::new("validate"), &dir.path().join(format!("{rule}.ndjson"))]);
+    assert_eq!(judged.status.code(), Some(1));
+    assert!(String::from_utf8_lossy(&judged.stdout).contains(rule));
+}

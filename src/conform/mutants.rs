@@ -20,6 +20,7 @@ mod with_mutants {
     use std::sync::atomic::Ordering;
     use std::time::Instant;
 
+    use anyhow::Context as _;
     use bellwether_broker::Rules;
     use bellwether_sim::{UNNOTICED, run_scenarios};
     use bellwether_trace::{Judge, Rule};
@@ -48,6 +49,9 @@ mod with_mutants {
         let seeds: Vec<u64> = (first..first + args.seeds.unwrap_or(SEEDS)).collect();
         let (begun, bar) = (Instant::now(), progress_bar(args.format, rules.len()));
         let mut fates = Vec::new();
+        if let Some(dir) = &args.out {
+            std::fs::create_dir_all(dir).with_context(|| format!("--out {}", dir.display()))?;
+        }
         for rule in rules {
             let mut fate = Fate { rule, caught: None, runs: 0 };
             let clients = match rule.id().split_once('.') {
@@ -55,6 +59,7 @@ mod with_mutants {
                 Some(("quorum", _)) => Clients::Quorum,
                 _ => args.clients(),
             };
+            let mut trace = None;
             let generate = |seed| clients.scenario(seed, args.lasts);
             run_scenarios(
                 &seeds,
@@ -68,9 +73,14 @@ mod with_mutants {
                     // A day that fails with all rules on proves nothing.
                     let noticed = outcome.complaint().filter(|_| run_day(&scenario).complaint().is_none());
                     fate.caught = noticed.map(|what| (scenario.day.seed, what));
+                    trace = fate.caught.as_ref().and(args.out.as_ref()).map(|dir| (dir, outcome.text()));
                     fate.caught.is_none()
                 },
             );
+            if let Some((dir, text)) = trace {
+                let written = std::fs::write(dir.join(format!("{rule}.ndjson")), text);
+                written.with_context(|| format!("--out {}", dir.display()))?;
+            }
             if stop.load(Ordering::Relaxed) {
                 break;
             }
