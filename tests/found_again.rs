@@ -79,3 +79,27 @@ fn the_page_lists_the_bugs_that_tests_of_the_log_find() {
     assert!(!listed.is_empty());
     assert_eq!(listed, tests("impl/log/src/compact/tests/histories.rs"));
 }
+
+#[test]
+fn recorded_runs_name_commits_of_this_history() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let git = |args: &[&str]| std::process::Command::new("git").args(args).current_dir(root).output();
+    // An export or a shallow clone lacks the history, so only the form of a revision can be checked there.
+    let has_history = root.join(".git").exists()
+        && git(&["rev-parse", "--is-shallow-repository"]).is_ok_and(|out| out.stdout.starts_with(b"false"));
+    let mut wrong = Vec::new();
+    for entry in std::fs::read_dir(root.join("model/runs")).unwrap() {
+        let name = entry.unwrap().file_name().into_string().unwrap();
+        if !name.ends_with(".json") {
+            continue;
+        }
+        let run: serde_json::Value = serde_json::from_str(&read(&format!("model/runs/{name}"))).unwrap();
+        let revision = run["revision"].as_str().unwrap_or_default();
+        let is_hash = revision.len() >= 7 && revision.chars().all(|c| c.is_ascii_hexdigit());
+        let is_ancestor = || git(&["merge-base", "--is-ancestor", revision, "HEAD"]).unwrap().status.success();
+        if !is_hash || has_history && !is_ancestor() {
+            wrong.push(format!("{name}: '{revision}'"));
+        }
+    }
+    assert!(wrong.is_empty(), "record these runs again, as model/runs/README.md says:\n{}", wrong.join("\n"));
+}
