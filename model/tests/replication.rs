@@ -5,7 +5,7 @@ mod recorded;
 use std::collections::BTreeMap;
 
 use bellwether_model::bound::Scope;
-use bellwether_model::check::{Mutants, Report, Request, Verdict, run};
+use bellwether_model::check::{Mutants, Request, Verdict, run};
 use bellwether_model::engine::{Explore, Options, explore};
 use bellwether_model::replication::bounds::{Bound, NOTHING};
 use bellwether_model::replication::mutants::mutant;
@@ -30,36 +30,6 @@ fn request(bound: &[(&str, &str)], mutants: Mutants) -> Request {
         max_memory: u64::MAX,
         max_time: std::time::Duration::MAX,
         symmetry: true,
-    }
-}
-
-fn quick() -> Report {
-    run(&request(&[], Mutants::None), None).unwrap()
-}
-
-#[test]
-fn the_quick_scope_holds_witnesses_every_property_and_has_over_a_million_states() {
-    let report = quick();
-    for m in &report.models {
-        assert!(m.complete && m.deadlock.is_none(), "{:?}", m.bound);
-        for p in m.properties.iter().filter(|p| p.kind != "sometimes") {
-            assert_eq!(p.result, Verdict::Holds, "{} in {:?}: {:#?}", p.id, m.bound, p.steps);
-        }
-        for p in m.properties.iter().filter(|p| p.kind == "sometimes") {
-            assert_eq!(p.result, Verdict::Witnessed, "{} in {:?}", p.id, m.bound);
-        }
-    }
-    assert!(report.ok);
-    assert!(report.models.iter().filter_map(|m| m.distinct).sum::<u64>() > 1_000_000);
-
-    let mut seen: BTreeMap<&str, u64> = BTreeMap::new();
-    report.models.iter().flat_map(|m| &m.actions).for_each(|(name, n)| *seen.entry(name).or_default() += n);
-    for name in Action::NAMES {
-        assert!(seen.get(name).is_some_and(|n| *n > 0), "no {name} in the whole scope");
-    }
-    for invariant in Invariant::ALL.iter().filter(|i| i.model() == "replication" && i.kind() == Kind::Sometimes) {
-        let found = |m: &bellwether_model::check::ModelReport| m.properties.iter().any(|p| p.id == invariant.id());
-        assert!(report.models.iter().any(found), "no bound of the scope is about {invariant}");
     }
 }
 
@@ -468,9 +438,36 @@ fn renumbered(state: &Packed, old: [u8; 3]) -> Packed {
     out
 }
 
-/// Without a violation to stop at, these bounds take half a minute.
+/// Without a violation to stop at, each of these takes half a minute.
 mod deep {
     use super::*;
+
+    /// In the gate, `verify` explores this scope.
+    #[test]
+    fn the_quick_scope_holds_witnesses_every_property_and_has_over_a_million_states() {
+        let report = run(&request(&[], Mutants::None), None).unwrap();
+        for m in &report.models {
+            assert!(m.complete && m.deadlock.is_none(), "{:?}", m.bound);
+            for p in m.properties.iter().filter(|p| p.kind != "sometimes") {
+                assert_eq!(p.result, Verdict::Holds, "{} in {:?}: {:#?}", p.id, m.bound, p.steps);
+            }
+            for p in m.properties.iter().filter(|p| p.kind == "sometimes") {
+                assert_eq!(p.result, Verdict::Witnessed, "{} in {:?}", p.id, m.bound);
+            }
+        }
+        assert!(report.ok);
+        assert!(report.models.iter().filter_map(|m| m.distinct).sum::<u64>() > 1_000_000);
+
+        let mut seen: BTreeMap<&str, u64> = BTreeMap::new();
+        report.models.iter().flat_map(|m| &m.actions).for_each(|(name, n)| *seen.entry(name).or_default() += n);
+        for name in Action::NAMES {
+            assert!(seen.get(name).is_some_and(|n| *n > 0), "no {name} in the whole scope");
+        }
+        for invariant in Invariant::ALL.iter().filter(|i| i.model() == "replication" && i.kind() == Kind::Sometimes) {
+            let found = |m: &bellwether_model::check::ModelReport| m.properties.iter().any(|p| p.id == invariant.id());
+            assert!(report.models.iter().any(found), "no bound of the scope is about {invariant}");
+        }
+    }
 
     #[test]
     fn the_full_protocol_holds_in_the_bound_of_every_mutant() {

@@ -143,22 +143,29 @@ fn many_isr_changes_may_overtake_a_request() {
     assert_eq!(rejected(&lines), None);
 }
 
-/// Reassigns a partition to more brokers, one after the other, than the model has places.
+/// Judges a walk that reassigns a partition again and again. Returns how many brokers ever were replicas.
+fn brokers_moved_across(seed: u64) -> usize {
+    let plan = Plan { brokers: 14, spares: 12, operators: true, steps: 1200, drivable: false, ..PLAN };
+    let walk = Walk::new(seed, plan);
+    assert_eq!(rejected(walk.lines()), None, "seed {seed}");
+    let target = |line: &Line| match &line.event {
+        Event::Reassign { target, .. } => target.clone(),
+        _ => None,
+    };
+    walk.lines().iter().filter_map(target).flatten().collect::<BTreeSet<NodeId>>().len()
+}
+
+/// The model has places for eight brokers.
 #[test]
 fn a_partition_can_move_across_any_number_of_brokers() {
-    let mut most = 0;
-    for seed in 0..12 {
-        let plan = Plan { brokers: 14, spares: 12, operators: true, steps: 1200, drivable: false, ..PLAN };
-        let walk = Walk::new(seed, plan);
-        assert_eq!(rejected(walk.lines()), None, "seed {seed}");
-        let target = |line: &Line| match &line.event {
-            Event::Reassign { target, .. } => target.clone(),
-            _ => None,
-        };
-        let ever: BTreeSet<NodeId> = walk.lines().iter().filter_map(target).flatten().collect();
-        most = most.max(ever.len());
+    assert!((0..12).any(|seed| brokers_moved_across(seed) > 8));
+}
+
+mod deep {
+    #[test]
+    fn a_dozen_partitions_move_across_many_brokers() {
+        assert!((0..12).map(super::brokers_moved_across).max() > Some(8));
     }
-    assert!(most > 8, "at most {most} brokers ever were replicas");
 }
 
 /// The controller has forgotten a running broker, so the broker registers again. This is a new incarnation without a

@@ -69,12 +69,9 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         // These share the build's directory, so that macros and C libraries are compiled once.
         step("clippy", "cargo clippy --profile gate --workspace --all-targets --features mutants -- -D warnings"),
         step("clippy-shipped", "cargo clippy --profile gate --package bellwether -- -D warnings").after("clippy"),
-        step("doc", "cargo doc --profile gate --workspace --no-deps --document-private-items --features mutants")
-            .with(RUSTDOC)
-            .after("clippy-shipped"),
-        step(BUILD_STEP, "cargo xtask build").after("doc"),
+        step(BUILD_STEP, "cargo xtask build").after("clippy-shipped"),
         step("test", &command_of(readme, "cargo xtask test")?).with(IN_THE_GATE).needs_build(),
-        ours("sim", "conform --level sim --seeds 100 --twice --lasts 4000").background(),
+        ours("sim", "conform --level sim --seeds 30 --twice --lasts 4000").background(),
         // The tests keep both cores busy. These mostly wait for clusters, so two run at a time.
         step("static", "cargo xtask dist --quick").needs_build().after("test"),
         step("packages", "cargo xtask packages --quick --test").needs_build().after("static"),
@@ -86,16 +83,22 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
 }
 
 /// Steps that `ci` runs only if they are named. `verify` explores the same bounds as `check`, and the tests replay the
-/// fuzz corpus. `deep` fuzzes, and runs loom.
+/// fuzz corpus. `deep` fuzzes, and runs rustdoc and loom.
 pub(super) fn on_request() -> Vec<Step> {
     let [loom, seeded] = loom();
     vec![
         ours("check", "check --scope quick"),
+        doc(),
         loom,
         seeded,
         Step::new("fuzz-build", "cargo xtask fuzz --build"),
         Step::new("fuzz", "cargo xtask fuzz 3s"),
     ]
+}
+
+fn doc() -> Step {
+    let command = "cargo doc --profile gate --workspace --no-deps --document-private-items --features mutants";
+    Step::new("doc", command).with(RUSTDOC)
 }
 
 /// Tests every interleaving of the state that threads share, then again with a bug in each part, which must be found.
@@ -108,8 +111,10 @@ pub(super) fn deep() -> Vec<Step> {
     let (step, [loom, seeded]) = (Step::new, loom());
     vec![
         step("tests", "cargo xtask test --deep"),
+        doc(),
         loom,
         seeded,
+        step("days", "cargo run --release -- conform --level sim --seeds 1000 --twice"),
         step("standard", "cargo run --release -- check --scope standard"),
         step("scope", "cargo run --release -- check --scope deep"),
         step("guarantees", "cargo run --release -- guarantees --check specs/guarantees.md"),
