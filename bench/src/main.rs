@@ -67,7 +67,7 @@ struct Args {
     /// Measure nothing: only rewrite the summary and the chart from the tables in the file of --out.
     #[arg(long, requires = "out")]
     redraw: bool,
-    /// The binary to measure. [default: target/release/bellwether]
+    /// The binary to measure. [default: target/profiling/bellwether]
     #[arg(long, value_name = "FILE")]
     bellwether: Option<PathBuf>,
 }
@@ -95,10 +95,10 @@ fn places(args: &Args) -> anyhow::Result<Places> {
     let sources = Path::new(env!("CARGO_MANIFEST_DIR")).to_path_buf();
     // CARGO_TARGET_DIR may be elsewhere, but this program is in it.
     let own = std::env::current_exe()?;
-    let release = own.parent().context("no target directory")?;
-    let target = release.parent().context("no target directory")?;
+    let build = own.parent().context("no target directory")?;
+    let target = build.parent().context("no target directory")?;
     let places = Places {
-        bellwether: args.bellwether.clone().unwrap_or_else(|| release.join("bellwether")),
+        bellwether: args.bellwether.clone().unwrap_or_else(|| build.join("bellwether")),
         target: target.join("bench"),
         kafka: target.join("kafka"),
         python: target.join("bench-venv").join("bin").join("python"),

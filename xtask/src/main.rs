@@ -92,15 +92,16 @@ fn usage() -> String {
     format!("usage:\n{USAGE}\n\n{}", gate::step_names(&root()))
 }
 
-/// Builds the broker as for a release, and measures it. With `--baseline`, exit code 1 means that a figure is slower,
-/// and 2 any failure.
+/// Builds the broker with full optimisation, unless one is named, and measures it. With `--baseline`, exit code 1
+/// means that a figure is slower, and 2 any failure.
 fn bench(args: &[&str]) -> Result<bool, String> {
     let compares = args.iter().any(|arg| arg.starts_with("--baseline"));
-    if !run("cargo build --release --package bellwether --package bellwether-bench")? {
+    let broker = if args.iter().any(|arg| arg.starts_with("--bellwether")) { "" } else { "--package bellwether" };
+    if !run(&format!("cargo build --profile profiling --package bellwether-bench {broker}"))? {
         return if compares { Err("the broker could not be built".into()) } else { Ok(false) };
     }
     let mut measure = Command::new("cargo");
-    measure.args(["run", "--quiet", "--release", "--package", "bellwether-bench", "--"]).args(args);
+    measure.args(["run", "--quiet", "--profile", "profiling", "--package", "bellwether-bench", "--"]).args(args);
     match measure.current_dir(root()).status().map_err(|e| format!("cargo: {e}"))?.code() {
         Some(0) => Ok(true),
         Some(1) => Ok(false),
