@@ -140,6 +140,10 @@ pub(super) fn deep() -> Vec<Step> {
         step("fuzz", "cargo xtask fuzz 10000000"),
         // Prints `confirmed:` or `refuted:`; both are answers, so only a run without a verdict fails.
         step("leader", "mvn -q -f specs/findings/programs/pom.xml compile exec:java"),
+        step(
+            "split-fetch",
+            "mvn -q -f specs/findings/programs/pom.xml compile exec:java -Dexec.mainClass=bellwether.reelected.SplitFetch",
+        ),
     ]
 }
 

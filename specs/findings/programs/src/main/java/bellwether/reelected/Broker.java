@@ -115,6 +115,11 @@ final class Broker implements AutoCloseable {
     String fetch(int follower, int leaderEpoch, long offset, int lastFetchedEpoch) {
         FetchParams params = new FetchParams(follower, Metadata.BROKER_EPOCH + follower, 0, 1, 1 << 20,
             FetchIsolation.LOG_END, Optional.empty());
+        return fetch(params, leaderEpoch, offset, lastFetchedEpoch);
+    }
+
+    /** The same, from the follower that the parameters name. */
+    String fetch(FetchParams params, int leaderEpoch, long offset, int lastFetchedEpoch) {
         FetchRequest.PartitionData asked = new FetchRequest.PartitionData(Metadata.TOPIC_ID, offset, 0, 1 << 20,
             Optional.of(leaderEpoch), lastFetchedEpoch < 0 ? Optional.empty() : Optional.of(lastFetchedEpoch));
         return read(params, asked);
@@ -147,6 +152,11 @@ final class Broker implements AutoCloseable {
             .map(d -> ", diverging: epoch " + d.epoch() + " ends at " + d.endOffset()).orElse("");
         return (data.error == Errors.NONE ? "" : data.error + ", ") + records + " record(s), high watermark "
             + data.highWatermark + diverging;
+    }
+
+    /** Time passes. */
+    void pass(long ms) {
+        time.sleep(ms);
     }
 
     /** Time passes, and the leader looks for members of the ISR that lag (Kafka does so by timer). */
