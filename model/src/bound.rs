@@ -12,10 +12,20 @@ pub enum Value {
     Switch(bool),
 }
 
-/// A bound on one line, without zero and false values.
+impl Value {
+    /// Whether it is neither zero nor false.
+    #[doc(hidden)]
+    pub fn is_set(self) -> bool {
+        !matches!(self, Value::Count(0) | Value::Switch(false))
+    }
+}
+
+/// A bound on one line, as `check --bound` takes it. Zero and false are left out where they are the default.
 pub fn line(values: &BTreeMap<&'static str, Value>) -> String {
+    let defaults = crate::keys::defaults(values).unwrap_or_default();
     let said = values.iter().filter_map(|(key, value)| match value {
-        Value::Count(0) | Value::Switch(false) => None,
+        _ if !value.is_set() && !defaults.get(key).is_some_and(|default| default.is_set()) => None,
+        Value::Switch(false) => Some(format!("{key}=false")),
         Value::Count(1) if ["batch", "producers", "in-flight", "uncommitted"].contains(key) => None,
         Value::Count(n) => Some(format!("{key}={n}")),
         Value::Switch(true) => Some((*key).to_owned()),

@@ -1,5 +1,7 @@
 //! Runs `bellwether check` and builds its report: the models within the bounds of a scope, or the mutants.
 
+mod harms;
+
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
@@ -7,88 +9,23 @@ use bellwether_trace::{Invariant, Kind, Rule};
 use serde::Serialize;
 
 use crate::bound::{Scope, Value};
+use crate::checked::{Checked, for_model};
 use crate::engine::{Cut, Explore, Level, Options, Outcome, Progress, Trail, explore};
+use crate::exchange::Exchange;
 use crate::groups::{self, Groups};
+use crate::kafka::Protocol;
+use crate::keys;
 use crate::quorum::{self, Quorum};
 use crate::replication::{self, Replication};
 use crate::rules::Fate;
 use crate::transactions::{self, Transactions};
 
+#[doc(hidden)]
+pub use harms::PROMISES;
+pub(crate) use harms::{Harms, Watch, watched};
+
 /// All models.
 pub const MODELS: &[&str] = &[replication::NAME, groups::NAME, transactions::NAME, quorum::NAME];
-
-/// What a model must provide to be checked.
-trait Checked: Explore + Sync + Sized {
-    const NAME: &'static str;
-    /// The convergence invariant.
-    const CONVERGENCE: Invariant;
-    /// The names of the bound's fields.
-    const KEYS: &'static [&'static str];
-    type Bound: Copy;
-
-    /// The defaults for a custom bound.
-    fn base() -> Self::Bound;
-    /// The bound in which nothing happens.
-    fn least() -> Self::Bound;
-    fn set(bound: &mut Self::Bound, key: &str, value: &str) -> Result<(), String>;
-    fn fits(bound: &Self::Bound) -> Result<(), String>;
-    fn values(bound: &Self::Bound) -> BTreeMap<&'static str, Value>;
-    fn properties_of(bound: &Self::Bound) -> Vec<Invariant>;
-    fn bounds(scope: Scope) -> Vec<Self::Bound>;
-    /// The full protocol.
-    fn whole(bound: Self::Bound) -> Self;
-    /// The protocol without one rule.
-    fn without(bound: Self::Bound, rule: Rule) -> Self;
-    /// The bound in which to test a mutant, and its expected fate.
-    fn mutant_of(rule: Rule) -> Option<(Self::Bound, Fate)>;
-}
-
-macro_rules! checked {
-    ($model:ty, $convergence:expr, $module:ident) => {
-        impl Checked for $model {
-            const NAME: &'static str = $module::NAME;
-            const CONVERGENCE: Invariant = $convergence;
-            const KEYS: &'static [&'static str] = $module::bounds::Bound::KEYS;
-            type Bound = $module::bounds::Bound;
-
-            fn base() -> Self::Bound {
-                $module::scopes::BASE
-            }
-            fn least() -> Self::Bound {
-                $module::bounds::NOTHING
-            }
-            fn set(bound: &mut Self::Bound, key: &str, value: &str) -> Result<(), String> {
-                bound.set(key, value)
-            }
-            fn fits(bound: &Self::Bound) -> Result<(), String> {
-                bound.check()
-            }
-            fn values(bound: &Self::Bound) -> BTreeMap<&'static str, Value> {
-                bound.values()
-            }
-            fn properties_of(bound: &Self::Bound) -> Vec<Invariant> {
-                bound.properties()
-            }
-            fn bounds(scope: Scope) -> Vec<Self::Bound> {
-                $module::scopes::bounds(scope)
-            }
-            fn whole(bound: Self::Bound) -> Self {
-                Self::new(bound)
-            }
-            fn without(bound: Self::Bound, rule: Rule) -> Self {
-                Self::mutant(bound, rule)
-            }
-            fn mutant_of(rule: Rule) -> Option<(Self::Bound, Fate)> {
-                $module::mutants::mutant(rule).map(|m| (m.bound, m.fate))
-            }
-        }
-    };
-}
-
-checked!(Replication, Invariant::Convergence, replication);
-checked!(Groups, Invariant::GroupsConvergence, groups);
-checked!(Transactions, Invariant::TxnConvergence, transactions);
-checked!(Quorum, Invariant::QuorumConvergence, quorum);
 
 /// The expected result of a mutant.
 #[derive(Clone, PartialEq, Debug)]
@@ -255,8 +192,54 @@ impl Report {
     }
 }
 
+/// A report, with what it takes to understand it. Its JSON form is the command's contract.
+#[doc(hidden)]
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Examination {
+    /// The report.
+    #[serde(flatten)]
+    pub report: Report,
+    /// The protocol that was explored.
+    #[serde(rename = "as")]
+    pub protocol: Protocol,
+    /// A shortest path to each violation, and to each harm that a bound's configuration allows.
+    pub counterexamples: Vec<Exchange>,
+    /// For each model, the kinds of faults that none of its explored bounds allows.
+    pub unexplored: BTreeMap<&'static str, Vec<&'static str>>,
+}
+
+/// A request that is being carried out.
+struct Run<'a> {
+    request: &'a Request,
+    protocol: Protocol,
+    /// Whether to look for what is not promised, too.
+    harms: bool,
+    progress: Option<Progress<'a>>,
+    counterexamples: Vec<Exchange>,
+}
+
 /// Runs a request. An error means that the request is invalid.
 pub fn run(request: &Request, progress: Option<Progress<'_>>) -> Result<Report, String> {
+    run_all(&mut Run { request, protocol: Protocol::Design, harms: false, progress, counterexamples: Vec::new() })
+}
+
+/// Like [`run`], for any protocol, and with explanations.
+#[doc(hidden)]
+pub fn examine(request: &Request, protocol: Protocol, progress: Option<Progress<'_>>) -> Result<Examination, String> {
+    let request = &Request { bound: keys::translated(&request.bound)?, ..request.clone() };
+    let mut run = Run { request, protocol, harms: true, progress, counterexamples: Vec::new() };
+    let report = run_all(&mut run)?;
+    let mut bounds = BTreeMap::<_, Vec<_>>::new();
+    for explored in report.models.iter().filter(|model| model.distinct.is_some()) {
+        bounds.entry(explored.model).or_default().push(&explored.bound);
+    }
+    let unexplored = bounds.into_iter().map(|(model, bounds)| (model, keys::unexplored(model, &bounds))).collect();
+    Ok(Examination { report, protocol, counterexamples: run.counterexamples, unexplored })
+}
+
+fn run_all(run: &mut Run<'_>) -> Result<Report, String> {
+    let request = run.request;
     if let Some(unknown) = request.models.iter().find(|m| !MODELS.contains(&m.as_str())) {
         return Err(format!("unknown model '{unknown}'; available are {}", MODELS.join(", ")));
     }
@@ -272,20 +255,20 @@ pub fn run(request: &Request, progress: Option<Progress<'_>>) -> Result<Report, 
         asked = vec![rule.model()];
     }
     if let Some(invariant) = request.breaks {
-        let Mutants::One(rule) = request.mutants else {
-            return Err(format!("{invariant} can only break without a rule: name one as the mutant"));
+        let model = match request.mutants {
+            Mutants::One(rule) => rule.model(),
+            Mutants::None if run.protocol != Protocol::Design => {
+                asked.iter().copied().find(|model| *model == invariant.model()).unwrap_or(asked[0])
+            }
+            _ => return Err(format!("{invariant} can only break without a rule: name one as the mutant")),
         };
-        if invariant.kind() == Kind::Sometimes || invariant.model() != rule.model() {
-            return Err(format!("{invariant} is not an invariant of the model {}", rule.model()));
+        if invariant.kind() == Kind::Sometimes || invariant.model() != model {
+            return Err(format!("{invariant} is not an invariant of the model {model}"));
         }
+        asked = vec![model];
     }
     for model in asked {
-        match model {
-            Groups::NAME => reports.extend(run_model::<Groups>(request, progress)?),
-            Transactions::NAME => reports.extend(run_model::<Transactions>(request, progress)?),
-            Quorum::NAME => reports.extend(run_model::<Quorum>(request, progress)?),
-            _ => reports.extend(run_model::<Replication>(request, progress)?),
-        }
+        reports.extend(for_model!(model, run.protocol, run_model(run))?);
     }
     Ok(conclude(reports, request.bound.is_empty() && request.mutants == Mutants::None))
 }
@@ -304,12 +287,13 @@ fn asked(request: &Request) -> Vec<&'static str> {
     vec![other.map_or(Replication::NAME, |(name, _)| *name)]
 }
 
-fn run_model<M: Checked>(request: &Request, progress: Option<Progress<'_>>) -> Result<Vec<ModelReport>, String> {
-    let own = own_bound::<M>(&request.bound)?;
+fn run_model<M: Checked>(run: &mut Run<'_>) -> Result<Vec<ModelReport>, String> {
+    let request = run.request;
+    let own = M::custom(&request.bound)?;
     let rules: Vec<Rule> = match request.mutants {
         Mutants::None => {
             let explored = own.map_or_else(|| M::bounds(request.scope), |bound| vec![bound]);
-            return Ok(explored.iter().map(|b| check_bound::<M>(*b, request, progress)).collect());
+            return Ok(explored.iter().map(|b| check_bound::<M>(*b, run)).collect());
         }
         Mutants::One(rule) => vec![rule],
         Mutants::All => Rule::ALL.iter().copied().filter(|r| r.model() == M::NAME).collect(),
@@ -317,7 +301,7 @@ fn run_model<M: Checked>(request: &Request, progress: Option<Progress<'_>>) -> R
     let start = Instant::now();
     let judged = rules.into_iter().filter_map(|rule| M::mutant_of(rule).map(|(bound, fate)| (rule, bound, fate)));
     let reports: Vec<MutantReport> =
-        judged.map(|(rule, bound, fate)| check_mutant::<M>(rule, bound, fate, own, request, progress)).collect();
+        judged.map(|(rule, bound, fate)| check_mutant::<M>(rule, bound, fate, own, run)).collect();
     Ok(vec![ModelReport {
         model: M::NAME,
         bound: own.map(|b| M::values(&b)).unwrap_or_default(),
@@ -336,18 +320,6 @@ fn run_model<M: Checked>(request: &Request, progress: Option<Progress<'_>>) -> R
         deadlock: None,
         mutants: reports,
     }])
-}
-
-fn own_bound<M: Checked>(values: &[(String, String)]) -> Result<Option<M::Bound>, String> {
-    if values.is_empty() {
-        return Ok(None);
-    }
-    let mut bound = M::base();
-    for (key, value) in values {
-        M::set(&mut bound, key, value)?;
-    }
-    M::fits(&bound)?;
-    Ok(Some(bound))
 }
 
 fn conclude(models: Vec<ModelReport>, scope: bool) -> Report {
@@ -374,9 +346,38 @@ fn options(request: &Request) -> Options {
     }
 }
 
-fn check_bound<M: Checked>(bound: M::Bound, request: &Request, progress: Option<Progress<'_>>) -> ModelReport {
-    let model = M::whole(bound);
-    let outcome = explore(&model, &options(request), progress);
+/// The bits of the `always` properties that end a search: the wanted one, or any.
+fn stop_at<M: Checked>(properties: &[Invariant], wanted: Option<Invariant>) -> u64 {
+    // Convergence is not a property of single states: the engine stops for it if any bit is set.
+    let stops = |property: &Invariant| wanted.is_none_or(|wanted| [*property, M::CONVERGENCE].contains(&wanted));
+    (0..).zip(properties).filter(|(_, p)| p.kind() == Kind::Always && stops(p)).map(|(nth, _)| 1 << nth).sum()
+}
+
+fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
+    let (request, own) = (run.request, M::properties_of(&bound));
+    let model = M::with(bound, run.protocol.rules());
+    let always = own.iter().copied().filter(|invariant| invariant.kind() == Kind::Always);
+    let harms: Vec<Invariant> = always.chain(model.harmful()).filter(|_| run.harms).collect();
+    let model = watched(model, harms.clone());
+    let mut options = options(request);
+    if run.protocol != Protocol::Design {
+        // Like a mutant, it is expected to break something, and what follows a violation tells little.
+        options.stop_at = stop_at::<M>(&own, request.breaks);
+        options.convergence = request.breaks.is_none_or(|wanted| wanted == M::CONVERGENCE);
+    }
+    let outcome = explore(&model, &options, run.progress);
+
+    let (promised, unpromised) = outcome.discoveries.split_at(own.len());
+    let violated = own.iter().zip(promised).filter(|(invariant, _)| invariant.kind() == Kind::Always);
+    let violated = violated.filter(|(invariant, _)| request.breaks.is_none_or(|wanted| wanted == **invariant));
+    let violated = violated.map(|(invariant, trail)| (Some(*invariant), trail, true));
+    let stuck = [(Some(M::CONVERGENCE), &outcome.unhealed, true), (None, &outcome.deadlock, true)];
+    let harmed = harms.iter().zip(unpromised).map(|(harm, trail)| (Some(*harm), trail, false));
+    for (invariant, trail, promised) in violated.chain(stuck).chain(harmed) {
+        let exchange = |trail| Exchange::of((M::NAME, &model.model), M::values(&bound), invariant, trail);
+        run.counterexamples.extend(trail.as_ref().map(|trail| Exchange { promised, ..exchange(trail) }));
+    }
+
     let counts = model.action_names().iter().copied().zip(outcome.actions.iter().copied());
     ModelReport {
         model: M::NAME,
@@ -445,11 +446,10 @@ fn check_mutant<M: Checked>(
     bound: M::Bound,
     fate: Fate,
     own: Option<M::Bound>,
-    request: &Request,
-    progress: Option<Progress<'_>>,
+    run: &mut Run<'_>,
 ) -> MutantReport {
-    let bound = own.unwrap_or(bound);
-    let model = M::without(bound, rule);
+    let (request, bound) = (run.request, own.unwrap_or(bound));
+    let model = watched(M::with(bound, run.protocol.rules().without(rule)), Vec::new());
     let properties = M::properties_of(&bound);
     let wanted = match fate {
         _ if request.breaks.is_some() => request.breaks,
@@ -458,18 +458,17 @@ fn check_mutant<M: Checked>(
     };
     let mut options = options(request);
     options.convergence = wanted.is_none_or(|w| w == M::CONVERGENCE);
-    for (i, property) in properties.iter().enumerate() {
-        let any = wanted.is_none() && property.kind() == Kind::Always;
-        // Convergence is not a property of single states: the engine stops for it if any bit is set.
-        let stop = any || wanted == Some(*property) || wanted == Some(M::CONVERGENCE);
-        options.stop_at |= u64::from(stop && property.kind() == Kind::Always) << i;
-    }
-    let outcome = explore(&model, &options, progress);
+    options.stop_at = stop_at::<M>(&properties, wanted);
+    let outcome = explore(&model, &options, run.progress);
     let found = properties.iter().zip(&outcome.discoveries).filter_map(|(i, t)| Some((*i, t.as_ref()?)));
     let mut broken: Vec<(Invariant, &Trail)> = found.filter(|(i, _)| i.kind() == Kind::Always).collect();
     broken.extend(outcome.unhealed.as_ref().map(|t| (M::CONVERGENCE, t)));
     let first = broken.iter().filter(|_| request.breaks.is_none()).min_by_key(|(_, t)| t.depth);
     let caught = broken.iter().find(|(i, _)| wanted == Some(*i)).or(first);
+    if let Some((invariant, trail)) = caught {
+        let exchange = Exchange::of((M::NAME, &model.model), M::values(&bound), Some(*invariant), trail);
+        run.counterexamples.push(Exchange { mutant: Some(rule.id()), ..exchange });
+    }
     let explained = match (caught, fate) {
         (None, Fate::Explained(why)) if outcome.complete() && own.is_none() => Some(why.to_owned()),
         (None, _) if outcome.complete() && own.is_some() => Some("Nothing breaks within this bound.".to_owned()),

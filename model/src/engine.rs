@@ -28,6 +28,20 @@ macro_rules! conditions {
 }
 pub(crate) use conditions;
 
+/// Builds an array of 64 conditions of a model, the most that a search can have. Each calls `judge(model, state, nth)`.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! numbered_conditions {
+    ($model:ty, $judge:expr) => {
+        $crate::numbered_conditions!($model, $judge; 0 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15 16 17 18 19 20 21 22 23 24 25 26 27 28 29 30 31 32 33 34 35 36 37 38 39 40 41 42 43 44 45 46 47 48 49 50 51 52 53 54 55 56 57 58 59 60 61 62 63)
+    };
+    ($model:ty, $judge:expr; $($n:literal)*) => {{
+        let conditions: [fn(&$model, &<$model as ::stateright::Model>::State) -> bool; 64] =
+            [$(|model, state| $judge(model, state, $n)),*];
+        conditions
+    }};
+}
+
 /// What the engine needs from a model, in addition to Stateright's trait.
 pub trait Explore: Model {
     /// The names of all kinds of actions.

@@ -2,12 +2,21 @@
 
 pub mod bound;
 pub mod check;
+mod checked;
 pub mod engine;
+#[doc(hidden)]
+pub mod exchange;
 pub mod groups;
 pub mod guarantees;
 mod half;
+#[doc(hidden)]
+pub mod kafka;
+#[doc(hidden)]
+pub mod keys;
 pub mod quorum;
 pub mod replication;
 pub mod rules;
 pub mod set;
+#[doc(hidden)]
+pub mod stepper;
 pub mod transactions;

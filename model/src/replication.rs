@@ -5,6 +5,8 @@ pub mod bounds;
 mod describe;
 #[doc(hidden)]
 pub mod guards;
+#[doc(hidden)]
+pub mod kafka;
 pub mod log;
 mod model;
 pub mod mutants;

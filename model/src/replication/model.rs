@@ -481,7 +481,8 @@ fn condition<const I: usize>(model: &Replication, state: &Packed) -> bool {
 }
 
 /// Stateright needs a plain function for each property.
-const CONDITIONS: [fn(&Replication, &Packed) -> bool; Invariant::ALL.len()] = crate::engine::conditions!(condition);
+pub(super) const CONDITIONS: [fn(&Replication, &Packed) -> bool; Invariant::ALL.len()] =
+    crate::engine::conditions!(condition);
 
 impl Explore for Replication {
     fn action_names(&self) -> &'static [&'static str] {

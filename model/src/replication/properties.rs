@@ -178,7 +178,7 @@ fn acked_all_lost<L: Log>(state: &State<L>) -> bool {
 
 /// Whether this ISR member has lost records or restarted, and the broker with this view does not know it yet. The
 /// member leaves the ISR before it counts again.
-fn excused<L: Log>(state: &State<L>, view: &MetaEntry, b: BrokerId) -> bool {
+pub(crate) fn excused<L: Log>(state: &State<L>, view: &MetaEntry, b: BrokerId) -> bool {
     let broker = &state.brokers[usize::from(b)];
     broker.lossy || broker.incarnation != view.incarnations[usize::from(b)]
 }

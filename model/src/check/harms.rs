@@ -1,0 +1,152 @@
+//! What a configuration does not promise. An invariant is checked only while it is promised, so a search also has to
+//! look for the states in which it is given up and false.
+
+use bellwether_trace::{Invariant, Kind};
+use stateright::{Expectation, Model, Property};
+
+use crate::engine::{Ask, Asked};
+use crate::groups::{self, Groups};
+use crate::quorum::{self, Quorum};
+use crate::replication::kafka::KafkaReplication;
+use crate::replication::{self, Replication};
+use crate::transactions::{self, Transactions};
+
+/// The harms that clients notice, the worst first, each with the promise that it rules out.
+pub const PROMISES: [(Invariant, &str); 12] = [
+    (Invariant::AckedAllIsDurable, "that a record acknowledged with acks=all survives"),
+    (Invariant::AckedOneIsLost, "that a record acknowledged with acks=1 survives"),
+    (Invariant::ConsistentRead, "that what a consumer has read stays the same"),
+    (Invariant::LeaderCompleteness, "that the leader has every committed record"),
+    (Invariant::RecordSkipped, "that every record is processed"),
+    (Invariant::TxnExactlyOnce, "that every input has exactly one output"),
+    (Invariant::TxnAllOrNothing, "that a transaction is atomic"),
+    (Invariant::QuorumLeaderCompleteness, "that committed metadata survives"),
+    (Invariant::ProducerDuplicates, "that a record is written only once"),
+    (Invariant::ProducerReorders, "that records keep their order"),
+    (Invariant::ProcessedTwice, "that a record is processed only once"),
+    (Invariant::AtMostOnce, "that a record is processed at most once"),
+];
+
+/// What can go wrong in a model without breaking a promise.
+pub(crate) trait Harms: Model {
+    /// The `sometimes` invariants that describe a harm, as far as they apply to the model's clients.
+    fn harmful(&self) -> Vec<Invariant> {
+        Vec::new()
+    }
+
+    /// Whether an `always` invariant is not promised in this state.
+    fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool;
+
+    fn holds(&self, invariant: Invariant, state: &Self::State) -> bool;
+
+    fn is_harmed(&self, invariant: Invariant, state: &Self::State) -> bool {
+        match invariant.kind() {
+            Kind::Always => self.gives_up(invariant, state) && !self.holds(invariant, state),
+            _ => self.holds(invariant, state),
+        }
+    }
+}
+
+fn chosen<const N: usize>(all: [(Invariant, bool); N]) -> Vec<Invariant> {
+    all.into_iter().filter_map(|(invariant, applies)| applies.then_some(invariant)).collect()
+}
+
+impl Harms for Replication {
+    fn harmful(&self) -> Vec<Invariant> {
+        let resends = self.bound.resends > 0 && !self.bound.idempotent;
+        chosen([
+            (Invariant::AckedOneIsLost, self.bound.acks1),
+            (Invariant::ProducerDuplicates, resends),
+            (Invariant::ProducerReorders, resends),
+        ])
+    }
+
+    fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
+        !replication::promised(invariant, state, &self.config)
+    }
+
+    fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
+        replication::holds(invariant, state, &self.config)
+    }
+}
+
+impl Harms for KafkaReplication {
+    fn harmful(&self) -> Vec<Invariant> {
+        self.shared.harmful()
+    }
+
+    fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
+        self.shared.gives_up(invariant, &state.shared)
+    }
+
+    fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
+        Harms::holds(&self.shared, invariant, &state.shared)
+    }
+}
+
+impl Harms for Groups {
+    fn harmful(&self) -> Vec<Invariant> {
+        let first = self.bound.commit_first;
+        chosen([(Invariant::RecordSkipped, first), (Invariant::ProcessedTwice, !first)])
+    }
+
+    fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
+        !groups::properties::promised(invariant, state, &self.config)
+    }
+
+    fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
+        groups::properties::holds(invariant, state, &self.config)
+    }
+}
+
+impl Harms for Transactions {
+    fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
+        !transactions::properties::promised(invariant, state, &self.config)
+    }
+
+    fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
+        transactions::properties::holds(invariant, state, &self.config)
+    }
+}
+
+impl Harms for Quorum {
+    /// A state of recovery keeps no history, so nothing can be judged in it.
+    fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
+        !state.calm && !quorum::properties::promised(invariant, state, self)
+    }
+
+    fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
+        quorum::properties::holds(invariant, state, self)
+    }
+}
+
+/// A model's own properties, followed by one for each harm.
+pub(crate) struct Watch<M: Model> {
+    own: Vec<Property<M>>,
+    harms: Vec<Invariant>,
+}
+
+/// A model with these harms as further properties.
+pub(crate) fn watched<M: Harms>(model: M, harms: Vec<Invariant>) -> Asked<M, Watch<M>> {
+    Asked { question: Watch { own: model.properties(), harms }, model }
+}
+
+/// Not inlined, because there are 64 callers for each model.
+#[inline(never)]
+fn judge<M: Harms>(asked: &Asked<M, Watch<M>>, state: &M::State, nth: usize) -> bool {
+    let Watch { own, harms } = &asked.question;
+    match own.get(nth) {
+        Some(property) => (property.condition)(&asked.model, state),
+        None => asked.model.is_harmed(harms[nth - own.len()], state),
+    }
+}
+
+impl<M: Harms> Ask<M> for Watch<M> {
+    fn properties(&self) -> Vec<Property<Asked<M, Self>>> {
+        let own = self.own.iter().map(|property| (property.expectation.clone(), property.name));
+        let all = own.chain(self.harms.iter().map(|harm| (Expectation::Sometimes, harm.id())));
+        let conditions = crate::numbered_conditions!(Asked<M, Self>, judge);
+        let property = |(nth, (expectation, name))| Property { expectation, name, condition: conditions[nth] };
+        all.enumerate().map(property).collect()
+    }
+}

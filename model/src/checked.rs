@@ -1,0 +1,116 @@
+//! What the checker needs to know of each model, and the choice of a model by its name.
+
+use std::collections::BTreeMap;
+
+use bellwether_trace::{Invariant, Rule};
+
+use crate::bound::{Scope, Value};
+use crate::check::Harms;
+use crate::engine::Explore;
+use crate::exchange::Show;
+use crate::groups::{self, Groups};
+use crate::quorum::{self, Quorum};
+use crate::replication::kafka::KafkaReplication;
+use crate::replication::{self, Replication};
+use crate::rules::{Fate, Rules};
+use crate::transactions::{self, Transactions};
+
+/// What a model must provide to be checked.
+pub(crate) trait Checked: Explore + Show + Harms + Send + Sync + Sized + 'static {
+    const NAME: &'static str;
+    /// The convergence invariant.
+    const CONVERGENCE: Invariant;
+    /// The names of the bound's fields.
+    const KEYS: &'static [&'static str];
+    type Bound: Copy;
+
+    /// The defaults for a custom bound.
+    fn base() -> Self::Bound;
+    /// The bound in which nothing happens.
+    fn least() -> Self::Bound;
+    fn set(bound: &mut Self::Bound, key: &str, value: &str) -> Result<(), String>;
+    fn fits(bound: &Self::Bound) -> Result<(), String>;
+    fn values(bound: &Self::Bound) -> BTreeMap<&'static str, Value>;
+    fn properties_of(bound: &Self::Bound) -> Vec<Invariant>;
+    fn bounds(scope: Scope) -> Vec<Self::Bound>;
+    /// The protocol with these rules.
+    fn with(bound: Self::Bound, rules: Rules) -> Self;
+    /// The bound in which to test a mutant, and its expected fate.
+    fn mutant_of(rule: Rule) -> Option<(Self::Bound, Fate)>;
+
+    /// The defaults with these values; None if there are no values.
+    fn custom(values: &[(String, String)]) -> Result<Option<Self::Bound>, String> {
+        if values.is_empty() {
+            return Ok(None);
+        }
+        let mut bound = Self::base();
+        for (key, value) in values {
+            Self::set(&mut bound, key, value)?;
+        }
+        Self::fits(&bound)?;
+        Ok(Some(bound))
+    }
+}
+
+macro_rules! checked {
+    ($model:ty, $convergence:expr, $module:ident, $($rules:ident).+) => {
+        impl Checked for $model {
+            const NAME: &'static str = $module::NAME;
+            const CONVERGENCE: Invariant = $convergence;
+            const KEYS: &'static [&'static str] = $module::bounds::Bound::KEYS;
+            type Bound = $module::bounds::Bound;
+
+            fn base() -> Self::Bound {
+                $module::scopes::BASE
+            }
+            fn least() -> Self::Bound {
+                $module::bounds::NOTHING
+            }
+            fn set(bound: &mut Self::Bound, key: &str, value: &str) -> Result<(), String> {
+                bound.set(key, value)
+            }
+            fn fits(bound: &Self::Bound) -> Result<(), String> {
+                bound.check()
+            }
+            fn values(bound: &Self::Bound) -> BTreeMap<&'static str, Value> {
+                bound.values()
+            }
+            fn properties_of(bound: &Self::Bound) -> Vec<Invariant> {
+                bound.properties()
+            }
+            fn bounds(scope: Scope) -> Vec<Self::Bound> {
+                $module::scopes::bounds(scope)
+            }
+            fn with(bound: Self::Bound, rules: Rules) -> Self {
+                let mut model = Self::new(bound);
+                model.$($rules).+ = rules;
+                model
+            }
+            fn mutant_of(rule: Rule) -> Option<(Self::Bound, Fate)> {
+                $module::mutants::mutant(rule).map(|m| (m.bound, m.fate))
+            }
+        }
+    };
+}
+
+checked!(Replication, Invariant::Convergence, replication, config.rules);
+checked!(KafkaReplication, Invariant::Convergence, replication, shared.config.rules);
+checked!(Groups, Invariant::GroupsConvergence, groups, config.rules);
+checked!(Transactions, Invariant::TxnConvergence, transactions, config.rules);
+checked!(Quorum, Invariant::QuorumConvergence, quorum, rules);
+
+/// Calls a generic function with the model of this name and protocol. The name must be a known one.
+macro_rules! for_model {
+    ($name:expr, $protocol:expr, $function:ident($($argument:expr),*)) => {
+        match ($name, $protocol) {
+            (crate::groups::NAME, _) => $function::<crate::groups::Groups>($($argument),*),
+            (crate::transactions::NAME, _) => $function::<crate::transactions::Transactions>($($argument),*),
+            (crate::quorum::NAME, _) => $function::<crate::quorum::Quorum>($($argument),*),
+            (_, crate::kafka::Protocol::Design) => $function::<crate::replication::Replication>($($argument),*),
+            (_, crate::kafka::Protocol::Kafka44) => {
+                $function::<crate::replication::kafka::KafkaReplication>($($argument),*)
+            }
+        }
+    };
+}
+pub(crate) use for_model;

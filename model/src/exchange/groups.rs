@@ -1,0 +1,62 @@
+//! The nodes of a group: its coordinator and its clients.
+
+use super::{Fact, Node, Show};
+use crate::groups::{Group, Groups, Stage, State};
+
+impl Groups {
+    /// A text for each partition.
+    fn by_partition(&self, text: impl Fn(usize) -> String) -> Fact {
+        Fact::Texts((0..self.bound.partitions as usize).map(|nth| format!("p{nth}: {}", text(nth))).collect())
+    }
+
+    fn coordinator(&self, state: &State) -> Node {
+        let offsets = |group: &Group| self.by_partition(|nth| group.offsets[nth].offset.to_string());
+        let member = |id| {
+            let member = state.group.member(id);
+            let epoch = if self.bound.consumer { format!(" in epoch {}", member.epoch) } else { String::new() };
+            format!("{id} with partitions {}{epoch}", member.holds())
+        };
+        let is = match (state.loaded, self.bound.consumer) {
+            (false, _) => Fact::Text("loading".into()),
+            (true, true) => Fact::Text("active".into()),
+            (true, false) => Fact::name(state.group.phase),
+        };
+        let facts = [
+            ("is", is),
+            ("epoch", Fact::number(state.group.epoch)),
+            ("committed epoch", Fact::number(state.committed.epoch)),
+            ("members", Fact::Texts(state.group.present().iter().map(member).collect())),
+        ];
+        let mut node = Node::new("coordinator", facts);
+        if self.bound.records > 0 {
+            node.facts.extend([("offsets", offsets(&state.group)), ("committed offsets", offsets(&state.committed))]);
+        }
+        node
+    }
+}
+
+impl Show for Groups {
+    fn nodes(&self, state: &State) -> Vec<Node> {
+        let mut nodes = vec![self.coordinator(state)];
+        for (id, client) in state.clients.iter().enumerate().take(self.bound.members as usize) {
+            let is = match client.stage {
+                Stage::Out => "outside the group",
+                Stage::Joining => "joining",
+                Stage::Syncing => "waiting for its assignment",
+                Stage::In => "a member",
+                Stage::Gone => "stopped",
+            };
+            let (epoch, owned) = (Fact::number(client.epoch), Fact::Numbers(client.owned));
+            let facts = [("is", Fact::Text(is.into())), ("epoch", epoch), ("reads partitions", owned)];
+            let mut node = Node::new(format!("client {id}"), facts);
+            let positions = || ("positions", self.by_partition(|nth| client.positions[nth].to_string()));
+            node.facts.extend((self.bound.records > 0).then(positions));
+            nodes.push(node);
+        }
+        if self.bound.records > 0 {
+            let processed = self.by_partition(|nth| state.processed[nth].to_string());
+            nodes.push(Node::new("all clients", [("have processed records", processed)]));
+        }
+        nodes
+    }
+}

@@ -1,0 +1,31 @@
+//! The nodes of a transaction: the processes, the coordinator and the two partitions.
+
+use super::{Fact, Node, Show};
+use crate::transactions::{Fate, OFFSETS, OUTPUT, State, Transactions};
+
+fn partition(name: &str, state: &State, partition: u8, committed: (&'static str, Fact)) -> Node {
+    let nth = usize::from(partition);
+    let present = state.attempts.iter().filter(|attempt| attempt.used && attempt.records[nth] != Fate::Missing);
+    let records = present.map(|attempt| format!("input {}: {:?}", attempt.input, attempt.records[nth]).to_lowercase());
+    let epoch = Fact::number(state.partitions[nth].epoch);
+    Node::new(name, [("producer epoch", epoch), ("latest records", Fact::Texts(records.collect())), committed])
+}
+
+impl Show for Transactions {
+    fn nodes(&self, state: &State) -> Vec<Node> {
+        let mut nodes = Vec::new();
+        for (id, process) in state.producers.iter().enumerate() {
+            let (epoch, next) = (Fact::number(process.epoch), Fact::number(process.position));
+            let facts = [("is", Fact::name(process.stage)), ("epoch", epoch), ("next input", next)];
+            nodes.push(Node::new(format!("process {id}"), facts));
+        }
+        let facts = [("transaction", Fact::name(state.txn.phase)), ("epoch", Fact::number(state.txn.epoch))];
+        let outputs = state.outputs.iter().take(self.bound.inputs as usize).map(u8::to_string).collect();
+        nodes.extend([
+            Node::new("coordinator", facts),
+            partition("the output", state, OUTPUT, ("committed outputs of each input", Fact::Texts(outputs))),
+            partition("the offsets", state, OFFSETS, ("committed offset", Fact::number(state.offset))),
+        ]);
+        nodes
+    }
+}

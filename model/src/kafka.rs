@@ -1,0 +1,42 @@
+//! How Apache Kafka differs from the protocol that the models describe. `specs/kafka.md` has the evidence.
+
+use bellwether_trace::Rule;
+use serde::Serialize;
+
+use crate::rules::Rules;
+
+/// Which protocol to explore.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub enum Protocol {
+    /// With all rules, as in our broker.
+    #[serde(rename = "design")]
+    Design,
+    /// Without the rules of [`LACKING`], and with the steps of [`crate::replication::kafka`].
+    #[serde(rename = "kafka-4.4")]
+    Kafka44,
+}
+
+/// The rules that Apache Kafka 4.4 lacks.
+pub const LACKING: [Rule; 10] = [
+    Rule::LeaderForgetsFollowers,
+    Rule::AlterPartitionRefusedEpoch,
+    Rule::ConfigNewPartitionEpoch,
+    Rule::ConfigKeepsElr,
+    Rule::ElrAssigned,
+    Rule::FetchResponseLastEpoch,
+    Rule::ReadFollowerInStep,
+    Rule::ConsumerCommonEpoch,
+    Rule::IdempotenceFirstSequence,
+    Rule::GroupSyncCommitted,
+];
+
+impl Protocol {
+    /// Its rules.
+    pub fn rules(self) -> Rules {
+        match self {
+            Protocol::Design => Rules::ALL,
+            Protocol::Kafka44 => LACKING.into_iter().fold(Rules::ALL, Rules::without),
+        }
+    }
+}

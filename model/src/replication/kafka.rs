@@ -1,0 +1,226 @@
+//! Replication with Apache Kafka's own steps, where they differ from ours by more than a missing rule.
+//!
+//! A leader that stays leader in a new epoch lets its produce requests wait on. And it handles a fetch in two steps:
+//! `Partition.fetchRecords` checks the leader epoch and releases its lock, and `updateFollowerFetchState` then records
+//! the follower's offset without checking again.
+
+use std::sync::LazyLock;
+
+use bellwether_trace::{FetchAnswer, Invariant};
+use stateright::{Model, Property};
+
+use super::{Action, Bound, BrokerId, MAX_BROKERS, Offset, Packed, Phase, Remote, Replication, fetch_verdict, normal};
+use crate::engine::Explore;
+use crate::kafka::Protocol;
+
+/// The replication of one partition by Apache Kafka.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct KafkaReplication {
+    /// The steps that both protocols have.
+    pub shared: Replication,
+    /// Whether a new leader epoch can fall between the two halves of a fetch. True in Kafka.
+    pub split_fetch: bool,
+    /// A proposed repair: a leader keeps its followers' offsets only into the very next epoch. False in Kafka.
+    pub forgets_after_missed_epoch: bool,
+}
+
+/// A fetch that its leader has checked, and not recorded yet.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub struct Checked {
+    leader: BrokerId,
+    follower: BrokerId,
+    offset: Offset,
+}
+
+/// A state of [`KafkaReplication`].
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct KafkaState {
+    pub(crate) shared: Packed,
+    checked: Option<Checked>,
+}
+
+/// An action of [`KafkaReplication`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum KafkaAction {
+    /// One that both protocols have.
+    Shared(Action),
+    /// The first half of a fetch. Its response is lost, so the follower fetches again.
+    Check(Checked),
+    /// The second half.
+    Record(Checked),
+}
+
+impl KafkaReplication {
+    /// Kafka 4.4 within a bound.
+    pub fn new(bound: Bound) -> Self {
+        let mut shared = Replication::new(bound);
+        shared.config.rules = Protocol::Kafka44.rules();
+        KafkaReplication { shared, split_fetch: true, forgets_after_missed_epoch: false }
+    }
+
+    /// The fetches that may be split: those to a leader that has yet to learn that it was elected again.
+    fn splits(&self, state: &Packed, out: &mut Vec<KafkaAction>) {
+        let again = |leader: &BrokerId| state.leads(*leader) && state.current_leader().is_none();
+        let Some(leader) = state.controller().leader.filter(again) else { return };
+        for (follower, broker) in state.ids().zip(&state.brokers) {
+            let own = broker.fetch_to(leader).filter(|fetch| broker.alive && fetch.incarnation == broker.incarnation);
+            if let Some(fetch) = own
+                && let Some((FetchAnswer::Ok, _)) = fetch_verdict(state, follower, leader, 0, &self.shared.config)
+            {
+                out.push(KafkaAction::Check(Checked { leader, follower, offset: fetch.fetch_offset }));
+            }
+        }
+    }
+
+    fn shared_step(&self, before: &Packed, action: Action) -> Option<Packed> {
+        let mut after = self.shared.next_state(before, action)?;
+        if let Action::Apply { broker, .. } = action
+            && before.leads(broker)
+            && after.leads(broker)
+        {
+            let missed = after.view(broker)?.leader_epoch > before.view(broker)?.leader_epoch + 1;
+            let leader = &mut after.brokers[usize::from(broker)];
+            leader.waiting.clone_from(&before.brokers[usize::from(broker)].waiting);
+            if missed && self.forgets_after_missed_epoch {
+                leader.remote = [None; MAX_BROKERS];
+            }
+        }
+        Some(after)
+    }
+}
+
+impl Checked {
+    /// A leader that steps down, or drops a replica, discards the object into which the offset would be written.
+    fn can_be_recorded(&self, state: &Packed) -> bool {
+        let assigned = state.view(self.leader).is_some_and(|view| view.replicas.contains(self.follower));
+        state.leads(self.leader) && assigned && state.brokers[usize::from(self.follower)].alive
+    }
+}
+
+impl Model for KafkaReplication {
+    type State = KafkaState;
+    type Action = KafkaAction;
+
+    fn init_states(&self) -> Vec<KafkaState> {
+        self.shared.init_states().into_iter().map(|shared| KafkaState { shared, checked: None }).collect()
+    }
+
+    fn actions(&self, state: &KafkaState, out: &mut Vec<KafkaAction>) {
+        let mut shared = Vec::new();
+        self.shared.actions(&state.shared, &mut shared);
+        out.extend(shared.into_iter().map(KafkaAction::Shared));
+        match state.checked {
+            Some(checked) => out.push(KafkaAction::Record(checked)),
+            None if self.split_fetch => self.splits(&state.shared, out),
+            None => {}
+        }
+    }
+
+    fn next_state(&self, state: &KafkaState, action: KafkaAction) -> Option<KafkaState> {
+        let (shared, checked) = match action {
+            KafkaAction::Shared(action) => (self.shared_step(&state.shared, action)?, state.checked),
+            KafkaAction::Check(checked) => {
+                let mut shared = state.shared.clone();
+                shared.brokers[usize::from(checked.follower)].fetches.retain(|fetch| fetch.leader != checked.leader);
+                normal::normalise(&mut shared, &self.shared.config);
+                (shared, Some(checked))
+            }
+            KafkaAction::Record(Checked { leader, follower, offset }) => {
+                let (mut shared, follower) = (state.shared.clone(), usize::from(follower));
+                let remote = Remote { end: offset, incarnation: shared.brokers[follower].incarnation };
+                shared.brokers[usize::from(leader)].remote[follower] = Some(remote);
+                // A newer fetch that waits there is repeated after replica.fetch.wait.max.ms, and corrects the offset.
+                shared.brokers[follower].fetches.retain(|fetch| {
+                    fetch.leader != leader || fetch.phase != Phase::Received || fetch.fetch_offset == offset
+                });
+                normal::normalise(&mut shared, &self.shared.config);
+                (shared, None)
+            }
+        };
+        Some(KafkaState { checked: checked.filter(|checked| checked.can_be_recorded(&shared)), shared })
+    }
+
+    fn properties(&self) -> Vec<Property<Self>> {
+        let own = |(shared, invariant): (Property<Replication>, Invariant)| Property {
+            expectation: shared.expectation,
+            name: shared.name,
+            condition: CONDITIONS[invariant as usize],
+        };
+        self.shared.properties().into_iter().zip(self.shared.bound.properties()).map(own).collect()
+    }
+}
+
+fn condition<const I: usize>(model: &KafkaReplication, state: &KafkaState) -> bool {
+    super::model::CONDITIONS[I](&model.shared, &state.shared)
+}
+
+const CONDITIONS: [fn(&KafkaReplication, &KafkaState) -> bool; Invariant::ALL.len()] =
+    crate::engine::conditions!(condition);
+
+/// The first byte of a packed state without a split fetch.
+const WHOLE: u8 = u8::MAX;
+
+impl Explore for KafkaReplication {
+    fn action_names(&self) -> &'static [&'static str] {
+        static NAMES: LazyLock<Vec<&str>> = LazyLock::new(|| [&Action::NAMES[..], &["check", "record"]].concat());
+        &NAMES
+    }
+
+    fn action_kind(&self, action: &KafkaAction) -> usize {
+        match action {
+            KafkaAction::Shared(action) => action.kind(),
+            KafkaAction::Check(_) => Action::NAMES.len(),
+            KafkaAction::Record(_) => Action::NAMES.len() + 1,
+        }
+    }
+
+    fn pack(&self, state: &KafkaState, out: &mut Vec<u8>) {
+        match state.checked {
+            Some(Checked { leader, follower, offset }) => out.extend([leader, follower, offset as u8]),
+            None => out.push(WHOLE),
+        }
+        self.shared.pack(&state.shared, out);
+    }
+
+    fn unpack(&self, bytes: &[u8]) -> KafkaState {
+        let checked =
+            (bytes[0] != WHOLE).then(|| Checked { leader: bytes[0], follower: bytes[1], offset: bytes[2].into() });
+        KafkaState { shared: self.shared.unpack(&bytes[if checked.is_some() { 3 } else { 1 }..]), checked }
+    }
+
+    /// A split fetch names brokers, so its few states are not merged with their symmetric variants.
+    fn symmetric(&self, state: &KafkaState, out: &mut Vec<u8>) {
+        if state.checked.is_some() {
+            return self.pack(state, out);
+        }
+        out.push(WHOLE);
+        self.shared.symmetric(&state.shared, out);
+    }
+
+    fn settled(&self, state: &KafkaState) -> bool {
+        state.checked.is_none() && self.shared.settled(&state.shared)
+    }
+
+    fn heal(&self, state: &KafkaState) -> Option<KafkaAction> {
+        state.checked.map(KafkaAction::Record).or_else(|| self.shared.heal(&state.shared).map(KafkaAction::Shared))
+    }
+
+    fn describe(&self, before: &KafkaState, action: &KafkaAction, after: &KafkaState) -> String {
+        match *action {
+            KafkaAction::Shared(action) => self.shared.describe(&before.shared, &action, &after.shared),
+            KafkaAction::Check(Checked { leader, follower, offset }) => {
+                format!(
+                    "broker {leader}: checks the epoch in the fetch of broker {follower}, whose log ends at {offset}"
+                )
+            }
+            KafkaAction::Record(Checked { leader, follower, offset }) => {
+                format!(
+                    "broker {leader}: records that the log of broker {follower} ends at {offset}, without checking again"
+                )
+            }
+        }
+    }
+}

@@ -1,0 +1,58 @@
+//! The model of Apache Kafka: what it breaks, and which repair of a re-elected leader is enough.
+
+use bellwether_model::engine::{Options, explore};
+use bellwether_model::kafka::LACKING;
+use bellwether_model::replication::Bound;
+use bellwether_model::replication::kafka::KafkaReplication;
+use bellwether_model::replication::scopes::BASE;
+use bellwether_trace::{Invariant, Kind, Rule};
+
+/// A leader misses an epoch, and is elected again.
+const AGAIN: Bound = Bound { elections: 2, acks_all: false, acks0: true, reads: false, ..BASE };
+
+/// The first invariant that breaks, with its steps; None if all hold in every state.
+fn broken(model: &KafkaReplication) -> Option<(Invariant, Vec<String>)> {
+    let properties = model.shared.bound.properties();
+    let stop_at = (0..).zip(&properties).filter(|(_, p)| p.kind() == Kind::Always).map(|(nth, _)| 1 << nth).sum();
+    let outcome = explore(model, &Options { stop_at, ..Options::default() }, None);
+    let always = properties.into_iter().zip(&outcome.discoveries).filter(|(p, _)| p.kind() == Kind::Always);
+    let found = always.filter_map(|(invariant, trail)| Some((invariant, trail.clone()?.steps))).next();
+    assert!(found.is_some() || outcome.complete() && outcome.deadlock.is_none());
+    found
+}
+
+#[test]
+fn forgetting_the_followers_is_enough_only_if_a_fetch_is_one_step() {
+    let kafka = KafkaReplication::new(AGAIN);
+    for split_fetch in [true, false] {
+        let mut unrepaired = kafka.clone();
+        unrepaired.split_fetch = split_fetch;
+        assert_eq!(broken(&unrepaired).unwrap().0, Invariant::WeakIsr);
+    }
+
+    let (mut proposed, mut ours) = (kafka.clone(), kafka);
+    proposed.forgets_after_missed_epoch = true;
+    ours.shared.config.rules = bellwether_model::rules::Rules::ALL;
+    for mut repaired in [proposed, ours] {
+        let (invariant, steps) = broken(&repaired).unwrap();
+        assert_eq!(invariant, Invariant::WeakIsr);
+        assert!(steps.iter().any(|step| step.ends_with("without checking again")), "{steps:#?}");
+        repaired.split_fetch = false;
+        assert_eq!(broken(&repaired), None);
+    }
+}
+
+#[test]
+fn an_outdated_offset_that_is_recorded_late_is_corrected() {
+    let model = KafkaReplication::new(Bound { brokers: 2, ..AGAIN });
+    let outcome = explore(&model, &Options { convergence: true, ..Options::default() }, None);
+    assert!(outcome.complete() && outcome.actions.last() > Some(&0));
+    assert_eq!((outcome.deadlock, outcome.unhealed), (None, None));
+}
+
+#[test]
+fn the_page_lists_the_rules_that_kafka_lacks() {
+    let page = include_str!("../../specs/kafka.md");
+    let listed: Vec<&str> = page.lines().filter_map(|line| line.strip_prefix("| [")?.split(']').next()).collect();
+    assert_eq!(listed, LACKING.map(Rule::id));
+}
