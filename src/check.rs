@@ -1,26 +1,38 @@
 //! `bellwether check`: explores the models, or their mutants, and prints which properties hold.
 
-use std::fmt::Write as _;
-use std::io::{IsTerminal as _, Write as _};
+mod text;
+
+use std::io::IsTerminal as _;
+use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
+use anyhow::anyhow;
 use bellwether_model::bound;
-use bellwether_model::check::{self, Mutants, Report, Request, Verdict};
-use bellwether_model::groups;
-use bellwether_model::replication::Bound;
-use bellwether_model::{quorum, transactions};
+use bellwether_model::check::{self, MODELS, Mutants, Report, Request};
+use bellwether_model::exchange::Exchange;
+use bellwether_model::kafka::Protocol;
+use bellwether_model::keys::keys;
 use bellwether_trace::{Invariant, Rule};
+use clap::builder::PossibleValuesParser;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use maud::html;
+use serde_json::json;
+
+use crate::report::{itf, page, print, save};
 
 /// Explore every state of a model within a bound, and check the model's properties in each state.
 ///
-/// Exit codes: 0 everything holds; 1 a property is violated, or a mutant is not caught; 2 wrong usage; 3 stopped before
-/// every state was explored, so nothing is claimed to hold.
+/// The last line says which promises the configuration does not make, and which kinds of faults were not explored.
+///
+/// Exit codes: 0 what is promised holds; 1 a property is violated, or a mutant is not caught; 2 wrong usage; 3 stopped
+/// before every state was explored, so nothing is claimed to hold.
 #[derive(clap::Args, Debug)]
 #[command(after_help = "Examples:
   bellwether check
-  bellwether check replication --bound records=2 --bound crashes=1
+  bellwether check replication --bound acks=all min.insync.replicas=1 brokers=2 crashes=1 lossy=1 shrinks=1
+  bellwether check --bounds replication
+  bellwether check --as kafka-4.4 --bound elections=2 --html leader.html
   bellwether check groups --scope standard
   bellwether check --mutant isr.expand-epoch-start")]
 pub struct Args {
@@ -30,14 +42,19 @@ pub struct Args {
     /// How much to explore
     #[arg(long, value_enum, default_value_t = Scope::Quick)]
     scope: Scope,
-    /// Explore a custom bound: only the faults set here can happen
-    #[arg(long, value_name = "KEY=VALUE", value_parser = pair, num_args = 1.., value_delimiter = ',', long_help = bound_help())]
-    bound: Vec<(String, String)>,
+    #[command(flatten)]
+    bound: BoundArgs,
+    /// Explore nothing: list the keys of a model's bound, with their meanings and defaults
+    #[arg(long, value_name = "MODEL", value_parser = PossibleValuesParser::new(MODELS), conflicts_with_all = ["models", "bound", "mutant", "html", "itf"])]
+    bounds: Option<String>,
+    /// The protocol
+    #[arg(long = "as", value_enum, default_value_t = As::Design, conflicts_with = "mutant")]
+    protocol: As,
     /// Disable one rule, or each rule in turn, and show what breaks
     #[arg(long, value_name = "RULE|all", value_parser = mutants)]
     mutant: Option<Mutants>,
-    /// With --mutant RULE: continue past other violations until this invariant breaks
-    #[arg(long, value_name = "INVARIANT", requires = "mutant")]
+    /// With --mutant RULE or --as kafka-4.4: continue past other violations until this invariant breaks
+    #[arg(long, value_name = "INVARIANT")]
     breaks: Option<Invariant>,
     /// Number of threads [default: one per processor]
     #[arg(long, value_name = "N")]
@@ -51,6 +68,12 @@ pub struct Args {
     /// Treat symmetric states as distinct
     #[arg(long)]
     no_symmetry: bool,
+    /// Also write the counterexamples as a page, with a sequence diagram and each node's state after each step
+    #[arg(long, value_name = "FILE")]
+    html: Option<PathBuf>,
+    /// Also write the first counterexample in the Informal Trace Format of Quint and Apalache
+    #[arg(long, value_name = "FILE")]
+    itf: Option<PathBuf>,
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Human)]
     format: Format,
@@ -72,21 +95,49 @@ enum Scope {
     Deep,
 }
 
-fn bound_help() -> String {
-    format!(
-        "Explore a custom bound: only the faults set here can happen. Keys of replication, which begins with one \
-         record and acks=all: {}. Keys of groups, which begins with two clients that join: {}. Keys of transactions, \
-         which begins with two inputs: {}. Keys of quorum, which begins with three voters and two elections: {}",
-        Bound::KEYS.join(", "),
-        groups::Bound::KEYS.join(", "),
-        transactions::Bound::KEYS.join(", "),
-        quorum::Bound::KEYS.join(", ")
-    )
+#[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
+pub(crate) enum As {
+    /// Our design, which our broker follows
+    Design,
+    /// Apache Kafka 4.4, which lacks some of its rules
+    #[value(name = "kafka-4.4")]
+    Kafka44,
 }
 
-fn pair(text: &str) -> Result<(String, String), String> {
-    let (key, value) = text.split_once('=').ok_or("expected key=value")?;
-    Ok((key.to_owned(), value.to_owned()))
+impl From<As> for Protocol {
+    fn from(chosen: As) -> Protocol {
+        match chosen {
+            As::Design => Protocol::Design,
+            As::Kafka44 => Protocol::Kafka44,
+        }
+    }
+}
+
+#[derive(clap::Args, Debug)]
+pub(crate) struct BoundArgs {
+    /// Explore a custom bound: only the faults set here can happen. Takes the keys that `check --bounds MODEL` lists,
+    /// Kafka's names for them, such as min.insync.replicas=2 and acks=all, and any bound as it is printed
+    #[arg(long, value_name = "KEY=VALUE", value_parser = pairs, num_args = 1.., value_delimiter = ',')]
+    bound: Vec<Pairs>,
+}
+
+/// Keys and their values. The value of a key that stands alone is empty.
+type Pairs = Vec<(String, String)>;
+
+impl BoundArgs {
+    pub(crate) fn pairs(&self) -> Pairs {
+        self.bound.concat()
+    }
+}
+
+/// A pasted bound may be quoted, and so come as one argument.
+fn pairs(text: &str) -> Result<Pairs, String> {
+    let pair = |word: &str| match word.split_once('=') {
+        Some((key, "")) => Err(format!("{key} has no value")),
+        Some((key, value)) => Ok((key.to_owned(), value.to_owned())),
+        None => Ok((word.to_owned(), String::new())),
+    };
+    if text.trim().is_empty() { Err("expected key=value".into()) } else { text.split_whitespace().map(pair).collect() }
 }
 
 fn mutants(text: &str) -> Result<Mutants, String> {
@@ -108,6 +159,13 @@ pub(crate) fn bytes(text: &str) -> Result<u64, String> {
 
 /// Runs the exploration and prints the report.
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
+    if let Some(model) = &args.bounds {
+        print(&match args.format {
+            Format::Human => text::keys(model, &keys(model)),
+            Format::Json => format!("{}\n", json!({"command": "check", "model": model, "bounds": keys(model)})),
+        })?;
+        return Ok(ExitCode::SUCCESS);
+    }
     let request = Request {
         models: args.models,
         scope: match args.scope {
@@ -115,7 +173,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
             Scope::Standard => bound::Scope::Standard,
             Scope::Deep => bound::Scope::Deep,
         },
-        bound: args.bound,
+        bound: args.bound.pairs(),
         mutants: args.mutant.unwrap_or(Mutants::None),
         breaks: args.breaks,
         threads: args.threads.or(std::thread::available_parallelism().ok()).map_or(1, usize::from),
@@ -129,25 +187,31 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         bar.set_message(format!("{states} states, depth {depth}, {frontier} at this depth"));
         bar.tick();
     };
-    let report = check::run(&request, Some(&tick));
+    let found = check::examine(&request, args.protocol.into(), Some(&tick));
     bar.finish_and_clear();
-    let report = match report {
-        Ok(report) => report,
-        Err(error) => {
-            eprintln!("error: {error}");
-            return Ok(ExitCode::from(2));
-        }
-    };
-    let text = match args.format {
-        Format::Human => human(&report, &request, start.elapsed()),
-        Format::Json => format!("{}\n", serde_json::to_string(&report)?),
-    };
-    match std::io::stdout().write_all(text.as_bytes()) {
-        // The reader may close the pipe early, as `head` does.
-        Err(error) if error.kind() != std::io::ErrorKind::BrokenPipe => return Err(error.into()),
-        _ => {}
+    let (found, elapsed) = (found.map_err(|why| anyhow!(why))?, start.elapsed());
+    print(&match args.format {
+        Format::Human => text::report(&found, &request, elapsed),
+        Format::Json => format!("{}\n", serde_json::to_string(&found)?),
+    })?;
+
+    let violations = found.counterexamples.iter().filter(|exchange| exchange.promised);
+    let shown: Vec<&Exchange> = violations.chain(text::worst_harm(&found)).collect();
+    if let Some(path) = &args.html {
+        let body = html! {
+            h1 { "bellwether check" }
+            @if let Some(protocol) = text::protocol(&found) { p { (protocol) } }
+            @for sentence in text::conclusion(&found, &request, elapsed, "below") { p { (sentence) } }
+            @for exchange in &shown { (page::exchange(exchange)) }
+        };
+        save(path, &page::page("bellwether check", body))?;
     }
-    Ok(exit_code(&report))
+    match (&args.itf, shown.first()) {
+        (Some(path), Some(exchange)) => save(path, &format!("{:#}\n", itf::itf(exchange)))?,
+        (Some(path), None) => eprintln!("there is no counterexample, so {} was not written", path.display()),
+        (None, _) => {}
+    }
+    Ok(exit_code(&found.report))
 }
 
 fn exit_code(report: &Report) -> ExitCode {
@@ -171,104 +235,6 @@ pub(crate) fn progress_bar(human: bool) -> ProgressBar {
     bar
 }
 
-fn human(report: &Report, request: &Request, elapsed: Duration) -> String {
-    let mut out = String::new();
-    // Writing into a string cannot fail.
-    let _ = write_human(&mut out, report, request, elapsed);
-    out
-}
-
-fn write_human(out: &mut String, report: &Report, request: &Request, elapsed: Duration) -> std::fmt::Result {
-    for model in &report.models {
-        if let Some(distinct) = model.distinct {
-            write_model(out, model, distinct)?;
-        }
-        write_mutants(out, model, matches!(request.mutants, Mutants::One(_)))?;
-    }
-    let states: u64 = report.models.iter().filter_map(|m| m.distinct).sum();
-    let seconds = elapsed.as_secs_f64();
-    let said = if report.ok {
-        "everything holds"
-    } else if report.violated() {
-        "VIOLATED"
-    } else if report.complete() {
-        "some expected situations were never reached"
-    } else {
-        "INCOMPLETE: not every state was explored, so nothing is claimed to hold"
-    };
-    if request.mutants == Mutants::None {
-        writeln!(out, "{} explorations, {states} distinct states, {seconds:.1} s: {said}", report.models.len())
-    } else {
-        let all = || report.models.iter().flat_map(|m| &m.mutants);
-        let caught = all().filter(|m| m.caught_by.is_some()).count();
-        let explained = all().filter(|m| m.explained.is_some()).count();
-        let open = all().count() - caught - explained;
-        writeln!(out, "mutants: {caught} caught, {explained} explained, {open} open, {seconds:.1} s")
-    }
-}
-
-fn write_model(out: &mut String, model: &check::ModelReport, distinct: u64) -> std::fmt::Result {
-    writeln!(out, "{}: {}", model.model, bound::line(&model.bound))?;
-    let (generated, depth) = (model.generated.unwrap_or(0), model.depth.unwrap_or(0));
-    let memory = model.peak_bytes.unwrap_or(0) as f64 / f64::from(1 << 20);
-    let complete = match model.cut {
-        None => "complete".to_owned(),
-        Some(cut) => format!("INCOMPLETE, stopped by the {cut} limit"),
-    };
-    writeln!(
-        out,
-        "  {distinct} distinct states, {generated} generated, depth {depth}, {:.2} s, {memory:.0} MiB, collisions {:.0e}, {complete}",
-        model.seconds,
-        model.collision_probability.unwrap_or(0.0)
-    )?;
-    for p in &model.properties {
-        let result = match p.result {
-            Verdict::Holds => "holds".to_owned(),
-            Verdict::Violated => format!("VIOLATED at depth {}", p.depth),
-            Verdict::Witnessed => format!("witnessed at depth {}", p.depth),
-            Verdict::Unknown if model.complete => "not reached in this bound".to_owned(),
-            Verdict::Unknown => "unknown".to_owned(),
-        };
-        writeln!(out, "  {:<40} {:<12} {result}", p.id, p.kind)?;
-        if p.result == Verdict::Violated {
-            write_steps(out, p.steps.as_deref().unwrap_or_default())?;
-        }
-    }
-    if let Some(steps) = &model.deadlock {
-        writeln!(out, "  DEADLOCK: after these steps no step is possible, but work remains")?;
-        write_steps(out, steps)?;
-    }
-    writeln!(out)
-}
-
-fn write_steps(out: &mut String, steps: &[String]) -> std::fmt::Result {
-    steps.iter().enumerate().try_for_each(|(i, step)| writeln!(out, "    {:>3}. {step}", i + 1))
-}
-
-fn write_mutants(out: &mut String, model: &check::ModelReport, steps: bool) -> std::fmt::Result {
-    if model.mutants.is_empty() {
-        return Ok(());
-    }
-    writeln!(out, "{:<34} {:<36} {:>5} {:>9} {:>7}  bound", "without", "breaks", "depth", "states", "seconds")?;
-    for m in &model.mutants {
-        let breaks = match (m.caught_by, &m.explained) {
-            (Some(id), _) => id,
-            (None, Some(_)) => "nothing (explained)",
-            (None, None) if m.complete => "NOTHING",
-            (None, None) => "unknown",
-        };
-        let bound = bound::line(&m.bound);
-        writeln!(out, "{:<34} {breaks:<36} {:>5} {:>9} {:>7.2}  {bound}", m.rule, m.depth, m.distinct, m.seconds)?;
-        if let Some(why) = m.explained.as_ref() {
-            writeln!(out, "    {why}")?;
-        }
-        if steps {
-            write_steps(out, m.steps.as_deref().unwrap_or_default())?;
-        }
-    }
-    writeln!(out)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -282,9 +248,9 @@ mod tests {
     }
 
     #[test]
-    fn a_bound_without_a_value_and_an_unknown_rule_are_rejected() {
-        assert_eq!(pair("records=2"), Ok(("records".into(), "2".into())));
-        assert!(pair("records").is_err());
+    fn bounds_and_rules_are_parsed() {
+        assert_eq!(pairs("records=2 reads"), Ok(vec![("records".into(), "2".into()), ("reads".into(), "".into())]));
+        assert!(pairs("records=").is_err() && pairs(" ").is_err());
         assert_eq!(mutants("all"), Ok(Mutants::All));
         assert_eq!(mutants("fetch.leader-epoch"), Ok(Mutants::One(Rule::FetchLeaderEpoch)));
         assert!(mutants("fetch.nonsense").is_err());

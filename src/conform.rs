@@ -3,7 +3,7 @@
 mod mutants;
 mod report;
 
-use std::io::{IsTerminal as _, Write as _};
+use std::io::IsTerminal as _;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -15,7 +15,8 @@ use bellwether_broker::Rules;
 use bellwether_sim::{Outcome, Scenario, Size, USUAL_MS, run_scenario, run_scenarios, shrink_scenario};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
-use report::{Failure, Report};
+use self::report::{Failure, Report};
+use crate::report::print;
 
 /// Run the conformance suite: whole clusters with faults, in simulated time, each generated from a seed.
 ///
@@ -223,14 +224,6 @@ fn stopped_by_signals() -> anyhow::Result<Arc<AtomicBool>> {
         });
     });
     Ok(stop)
-}
-
-/// Ignores a closed pipe: the reader may stop early, as `head` does.
-fn print(text: &str) -> anyhow::Result<()> {
-    match std::io::stdout().write_all(text.as_bytes()) {
-        Err(error) if error.kind() != std::io::ErrorKind::BrokenPipe => Err(error.into()),
-        _ => Ok(()),
-    }
 }
 
 /// Shown only on a terminal, and never with JSON output.

@@ -2,7 +2,6 @@
 
 mod pages;
 
-use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -13,6 +12,7 @@ use bellwether_model::{groups, replication, transactions};
 use clap::builder::PossibleValuesParser;
 
 use crate::check::{Format, bytes, progress_bar};
+use crate::report::print;
 
 /// Derive which promises hold in which configuration.
 ///
@@ -96,11 +96,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         Format::Human => human(&report, start.elapsed()),
         Format::Json => format!("{}\n", serde_json::to_string(&report)?),
     };
-    match std::io::stdout().write_all(text.as_bytes()) {
-        // The reader may close the pipe early, as `head` does.
-        Err(error) if error.kind() != std::io::ErrorKind::BrokenPipe => return Err(error.into()),
-        _ => {}
-    }
+    print(&text)?;
     if !report.complete() {
         if args.write.is_some() || args.check.is_some() {
             eprintln!("the table is incomplete: the page was neither written nor checked");

@@ -4,9 +4,11 @@ mod broker;
 mod check;
 mod conform;
 mod environment;
+mod explore;
 mod fault;
 mod guarantees;
 mod proxy;
+mod report;
 mod serve;
 mod spec;
 mod validate;
@@ -35,6 +37,7 @@ enum Command {
     Broker(broker::Args),
     Check(check::Args),
     Conform(conform::Args),
+    Explore(explore::Args),
     Fault(fault::Args),
     Guarantees(guarantees::Args),
     Proxy(proxy::Args),
@@ -48,6 +51,7 @@ fn main() -> ExitCode {
         Command::Broker(args) => broker::run(args),
         Command::Check(args) => check::run(args),
         Command::Conform(args) => conform::run(args),
+        Command::Explore(args) => explore::run(args),
         Command::Fault(args) => fault::run(args),
         Command::Guarantees(args) => guarantees::run(args),
         Command::Proxy(args) => proxy::run(args),

@@ -1,41 +1,41 @@
-//! `bellwether spec`: lists rules and invariants, or explains one with the prose from `specs/`.
+//! `bellwether spec`: lists rules and invariants, searches them, or explains one with the prose from `specs/`.
+
+mod pages;
+mod search;
+mod site;
 
 use std::fmt::Write as _;
-use std::io::Write as _;
+use std::path::PathBuf;
 use std::process::ExitCode;
 
+use bellwether_model::bound;
 use bellwether_model::check::{Planned, planned};
 use bellwether_model::rules::Fate;
 use bellwether_trace::{Invariant, Judge, Kind, Rule};
 use serde_json::{Value, json};
 
-/// File names and texts of the prose, embedded so that the binary needs no other files.
-const PAGES: &[(&str, &str)] = &[
-    ("specs/replication.md", include_str!("../specs/replication.md")),
-    ("specs/acks.md", include_str!("../specs/acks.md")),
-    ("specs/election.md", include_str!("../specs/election.md")),
-    ("specs/reassignment.md", include_str!("../specs/reassignment.md")),
-    ("specs/groups.md", include_str!("../specs/groups.md")),
-    ("specs/transactions.md", include_str!("../specs/transactions.md")),
-    ("specs/quorum.md", include_str!("../specs/quorum.md")),
-    ("specs/deviations.md", include_str!("../specs/deviations.md")),
-];
+use self::pages::PAGES;
+use crate::check::Format;
+use crate::report::print;
 
-/// List the rules and invariants, or explain one.
+/// List the rules and invariants, search them, or explain one.
+///
+/// Exit codes: 0 something was found; 2 nothing was, or wrong usage.
 #[derive(clap::Args, Debug)]
-#[command(after_help = "Example: bellwether spec fetch.leader-epoch")]
+#[command(after_help = "Examples:
+  bellwether spec fetch.leader-epoch
+  bellwether spec min.insync.replicas
+  bellwether spec --html site")]
 pub struct Args {
-    /// Id of a rule, invariant or deviation [default: list all]
-    id: Option<String>,
+    /// Id of a rule, invariant or deviation, or words to search for [default: list all]
+    #[arg(value_name = "ID|WORDS")]
+    words: Vec<String>,
+    /// Write all specs to this directory as linked pages, each rule with the diagram of its mutant
+    #[arg(long, value_name = "DIR", conflicts_with = "words")]
+    html: Option<PathBuf>,
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Human)]
     format: Format,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
-enum Format {
-    Human,
-    Json,
 }
 
 /// A labelled section of the prose: from its heading to the next one.
@@ -47,24 +47,39 @@ struct Section {
     text: &'static str,
 }
 
-/// Prints the list, or one section. An unknown id gives exit code 2.
+/// Prints the list, one section or what a search finds, or writes the pages.
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
-    let sections = sections();
-    let text = match &args.id {
-        None => list(&sections, args.format),
-        Some(id) => match sections.iter().find(|s| s.id == id) {
-            Some(section) => explain(section, args.format),
-            None => {
-                eprintln!("error: no rule, invariant or deviation '{id}'; the closest are {}", closest(id, &sections));
-                return Ok(ExitCode::from(2));
-            }
-        },
+    let (sections, asked) = (sections(), args.words.join(" "));
+    let text = if let Some(directory) = &args.html {
+        let (pages, index) = (site::write(directory, args.format == Format::Human)?, directory.join("index.html"));
+        match args.format {
+            Format::Human => format!("{pages} pages, starting at {}\n", index.display()),
+            Format::Json => line(&json!({"command": "spec", "pages": pages, "index": index.to_string_lossy()})),
+        }
+    } else if args.words.is_empty() {
+        list(&sections, args.format)
+    } else if let Some(section) = sections.iter().find(|section| section.id == asked) {
+        explain(section, args.format)
+    } else {
+        let found = search::search(&sections, &args.words);
+        anyhow::ensure!(
+            !found.is_empty(),
+            "no rule, invariant or deviation is called '{asked}' or has these words; the closest ids are {}",
+            closest(&asked, &sections)
+        );
+        matches(&found, args.format)
     };
-    match std::io::stdout().write_all(text.as_bytes()) {
-        // The reader may close the pipe early, as `head` does.
-        Err(error) if error.kind() != std::io::ErrorKind::BrokenPipe => Err(error.into()),
-        _ => Ok(ExitCode::SUCCESS),
+    print(&text).map(|()| ExitCode::SUCCESS)
+}
+
+fn matches(found: &[&Section], format: Format) -> String {
+    if format == Format::Json {
+        let facts =
+            |s: &&Section| json!({"id": s.id, "what": s.what, "statement": first_sentence(s.text), "file": s.file});
+        return line(&json!({"command": "spec", "matches": found.iter().map(facts).collect::<Vec<_>>()}));
     }
+    let entries = found.iter().map(|s| format!("{}[{}]\n  {}\n", s.what, s.id, first_sentence(s.text)));
+    entries.collect::<String>() + "\nThe best matches come first. Run `bellwether spec ID` for an explanation.\n"
 }
 
 fn sections() -> Vec<Section> {
@@ -121,7 +136,7 @@ fn list(sections: &[Section], format: Format) -> String {
     }
     out.push_str("\nInvariants: what the rules ensure, always or sometimes.\n\n");
     for invariant in Invariant::ALL {
-        let _ = writeln!(out, "  {:<34}{:<11}{}", invariant.id(), kind(*invariant), invariant.statement());
+        let _ = writeln!(out, "  {:<43}{:<13}{}", invariant.id(), kind(*invariant), invariant.statement());
     }
     out.push_str("\nDeviations: deliberate differences between model, broker and Kafka.\n\n");
     for section in sections.iter().filter(|s| s.what == "deviation") {
@@ -172,7 +187,7 @@ fn explain(section: &Section, format: Format) -> String {
     }
     let _ = writeln!(out, "  ({})\n\n{}", section.file, section.text);
     if let Some(mutant) = rule.and_then(planned) {
-        let _ = write!(out, "\nWithout this rule, in the model with the bound {}: ", bound(&mutant));
+        let _ = write!(out, "\nWithout this rule, in the model with the bound {}: ", bound::line(&mutant.bound));
         let _ = match mutant.fate {
             Fate::Caught(Some(invariant)) => writeln!(out, "{invariant} breaks."),
             Fate::Caught(None) => writeln!(out, "an invariant breaks."),
@@ -189,12 +204,6 @@ fn facts_of_mutant(mutant: &Planned) -> Value {
         Fate::Explained(why) => (None, Some(why)),
     };
     json!({"bound": mutant.bound, "caught_by": caught_by, "explained": explained})
-}
-
-/// A bound as `key=value`, listing only values that differ from the minimal bound.
-fn bound(mutant: &Planned) -> String {
-    let told = mutant.bound.iter().filter(|(key, value)| mutant.least.get(*key) != Some(value));
-    told.map(|(key, value)| format!("{key}={}", json!(value))).collect::<Vec<_>>().join(" ")
 }
 
 fn line(value: &Value) -> String {

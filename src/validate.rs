@@ -1,11 +1,19 @@
 //! `bellwether validate`: checks recorded traces against the model.
 
-use std::io::Write as _;
+mod input;
+mod page;
+
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use bellwether_oracle::{Coverage, Verdict, validate_files};
+use bellwether_oracle::reader::read_runs;
+use bellwether_oracle::{Coverage, RejectedAt, Verdict, judge};
+use maud::html;
 use serde_json::{Value, json};
+
+use self::input::Topics;
+use crate::check::Format;
+use crate::report::{self, print, save};
 
 /// Check recorded traces: is each one a behaviour of the model?
 ///
@@ -13,53 +21,55 @@ use serde_json::{Value, json};
 ///
 /// Exit codes: 0 all traces are accepted; 1 a trace is rejected; 2 a file cannot be read.
 #[derive(clap::Args, Debug)]
-#[command(after_help = "Example: bellwether validate node1.ndjson node2.ndjson node3.ndjson")]
+#[command(after_help = "Examples:
+  bellwether validate node1.ndjson node2.ndjson node3.ndjson
+  bellwether validate traces --html rejected.html")]
 pub struct Args {
-    /// Trace files
+    /// Trace files, or directories with files that end in .ndjson
     #[arg(required = true, value_name = "TRACE")]
     traces: Vec<PathBuf>,
+    /// Also write the verdicts as a page, with a sequence diagram and each node's state before a rejection
+    #[arg(long, value_name = "FILE")]
+    html: Option<PathBuf>,
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Human)]
     format: Format,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
-enum Format {
-    Human,
-    Json,
-}
-
 /// Validates the traces and prints the verdicts.
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
-    let verdicts = match validate_files(&args.traces) {
-        Ok(verdicts) => verdicts,
-        Err(error) => {
-            eprintln!("error: {error}");
-            return Ok(ExitCode::from(2));
-        }
-    };
-    let text = match args.format {
-        Format::Human => human(&verdicts),
-        Format::Json => format!("{}\n", report(&verdicts)),
-    };
-    match std::io::stdout().write_all(text.as_bytes()) {
-        // The reader may close the pipe early, as `head` does.
-        Err(error) if error.kind() != std::io::ErrorKind::BrokenPipe => return Err(error.into()),
-        _ => {}
+    // The error's own text already has its cause.
+    let runs = read_runs(&input::files(&args.traces)?).map_err(|error| anyhow::anyhow!("{error}"))?;
+    let (mut verdicts, mut topics, mut sections) = (Vec::new(), Vec::new(), Vec::new());
+    for run in runs {
+        let (verdict, names) = (judge(&run), run.as_ref().map(Topics::of).unwrap_or_default());
+        sections.extend(args.html.is_some().then(|| page::section(&verdict, run.as_ref().ok(), &names)));
+        verdicts.push(verdict);
+        topics.push(names);
+    }
+    print(&match args.format {
+        Format::Human => human(&verdicts, &topics),
+        Format::Json => format!("{}\n", report(&verdicts, &topics)),
+    })?;
+    if let Some(path) = &args.html {
+        let body = html! { h1 { "bellwether validate" } @for section in sections { (section) } };
+        save(path, &report::page::page("bellwether validate", body))?;
     }
     Ok(if verdicts.iter().all(|v| v.accepted) { ExitCode::SUCCESS } else { ExitCode::from(1) })
 }
 
 /// The report as JSON, with one entry per file. A run is accepted or rejected as a whole; only the file with the
 /// rejected line has `rejected_at`.
-pub fn report(verdicts: &[Verdict]) -> Value {
+fn report(verdicts: &[Verdict], topics: &[Topics]) -> Value {
     let mut traces = Vec::new();
-    for verdict in verdicts {
+    for (verdict, topics) in verdicts.iter().zip(topics) {
         for (file, events) in &verdict.files {
             let rejected_at = verdict.rejected_at.as_ref().filter(|r| r.file == *file).map(|r| {
                 json!({
                     "line": r.line, "event": r.event, "id": r.id, "why": r.why, "nearest": r.nearest,
                     "last_state": r.last_state, "exchange": r.exchange,
+                    "topic": r.partition.and_then(|tp| topics.name(tp.topic)),
+                    "partition": r.partition.map(|tp| tp.partition),
                 })
             });
             traces.push(json!({
@@ -88,22 +98,33 @@ fn coverage(verdicts: &[Verdict]) -> Coverage {
     })
 }
 
-fn human(verdicts: &[Verdict]) -> String {
+fn heading(verdict: &Verdict) -> String {
+    let files: Vec<String> = verdict.files.iter().map(|(f, _)| f.display().to_string()).collect();
+    let word = if verdict.accepted { "accepted" } else { "REJECTED" };
+    format!("{word}  {}: {} events, {:.2} s", files.join(" + "), verdict.events(), verdict.seconds)
+}
+
+fn reason(rejected: &RejectedAt) -> String {
+    format!("{}{}", rejected.id.as_ref().map(|id| format!("[{id}] ")).unwrap_or_default(), rejected.why)
+}
+
+/// The id stays, because the trace file has only that.
+fn partition(rejected: &RejectedAt, topics: &Topics) -> Option<String> {
+    rejected.partition.map(|tp| format!("partition {} (topic id {})", topics.named(&tp.to_string()), tp.topic))
+}
+
+fn human(verdicts: &[Verdict], topics: &[Topics]) -> String {
     let mut out = String::new();
-    for verdict in verdicts {
-        let files: Vec<String> = verdict.files.iter().map(|(f, _)| f.display().to_string()).collect();
-        let (events, seconds) = (verdict.events(), verdict.seconds);
-        let word = if verdict.accepted { "accepted" } else { "REJECTED" };
-        out += &format!("{word}  {}: {events} events, {seconds:.2} s\n", files.join(" + "));
+    for (verdict, topics) in verdicts.iter().zip(topics) {
+        out += &format!("{}\n", heading(verdict));
         let Some(r) = &verdict.rejected_at else { continue };
-        out +=
-            &format!("\n  {}:{}  {}\n", r.file.display(), r.line, if r.shown.is_empty() { &r.event } else { &r.shown });
-        out += &format!("  {}{}\n", r.id.as_ref().map(|id| format!("[{id}] ")).unwrap_or_default(), r.why);
-        if let Some(partition) = r.partition {
-            out += &format!("  partition {partition}\n");
+        let event = topics.named(if r.shown.is_empty() { &r.event } else { &r.shown });
+        out += &format!("\n  {}:{}  {event}\n  {}\n", r.file.display(), r.line, topics.named(&reason(r)));
+        if let Some(partition) = partition(r, topics) {
+            out += &format!("  {partition}\n");
         }
         let mut list = |title: &str, lines: &mut dyn Iterator<Item = &str>| {
-            let lines: Vec<String> = lines.map(|l| format!("    {l}\n")).collect();
+            let lines: Vec<String> = lines.map(|l| format!("    {}\n", topics.named(l))).collect();
             if !lines.is_empty() {
                 out += &format!("\n  {title}\n{}", lines.concat());
             }

@@ -1,7 +1,7 @@
 //! `bellwether verify`: checks the model, drives a cluster through faults, and validates its traces against the model.
 
 use std::fmt::Write as _;
-use std::io::{IsTerminal as _, Write as _};
+use std::io::IsTerminal as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
@@ -132,11 +132,7 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
         Format::Human => report.human(),
         Format::Json => format!("{}\n", report.json()),
     };
-    match std::io::stdout().write_all(text.as_bytes()) {
-        // The reader may close the pipe early, as `head` does.
-        Err(error) if error.kind() != std::io::ErrorKind::BrokenPipe => return Err(error.into()),
-        _ => {}
-    }
+    crate::report::print(&text)?;
     Ok(match outcome {
         Outcome::Holds => ExitCode::SUCCESS,
         Outcome::Violated => ExitCode::from(1),

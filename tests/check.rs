@@ -66,6 +66,7 @@ fn the_steps_of_the_findings_and_the_tour_are_those_that_their_commands_print() 
         include_str!("../specs/reassignment.md"),
         include_str!("../specs/findings/request-twice.md"),
         include_str!("../docs/checking.md"),
+        include_str!("../docs/counterexamples.md"),
     ] {
         let block = |start| page.split_once(start).and_then(|(_, rest)| rest.split_once("```")).unwrap().0;
         let command = block("```console\n$ bellwether check");
@@ -78,5 +79,126 @@ fn the_steps_of_the_findings_and_the_tour_are_those_that_their_commands_print() 
         let shown = steps(block("```text\n"));
         assert!(!shown.is_empty());
         assert_eq!(shown, steps(&printed), "{command}");
+    }
+}
+
+/// A single broker loses what it has acknowledged, which breaks no promise.
+const ALONE: &[&str] = &["replication", "--bound", "brokers=1", "min-isr=1", "crashes=1", "lossy=1"];
+
+fn text(args: &[&str]) -> (String, Option<i32>) {
+    let out = check(args);
+    (String::from_utf8(out.stdout).unwrap(), out.status.code())
+}
+
+#[test]
+fn the_last_line_names_what_is_not_promised_and_not_explored() {
+    let (printed, code) = text(ALONE);
+    let last = printed.lines().last().unwrap();
+    assert_eq!(code, Some(0));
+    assert!(last.contains("NOT PROMISED: that a record acknowledged with acks=all survives (steps above)"), "{last}");
+    assert!(last.contains("NOT EXPLORED: clean stops, ") && !last.contains("everything holds"), "{last}");
+    assert!(printed.contains("Broker 0 leads, and lacks record 0, which was acknowledged with acks=all."), "{printed}");
+    assert!(printed.contains("broker 0: is leader with ISR {0}, epoch 2, log [], high watermark 0"), "{printed}");
+
+    let (calm, _) = text(&["--bound", "records=1"]);
+    assert!(
+        calm.contains("what was explored holds. NOT EXPLORED: crashes, ") && !calm.contains("NOT PROMISED"),
+        "{calm}"
+    );
+}
+
+#[test]
+fn each_model_reports_the_harm_that_a_configuration_allows() {
+    for (bound, harm) in [
+        ("acks=1 brokers=1 min-isr=1 crashes=1 lossy=1", "acks.one-is-lost"),
+        ("acks=1 brokers=1 resends=1", "producer.duplicates"),
+        ("members=2 partitions=1 records=1 crashes=1", "offsets.processed-twice"),
+        ("transaction.version=1 late=1 aborts=1", "txn.all-or-nothing"),
+        ("static wipe pre-vote=false", "quorum.leader-completeness"),
+    ] {
+        let (report, code) = json(&["--bound", bound]);
+        let found = report["counterexamples"].as_array().unwrap().iter().find(|found| found["invariant"] == harm);
+        assert_eq!((code, found.map(|found| &found["promised"])), (Some(0), Some(&false.into())), "{bound}");
+    }
+}
+
+#[test]
+fn a_printed_bound_can_be_pasted_and_its_keys_are_listed() {
+    let kafkas = ["--bound", "acks=1,replication.factor=2", "reads=false", "elections=1"];
+    let (printed, _) = text(&kafkas);
+    let bound = printed.lines().find_map(|line| line.strip_prefix("replication: ")).unwrap();
+    let pasted: Vec<&str> = ["--bound"].into_iter().chain(bound.split(' ')).collect();
+    assert_eq!(json(&pasted).0["models"][0]["bound"], json(&kafkas).0["models"][0]["bound"]);
+
+    let (keys, code) = text(&["--bounds", "replication"]);
+    let line = keys.lines().find(|line| line.starts_with("  min-isr ")).unwrap();
+    assert!(code == Some(0) && line.contains(" 2 ") && line.ends_with("[or min.insync.replicas]"), "{line}");
+}
+
+#[test]
+fn kafka_breaks_what_the_design_keeps() {
+    let bound = ["--bound", "brokers=2 min-isr=1 shrinks=1 fences=1 copies=1"];
+    let (design, code) = json(&bound);
+    assert_eq!((code, &design["as"]), (Some(0), &"design".into()));
+    let (kafka, code) = json(&[&["--as", "kafka-4.4"], &bound[..]].concat());
+    assert_eq!(
+        (code, &kafka["as"], &kafka["counterexamples"][0]["promised"]),
+        (Some(1), &"kafka-4.4".into(), &true.into())
+    );
+}
+
+#[test]
+fn a_counterexample_is_written_as_a_page_and_for_quint() {
+    let dir = tempfile::tempdir().unwrap();
+    let [page, itf] = ["page.html", "trace.itf.json"].map(|name| dir.path().join(name).to_str().unwrap().to_owned());
+    let (report, _) = json(&["--mutant", "truncate.by-epoch", "--html", &page, "--itf", &itf]);
+    let steps = report["counterexamples"][0]["steps"].as_array().unwrap();
+    let page = std::fs::read_to_string(page).unwrap();
+    assert_eq!(page.matches(r#"<g class="step">"#).count(), steps.len());
+    assert!(page.contains("<mark>log [record 0 of epoch 0]</mark>") && page.contains("is in the ISR"), "{page}");
+
+    let trace: Value = serde_json::from_slice(&std::fs::read(&itf).unwrap()).unwrap();
+    let states = trace["states"].as_array().unwrap();
+    assert_eq!(states[1..].iter().map(|state| state["step"].clone()).collect::<Vec<_>>(), *steps);
+    let variables = trace["vars"].as_array().unwrap();
+    assert!(states.iter().all(|state| variables.iter().all(|name| state.get(name.as_str().unwrap()).is_some())));
+    assert_eq!(states[0]["controller"]["isr"]["#set"][2], serde_json::json!({"#bigint": "2"}));
+
+    let none = dir.path().join("none.json");
+    assert!(check(&["--bound", "records=1", "--itf", none.to_str().unwrap()]).status.success() && !none.exists());
+    assert_eq!(check(&[ALONE, &["--html", dir.path().to_str().unwrap()]].concat()).status.code(), Some(2));
+}
+
+#[test]
+fn a_directory_of_traces_is_validated_with_its_topics_named() {
+    let (dir, empty) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    let trace = include_str!("../conformance/traces/bad/acks.all-high-watermark.ndjson");
+    let (_, name) = trace.split_once(r#""topic":""#).unwrap();
+    let renamed = trace.replace(&format!(r#""topic":"{}""#, name.split('"').next().unwrap()), r#""topic":"<b>orders""#);
+    std::fs::create_dir(dir.path().join("below")).unwrap();
+    std::fs::write(dir.path().join("below/RUN.NDJSON"), renamed).unwrap();
+    let page = dir.path().join("page.html");
+    let out = bellwether(["validate", dir.path().to_str().unwrap(), "--html", page.to_str().unwrap()]);
+    assert_eq!(out.status.code(), Some(1));
+    assert!(String::from_utf8_lossy(&out.stdout).contains("partition <b>orders:0 (topic id "), "{out:?}");
+    let page = std::fs::read_to_string(page).unwrap();
+    assert!(
+        page.contains("&lt;b&gt;orders:0") && page.contains("<mark> log end 1</mark>") && !page.contains("<b>"),
+        "{page}"
+    );
+    assert_eq!(bellwether(["validate", empty.path().to_str().unwrap()]).status.code(), Some(2));
+}
+
+#[test]
+fn the_explorer_refuses_a_taken_port_and_a_rule_of_another_model() {
+    let taken = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = taken.local_addr().unwrap().to_string();
+    for (wrong, why) in [
+        (&["--listen", &address][..], "in use"),
+        (&["--listen", "0.0.0.0:0"], "not a loopback address"),
+        (&["--listen", &address, "--mutant", "fetch.leader-epoch"], "the model groups has no rule"),
+    ] {
+        let out = bellwether(["explore", "groups"].iter().chain(wrong));
+        assert!(out.status.code() == Some(2) && String::from_utf8_lossy(&out.stderr).contains(why), "{out:?}");
     }
 }

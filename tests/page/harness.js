@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url";
 import kafkajs from "kafkajs";
 import { chromium } from "playwright-core";
 
-const BELLWETHER =
+export const BELLWETHER =
   process.env.BELLWETHER_BINARY ?? fileURLToPath(new URL("../../target/release/bellwether", import.meta.url));
 const PATIENCE_MS = 60_000;
 

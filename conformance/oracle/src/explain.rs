@@ -236,6 +236,26 @@ pub(super) fn line(event: &Event) -> String {
     out
 }
 
+/// Stands for the active controller in an exchange.
+pub(super) const CONTROLLER: &str = "C";
+
+/// The two ends of an event's message, with an arrow between them. It has two heads if the message arrives.
+pub(super) fn message(node: NodeId, event: &Event) -> Option<(String, &'static str, String)> {
+    let (left, arrow, right) = match event {
+        Event::Fetch { leader, .. } => (node, "-->", Some(*leader)),
+        Event::Receive { follower, .. } => (*follower, "->>", Some(node)),
+        Event::Respond { follower, .. } => (*follower, "<--", Some(node)),
+        Event::Fetched { leader, .. } => (node, "<<-", Some(*leader)),
+        Event::ProposeIsr { .. } => (node, "-->", None),
+        Event::AlterPartition { broker, .. } => (*broker, "->>", None),
+        Event::LearnIsr { .. } => (node, "<<-", None),
+        Event::QuorumVote(vote) => (vote.candidate.id, "<--", Some(node)),
+        Event::QuorumFetch(fetch) => (fetch.replica.id, "->>", Some(node)),
+        _ => return None,
+    };
+    Some((left.to_string(), arrow, right.map_or(CONTROLLER.to_owned(), |right| right.to_string())))
+}
+
 /// The last events of a partition, one per line: line number, node, and the receiver or sender of the message.
 pub(super) fn exchange<'a>(
     shown: impl Iterator<Item = &'a Shown>,
@@ -245,18 +265,7 @@ pub(super) fn exchange<'a>(
     let mut out = Vec::new();
     for Shown { file, line: at, node, event } in shown {
         let event = tp.map_or_else(|| event.clone(), |tp| super::projection::project(event, tp));
-        let arrow = match &event {
-            Event::Fetch { leader, .. } => format!("{node} --> {leader}"),
-            Event::Receive { follower, .. } => format!("{follower} ->> {node}"),
-            Event::Respond { follower, .. } => format!("{follower} <-- {node}"),
-            Event::Fetched { leader, .. } => format!("{node} <<- {leader}"),
-            Event::ProposeIsr { .. } => format!("{node} --> C"),
-            Event::AlterPartition { broker, .. } => format!("{broker} ->> C"),
-            Event::LearnIsr { .. } => format!("{node} <<- C"),
-            Event::QuorumVote(vote) => format!("{} <-- {node}", vote.candidate.id),
-            Event::QuorumFetch(fetch) => format!("{} ->> {node}", fetch.replica.id),
-            _ => format!("{node}"),
-        };
+        let arrow = message(*node, &event).map_or(node.to_string(), |(a, arrow, b)| format!("{a} {arrow} {b}"));
         let place = if files > 1 { format!("{file}:{at}") } else { format!("{at}") };
         out.push(format!("{place:>7}  {arrow:<9} {}", line(&event)));
     }

@@ -14,6 +14,7 @@ mod late;
 mod ledger;
 mod live;
 mod lost;
+mod moments;
 mod names;
 mod partition;
 mod projection;
@@ -43,6 +44,8 @@ pub use events::decided;
 pub use events::{action_of, event_of};
 pub use explain::Shown;
 pub use live::{Interim, LiveOracle};
+#[doc(hidden)]
+pub use moments::{Moment, last_moments};
 pub use names::{Names, Nodes};
 pub use partition::PartitionOracle;
 #[doc(hidden)]

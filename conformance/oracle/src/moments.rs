@@ -1,0 +1,76 @@
+//! The last events before a rejection, each with the model's state after it, for a picture of the exchange.
+
+use std::path::PathBuf;
+
+use bellwether_model::replication::Rules;
+use bellwether_trace::{Line, TopicPartition};
+
+use crate::reader::Run;
+use crate::{Oracle, Rejection, Shown, explain, lost};
+
+/// An event, and the state after it.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Moment {
+    /// Its line, and its file if the run has several.
+    pub place: String,
+    /// The node that wrote it, or the sender and the receiver of its message.
+    pub parties: Vec<String>,
+    /// The event in one line.
+    pub event: String,
+    /// The state, as in a rejection. A rejected event leaves it unchanged.
+    pub state: String,
+}
+
+/// The exchange of a run's rejection; empty if the run is accepted. Checks the run twice: describing every state on the
+/// way would take far longer.
+#[doc(hidden)]
+pub fn last_moments(run: &Run) -> Vec<Moment> {
+    let Some((shown, partition)) = exchange(run) else { return Vec::new() };
+    let (lost, mut oracle, mut moments) = (lost::decisions(run, Rules::ALL), Oracle::default(), Vec::new());
+    let mut wanted = shown.iter().peekable();
+    for (nth, ((file, _), line)) in run.lines().enumerate() {
+        let accepted = oracle.step_unless_lost(file, line, lost.contains(&nth)).is_ok();
+        if let Some(shown) = wanted.next_if(|shown| (shown.file, shown.line) == (file, line.s + 2)) {
+            moments.push(moment(run, shown, oracle.state_of(partition, line)));
+        }
+        if !accepted {
+            break;
+        }
+    }
+    moments
+}
+
+/// The events that a rejection shows, and their partition.
+fn exchange(run: &Run) -> Option<(Vec<Shown>, Option<TopicPartition>)> {
+    let (lost, mut oracle) = (lost::decisions(run, Rules::ALL), Oracle::default());
+    run.lines().enumerate().find_map(|(nth, ((file, _), line))| {
+        let partition = oracle.step_unless_lost(file, line, lost.contains(&nth)).err()?.partition;
+        let recent = match partition {
+            Some(TopicPartition::METADATA) => Some(&oracle.recent),
+            _ => partition.and_then(|tp| Some(&oracle.partitions.get(&tp)?.recent)),
+        };
+        let last = Shown { file, line: line.s + 2, node: line.n, event: line.event.clone() };
+        Some((recent.into_iter().flatten().cloned().chain([last]).collect(), partition))
+    })
+}
+
+fn moment(run: &Run, shown: &Shown, state: String) -> Moment {
+    let name = |end: String| if end == explain::CONTROLLER { "controller".to_owned() } else { format!("node {end}") };
+    let parties = match explain::message(shown.node, &shown.event) {
+        Some((left, arrow, right)) if arrow.starts_with('<') => vec![name(right), name(left)],
+        Some((left, _, right)) => vec![name(left), name(right)],
+        None => vec![name(shown.node.to_string())],
+    };
+    let file = run.files.get(shown.file).filter(|_| run.files.len() > 1).and_then(|file| file.path.file_name());
+    let place =
+        format!("line {}{}", shown.line, file.map(|name| format!(" of {}", name.display())).unwrap_or_default());
+    Moment { place, parties, event: explain::line(&shown.event), state }
+}
+
+impl Oracle {
+    /// The state that a rejection of this line would show.
+    fn state_of(&self, partition: Option<TopicPartition>, line: &Line) -> String {
+        self.report(PathBuf::new(), 1, 0, line, Rejection { partition, id: Some(""), why: String::new() }).last_state
+    }
+}

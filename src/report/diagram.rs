@@ -1,0 +1,103 @@
+//! A sequence diagram as SVG: a line for each node, an arrow or a dot for each step, and the step's text beside it.
+
+use bellwether_model::exchange::{Node, Step};
+use maud::{Markup, html};
+
+/// Sizes, in pixels.
+const LANE: usize = 86;
+const HEAD: usize = 34;
+const LINE: usize = 17;
+const GAP: usize = 9;
+const NUMBER: usize = 34;
+/// A line of text has at most this many characters, unless one word is longer.
+const COLUMNS: usize = 72;
+/// The width of a character, with room to spare.
+const CHARACTER: usize = 8;
+
+/// Draws the steps. `nodes` gives the order of the lines; nodes that take no step are left out.
+pub(crate) fn diagram(nodes: &[Node], steps: &[Step]) -> Markup {
+    let lanes = lanes(nodes, steps);
+    let x = |name: &String| lanes.iter().position(|lane| *lane == name).unwrap_or(0) * LANE + LANE / 2;
+    let text_at = lanes.len() * LANE + NUMBER;
+    let (mut rows, mut height) = (Vec::new(), HEAD + GAP);
+    for step in steps {
+        let lines = wrapped(&step.text);
+        let next = height + lines.len() * LINE + GAP;
+        rows.push((step, height, lines));
+        height = next;
+    }
+    let width = text_at + COLUMNS * CHARACTER;
+    html! {
+        svg.diagram xmlns="http://www.w3.org/2000/svg" width=(width) height=(height) viewBox={ "0 0 " (width) " " (height) }
+            role="img" aria-label={ "A sequence diagram of " (steps.len()) " steps" }
+            font-family="sans-serif" font-size="13" fill="currentColor" {
+            @for lane in &lanes {
+                text x=(x(lane)) y="16" text-anchor="middle" font-weight="bold" { (lane) }
+                line x1=(x(lane)) x2=(x(lane)) y1="24" y2=(height) stroke="currentColor" opacity="0.25" {}
+            }
+            @for (nth, (step, y, lines)) in rows.iter().enumerate() {
+                g.step {
+                    @match &step.parties[..] {
+                        [from, to] if from != to => (arrow(x(from), x(to), *y)),
+                        [node, ..] => circle cx=(x(node)) cy=(y) r="4" {},
+                        [] => {}
+                    }
+                    text x=(text_at - 8) y=(y + 4) text-anchor="end" opacity="0.7" { (nth + 1) "." }
+                    @for (below, line) in lines.iter().enumerate() {
+                        text x=(text_at) y=(y + 4 + below * LINE) { (line) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn lanes<'a>(nodes: &[Node], steps: &'a [Step]) -> Vec<&'a String> {
+    let mut lanes: Vec<&String> = steps.iter().flat_map(|step| &step.parties).collect();
+    lanes.sort_by_key(|lane| (nodes.iter().position(|node| node.name == **lane).unwrap_or(usize::MAX), *lane));
+    lanes.dedup();
+    lanes
+}
+
+fn arrow(from: usize, to: usize, y: usize) -> Markup {
+    let base = if from < to { to - 9 } else { to + 9 };
+    html! {
+        line x1=(from) x2=(base) y1=(y) y2=(y) stroke="currentColor" stroke-width="1.5" {}
+        polygon points=(format!("{to},{y} {base},{} {base},{}", y - 4, y + 4)) {}
+    }
+}
+
+fn wrapped(text: &str) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_whitespace() {
+        match lines.last_mut().filter(|line| line.chars().count() + word.chars().count() < COLUMNS) {
+            Some(line) => line.extend([" ", word]),
+            None => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn step(text: &str, parties: &[&str]) -> Step {
+        Step { text: text.into(), parties: parties.iter().map(|name| name.to_string()).collect(), nodes: Vec::new() }
+    }
+
+    #[test]
+    fn a_message_is_an_arrow_to_its_receiver_and_names_stay_text() {
+        let nodes = ["b", "idle", "<a>"].map(|name| Node { name: name.into(), facts: Vec::new() });
+        let svg = diagram(&nodes, &[step("<script>", &["<a>", "b"]), step("alone", &["b"]), step("a remark", &[])]).0;
+        assert!(svg.contains(r#"<line x1="129" x2="52""#) && svg.contains(r#"points="43,"#), "{svg}");
+        assert_eq!((svg.matches("<polygon").count(), svg.matches(r#"<circle cx="43""#).count()), (1, 1));
+        assert!(!svg.contains("idle") && !svg.contains("<a>") && svg.contains("&lt;script&gt;"), "{svg}");
+    }
+
+    #[test]
+    fn long_texts_are_wrapped_between_words() {
+        let lines = wrapped(&"abcdefghi ".repeat(15));
+        assert_eq!(lines.iter().map(String::len).collect::<Vec<_>>(), [69, 69, 9]);
+    }
+}

@@ -1,0 +1,54 @@
+//! A counterexample in the Informal Trace Format of Quint and Apalache (Apalache's ADR-015).
+
+use bellwether_model::bound;
+use bellwether_model::exchange::{Exchange, Fact, Node};
+use serde_json::{Map, Value, json};
+
+/// The variable that has the text of the last step.
+const STEP: &str = "step";
+
+/// Each node is a variable, whose value is a record of its facts.
+pub(crate) fn itf(exchange: &Exchange) -> Value {
+    let steps = exchange.steps.iter().map(|step| (step.text.as_str(), &step.nodes));
+    let all = std::iter::once(("", &exchange.start)).chain(steps);
+    let states: Vec<Value> = all.enumerate().map(|(index, (step, nodes))| state(index, step, nodes)).collect();
+    let variables = exchange.start.iter().map(|node| identifier(&node.name)).chain([STEP.to_owned()]);
+    let source = format!("bellwether check {} --bound {}", exchange.model, bound::line(&exchange.bound));
+    json!({
+        "#meta": {"format": "ITF", "source": source, "status": "violation", "description": exchange.wrong},
+        "vars": variables.collect::<Vec<_>>(),
+        "states": states,
+    })
+}
+
+fn state(index: usize, step: &str, nodes: &[Node]) -> Value {
+    let mut state = Map::from_iter([("#meta".to_owned(), json!({"index": index})), (STEP.to_owned(), step.into())]);
+    for node in nodes {
+        state.insert(
+            identifier(&node.name),
+            node.facts.iter().map(|(name, fact)| (identifier(name), value(fact))).collect(),
+        );
+    }
+    state.into()
+}
+
+fn identifier(name: &str) -> String {
+    name.to_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "_")
+}
+
+fn integer(number: impl Into<i64>) -> Value {
+    json!({"#bigint": number.into().to_string()})
+}
+
+fn value(fact: &Fact) -> Value {
+    match fact {
+        // As in Kafka, -1 stands for none.
+        Fact::Number(number) => integer(number.unwrap_or(-1)),
+        Fact::Numbers(set) => json!({"#set": set.iter().map(integer).collect::<Vec<_>>()}),
+        Fact::Text(text) => json!(text),
+        Fact::Texts(texts) => json!(texts),
+        Fact::Log(log) => {
+            log.iter().map(|record| json!({"id": integer(record.id), "epoch": integer(record.epoch)})).collect()
+        }
+    }
+}

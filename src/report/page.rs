@@ -1,0 +1,105 @@
+//! Self-contained HTML pages: no scripts, and nothing that is loaded from elsewhere.
+
+use bellwether_model::bound;
+use bellwether_model::exchange::{Exchange, Node, Step};
+use maud::{DOCTYPE, Markup, PreEscaped, html};
+
+use super::diagram::diagram;
+
+const STYLE: &str = "
+:root { color-scheme: light dark; --rule: #8884; --mark: #ffd54f55; --wrong: #d9383a; }
+body { font: 15px/1.5 system-ui, sans-serif; max-width: 78rem; margin: 0 auto; padding: 1rem 1.5rem 4rem; }
+p, li { max-width: 52rem; overflow-wrap: anywhere; }
+h2 { margin-top: 2.5rem; overflow-wrap: anywhere; }
+code, pre { font: 0.9em/1.4 ui-monospace, monospace; }
+pre, .wide { overflow-x: auto; }
+table { border-collapse: collapse; font-size: 0.87em; }
+th, td { border: 1px solid var(--rule); padding: 0.25rem 0.5rem; text-align: left; vertical-align: top; }
+tbody th { font-weight: normal; min-width: 13rem; }
+td div { min-width: 7rem; }
+mark { background: var(--mark); color: inherit; font-weight: 600; }
+summary { cursor: pointer; font-weight: 600; margin: 1rem 0 0.5rem; }
+.wrong { border-left: 4px solid var(--wrong); padding: 0.4rem 0.8rem; font-size: 1.1em; }
+";
+
+pub(crate) fn page(title: &str, body: Markup) -> String {
+    let page = html! {
+        (DOCTYPE)
+        html lang="en" {
+            head {
+                meta charset="utf-8";
+                meta name="viewport" content="width=device-width, initial-scale=1";
+                meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'";
+                title { (title) }
+                style { (PreEscaped(STYLE)) }
+            }
+            body { main { (body) } }
+        }
+    };
+    page.0
+}
+
+/// A counterexample of a model, with its heading.
+pub(crate) fn exchange(exchange: &Exchange) -> Markup {
+    html! {
+        h2 {
+            @match (exchange.invariant, exchange.promised) {
+                (None, _) => "A deadlock",
+                (Some(invariant), true) => { (invariant) " breaks" }
+                (Some(invariant), false) => { "What this configuration allows (" (invariant) ")" }
+            }
+            @if let Some(rule) = exchange.mutant { " without the rule " (rule) }
+        }
+        p { "The model " (exchange.model) ", in the bound " code { (bound::line(&exchange.bound)) } "." }
+        (steps(&exchange.start, &exchange.steps, &exchange.wrong, true))
+    }
+}
+
+/// A diagram, what is wrong at its end, and the nodes after each step. `open`: that table is not folded away.
+pub(crate) fn steps(start: &[Node], steps: &[Step], wrong: &str, open: bool) -> Markup {
+    let mut columns: Vec<&str> = Vec::new();
+    for node in start.iter().chain(steps.iter().flat_map(|step| &step.nodes)) {
+        if !columns.contains(&node.name.as_str()) {
+            columns.push(&node.name);
+        }
+    }
+    let before = std::iter::once(start).chain(steps.iter().map(|step| &step.nodes[..]));
+    html! {
+        @if !steps.is_empty() { div.wide tabindex="0" { (diagram(start, steps)) } }
+        p.wrong { (wrong) }
+        @if !columns.is_empty() {
+            details open[open] {
+                summary { "Each node after each step, with changes marked" }
+                div.wide tabindex="0" { table {
+                    thead { tr { th { "step" } @for name in &columns { th { (name) } } } }
+                    tbody {
+                        @if !start.is_empty() { (row("at first", &columns, start, start)) }
+                        @for (nth, (step, before)) in steps.iter().zip(before).enumerate() {
+                            (row(&format!("{}. {}", nth + 1, step.text), &columns, before, &step.nodes))
+                        }
+                    }
+                } }
+            }
+        }
+    }
+}
+
+fn row(step: &str, columns: &[&str], before: &[Node], after: &[Node]) -> Markup {
+    let facts = |nodes: &[Node], name: &str| -> Vec<String> {
+        let facts = nodes.iter().filter(|node| node.name == name).flat_map(|node| &node.facts);
+        facts.map(|(name, fact)| format!("{name} {fact}")).collect()
+    };
+    html! {
+        tr {
+            th scope="row" { (step) }
+            @for name in columns {
+                @let old = facts(before, name);
+                td {
+                    @for fact in facts(after, name) {
+                        div { @if before.is_empty() || old.contains(&fact) { (fact) } @else { mark { (fact) } } }
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,57 @@
+//! The pages of `specs/`, embedded so that the binary needs no other files.
+
+macro_rules! pages {
+    ($($path:literal,)*) => {
+        &[$((concat!("specs/", $path), include_str!(concat!("../../specs/", $path)))),*]
+    };
+}
+
+/// The path and text of the summary, and then of every page that it lists.
+pub(super) const PAGES: &[(&str, &str)] = pages![
+    "SUMMARY.md",
+    "replication.md",
+    "acks.md",
+    "election.md",
+    "reassignment.md",
+    "groups.md",
+    "transactions.md",
+    "quorum.md",
+    "guarantees.md",
+    "witnesses.md",
+    "traces.md",
+    "tla/README.md",
+    "deviations.md",
+    "findings/README.md",
+    "findings/reelected-leader.md",
+    "findings/request-twice.md",
+    "findings/programs/README.md",
+    "findings/clean-stop.md",
+    "findings/found-again.md",
+    "decisions/0001-events-are-actions.md",
+    "decisions/0002-controller-on-any-log.md",
+    "decisions/0003-high-watermark-as-its-own-step.md",
+    "decisions/0004-metadata-records.md",
+    "decisions/0005-leader-forgets-followers.md",
+    "decisions/0006-start-is-crash-and-recovery.md",
+    "decisions/0007-own-engine.md",
+    "decisions/0008-waits-are-one-request-each.md",
+    "decisions/0009-producers-without-a-state.md",
+    "decisions/0010-oracle-of-groups.md",
+    "decisions/0011-oracle-of-transactions.md",
+    "decisions/0012-brokers-read-committed-metadata.md",
+    "decisions/0013-faults-in-the-environment.md",
+    "kafka.md",
+    "findings/split-fetch.md",
+];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_page_of_the_summary_is_embedded() {
+        let listed = PAGES[0].1.split("](").skip(1).filter_map(|rest| rest.split_once(')'));
+        let missing = |path: &&str| !PAGES.iter().any(|(embedded, _)| *embedded == format!("specs/{path}"));
+        assert_eq!(listed.map(|(path, _)| path).filter(missing).collect::<Vec<_>>(), [""; 0]);
+    }
+}

@@ -1,0 +1,191 @@
+//! `spec --html`: the specs as linked pages, each rule with the diagram of its mutant.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::time::Duration;
+
+use anyhow::{Context as _, anyhow};
+use bellwether_model::bound::{Scope, line};
+use bellwether_model::check::{Mutants, Request, examine};
+use bellwether_model::kafka::Protocol;
+use maud::{Markup, PreEscaped, html};
+use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
+
+use super::pages::PAGES;
+use crate::check::progress_bar;
+use crate::report::{page, save};
+
+/// What follows a section, by the anchor of its heading.
+type Additions = BTreeMap<String, Markup>;
+
+/// Explores every mutant, and writes all pages. Returns their number.
+pub(super) fn write(directory: &Path, shows_progress: bool) -> anyhow::Result<usize> {
+    let create =
+        |folder: &Path| std::fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()));
+    create(directory)?;
+    let mutants = mutants(Mutants::All, shows_progress)?;
+    for (path, text) in PAGES {
+        let file = directory.join(file_of(path));
+        file.parent().map_or(Ok(()), create)?;
+        save(&file, &render(path, text, &mutants))?;
+    }
+    Ok(PAGES.len())
+}
+
+fn mutants(mutants: Mutants, shows_progress: bool) -> anyhow::Result<Additions> {
+    let request = Request {
+        models: Vec::new(),
+        scope: Scope::Quick,
+        bound: Vec::new(),
+        mutants,
+        breaks: None,
+        threads: std::thread::available_parallelism().map_or(1, usize::from),
+        max_memory: u64::MAX,
+        max_time: Duration::MAX,
+        symmetry: true,
+    };
+    let bar = progress_bar(shows_progress).with_message("exploring the mutants");
+    let found = examine(&request, Protocol::Design, Some(&|_, _, _| bar.tick())).map_err(|why| anyhow!(why))?;
+    bar.finish_and_clear();
+    let mut additions = Additions::new();
+    for mutant in found.report.models.iter().flat_map(|model| &model.mutants) {
+        let exchange = found.counterexamples.iter().find(|exchange| exchange.mutant == Some(mutant.rule));
+        let shown = html! {
+            p { em { "Its mutant." } " In the bound " code { (line(&mutant.bound)) } ", "
+                @match mutant.caught_by {
+                    Some(invariant) => { a href=(link_to(invariant)) { (invariant) } " breaks:" }
+                    None => { "nothing breaks in " (mutant.distinct) " states." }
+                }
+            }
+            @if let Some(exchange) = exchange { (page::steps(&exchange.start, &exchange.steps, &exchange.wrong, false)) }
+        };
+        additions.insert(anchor(&format!("rule[{}]", mutant.rule)), shown);
+    }
+    Ok(additions)
+}
+
+/// Rules and invariants are on pages at the top of the folder.
+fn link_to(invariant: &str) -> String {
+    let heading = format!("invariant[{invariant}]");
+    let page = PAGES.iter().find(|(_, text)| text.contains(&format!("### {heading}")));
+    format!("{}#{}", page.map(|(path, _)| file_of(path)).unwrap_or_default(), anchor(&heading))
+}
+
+/// Where a page goes within the directory.
+fn file_of(path: &str) -> String {
+    path.trim_start_matches("specs/").replace("SUMMARY", "index").replace(".md", ".html")
+}
+
+/// The anchor that GitHub gives a heading, which the pages' links rely on.
+fn anchor(heading: &str) -> String {
+    let kept = heading.chars().filter(|c| c.is_alphanumeric() || matches!(c, ' ' | '-' | '_'));
+    kept.collect::<String>().to_lowercase().replace(' ', "-")
+}
+
+/// The address that a link of a page gets; None if it leads to a file of the repository that is not among the pages.
+fn address(page: &str, link: &str) -> Option<String> {
+    if link.starts_with('#') || link.contains("://") {
+        return Some(link.to_owned());
+    }
+    let (file, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
+    let mut target: Vec<&str> = page.split('/').collect();
+    target.pop();
+    for part in file.split('/') {
+        match part {
+            ".." => drop(target.pop()),
+            _ => target.push(part),
+        }
+    }
+    let target = target.join("/");
+    PAGES.iter().any(|(path, _)| *path == target).then(|| format!("{}{}{fragment}", top(page), file_of(&target)))
+}
+
+/// The way from a page to the top of the directory.
+fn top(page: &str) -> String {
+    "../".repeat(page.matches('/').count() - 1)
+}
+
+fn render(path: &str, text: &str, additions: &Additions) -> String {
+    let parsed: Vec<Event<'_>> = Parser::new_ext(text, Options::ENABLE_TABLES).collect();
+    let (mut events, mut title, mut linked) = (Vec::new(), None, false);
+    let mut pending: Option<&Markup> = None;
+    let raw = |markup: &Markup| Event::Html(markup.0.clone().into());
+    for (nth, event) in parsed.iter().enumerate() {
+        match event.clone() {
+            Event::Start(Tag::Heading { level, classes, attrs, .. }) => {
+                let heading = heading(&parsed[nth..]);
+                let id = anchor(&heading);
+                events.extend(std::mem::replace(&mut pending, additions.get(&id)).map(raw));
+                events.push(Event::Start(Tag::Heading { level, id: Some(id.into()), classes, attrs }));
+                title.get_or_insert(heading);
+            }
+            Event::Start(
+                Tag::Link { link_type, dest_url, title, id } | Tag::Image { link_type, dest_url, title, id },
+            ) => {
+                let address = address(path, &dest_url);
+                linked = address.is_some();
+                events.extend(address.map(|to| Event::Start(Tag::Link { link_type, dest_url: to.into(), title, id })));
+            }
+            Event::End(TagEnd::Link | TagEnd::Image) => events.extend(linked.then_some(Event::End(TagEnd::Link))),
+            Event::Html(comment) if comment.starts_with("<!--") => {}
+            Event::Html(text) | Event::InlineHtml(text) => events.push(Event::Text(text)),
+            event => events.push(event),
+        }
+    }
+    events.extend(pending.map(raw));
+    let mut body = String::new();
+    pulldown_cmark::html::push_html(&mut body, events.into_iter());
+    let body =
+        html! { nav { a href={ (top(path)) "index.html" } { "Bellwether's specifications" } } (PreEscaped(body)) };
+    page::page(&title.unwrap_or_default(), body)
+}
+
+/// The text of the heading with which these events begin.
+fn heading(events: &[Event<'_>]) -> String {
+    let inside = events.iter().take_while(|event| !matches!(event, Event::End(TagEnd::Heading(_))));
+    let texts = inside.filter_map(|event| match event {
+        Event::Text(text) | Event::Code(text) => Some(&**text),
+        _ => None,
+    });
+    texts.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use bellwether_trace::Rule;
+
+    use super::*;
+
+    #[test]
+    fn a_rule_is_followed_by_its_mutant_and_every_link_leads_to_an_anchor() {
+        let mutants = mutants(Mutants::One(Rule::AckHighWatermark), false).unwrap();
+        let site: BTreeMap<String, String> =
+            PAGES.iter().map(|(path, text)| (file_of(path), render(path, text, &mutants))).collect();
+        let (_, rule) = site["acks.html"].split_once(r#"<h3 id="ruleacksall-high-watermark">"#).unwrap();
+        let section = rule.split("<h3").next().unwrap();
+        assert!(section.contains("<svg") && section.contains("Fewer replicas than"), "{section}");
+
+        let mut links = 0;
+        for (file, text) in &site {
+            let all = text.split("href=\"").skip(1).filter_map(|rest| rest.split('"').next());
+            for link in all.filter(|link| !link.contains("://")) {
+                let (target, id) = link.split_once('#').unwrap_or((link, ""));
+                let depth = if target.is_empty() { 0 } else { file.matches('/').count() };
+                let target = target.strip_prefix(&"../".repeat(depth)).unwrap();
+                let page = site.get(if target.is_empty() { file.as_str() } else { target });
+                assert!(
+                    page.is_some_and(|page| id.is_empty() || page.contains(&format!("id=\"{id}\""))),
+                    "{file}: {link}"
+                );
+                links += 1;
+            }
+        }
+        assert!(links > 400, "{links}");
+    }
+
+    #[test]
+    fn a_link_out_of_the_specs_and_markup_become_text() {
+        let page = render("specs/a.md", "# A\n\n[the tour](../docs/checking.md) of <b>x</b>", &Additions::new());
+        assert!(page.contains("<p>the tour of &lt;b&gt;x&lt;/b&gt;</p>"), "{page}");
+    }
+}

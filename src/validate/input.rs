@@ -1,0 +1,81 @@
+//! The files that `validate` reads, and the names of their topics.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context as _, ensure};
+use bellwether_oracle::reader::Run;
+use bellwether_trace::{Event, TopicId, TopicPartition};
+
+/// The paths, with each directory replaced by the traces in it and below it.
+pub(super) fn files(paths: &[PathBuf]) -> anyhow::Result<Vec<PathBuf>> {
+    let mut files = Vec::new();
+    for path in paths {
+        if !path.is_dir() {
+            files.push(path.clone());
+            continue;
+        }
+        let before = files.len();
+        collect(path, &mut files).with_context(|| format!("cannot read {}", path.display()))?;
+        ensure!(files.len() > before, "{} has no file that ends in .ndjson", path.display());
+        files[before..].sort();
+    }
+    Ok(files)
+}
+
+/// Links to directories are not followed, since they may form a cycle.
+fn collect(directory: &Path, files: &mut Vec<PathBuf>) -> std::io::Result<()> {
+    for entry in directory.read_dir()? {
+        let entry = entry?;
+        if entry.file_type()?.is_dir() {
+            collect(&entry.path(), files)?;
+        } else if entry.path().extension().is_some_and(|ending| ending.eq_ignore_ascii_case("ndjson")) {
+            files.push(entry.path());
+        }
+    }
+    Ok(())
+}
+
+/// The names of a run's topics. Events identify a topic by its id.
+#[derive(Default)]
+pub(super) struct Topics(BTreeMap<TopicId, String>);
+
+impl Topics {
+    pub(super) fn of(run: &Run) -> Topics {
+        let created = run.lines().filter_map(|(_, line)| match &line.event {
+            Event::Create { tp, topic, .. } => Some((tp.topic, topic.clone())),
+            _ => None,
+        });
+        Topics(created.chain([(TopicPartition::METADATA.topic, "__cluster_metadata".into())]).collect())
+    }
+
+    pub(super) fn name(&self, id: TopicId) -> Option<&str> {
+        self.0.get(&id).map(String::as_str)
+    }
+
+    /// The text with names in place of ids. Control characters in a name are escaped.
+    pub(super) fn named(&self, text: &str) -> String {
+        let ends_word = |c: char| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '_');
+        let named = |piece: &str| {
+            let word = piece.trim_end_matches(ends_word);
+            match word.parse().ok().and_then(|id| self.name(id)) {
+                Some(name) => name.escape_debug().chain(piece[word.len()..].chars()).collect(),
+                None => piece.to_owned(),
+            }
+        };
+        text.split_inclusive(ends_word).map(named).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn known_ids_become_names_that_stay_text() {
+        let [orders, odd, unknown] = [5, 6, 7].map(TopicId);
+        let topics = Topics([(orders, "orders".into()), (odd, "a\x1b[2J".into())].into());
+        let text = format!("{orders}:0 of [{odd},{unknown}] → {orders}");
+        assert_eq!(topics.named(&text), format!("orders:0 of [a\\u{{1b}}[2J,{unknown}] → orders"));
+    }
+}

@@ -1,0 +1,114 @@
+// Opens the pages of `check`, `validate` and `spec`, and the Explorer, in Chromium. With SCREENSHOTS=DIR, saves pictures.
+
+import assert from "node:assert/strict";
+import { spawn, spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { after, test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { BELLWETHER, launch, open } from "./harness.js";
+
+const browser = await launch();
+const folder = mkdtempSync(join(tmpdir(), "reports-"));
+after(() => browser.close().finally(() => rmSync(folder, { recursive: true })));
+
+/**
+ * Runs a command that writes a page, and opens the page.
+ * @param {import("node:test").TestContext} t
+ * @param {string[]} args
+ * @param {number} status
+ * @param {string} name
+ */
+function written(t, args, status, name, below = "") {
+  const ran = spawnSync(BELLWETHER, [...args, "--html", join(folder, name)], { encoding: "utf8" });
+  assert.equal(ran.status, status, ran.stderr);
+  return open(t, browser, pathToFileURL(join(folder, name, below)).href);
+}
+
+/**
+ * @param {import("playwright-core").Page} page
+ * @param {string} name
+ */
+async function picture(page, name) {
+  if (process.env.SCREENSHOTS) await page.screenshot({ path: join(process.env.SCREENSHOTS, `${name}.png`) });
+}
+
+/**
+ * The texts that reach beyond their diagram.
+ * @param {import("playwright-core").Page} page
+ */
+function cutOff(page) {
+  return page.locator("svg.diagram text").evaluateAll((texts) => {
+    const outside = (/** @type {Element} */ text) => {
+      const [own, all] = [text, text.closest("svg") ?? text].map((element) => element.getBoundingClientRect());
+      return own && all && (own.left < all.left || own.right > all.right || own.bottom > all.bottom);
+    };
+    return texts.filter(outside).map((text) => text.textContent);
+  });
+}
+
+test("a counterexample has a diagram, a sentence and a row for each step", async (t) => {
+  const bound = "brokers=2 min-isr=1 shrinks=1 crashes=1 lossy=1";
+  const page = await written(t, ["check", "--bound", bound], 0, "check.html");
+  assert.match(await page.locator(".wrong").innerText(), /lacks record 0, which was acknowledged with acks=all/);
+  const steps = await page.locator("g.step").count();
+  assert.ok(steps > 5);
+  assert.equal(await page.locator("tbody tr").count(), steps + 1);
+  assert.deepEqual(await cutOff(page), []);
+  await picture(page, "check");
+});
+
+test("the name of a topic stays text on the page of a rejection", async (t) => {
+  const name = "<img src=x onerror=alert(1)>";
+  const trace = readFileSync(new URL("../../conformance/traces/bad/truncate.by-epoch.ndjson", import.meta.url), "utf8");
+  const file = join(folder, "<i>run.ndjson");
+  writeFileSync(file, trace.replace(/("e":"create".*?"topic":")[^"]*/, `$1${name}`));
+  const page = await written(t, ["validate", file], 1, "validate.html");
+  const text = await page.locator("main").innerText();
+  assert.ok(text.includes(name) && text.includes("<i>run.ndjson"), text);
+  assert.equal(await page.locator("img, i").count(), 0);
+  assert.ok((await page.locator("g.step polygon").count()) > 0);
+  assert.deepEqual(await cutOff(page), []);
+  await picture(page, "validate");
+});
+
+test("the specs lead from their summary to each rule's diagram", async (t) => {
+  const page = await written(t, ["spec"], 0, "site", "index.html");
+  for (const title of ["Acknowledgements", "Groups and committed offsets", "Transactions", "The controller quorum"]) {
+    await page.getByRole("link", { name: title, exact: true }).click();
+    await page.locator("svg.diagram").first().scrollIntoViewIfNeeded();
+    assert.ok((await page.locator("svg.diagram").count()) > 5, title);
+    assert.deepEqual(await cutOff(page), []);
+    await picture(page, `spec-${title.split(" ").at(-1)}`);
+    await page.locator("nav a").click();
+  }
+});
+
+for (const [model, options, node, found] of [
+  ["replication", "--mutant acks.all-high-watermark", "broker 0: is leader", "acks.all-is-replicated"],
+  ["groups", "--mutant assignment.revoke-first", "client 0: is", "assignment."],
+  ["transactions", "--bound older late=1 aborts=1", "process 0: is", "txn.all-or-nothing, where not promised"],
+  ["quorum", "--bound static wipe pre-vote=false", "node 0: is", "quorum.leader-completeness, where not promised"],
+]) {
+  test(`the Explorer takes steps of ${model}, and finds what breaks`, async (t) => {
+    const child = spawn(BELLWETHER, `explore ${model} ${options} --listen 127.0.0.1:0 --format json`.split(" "));
+    t.after(() => child.kill("SIGKILL"));
+    const { value: line } = await createInterface(child.stdout)[Symbol.asyncIterator]().next();
+    const page = await open(t, browser, JSON.parse(line).url);
+    for (let taken = 0; taken < 4; taken++) {
+      await page.locator(`nav > ul:last-child a[href^="#/steps${"/0".repeat(taken)}/"]`).first().click();
+      await page.locator(".path-list li").nth(taken + 1).waitFor();
+    }
+    assert.equal(await page.locator("g.step").count(), 3);
+    assert.ok((await page.locator("section").innerText()).includes(String(node)));
+
+    await page.getByRole("button", { name: "Run to completion" }).click();
+    await page.getByRole("link", { name: `Always ${found}` }).first().click();
+    await page.waitForFunction(() => document.querySelectorAll("g.step").length !== 3);
+    const state = await page.locator("section").boundingBox();
+    assert.ok(state && state.width > 600 && state.x + state.width <= 1366, JSON.stringify(state));
+    await picture(page, `explore-${model}`);
+  });
+}
