@@ -13,7 +13,7 @@ pub(crate) fn itf(exchange: &Exchange) -> Value {
     let all = std::iter::once(("", &exchange.start)).chain(steps);
     let states: Vec<Value> = all.enumerate().map(|(index, (step, nodes))| state(index, step, nodes)).collect();
     let variables = exchange.start.iter().map(|node| identifier(&node.name)).chain([STEP.to_owned()]);
-    let source = format!("bellwether check {} --bound {}", exchange.model, bound::line(&exchange.bound));
+    let source = format!("Bellwether's model {} in the bound {}", exchange.model, bound::line(&exchange.bound));
     json!({
         "#meta": {"format": "ITF", "source": source, "status": "violation", "description": exchange.wrong},
         "vars": variables.collect::<Vec<_>>(),
