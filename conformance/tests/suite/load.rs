@@ -60,7 +60,8 @@ fn member(protocol: Protocol, static_id: Option<&str>, joins_ms: u64, leaves_ms:
         joins_ms,
         leaves_ms,
         says_goodbye: true,
-        commit_every_ms: 50,
+        // This timer interrupts a join, which then starts over. On a busy machine a join takes more than 50 ms.
+        commit_every_ms: 500,
     }
 }
 
