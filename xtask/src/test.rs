@@ -21,6 +21,9 @@ const DEEP: &str = "deep::";
 /// leave the cores to the others.
 const WAITING: [(&str, usize); 3] = [("e2e", 3), ("api", 2), ("answers", 1)];
 
+/// The folders of the tests that only compute. They get a low priority, so that they starve no broker of another test.
+const COMPUTING: [&str; 5] = ["model", "impl/core", "impl/wire", "impl/log", "conformance/sim"];
+
 /// A test program, ready to run.
 struct Program {
     /// Its first source file.
@@ -75,7 +78,9 @@ fn program(message: &Value, cores: usize) -> Option<Program> {
     let (package, target) = (Path::new(message["manifest_path"].as_str()?).parent()?, &message["target"]);
     let source = Path::new(target["src_path"].as_str()?);
     let threads = WAITING.iter().find(|(name, _)| target["name"] == *name).map(|(_, each)| each * cores);
-    let mut command = Command::new(executable);
+    let computes = COMPUTING.iter().any(|folder| package.ends_with(folder));
+    let mut command = Command::new("nice");
+    command.args(["-n", if computes { "10" } else { "0" }, executable]);
     command.current_dir(package).env("CARGO_MANIFEST_DIR", package);
     if let Some(threads) = threads.filter(|_| std::env::var_os("RUST_TEST_THREADS").is_none()) {
         command.env("RUST_TEST_THREADS", threads.to_string());
