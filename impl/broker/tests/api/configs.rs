@@ -107,7 +107,7 @@ async fn configurations_are_changed_described_and_applied() {
     assert_eq!(alter(&client, (7, "g"), 0, ("a", Some("1"))).await, invalid("Unknown resource type 7"));
 
     let broker = describe(&client, 4, "2", None).await.unwrap();
-    assert_eq!(broker["broker.session.timeout.ms"].0.as_deref(), Some("500"));
+    assert_eq!(broker["broker.session.timeout.ms"].0.as_deref(), Some("10000"));
     assert_eq!((broker["num.partitions"].0.as_deref(), broker["num.partitions"].1), (Some("1"), 5));
     assert_eq!(broker["log.retention.hours"], (Some("168".into()), 5, vec![("log.retention.hours".into(), 5)]));
     assert_eq!(broker["ssl.keystore.password"], (None, 5, vec![]));

@@ -104,7 +104,8 @@ async fn records_are_acknowledged_only_if_they_can_be_flushed() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn creating_a_partition_is_retried_until_it_succeeds() {
     let dir = tempfile::tempdir().unwrap();
-    let cluster = start(1, &on_disk(dir.path())).await;
+    // The replica lag sets the pace of the retries.
+    let cluster = start(1, &Config { replica_lag_ms: 1_000, ..on_disk(dir.path()) }).await;
     let client = Client::connect(cluster.nodes()[0].address()).await;
     let in_the_way = dir.path().join("t-0");
     fs::create_dir(&in_the_way).unwrap();

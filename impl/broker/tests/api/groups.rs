@@ -390,7 +390,9 @@ async fn groups_fail_over_from_a_coordinator_with_a_damaged_log() {
 /// coordinator.
 async fn the_next_leader_cannot_load(damage: impl FnOnce(&std::path::Path) -> std::io::Result<()>) {
     let dir = tempfile::tempdir().unwrap();
-    let on_disk = |id: i32| Config { log_dir: Some(dir.path().join(format!("node-{id}"))), ..config() };
+    // The new coordinator answers once it has dropped the damaged replica from its ISR.
+    let on_disk =
+        |id: i32| Config { log_dir: Some(dir.path().join(format!("node-{id}"))), replica_lag_ms: 6_000, ..config() };
     let sink = Arc::new(TraceSink::off());
     let mut nodes = vec![Node::start(Config { node_id: 1, ..on_disk(1) }, sink.clone()).await.unwrap()];
     let voters: Vec<_> = nodes[0].voter().cloned().into_iter().collect();

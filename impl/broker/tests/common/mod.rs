@@ -19,11 +19,12 @@ use bellwether_wire::messages::{
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes, batch};
 use bytes::Bytes;
 
+/// No broker is fenced or leaves an ISR because the machine is busy.
 pub fn config() -> Config {
     let anywhere = Listener::plaintext(HostPort { host: "127.0.0.1".into(), port: 0 });
     let mut config = Config { listeners: vec![anywhere], ..Config::default() };
     config.test_timeouts();
-    config
+    Config { session_timeout_ms: 10_000, replica_lag_ms: 10_000, ..config }
 }
 
 pub async fn start(nodes: usize, config: &Config) -> Cluster {
