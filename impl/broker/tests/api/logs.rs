@@ -126,7 +126,7 @@ async fn new_retention_limits_apply_immediately() {
         until("the log is short enough", async || (client.list("t", 0, -2).await == (0, 14)).then_some(())).await;
         assert_eq!(client.fetch("t", 0, 13, PATIENCE).await.error, ResponseError::OffsetOutOfRange.code());
         assert_eq!(stored(&client, "t").await.len(), 6);
-        alter(&client, "t", "retention.ms", "1000").await;
+        alter(&client, "t", "retention.ms", "3600000").await;
         until("everything is too old", async || (client.list("t", 0, -2).await == (0, 20)).then_some(())).await;
         assert_eq!(client.list("t", 0, -1).await, (0, 20));
         assert_eq!(

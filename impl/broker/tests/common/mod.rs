@@ -24,6 +24,8 @@ pub fn config() -> Config {
     let anywhere = Listener::plaintext(HostPort { host: "127.0.0.1".into(), port: 0 });
     let mut config = Config { listeners: vec![anywhere], ..Config::default() };
     config.test_timeouts();
+    // A broker that loses sight of the controller repeats its request, and a new topic then exists already.
+    config.set("controller.quorum.fetch.timeout.ms", "5000").unwrap();
     Config { session_timeout_ms: 10_000, replica_lag_ms: 10_000, ..config }
 }
 
