@@ -55,6 +55,9 @@ pub struct Args {
     /// Use the light load, three or five controllers on every day, and many more faults for them
     #[arg(long, conflicts_with_all = ["light", "transactions"])]
     quorum: bool,
+    /// Use few clients and one controller, and kill brokers again and again: with late requests, or unclean elections
+    #[arg(long, conflicts_with_all = ["light", "transactions", "quorum"])]
+    restarts: bool,
     /// Run each seed twice, and fail if the two traces differ
     #[arg(long)]
     twice: bool,
@@ -104,6 +107,8 @@ enum Clients {
     Transactional,
     /// The light load, on days that are about the quorum.
     Quorum,
+    /// Few clients, on days that are about restarts.
+    Restarts,
 }
 
 impl Clients {
@@ -111,6 +116,7 @@ impl Clients {
         match self {
             Clients::Transactional => Scenario::of_transactions(seed, lasts_ms),
             Clients::Quorum => Scenario::of_quorum(seed, lasts_ms),
+            Clients::Restarts => Scenario::of_restarts(seed, lasts_ms),
             _ => Scenario::of(seed, Size { lasts_ms, full: self == Clients::Full }),
         }
     }
@@ -122,16 +128,18 @@ impl Clients {
             Clients::Light => " --light",
             Clients::Transactional => " --transactions",
             Clients::Quorum => " --quorum",
+            Clients::Restarts => " --restarts",
         }
     }
 }
 
 impl Args {
     fn clients(&self) -> Clients {
-        match (self.light, self.transactions, self.quorum) {
+        match (self.light, self.transactions, self.quorum, self.restarts) {
             (true, ..) => Clients::Light,
-            (_, true, _) => Clients::Transactional,
-            (.., true) => Clients::Quorum,
+            (_, true, ..) => Clients::Transactional,
+            (.., true, _) => Clients::Quorum,
+            (.., true) => Clients::Restarts,
             _ => Clients::Full,
         }
     }

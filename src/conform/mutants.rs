@@ -32,6 +32,9 @@ mod with_mutants {
     /// Seeds tried for each rule, unless --seeds sets another number.
     const SEEDS: u64 = 300;
 
+    /// Ordinary days detect these too seldom.
+    const ABOUT_RESTARTS: [Rule; 3] = [Rule::FetchBrokerEpoch, Rule::HeartbeatBrokerEpoch, Rule::ConsumerCommonEpoch];
+
     /// The result for one mutant.
     struct Fate {
         rule: Rule,
@@ -57,6 +60,7 @@ mod with_mutants {
             let clients = match rule.id().split_once('.') {
                 Some(("txn", _)) => Clients::Transactional,
                 Some(("quorum", _)) => Clients::Quorum,
+                _ if ABOUT_RESTARTS.contains(&rule) => Clients::Restarts,
                 _ => args.clients(),
             };
             let mut trace = None;

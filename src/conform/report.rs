@@ -72,7 +72,7 @@ impl Report {
 
     /// Expected situations that never occurred. With a light load or only a few days, some are bound to be missing.
     fn missing(&self) -> Vec<&'static str> {
-        if self.clients == Clients::Light || self.runs < ENOUGH {
+        if matches!(self.clients, Clients::Light | Clients::Restarts) || self.runs < ENOUGH {
             return Vec::new();
         }
         let mut situations = if self.clients == Clients::Full { missing(&self.coverage) } else { Vec::new() };

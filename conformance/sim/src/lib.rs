@@ -7,6 +7,7 @@ mod diagram;
 mod faults;
 mod mutants;
 mod quorum;
+mod restarts;
 mod run;
 mod scenario;
 mod shrink;

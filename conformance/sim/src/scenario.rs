@@ -9,6 +9,7 @@ use crate::cluster::CLIENTS;
 use crate::day::{Act, Day, Size, What};
 use crate::quorum::Quorum;
 use crate::quorum::weather::with_quorum;
+use crate::restarts;
 use crate::weather::{USUAL_MS, any};
 
 /// About one in this many full days has transactions. They are chosen at random, so that every shard has some.
@@ -64,6 +65,11 @@ impl Scenario {
     /// A seed's day with the light load, three or five voters, and many more faults for them.
     pub fn of_quorum(seed: u64, lasts_ms: u64) -> Scenario {
         with_quorum(whole_day(seed, Size { lasts_ms, full: false }).into(), &[3, 3, 5], 1_200).until(lasts_ms)
+    }
+
+    /// A day with few clients and one controller, on which brokers are killed again and again.
+    pub fn of_restarts(seed: u64, lasts_ms: u64) -> Scenario {
+        Scenario::from(restarts::day(seed, lasts_ms.max(USUAL_MS))).until(lasts_ms)
     }
 
     /// The beginning of this scenario.
@@ -178,7 +184,7 @@ fn late_markers(lasts_ms: u64, chance: &mut Chance) -> Vec<Act> {
 }
 
 /// All brokers, starting with this one.
-fn brokers_from(first: NodeId) -> [NodeId; 3] {
+pub(crate) fn brokers_from(first: NodeId) -> [NodeId; 3] {
     [first, first % 3 + 1, (first + 1) % 3 + 1]
 }
 

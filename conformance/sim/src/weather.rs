@@ -14,7 +14,7 @@ pub(crate) const PARTITIONS: i32 = 3;
 /// The default duration of a day.
 pub const USUAL_MS: u64 = 10_000;
 /// A topic that operators create, delete and recreate.
-const FLEETING: &str = "fleeting";
+pub(crate) const FLEETING: &str = "fleeting";
 
 /// The kinds of faults. Each day has only some of them, so that days differ in character.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -81,7 +81,7 @@ fn node(chance: &mut Chance) -> NodeId {
 }
 
 /// 20 records per second, and one reader.
-fn light_load() -> Vec<ClientPlan> {
+pub(crate) fn light_load() -> Vec<ClientPlan> {
     let topic = || TOPIC.to_owned();
     vec![
         ClientPlan::Producer { topic: topic(), acks: -1, idempotent: true, batch: 1, every_ms: 50 },
@@ -212,7 +212,7 @@ pub(crate) fn fleeting_topic() -> Command {
 
 /// Like [`fleeting_topic`], but a single replica can acknowledge records and any replica can lead, so records get lost
 /// and consumers must be told.
-fn risky_topic() -> Command {
+pub(crate) fn risky_topic() -> Command {
     let configs = [("min.insync.replicas", "1"), ("unclean.leader.election.enable", "true")];
     let configs = configs.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
     Command::CreateTopic { topic: FLEETING.to_owned(), partitions: 2, replication: 3, configs }

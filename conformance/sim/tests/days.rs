@@ -155,3 +155,16 @@ fn the_oracle_names_rules_that_only_a_race_breaks() {
         assert!((1..50).filter_map(named).any(|id| id == rule.id()), "{rule}");
     }
 }
+
+#[cfg(feature = "mutants")]
+#[test]
+fn days_of_restarts_detect_the_rules_that_ordinary_days_miss() {
+    use bellwether_trace::Rule;
+
+    for rule in [Rule::FetchBrokerEpoch, Rule::HeartbeatBrokerEpoch, Rule::ConsumerCommonEpoch] {
+        let complaint = |seed, rules| run_scenario(&Scenario::of_restarts(seed, 10_000), rules).0.complaint();
+        let names_it = |seed: &u64| complaint(*seed, Rules::without(rule)).is_some_and(|what| what.contains(rule.id()));
+        let seed = (1..50).find(names_it).unwrap_or_else(|| panic!("no day detects {rule}"));
+        assert_eq!(complaint(seed, Rules::all()), None, "seed {seed}");
+    }
+}

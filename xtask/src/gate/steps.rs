@@ -115,6 +115,7 @@ pub(super) fn deep() -> Vec<Step> {
         loom,
         seeded,
         step("days", "cargo run --release -- conform --level sim --seeds 1000 --twice"),
+        step("restarts", "cargo run --release -- conform --level sim --restarts --seeds 1000"),
         step("standard", "cargo run --release -- check --scope standard"),
         step("scope", "cargo run --release -- check --scope deep"),
         step("guarantees", "cargo run --release -- guarantees --check specs/guarantees.md"),

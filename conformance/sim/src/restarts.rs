@@ -1,0 +1,80 @@
+//! Days on which brokers are killed again and again, in two patterns that random faults seldom produce.
+
+use bellwether_env::sim::Chance;
+use bellwether_trace::NodeId;
+use bellwether_workload::load::ClientPlan;
+
+use crate::cluster::{BROKERS, CONTROLLER};
+use crate::day::{Act, Day, What};
+use crate::scenario::brokers_from;
+use crate::weather::{FLEETING, light_load, risky_topic};
+
+/// How long a broker's requests are held back before it is killed: longer than the interval between heartbeats.
+const LATE_MS: u64 = 300;
+/// The delay of a slow answer.
+const ANSWER_MS: u64 = 100;
+
+/// The day of a seed, with one of the two patterns.
+pub(crate) fn day(seed: u64, lasts_ms: u64) -> Day {
+    let mut chance = Chance::new(seed ^ 0x903);
+    let (clients, mut acts) = match chance.below(2) {
+        0 => (light_load(), late_requests(lasts_ms, &mut chance)),
+        _ => (risky_load(), unclean_turns(lasts_ms, &mut chance)),
+    };
+    acts.sort_by_key(|act| act.at_ms);
+    let acts = (clients.len()..).zip(acts).collect();
+    Day { seed, lasts_ms, clients: clients.into_iter().enumerate().collect(), acts }
+}
+
+fn broker(chance: &mut Chance) -> NodeId {
+    1 + chance.below(BROKERS as u64) as NodeId
+}
+
+/// The last fetches and heartbeats of a killed broker arrive after its successor has registered.
+///
+/// A late fetch matters only if it opens a session, so the broker loses its connections first. A late heartbeat matters
+/// only until the successor has caught up. Slow answers make both moments long enough to hit.
+fn late_requests(lasts_ms: u64, chance: &mut Chance) -> Vec<Act> {
+    let mut acts = Vec::new();
+    let mut at_ms = 200 + chance.below(500);
+    while at_ms < lasts_ms {
+        let [victim, second, third] = brokers_from(broker(chance));
+        let late_ms = at_ms + chance.below(2 * ANSWER_MS);
+        for other in [second, third, CONTROLLER] {
+            let answers = What::SlowLink { from: other, to: victim, extra_ms: ANSWER_MS, lasts_ms: 1_500 };
+            let extra_ms = 600 + chance.below(1_000);
+            let requests = What::SlowLink { from: victim, to: other, extra_ms, lasts_ms: LATE_MS };
+            acts.extend([Act { at_ms, what: answers }, Act { at_ms: late_ms, what: requests }]);
+        }
+        acts.extend([second, third].map(|other| Act { at_ms, what: What::Reset { one: victim, other } }));
+        acts.push(Act { at_ms: late_ms + LATE_MS, what: What::Kill { node: victim, back_ms: 1 + chance.below(50) } });
+        at_ms += 2_000 + chance.below(500);
+    }
+    acts
+}
+
+fn risky_load() -> Vec<ClientPlan> {
+    let topic = || FLEETING.to_owned();
+    vec![
+        ClientPlan::Producer { topic: topic(), acks: -1, idempotent: false, batch: 1, every_ms: 50 },
+        ClientPlan::Reader { topic: topic(), partition: 0, rack: None },
+        ClientPlan::Reader { topic: topic(), partition: 1, rack: None },
+    ]
+}
+
+/// Two brokers take turns at being the only one. Each turn begins with an unclean election, so their logs diverge.
+fn unclean_turns(lasts_ms: u64, chance: &mut Chance) -> Vec<Act> {
+    let [mut running, mut waiting, absent] = brokers_from(broker(chance));
+    let mut at_ms = 500;
+    let mut acts = vec![
+        Act { at_ms: 0, what: What::Command(risky_topic()) },
+        Act { at_ms, what: What::Kill { node: absent, back_ms: lasts_ms.saturating_sub(at_ms) } },
+    ];
+    while at_ms < lasts_ms {
+        let back_ms = 1_000 + chance.below(2_000);
+        acts.push(Act { at_ms, what: What::Kill { node: waiting, back_ms } });
+        (running, waiting) = (waiting, running);
+        at_ms += back_ms;
+    }
+    acts
+}
