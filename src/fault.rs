@@ -3,7 +3,6 @@
 mod commands;
 mod show;
 
-use std::io::Write as _;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
@@ -13,6 +12,7 @@ use serde_json::{Value, json};
 use ureq::http::{Method, Request, StatusCode};
 
 use crate::check::Format;
+use crate::report::print;
 
 const ADDRESS_VARIABLE: &str = "BELLWETHER_CONTROL";
 const DEFAULT_ADDRESS: &str = "127.0.0.1:9090";
@@ -75,10 +75,8 @@ pub(crate) fn run(Args(matches): Args) -> anyhow::Result<ExitCode> {
         (_, Ok(answer)) => (call.show)(&answer),
         (_, Err(_)) => vec![],
     };
-    match lines.iter().try_for_each(|line| writeln!(std::io::stdout(), "{line}")) {
-        Err(error) if error.kind() != std::io::ErrorKind::BrokenPipe => Err(error.into()),
-        _ => Ok(ExitCode::from(code)),
-    }
+    lines.iter().try_for_each(|line| print(&format!("{line}\n")))?;
+    Ok(ExitCode::from(code))
 }
 
 fn exit_code(call: &Call, status: StatusCode, answer: &Value) -> u8 {

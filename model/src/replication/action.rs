@@ -367,7 +367,7 @@ pub struct Budget {
     pub stale: u32,
     /// Number of late heartbeats from a broker's previous incarnation.
     pub beats: u32,
-    /// Number of fetches that keep_orphans their sender: the first ones do.
+    /// Number of fetches that outlive their sender: the first ones do.
     pub orphans: u32,
     /// Number of AlterPartition requests that arrive twice.
     pub copies: u32,

@@ -80,7 +80,7 @@ pub struct Bound {
     /// Number of late heartbeats from a broker's previous incarnation, which the controller accepts until the broker
     /// registers again.
     pub beats: u32,
-    /// Number of fetches that keep_orphans their sender: the leader still receives and answers them after the follower has
+    /// Number of fetches that outlive their sender: the leader still receives and answers them after the follower has
     /// restarted.
     pub orphans: u32,
     /// Number of AlterPartition requests of which a second copy arrives late.

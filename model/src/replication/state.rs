@@ -204,7 +204,7 @@ pub struct Broker<L> {
     pub partition_epoch: u32,
     /// The proposed ISR, which a leader also counts until it knows the result.
     pub pending: Option<BrokerSet>,
-    /// Its AlterPartition request. The request and `pending` can each keep_orphans the other, and the request also outlives
+    /// Its AlterPartition request. The request and `pending` can each outlive the other, and the request also outlives
     /// a crash of its sender.
     pub alter: Option<Alter>,
     /// AlterPartition requests that were handled or given up, and of which another copy may still arrive.
