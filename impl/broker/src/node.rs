@@ -50,7 +50,7 @@ pub struct Node {
     broker: Option<Arc<Api>>,
     controller: Option<Arc<ControllerNode>>,
     tasks: Mutex<Vec<JoinHandle<()>>>,
-    _store: Arc<Store>,
+    store: Arc<Store>,
 }
 
 impl Node {
@@ -123,7 +123,7 @@ impl Node {
             tasks.push(task::spawn(follow_limits(limits.clone(), api.runtime.configured())));
             tasks.push(task::spawn(serve(bound_listeners, api.clone(), limits, sink, test.tap)));
         }
-        Ok(Node { id, address, listener, voter, broker, controller, tasks: Mutex::new(tasks), _store: store })
+        Ok(Node { id, address, listener, voter, broker, controller, tasks: Mutex::new(tasks), store })
     }
 
     /// The node's id.
@@ -234,6 +234,8 @@ impl Node {
         if let Some(controller) = &self.controller {
             controller.close().await;
         }
+        // An aborted task may hold the store a moment longer, but a restart must find the directories free.
+        self.store.unlock();
     }
 }
 
@@ -293,5 +295,22 @@ impl Broker {
         host::run(groups, transactions, inboxes.leadership);
         api.replicas.run(inboxes.upkeep);
         api
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 1)]
+    async fn a_shutdown_frees_the_directory_although_the_store_is_still_held() {
+        let dir = tempfile::tempdir().unwrap();
+        let mut config = Config { log_dir: Some(dir.path().to_owned()), ..Config::default() };
+        config.set("listeners", "PLAINTEXT://127.0.0.1:0").unwrap();
+        let node = Node::start(config.clone(), Arc::new(TraceSink::off())).await.unwrap();
+        let _held = node.store.clone();
+        assert!(Store::open(&config).is_err());
+        node.shutdown().await;
+        assert!(Store::open(&config).is_ok());
     }
 }

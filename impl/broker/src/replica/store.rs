@@ -123,6 +123,11 @@ impl Store {
         self.data.was_used
     }
 
+    /// Lets another node use the directories. Nothing may be written afterwards.
+    pub(crate) fn unlock(&self) {
+        self.metadata.iter().chain([&self.data]).for_each(Directory::unlock);
+    }
+
     /// The cluster that this node has joined, if any.
     pub(crate) fn cluster(&self) -> Option<String> {
         self.metadata.iter().chain([&self.data]).find_map(Directory::cluster)

@@ -23,7 +23,7 @@ pub(super) struct Directory {
     joining: Mutex<()>,
     /// A process has run on it before.
     pub(super) was_used: bool,
-    _lock: Option<File>,
+    lock: Mutex<Option<File>>,
 }
 
 impl Directory {
@@ -35,7 +35,7 @@ impl Directory {
                 meta: Mutex::new(text::Meta::new(node)),
                 joining: Mutex::default(),
                 was_used: false,
-                _lock: None,
+                lock: Mutex::default(),
             });
         };
         let io = |e| StartError::DataDir(dir.clone(), e);
@@ -51,7 +51,11 @@ impl Directory {
             TryLockError::Error(e) => io(e),
         })?;
         let meta = Mutex::new(text::read_meta(&dir.join(META), node)?);
-        Ok(Directory { path, meta, joining: Mutex::default(), was_used, _lock: Some(lock) })
+        Ok(Directory { path, meta, joining: Mutex::default(), was_used, lock: Mutex::new(Some(lock)) })
+    }
+
+    pub(super) fn unlock(&self) {
+        self.lock.lock().take();
     }
 
     /// Opens metadata.log.dir, unless the node has no metadata log or keeps it with its other data.
