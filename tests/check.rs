@@ -145,6 +145,8 @@ fn kafka_breaks_what_the_design_keeps() {
         (code, &kafka["as"], &kafka["counterexamples"][0]["promised"]),
         (Some(1), &"kafka-4.4".into(), &true.into())
     );
+    let both = ["check", "replication", "groups", "--as", "kafka-4.4", "--breaks", "acks.all-is-durable"];
+    assert_eq!(bellwether(both).status.code(), Some(2), "groups must not be left out silently");
 }
 
 #[test]

@@ -265,6 +265,9 @@ fn run_all(run: &mut Run<'_>) -> Result<Report, String> {
         if invariant.kind() == Kind::Sometimes || invariant.model() != model {
             return Err(format!("{invariant} is not an invariant of the model {model}"));
         }
+        if let Some(other) = request.models.iter().find(|other| *other != model && request.mutants == Mutants::None) {
+            return Err(format!("{invariant} is not an invariant of the model {other}"));
+        }
         asked = vec![model];
     }
     for model in asked {
