@@ -158,6 +158,26 @@ impl Exchange {
         let invariant = invariant.map(Invariant::id);
         Exchange { model: name, bound, mutant: None, invariant, promised: true, wrong, start, steps }
     }
+
+    /// Takes these choices, and also returns the state in which they end. The caller says what is wrong with it.
+    pub(crate) fn replayed<M: Show>(
+        (name, model): (&'static str, &M),
+        bound: BTreeMap<&'static str, Value>,
+        choices: &[usize],
+    ) -> Option<(Exchange, M::State)> {
+        let mut state = model.init_states().swap_remove(0);
+        let (start, mut steps) = (model.nodes(&state), Vec::new());
+        for choice in choices {
+            let action = || enabled(model, &state).into_iter().nth(*choice);
+            let next = model.next_state(&state, action()?)?;
+            steps.push(model.step(&state, &action()?, &next));
+            state = next;
+        }
+        let wrong = String::new();
+        let exchange =
+            Exchange { model: name, bound, mutant: None, invariant: None, promised: false, wrong, start, steps };
+        Some((exchange, state))
+    }
 }
 
 /// The actions of a state.

@@ -3,6 +3,8 @@
 //! A row is a configuration, and each of its answers a separate exploration: either a shortest exchange that breaks the
 //! promise, or the bounds that were exhausted without finding one.
 
+#[doc(hidden)]
+pub mod advice;
 mod consumers;
 mod ladder;
 mod page;

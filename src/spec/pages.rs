@@ -40,9 +40,16 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "decisions/0011-oracle-of-transactions.md",
     "decisions/0012-brokers-read-committed-metadata.md",
     "decisions/0013-faults-in-the-environment.md",
+    "decisions/0014-recorded-searches.md",
     "kafka.md",
     "findings/split-fetch.md",
 ];
+
+/// The first paragraph of a page below `specs/`.
+pub(crate) fn introduction(page: &str) -> Option<&'static str> {
+    let (_, text) = PAGES.iter().find(|(path, _)| path.strip_prefix("specs/") == Some(page))?;
+    text.split("\n\n").nth(1)
+}
 
 #[cfg(test)]
 mod tests {

@@ -1,5 +1,7 @@
 //! The nodes of a group: its coordinator and its clients.
 
+use bellwether_trace::Invariant;
+
 use super::{Fact, Node, Show};
 use crate::groups::{Group, Groups, Stage, State};
 
@@ -58,5 +60,17 @@ impl Show for Groups {
             nodes.push(Node::new("all clients", [("have processed records", processed)]));
         }
         nodes
+    }
+
+    fn wrong(&self, invariant: Invariant, state: &State) -> Option<String> {
+        match invariant {
+            Invariant::ProcessedTwice | Invariant::AtMostOnce => Some("A record has been processed twice.".to_owned()),
+            Invariant::RecordSkipped => (0..self.bound.partitions as usize).find_map(|nth| {
+                let offset = state.committed.offsets[nth].offset;
+                let record = (0..offset).find(|record| !state.processed[nth].contains(*record))?;
+                Some(format!("The committed offset of p{nth} is {offset}, but nobody has processed record {record}."))
+            }),
+            _ => None,
+        }
     }
 }

@@ -34,7 +34,8 @@ impl Replication {
     /// The first record that clients count on and that a broker lacks, and why they count on it.
     fn lacked(&self, state: &Packed, broker: BrokerId, invariant: Invariant) -> Option<String> {
         let read = if self.bound.reads { "a consumer has read" } else { "a replica has deleted as committed" };
-        let [all, one] = ["was acknowledged with acks=all", "was acknowledged with acks=1"];
+        let all = "was acknowledged with acks=all";
+        let one = if self.bound.acks1 { "was acknowledged with acks=1" } else { "was sent with acks=0" };
         let counted_on = match invariant {
             Invariant::AckedOneIsLost => vec![(&state.acked_one, one)],
             Invariant::CommittedIsReplicated => vec![(&state.seen, read)],

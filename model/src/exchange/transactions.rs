@@ -1,6 +1,8 @@
 //! The nodes of a transaction: the processes, the coordinator and the two partitions.
 
-use super::{Fact, Node, Show};
+use super::{Fact, Node, Show, Step};
+use crate::engine::Explore as _;
+use crate::transactions::pipeline::{Pipeline, PipelineAction, PipelineState};
 use crate::transactions::{Fate, OFFSETS, OUTPUT, State, Transactions};
 
 fn partition(name: &str, state: &State, partition: u8, committed: (&'static str, Fact)) -> Node {
@@ -27,5 +29,19 @@ impl Show for Transactions {
             partition("the offsets", state, OFFSETS, ("committed offset", Fact::number(state.offset))),
         ]);
         nodes
+    }
+}
+
+impl Show for Pipeline {
+    fn nodes(&self, state: &PipelineState) -> Vec<Node> {
+        self.protocol.nodes(&state.protocol)
+    }
+
+    /// A pipeline's own words are short, to fit the table of guarantees.
+    fn step(&self, before: &PipelineState, action: &PipelineAction, after: &PipelineState) -> Step {
+        match action {
+            PipelineAction::Protocol(action) => self.protocol.step(&before.protocol, action, &after.protocol),
+            _ => Step { text: self.describe(before, action, after), parties: Vec::new(), nodes: self.nodes(after) },
+        }
     }
 }

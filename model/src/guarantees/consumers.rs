@@ -12,7 +12,8 @@ use super::{Exploration, Limits, Witness};
 use crate::bound;
 use crate::engine::{Ask, Asked, Progress, explore};
 use crate::groups::bounds::NOTHING;
-use crate::groups::{Bound, Groups, State, properties};
+use crate::groups::{Bound, Client, Groups, State, properties};
+use crate::set::Set;
 
 /// What goes wrong.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -133,8 +134,15 @@ impl Reading {
     }
 }
 
-/// The two questions for the group model: can a record be skipped, and can one be processed twice?
-struct SkippedTwice;
+/// The questions for the group model: can a record be skipped, and can one be processed twice? The third asks whether
+/// auto.offset.reset can matter once the group has begun to read.
+pub(super) struct SkippedTwice;
+
+/// Whether a client has found no offset, although the first record is processed and the second is not.
+fn is_reset(state: &State) -> bool {
+    let starts_over = |client: &Client| client.resumed.contains(0) && client.positions[0] == 0;
+    state.processed[0] == Set::only(0) && state.clients.iter().any(starts_over)
+}
 
 impl Ask<Groups> for SkippedTwice {
     fn properties(&self) -> Vec<Property<Asked<Groups, Self>>> {
@@ -143,6 +151,7 @@ impl Ask<Groups> for SkippedTwice {
         vec![
             sometimes("skipped", |m, s| properties::holds(Invariant::RecordSkipped, s, &m.model.config)),
             sometimes("twice", |m, s| properties::holds(Invariant::ProcessedTwice, s, &m.model.config)),
+            sometimes("reset", |_, s| is_reset(s)),
         ]
     }
 }

@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use super::advice::{self, Finding};
 use super::{Election, Exploration, Question, Row, Setting, Table, Witness};
 use crate::bound;
 use crate::replication::Acks;
@@ -22,6 +23,12 @@ impl Row {
     /// One answer: its word (`?` if undecided), and the witness if there is one.
     fn answer(&self, question: Question) -> (&'static str, Option<&Witness>) {
         (self.word(question).unwrap_or("?"), self.witness.as_ref().and_then(|w| w.of(question)))
+    }
+
+    /// The finding for which Apache Kafka does not keep a promise that this row keeps.
+    pub(super) fn on_kafka(&self, question: Question) -> Option<Finding> {
+        let holds = self.word(question) == Some(question.words().0);
+        holds.then(|| advice::on_kafka(&self.config, question)).flatten()
     }
 
     fn name(&self) -> String {
@@ -106,7 +113,10 @@ impl<'a> Witnesses<'a> {
         let number = witness.and_then(|w| self.0.iter().position(|(known, _)| known.steps == w.steps));
         match number.map(|n| n + 1) {
             Some(n) => format!("{word} ([{n}](#witness-{n}))"),
-            None => format!("**{word}**"),
+            None => match row.on_kafka(question) {
+                Some(finding) => format!("**{word}** ([Kafka: {}]({}))", question.words().1, finding.page),
+                None => format!("**{word}**"),
+            },
         }
     }
 }

@@ -2,7 +2,8 @@
 
 use serde::Serialize;
 
-use super::{Table, lines, page, transactions};
+use super::advice::Finding;
+use super::{Question, Row, Table, lines, page, transactions};
 
 /// Everything that `bellwether guarantees` derives. Its JSON form is the command's output contract.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -13,12 +14,34 @@ pub struct Report {
     pub table: Table,
     /// The rows about transactions.
     pub transactions: Vec<transactions::Row>,
+    /// The answers that do not hold on Apache Kafka.
+    kafka: Vec<Difference>,
+}
+
+/// An answer of the table that is "never" or "same" only in our design.
+#[derive(Clone, PartialEq, Debug, Serialize)]
+struct Difference {
+    /// The index of its row.
+    row: usize,
+    /// The name of its field.
+    question: &'static str,
+    finding: Finding,
+}
+
+fn differences(rows: &[Row]) -> Vec<Difference> {
+    let mut all = Vec::new();
+    for (row, answers) in rows.iter().enumerate() {
+        for (question, asked) in [("lose", Question::Lose), ("reread", Question::Reread)] {
+            all.extend(answers.on_kafka(asked).map(|finding| Difference { row, question, finding }));
+        }
+    }
+    all
 }
 
 impl Report {
     /// Puts the rows together.
     pub fn new(table: Table, transactions: Vec<transactions::Row>) -> Report {
-        let mut report = Report { table, transactions };
+        let mut report = Report { kafka: differences(&table.rows), table, transactions };
         report.table.ok = report.complete() && !report.broken();
         report
     }
@@ -35,7 +58,17 @@ impl Report {
 
     /// All rows as text for a terminal.
     pub fn lines(&self) -> String {
-        lines(&self.table) + &transactions::lines(&self.transactions)
+        let mut out = lines(&self.table) + &transactions::lines(&self.transactions);
+        if let Some(Difference { finding, .. }) = self.kafka.first() {
+            out += &format!(
+                "\nThis is our design. On Apache Kafka 4.4, {} of the answers under \"lost\" and \"read again\" do not hold \
+                 with three replicas:\n{} (specs/{}).\nspecs/guarantees.md marks them.\n",
+                self.kafka.len(),
+                finding.cause,
+                finding.page
+            );
+        }
+        out
     }
 
     /// The tables and their witnesses as one page. `specs/` has them as two.

@@ -82,7 +82,7 @@ pub struct Row {
 }
 
 impl Fault {
-    const ALL: [Fault; 8] = [
+    pub(super) const ALL: [Fault; 8] = [
         Fault::Failover,
         Fault::Abort,
         Fault::Crash,
@@ -93,7 +93,7 @@ impl Fault {
         Fault::LateAndCrash,
     ];
 
-    fn bound(self) -> Bound {
+    pub(super) fn bound(self) -> Bound {
         match self {
             Fault::Failover => Bound { failovers: 1, ..BASE },
             Fault::Abort => Bound { aborts: 1, ..BASE },

@@ -441,7 +441,7 @@ fn none() -> SmallVec<[Option<BrokerId>; 4]> {
 
 /// The order of recovery steps. None for faults, and for steps that clients take on their own initiative. Proposing an
 /// ISR and fetching again come last, so that no other step is starved.
-fn healing_rank(state: &Packed, action: &Action) -> Option<u32> {
+pub(crate) fn healing_rank(state: &Packed, action: &Action) -> Option<u32> {
     Some(match *action {
         // A broker in controlled shutdown stops once it leads nothing in its own view, and then restarts.
         Action::Stop { broker, .. } => {

@@ -38,7 +38,7 @@ pub(crate) struct Pipeline {
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct PipelineState {
-    protocol: State,
+    pub(crate) protocol: State,
     /// The offset that each process must commit before it continues; 0 for none.
     due: [u8; PRODUCERS],
     /// The offset in a consumer's late commit; 0 for none, or if the group will refuse it.

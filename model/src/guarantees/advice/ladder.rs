@@ -1,0 +1,127 @@
+//! The searches behind each answer. They are those of the table, fitted to the user's settings.
+
+use super::search::{Goal, GroupHarm, Search};
+use super::{Harm, Log, REELECTED, REQUEST_TWICE, Setup};
+use crate::guarantees::transactions::{self, Isolation};
+use crate::guarantees::{Election, Fault, Question, Reading, Setting, ladder};
+use crate::replication::bounds::NOTHING;
+use crate::replication::{Acks, Bound};
+
+/// A crash comes first, because it makes the plainest example.
+const GROUP_FAULTS: [Fault; 7] = [
+    Fault::Crash,
+    Fault::Rebalance,
+    Fault::RebalanceCareless,
+    Fault::Failover,
+    Fault::Zombie,
+    Fault::Late,
+    Fault::Retention,
+];
+
+/// The searches for a harm in our design, in order.
+pub(super) fn searches(setup: &Setup, harm: Harm) -> Vec<Search> {
+    let transactional = setup.producer.transactional;
+    let all = match harm {
+        Harm::Lost(log) => lost(setup, log),
+        Harm::Repeated => resent(setup, Question::Duplicate),
+        Harm::Reordered => resent(setup, Question::Reorder),
+        Harm::Missed if transactional => [in_transactions(setup, false), reset(setup)].concat(),
+        Harm::Missed => [in_group(setup, &GROUP_FAULTS, GroupHarm::Skipped), reset(setup)].concat(),
+        // The model of transactions assumes that a committed offset stays.
+        Harm::Twice if transactional => [in_transactions(setup, true), lost(setup, Log::Offsets)].concat(),
+        Harm::Twice => in_group(setup, &GROUP_FAULTS, GroupHarm::Twice),
+    };
+    // With few replicas, some bounds become equal.
+    all.iter().enumerate().filter(|(nth, search)| !all[..*nth].contains(search)).map(|(_, search)| *search).collect()
+}
+
+fn election(unclean: bool, elr: bool) -> Election {
+    match (unclean, elr) {
+        (false, false) => Election::Clean,
+        (false, true) => Election::CleanElr,
+        (true, false) => Election::Unclean,
+        (true, true) => Election::UncleanElr,
+    }
+}
+
+fn lost(setup: &Setup, log: Log) -> Vec<Search> {
+    let topic = setup.log(log).explored(setup.elr);
+    let setting = Setting {
+        acks: setup.acks(log),
+        min_insync_replicas: topic.min_isr,
+        election: election(topic.unclean, setup.elr),
+        lossy_crashes: setup.lossy_stops,
+        idempotence: false,
+    };
+    let mut bounds = ladder::bounds(&setting, Question::Lose);
+    if topic.min_isr > 2 {
+        // Two brokers cannot hold three copies, and three with a crash and a slow follower have too many states.
+        bounds.retain(|bound| bound.brokers > 2 && (bound.crashes == 0 || bound.shrinks == 0));
+    }
+    bounds.iter_mut().for_each(|bound| bound.brokers = bound.brokers.min(topic.replicas));
+    let search = |bound| Search::new(Goal::Log(Question::Lose, bound));
+    let mut searches: Vec<Search> = bounds.iter().copied().map(search).collect();
+    match (setting.acks, topic.replicas) {
+        (Acks::All, 2) => {
+            let bound = Bound { crashes: 0, lossy: 0, fences: 1, copies: 1, ..bounds[0] };
+            searches.push(Search { finding: Some(REQUEST_TWICE), ..search(bound) });
+        }
+        (Acks::All, 3) => searches.extend(reelection(&setting, Question::Lose)),
+        _ => {}
+    }
+    searches
+}
+
+/// Three elections among three replicas, if the question is about them. Every replica stays in sync, so it makes no
+/// difference who else could be elected.
+pub(super) fn reelection(setting: &Setting, question: Question) -> Option<Search> {
+    let base = Bound { records: 1, elections: 3, min_isr: setting.min_insync_replicas, ..NOTHING };
+    let bound = match question {
+        Question::Lose if setting.acks == Acks::All => Bound { acks_all: true, ..base },
+        Question::Reread => Bound { acks0: true, reads: true, ..base },
+        _ => return None,
+    };
+    Some(Search { finding: Some(REELECTED), ..Search::new(Goal::Log(question, bound)) })
+}
+
+/// A leader appends the same whatever min.insync.replicas is, so the searches use the value that allows the most.
+fn resent(setup: &Setup, question: Question) -> Vec<Search> {
+    let producer = &setup.producer;
+    let setting = Setting {
+        // A producer that never retries writes what one with acks=0 writes.
+        acks: if producer.retries { producer.acks } else { Acks::None },
+        min_insync_replicas: 1,
+        election: election(setup.topic.unclean, false),
+        lossy_crashes: setup.lossy_stops,
+        idempotence: producer.is_idempotent(),
+    };
+    let one_in_flight = question == Question::Reorder && producer.in_flight == 1;
+    let bounds = ladder::bounds(&setting, if one_in_flight { Question::ReorderInFlight1 } else { question });
+    let search = |bound: Bound| {
+        let brokers = bound.brokers.min(setup.topic.replicas);
+        Search::new(Goal::Log(question, Bound { brokers, ..bound }))
+    };
+    bounds.into_iter().map(search).collect()
+}
+
+fn in_group(setup: &Setup, faults: &[Fault], harm: GroupHarm) -> Vec<Search> {
+    let protocol = if setup.consumer.new_protocol { "consumer" } else { "classic" };
+    let commit = if setup.consumer.commits_first && !setup.producer.transactional { "before" } else { "after" };
+    let search = |&fault| Search::new(Goal::Group(harm, Reading { protocol, commit, fault }.bound()));
+    faults.iter().map(search).collect()
+}
+
+/// The two ways in which a group that has begun to read can be without an offset.
+fn reset(setup: &Setup) -> Vec<Search> {
+    let faults: &[Fault] = if setup.consumer.resets_to_latest { &[Fault::Crash, Fault::Retention] } else { &[] };
+    in_group(setup, faults, GroupHarm::Reset)
+}
+
+fn in_transactions(setup: &Setup, twice: bool) -> Vec<Search> {
+    let isolation = if setup.consumer.read_committed { Isolation::ReadCommitted } else { Isolation::ReadUncommitted };
+    let search = |fault: transactions::Fault| {
+        let bound = crate::transactions::Bound { older: !setup.kip_890, ..fault.bound() };
+        Search::new(Goal::Pipeline { twice, isolation, bound })
+    };
+    transactions::Fault::ALL.map(search).into()
+}
