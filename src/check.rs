@@ -21,6 +21,8 @@ use serde_json::json;
 
 use crate::report::{itf, page, print, save};
 
+pub(crate) use text::write_exchange;
+
 /// Explore every state of a model within a bound, and check the model's properties in each state.
 ///
 /// The last line says which promises the configuration does not make, and which kinds of faults were not explored.
@@ -206,10 +208,8 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         };
         save(path, &page::page("bellwether check", body))?;
     }
-    match (&args.itf, shown.first()) {
-        (Some(path), Some(exchange)) => save(path, &format!("{:#}\n", itf::itf(exchange)))?,
-        (Some(path), None) => eprintln!("there is no counterexample, so {} was not written", path.display()),
-        (None, _) => {}
+    if let Some(path) = &args.itf {
+        itf::save_first(path, shown.first().copied())?;
     }
     Ok(exit_code(&found.report))
 }

@@ -1,6 +1,17 @@
 //! `bellwether guarantees`: derives which promises hold in which configuration, and writes or checks the page about it.
+//! With a user's own settings, [`own`] answers for these instead.
 
+mod answers;
+mod clients;
+mod cluster;
+mod file;
+mod own;
 mod pages;
+mod question;
+mod server;
+mod settings;
+mod spring;
+mod words;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -14,17 +25,22 @@ use clap::builder::PossibleValuesParser;
 use crate::check::{Format, bytes, progress_bar};
 use crate::report::print;
 
-/// Derive which promises hold in which configuration.
+/// Say whether your settings can lose, repeat or reorder a record, or derive the table for all configurations.
 ///
-/// The configurations combine acks, min.insync.replicas, the kind of election, idempotence, and crashes that lose
+/// With any option under "Your own settings", the answer is a few sentences about them, each with its example or its
+/// bounds, and with the smallest change of settings that helps. Missing settings have Kafka's defaults.
+///
+/// Without one, the table is derived, which takes minutes. Its configurations combine acks, min.insync.replicas, the kind of election, idempotence, and crashes that lose
 /// records; for consumer groups, when members commit; for transactions, the protocol version, who commits the offsets,
 /// and the isolation level. Each row is an exploration of the full protocol: "may" comes with a shortest example,
 /// "never" with the bounds that were explored completely.
 ///
-/// Exit codes: 0 the table is derived; 1 something may happen that Kafka's documentation rules out, or the page is
-/// stale; 2 wrong usage; 3 stopped before every row was decided.
+/// Exit codes: 0 everything is answered; 1 a required promise does not hold, the table allows what Kafka's
+/// documentation rules out, or the page is stale; 2 wrong usage; 3 stopped before everything was decided.
 #[derive(clap::Args, Debug)]
 #[command(after_help = "Examples:
+  bellwether guarantees --config server.properties --producer producer.properties --require no-loss
+  bellwether guarantees --bootstrap localhost:9092 --client librdkafka --as kafka-4.4
   bellwether guarantees
   bellwether guarantees groups
   bellwether guarantees transactions
@@ -52,15 +68,20 @@ pub struct Args {
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Human)]
     format: Format,
+    #[command(flatten)]
+    own: question::OwnArgs,
 }
 
-/// Derives the table and prints it.
+/// Answers for the user's settings, or derives the table and prints it.
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     let limits = Limits {
         threads: args.threads.or(std::thread::available_parallelism().ok()).map_or(1, usize::from),
         max_memory: args.max_memory.unwrap_or(u64::MAX),
         max_time: args.max_seconds.map_or(Duration::MAX, Duration::from_secs),
     };
+    if args.own != question::OwnArgs::default() {
+        return own::run(&args.own, limits, args.format);
+    }
     // Read the page first: a missing file should fail at once, not after minutes of work.
     let known = match &args.check {
         Some(path) => Some(std::fs::read_to_string(path).with_context(|| path.display().to_string())?),

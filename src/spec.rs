@@ -12,6 +12,7 @@ use bellwether_model::bound;
 use bellwether_model::check::{Planned, planned};
 use bellwether_model::rules::Fate;
 use bellwether_trace::{Invariant, Judge, Kind, Rule};
+pub(crate) use pages::introduction;
 use serde_json::{Value, json};
 
 use self::pages::PAGES;

@@ -158,7 +158,7 @@ fn write_model(out: &mut String, model: &ModelReport, found: &Examination) -> Re
     writeln!(out)
 }
 
-fn write_exchange(out: &mut String, exchange: &Exchange) -> Result {
+pub(crate) fn write_exchange(out: &mut String, exchange: &Exchange) -> Result {
     (1..).zip(&exchange.steps).try_for_each(|(nth, step)| writeln!(out, "    {nth:>3}. {}", step.text))?;
     writeln!(out, "\n    {}", exchange.wrong)?;
     exchange.end().iter().try_for_each(|node| writeln!(out, "      {node}"))

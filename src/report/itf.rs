@@ -1,5 +1,7 @@
 //! A counterexample in the Informal Trace Format of Quint and Apalache (Apalache's ADR-015).
 
+use std::path::Path;
+
 use bellwether_model::bound;
 use bellwether_model::exchange::{Exchange, Fact, Node};
 use serde_json::{Map, Value, json};
@@ -7,8 +9,17 @@ use serde_json::{Map, Value, json};
 /// The variable that has the text of the last step.
 const STEP: &str = "step";
 
+/// Writes the first counterexample of a command, or says that there is none.
+pub(crate) fn save_first(path: &Path, first: Option<&Exchange>) -> anyhow::Result<()> {
+    let Some(exchange) = first else {
+        eprintln!("there is no counterexample, so {} was not written", path.display());
+        return Ok(());
+    };
+    super::save(path, &format!("{:#}\n", itf(exchange)))
+}
+
 /// Each node is a variable, whose value is a record of its facts.
-pub(crate) fn itf(exchange: &Exchange) -> Value {
+fn itf(exchange: &Exchange) -> Value {
     let steps = exchange.steps.iter().map(|step| (step.text.as_str(), &step.nodes));
     let all = std::iter::once(("", &exchange.start)).chain(steps);
     let states: Vec<Value> = all.enumerate().map(|(index, (step, nodes))| state(index, step, nodes)).collect();

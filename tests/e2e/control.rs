@@ -7,6 +7,7 @@ mod command;
 mod growth;
 mod guards;
 mod levels;
+mod losses;
 mod malformed;
 mod nodes;
 mod overlap;

@@ -1,4 +1,5 @@
-// Opens the pages of `check`, `validate` and `spec`, and the Explorer, in Chromium. With SCREENSHOTS=DIR, saves pictures.
+// Opens the pages of `check`, `guarantees`, `validate` and `spec`, and the Explorer, in Chromium.
+// With SCREENSHOTS=DIR, saves pictures.
 
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
@@ -72,6 +73,21 @@ test("the name of a topic stays text on the page of a rejection", async (t) => {
   assert.ok((await page.locator("g.step polygon").count()) > 0);
   assert.deepEqual(await cutOff(page), []);
   await picture(page, "validate");
+});
+
+test("the answers for a configuration lead to their examples and findings", async (t) => {
+  const file = join(folder, "<i>server.properties");
+  writeFileSync(file, "default.replication.factor=3\nmin.insync.replicas=2\n<u>acks=all\n<retries>=1\n");
+  const page = await written(t, ["guarantees", "--config", file, "--as", "kafka-4.4"], 0, "guarantees.html");
+  assert.ok((await page.locator("main").innerText()).includes("<i>server.properties: line 4: <retries> was not used"));
+  assert.equal(await page.locator("i, u, retries").count(), 0);
+  await picture(page, "guarantees");
+  await page.getByRole("link", { name: "An acknowledged record may be lost." }).click();
+  assert.match(await page.locator(".wrong").first().innerText(), /lacks record 0, which was acknowledged/);
+  assert.deepEqual(await cutOff(page), []);
+  await picture(page, "guarantees-example");
+  await page.getByRole("link", { name: "See the finding." }).first().click();
+  assert.match(await page.locator("h2:target + p").innerText(), /is then elected again/);
 });
 
 test("the specs lead from their summary to each rule's diagram", async (t) => {

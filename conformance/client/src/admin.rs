@@ -15,8 +15,8 @@ use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
 use super::{Client, ClientError, topic_name};
 
 /// `ConfigResource.Type.TOPIC` and `.BROKER`.
-const TOPIC: i8 = 2;
-const BROKER: i8 = 4;
+pub(super) const TOPIC: i8 = 2;
+pub(super) const BROKER: i8 = 4;
 /// `FeatureUpdate.UpgradeType.UPGRADE` and `.SAFE_DOWNGRADE`.
 const UPGRADE: i8 = 1;
 const SAFE_DOWNGRADE: i8 = 2;

@@ -6,6 +6,7 @@
 mod admin;
 mod connection;
 mod consumer;
+mod describe;
 mod groups;
 mod isolation;
 mod member;
@@ -458,7 +459,8 @@ fn topic_name(name: &str) -> TopicName {
 /// for old and new brokers; Fetch and ListOffsets carry leader epochs (KIP-320).
 fn spoken(api: ApiKey) -> Option<(i16, i16)> {
     Some(match api {
-        ApiKey::ApiVersions => (0, 0),
+        // Version 3 has the features. A new connection asks with version 0.
+        ApiKey::ApiVersions => (0, 3),
         ApiKey::Metadata => (7, 12),
         ApiKey::Produce => (7, 13),
         ApiKey::Fetch => (9, 13),
@@ -470,6 +472,7 @@ fn spoken(api: ApiKey) -> Option<(i16, i16)> {
         ApiKey::AlterPartitionReassignments => (1, 1),
         ApiKey::DeleteRecords => (0, 2),
         ApiKey::ElectLeaders => (1, 2),
+        ApiKey::DescribeConfigs => (1, 4),
         ApiKey::IncrementalAlterConfigs => (0, 1),
         // One group per request; later versions have a list.
         ApiKey::FindCoordinator => (1, 3),

@@ -16,7 +16,7 @@ mod listeners;
 #[cfg(test)]
 mod manual;
 mod neighbours;
-pub(crate) mod properties;
+pub mod properties;
 mod table;
 #[cfg(test)]
 mod tests;

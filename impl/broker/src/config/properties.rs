@@ -9,24 +9,26 @@ use std::str::Chars;
 
 /// One key of a file.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Entry {
+#[non_exhaustive]
+pub struct Entry {
     /// The line on which it starts, counted from 1.
-    pub(crate) line: usize,
-    pub(crate) key: String,
+    pub line: usize,
+    /// Its unescaped name.
+    pub key: String,
     /// Its unescaped value, including trailing blanks.
-    pub(crate) value: String,
+    pub value: String,
 }
 
 /// The line with the error, and the reason.
-pub(crate) type Malformed = (usize, String);
+pub type Malformed = (usize, String);
 
-/// Reads a file. Returns each key once, with its last value, in order of lines.
+/// Decodes and parses a file.
 pub(crate) fn read(bytes: &[u8]) -> Result<Vec<Entry>, Malformed> {
     parse(&decode(bytes)?)
 }
 
-/// Like [`read`], for decoded text.
-pub(crate) fn parse(text: &str) -> Result<Vec<Entry>, Malformed> {
+/// Returns each key of a decoded file once, with its last value, in order of lines.
+pub fn parse(text: &str) -> Result<Vec<Entry>, Malformed> {
     let mut last = BTreeMap::new();
     for (line, content) in logical_lines(text) {
         let (key, value) = split(&content).map_err(|why| (line, why))?;
@@ -37,7 +39,8 @@ pub(crate) fn parse(text: &str) -> Result<Vec<Entry>, Malformed> {
     Ok(entries)
 }
 
-fn decode(bytes: &[u8]) -> Result<String, Malformed> {
+/// The text of a file, in any of the encodings that editors use.
+pub fn decode(bytes: &[u8]) -> Result<String, Malformed> {
     let text = match bytes {
         [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
         [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),

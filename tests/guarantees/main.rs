@@ -1,6 +1,8 @@
 //! `bellwether guarantees` from outside: explorations that are cut short, and its page options. (Whether the page is up
 //! to date is a separate step of the gate, since it takes an optimised build; the model's tests cover parts of it.)
 
+mod own;
+#[path = "../support/mod.rs"]
 mod support;
 
 use std::process::Output;

@@ -1,0 +1,314 @@
+//! The defaults and spellings of each client. Its settings are translated to those of Java, and read under these.
+
+use anyhow::bail;
+use bellwether_model::guarantees::advice::{Change, Consumer, Idempotence, Producer};
+use bellwether_model::replication::Acks;
+
+use super::server;
+use super::settings::{Entry, Settings, letters};
+
+const ACKS: &str = "acks";
+const IDEMPOTENCE: &str = "enable.idempotence";
+const RETRIES: &str = "retries";
+const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
+const TRANSACTIONAL_ID: &str = "transactional.id";
+const AUTO_COMMIT: &str = "enable.auto.commit";
+/// Java lacks this one. With it, an offset is due for the next automatic commit before its record is processed.
+const AUTO_STORE: &str = "enable.auto.offset.store";
+const RESET: &str = "auto.offset.reset";
+const ISOLATION: &str = "isolation.level";
+const PROTOCOL: &str = "group.protocol";
+
+/// The settings of clients that are often looked for in a broker's file.
+pub(super) const NAMES: [&str; 6] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT, AUTO_COMMIT, RESET];
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
+pub(super) enum Client {
+    Java,
+    Librdkafka,
+    FranzGo,
+    Sarama,
+    KafkaPython,
+    Kafkajs,
+}
+
+/// A client's name for a setting, Java's name for it, and the values that differ. The first of each is the usual one.
+type Spelling = (&'static str, &'static str, &'static [(&'static str, &'static str)]);
+
+/// For an option whose presence turns something off.
+const DISABLES: &[(&str, &str)] = &[("true", "false"), ("", "false"), ("false", "true")];
+
+const LIBRDKAFKA: &[Spelling] = &[
+    (ACKS, ACKS, &[]),
+    ("request.required.acks", ACKS, &[]),
+    (RETRIES, RETRIES, &[]),
+    ("message.send.max.retries", RETRIES, &[]),
+    ("max.in.flight", IN_FLIGHT, &[]),
+    (AUTO_STORE, AUTO_STORE, &[]),
+    (
+        RESET,
+        RESET,
+        &[
+            ("earliest", "earliest"),
+            ("smallest", "earliest"),
+            ("beginning", "earliest"),
+            ("largest", "latest"),
+            ("end", "latest"),
+            ("error", "none"),
+        ],
+    ),
+];
+
+const FRANZ_GO: &[Spelling] = &[
+    ("RequiredAcks", ACKS, &[("AllISRAcks", "all"), ("LeaderAck", "1"), ("NoAck", "0")]),
+    ("DisableIdempotentWrite", IDEMPOTENCE, DISABLES),
+    ("RecordRetries", RETRIES, &[]),
+    ("MaxProduceRequestsInflightPerBroker", IN_FLIGHT, &[]),
+    ("TransactionalID", TRANSACTIONAL_ID, &[]),
+    ("DisableAutoCommit", AUTO_COMMIT, DISABLES),
+    ("GreedyAutoCommit", AUTO_STORE, &[("true", "true"), ("", "true")]),
+    ("ConsumeResetOffset", RESET, &[("AtStart", "earliest"), ("AtEnd", "latest"), ("NoResetOffset", "none")]),
+    ("FetchIsolationLevel", ISOLATION, &[("ReadCommitted", "read_committed"), ("ReadUncommitted", "read_uncommitted")]),
+];
+
+const SARAMA: &[Spelling] = &[
+    ("Producer.RequiredAcks", ACKS, &[("WaitForAll", "all"), ("WaitForLocal", "1"), ("NoResponse", "0")]),
+    ("Producer.Idempotent", IDEMPOTENCE, &[]),
+    ("Producer.Retry.Max", RETRIES, &[]),
+    ("Net.MaxOpenRequests", IN_FLIGHT, &[]),
+    ("Producer.Transaction.ID", TRANSACTIONAL_ID, &[]),
+    ("Consumer.Offsets.AutoCommit.Enable", AUTO_COMMIT, &[]),
+    (
+        "Consumer.Offsets.Initial",
+        RESET,
+        &[("OffsetOldest", "earliest"), ("OffsetNewest", "latest"), ("-2", "earliest"), ("-1", "latest")],
+    ),
+    (
+        "Consumer.IsolationLevel",
+        ISOLATION,
+        &[("ReadCommitted", "read_committed"), ("ReadUncommitted", "read_uncommitted")],
+    ),
+];
+
+const KAFKA_PYTHON: &[Spelling] = &[
+    ("enable_idempotence", IDEMPOTENCE, &[]),
+    ("max_in_flight_requests_per_connection", IN_FLIGHT, &[]),
+    ("transactional_id", TRANSACTIONAL_ID, &[]),
+    ("enable_auto_commit", AUTO_COMMIT, &[]),
+    ("auto_offset_reset", RESET, &[]),
+    ("isolation_level", ISOLATION, &[]),
+];
+
+const KAFKAJS: &[Spelling] = &[
+    (ACKS, ACKS, &[("-1", "all")]),
+    ("idempotent", IDEMPOTENCE, &[]),
+    ("retry.retries", RETRIES, &[]),
+    ("maxInFlightRequests", IN_FLIGHT, &[("null", "inf")]),
+    ("transactionalId", TRANSACTIONAL_ID, &[]),
+    ("autoCommit", AUTO_COMMIT, &[]),
+    ("fromBeginning", RESET, &[("true", "earliest"), ("false", "latest")]),
+    ("readUncommitted", ISOLATION, &[("false", "read_committed"), ("true", "read_uncommitted")]),
+];
+
+impl Client {
+    pub(super) fn name(self) -> String {
+        clap::ValueEnum::to_possible_value(&self).map(|value| value.get_name().to_owned()).unwrap_or_default()
+    }
+
+    fn spellings(self) -> &'static [Spelling] {
+        match self {
+            Client::Java => &[],
+            Client::Librdkafka => LIBRDKAFKA,
+            Client::FranzGo => FRANZ_GO,
+            Client::Sarama => SARAMA,
+            Client::KafkaPython => KAFKA_PYTHON,
+            Client::Kafkajs => KAFKAJS,
+        }
+    }
+
+    /// Five in flight also stands for the larger defaults of librdkafka and KafkaJS, which idempotence lowers.
+    fn default_producer(self) -> Producer {
+        let (acks, idempotence, in_flight, idempotent_in_flight) = match self {
+            Client::Java | Client::KafkaPython => (Acks::All, Idempotence::IfPossible, 5, 5),
+            Client::Librdkafka => (Acks::All, Idempotence::Off, 5, 5),
+            Client::FranzGo => (Acks::All, Idempotence::On, 1, 5),
+            Client::Sarama => (Acks::One, Idempotence::Off, 5, 1),
+            Client::Kafkajs => (Acks::All, Idempotence::Off, 5, u32::MAX),
+        };
+        Producer { acks, idempotence, retries: true, in_flight, idempotent_in_flight, transactional: false }
+    }
+
+    pub(super) fn producer(self, entries: Vec<Entry>, notes: &mut Vec<String>) -> anyhow::Result<Producer> {
+        let (mut settings, mut producer) = (self.translated(entries), self.default_producer());
+        let acks = [("all", Acks::All), ("-1", Acks::All), ("1", Acks::One), ("0", Acks::None)];
+        producer.acks = settings.choice(ACKS, &acks)?.unwrap_or(producer.acks);
+        producer.retries = settings.number(RETRIES, 0)? != Some(0);
+        producer.in_flight = settings.number(IN_FLIGHT, 1)?.unwrap_or(producer.in_flight);
+        producer.transactional = settings.get(TRANSACTIONAL_ID).is_some_and(|id| !id.word().is_empty());
+        producer.idempotence = match settings.switch(IDEMPOTENCE)? {
+            Some(true) => Idempotence::On,
+            Some(false) => Idempotence::Off,
+            None if producer.transactional => Idempotence::On,
+            None => producer.idempotence,
+        };
+        settings.warn("processing.guarantee", |_| true, "was not understood: it is a setting of Kafka Streams.");
+        notes.extend(settings.finish(&self.misplaced()));
+
+        // Java gives up idempotence for acks and retries, but not for the number of requests in flight.
+        let too_many = producer.in_flight > producer.idempotent_in_flight && producer.idempotence != Idempotence::Off;
+        let needs = self.words(&producer.conflicts());
+        if producer.idempotence == Idempotence::Off && producer.transactional {
+            bail!("the client {} would not start: transactions need {}", self.name(), self.word(Change::Idempotence));
+        } else if !producer.is_valid() || self == Client::Java && too_many {
+            bail!("the client {} would not start: idempotence is on, and needs {needs}", self.name());
+        } else if producer.idempotence == Idempotence::IfPossible && !producer.is_idempotent() {
+            notes.push(format!("The client silently turns idempotence off, because that needs {needs}."));
+        }
+        Ok(producer)
+    }
+
+    pub(super) fn consumer(self, entries: Vec<Entry>, notes: &mut Vec<String>) -> anyhow::Result<Consumer> {
+        // A group that starts some time back can miss a record, like one that starts at the end.
+        let by_duration = |entry: Entry| match entry.is(RESET) && entry.word().starts_with("by_duration:") {
+            true => Entry { value: "latest".to_owned(), ..entry },
+            false => entry,
+        };
+        let mut settings = self.translated(entries.into_iter().map(by_duration).collect());
+        let auto_commit = settings.switch(AUTO_COMMIT)?.unwrap_or(true);
+        let stores_first = match self {
+            Client::Librdkafka | Client::FranzGo => settings.switch(AUTO_STORE)?.unwrap_or(self == Client::Librdkafka),
+            _ => false,
+        };
+        let latest = settings.choice(RESET, &[("earliest", false), ("latest", true), ("none", false)])?;
+        let levels = [("read_committed", true), ("read_uncommitted", false)];
+        let read_committed = settings.choice(ISOLATION, &levels)?;
+        let new_protocol = settings.choice(PROTOCOL, &[("classic", false), ("consumer", true)])?;
+        notes.extend(settings.finish(&self.misplaced()));
+        Ok(Consumer {
+            commits_first: auto_commit && stores_first,
+            resets_to_latest: latest.unwrap_or(self != Client::FranzGo),
+            new_protocol: new_protocol.unwrap_or(false),
+            read_committed: read_committed.unwrap_or(matches!(self, Client::Librdkafka | Client::Kafkajs)),
+        })
+    }
+
+    fn translated(self, entries: Vec<Entry>) -> Settings {
+        let translate = |entry: Entry| {
+            let Some((_, java, values)) = self.spellings().iter().find(|(own, ..)| entry.is(own)) else { return entry };
+            // Go's values come with their package, and may be calls: `kgo.NewOffset().AtEnd()`.
+            let word = entry.word();
+            let last = word.rsplit('.').next().unwrap_or_default().trim_end_matches("()");
+            let same = |own: &str| own.eq_ignore_ascii_case(last);
+            let value = values.iter().find(|(own, _)| same(own)).map_or(entry.value, |(_, java)| (*java).to_owned());
+            Entry { place: entry.place, key: (*java).to_owned(), value }
+        };
+        Settings::new(entries.into_iter().map(translate).collect())
+    }
+
+    /// The names of brokers' settings, and of other clients', with their owners.
+    fn misplaced(self) -> Vec<(&'static str, String)> {
+        let mut all: Vec<_> = server::NAMES.iter().map(|name| (*name, "brokers or topics".to_owned())).collect();
+        for other in <Client as clap::ValueEnum>::value_variants().iter().filter(|other| **other != self) {
+            let is_own = |(own, java, _): &&Spelling| letters(own) != letters(java) || *own == AUTO_STORE;
+            let names = other.spellings().iter().filter(is_own).map(|(own, ..)| *own);
+            let unknown = names.filter(|name| !self.spellings().iter().any(|(own, ..)| own == name));
+            all.extend(unknown.map(|name| (name, format!("another client (--client {})", other.name()))));
+        }
+        all
+    }
+
+    /// A setting of Java's, as this client spells it.
+    fn spell(self, name: &str, value: &str) -> String {
+        let Some((own, _, values)) = self.spellings().iter().find(|(_, java, _)| *java == name) else {
+            return format!("{name}={value}");
+        };
+        format!("{own}={}", values.iter().find(|(_, java)| *java == value).map_or(value, |(own, _)| own))
+    }
+
+    fn words(self, changes: &[Change]) -> String {
+        changes.iter().map(|change| self.word(*change)).collect::<Vec<_>>().join(" and ")
+    }
+
+    /// A change to the settings of a client; empty for other changes.
+    pub(super) fn word(self, change: Change) -> String {
+        match change {
+            Change::AcksAll => self.spell(ACKS, "all"),
+            Change::Retries => self.spell(RETRIES, "10"),
+            Change::InFlight(most) => self.spell(IN_FLIGHT, &most.to_string()),
+            Change::Idempotence => self.spell(IDEMPOTENCE, "true"),
+            Change::Transactions => self.spell(TRANSACTIONAL_ID, "ID") + " (commit the offsets in the transaction)",
+            Change::CommitAfter if self == Client::FranzGo => self.spell(AUTO_STORE, "false"),
+            Change::CommitAfter => self.spell(AUTO_STORE, "false") + " (store each offset after processing)",
+            Change::ResetToEarliest => self.spell(RESET, "earliest"),
+            Change::ReadCommitted => self.spell(ISOLATION, "read_committed"),
+            _ => String::new(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::ValueEnum as _;
+
+    use super::*;
+
+    fn entries(text: &str) -> Vec<Entry> {
+        let entry = |word: &str| {
+            let (key, value) = word.split_once('=').unwrap_or((word, ""));
+            Entry { place: "file".into(), key: key.into(), value: value.into() }
+        };
+        text.split_whitespace().map(entry).collect()
+    }
+
+    #[test]
+    fn each_client_reads_the_changes_that_are_proposed_for_it() {
+        for &client in Client::value_variants() {
+            let written = |changes: &[Change]| {
+                changes.iter().flat_map(|change| entries(&client.word(*change)).into_iter().take(1)).collect()
+            };
+            let mut notes = Vec::new();
+            let changes =
+                [Change::AcksAll, Change::Retries, Change::InFlight(1), Change::Idempotence, Change::Transactions];
+            let producer = client.producer(written(&changes), &mut notes).unwrap();
+            assert!(producer.is_idempotent() && producer.transactional && producer.in_flight == 1, "{client:?}");
+            let consumer =
+                client.consumer(written(&[Change::ResetToEarliest, Change::ReadCommitted]), &mut notes).unwrap();
+            assert!(!consumer.resets_to_latest && consumer.read_committed, "{client:?}");
+            assert_eq!(notes, [""; 0], "{client:?}");
+        }
+    }
+
+    #[test]
+    fn values_are_read_as_each_language_writes_them() {
+        let producer = |client: Client, text| client.producer(entries(text), &mut Vec::new()).unwrap();
+        assert_eq!(producer(Client::Sarama, "Producer.RequiredAcks=sarama.NoResponse").acks, Acks::None);
+        assert_eq!(producer(Client::Kafkajs, "acks=1").acks, Acks::One);
+        assert_eq!(producer(Client::FranzGo, "RequiredAcks=kgo.LeaderAck() DisableIdempotentWrite()").acks, Acks::One);
+        assert!(!producer(Client::KafkaPython, "enable_idempotence=False acks='all'").is_idempotent());
+        assert!(!producer(Client::Librdkafka, "message.send.max.retries=0").retries);
+
+        let consumer = |client: Client, text| client.consumer(entries(text), &mut Vec::new()).unwrap();
+        assert!(consumer(Client::FranzGo, "ConsumeResetOffset=kgo.NewOffset().AtEnd()").resets_to_latest);
+        assert!(consumer(Client::Java, "auto.offset.reset=by_duration:PT1.5S").resets_to_latest);
+        assert!(
+            consumer(Client::FranzGo, "GreedyAutoCommit").commits_first
+                && consumer(Client::Librdkafka, "").commits_first
+        );
+        assert!(!consumer(Client::Librdkafka, "enable.auto.offset.store=false").commits_first);
+        assert!(!consumer(Client::Java, "enable.auto.offset.store=true").commits_first);
+    }
+
+    #[test]
+    fn a_producer_that_would_not_start_is_an_error() {
+        for (client, text, needs) in [
+            (Client::Java, "acks=1 enable.idempotence=true", "acks=all"),
+            (Client::Java, "max.in.flight.requests.per.connection=6", "connection=5"),
+            (Client::Java, "transactional.id=a enable.idempotence=false", "enable.idempotence=true"),
+            (Client::FranzGo, "RequiredAcks=LeaderAck", "RequiredAcks=AllISRAcks"),
+            (Client::Sarama, "Producer.Idempotent=true", "WaitForAll and Net.MaxOpenRequests=1"),
+        ] {
+            let error = client.producer(entries(text), &mut Vec::new()).unwrap_err().to_string();
+            assert!(error.contains("would not start") && error.ends_with(needs), "{error}");
+        }
+    }
+}

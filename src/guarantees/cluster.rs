@@ -1,0 +1,115 @@
+//! `guarantees --bootstrap`: reads how a running cluster replicates each topic. It changes nothing.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use anyhow::{Context as _, bail};
+use bellwether_client::{Client, ClientConfig, ClientError, ResponseError};
+use bellwether_model::guarantees::advice::Topic;
+
+use super::server::{self, CLEANUP, COMPACTED, FEATURES, MIN_ISR, Server, UNCLEAN};
+use super::settings::{Entry, Settings, printable};
+
+/// What was read of a cluster.
+pub(super) struct Cluster {
+    pub(super) server: Server,
+    pub(super) topics: BTreeMap<String, Topic>,
+    /// The topics whose settings could not be read, each with the error.
+    pub(super) unread: BTreeMap<String, String>,
+}
+
+/// `command_config` has the entries of Kafka's usual client file.
+pub(super) fn read(
+    bootstrap: &[String],
+    command_config: Vec<Entry>,
+    notes: &mut Vec<String>,
+) -> anyhow::Result<Cluster> {
+    let config = client_config(command_config)?;
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let read = runtime.block_on(async {
+        let client = Client::connect(bootstrap, config).await?;
+        let server = read_brokers(&client, notes).await?;
+        read_topics(&client, server, notes).await
+    });
+    read.with_context(|| format!("--bootstrap {}", printable(&bootstrap.join(","))))
+}
+
+fn client_config(entries: Vec<Entry>) -> anyhow::Result<ClientConfig> {
+    let mut settings = Settings::new(entries);
+    if let Some(entry) = settings.get("security.protocol").filter(|entry| entry.word() != "plaintext") {
+        return Err(entry.wrong("PLAINTEXT: this command has no TLS and no SASL"));
+    }
+    let timeout_ms = settings.number("request.timeout.ms", 1)?.unwrap_or(30_000);
+    Ok(ClientConfig {
+        client_id: settings.get("client.id").map_or_else(|| "bellwether-guarantees".to_owned(), |entry| entry.value),
+        request_timeout: Duration::from_millis(timeout_ms.into()),
+        patience: Duration::from_secs(2),
+        backoff: Duration::from_millis(200),
+        ..ClientConfig::default()
+    })
+}
+
+fn entries(place: &str, values: impl IntoIterator<Item = (String, String)>) -> Vec<Entry> {
+    values.into_iter().map(|(key, value)| Entry { place: place.to_owned(), key, value }).collect()
+}
+
+async fn read_brokers(client: &Client, notes: &mut Vec<String>) -> anyhow::Result<Server> {
+    let (levels, brokers) = (client.features().await?, client.broker_configs(&server::NAMES).await?);
+    let Some((id, first)) = brokers.first_key_value() else { bail!("the cluster has no broker") };
+    for name in server::NAMES {
+        if let Some((other, _)) = brokers.iter().find(|(_, configs)| configs.get(name) != first.get(name)) {
+            notes
+                .push(format!("Brokers {id} and {other} differ in {name}. The answers may depend on which was asked."));
+        }
+    }
+    let features = FEATURES.map(|name| (name.to_owned(), levels.get(name).copied().unwrap_or(0).to_string()));
+    server::server(entries(&format!("broker {id}"), first.clone().into_iter().chain(features)), notes)
+}
+
+async fn read_topics(client: &Client, server: Server, notes: &mut Vec<String>) -> anyhow::Result<Cluster> {
+    let all = client.all_topics().await?;
+    let names: Vec<&str> = all.keys().map(String::as_str).collect();
+    let mut configs = client.topic_configs(&names, &[MIN_ISR, UNCLEAN, CLEANUP]).await?;
+    let mut cluster = Cluster { server, topics: BTreeMap::new(), unread: BTreeMap::new() };
+    let (mut compacted, mut behind) = (Vec::new(), Vec::new());
+    for (name, topic) in all {
+        let own = configs.remove(&name).filter(|own| own.as_ref().map_or(true, |own| own.contains_key(MIN_ISR)));
+        let own = own.unwrap_or_else(|| Err(ClientError::Incomplete("DescribeConfigs".into())));
+        let (topic, own) = match topic.and_then(|topic| Ok((topic, own?))) {
+            Ok(both) => both,
+            // It was deleted a moment ago.
+            Err(error) if error.broker_error() == Some(ResponseError::UnknownTopicOrPartition) => continue,
+            Err(error) => {
+                cluster.unread.insert(name, error.to_string());
+                continue;
+            }
+        };
+        if !name.starts_with("__") && own.get(CLEANUP).is_some_and(|policy| server::is_compacted(policy)) {
+            compacted.push(name.clone());
+        }
+        if topic.partitions.values().any(|partition| partition.isr.len() < partition.replicas.len()) {
+            behind.push(name.clone());
+        }
+        // A topic is as safe as its weakest partition.
+        let fewest = topic.partitions.values().map(|partition| partition.replicas.len()).min().unwrap_or(1);
+        let default = Topic { replicas: u32::try_from(fewest)?.max(1), ..server.topic };
+        let read = server::topic(default, entries(&printable(&name), own), &mut Vec::new())?;
+        cluster.topics.insert(name, read);
+    }
+    if !compacted.is_empty() {
+        notes.push(format!("Compaction was not explored: {COMPACTED}. It is on for {}.", some_of(&compacted)));
+    }
+    if !behind.is_empty() {
+        notes.push(format!("The answers assume that all replicas are in sync. They are not in {}.", some_of(&behind)));
+    }
+    Ok(cluster)
+}
+
+/// The first few names, and how many more there are.
+pub(super) fn some_of(names: &[String]) -> String {
+    let first: Vec<String> = names.iter().take(5).map(|name| printable(name)).collect();
+    match names.len() - first.len() {
+        0 => first.join(", "),
+        more => format!("{} and {more} more", first.join(", ")),
+    }
+}

@@ -1,0 +1,182 @@
+//! Reads a file of settings: Java's properties, or YAML and JSON, whose nested keys are joined with dots.
+
+use std::collections::HashMap;
+use std::io::Read as _;
+use std::path::Path;
+
+use anyhow::{Context as _, anyhow, ensure};
+use bellwether_broker::properties::{self, Malformed};
+use saphyr_parser::{Event, Parser};
+
+use super::settings::{Entry, printable};
+
+/// The largest file.
+const MOST_BYTES: u64 = 1 << 20;
+/// The most that the keys and values of a YAML file may take once they are joined, and its aliases are replaced.
+const MOST_EXPANDED: usize = 16 << 20;
+
+/// A setting on its line.
+type Line = (usize, String, String);
+
+/// The entries of each document in a file.
+pub(super) fn read(path: &Path) -> anyhow::Result<Vec<Vec<Entry>>> {
+    let name = printable(&path.display().to_string());
+    let mut bytes = Vec::new();
+    let file = std::fs::File::open(path);
+    file.and_then(|file| file.take(MOST_BYTES + 1).read_to_end(&mut bytes)).with_context(|| name.clone())?;
+    ensure!(bytes.len() as u64 <= MOST_BYTES, "{name}: a file of settings may have at most 1 MiB");
+    let extension = path.extension().unwrap_or_default().to_ascii_lowercase();
+    let parse = if ["yml", "yaml", "json"].iter().any(|known| extension == *known) { yaml } else { java };
+    let documents = properties::decode(&bytes).and_then(|text| parse(&text));
+    let documents = documents.map_err(|(line, why)| anyhow!("{name}: line {line}: {why}"))?;
+    let entry = |(line, key, value): Line| Entry { place: format!("{name}: line {line}"), key, value };
+    Ok(documents.into_iter().map(|lines| lines.into_iter().map(entry).collect()).collect())
+}
+
+/// In Spring, a line `#---` starts another document.
+fn java(text: &str) -> Result<Vec<Vec<Line>>, Malformed> {
+    let text = text.replace("\r\n", "\n").replace('\r', "\n");
+    let lines: Vec<&str> = text.lines().collect();
+    let (mut documents, mut before) = (Vec::new(), 0);
+    for part in lines.split(|line| matches!(line.trim_end(), "#---" | "!---")) {
+        let entries = properties::parse(&part.join("\n")).map_err(|(line, why)| (before + line, why))?;
+        documents.push(entries.into_iter().map(|entry| (before + entry.line, entry.key, entry.value)).collect());
+        before += part.len() + 1;
+    }
+    Ok(documents)
+}
+
+/// A mapping or a list that has begun.
+struct Open {
+    /// The length of the path before its own key.
+    outer: usize,
+    /// The index of its first line.
+    first: usize,
+    anchor: usize,
+    is_list: bool,
+    /// The key that waits for its value.
+    key: Option<String>,
+}
+
+/// Turns the events of a YAML parser into lines.
+#[derive(Default)]
+struct Flattener {
+    lines: Vec<Line>,
+    open: Vec<Open>,
+    path: String,
+    /// What each anchor stands for, with keys relative to it.
+    anchors: HashMap<usize, Vec<Line>>,
+    expanded: usize,
+}
+
+fn yaml(text: &str) -> Result<Vec<Vec<Line>>, Malformed> {
+    let (mut documents, mut flattener) = (Vec::new(), Flattener::default());
+    for event in Parser::new_from_str(text) {
+        let (event, span) = event.map_err(|error| (error.marker().line(), error.info().to_owned()))?;
+        if event == Event::DocumentEnd {
+            documents.push(std::mem::take(&mut flattener.lines));
+        }
+        flattener.take(event, span.start.line()).map_err(|why| (span.start.line(), why.to_owned()))?;
+    }
+    // Keys are built with a dot before each part.
+    let trimmed = |(line, key, value): Line| (line, key.trim_start_matches('.').to_owned(), value);
+    Ok(documents.into_iter().map(|lines| lines.into_iter().map(trimmed).collect()).collect())
+}
+
+impl Flattener {
+    fn take(&mut self, event: Event<'_>, line: usize) -> Result<(), &'static str> {
+        let wants_key = self.open.last().is_some_and(|open| !open.is_list && open.key.is_none());
+        match event {
+            Event::Scalar(key, ..) if wants_key => {
+                self.open.iter_mut().rev().take(1).for_each(|open| open.key = Some(key.to_string()))
+            }
+            Event::Alias(_) | Event::MappingStart(..) | Event::SequenceStart(..) if wants_key => {
+                return Err("a key must be plain text");
+            }
+            Event::Scalar(..) if self.open.is_empty() => {}
+            Event::Scalar(value, _, anchor, _) => {
+                let lines = vec![(line, String::new(), value.into_owned())];
+                self.add(&lines)?;
+                self.anchors.insert(anchor, lines);
+            }
+            Event::Alias(anchor) => self.add(&self.anchors.get(&anchor).cloned().unwrap_or_default())?,
+            Event::MappingStart(anchor, _) => self.begin(anchor, false),
+            Event::SequenceStart(anchor, _) => self.begin(anchor, true),
+            Event::MappingEnd | Event::SequenceEnd => self.end()?,
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// The part of the path that the next value gets. Items of a list, and what `<<` merges in, get none.
+    fn next_key(&mut self) -> String {
+        let key = self.open.last_mut().and_then(|open| open.key.take());
+        key.filter(|key| key != "<<").map_or_else(String::new, |key| format!(".{key}"))
+    }
+
+    fn add(&mut self, lines: &[Line]) -> Result<(), &'static str> {
+        let own = self.next_key();
+        for (line, key, value) in lines {
+            self.count(self.path.len() + own.len() + key.len() + value.len())?;
+            self.lines.push((*line, format!("{}{own}{key}", self.path), value.clone()));
+        }
+        Ok(())
+    }
+
+    fn begin(&mut self, anchor: usize, is_list: bool) {
+        let (outer, own) = (self.path.len(), self.next_key());
+        self.path.push_str(&own);
+        self.open.push(Open { outer, first: self.lines.len(), anchor, is_list, key: None });
+    }
+
+    fn end(&mut self) -> Result<(), &'static str> {
+        let Some(open) = self.open.pop() else { return Ok(()) };
+        if open.anchor != 0 {
+            let inside = self.lines[open.first..].iter();
+            let relative: Vec<Line> =
+                inside.map(|(line, key, value)| (*line, key[self.path.len()..].to_owned(), value.clone())).collect();
+            relative.iter().try_for_each(|(_, key, value)| self.count(key.len() + value.len()))?;
+            self.anchors.insert(open.anchor, relative);
+        }
+        self.path.truncate(open.outer);
+        Ok(())
+    }
+
+    fn count(&mut self, bytes: usize) -> Result<(), &'static str> {
+        self.expanded += bytes + size_of::<Line>();
+        if self.expanded > MOST_EXPANDED {
+            Err("with its keys and aliases written out, it has over 16 MiB")
+        } else {
+            Ok(())
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn flat(documents: Result<Vec<Vec<Line>>, Malformed>) -> Vec<String> {
+        let line = |(line, key, value): &Line| format!("{line}:{key}={value}");
+        documents.unwrap().iter().map(|lines| lines.iter().map(line).collect::<Vec<_>>().join(" ")).collect()
+    }
+
+    #[test]
+    fn nested_keys_are_joined_and_aliases_replaced() {
+        let text = "base: &b\n  x: &one 1\na:\n  <<: *b\n  y.z: *one\n  list: [p, q]\n---\nc: {d: 'e'}\n";
+        assert_eq!(flat(yaml(text)), ["2:base.x=1 2:a.x=1 2:a.y.z=1 6:a.list=p 6:a.list=q", "8:c.d=e"]);
+    }
+
+    #[test]
+    fn documents_of_a_properties_file_keep_their_line_numbers() {
+        assert_eq!(flat(java("a=1\r\n#---\r\n\r\na=2")), ["1:a=1", "4:a=2"]);
+        assert_eq!(java("#---\na=\\u1").unwrap_err().0, 2);
+    }
+
+    #[test]
+    fn aliases_that_multiply_are_refused() {
+        let level = |n: usize| format!("a{n}: &a{n} [{}]\n", vec![format!("*a{}", n - 1); 9].join(","));
+        let text = "a0: &a0 x\n".to_owned() + &(1..30).map(level).collect::<String>();
+        assert!(yaml(&text).unwrap_err().1.contains("16 MiB"));
+    }
+}

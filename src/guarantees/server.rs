@@ -1,0 +1,112 @@
+//! Reads the settings of brokers and topics. Missing ones have Kafka's defaults.
+
+use bellwether_model::guarantees::advice::{Change, Log, Topic};
+
+use super::clients;
+use super::settings::{Entry, Settings};
+
+const REPLICAS: &str = "default.replication.factor";
+pub(super) const MIN_ISR: &str = "min.insync.replicas";
+pub(super) const UNCLEAN: &str = "unclean.leader.election.enable";
+const OFFSETS_REPLICAS: &str = "offsets.topic.replication.factor";
+const TRANSACTIONS_REPLICAS: &str = "transaction.state.log.replication.factor";
+const TRANSACTIONS_MIN_ISR: &str = "transaction.state.log.min.isr";
+const REPLICA_SELECTOR: &str = "replica.selector.class";
+pub(super) const CLEANUP: &str = "cleanup.policy";
+/// In Kafka these two are features of the cluster. A file may name them all the same.
+pub(super) const FEATURES: [&str; 2] = ["eligible.leader.replicas.version", "transaction.version"];
+
+/// The settings of a broker that the answers depend on.
+pub(super) const NAMES: [&str; 7] =
+    [REPLICAS, MIN_ISR, UNCLEAN, OFFSETS_REPLICAS, TRANSACTIONS_REPLICAS, TRANSACTIONS_MIN_ISR, REPLICA_SELECTOR];
+
+pub(super) const COMPACTED: &str = "a consumer that falls behind misses the records that compaction removes";
+const FLUSHED: &str = "was not used. If every record is flushed before it is acknowledged, try --lossy-stops 0.";
+
+/// How a cluster creates its topics, and its features.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct Server {
+    pub(super) topic: Topic,
+    pub(super) offsets: Topic,
+    pub(super) transactions: Topic,
+    pub(super) elr: bool,
+    pub(super) kip_890: bool,
+}
+
+pub(super) fn server(entries: Vec<Entry>, notes: &mut Vec<String>) -> anyhow::Result<Server> {
+    let mut settings = Settings::new(entries);
+    let is_set = |value: &str| !value.is_empty();
+    let zookeeper =
+        settings.warn("zookeeper.connect", is_set, "is set, but the models describe only clusters with KRaft.");
+    settings.warn(REPLICA_SELECTOR, is_set, "lets consumers read from followers, which was not explored.");
+    settings.warn("log.flush.interval.messages", |value| value == "1", FLUSHED);
+    settings.warn("log.cleanup.policy", is_compacted, &format!("was not explored: {COMPACTED}."));
+    let topic = Topic {
+        replicas: settings.number(REPLICAS, 1)?.unwrap_or(1),
+        min_isr: settings.number(MIN_ISR, 1)?.unwrap_or(1),
+        unclean: settings.switch(UNCLEAN)?.unwrap_or(false),
+    };
+    let [elr, transaction_version] = FEATURES;
+    let server = Server {
+        topic,
+        offsets: Topic { replicas: settings.number(OFFSETS_REPLICAS, 1)?.unwrap_or(3), ..topic },
+        // Kafka creates this one with settings of its own (`TransactionStateManager.transactionTopicConfigs`).
+        transactions: Topic {
+            replicas: settings.number(TRANSACTIONS_REPLICAS, 1)?.unwrap_or(3),
+            min_isr: settings.number(TRANSACTIONS_MIN_ISR, 1)?.unwrap_or(2),
+            unclean: false,
+        },
+        elr: settings.number(elr, 0)?.map_or(!zookeeper, |level| level > 0),
+        kip_890: settings.number(transaction_version, 0)?.map_or(!zookeeper, |level| level > 1),
+    };
+    notes.extend(settings.finish(&misplaced()));
+    Ok(server)
+}
+
+/// A topic with these settings of its own.
+pub(super) fn topic(default: Topic, entries: Vec<Entry>, notes: &mut Vec<String>) -> anyhow::Result<Topic> {
+    let mut settings = Settings::new(entries);
+    settings.warn("flush.messages", |value| value == "1", FLUSHED);
+    settings.warn(CLEANUP, is_compacted, &format!("was not explored: {COMPACTED}."));
+    let min_isr = settings.number(MIN_ISR, 1)?.unwrap_or(default.min_isr);
+    let unclean = settings.switch(UNCLEAN)?.unwrap_or(default.unclean);
+    let mut misplaced = misplaced();
+    misplaced.extend(NAMES.iter().chain(&FEATURES).map(|name| (*name, "brokers (--config)".to_owned())));
+    notes.extend(settings.finish(&misplaced));
+    Ok(Topic { min_isr, unclean, ..default })
+}
+
+pub(super) fn is_compacted(policy: &str) -> bool {
+    policy.contains("compact")
+}
+
+fn misplaced() -> Vec<(&'static str, String)> {
+    let of_clients = clients::NAMES.iter().map(|name| (*name, "clients (--producer, --consumer)".to_owned()));
+    of_clients.chain([("replication.factor", "the request that creates a topic (--replicas)".to_owned())]).collect()
+}
+
+pub(super) fn internal_name(log: Log) -> Option<&'static str> {
+    match log {
+        Log::Topic => None,
+        Log::Offsets => Some("__consumer_offsets"),
+        Log::Transactions => Some("__transaction_state"),
+    }
+}
+
+/// A change to the settings of a cluster. `exists` tells which logs are created already, so that brokers' defaults no
+/// longer decide about them.
+pub(super) fn word(change: Change, exists: impl Fn(Log) -> bool) -> Option<String> {
+    let of = |log| internal_name(log).map(|name| format!(" for {name}")).unwrap_or_default();
+    Some(match change {
+        Change::Replicas(log, count) if exists(log) => format!("{count} replicas{}", of(log)),
+        Change::Replicas(Log::Topic, count) => format!("{REPLICAS}={count}"),
+        Change::Replicas(Log::Offsets, count) => format!("{OFFSETS_REPLICAS}={count}"),
+        Change::Replicas(Log::Transactions, count) => format!("{TRANSACTIONS_REPLICAS}={count}"),
+        Change::MinIsr(log @ Log::Transactions, count) if !exists(log) => format!("{TRANSACTIONS_MIN_ISR}={count}"),
+        Change::MinIsr(log, count) => format!("{MIN_ISR}={count}{}", of(log)),
+        Change::CleanElections(log) => format!("{UNCLEAN}=false{}", of(log)),
+        Change::Elr => format!("{}=1", FEATURES[0]),
+        Change::Kip890 => format!("{}=2", FEATURES[1]),
+        _ => return None,
+    })
+}

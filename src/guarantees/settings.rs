@@ -1,0 +1,128 @@
+//! Looks up the settings that the answers depend on, and names those that seem to matter but were not understood.
+
+use anyhow::anyhow;
+
+/// The most characters of a user's text that a message repeats.
+const MOST_SHOWN: usize = 250;
+/// What environment variables and frameworks put before Kafka's names.
+const PREFIXES: [&str; 6] = ["kafka", "kafkacfg", "producer", "consumer", "kafkaproducer", "kafkaconsumer"];
+
+/// A setting as a user gave it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct Entry {
+    /// Where it stands: `server.properties: line 3`.
+    pub(super) place: String,
+    pub(super) key: String,
+    pub(super) value: String,
+}
+
+impl Entry {
+    /// Whether its key is this name, apart from letter case and punctuation.
+    pub(super) fn is(&self, name: &str) -> bool {
+        letters(&self.key) == letters(name)
+    }
+
+    /// Its value without quotes, in lower case.
+    pub(super) fn word(&self) -> String {
+        self.value.trim().trim_matches(['"', '\'']).to_lowercase()
+    }
+
+    /// A sentence about it, which begins with its key. It never has the value, which may be a secret.
+    pub(super) fn note(&self, rest: &str) -> String {
+        format!("{}: {} {rest}", self.place, printable(&self.key))
+    }
+
+    pub(super) fn wrong(&self, expected: &str) -> anyhow::Error {
+        anyhow!(self.note(&format!("is '{}', but must be {expected}", printable(self.value.trim()))))
+    }
+}
+
+pub(super) fn letters(text: &str) -> String {
+    text.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+}
+
+/// The default of one of Spring's placeholders, such as `${ACKS:all}`.
+fn placeholder_default(value: &str) -> Option<&str> {
+    let (_, default) = value.trim().strip_prefix("${")?.strip_suffix('}')?.split_once(':')?;
+    Some(default)
+}
+
+/// A user's text for a terminal: short, and without control characters.
+pub(super) fn printable(text: &str) -> String {
+    let shown = |c: char| if c.is_control() { c.escape_default().to_string() } else { c.to_string() };
+    let more = if text.chars().nth(MOST_SHOWN).is_some() { "…" } else { "" };
+    text.chars().take(MOST_SHOWN).map(shown).collect::<String>() + more
+}
+
+/// The entries of one source. Of several with the same name, the last counts.
+pub(super) struct Settings {
+    unread: Vec<Entry>,
+    asked: Vec<&'static str>,
+    notes: Vec<String>,
+}
+
+impl Settings {
+    pub(super) fn new(entries: Vec<Entry>) -> Settings {
+        Settings { unread: entries, asked: Vec::new(), notes: Vec::new() }
+    }
+
+    pub(super) fn get(&mut self, name: &'static str) -> Option<Entry> {
+        self.asked.push(name);
+        let mut entry = self.unread.extract_if(.., |entry| entry.is(name)).last()?;
+        if let Some(default) = placeholder_default(&entry.value).map(str::to_owned) {
+            self.notes.push(entry.note("is a placeholder, whose default was used."));
+            entry.value = default;
+        }
+        if entry.key != name {
+            self.notes.push(entry.note(&format!("is read as {name}. Check that it takes effect in this spelling.")));
+        }
+        Some(entry)
+    }
+
+    pub(super) fn choice<T: Copy>(&mut self, name: &'static str, choices: &[(&str, T)]) -> anyhow::Result<Option<T>> {
+        let Some(entry) = self.get(name) else { return Ok(None) };
+        let chosen = choices.iter().find(|(word, _)| *word == entry.word()).map(|(_, meaning)| Some(*meaning));
+        let words: Vec<&str> = choices.iter().map(|(word, _)| *word).collect();
+        chosen.ok_or_else(|| entry.wrong(&format!("one of {}", words.join(", "))))
+    }
+
+    pub(super) fn switch(&mut self, name: &'static str) -> anyhow::Result<Option<bool>> {
+        self.choice(name, &[("true", true), ("false", false)])
+    }
+
+    pub(super) fn number(&mut self, name: &'static str, least: u32) -> anyhow::Result<Option<u32>> {
+        let Some(entry) = self.get(name) else { return Ok(None) };
+        let number = match entry.word().as_str() {
+            "inf" | "infinity" => Some(u32::MAX),
+            word => word.parse::<u64>().ok().map(|number| u32::try_from(number).unwrap_or(u32::MAX)),
+        };
+        let number = number.filter(|number| *number >= least).map(Some);
+        number.ok_or_else(|| entry.wrong(&format!("a number of at least {least}")))
+    }
+
+    /// Notes a setting that the models do not know, if it has a value that matters. Returns whether it has.
+    pub(super) fn warn(&mut self, name: &'static str, matters: fn(&str) -> bool, why: &str) -> bool {
+        let entry = self.get(name).filter(|entry| matters(&entry.word()));
+        self.notes.extend(entry.iter().map(|entry| entry.note(why)));
+        entry.is_some()
+    }
+
+    /// Returns the notes. `misplaced` has names that belong elsewhere, each with its owner.
+    pub(super) fn finish(mut self, misplaced: &[(&str, String)]) -> Vec<String> {
+        let asked: Vec<(&str, String)> = self.asked.iter().map(|name| (*name, letters(name))).collect();
+        for entry in &self.unread {
+            let key = letters(&entry.key);
+            let is_near = |known: &str| {
+                let most = if known.len() > 8 { 2 } else { 1 };
+                let is_typo = key.len().abs_diff(known.len()) <= most && strsim::osa_distance(&key, known) <= most;
+                is_typo || key.strip_suffix(known).is_some_and(|prefix| PREFIXES.contains(&prefix))
+            };
+            if let Some((_, owner)) = misplaced.iter().find(|(name, _)| letters(name) == key) {
+                self.notes.push(entry.note(&format!("was not used: it is a setting of {owner}.")));
+            } else if let Some((name, _)) = asked.iter().find(|(_, known)| is_near(known)) {
+                self.notes.push(entry.note(&format!("was not understood. Do you mean {name}?")));
+            }
+        }
+        self.notes
+    }
+}

@@ -1,0 +1,65 @@
+//! Finds the settings of Kafka's Java clients in a Spring Boot application's file.
+
+use super::settings::{Entry, letters};
+
+/// Spring's own names, below `spring.kafka.producer` or `.consumer`, and the client's setting that each becomes.
+const TYPED: [(&str, &str); 6] = [
+    ("acks", "acks"),
+    ("retries", "retries"),
+    ("transaction-id-prefix", "transactional.id"),
+    ("enable-auto-commit", "enable.auto.commit"),
+    ("auto-offset-reset", "auto.offset.reset"),
+    ("isolation-level", "isolation.level"),
+];
+
+/// Parts of Spring whose clients are set up in another way.
+const OTHER_CLIENTS: [&str; 2] = ["spring.cloud.stream", "spring.kafka.streams"];
+
+pub(super) fn is_spring(documents: &[Vec<Entry>]) -> bool {
+    documents.iter().flatten().any(|entry| below(&entry.key, "spring").is_some())
+}
+
+/// The rest of a key after these parts, in any of the spellings that Spring accepts.
+fn below<'a>(key: &'a str, parts: &str) -> Option<&'a str> {
+    let rest = parts.split('.').try_fold(key, |rest, part| {
+        let (first, rest) = rest.split_at(rest.find(['.', '[', '_'])?);
+        first.eq_ignore_ascii_case(part).then(|| rest.trim_start_matches(['.', '_']))
+    })?;
+    Some(rest.trim_matches(['[', ']']))
+}
+
+/// The settings of the `producer` or the `consumer`, under Java's names. Those that take precedence come last.
+pub(super) fn client_entries(documents: &[Vec<Entry>], role: &str, notes: &mut Vec<String>) -> Vec<Entry> {
+    let (own, own_properties) = (format!("spring.kafka.{role}"), format!("spring.kafka.{role}.properties"));
+    let mut ranked = Vec::new();
+    for document in documents {
+        let is_profile =
+            |entry: &&Entry| below(&entry.key, "spring.config.activate").is_some() || entry.is("spring.profiles");
+        if let Some(profile) = document.iter().find(is_profile) {
+            if document.iter().any(|entry| below(&entry.key, "spring.kafka").is_some()) {
+                notes.push(profile.note("makes its document conditional, so its settings for Kafka were not used."));
+            }
+            continue;
+        }
+        for prefix in OTHER_CLIENTS {
+            let first = document.iter().find(|entry| below(&entry.key, prefix).is_some());
+            notes.extend(first.map(|entry| entry.note(&format!("and the rest of {prefix} were not understood."))));
+        }
+        for entry in document {
+            let (rank, key) = if let Some(key) = below(&entry.key, &own_properties) {
+                (2, key.to_owned())
+            } else if let Some(key) = below(&entry.key, "spring.kafka.properties") {
+                (0, key.to_owned())
+            } else if let Some(key) = below(&entry.key, &own) {
+                let typed = TYPED.iter().find(|(name, _)| letters(name) == letters(key));
+                // Spring ignores any other name here. The prefix keeps it from being read, and gets it a note.
+                (1, typed.map_or_else(|| format!("{role}.{key}"), |(_, java)| (*java).to_owned()))
+            } else {
+                continue;
+            };
+            ranked.push((rank, Entry { key, ..entry.clone() }));
+        }
+    }
+    ranked.sort_by_key(|(rank, _)| *rank);
+    ranked.into_iter().map(|(_, entry)| entry).collect()
+}

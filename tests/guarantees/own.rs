@@ -1,0 +1,243 @@
+//! Answers for a user's own files and cluster.
+
+use std::process::{Command, Output};
+
+use bellwether_client::{Client, ClientConfig};
+use serde_json::{Value, json};
+
+use crate::support::{BELLWETHER, launch_broker};
+
+const SAFE: &str = "default.replication.factor=3\nmin.insync.replicas=2\n";
+
+/// Runs the command in a directory with these files.
+fn run(files: &[(&str, &[u8])], options: &str) -> Output {
+    let dir = tempfile::tempdir().unwrap();
+    files.iter().for_each(|(name, bytes)| std::fs::write(dir.path().join(name), bytes).unwrap());
+    Command::new(BELLWETHER).current_dir(&dir).arg("guarantees").args(options.split_whitespace()).output().unwrap()
+}
+
+/// The exit code and the JSON.
+#[track_caller]
+fn ask_about(files: &[(&str, &[u8])], options: &str) -> (i32, Value) {
+    let output = run(files, &format!("--format json {options}"));
+    let json = serde_json::from_slice(&output.stdout);
+    (output.status.code().unwrap(), json.unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr))))
+}
+
+/// The same for a file of the brokers, and one for both clients.
+#[track_caller]
+fn ask(server: &str, clients: &str, options: &str) -> (i32, Value) {
+    let files = [("server", server.as_bytes()), ("clients", clients.as_bytes())];
+    ask_about(&files, &format!("--config server --producer clients --consumer clients {options}"))
+}
+
+fn of<'a>(json: &'a Value, question: &str) -> &'a Value {
+    json["answers"].as_array().unwrap().iter().find(|answer| answer["question"] == question).unwrap()
+}
+
+#[test]
+fn no_loss_holds_only_with_safe_settings_in_our_design() {
+    let (code, safe) = ask(SAFE, "acks=all", "--require no-loss");
+    let lost = of(&safe, "lost");
+    assert_eq!((code, &safe["required"], &lost["answer"]), (0, &json!({"no-loss": true}), &json!("never")));
+    assert_eq!(lost["on_kafka"]["page"], "findings/reelected-leader.md");
+    assert_eq!(lost["brokers_down"], json!({"writes": 1, "reads": 1, "exact": true}));
+    assert!(lost["faults"].as_array().unwrap().contains(&json!("lost disk writes")), "{lost}");
+
+    for (server, producer, options, change) in [
+        ("", "acks=1", "", json!(["acks=all"])),
+        ("min.insync.replicas=1", "acks=all", "", json!(["min.insync.replicas=2"])),
+        ("unclean.leader.election.enable=true", "acks=all", "", json!(["unclean.leader.election.enable=false"])),
+        ("eligible.leader.replicas.version=0", "", "", json!(["eligible.leader.replicas.version=1"])),
+        ("", "", "--lossy-stops 2", json!(["min.insync.replicas=3"])),
+        (
+            "",
+            "acks=0",
+            "--replicas 1 --topic-config min.insync.replicas=1",
+            json!(["acks=all", "3 replicas", "min.insync.replicas=2"]),
+        ),
+        ("", "acks=all", "--as kafka-4.4", Value::Null),
+    ] {
+        let (code, json) = ask(&format!("{SAFE}{server}"), producer, &format!("--require no-loss {options}"));
+        let lost = of(&json, "lost");
+        assert_eq!((code, &json["ok"], &lost["answer"], &lost["change"]), (1, &json!(false), &json!("may"), &change));
+        assert!(lost["example"]["wrong"].as_str().unwrap().contains("lacks record 0"), "{lost}");
+        assert_eq!(lost["finding"].is_null(), !change.is_null(), "{lost}");
+    }
+}
+
+#[test]
+fn the_text_begins_with_the_protocol_and_names_what_is_recorded() {
+    let text = |options| String::from_utf8(run(&[("server", SAFE.as_bytes())], options).stdout).unwrap();
+    let design = text("--config server --require in-order");
+    assert!(design.starts_with("These answers are for our design (--as design)"), "{design}");
+    assert!(design.contains("(specs/findings/reelected-leader.md)") && design.contains("from a recorded exploration"));
+    assert!(design.ends_with("Required: in-order holds in the explored bounds.\n"), "{design}");
+    let kafka = text("--config server --as kafka-4.4");
+    assert!(kafka.contains("No setting removes it.") && kafka.contains("29. "), "{kafka}");
+}
+
+#[test]
+fn each_client_has_its_own_defaults() {
+    for (client, expected, first_change) in [
+        ("java", "never never never may", "auto.offset.reset=earliest"),
+        ("kafka-python", "never never never may", "auto_offset_reset=earliest"),
+        ("franz-go", "never never never never", "TransactionalID=ID"),
+        ("librdkafka", "never may may may", "enable.idempotence=true"),
+        ("kafkajs", "never may may may", "idempotent=true"),
+        ("sarama", "may may may may", "Producer.RequiredAcks=WaitForAll"),
+    ] {
+        let (_, json) = ask(SAFE, "", &format!("--client {client}"));
+        let answers =
+            ["lost", "repeated", "reordered", "missed"].map(|name| of(&json, name)["answer"].as_str().unwrap());
+        let change = json["answers"].as_array().unwrap().iter().find_map(|answer| answer["change"][0].as_str());
+        assert!(
+            answers.join(" ") == expected && change.unwrap().starts_with(first_change),
+            "{client}: {answers:?} {change:?}"
+        );
+    }
+}
+
+#[test]
+fn exactly_once_needs_every_one_of_its_settings() {
+    let clients = "transactional.id=a\nisolation.level=read_committed\nauto.offset.reset=earliest\n";
+    let all = "--require no-loss,no-duplicate,in-order,at-least-once,exactly-once";
+    assert_eq!(ask(SAFE, clients, all).0, 0);
+    for (server, client, question) in [
+        ("", "transactional.id=", "twice"),
+        ("", "isolation.level=read_uncommitted", "twice"),
+        ("", "auto.offset.reset=latest", "missed"),
+        ("transaction.version=1", "", "twice"),
+        ("offsets.topic.replication.factor=1", "", "twice"),
+        ("transaction.state.log.min.isr=1", "", "transactions-lost"),
+    ] {
+        let (code, json) = ask(&format!("{SAFE}{server}"), &format!("{clients}{client}"), all);
+        let answer = of(&json, question);
+        assert_eq!(
+            (code, &json["required"]["exactly-once"], &json["required"]["no-loss"]),
+            (1, &json!(false), &json!(true))
+        );
+        assert!(
+            answer["example"]["steps"][0].is_string() && answer["change"].as_array().unwrap().len() == 1,
+            "{answer}"
+        );
+    }
+}
+
+#[test]
+fn files_as_people_save_them_read_like_clean_ones() {
+    let utf16 =
+        |text: &str| [0xfeff].into_iter().chain(text.encode_utf16()).flat_map(u16::to_le_bytes).collect::<Vec<_>>();
+    let server = utf16(
+        "# für alle\r\ndefault.replication.factor : 3 \r\nmin.insync.replicas 2\r\nunclean.leader.election.enable=FALSE\r\n",
+    );
+    let files = [("s", &server[..]), ("p", b"\xef\xbb\xbfacks = ALL\renable.idempotence=False\r")];
+    let (_, saved) = ask_about(&files, "--config s --producer p");
+    let (_, clean) = ask(SAFE, "enable.idempotence=false", "");
+    assert_eq!((&saved["answers"], &saved["notes"]), (&clean["answers"], &json!([])));
+}
+
+#[test]
+fn a_spring_file_configures_both_clients() {
+    let yaml = "spring:\n  kafka:\n    properties:\n      acks: 0\n    producer:\n      acks: ${ACKS:1}\n      properties:\n        \
+                \"[max.in.flight.requests.per.connection]\": 1\n    consumer:\n      autoOffsetReset: earliest\n---\n\
+                spring.config.activate.on-profile: prod\nspring.kafka.producer.acks: all\n";
+    let properties = "spring.kafka.producer.acks=all\nspring.kafka.producer.properties.acks=1\n\
+                      spring.kafka.properties[max.in.flight.requests.per.connection]=1\n\
+                      spring.kafka.producer.enable.idempotence=true\nspring.kafka.consumer.auto-offset-reset=earliest\n";
+    for (name, text, option, note) in [
+        (
+            "application.YML",
+            yaml,
+            "--producer",
+            "line 12: spring.config.activate.on-profile makes its document conditional",
+        ),
+        ("application.properties", properties, "--config", "line 4: producer.enable.idempotence was not understood"),
+    ] {
+        let (_, json) = ask_about(&[(name, text.as_bytes())], &format!("{option} {name}"));
+        let assumed = json["assumptions"].to_string();
+        assert!(
+            assumed.contains("acks=1, idempotence off, retries on, one request") && assumed.contains("skips nothing"),
+            "{assumed}"
+        );
+        assert!(json["notes"].to_string().contains(note), "{}", json["notes"]);
+    }
+}
+
+#[test]
+fn settings_that_are_not_understood_are_named_without_their_values() {
+    let clients = "min.insync.replicas=2\nrequest.required.acks=secret\nlinger.ms=5\nRETRIES=3\n";
+    let (_, json) = ask("min.insync.replica=2\nKAFKA_DEFAULT_REPLICATION_FACTOR=3\nlog.dirs=a", clients, "");
+    let notes: Vec<&str> = json["notes"].as_array().unwrap().iter().map(|note| note.as_str().unwrap()).collect();
+    let expected = [
+        "clients: line 4: RETRIES is read as retries. Check that it takes effect in this spelling.",
+        "clients: line 1: min.insync.replicas was not used: it is a setting of brokers or topics.",
+        "clients: line 2: request.required.acks was not used: it is a setting of another client (--client librdkafka).",
+        "server: line 1: min.insync.replica was not understood. Do you mean min.insync.replicas?",
+        "server: line 2: KAFKA_DEFAULT_REPLICATION_FACTOR was not understood. Do you mean default.replication.factor?",
+    ];
+    assert_eq!(notes, expected);
+}
+
+#[test]
+fn bad_input_is_refused_with_its_place() {
+    let large = vec![b'#'; (1 << 20) + 1];
+    for (name, bytes, options, error) in [
+        ("f", &b"\nacks=2"[..], "--producer f", "f: line 2: acks is '2', but must be one of all, -1, 1, 0"),
+        ("f", b"acks=${ACKS}\x1b", "--producer f", "'${ACKS}\\u{1b}'"),
+        ("f", b"min.insync.replicas=0", "--config f", "a number of at least 1"),
+        ("f.yml", b"a: b\nc: [", "--consumer f.yml", "f.yml: line "),
+        ("f", &large, "--config f", "at most 1 MiB"),
+        ("f", b"", "--config missing", "missing: No such file"),
+        ("f", b"security.protocol=SSL", "--bootstrap 127.0.0.1:1 --command-config f", "must be PLAINTEXT"),
+        ("f", b"", "groups --config f", "cannot be used with"),
+    ] {
+        let output = run(&[(name, bytes)], options);
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(
+            output.status.code() == Some(2) && output.stdout.is_empty() && said.contains(error),
+            "{options}: {said}"
+        );
+    }
+}
+
+#[test]
+fn a_search_that_is_stopped_never_lets_a_promise_hold() {
+    let (code, json) = ask(SAFE, "", "--require no-duplicate --max-seconds 0");
+    assert_eq!(
+        (code, &json["required"]["no-duplicate"], &of(&json, "repeated")["answer"]),
+        (3, &Value::Null, &Value::Null)
+    );
+}
+
+#[test]
+fn the_topics_of_a_cluster_are_grouped_by_answer() {
+    let flags = "--nodes 3 --listen 127.0.0.1:0 -c min.insync.replicas=2 -c offsets.topic.replication.factor=1 \
+                 --topic a:1:3 --topic b:2:3 --topic single:1:1 --topic unclean:1:3";
+    let broker = launch_broker(&flags.split_whitespace().collect::<Vec<_>>());
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    let client = runtime.block_on(Client::connect(&broker.addresses(), ClientConfig::default())).unwrap();
+    runtime.block_on(client.alter_config("unclean", "unclean.leader.election.enable", Some("true"))).unwrap();
+    runtime.block_on(client.coordinator("creates the topic")).unwrap();
+    let groups = |options: &str| {
+        let (code, json) = ask_about(&[], &format!("--bootstrap {} --require no-loss {options}", broker.bootstrap()));
+        let of_topics = json["answers"].as_array().unwrap().iter().filter(|answer| answer["topics"].is_array());
+        (code, of_topics.map(|answer| json!([answer["topics"], answer["answer"], answer["change"]])).collect::<Value>())
+    };
+    let expected = json!([
+        [["single"], "may", ["3 replicas"]],
+        [["unclean"], "may", ["unclean.leader.election.enable=false"]],
+        [["a", "b"], "never", null],
+        [["__consumer_offsets"], "may", ["3 replicas for __consumer_offsets"]],
+        [[], "never", null],
+    ]);
+    // A broker may not have learnt of the last changes yet.
+    let seen = (0..20).map(|_| groups("")).find(|(_, seen)| *seen == expected).unwrap_or_else(|| groups(""));
+    assert_eq!(seen, (1, expected));
+
+    let (code, pretended) = groups("--replicas 3 --topic-config unclean.leader.election.enable=false");
+    assert_eq!(
+        (code, &pretended[0][0], &pretended[0][1]),
+        (1, &json!(["a", "b", "single", "unclean"]), &json!("never"))
+    );
+}
