@@ -5,7 +5,7 @@ use bellwether_model::guarantees::advice::{Change, Consumer, Idempotence, Produc
 use bellwether_model::replication::Acks;
 
 use super::server;
-use super::settings::{Entry, Settings, letters};
+use super::settings::{Entry, Settings, same_name};
 
 const ACKS: &str = "acks";
 const IDEMPOTENCE: &str = "enable.idempotence";
@@ -209,7 +209,7 @@ impl Client {
     fn misplaced(self) -> Vec<(&'static str, String)> {
         let mut all: Vec<_> = server::NAMES.iter().map(|name| (*name, "brokers or topics".to_owned())).collect();
         for other in <Client as clap::ValueEnum>::value_variants().iter().filter(|other| **other != self) {
-            let is_own = |(own, java, _): &&Spelling| letters(own) != letters(java) || *own == AUTO_STORE;
+            let is_own = |(own, java, _): &&Spelling| !same_name(own, java) || *own == AUTO_STORE;
             let names = other.spellings().iter().filter(is_own).map(|(own, ..)| *own);
             let unknown = names.filter(|name| !self.spellings().iter().any(|(own, ..)| own == name));
             all.extend(unknown.map(|name| (name, format!("another client (--client {})", other.name()))));

@@ -1,11 +1,11 @@
 //! Looks up the settings that the answers depend on, and names those that seem to matter but were not understood.
 
+use std::collections::HashMap;
+
 use anyhow::anyhow;
 
 /// The most characters of a user's text that a message repeats.
 const MOST_SHOWN: usize = 250;
-/// What environment variables and frameworks put before Kafka's names.
-const PREFIXES: [&str; 6] = ["kafka", "kafkacfg", "producer", "consumer", "kafkaproducer", "kafkaconsumer"];
 
 /// A setting as a user gave it.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -17,9 +17,8 @@ pub(super) struct Entry {
 }
 
 impl Entry {
-    /// Whether its key is this name, apart from letter case and punctuation.
     pub(super) fn is(&self, name: &str) -> bool {
-        letters(&self.key) == letters(name)
+        same_name(&self.key, name)
     }
 
     /// Its value without quotes, in lower case.
@@ -37,8 +36,13 @@ impl Entry {
     }
 }
 
-pub(super) fn letters(text: &str) -> String {
-    text.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
+fn letters(text: &str) -> impl Iterator<Item = char> {
+    text.chars().filter(|c| c.is_alphanumeric()).map(|c| c.to_ascii_lowercase())
+}
+
+/// Whether two names differ only in letter case and punctuation.
+pub(super) fn same_name(one: &str, other: &str) -> bool {
+    letters(one).eq(letters(other))
 }
 
 /// The default of one of Spring's placeholders, such as `${ACKS:all}`.
@@ -109,15 +113,13 @@ impl Settings {
 
     /// Returns the notes. `misplaced` has names that belong elsewhere, each with its owner.
     pub(super) fn finish(mut self, misplaced: &[(&str, String)]) -> Vec<String> {
-        let asked: Vec<(&str, String)> = self.asked.iter().map(|name| (*name, letters(name))).collect();
+        let asked: Vec<(&str, String)> = self.asked.iter().map(|name| (*name, letters(name).collect())).collect();
+        let owners: HashMap<String, &String> =
+            misplaced.iter().rev().map(|(name, owner)| (letters(name).collect(), owner)).collect();
         for entry in &self.unread {
-            let key = letters(&entry.key);
-            let is_near = |known: &str| {
-                let most = if known.len() > 8 { 2 } else { 1 };
-                let is_typo = key.len().abs_diff(known.len()) <= most && strsim::osa_distance(&key, known) <= most;
-                is_typo || key.strip_suffix(known).is_some_and(|prefix| PREFIXES.contains(&prefix))
-            };
-            if let Some((_, owner)) = misplaced.iter().find(|(name, _)| letters(name) == key) {
+            let key: String = letters(&entry.key).collect();
+            let is_near = |known: &str| is_typo(&key, known) || key.ends_with(known) && has_prefix(&entry.key, known);
+            if let Some(owner) = owners.get(&key) {
                 self.notes.push(entry.note(&format!("was not used: it is a setting of {owner}.")));
             } else if let Some((name, _)) = asked.iter().find(|(_, known)| is_near(known)) {
                 self.notes.push(entry.note(&format!("was not understood. Do you mean {name}?")));
@@ -125,4 +127,15 @@ impl Settings {
         }
         self.notes
     }
+}
+
+fn is_typo(key: &str, known: &str) -> bool {
+    let most = if known.len() > 8 { 2 } else { 1 };
+    key.len().abs_diff(known.len()) <= most && strsim::osa_distance(key, known) <= most
+}
+
+/// Whether punctuation precedes the last letters of a key, as in the names of environment variables and frameworks.
+fn has_prefix(key: &str, last_letters: &str) -> bool {
+    let start = key.char_indices().rev().filter(|(_, c)| c.is_alphanumeric()).nth(last_letters.len() - 1);
+    start.is_some_and(|(start, _)| key[..start].ends_with(|c: char| !c.is_alphanumeric()))
 }

@@ -1,6 +1,6 @@
 //! Finds the settings of Kafka's Java clients in a Spring Boot application's file.
 
-use super::settings::{Entry, letters};
+use super::settings::{Entry, same_name};
 
 /// Spring's own names, below `spring.kafka.producer` or `.consumer`, and the client's setting that each becomes.
 const TYPED: [(&str, &str); 6] = [
@@ -51,9 +51,12 @@ pub(super) fn client_entries(documents: &[Vec<Entry>], role: &str, notes: &mut V
             } else if let Some(key) = below(&entry.key, "spring.kafka.properties") {
                 (0, key.to_owned())
             } else if let Some(key) = below(&entry.key, &own) {
-                let typed = TYPED.iter().find(|(name, _)| letters(name) == letters(key));
+                let typed = TYPED.iter().find(|(name, _)| same_name(name, key));
                 // Spring ignores any other name here. The prefix keeps it from being read, and gets it a note.
                 (1, typed.map_or_else(|| format!("{role}.{key}"), |(_, java)| (*java).to_owned()))
+            } else if below(&entry.key, "spring").is_none() && entry.key.to_lowercase().contains("kafka") {
+                // The application's own key, which its code may pass to the client. It can only get a note.
+                (0, entry.key.clone())
             } else {
                 continue;
             };

@@ -5,7 +5,7 @@ use bellwether_model::guarantees::advice::{
     Answer, Availability, Change, Explored, Finding, Harm, Log, Possibility, Topic,
 };
 use bellwether_model::kafka::Protocol;
-use bellwether_model::replication::Acks;
+use bellwether_model::replication::{self, Acks};
 
 use super::answers::{Answers, Group};
 use super::clients::Client;
@@ -138,6 +138,9 @@ impl Question {
                  client does next was not explored."
             }
             Harm::Reordered => "This assumes that no request arrives after the producer has given it up.",
+            Harm::Twice if answer.example.as_ref().is_some_and(|example| example.model == replication::NAME) => {
+                "The record in the example is a committed offset. Once it is lost, its input is processed again."
+            }
             Harm::Missed if answer.possibility == Possibility::Never => {
                 "This assumes that retention and compaction remove no record before it is read."
             }
@@ -155,14 +158,14 @@ impl Question {
                 group.topics.iter().map(|name| printable(name)).collect::<Vec<_>>().join(", ")
             ));
         }
-        all.push(format!("Settings: {}.", group.settings.iter().map(replication).collect::<Vec<_>>().join("; or ")));
+        all.push(format!("Settings: {}.", group.settings.iter().map(settings).collect::<Vec<_>>().join("; or ")));
         let explored = first.explored(self.setup.elr);
         if explored != (Topic { min_isr: first.effective_min_isr(), ..first }) {
-            all.push(format!("These have too many states, so weaker ones were explored: {}.", replication(&explored)));
+            all.push(format!("These have too many states, so weaker ones were explored: {}.", settings(&explored)));
         }
         let brokers =
             group.lost.example.iter().flat_map(|example| &example.start).filter(|node| node.name.starts_with("broker"));
-        if (1..first.replicas as usize).contains(&brokers.count()) {
+        if (1..explored.replicas as usize).contains(&brokers.count()) {
             all.push("The example needs only some of the replicas. The others have left the ISR.".to_owned());
         }
         if let Some((remedied, changes)) = group.remedied.zip(group.lost.remedy.as_ref()) {
@@ -242,7 +245,7 @@ impl Told<'_> {
     }
 }
 
-fn replication(topic: &Topic) -> String {
+fn settings(topic: &Topic) -> String {
     let Topic { replicas, min_isr, unclean } = *topic;
     let capped = if min_isr > replicas { format!(" (in effect {replicas})") } else { String::new() };
     let elections = if unclean { "unclean" } else { "clean" };

@@ -43,7 +43,9 @@ fn state(index: usize, step: &str, nodes: &[Node]) -> Value {
     state.into()
 }
 
+/// The Python reader of the format turns fields into attributes, so `is` cannot be one.
 fn identifier(name: &str) -> String {
+    let name = if name == "is" { "status" } else { name };
     name.to_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "_")
 }
 

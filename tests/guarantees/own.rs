@@ -166,13 +166,15 @@ fn a_spring_file_configures_both_clients() {
 
 #[test]
 fn settings_that_are_not_understood_are_named_without_their_values() {
-    let clients = "min.insync.replicas=2\nrequest.required.acks=secret\nlinger.ms=5\nRETRIES=3\n";
+    let clients = "min.insync.replicas=2\nrequest.required.acks=secret\nlinger.ms=5\nRETRIES=3\n\
+                   mp.messaging.outgoing.orders.acks=1\ncallbacks=2\n";
     let (_, json) = ask("min.insync.replica=2\nKAFKA_DEFAULT_REPLICATION_FACTOR=3\nlog.dirs=a", clients, "");
     let notes: Vec<&str> = json["notes"].as_array().unwrap().iter().map(|note| note.as_str().unwrap()).collect();
     let expected = [
         "clients: line 4: RETRIES is read as retries. Check that it takes effect in this spelling.",
         "clients: line 1: min.insync.replicas was not used: it is a setting of brokers or topics.",
         "clients: line 2: request.required.acks was not used: it is a setting of another client (--client librdkafka).",
+        "clients: line 5: mp.messaging.outgoing.orders.acks was not understood. Do you mean acks?",
         "server: line 1: min.insync.replica was not understood. Do you mean min.insync.replicas?",
         "server: line 2: KAFKA_DEFAULT_REPLICATION_FACTOR was not understood. Do you mean default.replication.factor?",
     ];
