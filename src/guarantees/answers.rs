@@ -111,7 +111,15 @@ impl Group {
     fn says_the_same(&self, other: &Group) -> bool {
         let said = |group: &Group| {
             let Answer { possibility, finding, remedy, on_kafka, .. } = &group.lost;
-            (group.settings[0].replicas, group.availability, *possibility, *finding, remedy.clone(), *on_kafka)
+            (
+                group.settings[0].replicas,
+                group.availability,
+                group.remedied,
+                *possibility,
+                *finding,
+                remedy.clone(),
+                *on_kafka,
+            )
         };
         said(self) == said(other)
     }

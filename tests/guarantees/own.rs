@@ -215,11 +215,14 @@ fn a_search_that_is_stopped_never_lets_a_promise_hold() {
 #[test]
 fn the_topics_of_a_cluster_are_grouped_by_answer() {
     let flags = "--nodes 3 --listen 127.0.0.1:0 -c min.insync.replicas=2 -c offsets.topic.replication.factor=1 \
-                 --topic a:1:3 --topic b:2:3 --topic single:1:1 --topic unclean:1:3";
+                 --topic a:1:3 --topic b:2:3 --topic single:1:1 --topic unclean:1:3 --topic y:1:3 --topic z:1:3";
     let broker = launch_broker(&flags.split_whitespace().collect::<Vec<_>>());
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     let client = runtime.block_on(Client::connect(&broker.addresses(), ClientConfig::default())).unwrap();
     runtime.block_on(client.alter_config("unclean", "unclean.leader.election.enable", Some("true"))).unwrap();
+    for (topic, min_isr) in [("y", "3"), ("z", "4")] {
+        runtime.block_on(client.alter_config(topic, "min.insync.replicas", Some(min_isr))).unwrap();
+    }
     runtime.block_on(client.coordinator("creates the topic")).unwrap();
     let groups = |options: &str| {
         let (code, json) = ask_about(&[], &format!("--bootstrap {} --require no-loss {options}", broker.bootstrap()));
@@ -230,6 +233,7 @@ fn the_topics_of_a_cluster_are_grouped_by_answer() {
         [["single"], "may", ["3 replicas"]],
         [["unclean"], "may", ["unclean.leader.election.enable=false"]],
         [["a", "b"], "never", null],
+        [["y", "z"], "never", null],
         [["__consumer_offsets"], "may", ["3 replicas for __consumer_offsets"]],
         [[], "never", null],
     ]);
