@@ -49,13 +49,15 @@ impl Question {
         };
         let all = groups(true).chain(answers.clients.iter().map(|answer| (answer, None))).chain(groups(false));
         let mut explained = Vec::new();
-        all.map(|(answer, group)| self.told(answer, group, &mut explained)).collect()
-    }
-
-    fn told<'a>(&self, answer: &'a Answer, group: Option<&'a Group>, explained: &mut Vec<Finding>) -> Told<'a> {
-        let subject = group.and_then(|group| self.subject(group)).map(|subject| subject + ": ").unwrap_or_default();
-        let headline = subject + &self.headline(answer);
-        Told { answer, group, headline, advice: self.advice(answer, explained), details: self.details(answer, group) }
+        let told = |(answer, group): (&'a Answer, Option<&'a Group>)| Told {
+            answer,
+            group,
+            headline: group.and_then(|group| self.subject(group)).map(|subject| subject + ": ").unwrap_or_default()
+                + &self.headline(answer),
+            advice: self.advice(answer, answers.is_complete(), &mut explained),
+            details: self.details(answer, group),
+        };
+        all.map(told).collect()
     }
 
     fn subject(&self, group: &Group) -> Option<String> {
@@ -94,7 +96,7 @@ impl Question {
     }
 
     /// `explained` has the findings whose cause was told before.
-    fn advice(&self, answer: &Answer, explained: &mut Vec<Finding>) -> Vec<String> {
+    fn advice(&self, answer: &Answer, is_complete: bool, explained: &mut Vec<Finding>) -> Vec<String> {
         let mut all = Vec::new();
         let mut see = |finding: Finding| {
             let cause = if explained.contains(&finding) { String::new() } else { format!(": {}", finding.cause) };
@@ -104,7 +106,8 @@ impl Question {
         all.extend(answer.finding.map(|finding| format!("This is a finding about Kafka{}.", see(finding))));
         match (&answer.remedy, answer.possibility) {
             (Some(changes), _) => all.push(format!("To rule it out: {}.", self.changes(changes).join(", "))),
-            (None, Possibility::May) => all.push("No setting removes it.".to_owned()),
+            // A search that was stopped may have hidden a remedy.
+            (None, Possibility::May) if is_complete => all.push("No setting removes it.".to_owned()),
             (None, _) => {}
         }
         let still = if answer.remedy.is_some() { " even then" } else { "" };

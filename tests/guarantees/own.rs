@@ -8,6 +8,8 @@ use serde_json::{Value, json};
 use crate::support::{BELLWETHER, launch_broker};
 
 const SAFE: &str = "default.replication.factor=3\nmin.insync.replicas=2\n";
+/// Saves the searches, for tests of how files are read.
+const ONLY_READ: &str = "--max-seconds 0";
 
 /// Runs the command in a directory with these files.
 fn run(files: &[(&str, &[u8])], options: &str) -> Output {
@@ -78,50 +80,15 @@ fn the_text_begins_with_the_protocol_and_names_what_is_recorded() {
 }
 
 #[test]
-fn each_client_has_its_own_defaults() {
-    for (client, expected, first_change) in [
-        ("java", "never never never may", "auto.offset.reset=earliest"),
-        ("kafka-python", "never never never may", "auto_offset_reset=earliest"),
-        ("franz-go", "never never never never", "TransactionalID=ID"),
-        ("librdkafka", "never may may may", "enable.idempotence=true"),
-        ("kafkajs", "never may may may", "idempotent=true"),
-        ("sarama", "may may may may", "Producer.RequiredAcks=WaitForAll"),
-    ] {
-        let (_, json) = ask(SAFE, "", &format!("--client {client}"));
-        let answers =
-            ["lost", "repeated", "reordered", "missed"].map(|name| of(&json, name)["answer"].as_str().unwrap());
-        let change = json["answers"].as_array().unwrap().iter().find_map(|answer| answer["change"][0].as_str());
-        assert!(
-            answers.join(" ") == expected && change.unwrap().starts_with(first_change),
-            "{client}: {answers:?} {change:?}"
-        );
-    }
-}
-
-#[test]
-fn exactly_once_needs_every_one_of_its_settings() {
-    let clients = "transactional.id=a\nisolation.level=read_committed\nauto.offset.reset=earliest\n";
-    let all = "--require no-loss,no-duplicate,in-order,at-least-once,exactly-once";
-    assert_eq!(ask(SAFE, clients, all).0, 0);
-    for (server, client, question) in [
-        ("", "transactional.id=", "twice"),
-        ("", "isolation.level=read_uncommitted", "twice"),
-        ("", "auto.offset.reset=latest", "missed"),
-        ("transaction.version=1", "", "twice"),
-        ("offsets.topic.replication.factor=1", "", "twice"),
-        ("transaction.state.log.min.isr=1", "", "transactions-lost"),
-    ] {
-        let (code, json) = ask(&format!("{SAFE}{server}"), &format!("{clients}{client}"), all);
-        let answer = of(&json, question);
-        assert_eq!(
-            (code, &json["required"]["exactly-once"], &json["required"]["no-loss"]),
-            (1, &json!(false), &json!(true))
-        );
-        assert!(
-            answer["example"]["steps"][0].is_string() && answer["change"].as_array().unwrap().len() == 1,
-            "{answer}"
-        );
-    }
+fn exactly_once_holds_with_transactions_and_not_without() {
+    let consumer = "auto.offset.reset=earliest\n";
+    let options = "--client librdkafka --require exactly-once";
+    assert_eq!(ask(SAFE, &format!("{consumer}transactional.id=a"), options).0, 0);
+    let (code, json) = ask(SAFE, consumer, options);
+    assert_eq!(
+        (code, &of(&json, "missed")["answer"], &of(&json, "twice")["answer"]),
+        (1, &json!("may"), &json!("may"))
+    );
 }
 
 #[test]
@@ -132,9 +99,10 @@ fn files_as_people_save_them_read_like_clean_ones() {
         "# für alle\r\ndefault.replication.factor : 3 \r\nmin.insync.replicas 2\r\nunclean.leader.election.enable=FALSE\r\n",
     );
     let files = [("s", &server[..]), ("p", b"\xef\xbb\xbfacks = ALL\renable.idempotence=False\r")];
-    let (_, saved) = ask_about(&files, "--config s --producer p");
-    let (_, clean) = ask(SAFE, "enable.idempotence=false", "");
-    assert_eq!((&saved["answers"], &saved["notes"]), (&clean["answers"], &json!([])));
+    let (_, saved) = ask_about(&files, &format!("--config s --producer p {ONLY_READ}"));
+    let (_, clean) = ask(SAFE, "enable.idempotence=false", ONLY_READ);
+    assert_eq!((&saved["assumptions"], &saved["notes"]), (&clean["assumptions"], &json!([])));
+    assert_eq!(of(&saved, "lost"), of(&clean, "lost"));
 }
 
 #[test]
@@ -154,7 +122,7 @@ fn a_spring_file_configures_both_clients() {
         ),
         ("application.properties", properties, "--config", "line 4: producer.enable.idempotence was not understood"),
     ] {
-        let (_, json) = ask_about(&[(name, text.as_bytes())], &format!("{option} {name}"));
+        let (_, json) = ask_about(&[(name, text.as_bytes())], &format!("{option} {name} {ONLY_READ}"));
         let assumed = json["assumptions"].to_string();
         assert!(
             assumed.contains("acks=1, idempotence off, retries on, one request") && assumed.contains("skips nothing"),
@@ -168,7 +136,7 @@ fn a_spring_file_configures_both_clients() {
 fn settings_that_are_not_understood_are_named_without_their_values() {
     let clients = "min.insync.replicas=2\nrequest.required.acks=secret\nlinger.ms=5\nRETRIES=3\n\
                    mp.messaging.outgoing.orders.acks=1\ncallbacks=2\n";
-    let (_, json) = ask("min.insync.replica=2\nKAFKA_DEFAULT_REPLICATION_FACTOR=3\nlog.dirs=a", clients, "");
+    let (_, json) = ask("min.insync.replica=2\nKAFKA_DEFAULT_REPLICATION_FACTOR=3\nlog.dirs=a", clients, ONLY_READ);
     let notes: Vec<&str> = json["notes"].as_array().unwrap().iter().map(|note| note.as_str().unwrap()).collect();
     let expected = [
         "clients: line 4: RETRIES is read as retries. Check that it takes effect in this spelling.",
@@ -246,4 +214,55 @@ fn the_topics_of_a_cluster_are_grouped_by_answer() {
         (code, &pretended[0][0], &pretended[0][1]),
         (1, &json!(["a", "b", "single", "unclean"]), &json!("never"))
     );
+}
+
+mod deep {
+    use super::*;
+
+    #[test]
+    fn each_client_has_its_own_defaults() {
+        for (client, expected, first_change) in [
+            ("java", "never never never may", "auto.offset.reset=earliest"),
+            ("kafka-python", "never never never may", "auto_offset_reset=earliest"),
+            ("franz-go", "never never never never", "TransactionalID=ID"),
+            ("librdkafka", "never may may may", "enable.idempotence=true"),
+            ("kafkajs", "never may may may", "idempotent=true"),
+            ("sarama", "may may may may", "Producer.RequiredAcks=WaitForAll"),
+        ] {
+            let (_, json) = ask(SAFE, "", &format!("--client {client}"));
+            let answers =
+                ["lost", "repeated", "reordered", "missed"].map(|name| of(&json, name)["answer"].as_str().unwrap());
+            let change = json["answers"].as_array().unwrap().iter().find_map(|answer| answer["change"][0].as_str());
+            assert!(
+                answers.join(" ") == expected && change.unwrap().starts_with(first_change),
+                "{client}: {answers:?} {change:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn exactly_once_needs_every_one_of_its_settings() {
+        let clients = "transactional.id=a\nisolation.level=read_committed\nauto.offset.reset=earliest\n";
+        let all = "--require no-loss,no-duplicate,in-order,at-least-once,exactly-once";
+        assert_eq!(ask(SAFE, clients, all).0, 0);
+        for (server, client, question) in [
+            ("", "transactional.id=", "twice"),
+            ("", "isolation.level=read_uncommitted", "twice"),
+            ("", "auto.offset.reset=latest", "missed"),
+            ("transaction.version=1", "", "twice"),
+            ("offsets.topic.replication.factor=1", "", "twice"),
+            ("transaction.state.log.min.isr=1", "", "transactions-lost"),
+        ] {
+            let (code, json) = ask(&format!("{SAFE}{server}"), &format!("{clients}{client}"), all);
+            let answer = of(&json, question);
+            assert_eq!(
+                (code, &json["required"]["exactly-once"], &json["required"]["no-loss"]),
+                (1, &json!(false), &json!(true))
+            );
+            assert!(
+                answer["example"]["steps"][0].is_string() && answer["change"].as_array().unwrap().len() == 1,
+                "{answer}"
+            );
+        }
+    }
 }

@@ -135,20 +135,6 @@ impl Scene {
     }
 }
 
-#[test]
-fn with_acks_0_or_1_a_leader_takes_a_record_with_it() {
-    for acks in ["acks=0", "acks=1"] {
-        let scene = Scene::new(SHORT, "-c min.insync.replicas=2");
-        scene.assert_answer(acks, "", "may");
-        scene.cut(A, &[B, C]);
-        scene.write(acks);
-        eventually(|| scene.partition(), |now| now["size"].as_u64() > Some(0));
-        scene.kill(A, false);
-        scene.kafka.wait(json!({"until": "leader", "topic": "t"}));
-        assert_eq!(scene.heal(), "last", "{acks}");
-    }
-}
-
 /// The followers stop after the record was acknowledged, and then the leader loses its unflushed log.
 fn the_last_replica_loses_its_log(flags: &str, expected: &str) -> String {
     let scene = Scene::new(SHORT, flags);
@@ -167,41 +153,59 @@ fn with_min_insync_replicas_1_one_lossy_stop_is_enough() {
 }
 
 #[test]
-fn without_eligible_leader_replicas_one_lossy_stop_is_enough() {
-    let flags = "-c min.insync.replicas=2 -c eligible.leader.replicas.version=0";
-    assert_eq!(the_last_replica_loses_its_log(flags, "may"), "last");
-}
-
-#[test]
 fn with_safe_settings_the_same_faults_lose_nothing() {
     assert_eq!(the_last_replica_loses_its_log("-c min.insync.replicas=2", "never"), "record last");
 }
 
-#[test]
-fn with_safe_settings_two_stops_are_enough() {
-    let scene = Scene::new(SHORT, "-c min.insync.replicas=2");
-    scene.assert_answer("acks=all", "--lossy-stops 2", "may");
-    scene.stop(C);
-    scene.in_sync(2);
-    scene.write("acks=all");
-    // B loses nothing. But it cannot prove that, so it is not eligible after its restart.
-    let killed = scene.kill(B, false);
-    scene.kill(A, true);
-    scene.kafka.clear(&killed);
-    scene.kafka.wait(json!({"until": "ready", "node": B}));
-    assert_eq!(scene.heal(), "last");
-}
+mod deep {
+    use super::*;
 
-#[test]
-fn an_unclean_election_loses_a_record_although_no_disk_does() {
-    let scene = Scene::new(SHORT, "-c min.insync.replicas=2 -c unclean.leader.election.enable=true");
-    scene.assert_answer("acks=all", "--lossy-stops 0", "may");
-    let behind = scene.stop(C);
-    scene.in_sync(2);
-    scene.write("acks=all");
-    scene.kill(B, false);
-    scene.kill(A, false);
-    scene.kafka.clear(&behind);
-    scene.leads(C);
-    assert_eq!(scene.heal(), "last");
+    #[test]
+    fn with_acks_0_or_1_a_leader_takes_a_record_with_it() {
+        for acks in ["acks=0", "acks=1"] {
+            let scene = Scene::new(SHORT, "-c min.insync.replicas=2");
+            scene.assert_answer(acks, "", "may");
+            scene.cut(A, &[B, C]);
+            scene.write(acks);
+            eventually(|| scene.partition(), |now| now["size"].as_u64() > Some(0));
+            scene.kill(A, false);
+            scene.kafka.wait(json!({"until": "leader", "topic": "t"}));
+            assert_eq!(scene.heal(), "last", "{acks}");
+        }
+    }
+
+    #[test]
+    fn without_eligible_leader_replicas_one_lossy_stop_is_enough() {
+        let flags = "-c min.insync.replicas=2 -c eligible.leader.replicas.version=0";
+        assert_eq!(the_last_replica_loses_its_log(flags, "may"), "last");
+    }
+
+    #[test]
+    fn with_safe_settings_two_stops_are_enough() {
+        let scene = Scene::new(SHORT, "-c min.insync.replicas=2");
+        scene.assert_answer("acks=all", "--lossy-stops 2", "may");
+        scene.stop(C);
+        scene.in_sync(2);
+        scene.write("acks=all");
+        // B loses nothing. But it cannot prove that, so it is not eligible after its restart.
+        let killed = scene.kill(B, false);
+        scene.kill(A, true);
+        scene.kafka.clear(&killed);
+        scene.kafka.wait(json!({"until": "ready", "node": B}));
+        assert_eq!(scene.heal(), "last");
+    }
+
+    #[test]
+    fn an_unclean_election_loses_a_record_although_no_disk_does() {
+        let scene = Scene::new(SHORT, "-c min.insync.replicas=2 -c unclean.leader.election.enable=true");
+        scene.assert_answer("acks=all", "--lossy-stops 0", "may");
+        let behind = scene.stop(C);
+        scene.in_sync(2);
+        scene.write("acks=all");
+        scene.kill(B, false);
+        scene.kill(A, false);
+        scene.kafka.clear(&behind);
+        scene.leads(C);
+        assert_eq!(scene.heal(), "last");
+    }
 }
