@@ -255,6 +255,11 @@ fn fetch_all() -> Bytes {
     framed(&request)
 }
 
+/// A producer that waits as long as the test does. One that gives up a slow request would write its batch twice.
+fn patient() -> ProducerConfig {
+    ProducerConfig { request_timeout: PATIENCE, ..ProducerConfig::plain(Acks::All) }
+}
+
 /// Results of the good client.
 #[derive(Debug, Default)]
 struct Good {
@@ -263,9 +268,9 @@ struct Good {
     slowest: Duration,
 }
 
-/// Writes records, waits for the acknowledgement, reads them back and compares them, all without retries.
+/// Writes records, waits for the acknowledgement, reads them back and compares them.
 async fn good(client: Client, attack: Arc<Attack>) -> Good {
-    let mut producer = Producer::new(&client, ProducerConfig::plain(Acks::All));
+    let mut producer = Producer::new(&client, patient());
     let mut consumer = Consumer::new(&client, "good", 0, 0, Duration::from_millis(500));
     let mut seen = Good::default();
     while attack.goes_on() {
@@ -297,7 +302,7 @@ async fn random_hostile_input_does_no_harm() {
     for topic in ["good", "big"] {
         client.create_topic(topic, 1, 1, &[]).await.unwrap();
     }
-    let mut producer = Producer::new(&client, ProducerConfig::plain(Acks::All));
+    let mut producer = Producer::new(&client, patient());
     for _ in 0..80 {
         let sent = producer.send("big", 0, vec![Bytes::from(vec![b'b'; 1_000_000])]).await;
         sent.outcome().await.unwrap();
@@ -467,7 +472,7 @@ async fn a_broker_out_of_file_descriptors_serves_existing_connections() {
     for _ in 0..600 {
         crowd.extend(RawConnection::connect(broker.process.bootstrap(), PATIENCE));
     }
-    let mut producer = Producer::new(&client, ProducerConfig::plain(Acks::All));
+    let mut producer = Producer::new(&client, patient());
     for n in 0..10 {
         // Each batch needs a new segment: the log can still open files.
         let sent = producer.send("t", 0, vec![Bytes::from(vec![b'0' + n; 9_000])]).await;
@@ -490,7 +495,7 @@ async fn logs_that_use_up_all_file_descriptors_keep_working() {
     for topic in ["old", "new"] {
         client.create_topic(topic, 1, 1, &[("flush.messages", "1")]).await.unwrap();
     }
-    let mut producer = Producer::new(&client, ProducerConfig::plain(Acks::All));
+    let mut producer = Producer::new(&client, patient());
     // Each segment has three records, and an index entry for the last one.
     let count = 300;
     for topic in ["old", "new"] {

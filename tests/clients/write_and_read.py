@@ -8,6 +8,7 @@ Prints one JSON array per line for the test to check:
   ["read", partition, offset, number]       number is null if the value is not one of ours
   ["done"]
 Records are written in order of their numbers; record i goes to partition i modulo the number of partitions.
+They are read back once standard input is closed.
 """
 
 import argparse
@@ -131,6 +132,10 @@ def main():
     tell("versions", confluent_kafka.__version__, confluent_kafka.libversion()[0])
     create(args)
     write(args)
+    # Read only when the test has ended its faults. If leaders change twice during a read, librdkafka can compare the
+    # answer for one position with a later position, and report a truncation that never happened.
+    sys.stdout.flush()
+    sys.stdin.read()
     read(args)
     tell("done")
 

@@ -3,7 +3,7 @@
 mod dump;
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use bellwether_scenes::venv;
@@ -47,7 +47,7 @@ impl Client {
             .args(["--bootstrap", bootstrap, "--topic", "e2e", "--records", &records.to_string()])
             .args(["--partitions", &partitions.to_string(), "--seconds", &seconds.to_string()])
             .args(["--idempotence", if idempotent { "on" } else { "off" }]);
-        Client { process: spawn(&mut command), said: Vec::new(), records, partitions, idempotent }
+        Client { process: spawn(command.stdin(Stdio::piped())), said: Vec::new(), records, partitions, idempotent }
     }
 
     /// Waits until the client prints this.
@@ -64,8 +64,10 @@ impl Client {
         }
     }
 
-    /// Waits until the client exits. Returns the result of checking its history, and the number of failed records.
+    /// Lets the client read its records back, and waits until it exits. Returns the result of checking its history, and
+    /// the number of failed records.
     pub fn finish(mut self) -> (Judgement, u64) {
+        self.process.close_stdin();
         self.wait_for("done");
         let promise = if self.idempotent { Promise::IDEMPOTENT } else { Promise::AT_LEAST_ONCE };
         let mut history = History::default();
