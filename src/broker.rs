@@ -230,7 +230,7 @@ async fn run_plain(args: &Args, mut config: Config, nodes: Option<usize>, began:
     if nodes.is_none() && !founding::decide(&mut config, args.from_env, &mut stop).await {
         return Ok(ExitCode::SUCCESS);
     }
-    let id = config.node_id;
+    let (id, first) = (config.node_id, nodes.map_or(config.node_id, |nodes| Cluster::first_id(&config, nodes)));
     let running = match nodes {
         Some(nodes) => Running::Cluster(Cluster::start(nodes, &config, sink.clone()).await?),
         None => Running::Node(Node::start(config, sink.clone()).await?),
@@ -242,14 +242,20 @@ async fn run_plain(args: &Args, mut config: Config, nodes: Option<usize>, began:
         }
         () = stop.requested() => {}
     }
-    shut_down(running.shutdown(&sink)).await;
+    if !shut_down(running.shutdown(&sink)).await {
+        // The logs may be unflushed, but the trace is whole. Without its end, it would count as truncated.
+        sink.end(first);
+    }
     Ok(ExitCode::SUCCESS)
 }
 
-async fn shut_down(shutdown: impl Future<Output = ()>) {
-    if tokio::time::timeout(STOP_WITHIN, shutdown).await.is_err() {
+/// Returns whether it was complete in time.
+async fn shut_down(shutdown: impl Future<Output = ()>) -> bool {
+    let is_complete = tokio::time::timeout(STOP_WITHIN, shutdown).await.is_ok();
+    if !is_complete {
         tracing::warn!("shutdown timed out: the logs will be recovered at the next start");
     }
+    is_complete
 }
 
 impl Running {

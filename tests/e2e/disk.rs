@@ -14,6 +14,7 @@ use bellwether_wire::ResponseError;
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use bellwether_workload::launcher::Process;
 
+use crate::common::assert_valid;
 use crate::support::{BELLWETHER, launch, run, stop};
 
 /// Maximum size of broker 1's files, in blocks of 512 bytes. A write beyond it fails, as on a full disk.
@@ -255,4 +256,23 @@ async fn a_slow_disk_only_delays_requests_that_need_it() {
     assert!(asked.elapsed() >= turn, "it was not on disk after {:?}", asked.elapsed());
     std::fs::remove_file(&slow).unwrap();
     stop(broker);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_stop_that_cannot_wait_for_the_disk_leaves_a_whole_trace() {
+    let dir = tempfile::tempdir().unwrap();
+    let (slow, trace) = (dir.path().join("slow"), dir.path().join("trace.ndjson"));
+    let mut command = Command::new(BELLWETHER);
+    command.env("LD_PRELOAD", slow_disk(dir.path(), Duration::from_secs(3))).env("SLOW_DISK", &slow);
+    command
+        .args(["broker", "--listen", "127.0.0.1:0", "-c", "controlled.shutdown.enable=false", "--trace"])
+        .arg(&trace);
+    let broker = launch(command.arg("--data-dir").arg(dir.path().join("data")));
+    let client = Client::connect(&broker.addresses(), ClientConfig::default()).await.unwrap();
+    client.create_topic("t", 1, 1, &[]).await.unwrap();
+    let mut producer = Producer::new(&client, ProducerConfig::idempotent());
+    producer.send("t", 0, vec!["unflushed".into()]).await.outcome().await.unwrap();
+    std::fs::write(&slow, "").unwrap();
+    assert!(stop(broker).contains("shutdown timed out"));
+    assert!(assert_valid(&[trace]) > 0);
 }
