@@ -1,222 +1,152 @@
-//! `bellwether conform`: runs simulated clusters through days of faults, and checks their traces and clients.
+//! `bellwether conform`: the conformance suite, on simulated clusters, on our processes, or on anybody's cluster.
 
+mod cluster;
+mod days;
+mod expected;
 mod mutants;
+mod outside;
+mod pages;
 mod report;
+mod results;
 
-use std::io::IsTerminal as _;
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::Instant;
 
-use anyhow::Context as _;
-use bellwether_broker::Rules;
-use bellwether_sim::{Outcome, Scenario, Size, USUAL_MS, run_scenario, run_scenarios, shrink_scenario};
-use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use anyhow::{Context as _, ensure};
+use serde_json::Value;
 
-use self::report::{Failure, Report};
-use crate::report::print;
+use crate::check::Format;
+use crate::report::{print, save};
 
-/// Run the conformance suite: whole clusters with faults, in simulated time, each generated from a seed.
+/// Run the conformance suite: on simulated clusters of ours, on real processes of ours, or on any running cluster.
 ///
-/// Each seed is a "bad day" of ten simulated seconds: producers, consumers, groups and an operator use three brokers
-/// and one, three or five controllers while processes are killed, machines lose power, links are cut and clocks jump.
-/// The model must explain every step, and no client may see an anomaly. The same seed always produces the same day.
-/// Some days have transactions too.
+/// By default, each seed is a "bad day" of ten simulated seconds: producers, consumers, groups and an operator use three
+/// brokers and one, three or five controllers while processes are killed, machines lose power, links are cut and clocks
+/// jump. The model must explain every step, and no client may see an anomaly. The same seed always produces the same
+/// day. Some days have transactions too.
 ///
-/// Exit codes: 0 no failures; 1 a day failed, or an expected situation never occurred; 2 wrong usage; 3 stopped early.
+/// With --bootstrap, any cluster is judged from outside, in three parts. Its answers are compared with those of Apache
+/// Kafka; Kafka's promises are checked one by one; and the histories of concurrent clients are searched for anomalies,
+/// without faults and with them. Only topics, groups and transactional ids with the run's prefix are touched, and they
+/// are removed afterwards. No node fails unless you give commands for that.
+///
+/// Exit codes: 0 no failures; 1 a day or a check failed, or an expected situation never occurred; 2 wrong usage, no
+/// cluster at the address, or a command for a node failed; 3 stopped early, or too few operations succeeded.
 #[derive(clap::Args, Debug)]
-#[command(after_help = "Examples:
+#[command(group(clap::ArgGroup::new("ends_a_node").multiple(true)), after_help = "Examples:
   bellwether conform --seeds 1000
-  bellwether conform --seed 77 --out traces")]
+  bellwether conform --seed 77 --out traces
+  bellwether conform --level cluster --upgrade-from old/bellwether
+  bellwether conform --bootstrap localhost:9092 --html report.html
+  bellwether conform --bootstrap localhost:9092 --kill-cmd 'docker kill kafka-{node}' --start-cmd 'docker start kafka-{node}'")]
 pub struct Args {
-    /// Where the cluster runs
-    #[arg(long, value_enum, default_value_t = Level::Sim)]
-    level: Level,
-    /// Number of seeds [default: 100, or 1 with --seed]
-    #[arg(long, value_name = "N")]
-    seeds: Option<u64>,
-    /// First seed
-    #[arg(long, value_name = "S")]
-    seed: Option<u64>,
-    /// Run only part I of N of the seeds, to split them between N machines
-    #[arg(long, value_name = "I/N", value_parser = shard)]
-    shard: Option<(u64, u64)>,
-    /// Write one trace file per seed to this directory; with --mutant, RULE.ndjson for the day that detects each rule
+    /// Where our own cluster runs [default: sim]
+    #[arg(long, value_enum)]
+    level: Option<Level>,
+    /// For a real cluster, run only these parts or checks, such as answers or promises.groups. For a simulated day,
+    /// keep only these clients and faults, by their numbers in the report
+    #[arg(long, value_name = "PART,…", value_delimiter = ',')]
+    only: Vec<String>,
+    /// Write one trace file per seed to this directory; with --mutant, RULE.ndjson for the day that detects each rule;
+    /// with --level cluster, the data, logs and traces of the nodes
     #[arg(long, value_name = "DIR")]
     out: Option<PathBuf>,
-    /// Use one producer, at 20 records per second, and one reader instead of the full load
-    #[arg(long)]
-    light: bool,
-    /// Use only transactional producers and consumers that read committed, on every day
-    #[arg(long, conflicts_with = "light")]
-    transactions: bool,
-    /// Use the light load, three or five controllers on every day, and many more faults for them
-    #[arg(long, conflicts_with_all = ["light", "transactions"])]
-    quorum: bool,
-    /// Use few clients and one controller, and kill brokers again and again: with late requests, or unclean elections
-    #[arg(long, conflicts_with_all = ["light", "transactions", "quorum"])]
-    restarts: bool,
-    /// Run each seed twice, and fail if the two traces differ
-    #[arg(long)]
-    twice: bool,
-    /// Keep only these clients and faults of the day, by their numbers in the report
-    #[arg(long, value_name = "N,…", value_delimiter = ',', requires = "seed")]
-    only: Vec<usize>,
-    /// End the day after this many simulated milliseconds
-    #[arg(long, value_name = "MS", default_value_t = USUAL_MS)]
-    lasts: u64,
     /// Disable one broker rule, or each in turn, and find a seed that detects it (build with --features mutants)
     #[arg(long, value_name = "RULE|all")]
     mutant: Option<String>,
-    /// Number of threads [default: one per processor]
-    #[arg(long, value_name = "N")]
-    threads: Option<std::num::NonZeroUsize>,
+    /// With --level cluster, start the nodes with this older binary, and upgrade one after the other under load
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["bootstrap", "mutant"])]
+    upgrade_from: Option<PathBuf>,
+    /// Also write the results as JUnit XML
+    #[arg(long, value_name = "FILE")]
+    junit: Option<PathBuf>,
+    /// Also write a page, with a time line and the diagram of each failure
+    #[arg(long, value_name = "FILE")]
+    html: Option<PathBuf>,
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Human)]
     format: Format,
+    #[command(flatten)]
+    sim: days::SimArgs,
+    #[command(flatten)]
+    bootstrap: outside::BootstrapArgs,
+    #[command(flatten)]
+    run: outside::RunArgs,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
 enum Level {
     /// The broker's own code on a simulated network, clock and disk
     Sim,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
-enum Format {
-    Human,
-    Json,
+    /// Six processes on this machine, which are killed, stopped and paused
+    Cluster,
 }
 
 /// The report shrinks this many failing days and shows them in full.
 const SHOWN: usize = 3;
 
-fn shard(text: &str) -> Result<(u64, u64), String> {
-    let parts = text.split_once('/').and_then(|(part, of)| Some((part.parse().ok()?, of.parse().ok()?)));
-    let bad = || format!("'{text}' is not I/N with I from 1 to N");
-    parts.filter(|(part, of)| (1..=*of).contains(part)).ok_or_else(bad)
-}
-
-/// The clients of each day.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Clients {
-    Full,
-    Light,
-    Transactional,
-    /// The light load, on days that are about the quorum.
-    Quorum,
-    /// Few clients, on days that are about restarts.
-    Restarts,
-}
-
-impl Clients {
-    fn scenario(self, seed: u64, lasts_ms: u64) -> Scenario {
-        match self {
-            Clients::Transactional => Scenario::of_transactions(seed, lasts_ms),
-            Clients::Quorum => Scenario::of_quorum(seed, lasts_ms),
-            Clients::Restarts => Scenario::of_restarts(seed, lasts_ms),
-            _ => Scenario::of(seed, Size { lasts_ms, full: self == Clients::Full }),
+/// Runs the suite and prints the report.
+pub fn run(args: Args) -> anyhow::Result<ExitCode> {
+    // A long run must not end in a file that cannot be written.
+    for path in args.junit.iter().chain(&args.html) {
+        let is_new = !path.exists();
+        std::fs::File::options()
+            .append(true)
+            .create(true)
+            .open(path)
+            .with_context(|| format!("cannot write {}", path.display()))?;
+        if is_new {
+            std::fs::remove_file(path)?;
         }
     }
-
-    /// What selects them on the command line.
-    fn flag(self) -> &'static str {
-        match self {
-            Clients::Full => "",
-            Clients::Light => " --light",
-            Clients::Transactional => " --transactions",
-            Clients::Quorum => " --quorum",
-            Clients::Restarts => " --restarts",
-        }
+    let stop = stopped_by_signals(!args.bootstrap.bootstrap.is_empty())?;
+    if !args.bootstrap.bootstrap.is_empty() {
+        return outside::run(&args, stop);
+    }
+    if args.level == Some(Level::Cluster) {
+        ensure!(!args.sim.are_given(), "--level cluster takes none of the options of simulated days");
+        return cluster::run(&args, stop);
+    }
+    ensure!(!args.run.are_given(), "--seconds, --patience and --expected-failures need --bootstrap or --level cluster");
+    ensure!(args.upgrade_from.is_none(), "--upgrade-from needs --level cluster");
+    ensure!(args.sim.seeds != Some(0), "--seeds 0: nothing to run");
+    match &args.mutant {
+        Some(mutant) => mutants::run(&args, mutant, &stop),
+        None => days::run(&args, &stop),
     }
 }
 
 impl Args {
-    fn clients(&self) -> Clients {
-        match (self.light, self.transactions, self.quorum, self.restarts) {
-            (true, ..) => Clients::Light,
-            (_, true, ..) => Clients::Transactional,
-            (.., true, _) => Clients::Quorum,
-            (.., true) => Clients::Restarts,
-            _ => Clients::Full,
-        }
-    }
-
-    fn seeds(&self) -> Vec<u64> {
-        let first = self.seed.unwrap_or(1);
-        let count = self.seeds.unwrap_or(if self.seed.is_some() { 1 } else { 100 });
-        let (part, of) = self.shard.unwrap_or((1, 1));
-        (first..first.saturating_add(count)).filter(|seed| seed % of == part % of).collect()
-    }
-
-    fn threads(&self) -> usize {
-        self.threads.or(std::thread::available_parallelism().ok()).map_or(1, usize::from)
+    /// Prints a report, and writes it in the other forms that were asked for.
+    fn publish(
+        &self,
+        human: impl FnOnce() -> String,
+        json: impl FnOnce() -> Value,
+        junit: impl FnOnce() -> String,
+        page: impl FnOnce() -> String,
+    ) -> anyhow::Result<()> {
+        print(&match self.format {
+            Format::Human => human(),
+            Format::Json => format!("{}\n", json()),
+        })?;
+        self.junit.as_ref().map_or(Ok(()), |path| save(path, &junit()))?;
+        self.html.as_ref().map_or(Ok(()), |path| save(path, &page()))
     }
 }
 
-/// Runs the suite and prints the report.
-pub fn run(args: Args) -> anyhow::Result<ExitCode> {
-    anyhow::ensure!(args.seeds != Some(0), "--seeds 0: nothing to run");
-    let stop = stopped_by_signals()?;
-    if let Some(mutant) = &args.mutant {
-        return mutants::run(&args, mutant, &stop);
-    }
-    let report = suite(&args, &stop)?;
-    print(&match args.format {
-        Format::Human => report.human(),
-        Format::Json => format!("{}\n", report.json()),
-    })?;
-    Ok(report.exit_code())
+/// Faults with their counts, the most frequent first.
+fn counted(faults: &BTreeMap<&str, u64>) -> String {
+    let mut faults: Vec<_> = faults.iter().collect();
+    faults.sort_by_key(|(_, count)| std::cmp::Reverse(**count));
+    let faults: Vec<String> = faults.into_iter().map(|(name, count)| format!("{name} ({count})")).collect();
+    if faults.is_empty() { "no faults".to_owned() } else { faults.join(", ") }
 }
 
-fn suite(args: &Args, stop: &AtomicBool) -> anyhow::Result<Report> {
-    if let Some(dir) = &args.out {
-        std::fs::create_dir_all(dir).with_context(|| format!("--out {}", dir.display()))?;
-    }
-    let (begun, seeds) = (Instant::now(), args.seeds());
-    let bar = progress_bar(args.format, seeds.len());
-    let mut report = Report::new(seeds.len(), args);
-    let mut unwritten = None;
-    let mut take = |scenario: Scenario, outcome: Outcome, transactions| {
-        bar.inc(1);
-        if let Some(dir) = &args.out
-            && let Err(error) = std::fs::write(dir.join(&outcome.trace.path), outcome.text())
-        {
-            unwritten = Some(anyhow::Error::new(error).context(format!("--out {}", dir.display())));
-            return false;
-        }
-        report.add(&scenario, &outcome, transactions);
-        if outcome.complaint().is_some() {
-            let shown = report.failures.len() < SHOWN;
-            let (scenario, outcome) =
-                if shown { shrink_scenario(&scenario, outcome, run_day) } else { (scenario, outcome) };
-            report.failures.push(Failure { scenario, outcome });
-        }
-        true
-    };
-    let generate = |seed| args.clients().scenario(seed, args.lasts);
-    if args.only.is_empty() {
-        run_scenarios(&seeds, generate, Rules::all(), args.twice, args.threads(), stop, &mut take);
-    } else {
-        for seed in &seeds {
-            let scenario = generate(*seed).only(&args.only);
-            let (outcome, transactions) = run_scenario(&scenario, Rules::all());
-            take(scenario, outcome, transactions);
-        }
-    }
-    bar.finish_and_clear();
-    report.seconds = begun.elapsed().as_secs_f64();
-    unwritten.map_or(Ok(report), Err)
-}
-
-fn run_day(scenario: &Scenario) -> Outcome {
-    run_scenario(scenario, Rules::all()).0
-}
-
-/// Becomes true on SIGINT or SIGTERM.
-fn stopped_by_signals() -> anyhow::Result<Arc<AtomicBool>> {
+/// Becomes true on SIGINT or SIGTERM. The cleanup of a foreign cluster can take long, so a second signal may end it.
+fn stopped_by_signals(exits_at_second: bool) -> anyhow::Result<Arc<AtomicBool>> {
     let stop = Arc::new(AtomicBool::new(false));
     let told = stop.clone();
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
@@ -224,23 +154,17 @@ fn stopped_by_signals() -> anyhow::Result<Arc<AtomicBool>> {
         runtime.block_on(async {
             let terminated = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate());
             let Ok(mut terminated) = terminated else { return };
-            tokio::select! {
-                _ = tokio::signal::ctrl_c() => {}
-                _ = terminated.recv() => {}
+            loop {
+                tokio::select! {
+                    _ = tokio::signal::ctrl_c() => {}
+                    _ = terminated.recv() => {}
+                }
+                if told.swap(true, Ordering::Relaxed) && exits_at_second {
+                    eprintln!("stopped before the cleanup had ended");
+                    std::process::exit(3);
+                }
             }
-            told.store(true, Ordering::Relaxed);
         });
     });
     Ok(stop)
-}
-
-/// Shown only on a terminal, and never with JSON output.
-fn progress_bar(format: Format, days: usize) -> ProgressBar {
-    let shown = format == Format::Human && std::io::stderr().is_terminal();
-    let target = if shown { ProgressDrawTarget::stderr() } else { ProgressDrawTarget::hidden() };
-    let bar = ProgressBar::with_draw_target(Some(days as u64), target);
-    if let Ok(style) = ProgressStyle::with_template("{spinner} {elapsed} {pos} of {len} days {msg}") {
-        bar.set_style(style);
-    }
-    bar
 }

@@ -4,12 +4,10 @@
 mod answers;
 mod clients;
 mod cluster;
-mod file;
 mod own;
 mod pages;
 mod question;
 mod server;
-mod settings;
 mod spring;
 mod words;
 

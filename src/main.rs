@@ -10,6 +10,7 @@ mod guarantees;
 mod proxy;
 mod report;
 mod serve;
+mod settings;
 mod spec;
 mod validate;
 mod verify;

@@ -1,7 +1,7 @@
 //! `bellwether validate`: checks recorded traces against the model.
 
 mod input;
-mod page;
+pub(crate) mod page;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -104,7 +104,7 @@ fn heading(verdict: &Verdict) -> String {
     format!("{word}  {}: {} events, {:.2} s", files.join(" + "), verdict.events(), verdict.seconds)
 }
 
-fn reason(rejected: &RejectedAt) -> String {
+pub(crate) fn reason(rejected: &RejectedAt) -> String {
     format!("{}{}", rejected.id.as_ref().map(|id| format!("[{id}] ")).unwrap_or_default(), rejected.why)
 }
 

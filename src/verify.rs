@@ -181,13 +181,13 @@ fn drive(spec: ClusterSpec, bar: &ProgressBar) -> anyhow::Result<Option<QuorumRe
 }
 
 /// Where the cluster keeps its files.
-enum Place {
+pub(crate) enum Place {
     Given(PathBuf),
     Temporary(tempfile::TempDir),
 }
 
 impl Place {
-    fn new(given: Option<PathBuf>) -> anyhow::Result<Place> {
+    pub(crate) fn new(given: Option<PathBuf>) -> anyhow::Result<Place> {
         let Some(dir) = given else {
             let dir = tempfile::Builder::new().prefix("bellwether-verify-").tempdir();
             return Ok(Place::Temporary(dir.context("cannot create a temporary directory")?));
@@ -197,7 +197,7 @@ impl Place {
         Ok(Place::Given(dir))
     }
 
-    fn path(&self) -> &Path {
+    pub(crate) fn path(&self) -> &Path {
         match self {
             Place::Given(dir) => dir,
             Place::Temporary(dir) => dir.path(),
@@ -205,7 +205,7 @@ impl Place {
     }
 
     /// Returns the directory if its files stay: always for one given by the user, otherwise only as evidence.
-    fn keep_if(self, evidence: bool) -> Option<PathBuf> {
+    pub(crate) fn keep_if(self, evidence: bool) -> Option<PathBuf> {
         match self {
             Place::Given(dir) => Some(dir),
             Place::Temporary(dir) => evidence.then(|| dir.keep()),

@@ -1,24 +1,31 @@
-//! What `conform` prints: what was run, what failed, and how to run it again.
+//! What `conform --level sim` prints: what was run, what failed, and how to run it again.
 
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
+use std::fmt::{self, Write as _};
 use std::process::ExitCode;
+use std::time::Duration;
 
 use bellwether_oracle::Coverage;
 use bellwether_sim::{
-    ENOUGH, ENOUGH_WITH_TRANSACTIONS, Outcome, Scenario, USUAL_MS, diagram, missing, missing_in_quorum,
+    Activity, ENOUGH, ENOUGH_WITH_TRANSACTIONS, Outcome, Scenario, diagram, missing, missing_in_quorum,
     missing_in_transactions,
 };
 use bellwether_workload::history::TransactionCounts;
 use serde_json::{Value, json};
 
-use super::{Args, Clients, SHOWN};
+use super::days::Clients;
+use super::{SHOWN, counted};
+use crate::report::junit::{Case, CaseResult, junit};
 
 /// Maximum number of steps in a diagram.
 const STEPS: usize = 24;
 
 /// A failed day, after shrinking, and its outcome.
 pub(super) struct Failure {
+    /// The seed that its clients and faults come from.
+    pub seed: u64,
+    /// The command that reproduces it.
+    pub again: String,
     pub scenario: Scenario,
     pub outcome: Outcome,
 }
@@ -28,6 +35,7 @@ pub(super) struct Report {
     wanted: usize,
     clients: Clients,
     pub failures: Vec<Failure>,
+    seeds: Vec<u64>,
     runs: usize,
     runs_with_transactions: usize,
     events: u64,
@@ -36,15 +44,17 @@ pub(super) struct Report {
     anomalies: BTreeMap<&'static str, u64>,
     transactions: TransactionCounts,
     coverage: Coverage,
-    pub seconds: f64,
+    faults: BTreeMap<&'static str, u64>,
+    pub duration: Duration,
 }
 
 impl Report {
-    pub fn new(wanted: usize, args: &Args) -> Report {
+    pub fn new(wanted: usize, clients: Clients) -> Report {
         Report {
             wanted,
-            clients: args.clients(),
+            clients,
             failures: Vec::new(),
+            seeds: Vec::new(),
             runs: 0,
             runs_with_transactions: 0,
             events: 0,
@@ -53,12 +63,17 @@ impl Report {
             anomalies: BTreeMap::new(),
             transactions: TransactionCounts::default(),
             coverage: Coverage::default(),
-            seconds: 0.0,
+            faults: BTreeMap::new(),
+            duration: Duration::ZERO,
         }
     }
 
-    pub fn add(&mut self, scenario: &Scenario, outcome: &Outcome, transactions: TransactionCounts) {
-        self.transactions += transactions;
+    pub fn add(&mut self, seed: u64, scenario: &Scenario, outcome: &Outcome, activity: &Activity) {
+        self.transactions += activity.transactions;
+        for (fault, count) in &activity.faults {
+            *self.faults.entry(fault).or_default() += count;
+        }
+        self.seeds.push(seed);
         self.runs += 1;
         self.runs_with_transactions += usize::from(!scenario.transactional.is_empty());
         self.events += outcome.trace.lines.len() as u64;
@@ -103,13 +118,13 @@ impl Report {
         let rejected = self.failures.iter().filter_map(|failure| {
             let at = failure.outcome.verdict.rejected_at.as_ref()?;
             Some(json!({
-                "seed": failure.scenario.day.seed, "trace": at.file, "line": at.line, "id": at.id, "why": at.why,
+                "seed": failure.seed, "trace": at.file, "line": at.line, "id": at.id, "why": at.why,
             }))
         });
         let failures = self.failures.iter().map(|failure| {
             json!({
-                "seed": failure.scenario.day.seed, "why": failure.outcome.complaint(),
-                "again": self.rerun_command(&failure.scenario), "findings": failure.outcome.findings,
+                "seed": failure.seed, "why": failure.outcome.complaint(),
+                "again": failure.again, "findings": failure.outcome.findings,
             })
         });
         json!({
@@ -119,46 +134,56 @@ impl Report {
             "runs": self.runs,
             "events": self.events,
             "accepted": self.accepted,
-            "seconds": self.seconds,
+            "seconds": self.duration.as_secs_f64(),
             "simulated_seconds": self.simulated,
             "rejected": rejected.collect::<Vec<_>>(),
             "failures": failures.collect::<Vec<_>>(),
             "anomalies": self.anomalies,
+            "faults": self.faults,
             "transactions": self.transactions,
             "coverage": {"actions": self.coverage.actions, "missing": self.missing()},
             "mutants": [],
         })
     }
 
-    /// The command that reproduces a day.
-    fn rerun_command(&self, scenario: &Scenario) -> String {
-        let day = &scenario.day;
-        let mut command = format!("bellwether conform --level sim --seed {}{}", day.seed, self.clients.flag());
-        let whole = self.clients.scenario(day.seed, day.lasts_ms);
-        if day.lasts_ms != USUAL_MS {
-            let _ = write!(command, " --lasts {}", day.lasts_ms);
+    pub fn junit(&self) -> String {
+        let case = |name: String, result| Case { class: "sim".into(), name, duration: Duration::ZERO, result };
+        let day = |seed: &u64| {
+            let failure = self.failures.iter().find(|failure| failure.seed == *seed);
+            let failed = |failure: &Failure| {
+                CaseResult::Failed(failure.outcome.complaint().unwrap_or_default(), failure.to_string())
+            };
+            case(format!("seed {seed}"), failure.map_or(CaseResult::Passed, failed))
+        };
+        let mut cases: Vec<Case> = self.seeds.iter().map(day).collect();
+        let missing = self.missing().into_iter().map(|situation| format!("there was never {situation}"));
+        cases.extend(missing.map(|why| case(why.clone(), CaseResult::Failed(why, String::new()))));
+        if self.runs < self.wanted {
+            cases.push(case("the other seeds".into(), CaseResult::Error("the run was stopped".into())));
         }
-        if scenario.parts() != whole.parts() {
-            let parts: Vec<String> = scenario.parts().iter().map(usize::to_string).collect();
-            let _ = write!(command, " --only {}", parts.join(","));
-        }
-        command
+        junit("bellwether conform", &cases, self.duration)
     }
 
     pub fn human(&self) -> String {
-        let mut out = String::new();
-        for failure in self.failures.iter().take(SHOWN) {
-            self.write_failure(&mut out, failure);
+        let mut out: String = self.failures.iter().take(SHOWN).map(Failure::to_string).collect();
+        for Failure { seed, outcome, .. } in self.failures.iter().skip(SHOWN) {
+            let _ = writeln!(out, "seed {seed} FAILED: {}", outcome.complaint().unwrap_or_default());
         }
-        for Failure { scenario, outcome } in self.failures.iter().skip(SHOWN) {
-            let _ = writeln!(out, "seed {} FAILED: {}", scenario.day.seed, outcome.complaint().unwrap_or_default());
-        }
-        let (failed, runs) = (self.failures.len(), self.runs);
+        out + &self.summary()
+    }
+
+    /// What was run, and what was not.
+    pub fn summary(&self) -> String {
+        let (mut out, failed, runs) = (String::new(), self.failures.len(), self.runs);
         let _ = writeln!(
             out,
             "{runs} days, {:.0} simulated seconds in {:.1} s: {} events, {} of {runs} traces accepted, {failed} days failed",
-            self.simulated, self.seconds, self.events, self.accepted
+            self.simulated,
+            self.duration.as_secs_f64(),
+            self.events,
+            self.accepted
         );
+        let _ = writeln!(out, "they had {}", counted(&self.faults));
         if self.transactions != TransactionCounts::default() {
             let _ = writeln!(out, "{}", self.transactions);
         }
@@ -173,44 +198,47 @@ impl Report {
         }
         out
     }
+}
 
-    fn write_failure(&self, out: &mut String, Failure { scenario, outcome }: &Failure) {
-        let day = &scenario.day;
-        let _ = writeln!(out, "seed {} FAILED: {}", day.seed, outcome.complaint().unwrap_or_default());
+/// The clients and faults of a day, each with its number.
+pub(super) fn parts(scenario: &Scenario) -> Vec<String> {
+    let version = scenario.transaction_version;
+    let clients = scenario.day.clients.iter().map(|(n, client)| format!("{n:>3}  {client:?}"));
+    let transactional =
+        scenario.transactional.iter().map(|(n, client)| format!("{n:>3}  {client:?}, transaction.version {version}"));
+    let acts = scenario.day.acts.iter().map(|(n, act)| format!("{n:>3}  {act}"));
+    let of_quorum = scenario.quorum.acts.iter().map(|(n, act)| format!("{n:>3}  {act}"));
+    clients
+        .chain(transactional)
+        .chain(acts)
+        .chain([String::new(), scenario.quorum.to_string()])
+        .chain(of_quorum)
+        .collect()
+}
+
+impl fmt::Display for Failure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Failure { seed, again, scenario, outcome } = self;
+        writeln!(f, "seed {seed} FAILED: {}", outcome.complaint().unwrap_or_default())?;
         for finding in outcome.findings.iter().take(5) {
-            let _ = writeln!(out, "  {finding}");
+            writeln!(f, "  {finding}")?;
         }
-        let _ = writeln!(out, "\n  to reproduce:\n    {}", self.rerun_command(scenario));
-        let _ = writeln!(out, "\n  clients and faults:");
-        for (n, client) in &day.clients {
-            let _ = writeln!(out, "  {n:>3}  {client:?}");
-        }
-        for (n, client) in &scenario.transactional {
-            let _ = writeln!(out, "  {n:>3}  {client:?}, transaction.version {}", scenario.transaction_version);
-        }
-        for (n, act) in &day.acts {
-            let _ = writeln!(out, "  {n:>3}  {act}");
-        }
-        let _ = writeln!(out, "\n  {}", scenario.quorum);
-        for (n, act) in &scenario.quorum.acts {
-            let _ = writeln!(out, "  {n:>3}  {act}");
+        writeln!(f, "\n  to reproduce:\n    {again}\n\n  clients and faults:")?;
+        for line in parts(scenario) {
+            writeln!(f, "{}", format!("  {line}").trim_end())?;
         }
         if let Some(at) = &outcome.verdict.rejected_at {
-            let _ = writeln!(
-                out,
-                "\n  the first event that the model does not explain, line {}:\n    {}",
-                at.line, at.shown
-            );
-            let _ = writeln!(out, "\n  the last good state:");
+            writeln!(f, "\n  the first event that the model does not explain, line {}:\n    {}", at.line, at.shown)?;
+            writeln!(f, "\n  the last good state:")?;
             for line in at.last_state.lines() {
-                let _ = writeln!(out, "    {line}");
+                writeln!(f, "    {line}")?;
             }
             let index = usize::try_from(at.line).unwrap_or(2).saturating_sub(2);
-            let _ = writeln!(out, "\n  the exchange:");
+            writeln!(f, "\n  the exchange:")?;
             for line in diagram(&outcome.trace.lines, index, at.partition, STEPS).lines() {
-                let _ = writeln!(out, "    {line}");
+                writeln!(f, "    {line}")?;
             }
         }
-        out.push('\n');
+        writeln!(f)
     }
 }

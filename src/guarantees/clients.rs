@@ -5,7 +5,7 @@ use bellwether_model::guarantees::advice::{Change, Consumer, Idempotence, Produc
 use bellwether_model::replication::Acks;
 
 use super::server;
-use super::settings::{Entry, Settings, same_name};
+use crate::settings::{Entry, Settings, same_name};
 
 const ACKS: &str = "acks";
 const IDEMPOTENCE: &str = "enable.idempotence";

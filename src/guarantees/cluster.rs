@@ -8,7 +8,7 @@ use bellwether_client::{Client, ClientConfig, ClientError, ResponseError};
 use bellwether_model::guarantees::advice::Topic;
 
 use super::server::{self, CLEANUP, COMPACTED, FEATURES, MIN_ISR, Server, UNCLEAN};
-use super::settings::{Entry, Settings, printable};
+use crate::settings::{self, Entry, printable};
 
 /// What was read of a cluster.
 pub(super) struct Cluster {
@@ -24,7 +24,14 @@ pub(super) fn read(
     command_config: Vec<Entry>,
     notes: &mut Vec<String>,
 ) -> anyhow::Result<Cluster> {
-    let config = client_config(command_config)?;
+    let defaults = ClientConfig {
+        client_id: "bellwether-guarantees".to_owned(),
+        request_timeout: Duration::from_secs(30),
+        patience: Duration::from_secs(2),
+        backoff: Duration::from_millis(200),
+        ..ClientConfig::default()
+    };
+    let config = settings::client::config(command_config, defaults)?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     let read = runtime.block_on(async {
         let client = Client::connect(bootstrap, config).await?;
@@ -32,21 +39,6 @@ pub(super) fn read(
         read_topics(&client, server, notes).await
     });
     read.with_context(|| format!("--bootstrap {}", printable(&bootstrap.join(","))))
-}
-
-fn client_config(entries: Vec<Entry>) -> anyhow::Result<ClientConfig> {
-    let mut settings = Settings::new(entries);
-    if let Some(entry) = settings.get("security.protocol").filter(|entry| entry.word() != "plaintext") {
-        return Err(entry.wrong("PLAINTEXT: this command has no TLS and no SASL"));
-    }
-    let timeout_ms = settings.number("request.timeout.ms", 1)?.unwrap_or(30_000);
-    Ok(ClientConfig {
-        client_id: settings.get("client.id").map_or_else(|| "bellwether-guarantees".to_owned(), |entry| entry.value),
-        request_timeout: Duration::from_millis(timeout_ms.into()),
-        patience: Duration::from_secs(2),
-        backoff: Duration::from_millis(200),
-        ..ClientConfig::default()
-    })
 }
 
 fn entries(place: &str, values: impl IntoIterator<Item = (String, String)>) -> Vec<Entry> {

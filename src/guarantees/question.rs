@@ -9,9 +9,9 @@ use bellwether_model::guarantees::advice::{Log, MOST_LOSSY_STOPS, Setup, Topic};
 use bellwether_model::kafka::Protocol;
 
 use super::clients::Client;
-use super::settings::Entry;
-use super::{cluster, file, server, spring};
+use super::{cluster, server, spring};
 use crate::check::As;
+use crate::settings::{Entry, file};
 
 #[derive(clap::Args, PartialEq, Debug, Default)]
 #[group(id = "own", multiple = true, conflicts_with_all = ["models", "write", "check"])]

@@ -3,7 +3,7 @@
 use bellwether_model::guarantees::advice::{Change, Log, Topic};
 
 use super::clients;
-use super::settings::{Entry, Settings};
+use crate::settings::{Entry, Settings};
 
 const REPLICAS: &str = "default.replication.factor";
 pub(super) const MIN_ISR: &str = "min.insync.replicas";

@@ -1,6 +1,6 @@
 //! Finds the settings of Kafka's Java clients in a Spring Boot application's file.
 
-use super::settings::{Entry, same_name};
+use crate::settings::{Entry, same_name};
 
 /// Spring's own names, below `spring.kafka.producer` or `.consumer`, and the client's setting that each becomes.
 const TYPED: [(&str, &str); 6] = [

@@ -12,7 +12,7 @@ use super::clients::Client;
 use super::cluster::some_of;
 use super::question::{Promise, Question};
 use super::server;
-use super::settings::printable;
+use crate::settings::printable;
 
 /// One answer, in words.
 pub(super) struct Told<'a> {

@@ -19,6 +19,10 @@ tbody th { font-weight: normal; min-width: 13rem; }
 td div { min-width: 7rem; }
 mark { background: var(--mark); color: inherit; font-weight: 600; }
 summary { cursor: pointer; font-weight: 600; margin: 1rem 0 0.5rem; }
+.verdict { font-size: 1.2em; font-weight: 600; }
+.legend { font-size: 0.87em; }
+.checks td:nth-child(2) { white-space: nowrap; }
+.failed a { color: var(--wrong); font-weight: 600; }
 .wrong { border-left: 4px solid var(--wrong); padding: 0.4rem 0.8rem; font-size: 1.1em; }
 ";
 

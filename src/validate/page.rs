@@ -9,8 +9,16 @@ use super::input::Topics;
 use crate::report::page;
 
 pub(super) fn section(verdict: &Verdict, run: Option<&Run>, topics: &Topics) -> Markup {
-    let heading = html! { h2 { (super::heading(verdict)) } };
-    let Some(rejected) = &verdict.rejected_at else { return heading };
+    html! { h2 { (super::heading(verdict)) } (named_rejection(verdict, run, topics)) }
+}
+
+/// The last events before a rejection, if there is one.
+pub(crate) fn rejection(verdict: &Verdict, run: Option<&Run>) -> Markup {
+    named_rejection(verdict, run, &run.map(Topics::of).unwrap_or_default())
+}
+
+fn named_rejection(verdict: &Verdict, run: Option<&Run>, topics: &Topics) -> Markup {
+    let Some(rejected) = &verdict.rejected_at else { return html! {} };
     let step = |Moment { place, parties, event, state }| Step {
         text: topics.named(&format!("{place}: {event}")),
         parties,
@@ -18,7 +26,6 @@ pub(super) fn section(verdict: &Verdict, run: Option<&Run>, topics: &Topics) -> 
     };
     let steps: Vec<Step> = run.map(last_moments).unwrap_or_default().into_iter().map(step).collect();
     html! {
-        (heading)
         p {
             "The model does not explain line " (rejected.line) " of " (rejected.file.display()) ". "
             @if let Some(partition) = super::partition(rejected, topics) { "These are the last events of " (partition) "." }

@@ -28,6 +28,8 @@ cargo xtask clients …    test all clients against the broker, and print a tabl
 cargo xtask recipes …    run the recipes of docs/recipes.md with real clients, and print a table; see `--help`
 cargo xtask answers …    compare our broker's answers with Apache Kafka's; `--record` records Kafka's again; see
                          `--help`
+cargo xtask systems …    run the conformance suite on Apache Kafka and other systems, and write docs/systems.md; see
+                         `--help`. Needs a JDK, Maven, Go and Python 3
 cargo xtask dist         build the static binary target/dist/bellwether and check its size; `--target TARGET` builds for
                          another platform, `--quick` links a larger one from the tests' build
 cargo xtask image        write the container image, from that binary, from `--quick` or from each `--binary FILE`;
@@ -63,6 +65,7 @@ fn dispatch() -> Result<bool, String> {
         ["clients", options @ ..] => clients(options),
         ["recipes", options @ ..] => recipes(options),
         ["answers", options @ ..] => answers(options),
+        ["systems", options @ ..] => systems(options),
         ["dist", options @ ..] => dist::dist(&root(), options),
         ["image", options @ ..] => image::image(&root(), options),
         ["packages", options @ ..] => packages::packages(&root(), options),
@@ -115,6 +118,11 @@ fn bench(args: &[&str]) -> Result<bool, String> {
 fn answers(options: &[&str]) -> Result<bool, String> {
     let build = "cargo build --quiet --package bellwether --package bellwether-answers --target-dir target";
     Ok(run(build)? && told("bellwether-answers", "target/debug", options)?)
+}
+
+/// Builds the broker, and runs its conformance suite on other systems. Exit code 1 means a failure that is not known.
+fn systems(options: &[&str]) -> Result<bool, String> {
+    Ok(build::everything()? && told("bellwether-systems", build::BUILT, options)?)
 }
 
 /// Builds the broker, then tests all clients against it. Exit code 1 means that a client failed, 2 that something is

@@ -1,12 +1,15 @@
-//! A connection to a broker that only sends and receives frames.
+//! A connection to a broker that sends and receives frames.
 
 use std::io;
 use std::time::Duration;
 
 use bellwether_client::raw::{RawConnection, is_closed};
 
-/// Maximum time to wait for a response.
-const PATIENCE: Duration = Duration::from_secs(60);
+use crate::value::Value;
+use crate::{codec, schema};
+
+/// Maximum time to wait for a response from a cluster that we have started.
+pub const PATIENCE: Duration = Duration::from_secs(60);
 
 /// A connection.
 #[derive(Debug)]
@@ -16,9 +19,9 @@ pub struct Connection {
 }
 
 impl Connection {
-    /// Connects to `host:port`.
-    pub fn open(address: &str) -> io::Result<Connection> {
-        Ok(Connection { raw: RawConnection::connect(address, PATIENCE)?, sent: 0 })
+    /// Connects to `host:port`. `timeout` also applies to each response.
+    pub fn open(address: &str, timeout: Duration) -> io::Result<Connection> {
+        Ok(Connection { raw: RawConnection::connect(address, timeout)?, sent: 0 })
     }
 
     /// Sends a request, and returns the correlation id of its response.
@@ -32,6 +35,19 @@ impl Connection {
         frame.extend(body);
         self.raw.write_frame(&frame)?;
         Ok(self.sent)
+    }
+
+    /// Sends a request, and returns its response.
+    pub fn ask(&mut self, api: &str, version: i16, body: &Value) -> Result<Value, String> {
+        let message =
+            |what: &str| schema::messages().get(&format!("{api}{what}")).ok_or_else(|| format!("unknown API {api}"));
+        let (request, response) = (message("Request")?, message("Response")?);
+        let bytes = codec::encode(request, version, body)?;
+        let flexible = request.flexible.contains(&version);
+        self.send(request.key, version, flexible, &bytes).map_err(|e| e.to_string())?;
+        let answer = self.receive().map_err(|e| e.to_string())?.ok_or("the connection was closed")?.1;
+        let tagged = usize::from(flexible && api != "ApiVersions");
+        codec::decode(response, version, answer.get(tagged..).unwrap_or_default())
     }
 
     /// Reads the next response: its correlation id, and the remaining bytes. None if the broker has closed the

@@ -10,10 +10,12 @@ mod connection;
 mod nodes;
 mod normal;
 mod play;
+pub mod portable;
 mod recording;
 mod records;
 mod schema;
 mod script;
+mod session;
 mod suite;
 mod value;
 
@@ -27,16 +29,7 @@ pub use value::Value;
 
 /// Sends one request on a new connection, and returns the response.
 pub(crate) fn ask(address: &str, api: &str, version: i16, body: &Value) -> Result<Value, String> {
-    let message =
-        |what: &str| schema::messages().get(&format!("{api}{what}")).ok_or_else(|| format!("unknown API {api}"));
-    let (request, response) = (message("Request")?, message("Response")?);
-    let bytes = codec::encode(request, version, body)?;
-    let mut connection = connection::Connection::open(address).map_err(|e| e.to_string())?;
-    let flexible = request.flexible.contains(&version);
-    connection.send(request.key, version, flexible, &bytes).map_err(|e| e.to_string())?;
-    let answer = connection.receive().map_err(|e| e.to_string())?.ok_or("the connection was closed")?.1;
-    let tagged = usize::from(flexible && api != "ApiVersions");
-    codec::decode(response, version, answer.get(tagged..).unwrap_or_default())
+    connection::Connection::open(address, connection::PATIENCE).map_err(|e| e.to_string())?.ask(api, version, body)
 }
 
 /// The client software in an ApiVersions request.

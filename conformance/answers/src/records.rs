@@ -221,7 +221,7 @@ pub fn decode(mut bytes: &[u8]) -> Value {
     let mut batches = Vec::new();
     while !bytes.is_empty() {
         let size =
-            bytes.get(8..12).and_then(|size| size.try_into().ok()).map(|size| i32::from_be_bytes(size) as usize + 12);
+            bytes.get(8..12).and_then(|size| size.try_into().ok()).map(|size| u32::from_be_bytes(size) as usize + 12);
         let Some((batch, rest)) = size.and_then(|size| bytes.split_at_checked(size)) else {
             batches.push(Value::Map(vec![("cutAfter".into(), Value::Int(bytes.len() as i64))]));
             break;

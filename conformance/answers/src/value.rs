@@ -82,6 +82,45 @@ impl Value {
         })
     }
 
+    /// The elements of the list in the field with this name; none if it is anything else.
+    pub(crate) fn list(&self, name: &str) -> &[Value] {
+        match self.get(name) {
+            Some(Value::List(items)) => items,
+            _ => &[],
+        }
+    }
+
+    /// Sets a field of a map.
+    pub(crate) fn set(&mut self, name: &str, value: Value) {
+        if let Value::Map(fields) = self {
+            fields.retain(|(other, _)| other != name);
+            fields.push((name.to_owned(), value));
+        }
+    }
+
+    /// Visits each value at a path of field names, through all elements of the lists on the way and at its end.
+    pub(crate) fn each_mut(&mut self, path: &str, visit: &mut impl FnMut(&mut Value)) {
+        let (first, rest) = path.split_once('.').unwrap_or((path, ""));
+        match self {
+            Value::List(items) => items.iter_mut().for_each(|item| item.each_mut(path, visit)),
+            _ if path.is_empty() => visit(self),
+            Value::Map(fields) => {
+                fields.iter_mut().filter(|(name, _)| name == first).for_each(|(_, value)| value.each_mut(rest, visit));
+            }
+            _ => {}
+        }
+    }
+
+    /// Visits this value and all values within it, each with the name of its field. List elements have that of the list.
+    pub(crate) fn walk_mut(&mut self, name: &str, visit: &mut impl FnMut(&str, &mut Value)) {
+        visit(name, self);
+        match self {
+            Value::List(items) => items.iter_mut().for_each(|item| item.walk_mut(name, visit)),
+            Value::Map(fields) => fields.iter_mut().for_each(|(name, value)| value.walk_mut(name, visit)),
+            _ => {}
+        }
+    }
+
     /// The text, if this is a text.
     pub fn text(&self) -> Option<&str> {
         match self {

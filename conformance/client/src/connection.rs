@@ -15,6 +15,7 @@ use bytes::Bytes;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::sync::{mpsc, oneshot};
 
+use super::interference::{Fault, Interference, LINGER};
 use super::{ANY_VERSION, ClientError, negotiated};
 
 /// Maximum size of a response in bytes. Fetches request far less.
@@ -77,7 +78,12 @@ impl Drop for Connection {
 
 impl Connection {
     /// Connects and negotiates API versions.
-    pub(super) async fn open(address: &str, client_id: &str, timeout: Duration) -> Result<Connection, ClientError> {
+    pub(super) async fn open(
+        address: &str,
+        client_id: &str,
+        timeout: Duration,
+        interference: Option<Arc<Interference>>,
+    ) -> Result<Connection, ClientError> {
         let failed = |e: std::io::Error| ClientError::Connection { address: address.to_owned(), why: e.to_string() };
         let stream = TcpStream::connect(host_and_port(address)?).await.map_err(failed)?;
         stream.set_nodelay(true).map_err(failed)?;
@@ -85,7 +91,7 @@ impl Connection {
         let waiting = Arc::new(Mutex::new(Waiting::default()));
         let (frames, queue) = mpsc::unbounded_channel();
         let tasks = [
-            task::spawn(write_frames(write, queue, waiting.clone(), address.to_owned())),
+            task::spawn(write_frames(write, queue, waiting.clone(), address.to_owned(), interference)),
             task::spawn(read_frames(read, waiting.clone(), address.to_owned())),
         ];
         let versions = BTreeMap::from([(ApiKey::ApiVersions as i16, (0, 0))]);
@@ -107,6 +113,11 @@ impl Connection {
     /// `host:port` of the broker.
     pub(super) fn address(&self) -> &str {
         &self.address
+    }
+
+    /// The first and last version of each API that the broker offers.
+    pub(super) fn versions(&self) -> &BTreeMap<i16, (i16, i16)> {
+        &self.versions
     }
 
     /// Whether the connection was closed, by the broker or by an error.
@@ -193,8 +204,26 @@ async fn write_frames(
     mut queue: mpsc::UnboundedReceiver<Bytes>,
     waiting: Arc<Mutex<Waiting>>,
     address: String,
+    interference: Option<Arc<Interference>>,
 ) {
     while let Some(frame) = queue.recv().await {
+        match interference.as_ref().and_then(|interference| interference.next()) {
+            None => {}
+            Some(Fault::Delayed(delay)) => time::sleep(delay).await,
+            Some(Fault::Cut) => {
+                let _ = write.write_all(&frame[..frame.len() / 2]).await;
+                return lock(&waiting).close(&address, "cut on purpose");
+            }
+            Some(Fault::Orphaned(delay)) => {
+                // This task ends with the connection, so another one delivers the request.
+                task::spawn(async move {
+                    time::sleep(delay).await;
+                    let _ = write.write_all(&frame).await;
+                    time::sleep(LINGER).await;
+                });
+                return lock(&waiting).close(&address, "cut on purpose");
+            }
+        }
         if let Err(e) = write.write_all(&frame).await {
             lock(&waiting).close(&address, &e.to_string());
             return;

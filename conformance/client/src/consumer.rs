@@ -90,6 +90,12 @@ impl Consumer {
         Consumer { rack: rack.to_owned(), ..self }
     }
 
+    /// Asks for at most this many bytes in each fetch. The first batch comes whole all the same (KIP-74).
+    #[doc(hidden)]
+    pub fn with_max_bytes(self, max_bytes: i32) -> Consumer {
+        Consumer { max_bytes, ..self }
+    }
+
     /// Reads only the topic with this id, not a later one with the same name.
     pub fn of(self, topic_id: Uuid) -> Consumer {
         Consumer { topic_id: Some(topic_id), ..self }

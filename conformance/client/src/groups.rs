@@ -98,7 +98,9 @@ impl Client {
         let mut found = BTreeMap::new();
         let answers = answer.topics.iter().flat_map(|topic| &topic.partitions);
         let codes = std::iter::once(answer.error_code).chain(answers.clone().map(|answer| answer.error_code));
-        if let Some(error) = codes.filter_map(ResponseError::try_from_code).next() {
+        // Some systems say that they do not know the group.
+        let mut errors = codes.filter_map(ResponseError::try_from_code);
+        if let Some(error) = errors.find(|error| *error != ResponseError::GroupIdNotFound) {
             return Err(ClientError::Broker { what: what(), error });
         }
         for answer in answers.filter(|answer| answer.committed_offset >= 0) {
@@ -109,7 +111,8 @@ impl Client {
 
     async fn group_type_once(&self, group: &str) -> Result<Option<String>, ClientError> {
         let (_, address) = self.find_coordinator(group).await?;
-        let ResponseKind::ListGroups(answer) = self.call(&address, ListGroupsRequest::default().into()).await? else {
+        let mut reply = self.connection(&address).await?.send_in(5..=5, ListGroupsRequest::default().into())?;
+        let ResponseKind::ListGroups(answer) = reply.within(self.config().request_timeout).await? else {
             return Err(ClientError::Incomplete("ListGroups".into()));
         };
         if let Some(error) = ResponseError::try_from_code(answer.error_code) {

@@ -7,7 +7,9 @@ mod admin;
 mod connection;
 mod consumer;
 mod describe;
+mod direct;
 mod groups;
+mod interference;
 mod isolation;
 mod member;
 mod metadata;
@@ -37,6 +39,8 @@ use bellwether_wire::{ApiKey, BatchError, RequestKind, ResponseKind, StrBytes, U
 
 use connection::Connection;
 pub use consumer::{Consumer, Fetched};
+#[doc(hidden)]
+pub use interference::Interference;
 pub use member::{Change, Member, MemberConfig, Protocol};
 pub use metadata::{Metadata, Partition, Topic};
 pub use produce::Acks;
@@ -196,6 +200,7 @@ struct Inner {
     connections: Mutex<HashMap<String, Slot>>,
     metadata: Mutex<Arc<Metadata>>,
     turn: AtomicUsize,
+    interference: Option<Arc<Interference>>,
 }
 
 impl Client {
@@ -207,6 +212,7 @@ impl Client {
             connections: Mutex::default(),
             metadata: Mutex::default(),
             turn: AtomicUsize::new(0),
+            interference: None,
         }));
         let tries = client.tries();
         loop {
@@ -220,21 +226,28 @@ impl Client {
     /// A client of the same cluster with its own connections. Responses on a connection arrive in request order, so a
     /// request that waits (a produce with acks=all, a long poll) delays all later ones.
     pub fn sibling(&self) -> Client {
-        self.with(self.0.config.clone())
+        self.with(self.0.config.clone(), self.0.interference.clone())
     }
 
     /// A sibling with a different patience. With none, it tries everything once.
     pub fn with_patience(&self, patience: Duration) -> Client {
-        self.with(ClientConfig { patience, ..self.0.config.clone() })
+        self.with(ClientConfig { patience, ..self.0.config.clone() }, self.0.interference.clone())
     }
 
-    fn with(&self, config: ClientConfig) -> Client {
+    /// A sibling whose requests meet faults, as do those of its own siblings.
+    #[doc(hidden)]
+    pub fn with_interference(&self, interference: Arc<Interference>) -> Client {
+        self.with(self.0.config.clone(), Some(interference))
+    }
+
+    fn with(&self, config: ClientConfig, interference: Option<Arc<Interference>>) -> Client {
         Client(Arc::new(Inner {
             config,
             bootstrap: self.0.bootstrap.clone(),
             connections: Mutex::default(),
             metadata: Mutex::new(self.metadata()),
             turn: AtomicUsize::new(0),
+            interference,
         }))
     }
 
@@ -414,7 +427,8 @@ impl Client {
             return Ok(connection.clone());
         }
         let config = &self.0.config;
-        let connecting = Connection::open(address, &config.client_id, config.request_timeout);
+        let connecting =
+            Connection::open(address, &config.client_id, config.request_timeout, self.0.interference.clone());
         let connection = time::timeout(config.connect_timeout, connecting).await.unwrap_or_else(|_| {
             Err(ClientError::Connection { address: address.to_owned(), why: "timed out".into() })
         })?;
@@ -477,8 +491,11 @@ fn spoken(api: ApiKey) -> Option<(i16, i16)> {
         // One group per request; later versions have a list.
         ApiKey::FindCoordinator => (1, 3),
         ApiKey::OffsetFetch => (2, 7),
-        // The first version with the group's protocol.
-        ApiKey::ListGroups => (5, 5),
+        // Version 5 has the group's protocol.
+        ApiKey::ListGroups => (0, 5),
+        ApiKey::DescribeGroups => (0, 5),
+        ApiKey::ConsumerGroupDescribe | ApiKey::ListTransactions => (0, 0),
+        ApiKey::DeleteGroups => (0, 2),
         // The first version with static members (KIP-345).
         ApiKey::JoinGroup => (5, 9),
         ApiKey::SyncGroup => (3, 5),

@@ -44,7 +44,7 @@ pub struct MemberConfig {
     pub session_timeout: Duration,
     /// `max.poll.interval.ms`: how long a rebalance waits for this member.
     pub rebalance_timeout: Duration,
-    /// `heartbeat.interval.ms`; classic protocol only.
+    /// `heartbeat.interval.ms`. In the protocol of KIP-848, the coordinator may ask for less.
     pub heartbeat: Duration,
 }
 
@@ -178,6 +178,21 @@ impl Member {
     /// Leaves the group, without retries. In the classic protocol static members do not leave: their place is kept
     /// until the session ends (KIP-345).
     pub async fn leave(mut self) -> Result<(), ClientError> {
+        self.leave_once().await
+    }
+
+    /// Like [`Member::leave`], with retries for this long. Otherwise the group may wait for the session to end.
+    #[doc(hidden)]
+    pub async fn leave_within(mut self, patience: Duration) -> Result<(), ClientError> {
+        let tries = self.client.with_patience(patience).tries();
+        loop {
+            if let Some(outcome) = tries.last(self.leave_once().await).await {
+                return outcome;
+            }
+        }
+    }
+
+    async fn leave_once(&mut self) -> Result<(), ClientError> {
         // A join may still be waiting for its response on the old connection.
         self.client = self.client.sibling();
         match self.config.protocol {

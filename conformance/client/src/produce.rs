@@ -58,8 +58,11 @@ pub(super) fn outcome(answer: ResponseKind, topic: &str, partition: i32) -> Resu
     let mut partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
     let found = partitions.find(|found| found.index == partition).ok_or_else(|| ClientError::Incomplete(what()))?;
     match ResponseError::try_from_code(found.error_code) {
+        // Kafka's producer reports a duplicate as a success, with the offset of this answer (`Sender.completeBatch`).
+        None | Some(ResponseError::DuplicateSequenceNumber) => {
+            Ok(Some(found.base_offset).filter(|offset| *offset >= 0))
+        }
         Some(error) => Err(ClientError::Broker { what: what(), error }),
-        None => Ok(Some(found.base_offset).filter(|offset| *offset >= 0)),
     }
 }
 

@@ -24,9 +24,13 @@ pub fn framed(contents: &[u8]) -> Bytes {
 }
 
 impl RawConnection {
-    /// Connects. Each later read or write fails if it makes no progress within `timeout`.
+    /// Connects. This and each later read or write fails if it makes no progress within `timeout`.
     pub fn connect(address: impl ToSocketAddrs, timeout: Duration) -> io::Result<RawConnection> {
-        let connection = RawConnection::from(TcpStream::connect(address)?);
+        let mut stream = Err(io::Error::other("the name has no address"));
+        for address in address.to_socket_addrs()? {
+            stream = stream.or_else(|_| TcpStream::connect_timeout(&address, timeout));
+        }
+        let connection = RawConnection::from(stream?);
         connection.stream.set_nodelay(true)?;
         connection.set_timeout(timeout)?;
         Ok(connection)

@@ -8,8 +8,9 @@ use bellwether_broker::Rules;
 use bellwether_oracle::Coverage;
 use bellwether_workload::history::TransactionCounts;
 
+use crate::activity::Activity;
 use crate::day::{Day, Size};
-use crate::run::{Outcome, run_scenario};
+use crate::run::{Outcome, run_day};
 use crate::scenario::Scenario;
 
 /// Situations that must occur, or the days were not bad enough: a name, and the oracle outcomes that count as this
@@ -129,6 +130,20 @@ pub fn run_scenarios(
     stop: &AtomicBool,
     mut take: impl FnMut(Scenario, Outcome, TransactionCounts) -> bool + Send,
 ) {
+    let take = |scenario, outcome, activity: Activity| take(scenario, outcome, activity.transactions);
+    run_days(seeds, generate, rules, twice, threads, stop, take);
+}
+
+/// Like [`run_scenarios`], and tells `take` about the faults too.
+pub fn run_days(
+    seeds: &[u64],
+    generate: impl Fn(u64) -> Scenario + Sync,
+    rules: Rules,
+    twice: bool,
+    threads: usize,
+    stop: &AtomicBool,
+    mut take: impl FnMut(Scenario, Outcome, Activity) -> bool + Send,
+) {
     let next = AtomicUsize::new(0);
     let ended = AtomicBool::new(false);
     // Outcomes waiting for those of earlier seeds.
@@ -140,15 +155,15 @@ pub fn run_scenarios(
                     let at = next.fetch_add(1, Ordering::Relaxed);
                     let Some(seed) = seeds.get(at) else { return };
                     let scenario = generate(*seed);
-                    let (mut outcome, counts) = run_scenario(&scenario, rules);
+                    let (mut outcome, activity) = run_day(&scenario, rules, false);
                     if twice {
-                        outcome.findings.extend(difference(&outcome, &run_scenario(&scenario, rules).0));
+                        outcome.findings.extend(difference(&outcome, &run_day(&scenario, rules, false).0));
                     }
                     let (due, waiting, take) = &mut *waiting.lock().unwrap_or_else(PoisonError::into_inner);
-                    waiting.insert(at, (scenario, outcome, counts));
-                    while let Some((scenario, outcome, counts)) = waiting.remove(due) {
+                    waiting.insert(at, (scenario, outcome, activity));
+                    while let Some((scenario, outcome, activity)) = waiting.remove(due) {
                         *due += 1;
-                        if !ended.load(Ordering::Relaxed) && !take(scenario, outcome, counts) {
+                        if !ended.load(Ordering::Relaxed) && !take(scenario, outcome, activity) {
                             ended.store(true, Ordering::Relaxed);
                         }
                     }

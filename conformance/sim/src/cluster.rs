@@ -10,10 +10,12 @@ use bellwether_env::task::JoinHandle;
 use bellwether_env::time;
 use bellwether_trace::NodeId;
 use bellwether_workload::cluster::ClusterError;
+use bellwether_workload::journal::{Journal, Kind, Operation};
 use bellwether_workload::load::TransactionLoad;
 use bellwether_workload::processes::Processes;
 use tokio::sync::oneshot;
 
+use crate::day::name;
 use crate::quorum::Quorum;
 use crate::trace::{Trace, last_leader};
 
@@ -57,6 +59,9 @@ pub(crate) struct Cluster {
     pub(crate) world: Arc<World>,
     shape: Shape,
     pub(crate) trace: Arc<Trace>,
+    pub(crate) journal: Journal,
+    /// How often each fault has struck.
+    pub(crate) faults: BTreeMap<&'static str, u64>,
     /// The nodes whose disk was replaced.
     new_disks: BTreeSet<NodeId>,
     running: BTreeMap<NodeId, Running>,
@@ -80,7 +85,15 @@ pub(crate) fn controller_address(node: NodeId) -> HostPort {
 
 impl Cluster {
     pub(crate) fn new(world: Arc<World>, shape: Shape, trace: Arc<Trace>) -> Cluster {
-        Cluster { world, shape, trace, new_disks: BTreeSet::new(), running: BTreeMap::new() }
+        let (journal, faults) = Default::default();
+        Cluster { world, shape, trace, journal, faults, new_disks: BTreeSet::new(), running: BTreeMap::new() }
+    }
+
+    /// Counts a fault that strikes a node now, and notes it in the journal.
+    pub(crate) fn struck(&mut self, counted: &'static str, node: NodeId, lasts_ms: u64, what: impl FnOnce() -> String) {
+        *self.faults.entry(counted).or_default() += 1;
+        let operation = || Operation::new(&name(&node), Kind::Fault).with(&what());
+        self.journal.note_lasting(Duration::from_millis(lasts_ms), operation);
     }
 
     fn nodes(&self) -> impl Iterator<Item = NodeId> + use<> {

@@ -146,6 +146,24 @@ impl What {
         }
     }
 
+    /// What a report counts this fault as, the node that it strikes, and how long it lasts. None for a command.
+    pub(crate) fn summary(&self) -> Option<(&'static str, NodeId, u64)> {
+        Some(match *self {
+            What::Kill { node, back_ms } => ("kills", node, back_ms),
+            What::PowerCut { node, back_ms } => ("power cuts", node, back_ms),
+            What::ShutDown { node, back_ms } => ("clean stops", node, back_ms),
+            What::Pause { node, lasts_ms } => ("pauses", node, lasts_ms),
+            What::Cut { from, lasts_ms, .. } => ("cut links", from, lasts_ms),
+            What::SlowLink { from, lasts_ms, .. } => ("slow links", from, lasts_ms),
+            What::Reset { one, .. } => ("reset connections", one, 0),
+            What::Clock { node, .. } => ("clock jumps", node, 0),
+            What::SlowDisk { node, lasts_ms, .. } => ("slow disks", node, lasts_ms),
+            What::FullDisk { node, lasts_ms, .. } => ("full disks", node, lasts_ms),
+            What::BrokenDisk { node, lasts_ms } => ("broken disks", node, lasts_ms),
+            What::Command(_) => return None,
+        })
+    }
+
     /// The nodes that this fault names.
     pub(crate) fn nodes_mut(&mut self) -> Vec<&mut NodeId> {
         match self {
@@ -175,8 +193,13 @@ pub(crate) fn name(node: &NodeId) -> String {
 
 impl fmt::Display for Act {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{:>6} ms  ", self.at_ms)?;
-        match &self.what {
+        write!(f, "{:>6} ms  {}", self.at_ms, self.what)
+    }
+}
+
+impl fmt::Display for What {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
             What::Kill { node, back_ms } => write!(f, "{} is killed, and restarts after {back_ms} ms", name(node)),
             What::PowerCut { node, back_ms } => {
                 write!(f, "{} loses power and unflushed data, and restarts after {back_ms} ms", name(node))

@@ -114,11 +114,19 @@ impl Faults<'_> {
 
     fn begin(&mut self, what: What) -> Later {
         let (world, cluster) = (self.cluster.world.clone(), &mut *self.cluster);
+        // Skip faults on a node that is already down, and between a broker and the controller in its own process.
+        let is_skipped = match what {
+            What::Pause { node, .. } => !cluster.serves(node),
+            What::Cut { from, to, .. } | What::SlowLink { from, to, .. } => from == to,
+            _ => what.takes_down().is_some_and(|node| !cluster.serves(node)),
+        };
+        if is_skipped {
+            return None;
+        }
+        if let Some((counted, node, lasts_ms)) = what.summary() {
+            cluster.struck(counted, node, lasts_ms, || format!("has a fault: {what}"));
+        }
         match what {
-            // Skip faults on a node that is already down, and between a broker and the controller in its own process.
-            _ if what.takes_down().is_some_and(|node| !cluster.serves(node)) => {}
-            What::Pause { node, .. } if !cluster.serves(node) => {}
-            What::Cut { from, to, .. } | What::SlowLink { from, to, .. } if from == to => {}
             What::Kill { node, back_ms } => {
                 cluster.kill(node);
                 return Some((back_ms, Due::Start(node)));
@@ -165,6 +173,8 @@ impl Faults<'_> {
         match step {
             Step::Isolate { node, sends, receives, lasts_ms } => {
                 let node = cluster.resolve(node);
+                cluster
+                    .struck("isolated controllers", node, lasts_ms, || "is cut off from the other controllers".into());
                 for other in cluster.controllers().iter().filter(|other| **other != node) {
                     if !sends {
                         cluster.world.cut(host(node), host(*other), ms(lasts_ms));
@@ -181,6 +191,7 @@ impl Faults<'_> {
             Step::ReplaceDisk { node, back_ms } => {
                 let restart = self.begin(What::Kill { node, back_ms })?;
                 self.cluster.replace_disk(node);
+                self.cluster.struck("replaced disks", node, 0, || "gets an empty disk".into());
                 return Some(restart);
             }
             Step::CreateTopic => self.operator.create_topic(),

@@ -1,5 +1,6 @@
 //! Runs the real broker in simulated time: whole clusters that go through bad days, each generated from a seed.
 
+mod activity;
 mod batch;
 mod cluster;
 mod day;
@@ -14,15 +15,16 @@ mod shrink;
 mod trace;
 mod weather;
 
+pub use activity::Activity;
 pub use batch::{
     ENOUGH, ENOUGH_WITH_TRANSACTIONS, SITUATIONS, missing, missing_in_quorum, missing_in_transactions, run_all,
-    run_scenarios,
+    run_days, run_scenarios,
 };
 pub use day::{Act, Day, Size, What};
 pub use diagram::diagram;
 pub use mutants::UNNOTICED;
 pub use quorum::{Quorum, QuorumAct};
-pub use run::{Outcome, run, run_scenario, verify};
+pub use run::{Outcome, replay, run, run_scenario, verify};
 pub use scenario::Scenario;
-pub use shrink::{shrink, shrink_scenario};
+pub use shrink::{shrink, shrink_freely, shrink_scenario};
 pub use weather::USUAL_MS;

@@ -13,9 +13,11 @@ use bellwether_oracle::reader::{BadRun, Ending, Run, TraceFile};
 use bellwether_oracle::{Verdict, judge};
 use bellwether_trace::{FORMAT, Header, NodeId, write_header, write_line};
 use bellwether_workload::history::{ClusterHistory, TransactionCounts, TransactionJudgement};
+use bellwether_workload::journal::Journal;
 use bellwether_workload::load::{self, Load, LoadConfig, SharedHistory, TransactionLoad};
 use bellwether_workload::verify::{Plan, QuorumPlan, QuorumReport, carry_out_with_quorum};
 
+use crate::activity::{self, Activity};
 use crate::cluster::{BROKERS, CLIENTS, Cluster, Shape, host};
 use crate::day::Day;
 use crate::faults;
@@ -98,7 +100,20 @@ pub fn run(day: &Day, rules: Rules) -> Outcome {
 
 /// Like [`run`], for a day that may have transactional clients. Also returns how much those did.
 pub fn run_scenario(scenario: &Scenario, rules: Rules) -> (Outcome, TransactionCounts) {
-    simulate(scenario.day.seed, Shape { quorum: scenario.quorum.clone(), rules }, async |cluster| {
+    let (outcome, activity) = run_day(scenario, rules, false);
+    (outcome, activity.transactions)
+}
+
+/// Like [`run_scenario`], and also returns every operation. The day is the same.
+pub fn replay(scenario: &Scenario, rules: Rules) -> (Outcome, Activity) {
+    let (outcome, mut activity) = run_day(scenario, rules, true);
+    activity.operations.extend(activity::leaders(&outcome.trace.lines));
+    activity.operations.sort_by_key(|operation| operation.began);
+    (outcome, activity)
+}
+
+pub(crate) fn run_day(scenario: &Scenario, rules: Rules, keeps_journal: bool) -> (Outcome, Activity) {
+    simulate(scenario.day.seed, Shape { quorum: scenario.quorum.clone(), rules }, keeps_journal, async |cluster| {
         let mut seen =
             live(scenario, cluster).await.unwrap_or_else(|stuck| Seen { findings: vec![stuck], ..Seen::default() });
         seen.findings.extend(cluster.shut_down_all().await);
@@ -110,7 +125,7 @@ pub fn run_scenario(scenario: &Scenario, rules: Rules) -> (Outcome, TransactionC
 pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> Outcome {
     let controllers = QuorumPlan::default();
     let quorum = Quorum { controllers: controllers.controllers.clone(), ..Quorum::default() };
-    let (outcome, _) = simulate(seed, Shape { quorum, rules }, async |cluster| {
+    let (outcome, _) = simulate(seed, Shape { quorum, rules }, false, async |cluster| {
         let QuorumReport { cluster: report, transactions, .. } =
             carry_out_with_quorum(cluster, plan, &controllers, |_| {}).await;
         let mut anomalies = BTreeMap::new();
@@ -123,20 +138,31 @@ pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> Outcome {
 }
 
 /// Runs `act` on a cluster in a new simulation, and checks its trace.
-fn simulate(seed: u64, shape: Shape, act: impl AsyncFnOnce(&mut Cluster) -> Seen) -> (Outcome, TransactionCounts) {
+fn simulate(
+    seed: u64,
+    shape: Shape,
+    keeps_journal: bool,
+    act: impl AsyncFnOnce(&mut Cluster) -> Seen,
+) -> (Outcome, Activity) {
     let latency = Latency { at_once: 500, most_ms: 5 };
     let nodes = shape.nodes();
     // Created inside the simulation, because it uses its clock, but needed here after a panic.
     let trace: OnceLock<Arc<Trace>> = OnceLock::new();
-    let mut counts = (Duration::ZERO, Counts::default());
+    let (mut counts, mut journal, mut faults) =
+        ((Duration::ZERO, Counts::default()), Journal::default(), BTreeMap::new());
     // A panic in the broker is a finding like any other.
     let lived = catch_unwind(AssertUnwindSafe(|| {
         World::run(seed, latency, async |world| {
             let trace = trace.get_or_init(|| Arc::new(Trace::new())).clone();
             let mut cluster = Cluster::new(world.clone(), shape, trace);
+            if keeps_journal {
+                journal = Journal::start();
+                cluster.journal = journal.clone();
+            }
             cluster.start_all();
             let seen = act(&mut cluster).await;
             counts = (world.elapsed(), world.counts());
+            faults = std::mem::take(&mut cluster.faults);
             seen
         })
     }));
@@ -159,7 +185,7 @@ fn simulate(seed: u64, shape: Shape, act: impl AsyncFnOnce(&mut Cluster) -> Seen
         findings: seen.findings,
         anomalies: seen.anomalies,
     };
-    (outcome, seen.transactions)
+    (outcome, Activity { transactions: seen.transactions, faults, operations: journal.operations() })
 }
 
 /// How long a cluster without faults may take to recover.
@@ -190,7 +216,8 @@ async fn live(scenario: &Scenario, cluster: &mut Cluster) -> Result<Seen, String
     let clients: Vec<_> = day.clients.iter().map(|(_, plan)| plan.clone()).collect();
     let begun = time::now();
     let mut chance = Chance::new(day.seed);
-    let config = LoadConfig { rebalance_timeout: REBALANCES_WITHIN, ..LoadConfig::default() };
+    let config =
+        LoadConfig { rebalance_timeout: REBALANCES_WITHIN, journal: cluster.journal.clone(), ..LoadConfig::default() };
     let load = Load::start_on(&client, config, &clients, &history, &mut chance, |nth, client| {
         let number = day.clients.get(nth).map_or(nth, |(number, _)| *number);
         cluster.world.start(host(CLIENTS + number as NodeId), client)
@@ -233,7 +260,7 @@ async fn start_transactions(
     if scenario.transaction_version < KIP_890 {
         client.downgrade_feature("transaction.version", scenario.transaction_version).await?;
     }
-    let mut load = TransactionLoad::prepare(client).await?;
+    let mut load = TransactionLoad::prepare_with(client, cluster.journal.clone()).await?;
     for (number, plan) in &scenario.transactional {
         load.start(plan, scenario.day.seed, |work| cluster.world.start(host(CLIENTS + *number as NodeId), work));
     }

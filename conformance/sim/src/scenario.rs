@@ -73,7 +73,7 @@ impl Scenario {
     }
 
     /// The beginning of this scenario.
-    fn until(mut self, lasts_ms: u64) -> Scenario {
+    pub(crate) fn until(mut self, lasts_ms: u64) -> Scenario {
         self.day.lasts_ms = lasts_ms;
         self.day.acts.retain(|(_, act)| act.at_ms < lasts_ms);
         self.quorum.acts.retain(|(_, act)| act.at_ms < lasts_ms);

@@ -1,11 +1,18 @@
 //! Shrinks a failing day: leaves out parts for as long as it still fails in the same way.
+//!
+//! Leaving out a part also changes the timing of everything after it, so a failure often disappears although the part
+//! had nothing to do with it. [`shrink_freely`] therefore tries such a day again with other timings.
 
 use crate::day::Day;
 use crate::run::Outcome;
 use crate::scenario::Scenario;
 
-/// Maximum number of days to try.
-const MOST_TRIES: usize = 400;
+/// The work after which the search ends, in polls of simulated tasks. Unlike time, it is the same on each machine.
+const BUDGET: u64 = 9_000_000;
+/// What a day costs besides its polls.
+const START: u64 = 2_000;
+/// No more timings are tried for a day with so few faults.
+const FEW: usize = 2;
 
 /// The smallest day found that fails in the same way, and its outcome.
 pub fn shrink(day: &Day, outcome: Outcome, run_day: impl Fn(&Day) -> Outcome) -> (Day, Outcome) {
@@ -19,49 +26,129 @@ pub fn shrink_scenario(
     outcome: Outcome,
     run_day: impl Fn(&Scenario) -> Outcome,
 ) -> (Scenario, Outcome) {
-    let Some(kind) = outcome.kind() else { return (scenario.clone(), outcome) };
-    let mut best = (scenario.clone(), outcome);
-    let mut tries = 0;
-    let mut fails = |candidate: Scenario, best: &mut (Scenario, Outcome)| {
-        tries += 1;
-        let outcome = run_day(&candidate);
-        let same = outcome.kind().as_ref() == Some(&kind);
-        if same {
-            *best = (candidate, outcome);
-        }
-        (same, tries < MOST_TRIES)
-    };
-    // Leave out halves first, then quarters, and finally single parts.
-    let mut size = best.0.parts().len().div_ceil(2);
-    while size > 0 {
-        let (mut at, mut smaller) = (0, false);
-        loop {
-            let parts = best.0.parts();
-            let Some(rest) = parts.get(at..).filter(|rest| !rest.is_empty()) else { break };
-            let dropped = &rest[..size.min(rest.len())];
-            let kept: Vec<usize> = parts.iter().copied().filter(|part| !dropped.contains(part)).collect();
-            let (same, more) = fails(best.0.only(&kept), &mut best);
-            if !more {
-                return best;
-            }
-            if same { smaller = true } else { at += size }
-        }
-        // A part that was needed before may be unnecessary after others are gone.
-        if size > 1 || !smaller {
-            size /= 2;
-        }
-    }
-    // The day must last until its last act has started.
-    let of_quorum = best.0.quorum.acts.iter().map(|(_, act)| act.at_ms + 1);
-    let shortest = best.0.day.acts.iter().map(|(_, act)| act.at_ms + 1).chain(of_quorum).max().unwrap_or(1);
-    let mut lasts_ms = best.0.day.lasts_ms;
-    while lasts_ms > shortest {
-        lasts_ms = (lasts_ms - lasts_ms.div_ceil(4)).max(shortest);
-        let mut shorter = best.0.clone();
-        shorter.day.lasts_ms = lasts_ms;
-        if !fails(shorter, &mut best).0 {
+    search(scenario, outcome, run_day, false)
+}
+
+/// Like [`shrink_scenario`], but the result may have another seed, which then decides only the timing.
+pub fn shrink_freely(
+    scenario: &Scenario,
+    outcome: Outcome,
+    run_day: impl Fn(&Scenario) -> Outcome,
+) -> (Scenario, Outcome) {
+    search(scenario, outcome, run_day, true)
+}
+
+struct Search<F> {
+    run_day: F,
+    kind: String,
+    scenario: Scenario,
+    outcome: Outcome,
+    spent: u64,
+    /// The last seed that was tried for its timing.
+    seed: u64,
+}
+
+fn search(
+    scenario: &Scenario,
+    outcome: Outcome,
+    run_day: impl Fn(&Scenario) -> Outcome,
+    may_reseed: bool,
+) -> (Scenario, Outcome) {
+    let Some(kind) = kind(&outcome) else { return (scenario.clone(), outcome) };
+    let mut search = Search { run_day, kind, scenario: scenario.clone(), outcome, spent: 0, seed: 0 };
+    let mut timings = 1;
+    while search.spent < BUDGET {
+        let before = search.scenario.parts().len();
+        search.shorten();
+        // Clients come first: without them, every later try is cheaper.
+        search.leave_out(clients, timings);
+        search.leave_out(faults, timings);
+        if search.scenario.parts().len() == before && (!may_reseed || faults(&search.scenario).len() <= FEW) {
             break;
         }
+        timings *= if may_reseed { 2 } else { 1 };
     }
-    best
+    search.shorten();
+    (search.scenario, search.outcome)
+}
+
+/// A broken rule or invariant is the same failure at whatever event it shows.
+fn kind(outcome: &Outcome) -> Option<String> {
+    outcome.verdict.rejected_at.as_ref().and_then(|at| at.id.clone()).or_else(|| outcome.kind())
+}
+
+fn clients(scenario: &Scenario) -> Vec<usize> {
+    scenario.day.clients.iter().map(|(n, _)| *n).chain(scenario.transactional.iter().map(|(n, _)| *n)).collect()
+}
+
+/// Faults and commands, in the order of their times.
+fn faults(scenario: &Scenario) -> Vec<usize> {
+    let of_day = scenario.day.acts.iter().map(|(n, act)| (act.at_ms, *n));
+    let mut all: Vec<_> = of_day.chain(scenario.quorum.acts.iter().map(|(n, act)| (act.at_ms, *n))).collect();
+    all.sort_unstable();
+    all.into_iter().map(|(_, n)| n).collect()
+}
+
+impl<F: Fn(&Scenario) -> Outcome> Search<F> {
+    /// Takes over a candidate if it fails in the same way with one of this many timings.
+    fn take(&mut self, mut candidate: Scenario, timings: usize) -> bool {
+        for _ in 0..timings {
+            let outcome = (self.run_day)(&candidate);
+            self.spent += START + outcome.counts.polls;
+            if kind(&outcome).as_ref() == Some(&self.kind) {
+                (self.scenario, self.outcome) = (candidate, outcome);
+                return true;
+            }
+            if self.spent >= BUDGET {
+                break;
+            }
+            self.seed += 1;
+            candidate.day.seed = self.seed;
+        }
+        false
+    }
+
+    /// Leaves out all of these parts, then halves of them, then quarters, and finally single ones.
+    fn leave_out(&mut self, parts: fn(&Scenario) -> Vec<usize>, timings: usize) {
+        let mut size = parts(&self.scenario).len();
+        while size > 0 {
+            let mut at = 0;
+            while let Some(dropped) = parts(&self.scenario).get(at..).and_then(|rest| rest.chunks(size).next()) {
+                if self.spent >= BUDGET {
+                    return;
+                }
+                let kept: Vec<usize> =
+                    self.scenario.parts().into_iter().filter(|part| !dropped.contains(part)).collect();
+                if self.take(self.scenario.only(&kept), timings) {
+                    self.cut_at_rejection();
+                } else {
+                    at += size;
+                }
+            }
+            size = if size == 1 { 0 } else { size.div_ceil(2).min(parts(&self.scenario).len()) };
+        }
+    }
+
+    /// Nothing after a rejected event can have caused it.
+    fn cut_at_rejection(&mut self) -> bool {
+        let (lines, rejected) = (&self.outcome.trace.lines, self.outcome.verdict.rejected_at.as_ref());
+        let line = rejected.and_then(|at| lines.get(usize::try_from(at.line).ok()?.checked_sub(2)?));
+        let Some(ms) = line.zip(lines.first()).map(|(line, first)| line.l.saturating_sub(first.l) / 1_000 + 1) else {
+            return false;
+        };
+        if ms < self.scenario.day.lasts_ms {
+            self.take(self.scenario.clone().until(ms), 1);
+        }
+        true
+    }
+
+    /// Ends the day as early as possible.
+    fn shorten(&mut self) {
+        let mut step = if self.cut_at_rejection() { 0 } else { self.scenario.day.lasts_ms / 2 };
+        while step >= 250 {
+            let lasts_ms = self.scenario.day.lasts_ms.saturating_sub(step).max(1);
+            self.take(self.scenario.clone().until(lasts_ms), 1);
+            step /= 2;
+        }
+    }
 }

@@ -213,6 +213,11 @@ impl Cluster {
         self.wait_ready(node).await
     }
 
+    /// Nodes that start from now on run this program.
+    pub fn upgrade_to(&mut self, program: PathBuf) {
+        self.spec.program = program;
+    }
+
     /// Nodes that were killed or stopped, or failed to start, and have not been restarted.
     pub fn down(&self) -> Vec<NodeId> {
         let nodes: BTreeSet<_> = self.brokers.keys().chain(self.controllers.keys()).copied().collect();

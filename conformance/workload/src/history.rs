@@ -327,7 +327,7 @@ impl History {
 }
 
 /// The readable start of a value, for reports.
-fn name(value: &Bytes) -> String {
+pub(crate) fn name(value: &Bytes) -> String {
     let text: String = String::from_utf8_lossy(&value[..value.len().min(40)]).trim_end_matches(['.', ' ']).into();
     format!("'{}'", text.escape_debug())
 }

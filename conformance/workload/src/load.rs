@@ -25,10 +25,11 @@ use bellwether_wire::batch::Record;
 use tokio::sync::watch;
 
 use crate::history::{ClusterHistory, Log};
+use crate::journal::{Journal, Kind, Operation};
 use bellwether_client::{Client, ClientError, EARLIEST, LATEST, ResponseError, Topic};
 pub use command::{Happened, carry_out};
 pub use plan::{ClientPlan, Command, MemberPlan};
-pub use transactions::{ProcessorPlan, TransactionLoad, TransactionalPlan};
+pub use transactions::{ProcessorPlan, TransactionConfig, TransactionLoad, TransactionalPlan};
 
 /// A history shared by several tasks.
 pub type SharedHistory = Arc<Mutex<ClusterHistory>>;
@@ -48,8 +49,16 @@ pub struct LoadConfig {
     pub session_timeout: Duration,
     /// How long a rebalance waits for a member.
     pub rebalance_timeout: Duration,
-    /// Pause between two heartbeats in the classic protocol.
+    /// The longest pause between two heartbeats.
     pub heartbeat: Duration,
+    /// The most that a reader without a group asks for in one fetch.
+    pub fetch_bytes: i32,
+    /// How long a member retries to leave its group.
+    pub leaves_within: Duration,
+    /// How much longer than the client's patience a group may need at the end, to get rid of a member that has gone.
+    pub longest_session: Duration,
+    /// Where clients note their operations.
+    pub journal: Journal,
 }
 
 impl Default for LoadConfig {
@@ -60,6 +69,10 @@ impl Default for LoadConfig {
             session_timeout: Duration::from_secs(2),
             rebalance_timeout: Duration::from_secs(3),
             heartbeat: Duration::from_millis(200),
+            fetch_bytes: 1 << 20,
+            leaves_within: Duration::ZERO,
+            longest_session: Duration::ZERO,
+            journal: Journal::default(),
         }
     }
 }
@@ -78,6 +91,8 @@ enum Stage {
 /// State shared with each client.
 #[derive(Clone)]
 struct Context {
+    /// The client's name in the journal.
+    name: String,
     client: Client,
     config: LoadConfig,
     history: SharedHistory,
@@ -95,6 +110,11 @@ impl Context {
     async fn reaches(&mut self, stage: Stage) {
         // An error means that the load was dropped, and this task is about to be aborted.
         let _ = self.stage.wait_for(|now| *now >= stage).await;
+    }
+
+    /// An operation of this client on a partition.
+    fn operation(&self, kind: Kind, topic: &str, partition: i32) -> Operation {
+        Operation::new(&self.name, kind).on(topic, partition)
     }
 
     /// Pauses between two attempts.
@@ -168,15 +188,18 @@ impl Load {
         mut spawn: impl FnMut(usize, Work) -> JoinHandle<Vec<String>>,
     ) -> Load {
         let (stage, receiver) = watch::channel(Stage::Running);
-        let context = Context { client: client.clone(), config, history: history.clone(), stage: receiver, repeats };
+        let (name, history) = ("checker".to_owned(), history.clone());
+        let context =
+            Context { name, client: client.clone(), config, history: history.clone(), stage: receiver, repeats };
         let seed = chance.next();
         for group in plan::groups_of_both_protocols(plans) {
-            lock(history).group(group).begins_anew();
+            lock(&history).group(group).begins_anew();
         }
         let start = |(nth, plan): (usize, &ClientPlan)| {
             let chance = Chance::new(seed ^ plan::hash(plan));
             // Each client has its own connections.
-            let context = Context { client: client.sibling(), ..context.clone() };
+            let context =
+                Context { name: format!("{} {nth}", plan.role()), client: client.sibling(), ..context.clone() };
             let work: Work = match plan.clone() {
                 ClientPlan::Producer { topic, acks, idempotent, batch, every_ms } => {
                     let writer = producer::Writer::new(&context, topic, (acks, idempotent), (batch, every_ms), chance);
@@ -203,7 +226,7 @@ impl Load {
         let ends = self.read_back_all(&topics, &mut findings).await;
         let reads = |plan: &ClientPlan| matches!(plan, ClientPlan::Reader { .. });
         findings.extend(self.join("a reader does not reach the end", patience, reads).await);
-        findings.extend(self.catch_up(&ends, patience).await);
+        findings.extend(self.catch_up(&ends, patience + self.context.config.longest_session).await);
         self.stage.send_replace(Stage::Ending);
         let had_members = !self.clients.is_empty();
         findings.extend(self.join("a member does not leave", patience, |_| true).await);
@@ -267,7 +290,10 @@ impl Load {
             let (mut logs, mut ends) = (Vec::new(), BTreeMap::new());
             for partition in 0..partitions {
                 let records = client.read_all(topic, partition).await?;
-                ends.insert(partition, client.list_offset(topic, partition, LATEST).await?);
+                let end = client.list_offset(topic, partition, LATEST).await?;
+                ends.insert(partition, end);
+                let operation = || self.context.operation(Kind::ReadBack, topic, partition).got(0..end, &records);
+                self.context.config.journal.note(operation);
                 let record = |record: Record| (record.offset, record.value.unwrap_or_default());
                 logs.push((Log::new(topic, id, partition), records.into_iter().map(record).collect()));
             }
@@ -330,7 +356,11 @@ impl Load {
                     let mut history = lock(history);
                     for partition in 0..partitions {
                         let place = Log::new(topic, Uuid::nil(), partition).place;
-                        history.group(group).told(asked, None, place, offsets.get(&partition).copied());
+                        let offset = offsets.get(&partition).copied();
+                        history.group(group).told(asked, None, place, offset);
+                        let operation =
+                            || self.context.operation(Kind::FetchOffset, topic, partition).told(group, offset);
+                        self.context.config.journal.note(operation);
                     }
                 }
                 Err(error) => findings.push(format!("cannot fetch the offsets of {group}: {error}")),

@@ -1,4 +1,4 @@
-//! The operations that tests perform on a cluster, whether its processes are real or simulated.
+//! The operations that tests perform on a cluster, whether its processes are ours, simulated, or someone else's.
 
 use bellwether_trace::NodeId;
 
@@ -12,6 +12,11 @@ pub trait Processes {
 
     /// Kills a node with SIGKILL.
     fn kill(&mut self, node: NodeId) -> Result<(), ClusterError>;
+
+    /// Stops a node with SIGTERM, and waits for it. By default, this kills it.
+    async fn terminate(&mut self, node: NodeId) -> Result<(), ClusterError> {
+        self.kill(node)
+    }
 
     /// Pauses a node (SIGSTOP).
     fn pause(&mut self, node: NodeId) -> Result<(), ClusterError>;
@@ -39,6 +44,10 @@ impl Processes for Cluster {
 
     fn kill(&mut self, node: NodeId) -> Result<(), ClusterError> {
         self.kill(node)
+    }
+
+    async fn terminate(&mut self, node: NodeId) -> Result<(), ClusterError> {
+        self.terminate(node).await
     }
 
     fn pause(&mut self, node: NodeId) -> Result<(), ClusterError> {

@@ -66,7 +66,8 @@ impl Member {
         self.reported.told = Some(owned);
         self.joined = true;
         let before = std::mem::replace(&mut self.epoch, answer.member_epoch);
-        self.config.heartbeat = Duration::from_millis(answer.heartbeat_interval_ms.max(1) as u64);
+        let asked = Duration::from_millis(answer.heartbeat_interval_ms.max(1) as u64);
+        self.config.heartbeat = self.config.heartbeat.min(asked);
         if let Some(assignment) = answer.assignment {
             let row = |row: bellwether_wire::messages::consumer_group_heartbeat_response::TopicPartitions| {
                 (row.topic_id, row.partitions.into_iter().collect())

@@ -1,6 +1,7 @@
 //! A transactional producer's requests as values that can be sent again, and their way to the right broker.
 
 use std::collections::BTreeMap;
+use std::fmt;
 use std::ops::RangeInclusive;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -54,6 +55,16 @@ impl Request {
     }
 }
 
+/// The API, and for EndTxn what it asks for.
+impl fmt::Display for Request {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.body {
+            RequestKind::EndTxn(end) => write!(f, "EndTxn to {}", if end.committed { "commit" } else { "abort" }),
+            body => write!(f, "{:?}", body.api_key()),
+        }
+    }
+}
+
 /// Sends requests to leaders and coordinators. Clones share its connections and the coordinators that it has found.
 #[derive(Clone)]
 pub struct Route {
@@ -72,7 +83,7 @@ impl Route {
     }
 
     /// Sends a request until it succeeds, is refused for good, or the client's patience runs out.
-    pub(super) async fn send(&self, request: &Request) -> Result<ResponseKind, ClientError> {
+    pub async fn send(&self, request: &Request) -> Result<ResponseKind, ClientError> {
         self.retry(|| self.send_once(request)).await
     }
 

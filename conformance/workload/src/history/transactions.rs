@@ -91,11 +91,15 @@ impl TransactionHistory {
         TransactionIndex(self.transactions.len() - 1)
     }
 
+    /// What reports call a transaction. [`TransactionAnomaly::transactions`] finds these names again.
+    pub(crate) fn name_of(&self, index: TransactionIndex) -> String {
+        format!("{}#{}", self.transactions[index.0].id, index.0)
+    }
+
     /// Adds the output for an input to a transaction, and returns its unique value.
     pub(crate) fn output(&mut self, index: TransactionIndex, input: Position) -> Bytes {
-        let transaction = &mut self.transactions[index.0];
-        let value = Bytes::from(format!("{}#{} {}@{}", transaction.id, index.0, input.0, input.1));
-        transaction.outputs.push((value.clone(), input));
+        let value = Bytes::from(format!("{} {}@{}", self.name_of(index), input.0, input.1));
+        self.transactions[index.0].outputs.push((value.clone(), input));
         self.by_value.insert(value.clone(), index);
         value
     }
@@ -242,7 +246,14 @@ impl TransactionHistory {
         if transactions.clone().any(|transaction| transaction.may_tear) {
             return;
         }
-        let consumed = offsets.iter().flat_map(|(partition, end)| (0..*end).map(|offset| ((*partition, offset), 0)));
+        // A broken cluster may report any offset.
+        let most = self.by_value.len() + 1;
+        let below = |(&partition, &end): (&i32, &i64)| (0..end).take(most).map(move |offset| ((partition, offset), 0));
+        let consumed = offsets.iter().flat_map(below);
+        let mut tried: BTreeMap<Position, Vec<String>> = BTreeMap::new();
+        for (value, input) in transactions.clone().flat_map(|t| &t.outputs) {
+            tried.entry(*input).or_default().push(self.name_of(self.by_value[value]));
+        }
         let mut outputs: BTreeMap<Position, usize> = consumed.collect();
         for (_, input) in transactions.flat_map(|t| &t.outputs).filter(|(value, _)| committed.contains(value)) {
             *outputs.entry(*input).or_default() += 1;
@@ -258,7 +269,10 @@ impl TransactionHistory {
                 1 => Kind::Torn,
                 _ => Kind::InputDuplicated,
             };
-            let what = format!("{id} has committed offset {end} and {count} outputs of input {partition}@{offset}");
+            let mut what = format!("{id} has committed offset {end} and {count} outputs of input {partition}@{offset}");
+            if let Some(names) = tried.get(&(partition, offset)) {
+                what += &format!(", which was taken by {}", names.join(" and "));
+            }
             judgement.anomalies.push(kind.with(what));
         }
     }

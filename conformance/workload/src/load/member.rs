@@ -11,6 +11,7 @@ use tokio::sync::mpsc;
 use super::plan::MemberPlan;
 use super::{Context, Stage, first_offset, is_excusable, lock};
 use crate::history::{CommitIndex, CommitOutcome, Log, Place, ReaderIndex};
+use crate::journal::{Entry, Kind, Operation};
 use bellwether_client::{Change, Client, ClientError, Consumer, Member, MemberConfig, ResponseError};
 
 /// Runs a member's plan.
@@ -84,7 +85,7 @@ struct Reads {
 impl Reads {
     /// Runs until the member must leave. An error ends the member.
     async fn until(&mut self, leaves: Option<Instant>) -> Result<(), ClientError> {
-        let mut context = self.context.clone();
+        let (mut context, mut last_error) = (self.context.clone(), None);
         loop {
             let draining = self.context.is(Stage::Draining);
             tokio::select! {
@@ -93,7 +94,12 @@ impl Reads {
                 () = at(leaves), if !draining => return Ok(()),
                 change = next_beat(&mut self.member) => match change {
                     Ok(change) => self.take(change).await,
-                    Err(error) if may_come_again(&error) => {}
+                    Err(error) if may_come_again(&error) => {
+                        // It is retried every few milliseconds.
+                        if last_error.replace(error.clone()).as_ref() != Some(&error) {
+                            self.say("sends a heartbeat").end::<()>(&Err(error));
+                        }
+                    }
                     Err(error) if is_replaced(&error) => {
                         // Another client has taken this member's place, so it must not rejoin.
                         self.reading.clear();
@@ -101,11 +107,14 @@ impl Reads {
                     }
                     Err(error) => return Err(error),
                 },
-                () = time::sleep_until(self.commits) => {
+                // These would drop a join that is waiting for its answer. A member that joins has no partitions.
+                () = time::sleep_until(self.commits), if !self.reading.is_empty() => {
                     self.commit(|_| true).await;
                     self.commits = time::now() + Duration::from_millis(self.plan.commit_every_ms.max(1));
                 }
-                Some((partition, number, news)) = self.inbox.recv() => self.hear(partition, number, news),
+                Some((partition, number, news)) = self.inbox.recv(), if !self.reading.is_empty() => {
+                    self.hear(partition, number, news);
+                }
             }
         }
     }
@@ -114,7 +123,10 @@ impl Reads {
     async fn take(&mut self, change: Change) {
         let assigned = match change {
             Change::None => return,
-            Change::Lost => return self.reading.clear(),
+            Change::Lost => {
+                self.say("is out of its group, and joins again").end(&Ok(()));
+                return self.reading.clear();
+            }
             Change::Assigned(assigned) => assigned,
         };
         let goes = |partition: &i32| !assigned.contains(partition);
@@ -126,6 +138,9 @@ impl Reads {
         let mut history = lock(&self.context.history);
         history.group(&self.plan.group).assigned(self.member.name(), self.member.epoch(), places);
         drop(history);
+        for partition in assigned.iter().filter(|partition| !self.reading.contains_key(partition)) {
+            self.context.config.journal.note(|| self.operation(Kind::Assign, *partition));
+        }
         for partition in assigned {
             if !self.reading.contains_key(&partition) {
                 self.last += 1;
@@ -149,6 +164,18 @@ impl Reads {
         Place { topic: self.plan.topic.clone(), partition }
     }
 
+    fn say(&self, what: &str) -> Entry {
+        self.context
+            .config
+            .journal
+            .begin(|| Operation::new(&self.context.name, Kind::Other).for_group(&self.plan.group).with(what))
+    }
+
+    fn operation(&self, kind: Kind, partition: i32) -> Operation {
+        let operation = self.context.operation(kind, &self.plan.topic, partition);
+        operation.for_group(&self.plan.group).with(&format!("epoch {}", self.member.epoch()))
+    }
+
     fn hear(&mut self, partition: i32, number: u64, news: News) {
         let Some(reading) = self.reading.get_mut(&partition).filter(|reading| reading.number == number) else { return };
         let mut history = lock(&self.context.history);
@@ -162,6 +189,12 @@ impl Reads {
                 reading.position = Some(position);
             }
             (News::Records(records), Some(reader)) => {
+                self.context.config.journal.note(|| {
+                    let offsets =
+                        reading.position.unwrap_or_default()..records.last().map_or(0, |last| last.offset + 1);
+                    let poll = self.context.operation(Kind::Poll, &self.plan.topic, partition);
+                    poll.for_group(&self.plan.group).got(offsets, &records)
+                });
                 for record in records {
                     reading.position = Some(record.offset + 1);
                     history.read(reader, record.offset, record.value.unwrap_or_default());
@@ -191,6 +224,10 @@ impl Reads {
             };
             due.iter().map(begin).collect()
         };
+        let note = |(partition, offset): (&i32, &i64)| {
+            (*partition, self.context.config.journal.begin(|| self.operation(Kind::Commit, *partition).at(*offset)))
+        };
+        let mut entries: BTreeMap<i32, Entry> = due.iter().map(note).collect();
         // Without a response the outcome stays unknown.
         let Ok((node, errors)) = self.member.commit(&due).await else { return };
         let mut history = lock(&self.context.history);
@@ -202,6 +239,11 @@ impl Reads {
                 Some(_) => CommitOutcome::Unknown,
             };
             history.group(&self.plan.group).committed(*index, outcome);
+            if let Some(entry) = entries.remove(&partition) {
+                entry.end(
+                    &error.map_or(Ok(()), |error| Err(ClientError::Broker { what: "OffsetCommit".into(), error })),
+                );
+            }
             if let (None, Some(reading)) = (error, self.reading.get_mut(&partition)) {
                 reading.committed = due.get(&partition).copied();
             }
@@ -212,7 +254,7 @@ impl Reads {
         if self.plan.says_goodbye {
             self.commit(|_| true).await;
             // If the request is lost, the group waits until the session times out.
-            let _ = self.member.leave().await;
+            self.say("leaves").end(&self.member.leave_within(self.context.config.leaves_within).await);
         }
         Vec::new()
     }
@@ -314,6 +356,8 @@ impl Reader {
         let offset = offsets.get(&self.partition).copied();
         let place = Place { topic: self.topic.clone(), partition: self.partition };
         lock(&self.context.history).group(&self.group).told(asked, Some(node), place, offset);
+        let fetch = || self.context.operation(Kind::FetchOffset, &self.topic, self.partition).told(&self.group, offset);
+        self.context.config.journal.note(fetch);
         Ok(offset)
     }
 }

@@ -134,6 +134,15 @@ impl ClientPlan {
         }
     }
 
+    /// What reports call such a client.
+    pub(super) fn role(&self) -> &'static str {
+        match self {
+            ClientPlan::Producer { .. } => "producer",
+            ClientPlan::Reader { .. } => "reader",
+            ClientPlan::Member(_) => "member",
+        }
+    }
+
     /// The group and topic of a member; None for other clients.
     pub(super) fn group(&self) -> Option<(&str, &str)> {
         match self {

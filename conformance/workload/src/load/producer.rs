@@ -9,6 +9,7 @@ use bytes::Bytes;
 
 use super::{Context, Stage, lock};
 use crate::history::{Place, ProducerIndex, Promise};
+use crate::journal::Kind;
 use bellwether_client::{Acks, ClientError, Producer, ProducerConfig, ResponseError};
 
 /// An idempotent producer sends one in this many batches twice, as if the response had been lost.
@@ -18,6 +19,8 @@ pub(super) struct Writer {
     context: Context,
     topic: String,
     index: ProducerIndex,
+    /// Its settings, for the journal.
+    settings: &'static str,
     producer: Producer,
     batch: u64,
     every_ms: u64,
@@ -45,6 +48,12 @@ impl Writer {
             Acks::All => (Promise::AT_LEAST_ONCE, ProducerConfig::plain(acks)),
             _ => (Promise::NONE, ProducerConfig::plain(acks)),
         };
+        let settings = match acks {
+            Acks::All if idempotent => "acks=all, idempotent",
+            Acks::All => "acks=all",
+            Acks::One => "acks=1",
+            Acks::Zero => "acks=0",
+        };
         let patience = context.client.config();
         let config = ProducerConfig {
             request_timeout: patience.request_timeout,
@@ -57,6 +66,7 @@ impl Writer {
             context: context.clone(),
             topic,
             index: lock(&context.history).producer(promise),
+            settings,
             producer: Producer::new(&context.client.sibling(), config),
             batch: batch.max(1) as u64,
             every_ms,
@@ -139,10 +149,14 @@ impl Writer {
             let sent: Vec<_> = values.iter().filter_map(|v| history.sent(self.index, &place, v.clone()).ok()).collect();
             (values, sent)
         };
+        let operation = || self.context.operation(Kind::Send, &self.topic, partition).of(&values).with(self.settings);
+        let entry = self.context.config.journal.begin(operation);
         let delivery = self.producer.send(&self.topic, partition, values).await;
         let history = self.context.history.clone();
         self.sends.spawn(async move {
-            let delivered = delivery.outcome().await?;
+            let outcome = delivery.outcome().await;
+            entry.end_at(&outcome, outcome.as_ref().ok().and_then(|delivered| delivered.base_offset));
+            let delivered = outcome?;
             lock(&history).acknowledged(&sent, delivered.topic_id, delivered.base_offset);
             Ok(())
         });

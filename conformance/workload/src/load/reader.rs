@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::{Context, Stage, first_offset, is_excusable, lock};
 use crate::history::Log;
+use crate::journal::{Kind, Operation};
 use bellwether_client::{Client, ClientError, Consumer, ResponseError};
 
 /// Reads each life of a topic from its start, until the load ends and the reader has reached the end.
@@ -33,6 +34,10 @@ struct Reader {
 }
 
 impl Reader {
+    fn note(&self, kind: Kind, complete: impl FnOnce(Operation) -> Operation) {
+        self.context.config.journal.note(|| complete(self.context.operation(kind, &self.topic, self.partition)));
+    }
+
     async fn read_life(&self) -> Result<(), ClientError> {
         let found = self.context.topic(&self.topic).await?;
         let Some((topic_id, _)) = found.filter(|(_, partitions)| self.partition < *partitions) else {
@@ -46,7 +51,7 @@ impl Reader {
         let index = lock(&self.context.history).reader(Log::new(topic, topic_id, partition), None, start);
         let consumer = |position| {
             let consumer = Consumer::new(&self.client, topic, partition, position, self.context.config.fetch_wait);
-            consumer.in_rack(&self.rack).of(topic_id).that_validates()
+            consumer.in_rack(&self.rack).of(topic_id).that_validates().with_max_bytes(self.context.config.fetch_bytes)
         };
         let mut reading = consumer(start);
         let mut end = None;
@@ -57,11 +62,15 @@ impl Reader {
             if end.is_some_and(|end| reading.position() >= end) {
                 return Ok(());
             }
+            let from = reading.position();
             match reading.poll().await {
                 Ok(fetched) => {
                     let mut history = lock(&self.context.history);
                     if let Some(position) = reading.went_back() {
                         history.reader_moves(index, position);
+                        self.note(Kind::Reset, |reset| reset.got(from..position, &[]));
+                    } else if reading.position() != from {
+                        self.note(Kind::Poll, |poll| poll.got(from..reading.position(), &fetched.records));
                     }
                     if fetched.from_follower {
                         history.followers_served(fetched.records.len());
@@ -73,6 +82,7 @@ impl Reader {
                 Err(error) if error.broker_error() == Some(ResponseError::OffsetOutOfRange) => {
                     let start = first_offset(&self.client, topic, partition).await?;
                     lock(&self.context.history).reader_moves(index, start);
+                    self.note(Kind::Reset, |reset| reset.got(from..start, &[]));
                     reading = consumer(start);
                 }
                 Err(error @ ClientError::Replaced(_)) => return Err(error),

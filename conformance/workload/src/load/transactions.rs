@@ -18,10 +18,9 @@ use serde::{Deserialize, Serialize};
 
 use super::{Work, plan};
 use crate::history::{TransactionHistory, TransactionJudgement};
+use crate::journal::Journal;
 use bellwether_client::{Client, ClientError, LATEST, TransactionProtocol};
 
-const INPUT: &str = "txn-input";
-const OUTPUT: &str = TransactionLoad::OUTPUT;
 const PARTITIONS: i32 = TransactionLoad::PARTITIONS;
 
 /// The plan of one client of a [`TransactionLoad`].
@@ -62,9 +61,30 @@ impl ProcessorPlan {
     }
 }
 
+/// Settings shared by all clients of a [`TransactionLoad`].
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct TransactionConfig {
+    /// Comes before the names of its topics, groups and transactional ids.
+    pub prefix: String,
+    /// Whether transactions also read the output, which can show reads of their own writes, and cycles.
+    pub reads_output: bool,
+    /// Where clients note their operations.
+    pub journal: Journal,
+}
+
+impl TransactionConfig {
+    /// The names of the input and of the output.
+    pub fn topics(&self) -> [String; 2] {
+        ["txn-input", TransactionLoad::OUTPUT].map(|topic| format!("{}{topic}", self.prefix))
+    }
+}
+
 /// State shared by all clients.
-#[derive(Default)]
 struct Shared {
+    config: TransactionConfig,
+    input: String,
+    output: String,
     history: Mutex<TransactionHistory>,
     stopping: AtomicBool,
 }
@@ -106,15 +126,28 @@ impl TransactionLoad {
 
     /// Creates the topics, including those of the coordinators. Three brokers must be running.
     pub async fn prepare(client: &Client) -> Result<TransactionLoad, ClientError> {
+        TransactionLoad::prepare_with(client, Journal::default()).await
+    }
+
+    /// Like [`TransactionLoad::prepare`], for clients that note their operations.
+    pub async fn prepare_with(client: &Client, journal: Journal) -> Result<TransactionLoad, ClientError> {
         let client = client.sibling();
         // With short segments, transactions span several, and brokers recover from producer snapshots.
         let configs = [("min.insync.replicas", "2"), ("segment.ms", "2000")];
-        for topic in [INPUT, OUTPUT] {
-            client.create_topic(topic, PARTITIONS, 3, &configs).await?;
+        let config = TransactionConfig { journal, ..TransactionConfig::default() };
+        for topic in config.topics() {
+            client.create_topic(&topic, PARTITIONS, 3, &configs).await?;
         }
-        client.coordinator(OUTPUT).await?;
-        client.transaction_coordinator(OUTPUT).await?;
-        Ok(TransactionLoad { client, shared: Arc::default(), clients: Vec::new() })
+        client.coordinator(Self::OUTPUT).await?;
+        client.transaction_coordinator(Self::OUTPUT).await?;
+        Ok(TransactionLoad::on(client, config))
+    }
+
+    /// A load on [`TransactionConfig::topics`], which must exist with at least [`Self::PARTITIONS`] partitions.
+    pub fn on(client: Client, config: TransactionConfig) -> TransactionLoad {
+        let [input, output] = config.topics();
+        let shared = Shared { config, input, output, history: Mutex::default(), stopping: AtomicBool::new(false) };
+        TransactionLoad { client, shared: Arc::new(shared), clients: Vec::new() }
     }
 
     /// Starts a client with `spawn`. Its random choices depend only on `seed` and its plan.
@@ -157,7 +190,7 @@ impl TransactionLoad {
     }
 
     async fn close(&self) -> Result<(), String> {
-        let unreadable = |error| format!("cannot read back {OUTPUT}: {error}");
+        let unreadable = |error| format!("cannot read back {}: {error}", self.shared.output);
         // This comes first, because the next marker of the same producer would end a hanging transaction.
         self.settle().await.map_err(unreadable)?;
         // The last commits also ensure that this client reads back from current leaders.
@@ -178,9 +211,9 @@ impl TransactionLoad {
     async fn settle(&self) -> Result<(), ClientError> {
         let deadline = time::now() + self.client.config().patience;
         for partition in 0..PARTITIONS {
-            let end = self.client.list_offset(OUTPUT, partition, LATEST).await?;
+            let end = self.client.list_offset(&self.shared.output, partition, LATEST).await?;
             loop {
-                let stable = self.client.last_stable_offset(OUTPUT, partition).await?;
+                let stable = self.client.last_stable_offset(&self.shared.output, partition).await?;
                 if stable >= end || time::now() >= deadline {
                     self.shared.history().settled(partition, stable, end);
                     break;

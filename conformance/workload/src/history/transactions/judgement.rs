@@ -73,6 +73,13 @@ pub struct TransactionAnomaly {
     pub what: String,
 }
 
+impl TransactionAnomaly {
+    /// The transactions that it names, such as `billing#7`. A record's name begins with that of its transaction.
+    pub fn transactions(&self) -> impl Iterator<Item = &str> {
+        self.what.split([' ', '\'']).filter(|word| word.contains('#'))
+    }
+}
+
 impl fmt::Display for TransactionAnomaly {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}: {}", self.kind.key(), self.what)

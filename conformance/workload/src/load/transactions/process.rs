@@ -7,8 +7,9 @@ use std::time::Duration;
 use bellwether_wire::batch;
 use bytes::Bytes;
 
-use super::{INPUT, OUTPUT, PARTITIONS, ProcessorPlan, Shared};
+use super::{PARTITIONS, ProcessorPlan, Shared};
 use crate::history::TransactionIndex;
+use crate::journal::{Entry, Kind, Operation};
 use bellwether_client::{Acks, Client, ClientError, Consumer, TransactionProtocol, TransactionalProducer};
 
 /// Number of records that a process adds to the input when it finds no more.
@@ -25,6 +26,8 @@ pub(super) enum Step {
 /// An open transaction.
 pub(super) struct Transaction {
     pub(super) index: TransactionIndex,
+    /// Its name in reports.
+    pub(super) name: String,
     /// The steps that remain.
     pub(super) steps: VecDeque<Step>,
     /// The input offsets if it commits.
@@ -39,6 +42,8 @@ pub(super) struct Process {
     fetched: BTreeMap<i32, i64>,
     shared: Arc<Shared>,
     plan: ProcessorPlan,
+    /// Its transactional id and its group.
+    id: String,
     /// Whether its next transaction has the epoch of an earlier one.
     shares_epoch: bool,
 }
@@ -51,8 +56,10 @@ impl Process {
         plan: &ProcessorPlan,
     ) -> Result<Self, ClientError> {
         let timeout = Duration::from_millis(plan.timeout_ms);
+        let id = format!("{}{}", shared.config.prefix, plan.id);
         let mut process = Process {
-            producer: TransactionalProducer::new(client, &plan.id, plan.protocol, timeout),
+            producer: TransactionalProducer::new(client, &id, plan.protocol, timeout),
+            id,
             offsets: BTreeMap::new(),
             fetched: BTreeMap::new(),
             shared: shared.clone(),
@@ -65,14 +72,16 @@ impl Process {
 
     /// Gets a new epoch, and continues at the committed offsets.
     pub(super) async fn init(&mut self) -> Result<(), ClientError> {
-        self.producer.init().await?;
+        let entry = self.shared.config.journal.begin(|| Operation::new(&self.plan.id, Kind::Init));
+        entry.ended(self.producer.init().await)?;
         self.shared.history().initialised(&self.plan.id);
         self.fetch_offsets().await
     }
 
     /// Continues at the offsets that the group's coordinator has.
     pub(super) async fn fetch_offsets(&mut self) -> Result<(), ClientError> {
-        self.offsets = self.producer.stable_offsets(&self.plan.id, (INPUT, PARTITIONS), OUTPUT).await?;
+        self.offsets =
+            self.producer.stable_offsets(&self.id, (&self.shared.input, PARTITIONS), &self.shared.output).await?;
         Ok(())
     }
 
@@ -89,29 +98,44 @@ impl Process {
         let mut history = self.shared.history();
         let index = history.begins(&self.plan.id, self.shares_epoch);
         self.shares_epoch = self.plan.protocol == TransactionProtocol::Older;
+        let name = history.name_of(index);
         let writes = inputs.into_iter().map(|input| Step::Write(input.0, history.output(index, input)));
-        Ok(Transaction { index, steps: writes.chain([Step::Offsets]).collect(), offsets })
+        Ok(Transaction { index, name, steps: writes.chain([Step::Offsets]).collect(), offsets })
     }
 
     /// Fetches the input up to this offset. Inputs are identified by their offsets, so any process may add more.
     async fn fetch_input(&mut self, partition: i32, offset: i64) -> Result<(), ClientError> {
         let (client, fetched) = (self.producer.client(), self.fetched.entry(partition).or_default());
         while *fetched <= offset {
-            let mut consumer = Consumer::new(client, INPUT, partition, offset, Duration::ZERO).read_committed();
+            let mut consumer =
+                Consumer::new(client, &self.shared.input, partition, offset, Duration::ZERO).read_committed();
             if consumer.poll().await?.records.is_empty() {
                 let more = batch::build(&vec![(None, Some("input".into()), -1); REFILL], batch::NO_PRODUCER_ID, -1, -1);
-                client.produce_batch(INPUT, partition, Acks::All, more).await?;
+                client.produce_batch(&self.shared.input, partition, Acks::All, more).await?;
             }
             *fetched = consumer.position();
         }
         Ok(())
     }
 
+    /// Begins an operation of a transaction in the journal.
+    pub(super) fn note(&self, of: &Transaction, kind: Kind, complete: impl FnOnce(Operation) -> Operation) -> Entry {
+        self.shared.config.journal.begin(|| complete(Operation::new(&self.plan.id, kind).within(&of.name)))
+    }
+
     /// Takes the next step, if one remains.
     pub(super) async fn step(&mut self, transaction: &mut Transaction) -> Result<(), ClientError> {
         match transaction.steps.pop_front() {
-            Some(Step::Write(partition, value)) => self.producer.write(OUTPUT, partition, value).await,
-            Some(Step::Offsets) => self.producer.send_offsets(&self.plan.id, INPUT, &transaction.offsets).await,
+            Some(Step::Write(partition, value)) => {
+                let entry =
+                    self.note(transaction, Kind::Send, |send| send.on(&self.shared.output, partition).of([&value]));
+                entry.ended(self.producer.write(&self.shared.output, partition, value).await)
+            }
+            Some(Step::Offsets) => {
+                let entry =
+                    self.note(transaction, Kind::SendOffsets, |send| send.with(&format!("{:?}", transaction.offsets)));
+                entry.ended(self.producer.send_offsets(&self.id, &self.shared.input, &transaction.offsets).await)
+            }
             None => Ok(()),
         }
     }
@@ -125,14 +149,14 @@ impl Process {
             }
         }
         self.shared.history().commits(transaction.index);
-        self.producer.end(true).await?;
+        self.note(&transaction, Kind::CommitTransaction, |end| end).ended(self.producer.end(true).await)?;
         self.shared.history().ended(transaction.index, true);
         self.offsets = transaction.offsets;
         Ok(())
     }
 
     pub(super) async fn abort(&mut self, transaction: Transaction) -> Result<(), ClientError> {
-        self.producer.end(false).await?;
+        self.note(&transaction, Kind::AbortTransaction, |end| end).ended(self.producer.end(false).await)?;
         self.shared.history().ended(transaction.index, false);
         Ok(())
     }

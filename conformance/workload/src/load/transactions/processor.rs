@@ -8,9 +8,10 @@ use bellwether_env::task::JoinSet;
 use bellwether_env::time;
 
 use super::process::{Process, Step, Transaction};
-use super::{OUTPUT, PARTITIONS, ProcessorPlan, Shared};
+use super::{PARTITIONS, ProcessorPlan, Shared, reader};
+use crate::journal::{Kind, Operation};
 use crate::load::is_excusable;
-use bellwether_client::{Client, ClientError, Request, ResponseError, Route, TransactionProtocol};
+use bellwether_client::{Client, ClientError, Consumer, Request, ResponseError, Route, TransactionProtocol};
 
 /// What happens to a transaction after some of its steps.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -67,7 +68,10 @@ fn is_expected(error: &ClientError, plan: &ProcessorPlan) -> bool {
 /// Starts one process after the other, until the load stops.
 pub(super) async fn run(client: Client, shared: Arc<Shared>, plan: ProcessorPlan, chance: Chance) -> Vec<String> {
     let detours = [(); 2].map(|()| Route::new(client.sibling()));
-    let mut processor = Processor { client, shared, plan, chance, detours, background: JoinSet::new() };
+    let impatient = client.with_patience(Duration::ZERO);
+    let consumer = |partition| Consumer::new(&impatient, &shared.output, partition, 0, Duration::ZERO).read_committed();
+    let output = (0..PARTITIONS).filter(|_| shared.config.reads_output).map(consumer).collect();
+    let mut processor = Processor { client, shared, plan, chance, detours, output, background: JoinSet::new() };
     while !processor.shared.is_stopping() {
         match processor.run_process().await {
             Ok(()) => {}
@@ -112,6 +116,8 @@ struct Processor {
     chance: Chance,
     /// Late requests take turns on these connections, so that other requests can overtake them.
     detours: [Route; 2],
+    /// A consumer for each partition of the output, if transactions read it.
+    output: Vec<Consumer>,
     /// Zombies and late requests.
     background: JoinSet<()>,
 }
@@ -122,6 +128,7 @@ impl Processor {
         while !self.shared.is_stopping() {
             while self.background.try_join_next().is_some() {}
             let transaction = self.open(&mut process).await?;
+            self.read_output(&transaction).await;
             let Some(survivor) = self.end(process, transaction).await? else { break };
             process = survivor;
             self.maybe_repeat(process.producer.recent().last());
@@ -155,6 +162,19 @@ impl Processor {
         Ok(transaction)
     }
 
+    async fn read_output(&mut self, transaction: &Transaction) {
+        if self.output.is_empty() {
+            return;
+        }
+        // Gives the other processors time to write.
+        time::sleep(self.up_to(self.plan.every_ms)).await;
+        for (partition, consumer) in (0..).zip(&mut self.output) {
+            let poll = Operation::new(&self.plan.id, Kind::Poll).within(&transaction.name);
+            // The next transaction tries again.
+            let _ = reader::poll(consumer, &self.shared, partition, poll).await;
+        }
+    }
+
     /// Returns the process if it goes on to another transaction.
     async fn end(
         &mut self,
@@ -172,7 +192,9 @@ impl Processor {
             Fate::Abort => process.abort(transaction).await?,
             Fate::HastyAbort => {
                 if let Some(Step::Write(partition, value)) = transaction.steps.pop_front() {
-                    let write = process.producer.prepare_write(OUTPUT, partition, value).await?;
+                    let output = &self.shared.output;
+                    process.note(&transaction, Kind::Send, |send| send.on(output, partition).of([&value]).with("late"));
+                    let write = process.producer.prepare_write(output, partition, value).await?;
                     self.send_late(write.clone(), 5);
                     self.send_late(write, 25);
                 }
@@ -214,9 +236,11 @@ impl Processor {
     fn send_late(&mut self, request: Request, within_ms: u64) {
         self.detours.rotate_left(1);
         let (route, delay) = (self.detours[0].clone(), self.up_to(within_ms));
+        let (journal, id) = (self.shared.config.journal.clone(), self.plan.id.clone());
         self.background.spawn(async move {
             time::sleep(delay).await;
-            let _ = route.send_once(&request).await;
+            let entry = journal.begin(|| Operation::new(&id, Kind::Late).with(&request.to_string()));
+            entry.end(&route.send_once(&request).await);
         });
     }
 

@@ -7,8 +7,9 @@ use bellwether_env::sim::Chance;
 use bellwether_env::time;
 use bellwether_wire::batch;
 
-use super::{OUTPUT, Shared};
+use super::Shared;
 use crate::history::Entry;
+use crate::journal::{Kind, Operation};
 use crate::load::is_excusable;
 use bellwether_client::{Client, ClientError, Consumer, LATEST, ResponseError};
 
@@ -16,6 +17,8 @@ use bellwether_client::{Client, ClientError, Consumer, LATEST, ResponseError};
 const FETCH_WAIT: Duration = Duration::from_millis(300);
 /// After one in this many fetches a reader goes back, often into the middle of a transaction.
 const REWIND_EVERY: u64 = 10;
+/// Keeps the history of a long run from growing faster than the run.
+const FARTHEST_REWIND: i64 = 1_000;
 
 /// Reads a partition until the load stops.
 pub(super) async fn run(
@@ -26,26 +29,39 @@ pub(super) async fn run(
     mut chance: Chance,
 ) -> Vec<String> {
     let client = client.with_patience(Duration::ZERO);
-    let at = |position| Consumer::new(&client, OUTPUT, partition, position, FETCH_WAIT).in_rack(&rack).read_committed();
+    let (output, name) = (&shared.output, format!("txn reader {partition}"));
+    let at = |position| Consumer::new(&client, output, partition, position, FETCH_WAIT).in_rack(&rack).read_committed();
     let mut consumer = at(0);
     while !shared.is_stopping() {
-        match poll(&mut consumer, &shared, partition).await {
+        match poll(&mut consumer, &shared, partition, Operation::new(&name, Kind::Poll)).await {
             Ok(()) if chance.below(REWIND_EVERY) == 0 => {
-                consumer = at(chance.below(consumer.position().unsigned_abs()) as i64);
+                let earliest = consumer.position().saturating_sub(FARTHEST_REWIND).max(0);
+                consumer = at(earliest + chance.below(consumer.position().abs_diff(earliest)) as i64);
             }
             Ok(()) => {}
             // A leader that has been replaced may lack records that a follower has served.
             Err(error) if error.broker_error() == Some(ResponseError::OffsetOutOfRange) => consumer = at(0),
             Err(error) if is_excusable(&error) => time::sleep(FETCH_WAIT / 3).await,
-            Err(error) => return vec![format!("a reader of {OUTPUT}-{partition} cannot continue: {error}")],
+            Err(error) => return vec![format!("a reader of {output}-{partition} cannot continue: {error}")],
         }
     }
     Vec::new()
 }
 
-async fn poll(consumer: &mut Consumer, shared: &Shared, partition: i32) -> Result<(), ClientError> {
+/// Fetches once, for the history and, as `operation`, for the journal.
+pub(super) async fn poll(
+    consumer: &mut Consumer,
+    shared: &Shared,
+    partition: i32,
+    operation: Operation,
+) -> Result<(), ClientError> {
     let from = consumer.position();
-    let records = consumer.poll().await?.records.into_iter().map(|r| (r.offset, r.value.unwrap_or_default()));
+    let records = consumer.poll().await?.records;
+    if consumer.position() > from {
+        let operation = operation.on(&shared.output, partition).with("read_committed");
+        shared.config.journal.note(|| operation.got(from..consumer.position(), &records));
+    }
+    let records = records.into_iter().map(|r| (r.offset, r.value.unwrap_or_default()));
     shared.history().read(partition, from..consumer.position(), records.collect());
     Ok(())
 }
@@ -59,14 +75,15 @@ pub(super) async fn read_back(client: &Client, shared: &Shared, partition: i32) 
         }
         position => Ok(position < end),
     };
-    let from_start = || Consumer::new(client, OUTPUT, partition, 0, FETCH_WAIT);
+    let (output, read_back) = (&shared.output, || Operation::new("checker", Kind::ReadBack));
+    let from_start = || Consumer::new(client, output, partition, 0, FETCH_WAIT);
 
-    let (mut consumer, stable) = (from_start().read_committed(), client.last_stable_offset(OUTPUT, partition).await?);
+    let (mut consumer, stable) = (from_start().read_committed(), client.last_stable_offset(output, partition).await?);
     while is_below(&consumer, stable)? {
-        poll(&mut consumer, shared, partition).await?;
+        poll(&mut consumer, shared, partition, read_back()).await?;
     }
 
-    let (mut consumer, end) = (from_start(), client.list_offset(OUTPUT, partition, LATEST).await?);
+    let (mut consumer, end) = (from_start(), client.list_offset(output, partition, LATEST).await?);
     let mut entries = Vec::new();
     while is_below(&consumer, end)? {
         for batch in consumer.poll_batches().await?.1 {

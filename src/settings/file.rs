@@ -8,7 +8,7 @@ use anyhow::{Context as _, anyhow, ensure};
 use bellwether_broker::properties::{self, Malformed};
 use saphyr_parser::{Event, Parser};
 
-use super::settings::{Entry, printable};
+use super::{Entry, printable};
 
 /// The largest file.
 const MOST_BYTES: u64 = 1 << 20;
@@ -19,7 +19,7 @@ const MOST_EXPANDED: usize = 16 << 20;
 type Line = (usize, String, String);
 
 /// The entries of each document in a file.
-pub(super) fn read(path: &Path) -> anyhow::Result<Vec<Vec<Entry>>> {
+pub(crate) fn read(path: &Path) -> anyhow::Result<Vec<Vec<Entry>>> {
     let name = printable(&path.display().to_string());
     let mut bytes = Vec::new();
     let file = std::fs::File::open(path);

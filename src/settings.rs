@@ -1,4 +1,7 @@
-//! Looks up the settings that the answers depend on, and names those that seem to matter but were not understood.
+//! Looks up the settings that a command depends on, and names those that seem to matter but were not understood.
+
+pub(crate) mod client;
+pub(crate) mod file;
 
 use std::collections::HashMap;
 
@@ -9,29 +12,29 @@ const MOST_SHOWN: usize = 250;
 
 /// A setting as a user gave it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Entry {
+pub(crate) struct Entry {
     /// Where it stands: `server.properties: line 3`.
-    pub(super) place: String,
-    pub(super) key: String,
-    pub(super) value: String,
+    pub(crate) place: String,
+    pub(crate) key: String,
+    pub(crate) value: String,
 }
 
 impl Entry {
-    pub(super) fn is(&self, name: &str) -> bool {
+    pub(crate) fn is(&self, name: &str) -> bool {
         same_name(&self.key, name)
     }
 
     /// Its value without quotes, in lower case.
-    pub(super) fn word(&self) -> String {
+    pub(crate) fn word(&self) -> String {
         self.value.trim().trim_matches(['"', '\'']).to_lowercase()
     }
 
     /// A sentence about it, which begins with its key. It never has the value, which may be a secret.
-    pub(super) fn note(&self, rest: &str) -> String {
+    pub(crate) fn note(&self, rest: &str) -> String {
         format!("{}: {} {rest}", self.place, printable(&self.key))
     }
 
-    pub(super) fn wrong(&self, expected: &str) -> anyhow::Error {
+    pub(crate) fn wrong(&self, expected: &str) -> anyhow::Error {
         anyhow!(self.note(&format!("is '{}', but must be {expected}", printable(self.value.trim()))))
     }
 }
@@ -41,7 +44,7 @@ fn letters(text: &str) -> impl Iterator<Item = char> {
 }
 
 /// Whether two names differ only in letter case and punctuation.
-pub(super) fn same_name(one: &str, other: &str) -> bool {
+pub(crate) fn same_name(one: &str, other: &str) -> bool {
     letters(one).eq(letters(other))
 }
 
@@ -52,25 +55,25 @@ fn placeholder_default(value: &str) -> Option<&str> {
 }
 
 /// A user's text for a terminal: short, and without control characters.
-pub(super) fn printable(text: &str) -> String {
+pub(crate) fn printable(text: &str) -> String {
     let shown = |c: char| if c.is_control() { c.escape_default().to_string() } else { c.to_string() };
     let more = if text.chars().nth(MOST_SHOWN).is_some() { "…" } else { "" };
     text.chars().take(MOST_SHOWN).map(shown).collect::<String>() + more
 }
 
 /// The entries of one source. Of several with the same name, the last counts.
-pub(super) struct Settings {
+pub(crate) struct Settings {
     unread: Vec<Entry>,
     asked: Vec<&'static str>,
     notes: Vec<String>,
 }
 
 impl Settings {
-    pub(super) fn new(entries: Vec<Entry>) -> Settings {
+    pub(crate) fn new(entries: Vec<Entry>) -> Settings {
         Settings { unread: entries, asked: Vec::new(), notes: Vec::new() }
     }
 
-    pub(super) fn get(&mut self, name: &'static str) -> Option<Entry> {
+    pub(crate) fn get(&mut self, name: &'static str) -> Option<Entry> {
         self.asked.push(name);
         let mut entry = self.unread.extract_if(.., |entry| entry.is(name)).last()?;
         if let Some(default) = placeholder_default(&entry.value).map(str::to_owned) {
@@ -83,18 +86,18 @@ impl Settings {
         Some(entry)
     }
 
-    pub(super) fn choice<T: Copy>(&mut self, name: &'static str, choices: &[(&str, T)]) -> anyhow::Result<Option<T>> {
+    pub(crate) fn choice<T: Copy>(&mut self, name: &'static str, choices: &[(&str, T)]) -> anyhow::Result<Option<T>> {
         let Some(entry) = self.get(name) else { return Ok(None) };
         let chosen = choices.iter().find(|(word, _)| *word == entry.word()).map(|(_, meaning)| Some(*meaning));
         let words: Vec<&str> = choices.iter().map(|(word, _)| *word).collect();
         chosen.ok_or_else(|| entry.wrong(&format!("one of {}", words.join(", "))))
     }
 
-    pub(super) fn switch(&mut self, name: &'static str) -> anyhow::Result<Option<bool>> {
+    pub(crate) fn switch(&mut self, name: &'static str) -> anyhow::Result<Option<bool>> {
         self.choice(name, &[("true", true), ("false", false)])
     }
 
-    pub(super) fn number(&mut self, name: &'static str, least: u32) -> anyhow::Result<Option<u32>> {
+    pub(crate) fn number(&mut self, name: &'static str, least: u32) -> anyhow::Result<Option<u32>> {
         let Some(entry) = self.get(name) else { return Ok(None) };
         let number = match entry.word().as_str() {
             "inf" | "infinity" => Some(u32::MAX),
@@ -105,14 +108,14 @@ impl Settings {
     }
 
     /// Notes a setting that the models do not know, if it has a value that matters. Returns whether it has.
-    pub(super) fn warn(&mut self, name: &'static str, matters: fn(&str) -> bool, why: &str) -> bool {
+    pub(crate) fn warn(&mut self, name: &'static str, matters: fn(&str) -> bool, why: &str) -> bool {
         let entry = self.get(name).filter(|entry| matters(&entry.word()));
         self.notes.extend(entry.iter().map(|entry| entry.note(why)));
         entry.is_some()
     }
 
     /// Returns the notes. `misplaced` has names that belong elsewhere, each with its owner.
-    pub(super) fn finish(mut self, misplaced: &[(&str, String)]) -> Vec<String> {
+    pub(crate) fn finish(mut self, misplaced: &[(&str, String)]) -> Vec<String> {
         let asked: Vec<(&str, String)> = self.asked.iter().map(|name| (*name, letters(name).collect())).collect();
         let owners: HashMap<String, &String> =
             misplaced.iter().rev().map(|(name, owner)| (letters(name).collect(), owner)).collect();

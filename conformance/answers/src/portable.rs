@@ -1,0 +1,108 @@
+//! The recorded answers for anybody's cluster: those steps that touch only names with our prefix, and do not depend on
+//! the cluster's nodes or configuration. Scripts and recordings are built into the program.
+
+mod apis;
+mod harm;
+mod names;
+mod plan;
+mod play;
+mod routes;
+mod table;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+use std::time::Duration;
+
+pub use table::{Portable, SCRIPTS};
+
+/// A cluster that scripts can be played to.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Site {
+    /// `host:port` of each broker.
+    pub brokers: BTreeMap<i32, String>,
+    /// The broker that creates and deletes topics.
+    pub controller: i32,
+    /// The first and last version of each API that it offers, by key.
+    pub versions: BTreeMap<i16, (i16, i16)>,
+    /// The beginning of every name of a topic, a group or a transactional id.
+    pub prefix: String,
+    /// Settings that give a topic the defaults of the recorded cluster.
+    pub topic_configs: Vec<(String, String)>,
+    /// Whether CreateTopics can put all partitions of a topic on one broker.
+    pub assigns_replicas: bool,
+    /// How long to wait for an answer, or for a state.
+    pub patience: Duration,
+    /// Set to make all scripts end after their current request.
+    pub stop: Arc<AtomicBool>,
+}
+
+/// What a script needs besides topics.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Need {
+    /// A group coordinator.
+    Groups,
+    /// The group protocol of KIP-848.
+    ConsumerProtocol,
+    /// A transaction coordinator.
+    Transactions,
+    /// `transaction.version` 2.
+    Kip890,
+}
+
+/// The result of a script.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Played {
+    /// The number of its steps that any cluster can be judged by. Each version of a request is a step.
+    pub steps: usize,
+    /// How many of them were compared.
+    pub compared: usize,
+    /// The differences that can harm a client.
+    pub harmful: Vec<Difference>,
+    /// Why the script ended early, if it did.
+    pub halt: Option<Halt>,
+    /// The topics that it may have created.
+    pub topics: BTreeSet<String>,
+    /// The groups that it may have created.
+    pub groups: BTreeSet<String>,
+    /// The transactional ids that it has used.
+    pub transactional_ids: BTreeSet<String>,
+}
+
+/// An answer that differs from Apache Kafka's.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Difference {
+    /// The step's sentence.
+    pub step: String,
+    /// The API and its version, such as `Fetch 12`.
+    pub api: String,
+    /// The request, with the script's names.
+    pub request: String,
+    /// The field, and both values.
+    pub what: String,
+    /// The whole answer.
+    pub answer: String,
+}
+
+/// Why a script ended early.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Halt {
+    /// The cluster lacks an API or a version that later steps depend on.
+    NotOffered(String),
+    /// The cluster did nothing wrong, but its state is not the one that later steps expect.
+    Diverged(String),
+    /// It did not answer, or not in Kafka's protocol.
+    Broken(String),
+    /// [`Site::stop`] was set.
+    Stopped,
+}
+
+/// The number of steps in all scripts that any cluster can be judged by.
+pub fn steps() -> Result<usize, String> {
+    SCRIPTS.iter().map(|portable| Ok(plan::Plan::of(portable, &portable.script()?)?.compared())).sum()
+}

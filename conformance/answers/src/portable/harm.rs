@@ -1,0 +1,436 @@
+//! Decides whether the difference between an answer and Apache Kafka's can harm a client.
+//!
+//! Both are normalised, so a field with its default is missing, and so is the error of a success.
+
+use std::collections::BTreeSet;
+
+use super::apis::{Api, Receiver};
+use crate::value::Value;
+
+/// What follows from a difference, from the mildest to the worst.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Effect {
+    Harmless,
+    /// Harmless too, but the later steps of the script expect Kafka's choice.
+    Diverges,
+    Harmful,
+}
+
+/// An effect, and the difference that has it.
+type Found = (Effect, String);
+const SAME: Found = (Effect::Harmless, String::new());
+
+/// Fields that describe the cluster, or on which no client depends.
+const IGNORED: &[&str] = &[
+    "throttleTimeMs",
+    "errorMessage",
+    "recordErrors",
+    "brokers",
+    "clusterId",
+    "controllerId",
+    "nodeId",
+    "host",
+    "port",
+    "nodeEndpoints",
+    "currentLeader",
+    "leaderId",
+    "leaderEpoch",
+    "replicaNodes",
+    "isrNodes",
+    "offlineReplicas",
+    "preferredReadReplica",
+    "authorizedOperations",
+    "topicAuthorizedOperations",
+    "clusterAuthorizedOperations",
+    "configs",
+    "topicConfigErrorCode",
+    "replicationFactor",
+    "clientId",
+    "clientHost",
+    "heartbeatIntervalMs",
+    "coordinatorEpoch",
+    "lastTimestamp",
+    "transactionStartTimeMs",
+    "assignorName",
+    "groupEpoch",
+    "assignmentEpoch",
+    "unknownStateFilters",
+];
+/// Fields whose values are the broker's choice.
+const CHOSEN: &[&str] = &["sessionId", "generationId", "memberEpoch", "producerEpoch", "leader", "targetAssignment"];
+/// Fields that say which element of a list this is.
+const KEYS: &[&str] = &[
+    "name",
+    "topic",
+    "topicId",
+    "index",
+    "partition",
+    "partitionIndex",
+    "groupId",
+    "key",
+    "transactionalId",
+    "memberId",
+    "producerId",
+];
+/// Keys of a batch that no producer would send.
+const ALTERED: &[&str] = &["patch", "damage", "cut", "count", "lastOffsetDelta", "baseOffset", "maxTime", "magic"];
+
+/// Kafka's answers to requests that no correct client sends. Another broker may make sense of them.
+const MALFORMED: &[&str] =
+    &["closed", "INVALID_REQUEST", "UNKNOWN_SERVER_ERROR", "UNSUPPORTED_VERSION", "INVALID_REQUIRED_ACKS"];
+/// Kafka's ways to say "ask again", where another broker may do the work at once.
+const NOT_YET: &[&str] = &["CONCURRENT_TRANSACTIONS", "MEMBER_ID_REQUIRED"];
+/// Errors after which a client asks again, or believes in a success. They must not replace a refusal.
+const NO_REFUSAL: &[&str] = &[
+    "REQUEST_TIMED_OUT",
+    "NETWORK_EXCEPTION",
+    "KAFKA_STORAGE_ERROR",
+    "NOT_ENOUGH_REPLICAS",
+    "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
+    "COORDINATOR_LOAD_IN_PROGRESS",
+    "COORDINATOR_NOT_AVAILABLE",
+    "NOT_COORDINATOR",
+    "CONCURRENT_TRANSACTIONS",
+    "DUPLICATE_SEQUENCE_NUMBER",
+];
+/// Errors from which a client recovers, grouped by what it does. Any other error is a refusal.
+const REACTIONS: &[&[&str]] = &[
+    &[
+        "UNKNOWN_TOPIC_OR_PARTITION",
+        "UNKNOWN_TOPIC_ID",
+        "INCONSISTENT_TOPIC_ID",
+        "LEADER_NOT_AVAILABLE",
+        "NOT_LEADER_OR_FOLLOWER",
+        "UNKNOWN_LEADER_EPOCH",
+        "FENCED_LEADER_EPOCH",
+    ],
+    &["UNKNOWN_MEMBER_ID", "ILLEGAL_GENERATION", "FENCED_MEMBER_EPOCH", "STALE_MEMBER_EPOCH"],
+    &["FETCH_SESSION_ID_NOT_FOUND", "INVALID_FETCH_SESSION_EPOCH", "FETCH_SESSION_TOPIC_ID_ERROR"],
+    &["OUT_OF_ORDER_SEQUENCE_NUMBER", "UNKNOWN_PRODUCER_ID"],
+    &["MESSAGE_TOO_LARGE", "RECORD_LIST_TOO_LARGE"],
+    &["OFFSET_OUT_OF_RANGE"],
+    &["REBALANCE_IN_PROGRESS"],
+    &["MEMBER_ID_REQUIRED"],
+    &["CONCURRENT_TRANSACTIONS"],
+    &["UNSTABLE_OFFSET_COMMIT"],
+    &["TOPIC_ALREADY_EXISTS"],
+];
+
+struct Comparison<'a> {
+    api: &'a Api,
+    request: &'a Value,
+    read_committed: bool,
+    has_altered_batch: bool,
+    /// Whether the answer has any records, so that a consumer makes progress.
+    has_records: bool,
+}
+
+/// The worst difference between two answers to a request.
+pub(super) fn compare(api: &Api, request: &Value, recorded: &Value, answered: &Value) -> Found {
+    if recorded == answered {
+        return SAME;
+    }
+    let (mut has_altered_batch, mut has_records) = (false, false);
+    request.clone().walk_mut("", &mut |field, _| has_altered_batch |= ALTERED.contains(&field));
+    answered
+        .clone()
+        .walk_mut("", &mut |field, batch| has_records |= field == "records" && batch.get("offset").is_some());
+    let read_committed = request.get("isolationLevel") == Some(&Value::Int(1));
+    Comparison { api, request, read_committed, has_altered_batch, has_records }.structs("", recorded, answered)
+}
+
+/// For answers in different versions: compares only whether the request took effect.
+pub(super) fn compare_effects(recorded: &Value, answered: &Value) -> Found {
+    match (first_error(recorded), first_error(answered)) {
+        (Some(error), None) | (None, Some(error)) => (Effect::Diverges, format!("only one answer has {error}")),
+        _ => SAME,
+    }
+}
+
+/// Whether an answer refuses the whole request, which then has had no effect.
+pub(super) fn is_refused_whole(answer: &Value) -> bool {
+    own_error(answer).is_some_and(|error| !NOT_YET.contains(&error))
+}
+
+/// The error of a struct itself. A closed connection counts as one.
+fn own_error(value: &Value) -> Option<&str> {
+    match value {
+        Value::Text(text) => (text == "closed").then_some(text),
+        _ => value
+            .get("errorCode")
+            .or(value.get("partitionErrorCode"))
+            .map(|error| error.text().unwrap_or("an unknown error")),
+    }
+}
+
+fn first_error(value: &Value) -> Option<&str> {
+    let inner = || match value {
+        Value::List(items) => items.iter().filter(|item| item.text().is_none()).find_map(first_error),
+        Value::Map(fields) => {
+            fields.iter().filter(|(_, value)| value.text().is_none()).find_map(|(_, value)| first_error(value))
+        }
+        _ => None,
+    };
+    own_error(value).or_else(inner)
+}
+
+fn differs(effect: Effect, path: &str, recorded: Option<&Value>, answered: Option<&Value>) -> Found {
+    let shown = |value: Option<&Value>| value.map_or("the default".into(), Value::to_string);
+    (effect, format!("{path} is {}, but Kafka answers {}", shown(answered), shown(recorded)))
+}
+
+fn worst(found: impl Iterator<Item = Found>) -> Found {
+    found.fold(SAME, |worst, next| if next.0 > worst.0 { next } else { worst })
+}
+
+impl Comparison<'_> {
+    fn structs(&self, path: &str, recorded: &Value, answered: &Value) -> Found {
+        if own_error(recorded).or(own_error(answered)).is_some() {
+            return self.errors(path, recorded, answered);
+        }
+        let names = [recorded, answered].into_iter().flat_map(|value| match value {
+            Value::Map(fields) => &fields[..],
+            _ => &[],
+        });
+        let names: BTreeSet<&str> = names.map(|(name, _)| name.as_str()).collect();
+        worst(names.into_iter().map(|name| {
+            let path = if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") };
+            self.field(&path, name, recorded, answered)
+        }))
+    }
+
+    fn field(&self, path: &str, name: &str, recorded_in: &Value, answered_in: &Value) -> Found {
+        let (recorded, answered) = (recorded_in.get(name), answered_in.get(name));
+        let is_assignment = name == "assignment" && self.api.name.starts_with("ConsumerGroup");
+        match (name, recorded, answered) {
+            ("records" | "abortedTransactions", ..) => self.records(path, recorded_in, answered_in),
+            _ if recorded == answered || IGNORED.contains(&name) || name.starts_with("tag ") => SAME,
+            // Which of its partitions has a group depends on the group's name.
+            ("partitions", ..) if recorded_in.get("topic").and_then(Value::text) == Some("__consumer_offsets") => SAME,
+            ("logStartOffset", ..) if self.api.name == "Produce" => SAME,
+            ("lastStableOffset", ..) if !self.read_committed => SAME,
+            ("waited", Some(_), _) => SAME,
+            ("waited", None, _) => (Effect::Harmful, "the answer took all the time that the request allowed".into()),
+            _ if CHOSEN.contains(&name) || is_assignment => {
+                let effect = if self.api.writes || name == "sessionId" { Effect::Diverges } else { Effect::Harmless };
+                differs(effect, path, recorded, answered)
+            }
+            (_, Some(recorded @ Value::Map(_)), Some(answered @ Value::Map(_))) => {
+                self.structs(path, recorded, answered)
+            }
+            (_, Some(Value::List(_)), _) | (_, _, Some(Value::List(_))) => {
+                self.lists(path, recorded_in.list(name), answered_in.list(name))
+            }
+            // Clients treat null like an empty text.
+            _ if [recorded, answered].iter().all(|v| v.is_none_or(|v| *v == Value::Null || v.text() == Some(""))) => {
+                SAME
+            }
+            _ => differs(Effect::Harmful, path, recorded, answered),
+        }
+    }
+
+    /// The order means nothing, and neither does an element that is repeated.
+    fn lists(&self, path: &str, recorded: &[Value], answered: &[Value]) -> Found {
+        let is_same = |one: &Value, other: &Value| match one {
+            Value::Map(_) => KEYS.iter().all(|key| one.get(key) == other.get(key) || self.may_lack(key, one, other)),
+            _ => one == other,
+        };
+        let missing = recorded.iter().map(|wanted| {
+            let candidates =
+                answered.iter().filter(|other| is_same(wanted, other)).map(|other| self.structs(path, wanted, other));
+            candidates.min_by_key(|(effect, _)| *effect).unwrap_or_else(|| {
+                let is_malformed = first_error(wanted).is_some_and(|error| MALFORMED.contains(&error));
+                if self.says_nothing(wanted) || is_malformed {
+                    SAME
+                } else {
+                    (Effect::Harmful, format!("{path} lacks {wanted}"))
+                }
+            })
+        });
+        // A fetch session may repeat what has not changed.
+        let extra = answered
+            .iter()
+            .filter(|item| self.api.name != "Fetch" && !recorded.iter().any(|other| is_same(other, item)));
+        let extra = extra.filter(|item| first_error(item).is_none() && !self.says_nothing(item));
+        worst(missing.chain(extra.map(|item| (Effect::Harmful, format!("{path} also has {item}")))))
+    }
+
+    /// Whether an element is a topic without any of the partitions that its answer is about.
+    fn says_nothing(&self, item: &Value) -> bool {
+        let is_bare = matches!(item, Value::Map(fields) if fields.len() == 1);
+        is_bare
+            && !matches!(self.api.receiver, Receiver::Any | Receiver::Controller)
+            && ["name", "topic", "topicId"].iter().any(|key| item.get(key).is_some())
+    }
+
+    /// An error need not repeat both the name and the id of its topic.
+    fn may_lack(&self, key: &str, one: &Value, other: &Value) -> bool {
+        let has_name = one.get("name").and_then(Value::text).is_some();
+        own_error(one).or(own_error(other)).is_some()
+            && (key == "topicId" && has_name || key == "producerId" || key == "name" && !has_name)
+    }
+
+    /// A broker may put an error on the request or on its parts.
+    fn errors(&self, path: &str, recorded_in: &Value, answered_in: &Value) -> Found {
+        let (recorded, answered) = (first_error(recorded_in), first_error(answered_in));
+        let changed = if self.api.writes { Effect::Diverges } else { Effect::Harmless };
+        let reaction = |error| REACTIONS.iter().position(|errors| errors.contains(&error));
+        let effect = match (recorded, answered) {
+            (Some(recorded), None) if MALFORMED.contains(&recorded) || NOT_YET.contains(&recorded) => changed,
+            (None, Some(_)) if self.has_altered_batch => changed,
+            (Some(recorded), Some(answered)) => match reaction(recorded) {
+                _ if recorded == answered || MALFORMED.contains(&recorded) => Effect::Harmless,
+                None if !NO_REFUSAL.contains(&answered) || NO_REFUSAL.contains(&recorded) => Effect::Harmless,
+                Some(expected) if Some(expected) == reaction(answered) => Effect::Harmless,
+                _ => Effect::Harmful,
+            },
+            _ => Effect::Harmful,
+        };
+        // Kafka's producer reports the offset in the answer, even after some errors.
+        let offsets = [recorded_in, answered_in].map(|answer| answer.get("baseOffset"));
+        let is_partition = path.ends_with("partitionResponses") && answered.is_some();
+        if effect == Effect::Harmless && is_partition && offsets[0] == Some(&Value::Int(-1)) && offsets[0] != offsets[1]
+        {
+            return differs(
+                Effect::Harmful,
+                &format!("{path}.baseOffset"),
+                offsets[0],
+                offsets[1].or(Some(&Value::Int(0))),
+            );
+        }
+        let (recorded, answered) = (recorded.unwrap_or("a success"), answered.unwrap_or("a success"));
+        (
+            effect,
+            format!(
+                "{} is {answered}, but Kafka answers {recorded}",
+                if path.is_empty() { "the answer" } else { path }
+            ),
+        )
+    }
+
+    /// Compares what a consumer gets. A broker may send more or fewer records than Kafka, in other batches.
+    fn records(&self, path: &str, recorded: &Value, answered: &Value) -> Found {
+        let end = recorded.get("lastStableOffset").and_then(Value::int).filter(|_| self.read_committed);
+        // A batch that begins before the requested offset need not come whole.
+        let index = recorded.get("partitionIndex");
+        let asked = self.request.list("topics").iter().flat_map(|topic| topic.list("partitions"));
+        let asked = asked.filter(|asked| asked.get("partition").filter(|index| index.int() != Some(0)) == index);
+        let from = asked.map(|asked| asked.get("fetchOffset").and_then(Value::int).unwrap_or(0)).min().unwrap_or(0);
+        let [recorded, answered] = [recorded, answered].map(|partition| {
+            delivered(partition).into_iter().filter(|(offset, _)| *offset >= from).collect::<Vec<_>>()
+        });
+        let makes_progress = recorded.is_empty() || !answered.is_empty() || self.has_records;
+        let is_stable = answered.iter().all(|(offset, record)| record.is_none() || end.is_none_or(|end| *offset < end));
+        if makes_progress && is_stable && recorded.iter().zip(&answered).all(|(one, other)| one == other) {
+            return SAME;
+        }
+        let [recorded, answered] = [recorded, answered].map(|records| {
+            let delivered = records.into_iter().filter_map(|(offset, record)| Some(format!("{offset}: {}", record?)));
+            delivered.collect::<Vec<_>>().join(", ")
+        });
+        (Effect::Harmful, format!("{path} gives a consumer [{answered}], but Kafka gives [{recorded}]"))
+    }
+}
+
+/// The offsets in a partition's answer, each with the record that a consumer gets there: none for markers and for
+/// records of the aborted transactions in the answer.
+fn delivered(partition: &Value) -> Vec<(i64, Option<Value>)> {
+    let number = |of: &Value, field: &str| of.get(field).and_then(Value::int);
+    let (mut aborted, mut records) = (partition.list("abortedTransactions").to_vec(), Vec::new());
+    for batch in partition.list("records") {
+        let Some(base) = number(batch, "offset") else { continue };
+        let attributes = number(batch, "attributes").unwrap_or(0);
+        let (is_transactional, is_marker) = (attributes & 16 != 0, attributes & 32 != 0);
+        let has_begun = |listed: &Value| {
+            listed.get("producerId") == batch.get("producerId") && number(listed, "firstOffset").unwrap_or(0) <= base
+        };
+        let is_hidden = is_marker || is_transactional && aborted.iter().any(has_begun);
+        if is_marker {
+            aborted.retain(|listed| !has_begun(listed));
+        }
+        for (place, record) in (0..).zip(batch.list("records")) {
+            let mut whole = match record {
+                Value::Map(_) => record.clone(),
+                value => Value::Map(vec![("key".into(), Value::Null), ("value".into(), value.clone())]),
+            };
+            let offset = base.saturating_add(number(record, "offset").unwrap_or(place));
+            let time = match batch.get("time") {
+                Some(now @ Value::Text(_)) => now.clone(),
+                _ => Value::Int(
+                    number(batch, "time").unwrap_or(1_000).saturating_add(number(record, "time").unwrap_or(0)),
+                ),
+            };
+            // With LogAppendTime, the batch's time counts.
+            whole.set("time", batch.get("maxTime").filter(|_| attributes & 8 != 0).cloned().unwrap_or(time));
+            if let Value::Map(fields) = &mut whole {
+                fields.retain(|(name, _)| name != "offset");
+                fields.extend(batch.get("crc").map(|wrong| ("crc".to_owned(), wrong.clone())));
+            }
+            records.push((offset, (!is_hidden).then_some(whole)));
+        }
+    }
+    records
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Effect::{Diverges, Harmful, Harmless};
+    use super::*;
+
+    fn effect(api: &str, request: &str, recorded: &str, answered: &str) -> Effect {
+        let [request, recorded, answered] = [request, recorded, answered].map(|text| Value::parse(text).unwrap());
+        compare(Api::of(api).unwrap(), &request, &recorded, &answered).0
+    }
+
+    #[test]
+    fn errors_differ_harmlessly_only_if_a_client_reacts_to_them_alike() {
+        let answer = |fields: &str| format!("{{responses: [{{name: t, partitionResponses: [{{{fields}}}]}}]}}");
+        let error = |name: &str| answer(&format!("errorCode: {name}, baseOffset: -1"));
+        for (recorded, answered, expected) in [
+            (
+                error("CORRUPT_MESSAGE"),
+                answer("errorCode: INVALID_RECORD, baseOffset: -1, errorMessage: <text>"),
+                Harmless,
+            ),
+            (error("UNKNOWN_TOPIC_ID"), error("NOT_LEADER_OR_FOLLOWER"), Harmless),
+            (error("INVALID_REQUIRED_ACKS"), answer(""), Diverges),
+            (error("CORRUPT_MESSAGE"), answer(""), Harmful),
+            (error("INVALID_RECORD"), error("REQUEST_TIMED_OUT"), Harmful),
+            (error("OUT_OF_ORDER_SEQUENCE_NUMBER"), error("INVALID_RECORD"), Harmful),
+            (error("INVALID_RECORD"), answer("errorCode: INVALID_RECORD"), Harmful),
+            (answer("baseOffset: 2"), answer("baseOffset: 3"), Harmful),
+            (answer("baseOffset: 2"), "closed".to_owned(), Harmful),
+            (answer("baseOffset: 2"), "{}".to_owned(), Harmful),
+        ] {
+            assert_eq!(effect("Produce", "{}", &recorded, &answered), expected, "{recorded} and {answered}");
+        }
+    }
+
+    #[test]
+    fn a_fetch_is_judged_by_what_a_consumer_gets() {
+        let answer = |fields: &str| format!("{{responses: [{{topic: t, partitions: [{{{fields}}}]}}]}}");
+        let batches = "{offset: 0, records: [a, b]}, {offset: 2, attributes: 16, producerId: $p, records: [c]}";
+        let aborted = "abortedTransactions: [{producerId: $p, firstOffset: 2}]";
+        for (answered, expected) in [
+            ("records: [{offset: 0, codec: gzip, records: [a]}, {offset: 1, records: [b]}, {cutAfter: 9}]", Harmless),
+            ("records: [{offset: 1, records: [b]}]", Harmless),
+            ("records: [{offset: 0, records: [a, x]}]", Harmful),
+            ("records: [{offset: 0, time: 7, records: [a]}]", Harmful),
+            ("records: [{offset: 2, attributes: 16, producerId: $p, records: [c]}]", Harmful),
+            ("records: []", Harmful),
+            (&format!("records: [{batches}]"), Harmful),
+        ] {
+            let request = "{isolationLevel: 1, topics: [{topic: t, partitions: [{fetchOffset: 1}]}]}";
+            let recorded = answer(&format!("{aborted}, records: [{batches}]"));
+            assert_eq!(effect("Fetch", request, &recorded, &answer(answered)), expected, "{answered}");
+        }
+    }
+
+    #[test]
+    fn a_brokers_own_choices_end_the_script_and_fail_nothing() {
+        assert_eq!(effect("JoinGroup", "{}", "{generationId: 1}", "{generationId: 2}"), Diverges);
+        assert_eq!(effect("Fetch", "{}", "{sessionId: $s}", "{}"), Diverges);
+        assert_eq!(effect("Fetch", "{}", "{waited: true}", "{}"), Harmless);
+        assert_eq!(effect("Fetch", "{}", "{}", "{waited: true}"), Harmful);
+    }
+}

@@ -1,0 +1,275 @@
+//! Plays a script to someone else's cluster, and judges each answer as it arrives.
+
+use std::sync::atomic::Ordering;
+use std::time::{Duration, Instant};
+
+use super::apis::{Api, Named};
+use super::harm::{self, Effect};
+use super::names::{Names, adapted};
+use super::plan::{Plan, Planned, Use, Version};
+use super::routes::{PAUSE, Routes, offered};
+use super::table::{Portable, SCRIPTS};
+use super::{Difference, Halt, Played, Site};
+use crate::normal::Kept;
+use crate::play::Answer;
+use crate::recording::Recording;
+use crate::script::Ask;
+use crate::session::{Link, Received, Request, Session, codes, fill, has_succeeded};
+use crate::value::Value;
+
+/// A script ends after this many harmful differences.
+const MOST_HARMFUL: usize = 5;
+/// The longest that a request of a script asks the broker to wait.
+const LONGEST_WAIT: Duration = Duration::from_secs(20);
+/// How long to repeat a request while the broker's metadata seems to be behind.
+const BEHIND: Duration = Duration::from_secs(2);
+/// UNKNOWN_TOPIC_OR_PARTITION, LEADER_NOT_AVAILABLE, NOT_LEADER_OR_FOLLOWER, CONCURRENT_TRANSACTIONS,
+/// UNSTABLE_OFFSET_COMMIT and UNKNOWN_TOPIC_ID.
+const OF_METADATA: [i64; 6] = [3, 5, 6, 51, 88, 100];
+/// COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE and NOT_COORDINATOR.
+const OF_COORDINATORS: [i64; 3] = [14, 15, 16];
+
+struct Player<'a> {
+    site: &'a Site,
+    recordings: &'a [Recording; 2],
+    session: Session<'a>,
+    routes: Routes<'a>,
+    names: Names,
+    /// What to do with the answer to each request so far.
+    sent: Vec<(&'static Api, Use)>,
+    played: Played,
+}
+
+impl Portable {
+    /// Plays the script. It blocks, and leaves its topics and groups behind.
+    pub fn play(&self, site: &Site) -> Result<Played, String> {
+        let (script, recordings) = (self.script()?, self.recordings()?);
+        let plan = Plan::of(self, &script)?;
+        let number = SCRIPTS.iter().position(|other| other.name == self.name).unwrap_or(0);
+        let home = site.brokers.keys().cycle().nth(number).ok_or("the cluster has no broker")?;
+        let mut player = Player {
+            site,
+            recordings: &recordings,
+            session: Session::new(Kept::new(), site.patience.max(LONGEST_WAIT + BEHIND)),
+            routes: Routes::new(site, *home),
+            names: Names::new(format!("{}a{number}-", site.prefix)),
+            sent: Vec::new(),
+            played: Played { steps: plan.compared(), ..Played::default() },
+        };
+        let halt = player.play(&plan).err();
+        let [topics, groups, transactional_ids] =
+            [Named::Topic, Named::Group, Named::TransactionalId].map(|kind| player.names.used(kind));
+        Ok(Played { halt, topics, groups, transactional_ids, ..player.played })
+    }
+}
+
+impl<'a> Player<'a> {
+    fn play(&mut self, plan: &Plan<'a>) -> Result<(), Halt> {
+        for planned in &plan.0 {
+            match planned {
+                Planned::Ask(ask, api, versions) => self.ask(ask, api, versions)?,
+                Planned::Collect(name) => self.collect(Some(name))?,
+            }
+        }
+        self.collect(None)
+    }
+
+    fn collect(&mut self, name: Option<&str>) -> Result<(), Halt> {
+        self.session.links(name).iter().try_for_each(|link| self.read_all(link))
+    }
+
+    fn ask(&mut self, ask: &'a Ask, api: &'static Api, versions: &[Version]) -> Result<(), Halt> {
+        // These wait for seconds in each version, and the versions do not affect each other.
+        let own_groups = ask.body.get("groupId").and_then(Value::text).is_some_and(|group| group.contains("$v"));
+        let waits = api.name == "JoinGroup" && own_groups || ask.body.get("maxWaitMs") == Some(&Value::Int(1_000));
+        let side_by_side = waits && !ask.later;
+        let mut open = Vec::new();
+        for version in versions {
+            let Some((mut link, request)) = self.prepare(ask, api, version)? else { continue };
+            if side_by_side {
+                link.1 = format!("{} in version {}", link.1, version.number);
+            }
+            self.send(&link, request)?;
+            if side_by_side {
+                open.push(link);
+            } else if !ask.later {
+                self.read_all(&link)?;
+            }
+        }
+        open.iter().try_for_each(|link| self.read_all(link))
+    }
+
+    /// Returns None for a request that this cluster cannot take, if nothing depends on it.
+    fn prepare(
+        &mut self,
+        ask: &'a Ask,
+        api: &'static Api,
+        planned: &Version,
+    ) -> Result<Option<(Link, Request<'a>)>, Halt> {
+        let Version { number: version, usage, .. } = *planned;
+        let key = Answer { sentence: ask.sentence.clone(), version, said: Value::Null };
+        let has_effect = api.writes && !self.recordings[0].get(&key).is_some_and(harm::is_refused_whole);
+        // New topics are known to be ready, so a script need not wait for them.
+        let waits = !ask.until.is_empty() && api.name != "ListOffsets";
+        // Values of one version, such as a fetch session, matter only to steps in that version.
+        let is_needed = has_effect || waits || ask.keep.iter().any(|(name, _)| !name.contains("$v"));
+        let lacking = |halt: Halt| if is_needed { Err(halt) } else { Ok(None) };
+        let Some(offered) = offered(self.site, api.name).filter(|offered| *offered.start() <= api.last_version())
+        else {
+            return lacking(Halt::NotOffered(api.name.to_owned()));
+        };
+        // The nearest version has the same effect, which the answer must confirm.
+        let sent_as = version.clamp(*offered.start(), api.last_version().min(*offered.end()));
+        if sent_as != version && !(is_needed && planned.safe_in.contains(&sent_as)) {
+            return lacking(Halt::NotOffered(format!("{} {version}", api.name)));
+        }
+        if !self.routes.in_first_epoch && names_leader_epochs(api, &ask.body) {
+            return lacking(Halt::Diverged("its partitions are not in leader epoch 0".into()));
+        }
+        let filled = |value: &Value| fill(value, version, &self.session.kept);
+        let body = filled(&adapted(api, &ask.body, self.site, self.routes.home));
+        let (Ok(mut body), Ok(connection)) = (body, filled(&Value::Text(ask.connection.clone()))) else {
+            return lacking(Halt::NotOffered(format!(
+                "the version of an earlier step that '{}' depends on",
+                ask.sentence
+            )));
+        };
+        self.names.outgoing(api, &mut body, &mut self.routes)?;
+        let Some(node) = self.routes.receiver(api, &body) else {
+            return lacking(Halt::Diverged(format!("the partitions of '{}' have different leaders", ask.sentence)));
+        };
+        self.sent.push((api, if sent_as == version { usage } else { Use::Effect }));
+        let request = Request { ask, version, sent_as, body, began: Instant::now(), place: self.sent.len() - 1 };
+        Ok(Some(((node, connection.to_string()), request)))
+    }
+
+    fn send(&mut self, link: &Link, request: Request<'a>) -> Result<(), Halt> {
+        if self.site.stop.load(Ordering::Relaxed) {
+            return Err(Halt::Stopped);
+        }
+        let sentence = &request.ask.sentence;
+        self.session
+            .send(link, self.routes.address(link.0)?, request)
+            .map_err(|why| Halt::Broken(format!("'{sentence}': {why}")))
+    }
+
+    fn read_all(&mut self, link: &Link) -> Result<(), Halt> {
+        let mut link = link.clone();
+        loop {
+            let received = self.session.receive(&link, |answer| self.names.incoming(answer));
+            let Some(received) = received.map_err(|why| Halt::Broken(why.to_string()))? else { return Ok(()) };
+            let (api, usage) = self.sent[received.request.place];
+            let (effect, what) = self.compare(api, usage, &received);
+            let Some(must_refresh) = self.should_repeat(api, &received, effect) else {
+                self.settle(api, usage, received, effect, what)?;
+                continue;
+            };
+            std::thread::sleep(PAUSE);
+            if must_refresh {
+                self.routes.refresh()?;
+                link.0 = self.routes.receiver(api, &received.request.body).unwrap_or(link.0);
+            }
+            self.send(&link, received.request)?;
+        }
+    }
+
+    /// Compares an answer with the recording that it is closer to.
+    fn compare(&self, api: &Api, usage: Use, received: &Received<'_>) -> (Effect, String) {
+        let Request { ask, version, body, .. } = &received.request;
+        let key = Answer { sentence: ask.sentence.clone(), version: *version, said: Value::Null };
+        let compare = |recorded| match usage {
+            Use::Compare => harm::compare(api, body, recorded, &received.said),
+            Use::Effect => harm::compare_effects(recorded, &received.said),
+        };
+        let compared = self.recordings.iter().filter_map(|recording| recording.get(&key)).map(compare);
+        let closest = compared.min_by_key(|(effect, _)| *effect);
+        match closest.unwrap_or((Effect::Diverges, "it was not recorded".into())) {
+            (effect, _) if !received.is_awaited && effect != Effect::Harmful => {
+                let awaited = ask.until.iter().map(|(path, value)| format!("{path} {value}")).collect::<Vec<_>>();
+                (Effect::Harmful, format!("no answer had {}", awaited.join(" and ")))
+            }
+            compared => compared,
+        }
+    }
+
+    /// A client repeats a request after some errors, so these do no harm unless they last. Returns whether the
+    /// receiver may have changed.
+    fn should_repeat(&self, api: &Api, received: &Received<'_>, effect: Effect) -> Option<bool> {
+        let elapsed = received.request.began.elapsed();
+        if effect == Effect::Harmless || received.request.ask.later || elapsed > self.site.patience {
+            return None;
+        }
+        let has = |errors: &[i64]| codes(&received.full).iter().any(|(_, code)| errors.contains(code));
+        let may_pass = has(&OF_COORDINATORS) || has(&OF_METADATA) && elapsed < BEHIND;
+        match may_pass && !(api.writes && has_succeeded(&received.full)) {
+            true => Some(true),
+            false => (!received.is_awaited).then_some(false),
+        }
+    }
+
+    fn settle(
+        &mut self,
+        api: &Api,
+        usage: Use,
+        received: Received<'_>,
+        effect: Effect,
+        what: String,
+    ) -> Result<(), Halt> {
+        let Request { ask, sent_as, version, mut body, .. } = received.request;
+        self.played.compared += usize::from(usage == Use::Compare);
+        let diverged = |what: &str| Halt::Diverged(format!("'{}' ({} {sent_as}): {what}", ask.sentence, api.name));
+        match effect {
+            Effect::Harmless => {}
+            Effect::Diverges if sent_as != version => return Err(Halt::NotOffered(format!("{} {version}", api.name))),
+            Effect::Diverges => return Err(diverged(&what)),
+            Effect::Harmful => {
+                let halt = diverged(&what);
+                if self.played.harmful.iter().all(|known| known.step != ask.sentence) {
+                    self.names.incoming(&mut body);
+                    let (step, api) = (ask.sentence.clone(), format!("{} {sent_as}", api.name));
+                    let (request, answer) = (body.to_string(), received.said.to_string());
+                    self.played.harmful.push(Difference { step, api, request, what, answer });
+                }
+                let goes_on = !api.writes && received.is_awaited && self.played.harmful.len() < MOST_HARMFUL;
+                return if goes_on { Ok(()) } else { Err(halt) };
+            }
+        }
+        match received.lacks {
+            Some(_) if sent_as != version => Err(Halt::NotOffered(format!("{} {version}", api.name))),
+            Some(missing) => Err(diverged(&missing)),
+            None => self.follow_topics(api, body, &received.full),
+        }
+    }
+
+    /// Waits until all brokers know the topics that a request has changed. The recorded cluster had only one.
+    fn follow_topics(&mut self, api: &Api, request: Value, answer: &Value) -> Result<(), Halt> {
+        let results = match api.name {
+            "CreateTopics" => answer.list("topics"),
+            "CreatePartitions" => answer.list("results"),
+            "DeleteTopics" => answer.list("responses"),
+            _ => return Ok(()),
+        };
+        if request.get("validateOnly") == Some(&Value::Bool(true)) {
+            return Ok(());
+        }
+        for result in results.iter().filter(|result| result.get("errorCode") == Some(&Value::Int(0))) {
+            let by_name = result.get("name").and_then(Value::text).and_then(|name| self.names.topic(name));
+            let Some(name) = by_name.or_else(|| self.routes.name_of(result.get("topicId")?)) else { continue };
+            if api.name == "DeleteTopics" {
+                self.routes.wait_until_gone(&name)?;
+                continue;
+            }
+            let asked =
+                request.list("topics").iter().find(|topic| topic.get("name").and_then(Value::text) == Some(&name));
+            let count = asked.and_then(|topic| topic.get("count")?.int()).unwrap_or(1);
+            self.routes.wait_for(&name, usize::try_from(count).unwrap_or(1))?;
+        }
+        Ok(())
+    }
+}
+
+fn names_leader_epochs(api: &Api, body: &Value) -> bool {
+    let mut found = api.name == "OffsetForLeaderEpoch";
+    body.clone().walk_mut("", &mut |field, _| found |= ["currentLeaderEpoch", "lastFetchedEpoch"].contains(&field));
+    found
+}

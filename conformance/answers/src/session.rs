@@ -1,0 +1,228 @@
+//! The connections of one script: sends its requests, reads their answers, and keeps the values that it names.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::time::{Duration, Instant};
+
+use anyhow::{Context as _, anyhow, bail};
+
+use crate::codec::{bytes_of, decode, encode, text_of};
+use crate::connection::Connection;
+use crate::normal::{Kept, normal};
+use crate::script::Ask;
+use crate::value::Value;
+
+/// If a request allows at least this much time, in ms, the answer states whether all of it was used.
+const LONG_WAIT: i64 = 1_000;
+
+/// A node, and the name of a connection to it.
+pub type Link = (i32, String);
+
+/// A step in one of its versions.
+#[derive(Clone)]
+pub struct Request<'a> {
+    pub ask: &'a Ask,
+    /// The version that the script names.
+    pub version: i16,
+    /// The version in which it is sent. It differs if the cluster lacks that one.
+    pub sent_as: i16,
+    /// The body, with the kept values.
+    pub body: Value,
+    /// When it was first sent.
+    pub began: Instant,
+    /// The number of requests of the script before it.
+    pub place: usize,
+}
+
+/// An answer.
+pub struct Received<'a> {
+    pub request: Request<'a>,
+    /// With all fields.
+    pub full: Value,
+    /// Normalised for recording.
+    pub said: Value,
+    /// Whether it has the values of the step's `until`.
+    pub is_awaited: bool,
+    /// Describes a value that the step wants to keep, and that is missing.
+    pub lacks: Option<String>,
+}
+
+/// A request whose answer has not been read yet.
+struct Open<'a> {
+    request: Request<'a>,
+    id: i32,
+    asked: Instant,
+}
+
+pub struct Session<'a> {
+    connections: BTreeMap<Link, (Connection, VecDeque<Open<'a>>)>,
+    pub kept: Kept,
+    /// How long to wait for an answer.
+    timeout: Duration,
+}
+
+impl<'a> Session<'a> {
+    pub fn new(kept: Kept, timeout: Duration) -> Session<'a> {
+        Session { connections: BTreeMap::new(), kept, timeout }
+    }
+
+    /// The open connections with this name, to any node; without a name, all of them.
+    pub fn links(&self, name: Option<&str>) -> Vec<Link> {
+        self.connections.keys().filter(|(_, own)| name.is_none_or(|name| name == own)).cloned().collect()
+    }
+
+    /// Sends a request. `address` is that of the link's node.
+    pub fn send(&mut self, link: &Link, address: &str, request: Request<'a>) -> anyhow::Result<()> {
+        let Request { sent_as: version, ref body, .. } = request;
+        let (key, version, flexible, bytes) = match request.ask.request() {
+            Some(message) => {
+                (message.key, version, message.flexible.contains(&version), encode(message, version, body))
+            }
+            None => {
+                let number = |name| body.get(name).and_then(Value::int).unwrap_or(0) as i16;
+                let bytes = bytes_of(body.get("bytes").and_then(Value::text).unwrap_or_default());
+                (number("key"), number("version"), false, bytes)
+            }
+        };
+        let bytes = bytes.map_err(|why| anyhow!("{why}"))?;
+        if !self.connections.contains_key(link) {
+            self.connections.insert(link.clone(), (Connection::open(address, self.timeout)?, VecDeque::new()));
+        }
+        let (connection, waiting) = self.connections.get_mut(link).context("the connection was just opened")?;
+        let asked = Instant::now();
+        let id = connection.send(key, version, flexible, &bytes)?;
+        waiting.push_back(Open { request, id, asked });
+        Ok(())
+    }
+
+    /// Reads the oldest pending answer of a connection, if there is one. `adapt` sees it first.
+    pub fn receive(&mut self, link: &Link, adapt: impl Fn(&mut Value)) -> anyhow::Result<Option<Received<'a>>> {
+        let Some((connection, waiting)) = self.connections.get_mut(link) else { return Ok(None) };
+        let Some(open) = waiting.pop_front() else { return Ok(None) };
+        let ask = open.request.ask;
+        // A request with acks=0 has no answer; the next request shows whether the connection is still open.
+        let silent = ask.api == "Produce" && ask.body.get("acks") == Some(&Value::Int(0));
+        let id = if silent { connection.send(18, 0, false, &[])? } else { open.id };
+        let frame = match connection.receive() {
+            Err(error) if error.kind() == std::io::ErrorKind::WouldBlock => bail!("no answer in time"),
+            frame => frame?,
+        };
+        let text = match frame {
+            None => {
+                self.connections.remove(link);
+                "closed".to_owned()
+            }
+            Some((answered, _)) if answered != id => {
+                bail!("expected the answer to request {id}, but got that to {answered}")
+            }
+            Some(_) if silent => "nothing".to_owned(),
+            Some((_, bytes)) if ask.response().is_none() => text_of(&bytes),
+            Some((_, bytes)) => return self.decode(open, &bytes, adapt).map(Some),
+        };
+        let (full, said) = (Value::Text(text.clone()), Value::Text(text));
+        Ok(Some(Received { request: open.request, full, said, is_awaited: ask.until.is_empty(), lacks: None }))
+    }
+
+    fn decode(&mut self, open: Open<'a>, bytes: &[u8], adapt: impl Fn(&mut Value)) -> anyhow::Result<Received<'a>> {
+        let Request { ask, version, sent_as, ref body, .. } = open.request;
+        let message = ask.response().context("the request has no definition")?;
+        let wait = ["maxWaitMs", "timeoutMs"].iter().find_map(|name| body.get(name)?.int());
+        let is_over =
+            |wait: i64| wait >= LONG_WAIT && open.asked.elapsed() >= Duration::from_millis(wait as u64 * 9 / 10);
+        let waited = wait.is_some_and(is_over);
+        // The ApiVersions response header never has tagged fields (KIP-511), so that clients with unsupported versions
+        // can read it.
+        let tagged = message.flexible.contains(&sent_as) && ask.api != "ApiVersions";
+        let rest = bytes.get(usize::from(tagged)..).unwrap_or_default();
+        let decoded = match decode(message, sent_as, rest) {
+            // An unsupported version is reported in version 0.
+            Err(_) if ask.api == "ApiVersions" => decode(message, 0, rest),
+            decoded => decoded,
+        };
+        let mut full = decoded.map_err(|why| anyhow!("cannot decode the answer: {why}: {}", text_of(bytes)))?;
+        adapt(&mut full);
+        let (mut is_awaited, mut lacks) = (true, None);
+        for (path, value) in &ask.until {
+            is_awaited &= same(full.at(path), &fill(value, version, &self.kept)?);
+        }
+        // An answer that `until` does not accept may lack the values.
+        for (name, path) in ask.keep.iter().filter(|_| is_awaited) {
+            let Some(value) = full.at(path) else {
+                lacks = Some(format!("no value at {path} in {full}"));
+                continue;
+            };
+            let field = path.rsplit('.').next().unwrap_or_default().to_owned();
+            self.kept.insert(name.replace("$v", &version.to_string()), (field, value.clone()));
+        }
+        let mut said = normal(&message.fields, &full, &self.kept);
+        if let Value::Map(fields) = &mut said
+            && waited
+        {
+            fields.insert(0, ("waited".into(), Value::Bool(true)));
+        }
+        Ok(Received { request: open.request, full, said, is_awaited, lacks })
+    }
+}
+
+/// Replaces the names of kept values by the values, and `$v` by the version.
+pub fn fill(value: &Value, version: i16, kept: &Kept) -> anyhow::Result<Value> {
+    Ok(match value {
+        Value::Text(text) if text.contains('$') => {
+            let text = text.replace("$v", &version.to_string());
+            if let Some((_, value)) = text.strip_prefix('$').and_then(|name| kept.get(name)) {
+                return Ok(value.clone());
+            }
+            // Try longer names first, since one may be a prefix of another.
+            let mut names: Vec<_> = kept.keys().collect();
+            names.sort_by_key(|name| std::cmp::Reverse(name.len()));
+            let put = |text: String, name: &&String| match &kept[*name].1 {
+                Value::Text(value) => text.replace(&format!("${name}"), value),
+                value => text.replace(&format!("${name}"), &value.to_string()),
+            };
+            let text = names.iter().fold(text, put);
+            if text.contains('$') {
+                bail!("no value was kept for '{text}'");
+            }
+            text.parse().map_or(Value::Text(text), Value::Int)
+        }
+        Value::List(items) => {
+            Value::List(items.iter().map(|item| fill(item, version, kept)).collect::<Result<_, _>>()?)
+        }
+        Value::Map(fields) => {
+            let field = |(name, value): &(String, Value)| Ok((name.clone(), fill(value, version, kept)?));
+            Value::Map(fields.iter().map(field).collect::<anyhow::Result<_>>()?)
+        }
+        value => value.clone(),
+    })
+}
+
+/// The error codes in an answer, each with its list depth.
+pub fn codes(answer: &Value) -> Vec<(usize, i64)> {
+    fn walk(value: &Value, depth: usize, found: &mut Vec<(usize, i64)>) {
+        match value {
+            Value::List(items) => items.iter().for_each(|item| walk(item, depth + 1, found)),
+            Value::Map(fields) => {
+                found.extend(value.get("errorCode").and_then(Value::int).map(|code| (depth, code)));
+                fields.iter().for_each(|(_, value)| walk(value, depth, found));
+            }
+            _ => {}
+        }
+    }
+    let mut found = Vec::new();
+    walk(answer, 0, &mut found);
+    found
+}
+
+/// Whether any part of an answer succeeded. Errors of single items take precedence over those of the whole request.
+pub fn has_succeeded(answer: &Value) -> bool {
+    let found = codes(answer);
+    let deepest = found.iter().map(|(depth, _)| *depth).max();
+    found.iter().any(|(depth, code)| Some(*depth) == deepest && *code == 0)
+}
+
+/// Compares two values, ignoring the order of plain lists: the order of an ISR means nothing. A missing value is null.
+fn same(answered: Option<&Value>, wanted: &Value) -> bool {
+    match (answered, wanted) {
+        (Some(Value::List(a)), Value::List(b)) => a.len() == b.len() && b.iter().all(|item| a.contains(item)),
+        (answered, wanted) => answered.unwrap_or(&Value::Null) == wanted,
+    }
+}

@@ -1,0 +1,80 @@
+//! Faults on the client's side of its connections. They need no access to the cluster.
+//!
+//! Each is something that a network does. A request is never copied behind the client's back: it reaches the broker
+//! twice only because the client saw its connection break, and sent it again.
+
+use std::collections::BTreeMap;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use bellwether_env::sim::Chance;
+use bellwether_env::time::{self, Instant};
+
+/// One in this many requests meets a fault.
+const EVERY: u64 = 30;
+/// The longest delay, in ms.
+const LONGEST_MS: u64 = 400;
+/// How long a connection stays open after its client has given it up. A broker may drop the requests of a closed one.
+pub(super) const LINGER: Duration = Duration::from_millis(200);
+
+/// What happens to a request.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Fault {
+    /// It is held back, and so is everything behind it.
+    Delayed(Duration),
+    /// The connection breaks in the middle of it.
+    Cut,
+    /// The connection breaks for the client, and the request still arrives after this time.
+    Orphaned(Duration),
+}
+
+/// Chooses the faults for the clients that share it, and counts them.
+#[derive(Debug)]
+pub struct Interference(Mutex<State>);
+
+#[derive(Debug)]
+struct State {
+    /// None once it is over.
+    chance: Option<Chance>,
+    counts: BTreeMap<&'static str, u64>,
+    /// When the last request that was held back has arrived.
+    quiet: Instant,
+}
+
+impl Interference {
+    /// Faults begin with the first request.
+    pub fn new(seed: u64) -> Interference {
+        Interference(Mutex::new(State { chance: Some(Chance::new(seed)), counts: BTreeMap::new(), quiet: time::now() }))
+    }
+
+    /// Ends the faults, and waits until no request is held back. Returns how often each fault occurred.
+    pub async fn end(&self) -> BTreeMap<&'static str, u64> {
+        let (quiet, counts) = {
+            let mut state = self.state();
+            state.chance = None;
+            (state.quiet, state.counts.clone())
+        };
+        time::sleep_until(quiet).await;
+        counts
+    }
+
+    pub(super) fn next(&self) -> Option<Fault> {
+        let mut state = self.state();
+        let chance = state.chance.as_mut()?;
+        let delay = Duration::from_millis(1 + chance.below(LONGEST_MS));
+        let (name, fault) = match chance.below(4 * EVERY) {
+            0 => ("delayed requests", Fault::Delayed(delay)),
+            1 => ("cut requests", Fault::Cut),
+            2 => ("lost answers", Fault::Orphaned(Duration::ZERO)),
+            3 => ("requests that arrived after their connection broke", Fault::Orphaned(delay)),
+            _ => return None,
+        };
+        *state.counts.entry(name).or_default() += 1;
+        state.quiet = state.quiet.max(time::now() + delay + LINGER);
+        Some(fault)
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}

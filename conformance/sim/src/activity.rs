@@ -1,0 +1,48 @@
+//! What happened on a day, besides its trace: for the summary of a run, and for its time line.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use bellwether_trace::{Event, Line};
+use bellwether_workload::history::TransactionCounts;
+use bellwether_workload::journal::{Kind, Operation};
+
+/// The faults and operations of a day.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Activity {
+    /// How much the transactional clients did.
+    pub transactions: TransactionCounts,
+    /// How often each fault struck. One that is aimed at a node that is down does not count.
+    pub faults: BTreeMap<&'static str, u64>,
+    /// The operations of clients, the faults and the changes of leaders, if they were asked for.
+    pub operations: Vec<Operation>,
+}
+
+/// The changes of leaders in a trace, including those of the active controller.
+pub(crate) fn leaders(lines: &[Line]) -> Vec<Operation> {
+    let (mut names, mut known, mut operations) = (BTreeMap::new(), BTreeMap::new(), Vec::new());
+    for line in lines {
+        let mut note = |topic: &str, partition, leader: Option<i32>| {
+            if known.insert((topic.to_owned(), partition), leader) != Some(leader) {
+                let node = leader.map_or("no node".to_owned(), |node| format!("node {node}"));
+                let mut operation = Operation::new(&node, Kind::Leader).on(topic, partition);
+                operation.began = Duration::from_micros(line.l.saturating_sub(lines[0].l));
+                operation.ended = Some(operation.began);
+                operations.push(operation);
+            }
+        };
+        match &line.event {
+            Event::QuorumLead(_) => note("__cluster_metadata", 0, Some(line.n)),
+            Event::Create { tp, topic, .. } => drop(names.insert(tp.topic, topic)),
+            // A broker that applies a state knows that it was decided.
+            Event::Apply { tp, state, .. } if state.leader.is_none_or(|leader| leader == line.n) => {
+                if let Some(topic) = names.get(&tp.topic) {
+                    note(topic, tp.partition, state.leader);
+                }
+            }
+            _ => {}
+        }
+    }
+    operations
+}

@@ -1,0 +1,132 @@
+//! The part that compares answers with Apache Kafka's. Each script is a check.
+
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+
+use bellwether_answers::portable::{Difference, Halt, Need, Played, Portable, SCRIPTS, Site};
+use bellwether_client::TransactionProtocol;
+use bellwether_env::task::JoinSet;
+use bellwether_env::time;
+use bellwether_wire::ApiKey;
+use bellwether_workload::journal::{Kind, Operation};
+use tokio::sync::{Semaphore, oneshot};
+
+use crate::report::{Check, Example, Unmet};
+use crate::survey::MIN_ISR;
+use crate::target::Target;
+
+/// Scripts that are played at the same time. They wait more than they work.
+const AT_ONCE: usize = 8;
+/// After this many scripts have found the cluster broken, no more are started. Each would take the whole patience.
+const MOST_BROKEN: usize = 4;
+
+fn check(script: &Portable) -> Check {
+    let about = format!("The requests of the script `{}` are answered as by Apache Kafka.", script.name);
+    Check::new(&format!("answers.{}", script.name.replace('_', "-")), &about, &[])
+}
+
+pub(crate) fn checks() -> Vec<Check> {
+    let mut checks: Vec<Check> = SCRIPTS.iter().map(check).collect();
+    checks.sort_by(|one, other| one.id.cmp(&other.id));
+    checks
+}
+
+pub(crate) async fn run(target: &Arc<Target>) -> Vec<Check> {
+    let (turns, mut running, mut checks) = (Arc::new(Semaphore::new(AT_ONCE)), JoinSet::new(), Vec::new());
+    for script in SCRIPTS.iter().filter(|script| target.options.selects(&check(script).id)) {
+        let Ok(turn) = turns.clone().acquire_owned().await else { break };
+        checks.extend(std::iter::from_fn(|| running.try_join_next()).flatten());
+        if checks.iter().filter(|(_, is_broken)| *is_broken).count() >= MOST_BROKEN {
+            break;
+        }
+        let target = target.clone();
+        running.spawn(async move {
+            let (began, played) = (time::now(), play(&target, script).await);
+            drop(turn);
+            let is_broken = played.as_ref().is_ok_and(|played| matches!(played.halt, Some(Halt::Broken(_))));
+            (judge(Check { duration: began.elapsed(), ..check(script) }, played), is_broken)
+        });
+    }
+    checks.into_iter().chain(running.join_all().await).map(|(check, _)| check).collect()
+}
+
+async fn play(target: &Target, script: &'static Portable) -> Result<Played, Unmet> {
+    target
+        .offers(&[ApiKey::CreateTopics])
+        .or_else(|unmet| if script.creates_topics() { Err(unmet) } else { Ok(()) })?;
+    for need in script.needs {
+        match need {
+            Need::Groups => target.groups.clone()?,
+            Need::ConsumerProtocol => target.consumer_protocol.clone()?,
+            Need::Kip890 if target.transactions.clone()? != TransactionProtocol::Kip890 => {
+                return Err(Unmet::not_offered("it lacks transaction.version 2"));
+            }
+            _ => drop(target.transactions.clone()?),
+        }
+    }
+    let (site, (sender, mut receiver)) = (site(target), oneshot::channel());
+    let stop = site.stop.clone();
+    // The runtime would wait for a blocking task of its own, even if a broker keeps it reading for ever.
+    std::thread::spawn(move || drop(sender.send(script.play(&site))));
+    let receive = async { (&mut receiver).await.map_err(|_| Unmet::failed("its answers could not be compared")) };
+    let outcome = target.options.within(target.options.duration + 4 * target.patience(), receive).await;
+    stop.store(true, Ordering::Relaxed);
+    let played = match outcome {
+        Ok(played) => played.map_err(Unmet::incomplete)?,
+        Err(unmet) => {
+            // The script must not create anything after the cleanup.
+            if !receiver.is_terminated() {
+                let _ = time::timeout(target.options.client.request_timeout, receiver).await;
+            }
+            return Err(unmet);
+        }
+    };
+    let mut created = target.created();
+    created.topics.extend(played.topics.iter().cloned());
+    created.groups.extend(played.groups.iter().cloned());
+    created.transactional_ids.extend(played.transactional_ids.iter().cloned());
+    Ok(played)
+}
+
+fn site(target: &Target) -> Site {
+    let mut site = Site::default();
+    (site.brokers, site.versions, site.prefix) =
+        (target.brokers.clone(), target.versions.clone(), target.prefix.clone());
+    (site.assigns_replicas, site.patience) = (target.assigns_replicas, target.patience());
+    site.controller = target.controller();
+    // The scripts' topics have one replica, and records from 1970.
+    site.topic_configs = target.topic_configs.iter().filter(|(name, _)| name != MIN_ISR).cloned().collect();
+    if target.has_retention {
+        site.topic_configs.push(("retention.ms".into(), "-1".into()));
+    }
+    site
+}
+
+fn judge(check: Check, played: Result<Played, Unmet>) -> Check {
+    let Played { steps, compared, harmful, halt, .. } = match played {
+        Ok(played) => played,
+        Err(unmet) => return check.with(Err(unmet)),
+    };
+    let examples: Vec<Example> = harmful.iter().map(example).collect();
+    let counted = format!("{compared} of {steps} answers compared");
+    let result = match (examples.first(), halt) {
+        (Some(first), _) => Err(Unmet::failed(&first.what)),
+        (_, Some(Halt::Broken(why))) => Err(Unmet::failed(why)),
+        (_, Some(Halt::NotOffered(what))) => Err(Unmet::not_offered(format!("it lacks {what}; {counted}"))),
+        (_, Some(Halt::Diverged(why))) => {
+            Err(Unmet::not_run(format!("{counted}, then a harmless difference ended the script: {why}")))
+        }
+        (_, Some(_)) => Err(Unmet::stopped()),
+        (_, None) if compared == 0 => Err(Unmet::not_offered("it lacks all requests of the script")),
+        (_, None) if compared < steps => Ok(Some(format!("{counted}; it cannot take the other requests"))),
+        (_, None) => Ok(Some(counted)),
+    };
+    Check { examples, ..check.with(result) }
+}
+
+fn example(Difference { step, api, request, what, answer, .. }: &Difference) -> Example {
+    let says = |who, what: String| Operation::new(who, Kind::Other).with(&what);
+    let operations =
+        vec![says("client", format!("sends {api} {request}")), says("cluster", format!("answers {answer}"))];
+    Example { what: format!("'{step}' ({api}): {what}"), operations }
+}

@@ -1,0 +1,193 @@
+//! Removes what a run has created: open transactions first, then groups, then topics.
+//!
+//! Every name comes from [`ours`], so nothing without the run's prefix can be touched.
+
+use std::collections::BTreeSet;
+
+use bellwether_client::{ClientError, ResponseError, TransactionProtocol, TransactionalProducer};
+use bellwether_env::time;
+use bellwether_trace::NodeId;
+use bellwether_wire::messages::leave_group_request::MemberIdentity;
+use bellwether_wire::messages::{
+    ConsumerGroupDescribeRequest, ConsumerGroupHeartbeatRequest, DeleteGroupsRequest, DeleteTopicsRequest,
+    DescribeGroupsRequest, GroupId, LeaveGroupRequest, ListGroupsRequest, ListTransactionsRequest, MetadataRequest,
+    TopicName,
+};
+use bellwether_wire::{ApiKey, ResponseKind};
+
+use crate::report::{Check, Outcome, Unmet};
+use crate::target::{PAUSE, Target, checked, text};
+
+/// The states of a transaction that has not ended.
+const OPEN: [&str; 3] = ["Ongoing", "PrepareCommit", "PrepareAbort"];
+
+pub(crate) fn check() -> Check {
+    Check::new("cluster.cleanup", "The topics, groups and open transactions of this run can be removed.", &[])
+}
+
+pub(crate) async fn run(target: &Target) -> Check {
+    let began = time::now();
+    let outcomes = [
+        until_gone(target, "open transactions", async || transactions(target).await).await,
+        until_gone(target, "groups", async || groups(target).await).await,
+        until_gone(target, "topics", async || topics(target).await).await,
+    ];
+    let unmet: Vec<Unmet> = outcomes.into_iter().filter_map(Result::err).collect();
+    let why = unmet.iter().map(|unmet| unmet.why.as_str()).collect::<Vec<_>>().join("; ");
+    let result = match unmet.iter().max_by_key(|unmet| unmet.outcome == Outcome::Failed).cloned() {
+        Some(mut worst) => {
+            worst.why = format!("{why}. Their names begin with {}", target.prefix);
+            Err(worst)
+        }
+        None => Ok(None),
+    };
+    Check { duration: began.elapsed(), ..check().with(result) }
+}
+
+/// Repeats a round, which removes what it finds and returns how many it found, until it finds none.
+async fn until_gone(
+    target: &Target,
+    what: &str,
+    round: impl AsyncFn() -> Result<usize, ClientError>,
+) -> Result<(), Unmet> {
+    let deadline = time::now() + target.patience();
+    loop {
+        let mut unmet = match time::timeout(2 * target.patience(), round()).await {
+            Ok(Ok(0)) => return Ok(()),
+            Ok(Ok(count)) => Unmet::failed(format!("{count} are still there")),
+            Ok(Err(error)) => error.into(),
+            Err(_) => Unmet::failed("the cluster does not answer"),
+        };
+        if unmet.outcome != Outcome::Failed || time::now() >= deadline {
+            unmet.why = format!("{what} may be left: {}", unmet.why);
+            return Err(unmet);
+        }
+        time::sleep(PAUSE).await;
+        let _ = target.client.refresh(&[]).await;
+    }
+}
+
+fn ours<'a>(target: &Target, names: impl IntoIterator<Item = &'a str>) -> BTreeSet<String> {
+    names.into_iter().filter(|name| name.starts_with(&target.prefix)).map(str::to_owned).collect()
+}
+
+fn live_brokers(target: &Target) -> Vec<NodeId> {
+    target.client.metadata().brokers.keys().copied().collect()
+}
+
+fn incomplete(api: &str) -> ClientError {
+    ClientError::Incomplete(api.to_owned())
+}
+
+/// A new epoch aborts the open transaction of an id.
+async fn transactions(target: &Target) -> Result<usize, ClientError> {
+    let used = target.created().transactional_ids.clone();
+    let (mut ongoing, mut ending) = (BTreeSet::new(), 0);
+    if target.transactions.is_err() {
+        return Ok(0);
+    } else if target.offers(&[ApiKey::ListTransactions]).is_err() {
+        ongoing = ours(target, used.iter().map(String::as_str));
+    } else {
+        for node in live_brokers(target) {
+            let request = ListTransactionsRequest::default().with_state_filters(OPEN.map(text).into());
+            let ResponseKind::ListTransactions(answer) = target.client.call_broker(node, request).await? else {
+                return Err(incomplete("ListTransactions"));
+            };
+            checked("ListTransactions", answer.error_code)?;
+            let in_state = |states: &[&str]| {
+                let listed = answer
+                    .transaction_states
+                    .iter()
+                    .filter(|listed| states.contains(&listed.transaction_state.as_str()));
+                ours(target, listed.map(|listed| listed.transactional_id.as_str()))
+            };
+            ongoing.extend(in_state(&OPEN[..1]));
+            ending += in_state(&OPEN).len();
+        }
+    }
+    for id in ongoing {
+        let timeout = std::time::Duration::from_secs(10);
+        TransactionalProducer::new(&target.client, &id, TransactionProtocol::Older, timeout).init().await?;
+    }
+    Ok(ending)
+}
+
+async fn groups(target: &Target) -> Result<usize, ClientError> {
+    if target.groups.is_err() || target.created().groups.len() < 2 {
+        return Ok(0);
+    }
+    let mut count = 0;
+    for node in live_brokers(target) {
+        let ResponseKind::ListGroups(answer) = target.client.call_broker(node, ListGroupsRequest::default()).await?
+        else {
+            return Err(incomplete("ListGroups"));
+        };
+        checked("ListGroups", answer.error_code)?;
+        let groups = ours(target, answer.groups.iter().map(|group| group.group_id.as_str()));
+        if groups.is_empty() {
+            continue;
+        }
+        count += groups.len();
+        let request =
+            DeleteGroupsRequest::default().with_groups_names(groups.iter().map(|name| GroupId(text(name))).collect());
+        let ResponseKind::DeleteGroups(answer) = target.client.call_broker(node, request).await? else {
+            return Err(incomplete("DeleteGroups"));
+        };
+        let busy = answer.results.iter().filter(|result| result.error_code == ResponseError::NonEmptyGroup.code());
+        for group in ours(target, busy.map(|result| result.group_id.as_str())) {
+            remove_members(target, node, GroupId(text(&group))).await?;
+        }
+    }
+    Ok(count)
+}
+
+/// Leaves a group in the name of each of its members.
+async fn remove_members(target: &Target, node: NodeId, group: GroupId) -> Result<(), ClientError> {
+    let client = &target.client;
+    if target.consumer_protocol.is_ok() && target.offers(&[ApiKey::ConsumerGroupDescribe]).is_ok() {
+        let request = ConsumerGroupDescribeRequest::default().with_group_ids(vec![group.clone()]);
+        if let ResponseKind::ConsumerGroupDescribe(answer) = client.call_broker(node, request).await? {
+            for member in answer.groups.into_iter().flat_map(|described| described.members) {
+                let leave = ConsumerGroupHeartbeatRequest::default().with_group_id(group.clone()).with_member_epoch(-1);
+                client
+                    .call_broker(node, leave.with_member_id(member.member_id).with_instance_id(member.instance_id))
+                    .await?;
+            }
+        }
+    }
+    let request = DescribeGroupsRequest::default().with_groups(vec![group.clone()]);
+    let ResponseKind::DescribeGroups(answer) = client.call_broker(node, request).await? else {
+        return Err(incomplete("DescribeGroups"));
+    };
+    let members = answer.groups.into_iter().flat_map(|described| described.members);
+    let members: Vec<_> = members.map(|member| MemberIdentity::default().with_member_id(member.member_id)).collect();
+    if !members.is_empty() {
+        client.call_broker(node, LeaveGroupRequest::default().with_group_id(group).with_members(members)).await?;
+    }
+    Ok(())
+}
+
+async fn topics(target: &Target) -> Result<usize, ClientError> {
+    let mut topics = BTreeSet::new();
+    for node in live_brokers(target) {
+        let request = MetadataRequest::default().with_topics(None).with_allow_auto_topic_creation(false);
+        let ResponseKind::Metadata(answer) = target.client.call_broker(node, request).await? else {
+            return Err(incomplete("Metadata"));
+        };
+        topics.extend(ours(target, answer.topics.iter().filter_map(|topic| Some(topic.name.as_ref()?.as_str()))));
+    }
+    if topics.is_empty() {
+        return Ok(0);
+    }
+    let names = topics.iter().map(|name| TopicName(text(name))).collect();
+    let timeout = i32::try_from(target.options.client.request_timeout.as_millis()).unwrap_or(i32::MAX);
+    let request = DeleteTopicsRequest::default().with_topic_names(names).with_timeout_ms(timeout);
+    let ResponseKind::DeleteTopics(answer) = target.client.call_broker(target.controller(), request).await? else {
+        return Err(incomplete("DeleteTopics"));
+    };
+    // A broker may still list a topic that an earlier round has deleted.
+    let mut refused =
+        answer.responses.iter().filter(|topic| topic.error_code != ResponseError::UnknownTopicOrPartition.code());
+    refused.try_for_each(|topic| checked("DeleteTopics", topic.error_code))?;
+    Ok(topics.len())
+}

@@ -1,0 +1,164 @@
+//! The part that runs many clients at once, and looks for anomalies in what they saw.
+//!
+//! The clients and their judges are those of the simulated days. There are four histories: a calm one, one whose
+//! requests meet faults, a rolling upgrade, and one in which nodes fail. Each has a check for each kind of client.
+
+mod anomalies;
+mod clients;
+mod cycles;
+mod nodes;
+mod witness;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use bellwether_client::Interference;
+use bellwether_env::{chance, time};
+use bellwether_workload::journal::Journal;
+use bellwether_workload::processes::Processes;
+
+use crate::report::{Check, Report, Unmet};
+use crate::target::Target;
+use clients::{Clients, Part};
+pub use nodes::{NodeFault, Nodes};
+pub use witness::operations_named_in;
+
+/// What goes wrong in a history.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Conditions {
+    Calm,
+    Requests,
+    Upgrade,
+    Nodes,
+}
+
+impl Conditions {
+    fn name(self) -> &'static str {
+        match self {
+            Conditions::Calm => "calm",
+            Conditions::Requests => "requests",
+            Conditions::Upgrade => "upgrade",
+            Conditions::Nodes => "nodes",
+        }
+    }
+
+    fn check(self, part: Part) -> Check {
+        let when = match self {
+            Conditions::Calm => "without faults",
+            Conditions::Requests => "while requests are delayed, repeated and cut",
+            Conditions::Upgrade => "while one node after the other is upgraded",
+            Conditions::Nodes => "while nodes fail",
+        };
+        Check::new(
+            &format!("histories.{}.{}", self.name(), part.name()),
+            &format!("{} no anomaly {when}.", part.who()),
+            part.sources(),
+        )
+    }
+
+    /// The parts that were asked for.
+    fn parts(self, target: &Target) -> Vec<Part> {
+        Part::ALL.into_iter().filter(|part| target.options.selects(&self.check(*part).id)).collect()
+    }
+
+    fn report(self, parts: &[Part], unmet: &Unmet) -> Report {
+        Report {
+            checks: parts.iter().map(|part| self.check(*part).with(Err(unmet.clone()))).collect(),
+            ..Report::default()
+        }
+    }
+}
+
+pub(crate) fn checks() -> Vec<Check> {
+    let all = [Conditions::Calm, Conditions::Requests, Conditions::Upgrade, Conditions::Nodes];
+    all.into_iter().flat_map(|conditions| Part::ALL.map(|part| conditions.check(part))).collect()
+}
+
+/// Whether a check belongs to the rolling upgrade, which only our own processes can have.
+pub(crate) fn is_of_upgrade(id: &str) -> bool {
+    crate::covers("histories.upgrade", id)
+}
+
+/// Runs the calm history and the one with faults of requests. They have their own topics and connections.
+pub(crate) async fn without_node_faults(target: &Arc<Target>) -> Report {
+    let wait = || {
+        target.options.within(target.options.duration, async {
+            time::sleep(target.options.duration / 2).await;
+            Ok(())
+        })
+    };
+    let interference = Arc::new(Interference::new(chance::uuid().as_u64_pair().0));
+    let calm = run(target, Conditions::Calm, None, async |_: &Clients| wait().await.map(|()| BTreeMap::new()));
+    let requests = run(target, Conditions::Requests, Some(interference.clone()), async |_: &Clients| {
+        let outcome = wait().await;
+        outcome.and(Ok(interference.end().await))
+    });
+    let (mut report, other) = tokio::join!(calm, requests);
+    report.add(other);
+    report
+}
+
+/// Runs the rolling upgrade, and then the history in which nodes fail.
+pub(crate) async fn with_node_faults(target: &Arc<Target>, mut nodes: Nodes<'_, impl Processes>) -> Report {
+    let mut report = Report::default();
+    for conditions in [Conditions::Upgrade, Conditions::Nodes] {
+        let unmet = match conditions {
+            Conditions::Upgrade if nodes.upgrades.is_none() => continue,
+            Conditions::Upgrade if nodes.upgrades == Some(false) => Some(Unmet::not_run("it needs --upgrade-from")),
+            Conditions::Nodes if nodes.faults.is_empty() => {
+                Some(Unmet::not_run("it needs commands for the nodes, such as --kill-cmd and --start-cmd"))
+            }
+            _ => report.node_error.as_ref().map(Unmet::incomplete),
+        };
+        if let Some(unmet) = unmet {
+            report.add(conditions.report(&conditions.parts(target), &unmet));
+            continue;
+        }
+        let mut node_error = None;
+        let act = async |clients: &Clients| {
+            let mut operator = nodes::Operator::new(target, clients, &mut nodes);
+            let outcome =
+                if conditions == Conditions::Upgrade { operator.roll().await } else { operator.strike().await };
+            node_error = operator.error;
+            outcome
+        };
+        report.add(run(target, conditions, None, act).await);
+        report.node_error = node_error;
+    }
+    report
+}
+
+/// Starts the clients, lets `act` cause its faults, and judges. `act` returns how often each fault occurred.
+async fn run(
+    target: &Arc<Target>,
+    conditions: Conditions,
+    interference: Option<Arc<Interference>>,
+    act: impl AsyncFnOnce(&Clients) -> Result<BTreeMap<&'static str, u64>, Unmet>,
+) -> Report {
+    let (mut report, mut parts, began) = (Report::default(), Vec::new(), time::now());
+    for part in conditions.parts(target) {
+        match part.is_offered(target) {
+            Ok(()) => parts.push(part),
+            Err(unmet) => report.add(conditions.report(&[part], &unmet)),
+        }
+    }
+    if parts.is_empty() {
+        return report;
+    }
+    let starting = Clients::start(target, conditions.name(), &parts, interference, Journal::start());
+    let clients = match target.options.within(4 * target.patience(), starting).await {
+        Ok(clients) => clients,
+        Err(unmet) => {
+            report.add(conditions.report(&parts, &unmet));
+            return report;
+        }
+    };
+    let faults = act(&clients).await;
+    let seen = clients.finish(faults.is_ok()).await;
+    for part in parts {
+        let check = Check { duration: began.elapsed(), ..conditions.check(part) };
+        report.checks.push(anomalies::judge(check, part, &seen, faults.as_ref().err()));
+    }
+    report.timelines.push(seen.into_timeline(&format!("histories.{}", conditions.name()), faults.unwrap_or_default()));
+    report
+}

@@ -1,0 +1,217 @@
+//! Turns what the clients of a history saw into the result of a check. Anomalies have Jepsen's names where it has one.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use bellwether_workload::history::{Anomaly, GroupAnomaly, Place, TransactionAnomalyKind};
+use bellwether_workload::journal::Kind;
+
+use super::clients::{Part, Seen};
+use super::cycles;
+use super::witness::Subject;
+use crate::report::{Check, Example, Outcome, Unmet};
+
+/// With fewer successful operations than these, a history does not count.
+const FEWEST_RECORDS: u64 = 30;
+const FEWEST_COMMITS: u64 = 3;
+/// Of each anomaly, this many occurrences compete for the smallest history.
+const CANDIDATES: usize = 10;
+
+/// An occurrence of an anomaly.
+pub(super) struct Found {
+    pub name: &'static str,
+    pub what: String,
+    pub subject: Subject,
+}
+
+/// `broken_off` is why the faults of the history ended early, if they did.
+pub(super) fn judge(mut check: Check, part: Part, seen: &Seen, broken_off: Option<&Unmet>) -> Check {
+    let (found, evidence) = match part {
+        Part::Records => of_records(seen),
+        Part::Group(_) => of_group(seen, &format!("{}{}", seen.prefix, part.name())),
+        Part::Transactions => of_transactions(seen),
+    };
+    let mut by_name: BTreeMap<&str, Vec<Found>> = BTreeMap::new();
+    found.into_iter().for_each(|found| by_name.entry(found.name).or_default().push(found));
+    for (name, found) in by_name {
+        check.anomalies.insert(name, found.len() as u64);
+        let example = |found: &Found| Example {
+            what: format!("{name}: {}", found.what),
+            operations: found.subject.witness(&seen.operations),
+        };
+        check
+            .examples
+            .extend(found.iter().take(CANDIDATES).map(example).min_by_key(|example| example.operations.len()));
+    }
+    let counts: Vec<String> = check.anomalies.iter().map(|(name, count)| format!("{count} {name}")).collect();
+    check.with(match broken_off {
+        _ if !counts.is_empty() => Err(Unmet::failed(counts.join(", "))),
+        Some(unmet) => Err(unmet.clone()),
+        None => evidence
+            .map_err(|unmet| if unmet.outcome == Outcome::Failed { Unmet::anomaly("stuck", unmet.why) } else { unmet })
+            .map(Some),
+    })
+}
+
+/// The anomalies of a part, and how much it saw if that is enough.
+type Judged = (Vec<Found>, Result<String, Unmet>);
+
+fn enough(is_enough: bool, counted: String) -> Result<String, Unmet> {
+    if is_enough { Ok(counted) } else { Err(Unmet::incomplete(format!("too few operations succeeded: {counted}"))) }
+}
+
+fn stuck<'a>(
+    findings: impl IntoIterator<Item = &'a String>,
+    clients: &'static [&'static str],
+) -> impl Iterator<Item = Found> {
+    findings.into_iter().map(move |what| Found { name: "stuck", what: what.clone(), subject: Subject::LastOf(clients) })
+}
+
+fn of_records(seen: &Seen) -> Judged {
+    let judgement = seen.judgement.of_topics();
+    // The offsets at which any consumer got a record.
+    let mut read: BTreeMap<i32, BTreeSet<i64>> = BTreeMap::new();
+    let mut found = Vec::new();
+    for operation in &seen.operations {
+        let Some(place) = operation.place.as_ref().filter(|place| place.topic == seen.topic) else { continue };
+        match (operation.kind, &operation.offsets) {
+            (Kind::Poll | Kind::ReadBack, _) => {
+                read.entry(place.partition).or_default().extend(operation.records.iter().filter_map(|r| r.1))
+            }
+            (Kind::Reset, Some(moved)) if moved.end < moved.start => {
+                let subject =
+                    Subject::Records { place: place.clone(), names: Vec::new(), offsets: vec![moved.start - 1] };
+                found.push(Found { name: "nonmonotonic-poll", what: operation.to_string(), subject });
+            }
+            _ => {}
+        }
+    }
+    found.extend(judgement.anomalies.iter().filter_map(|anomaly| of_record(anomaly, &seen.topic, &read)));
+    let is_of_group = |finding: &&String| seen.judgement.groups.keys().any(|group| finding.contains(group));
+    // The producer's own report of a retry with another offset is a duplicate, or a misplaced record, above.
+    let (twice, others): (Vec<&String>, _) =
+        seen.findings.iter().flatten().filter(|f| !is_of_group(f)).partition(|f| f.contains("sent twice"));
+    found.extend(stuck(others, &["producer", "reader"]));
+    if found.is_empty() {
+        found.extend(twice.into_iter().map(|what| Found {
+            name: "misplaced",
+            what: what.clone(),
+            subject: Subject::LastOf(&[]),
+        }));
+    }
+    let counted = format!("{} records acknowledged with acks=all, {} read", judgement.acknowledged, judgement.read);
+    (found, seen.findings.clone().and(enough(judgement.acknowledged.min(judgement.read) >= FEWEST_RECORDS, counted)))
+}
+
+fn of_record(anomaly: &Anomaly, topic: &str, read: &BTreeMap<i32, BTreeSet<i64>>) -> Option<Found> {
+    let first_read =
+        |partition: &i32, from: i64| read.get(partition).and_then(|offsets| offsets.range(from..).next().copied());
+    let (name, partition, names, offsets) = match anomaly {
+        Anomaly::Lost { partition, offset, value } => {
+            let is_passed = offset.is_some_and(|offset| first_read(partition, offset).is_some());
+            (if is_passed { "lost-write" } else { "unseen" }, partition, vec![value], Vec::from_iter(*offset))
+        }
+        Anomaly::Misplaced { partition, acknowledged, value, .. } => {
+            ("misplaced", partition, vec![value], vec![*acknowledged])
+        }
+        Anomaly::Duplicated { partition, value, .. } => ("duplicate", partition, vec![value], vec![]),
+        Anomaly::Reordered { partition, earlier, later } => {
+            ("nonmonotonic-send", partition, vec![&earlier.0, &later.0], vec![])
+        }
+        Anomaly::OffsetReused { partition, offset, first, later } => {
+            ("inconsistent-offsets", partition, vec![first, later], vec![*offset])
+        }
+        Anomaly::Vanished { partition, offset, value } => ("vanished", partition, vec![value], vec![*offset]),
+        Anomaly::Invented { partition, offset, value } => ("invented", partition, vec![value], vec![*offset]),
+        Anomaly::Skipped { partition, expected, found } if found < expected => {
+            ("nonmonotonic-poll", partition, vec![], vec![*found])
+        }
+        // Offsets may have gaps. A consumer has skipped only if another one got a record there.
+        Anomaly::Skipped { partition, expected, found } => {
+            ("poll-skip", partition, vec![], vec![first_read(partition, *expected).filter(|offset| offset < found)?])
+        }
+    };
+    let place = Place { topic: topic.to_owned(), partition: *partition };
+    let subject = Subject::Records { place, names: names.into_iter().cloned().collect(), offsets };
+    Some(Found { name, what: without_kind(&anomaly.to_string()), subject })
+}
+
+/// The judges' messages begin with their own name for the anomaly.
+fn without_kind(message: &str) -> String {
+    message.split_once(": ").map_or(message, |(_, rest)| rest).to_owned()
+}
+
+fn of_group(seen: &Seen, group: &str) -> Judged {
+    let judgement = seen.judgement.groups.get(group).cloned().unwrap_or_default();
+    let of_anomaly = |anomaly: &GroupAnomaly| {
+        let (place, offsets, epochs) = match anomaly {
+            GroupAnomaly::WrongOffset { place, told, committed } => (place, vec![*told, *committed], vec![]),
+            GroupAnomaly::Undelivered { place, offset, committed } => {
+                (place, vec![Some(*offset), Some(*committed)], vec![])
+            }
+            GroupAnomaly::Shared { place, epoch, .. } => (place, vec![], vec![*epoch]),
+            GroupAnomaly::TakenAway { place, by, owner } => (place, vec![], vec![by.1, owner.1]),
+        };
+        let subject = Subject::Group { group: group.to_owned(), place: place.clone(), offsets, epochs };
+        Found { name: anomaly.kind(), what: without_kind(&anomaly.to_string()), subject }
+    };
+    let findings = seen.findings.iter().flatten().filter(|finding| finding.contains(group));
+    let stuck =
+        findings.map(|what| Found { name: "stuck", what: what.clone(), subject: Subject::Members(group.to_owned()) });
+    let found = judgement.anomalies.iter().map(of_anomaly).chain(stuck).collect();
+    let counted = format!(
+        "{} assignments, {} commits, {} records delivered",
+        judgement.assignments, judgement.commits, judgement.delivered
+    );
+    (
+        found,
+        seen.findings
+            .clone()
+            .and(enough(judgement.commits >= FEWEST_COMMITS && judgement.delivered >= FEWEST_RECORDS, counted)),
+    )
+}
+
+fn of_transactions(seen: &Seen) -> Judged {
+    let mut found = cycles::find(&seen.operations);
+    let (findings, judgement) = match &seen.transactions {
+        Ok(judged) => judged,
+        Err(unmet) => return (found, Err(unmet.clone())),
+    };
+    for anomaly in &judgement.anomalies {
+        let name = match anomaly.kind {
+            TransactionAnomalyKind::AbortedRead => "G1a",
+            TransactionAnomalyKind::Skipped => "poll-skip",
+            TransactionAnomalyKind::Duplicated => "duplicate",
+            kind => kind.key(),
+        };
+        let subject = match anomaly.transactions().map(str::to_owned).collect::<Vec<_>>() {
+            names if names.is_empty() => Subject::LastOf(&["billing", "shipping", "txn reader"]),
+            names => Subject::Transactions(names),
+        };
+        found.push(Found { name, what: anomaly.what.clone(), subject });
+    }
+    found.extend(stuck(findings, &["billing", "shipping"]));
+    let counts = judgement.counts;
+    (found, enough(counts.committed >= FEWEST_COMMITS && counts.read > 0, counts.to_string()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn name(anomaly: Anomaly) -> Option<&'static str> {
+        of_record(&anomaly, "t", &BTreeMap::from([(0, BTreeSet::from([0, 1, 5, 6]))])).map(|found| found.name)
+    }
+
+    #[test]
+    fn a_gap_in_the_offsets_is_no_anomaly_unless_somebody_read_a_record_there() {
+        assert_eq!(name(Anomaly::Skipped { partition: 0, expected: 2, found: 5 }), None);
+        assert_eq!(name(Anomaly::Skipped { partition: 0, expected: 2, found: 6 }), Some("poll-skip"));
+        assert_eq!(name(Anomaly::Skipped { partition: 0, expected: 6, found: 5 }), Some("nonmonotonic-poll"));
+    }
+
+    #[test]
+    fn a_missing_record_is_lost_only_if_consumers_have_passed_it() {
+        let lost = |offset| name(Anomaly::Lost { partition: 0, offset: Some(offset), value: "'a'".into() });
+        assert_eq!([lost(3), lost(7)], [Some("lost-write"), Some("unseen")]);
+    }
+}

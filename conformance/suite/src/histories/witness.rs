@@ -1,0 +1,159 @@
+//! Cuts a history down to the operations that show one anomaly.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use bellwether_workload::history::Place;
+use bellwether_workload::journal::{Kind, Operation};
+
+/// A witness has at most this many operations of clients.
+const MOST: usize = 20;
+
+/// What an anomaly is about.
+pub(super) enum Subject {
+    /// The records with these names, and whatever is at these offsets.
+    Records { place: Place, names: Vec<String>, offsets: Vec<i64> },
+    /// A group's commits and lookups with these offsets, and its work in these epochs.
+    Group { group: String, place: Place, offsets: Vec<Option<i64>>, epochs: Vec<i32> },
+    /// The transactions with these names, and who read their records.
+    Transactions(Vec<String>),
+    /// The last few operations of each member of this group.
+    Members(String),
+    /// The records that a message names.
+    NamedIn(String),
+    /// The last operation of each client whose name begins like one of these.
+    LastOf(&'static [&'static str]),
+}
+
+/// The operations on the records that a message names, with the faults in between. If it names none, the last operation
+/// of each client.
+pub fn operations_named_in(message: &str, operations: &[Operation]) -> Vec<Operation> {
+    match Subject::NamedIn(message.to_owned()).witness(operations) {
+        none if none.is_empty() => Subject::LastOf(&[""]).witness(operations),
+        named => named,
+    }
+}
+
+impl Subject {
+    /// The operations that concern it, with only the records that do, and the faults in between.
+    pub fn witness(&self, operations: &[Operation]) -> Vec<Operation> {
+        let mut kept: Vec<Operation> = match self {
+            Subject::LastOf(clients) => {
+                let mut seen = BTreeSet::new();
+                let own = operations
+                    .iter()
+                    .rev()
+                    .filter(|operation| clients.iter().any(|name| operation.client.starts_with(name)));
+                let last: Vec<_> = own.filter(|operation| seen.insert(&operation.client)).collect();
+                last.into_iter().rev().cloned().collect()
+            }
+            Subject::Members(group) => {
+                let mut counts = BTreeMap::new();
+                let own = operations
+                    .iter()
+                    .rev()
+                    .filter(|operation| operation.group.as_ref() == Some(group) && operation.kind != Kind::Poll);
+                let last: Vec<_> = own
+                    .filter(|operation| *counts.entry(&operation.client).and_modify(|n| *n += 1).or_insert(1) <= 4)
+                    .collect();
+                last.into_iter().rev().cloned().collect()
+            }
+            _ => operations.iter().filter_map(|operation| self.relevant_part(operation)).collect(),
+        };
+        // Many consumers see the same thing. One of them is enough, and the final read.
+        let mut seen = BTreeSet::new();
+        kept.retain(|operation| match operation.kind {
+            Kind::Poll | Kind::ReadBack | Kind::FetchOffset | Kind::Commit => {
+                let seen_at = operation
+                    .offsets
+                    .as_ref()
+                    .filter(|_| operation.kind == Kind::FetchOffset)
+                    .map(|offsets| offsets.start);
+                let by = matches!(operation.kind, Kind::Commit)
+                    .then(|| (operation.client.clone(), operation.detail.clone()));
+                seen.insert((
+                    operation.kind,
+                    operation.place.clone(),
+                    operation.transaction.clone(),
+                    operation.records.clone(),
+                    seen_at,
+                    by,
+                ))
+            }
+            _ => true,
+        });
+        kept.truncate(MOST);
+        kept.extend(self.surroundings(&kept, operations));
+        kept.sort_by_key(|operation| operation.began);
+        kept
+    }
+
+    fn relevant_part(&self, operation: &Operation) -> Option<Operation> {
+        let passes = |offset: &i64| operation.offsets.as_ref().is_some_and(|passed| passed.contains(offset));
+        let mut part = operation.clone();
+        let is_relevant = match self {
+            Subject::Records { place, names, offsets } if operation.place.as_ref() == Some(place) => {
+                part.records.retain(|(name, at)| names.contains(name) || at.is_some_and(|at| offsets.contains(&at)));
+                let is_end = operation.kind == Kind::ReadBack || operation.kind == Kind::Reset;
+                !part.records.is_empty() || is_end || offsets.iter().any(passes)
+            }
+            Subject::Group { group, place, offsets, epochs } if operation.place.as_ref() == Some(place) => {
+                part.records.retain(|(_, at)| offsets.contains(at));
+                let is_own = operation.group.as_ref() == Some(group);
+                let in_epoch = epochs.iter().any(|epoch| operation.detail == format!("epoch {epoch}"));
+                match operation.kind {
+                    Kind::Commit | Kind::FetchOffset => {
+                        is_own && (in_epoch || offsets.contains(&operation.offsets.as_ref().map(|at| at.start)))
+                    }
+                    Kind::Assign => is_own && in_epoch,
+                    Kind::Poll => is_own && part.records.is_empty() && offsets.iter().flatten().any(passes),
+                    _ => false,
+                }
+            }
+            Subject::Transactions(names) => {
+                part.records.retain(|(record, _)| names.iter().any(|name| record.starts_with(&format!("'{name} "))));
+                let is_own = operation.transaction.as_ref().is_some_and(|name| names.contains(name));
+                !part.records.is_empty() || is_own && operation.kind != Kind::Poll
+            }
+            Subject::NamedIn(message) => {
+                part.records.retain(|(name, _)| message.contains(name));
+                let is_named = |name: &String| message.split([' ', '\'']).any(|word| word == name);
+                !part.records.is_empty()
+                    || operation.kind != Kind::Poll && operation.transaction.as_ref().is_some_and(is_named)
+            }
+            _ => false,
+        };
+        part.omitted = operation.records.len() - part.records.len();
+        is_relevant.then_some(part)
+    }
+
+    /// What happened to the cluster, and to the producer of a transaction, while these operations were under way.
+    fn surroundings(&self, kept: &[Operation], operations: &[Operation]) -> Vec<Operation> {
+        // The final read comes long after the rest.
+        let during = || kept.iter().filter(|operation| operation.kind != Kind::ReadBack);
+        let (Some(first), Some(last)) =
+            (during().map(|o| o.began).min(), during().map(|o| o.ended.unwrap_or(o.began)).max())
+        else {
+            return Vec::new();
+        };
+        let overlaps =
+            |operation: &&Operation| operation.began <= last && operation.ended.is_none_or(|ended| ended >= first);
+        let matters = |operation: &&Operation| match operation.kind {
+            Kind::Fault => true,
+            Kind::Leader => kept.iter().any(|other| other.place == operation.place),
+            Kind::Init | Kind::Late => {
+                matches!(self, Subject::Transactions(_))
+                    && kept.iter().any(|other| other.client == operation.client && other.kind == Kind::Send)
+            }
+            _ => false,
+        };
+        let mut found: Vec<Operation> =
+            operations.iter().filter(overlaps).filter(matters).take(MOST / 2).cloned().collect();
+        // A write is lost by the next fault, not by one during it.
+        if found.iter().all(|operation| operation.kind != Kind::Fault) {
+            found.extend(
+                operations.iter().find(|operation| operation.kind == Kind::Fault && operation.began > last).cloned(),
+            );
+        }
+        found
+    }
+}

@@ -1,0 +1,161 @@
+//! Judges any Kafka cluster from outside, in three parts.
+//!
+//! - *Answers* compares it with Apache Kafka, request by request.
+//! - *Promises* are short stories with one possible ending, each about an invariant or a KIP.
+//! - *Histories* run many clients at once, without faults and with them, and look for anomalies in what they saw.
+//!
+//! Everything that a run creates has a name with its prefix, and is removed at the end.
+
+mod answers;
+mod cleanup;
+mod histories;
+mod promises;
+mod report;
+mod survey;
+mod target;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use bellwether_client::{ClientConfig, ClientError};
+use bellwether_env::{task, time};
+use bellwether_trace::NodeId;
+use bellwether_workload::processes::Processes;
+
+pub use histories::{NodeFault, Nodes, operations_named_in};
+pub use report::{Check, Example, Outcome, Report, Timeline};
+
+use report::Unmet;
+use target::Target;
+
+/// The settings of a run.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Options {
+    /// `host:port` of some brokers.
+    pub bootstrap: Vec<String>,
+    /// The client's id and timeouts. Its patience is how long the cluster may make no progress.
+    pub client: ClientConfig,
+    /// The beginning of all names. A random part follows it, so that runs never touch each other's topics.
+    pub prefix: String,
+    /// How long a promise may wait for the cluster's timers, and how long nodes fail. Other histories take half.
+    pub duration: Duration,
+    /// The parts or checks to run; all of them if empty.
+    pub only: Vec<String>,
+    /// Set to end the run. It still restarts nodes, and removes what it has created.
+    pub stop: Arc<AtomicBool>,
+}
+
+impl Options {
+    /// The defaults for a cluster.
+    pub fn new(bootstrap: Vec<String>) -> Options {
+        let request_timeout = Duration::from_secs(10);
+        Options {
+            bootstrap,
+            client: ClientConfig { client_id: "bellwether-conform".into(), request_timeout, ..ClientConfig::default() },
+            prefix: "bellwether-".into(),
+            duration: Duration::from_secs(30),
+            only: Vec::new(),
+            stop: Arc::default(),
+        }
+    }
+
+    fn selects(&self, id: &str) -> bool {
+        self.only.is_empty() || self.only.iter().any(|part| covers(part, id))
+    }
+
+    fn is_stopped(&self) -> bool {
+        self.stop.load(Ordering::Relaxed)
+    }
+
+    /// Runs `work` unless the run is stopped, or `limit` passes first.
+    async fn within<T>(&self, limit: Duration, work: impl Future<Output = Result<T, Unmet>>) -> Result<T, Unmet> {
+        let stopped = async {
+            while !self.is_stopped() {
+                time::sleep(Duration::from_millis(50)).await;
+            }
+        };
+        tokio::select! {
+            biased;
+            () = stopped => Err(Unmet::stopped()),
+            outcome = work => outcome,
+            () = time::sleep(limit) => Err(Unmet::failed(format!("it did not end within {} s", limit.as_secs()))),
+        }
+    }
+}
+
+/// Whether `part` is a check's id, or the beginning of it up to a dot.
+pub fn covers(part: &str, id: &str) -> bool {
+    id.strip_prefix(part).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+}
+
+/// Every check, as it is reported if it does not run.
+pub fn checks() -> Vec<Check> {
+    [survey::checks(), answers::checks(), promises::checks(), histories::checks(), vec![cleanup::check()]].concat()
+}
+
+/// A run that has looked at its cluster.
+pub struct Suite {
+    options: Options,
+    /// None if the cluster does not even give its metadata.
+    target: Option<Arc<Target>>,
+    checks: Vec<Check>,
+}
+
+impl Suite {
+    /// Finds out what the cluster offers. Returns an error only if nothing listens at its addresses: any other trouble
+    /// is a result.
+    pub async fn connect(options: Options) -> Result<Suite, ClientError> {
+        let (target, checks) = survey::survey(&options).await?;
+        Ok(Suite { options, target: target.map(Arc::new), checks })
+    }
+
+    /// `host:port` of each broker.
+    pub fn brokers(&self) -> BTreeMap<NodeId, String> {
+        self.target.as_ref().map(|target| target.brokers.clone()).unwrap_or_default()
+    }
+
+    /// Runs the checks. `progress` is told what comes next.
+    pub async fn run(self, nodes: Nodes<'_, impl Processes>, progress: impl Fn(&str)) -> Report {
+        let mut report = Report { checks: self.checks, ..Report::default() };
+        let may_upgrade = nodes.upgrades.is_some();
+        let works = report.checks.iter().all(|check| check.outcome == Outcome::Passed);
+        if let Some(target) = &self.target {
+            (report.prefix, report.brokers) = (target.prefix.clone(), target.brokers.len());
+            if works {
+                progress("promises and histories");
+                // Some promises wait for the cluster's timers, so they go on during the other parts.
+                let promises = task::spawn(promises::run(target.clone()));
+                report.add(histories::without_node_faults(target).await);
+                // Odd requests may bring a fragile system down, so they come late.
+                progress("answers");
+                report.checks.extend(answers::run(target).await);
+                progress("promises that wait");
+                report.checks.extend(promises.await.unwrap_or_default());
+                progress("histories while nodes fail");
+                report.add(histories::with_node_faults(target, nodes).await);
+            }
+            progress("cleaning up");
+            report.checks.push(cleanup::run(target).await);
+        }
+        // A check that has not reported must not go unnoticed.
+        let why = if self.options.is_stopped() {
+            Unmet::stopped()
+        } else {
+            Unmet::incomplete("an earlier check did not pass")
+        };
+        let mut reported = std::mem::take(&mut report.checks);
+        for check in checks() {
+            match reported.iter().position(|other| other.id == check.id) {
+                Some(index) => report.checks.push(reported.swap_remove(index)),
+                None if histories::is_of_upgrade(&check.id) && !may_upgrade => {}
+                None if check.id == cleanup::check().id && self.target.is_none() => {}
+                None if self.options.selects(&check.id) => report.checks.push(check.with(Err(why.clone()))),
+                None => {}
+            }
+        }
+        report
+    }
+}

@@ -1,0 +1,227 @@
+//! The part that checks Kafka's promises one by one. Each check has its own topics, and tells one short story.
+
+mod groups;
+mod logs;
+mod probe;
+mod records;
+mod transactions;
+
+use std::pin::Pin;
+use std::sync::Arc;
+
+use bellwether_client::Protocol;
+use bellwether_env::task::JoinSet;
+use bellwether_env::time;
+
+use crate::report::{Check, Example, Outcome, Unmet};
+use crate::target::Target;
+use probe::Probe;
+
+type Checked = Result<(), Unmet>;
+
+struct Promise {
+    id: &'static str,
+    about: &'static str,
+    sources: &'static [&'static str],
+    check: fn(Probe) -> Pin<Box<dyn Future<Output = Checked> + Send>>,
+}
+
+macro_rules! promise {
+    ($id:literal, $check:expr, [$($source:literal),*], $about:literal) => {
+        Promise { id: concat!("promises.", $id), about: $about, sources: &[$($source),*], check: |probe| Box::pin($check(probe)) }
+    };
+}
+
+const PROMISES: &[Promise] = &[
+    promise!(
+        "records.order",
+        records::order,
+        ["producer.in-order"],
+        "Batches that are sent without waiting are acknowledged and read in their order."
+    ),
+    promise!(
+        "records.refused",
+        records::refused,
+        ["KIP-98"],
+        "A batch with a wrong checksum is refused, and is never read."
+    ),
+    promise!(
+        "records.small-fetches",
+        records::small_fetches,
+        ["KIP-74"],
+        "A consumer gets every record, however few bytes it asks for."
+    ),
+    promise!(
+        "records.waiting-fetch",
+        records::waiting_fetch,
+        ["replication.convergence"],
+        "A waiting fetch is answered when a record arrives, not when its time is up."
+    ),
+    promise!(
+        "idempotence.duplicates",
+        records::duplicates,
+        ["producer.no-duplicate", "KIP-98"],
+        "Each of a producer's last five batches can be sent again, and is stored once."
+    ),
+    promise!(
+        "idempotence.gaps",
+        records::gaps,
+        ["producer.in-order", "KIP-98"],
+        "A batch that skips a sequence number is refused."
+    ),
+    promise!(
+        "idempotence.epochs",
+        records::epochs,
+        ["txn.record-epoch", "KIP-360"],
+        "A batch with an earlier epoch of its producer is refused."
+    ),
+    promise!(
+        "transactions.read-committed",
+        transactions::read_committed,
+        ["txn.no-dirty-read", "KIP-98"],
+        "With read_committed, an open transaction holds a consumer back, and an aborted one is never read."
+    ),
+    promise!(
+        "transactions.atomic",
+        transactions::atomic,
+        ["txn.all-or-nothing"],
+        "A transaction has the same outcome in all of its partitions."
+    ),
+    promise!(
+        "transactions.fencing",
+        transactions::fencing,
+        ["txn.zombie-fenced"],
+        "A new producer aborts the open transaction of its id, and the old one can neither write nor commit."
+    ),
+    promise!(
+        "transactions.offsets",
+        transactions::offsets,
+        ["txn.offsets-committed", "KIP-447"],
+        "Offsets in a transaction count once it commits, and never if it aborts."
+    ),
+    promise!(
+        "transactions.late-end",
+        transactions::late_end,
+        ["txn.all-or-nothing", "KIP-890", "KAFKA-17754"],
+        "A late copy of a commit does not end the producer's next transaction."
+    ),
+    promise!(
+        "transactions.timeout",
+        transactions::timeout,
+        ["txn.convergence", "KIP-98"],
+        "A transaction that is left open is aborted after its timeout."
+    ),
+    promise!(
+        "offsets.committed",
+        groups::committed,
+        ["offsets.durable"],
+        "A group's last commit is returned, for each partition and for no other group."
+    ),
+    promise!(
+        "groups.classic",
+        |probe| groups::sharing(probe, Protocol::Classic),
+        ["assignment.one-owner", "offsets.by-owner"],
+        "In the classic protocol, a partition has one owner at a time, and its former owner cannot commit."
+    ),
+    promise!(
+        "groups.consumer",
+        |probe| groups::sharing(probe, Protocol::Consumer),
+        ["assignment.one-owner", "offsets.by-owner", "KIP-848"],
+        "In the consumer protocol, a partition has one owner at a time, and its former owner cannot commit."
+    ),
+    promise!(
+        "groups.static",
+        groups::static_member,
+        ["member.instance-fenced", "KIP-345"],
+        "A static member takes over the partitions of its instance id, and fences its predecessor."
+    ),
+    promise!(
+        "groups.session",
+        groups::session,
+        ["groups.convergence"],
+        "The partitions of a silent member go to the others when its session ends."
+    ),
+    promise!(
+        "lookups.ends",
+        logs::ends,
+        ["replication.high-watermark-in-log"],
+        "The earliest offset is that of the first record, and the latest follows the last acknowledged one."
+    ),
+    promise!(
+        "lookups.time",
+        logs::by_time,
+        ["KIP-79"],
+        "A lookup by time finds the first record with that time or a later one."
+    ),
+    promise!(
+        "retention.deleted",
+        logs::deleted,
+        ["log-start.below-high-watermark", "KIP-107"],
+        "DeleteRecords removes the records below an offset, and no others."
+    ),
+    promise!(
+        "retention.time",
+        logs::retention,
+        ["KIP-33"],
+        "Records older than retention.ms are deleted, and newer ones stay."
+    ),
+    promise!(
+        "compaction.latest",
+        logs::compaction,
+        ["replication.consistent-read", "KIP-58"],
+        "Compaction removes older values of a key, and keeps the latest at its offset."
+    ),
+];
+
+impl Promise {
+    fn blank(&self) -> Check {
+        Check::new(self.id, self.about, self.sources)
+    }
+
+    async fn run(&self, target: Arc<Target>, number: usize) -> Check {
+        let (began, probe) = (time::now(), Probe::new(target.clone(), number));
+        let journal = probe.journal.clone();
+        let limit = target.options.duration + 4 * target.patience();
+        let outcome = target.options.within(limit, (self.check)(probe)).await;
+        let failure = outcome.as_ref().err().filter(|unmet| unmet.outcome == Outcome::Failed);
+        let examples = failure.map(|unmet| Example { what: unmet.why.clone(), operations: journal.operations() });
+        Check {
+            duration: began.elapsed(),
+            examples: examples.into_iter().collect(),
+            ..self.blank().with(outcome.map(|()| None))
+        }
+    }
+}
+
+pub(crate) fn checks() -> Vec<Check> {
+    PROMISES.iter().map(Promise::blank).collect()
+}
+
+pub(crate) async fn run(target: Arc<Target>) -> Vec<Check> {
+    let mut running = JoinSet::new();
+    for (number, promise) in PROMISES.iter().enumerate().filter(|(_, promise)| target.options.selects(promise.id)) {
+        running.spawn(promise.run(target.clone(), number));
+    }
+    let mut checks = Vec::new();
+    while let Some(ended) = running.join_next().await {
+        checks.extend(ended);
+    }
+    checks
+}
+
+#[cfg(test)]
+mod tests {
+    use bellwether_trace::{Invariant, Rule};
+
+    use super::*;
+
+    #[test]
+    fn each_promise_names_invariants_or_rules_that_exist_or_a_kip() {
+        for promise in PROMISES {
+            assert!(!promise.sources.is_empty(), "{}", promise.id);
+            for source in promise.sources.iter().filter(|source| !source.starts_with('K')) {
+                assert!(source.parse::<Rule>().is_ok() || source.parse::<Invariant>().is_ok(), "{source}");
+            }
+        }
+    }
+}

@@ -1,0 +1,194 @@
+//! The results of a run.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use bellwether_client::{ClientError, ResponseError};
+use bellwether_workload::journal::Operation;
+
+/// The result of a check.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Outcome {
+    /// The cluster did what Kafka promises.
+    Passed,
+    /// It did not.
+    Failed,
+    /// It lacks the request or the feature.
+    NotOffered,
+    /// The check did not run, or not far enough to count.
+    NotRun,
+}
+
+impl Outcome {
+    /// Its name in reports.
+    pub fn name(self) -> &'static str {
+        match self {
+            Outcome::Passed => "passed",
+            Outcome::Failed => "failed",
+            Outcome::NotOffered => "not-offered",
+            Outcome::NotRun => "not-run",
+        }
+    }
+}
+
+/// A check, and its result.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Check {
+    /// Its permanent id, such as `promises.transactions.fencing`.
+    pub id: String,
+    /// What it expects, in one sentence.
+    pub about: String,
+    /// The invariants, rules and KIPs that promise this.
+    pub sources: Vec<&'static str>,
+    /// Its result.
+    pub outcome: Outcome,
+    /// Why it did not pass; or, if it did, how much it saw.
+    pub why: Option<String>,
+    /// Whether it should have run, and did not. The run then proves nothing.
+    pub is_incomplete: bool,
+    /// How often each anomaly was seen.
+    pub anomalies: BTreeMap<&'static str, u64>,
+    /// For a failure, the smallest history of each thing that went wrong.
+    pub examples: Vec<Example>,
+    /// How long it took.
+    pub duration: Duration,
+}
+
+/// Something that went wrong, and the operations that show it.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Example {
+    /// What went wrong.
+    pub what: String,
+    /// In the order in which they began.
+    pub operations: Vec<Operation>,
+}
+
+/// All that happened in one history.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Timeline {
+    /// The beginning of the ids of its checks, such as `histories.nodes`.
+    pub id: String,
+    /// How often each fault occurred.
+    pub faults: BTreeMap<&'static str, u64>,
+    /// The number of records that were acknowledged with acks=1, and how many of them were lost.
+    pub acks_1: (u64, u64),
+    /// The operations of clients, the faults of nodes, and the changes of leaders.
+    pub operations: Vec<Operation>,
+}
+
+/// The results of all checks.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Report {
+    /// The beginning of the names that this run has used.
+    pub prefix: String,
+    /// The number of brokers.
+    pub brokers: usize,
+    /// The checks that were asked for.
+    pub checks: Vec<Check>,
+    /// The histories that ran.
+    pub timelines: Vec<Timeline>,
+    /// A node did not do what it was told, or its command failed.
+    pub node_error: Option<String>,
+}
+
+impl Report {
+    pub(crate) fn add(&mut self, other: Report) {
+        self.checks.extend(other.checks);
+        self.timelines.extend(other.timelines);
+        self.node_error = self.node_error.take().or(other.node_error);
+    }
+}
+
+impl Check {
+    /// A check that has not run.
+    pub fn new(id: &str, about: &str, sources: &[&'static str]) -> Check {
+        Check {
+            id: id.to_owned(),
+            about: about.to_owned(),
+            sources: sources.to_vec(),
+            outcome: Outcome::NotRun,
+            why: None,
+            is_incomplete: false,
+            anomalies: BTreeMap::new(),
+            examples: Vec::new(),
+            duration: Duration::ZERO,
+        }
+    }
+
+    /// Sets the result. A check that passed may say how much it saw.
+    pub(crate) fn with(self, result: Result<Option<String>, Unmet>) -> Check {
+        match result {
+            Ok(why) => Check { outcome: Outcome::Passed, why, ..self },
+            Err(Unmet { outcome, why, is_incomplete, anomaly }) => {
+                let anomalies = self.anomalies.into_iter().chain(anomaly.map(|name| (name, 1))).collect();
+                Check { outcome, why: Some(why), is_incomplete, anomalies, ..self }
+            }
+        }
+    }
+}
+
+/// Why a check did not pass.
+#[derive(Clone, Debug)]
+pub(crate) struct Unmet {
+    pub outcome: Outcome,
+    pub why: String,
+    is_incomplete: bool,
+    anomaly: Option<&'static str>,
+}
+
+impl Unmet {
+    pub fn failed(why: impl Into<String>) -> Unmet {
+        Unmet { outcome: Outcome::Failed, why: why.into(), is_incomplete: false, anomaly: None }
+    }
+
+    /// A failure that counts as this anomaly.
+    pub fn anomaly(name: &'static str, why: impl Into<String>) -> Unmet {
+        Unmet { anomaly: Some(name), ..Unmet::failed(why) }
+    }
+
+    pub fn not_offered(why: impl Into<String>) -> Unmet {
+        Unmet { outcome: Outcome::NotOffered, ..Unmet::failed(why) }
+    }
+
+    /// The check cannot run with these options, or on this cluster.
+    pub fn not_run(why: impl Into<String>) -> Unmet {
+        Unmet { outcome: Outcome::NotRun, ..Unmet::failed(why) }
+    }
+
+    /// The check should have run.
+    pub fn incomplete(why: impl Into<String>) -> Unmet {
+        Unmet { is_incomplete: true, ..Unmet::not_run(why) }
+    }
+
+    pub fn stopped() -> Unmet {
+        Unmet::incomplete("the run was stopped")
+    }
+}
+
+impl From<ClientError> for Unmet {
+    fn from(error: ClientError) -> Unmet {
+        use ResponseError::*;
+        match (&error, error.broker_error()) {
+            (ClientError::Version { api, theirs: None, .. }, _) => Unmet::not_offered(format!("it lacks {api:?}")),
+            (ClientError::Version { .. }, _) | (_, Some(UnsupportedVersion | TopicDeletionDisabled)) => {
+                Unmet::not_offered(error.to_string())
+            }
+            (
+                _,
+                Some(
+                    TopicAuthorizationFailed
+                    | GroupAuthorizationFailed
+                    | ClusterAuthorizationFailed
+                    | TransactionalIdAuthorizationFailed
+                    | PolicyViolation,
+                ),
+            ) => Unmet::incomplete(format!("this client is not allowed to: {error}")),
+            _ => Unmet::failed(error.to_string()),
+        }
+    }
+}

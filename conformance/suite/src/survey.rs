@@ -1,0 +1,230 @@
+//! The first look at a cluster: whether it works at all, what it offers, and how it is set up.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use bellwether_client::{Client, ClientError, TransactionProtocol};
+use bellwether_env::{chance, time};
+use bellwether_wire::messages::create_topics_request::{CreatableReplicaAssignment, CreatableTopic};
+use bellwether_wire::messages::{ConsumerGroupHeartbeatRequest, CreateTopicsRequest, GroupId, TopicName};
+use bellwether_wire::{ApiKey, ResponseError, ResponseKind};
+
+use crate::Options;
+use crate::report::{Check, Outcome, Unmet};
+use crate::target::{PAUSE, Target, checked, text};
+
+/// How long to wait for a cluster that is still starting to listen.
+const STARTING: Duration = Duration::from_secs(2);
+const OFFSETS_REPLICAS: &str = "offsets.topic.replication.factor";
+const STATE_REPLICAS: &str = "transaction.state.log.replication.factor";
+
+/// The settings of brokers that tell how long a check must wait, or why a coordinator is missing.
+const SETTINGS: [&str; 10] = [
+    "group.consumer.session.timeout.ms",
+    "group.min.session.timeout.ms",
+    "group.initial.rebalance.delay.ms",
+    "log.cleaner.backoff.ms",
+    "log.cleaner.enable",
+    "log.retention.check.interval.ms",
+    "transaction.abort.timed.out.transaction.cleanup.interval.ms",
+    "transaction.state.log.min.isr",
+    OFFSETS_REPLICAS,
+    STATE_REPLICAS,
+];
+
+/// The settings of topics that the checks depend on, with Kafka's defaults.
+const PLAIN_TOPIC: [(&str, &str); 7] = [
+    ("cleanup.policy", "delete"),
+    ("compression.type", "producer"),
+    ("max.message.bytes", "1048588"),
+    ("message.timestamp.type", "CreateTime"),
+    ("message.timestamp.before.max.ms", "9223372036854775807"),
+    ("message.timestamp.after.max.ms", "3600000"),
+    ("unclean.leader.election.enable", "false"),
+];
+pub(crate) const MIN_ISR: &str = "min.insync.replicas";
+
+pub(crate) fn checks() -> Vec<Check> {
+    vec![
+        Check::new("cluster.brokers", "The cluster names its brokers, and each of them answers.", &[]),
+        Check::new("cluster.topics", "A new topic gets leaders that answer.", &[]),
+    ]
+}
+
+/// Returns the cluster if it gave its metadata, and the results of [`checks`] as far as they ran.
+pub(crate) async fn survey(options: &Options) -> Result<(Option<Target>, Vec<Check>), ClientError> {
+    wait_for_listener(options).await?;
+    let (limit, mut checks) = (4 * options.client.patience, checks());
+    let mut target = match options.within(limit, meet(options)).await {
+        Ok(target) => target,
+        Err(unmet) => return Ok((None, vec![checks.remove(0).with(Err(unmet))])),
+    };
+    let outcomes = [Ok(None), options.within(limit, try_topics(&mut target)).await.map(|()| None)];
+    let checks: Vec<Check> = checks.into_iter().zip(outcomes).map(|(check, outcome)| check.with(outcome)).collect();
+    if checks.iter().all(|check| check.outcome == Outcome::Passed) {
+        let groups = async {
+            let groups = options.within(limit, try_groups(&target)).await;
+            let newer = if groups.is_ok() {
+                options.within(limit, try_consumer_protocol(&target)).await
+            } else {
+                groups.clone()
+            };
+            (groups, newer)
+        };
+        let (groups, transactions) = tokio::join!(groups, options.within(limit, try_transactions(&target)));
+        ((target.groups, target.consumer_protocol), target.transactions) = (groups, transactions);
+    }
+    Ok((Some(target), checks))
+}
+
+/// A wrong address is the user's mistake, not the cluster's.
+async fn wait_for_listener(options: &Options) -> Result<(), ClientError> {
+    let deadline = time::now() + STARTING;
+    loop {
+        let mut errors = Vec::new();
+        for address in &options.bootstrap {
+            let why = match time::timeout(options.client.request_timeout, tokio::net::TcpStream::connect(address)).await
+            {
+                Ok(Ok(_)) => return Ok(()),
+                Ok(Err(error)) => error.to_string(),
+                Err(_) => "timed out".to_owned(),
+            };
+            errors.push(ClientError::Connection { address: address.clone(), why });
+        }
+        if time::now() >= deadline {
+            return Err(errors.into_iter().next().unwrap_or(ClientError::Incomplete("no address".into())));
+        }
+        time::sleep(PAUSE).await;
+    }
+}
+
+async fn meet(options: &Options) -> Result<Target, Unmet> {
+    let client = Client::connect(&options.bootstrap, options.client.clone()).await?;
+    client.wait_for_brokers(1).await?;
+    let unknown = Unmet::incomplete("the cluster has no topics");
+    let mut target = Target {
+        options: options.clone(),
+        prefix: format!("{}{}-", options.prefix, &chance::uuid().simple().to_string()[..8]),
+        brokers: client.metadata().brokers.clone(),
+        versions: BTreeMap::new(),
+        settings: BTreeMap::new(),
+        topic_configs: Vec::new(),
+        assigns_replicas: false,
+        has_retention: false,
+        groups: Err(unknown.clone()),
+        consumer_protocol: Err(unknown.clone()),
+        transactions: Err(unknown),
+        created: Default::default(),
+        client,
+    };
+    let mut common: Option<BTreeMap<i16, (i16, i16)>> = None;
+    for (node, address) in &target.brokers {
+        let advertised =
+            |error| Unmet::failed(format!("broker {node} does not answer at {address}, which it advertises: {error}"));
+        let own = target.retry(|| target.client.versions(*node)).await.map_err(advertised)?;
+        let both = |(api, (first, last)): (i16, (i16, i16))| {
+            own.get(&api).map(|own| (api, (first.max(own.0), last.min(own.1))))
+        };
+        common = Some(common.unwrap_or_else(|| own.clone()).into_iter().filter_map(both).collect());
+    }
+    target.versions = common.unwrap_or_default();
+    // Many clusters keep their settings to themselves.
+    let settings = target.client.broker_configs(&SETTINGS).await.unwrap_or_default();
+    target.settings = settings.into_values().next().unwrap_or_default();
+    Ok(target)
+}
+
+/// Creates a topic, and overrides for later ones only the defaults that get in the way: another system may refuse
+/// settings that it does not report.
+async fn try_topics(target: &mut Target) -> Result<(), Unmet> {
+    target.offers(&[ApiKey::Produce, ApiKey::Fetch, ApiKey::ListOffsets])?;
+    let topic = target.topic("survey", 1, &[]).await?;
+    let min_isr = target.replication().min(2).to_string();
+    let wanted: Vec<(&str, &str)> = PLAIN_TOPIC.into_iter().chain([(MIN_ISR, min_isr.as_str())]).collect();
+    let names: Vec<&str> = wanted.iter().map(|(name, _)| *name).chain(["retention.ms"]).collect();
+    let describe = || async { target.client.topic_configs(&[&topic], &names).await?.remove(&topic).transpose() };
+    let defaults = target.retry(describe).await.ok().flatten().unwrap_or_default();
+    let differ = wanted.into_iter().filter(|(name, value)| defaults.get(*name).is_some_and(|default| default != value));
+    target.topic_configs = differ.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+    target.has_retention = defaults.contains_key("retention.ms");
+    if !target.topic_configs.is_empty() && target.topic("survey-settings", 1, &[]).await.is_err() {
+        target.topic_configs.clear();
+    }
+    target.assigns_replicas = target.brokers.len() > 1 && assigns_replicas(target).await == Ok(true);
+    Ok(())
+}
+
+async fn assigns_replicas(target: &Target) -> Result<bool, ClientError> {
+    let (name, node) = (format!("{}survey-assigned", target.prefix), target.first_broker());
+    target.created().topics.insert(name.clone());
+    let assigned =
+        |index| CreatableReplicaAssignment::default().with_partition_index(index).with_broker_ids(vec![node.into()]);
+    let topic =
+        CreatableTopic::default().with_name(TopicName(text(&name))).with_num_partitions(-1).with_replication_factor(-1);
+    let request =
+        CreateTopicsRequest::default().with_topics(vec![topic.with_assignments((0..3).map(assigned).collect())]);
+    let ResponseKind::CreateTopics(answer) = target.client.call_broker(target.controller(), request).await? else {
+        return Ok(false);
+    };
+    answer.topics.iter().try_for_each(|topic| checked("CreateTopics", topic.error_code))?;
+    let is_led = |topic: &bellwether_client::Topic| topic.partitions.values().all(|p| p.leader.is_some());
+    let topic = target.client.wait_for_topic(&name, target.patience(), is_led).await?;
+    Ok(topic.partitions.values().all(|partition| partition.leader == Some(node)))
+}
+
+/// With Kafka's defaults, a cluster of fewer than three brokers never gets its coordinators.
+fn has_room_for(target: &Target, setting: &str) -> Result<(), Unmet> {
+    match target.settings.get(setting).and_then(|value| value.parse::<usize>().ok()) {
+        Some(replicas) if replicas > target.brokers.len() => Err(Unmet::not_offered(format!(
+            "{setting} is {replicas}, and the number of brokers is {}",
+            target.brokers.len()
+        ))),
+        _ => Ok(()),
+    }
+}
+
+/// Waits for a coordinator, but not for long if the cluster's settings seem to rule it out.
+async fn wait_for<T>(
+    target: &Target,
+    setting: &str,
+    find: impl AsyncFn(Client) -> Result<T, ClientError>,
+) -> Result<(), Unmet> {
+    let room = has_room_for(target, setting);
+    let patience = if room.is_ok() { target.patience() } else { target.patience().min(STARTING) };
+    match find(target.client.with_patience(patience)).await {
+        Ok(_) => Ok(()),
+        Err(error) => room.and(Err(error.into())),
+    }
+}
+
+async fn try_groups(target: &Target) -> Result<(), Unmet> {
+    target.offers(&[ApiKey::FindCoordinator, ApiKey::OffsetCommit, ApiKey::OffsetFetch])?;
+    let (group, topic) = (target.group("survey"), format!("{}survey", target.prefix));
+    wait_for(target, OFFSETS_REPLICAS, async |client| client.committed(&group, &topic, 1).await).await
+}
+
+/// Kafka 3.9 lists the request, and refuses it unless the protocol is switched on.
+async fn try_consumer_protocol(target: &Target) -> Result<(), Unmet> {
+    let group = target.group("survey");
+    let request = ConsumerGroupHeartbeatRequest::default().with_group_id(GroupId(text(&group)));
+    let request = request.with_member_id(text("stranger")).with_member_epoch(1).with_rebalance_timeout_ms(-1);
+    match target.client.call_broker(target.client.coordinator(&group).await?, request).await? {
+        ResponseKind::ConsumerGroupHeartbeat(answer)
+            if answer.error_code == ResponseError::UnsupportedVersion.code() =>
+        {
+            Err(Unmet::not_offered("the group protocol of KIP-848 is switched off"))
+        }
+        _ => Ok(()),
+    }
+}
+
+async fn try_transactions(target: &Target) -> Result<TransactionProtocol, Unmet> {
+    target.offers(&[ApiKey::InitProducerId, ApiKey::AddPartitionsToTxn, ApiKey::EndTxn])?;
+    let id = format!("{}survey", target.prefix);
+    wait_for(target, STATE_REPLICAS, async |client| client.transaction_coordinator(&id).await).await?;
+    let features = target.client.features().await.unwrap_or_default();
+    let has = |api, version| Client::version_for(api, &target.versions).is_ok_and(|offered| offered >= version);
+    let has_kip_890 =
+        features.get("transaction.version") >= Some(&2) && has(ApiKey::Produce, 12) && has(ApiKey::EndTxn, 5);
+    Ok(if has_kip_890 { TransactionProtocol::Kip890 } else { TransactionProtocol::Older })
+}

@@ -1,0 +1,167 @@
+//! The cluster under test: what it offers, and what this run has created in it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use bellwether_client::{Client, ClientError, ResponseError, Topic, TransactionProtocol};
+use bellwether_env::time;
+use bellwether_trace::NodeId;
+use bellwether_wire::messages::metadata_request::MetadataRequestTopic;
+use bellwether_wire::messages::{MetadataRequest, TopicName};
+use bellwether_wire::{ApiKey, StrBytes};
+
+use crate::Options;
+use crate::report::Unmet;
+
+/// The pause between two looks at something that should change.
+pub(crate) const PAUSE: Duration = Duration::from_millis(50);
+
+pub(crate) struct Target {
+    pub options: Options,
+    pub client: Client,
+    /// The beginning of all names of this run.
+    pub prefix: String,
+    pub brokers: BTreeMap<NodeId, String>,
+    /// The first and last version of each API that all brokers offer.
+    pub versions: BTreeMap<i16, (i16, i16)>,
+    /// Some settings of its first broker, if it tells them.
+    pub settings: BTreeMap<String, String>,
+    /// Settings that make a topic as durable and as plain as the checks expect. Empty if the defaults do.
+    pub topic_configs: Vec<(String, String)>,
+    /// Whether it follows the replica assignments of a new topic, and knows `retention.ms`.
+    pub assigns_replicas: bool,
+    pub has_retention: bool,
+    pub groups: Result<(), Unmet>,
+    pub consumer_protocol: Result<(), Unmet>,
+    /// The newest protocol that it offers.
+    pub transactions: Result<TransactionProtocol, Unmet>,
+    pub created: Mutex<Created>,
+}
+
+/// The names that the run has used.
+#[derive(Clone, Default)]
+pub(crate) struct Created {
+    pub topics: BTreeSet<String>,
+    pub groups: BTreeSet<String>,
+    pub transactional_ids: BTreeSet<String>,
+}
+
+pub(crate) fn text(text: &str) -> StrBytes {
+    StrBytes::from_string(text.to_owned())
+}
+
+/// The error for a code in the answer to this request.
+pub(crate) fn checked(what: &str, code: i16) -> Result<(), ClientError> {
+    ResponseError::try_from_code(code).map_or(Ok(()), |error| Err(ClientError::Broker { what: what.to_owned(), error }))
+}
+
+impl Target {
+    pub fn patience(&self) -> Duration {
+        self.options.client.patience
+    }
+
+    /// The replication factor of its topics.
+    pub fn replication(&self) -> usize {
+        self.brokers.len().min(3)
+    }
+
+    pub fn offers(&self, apis: &[ApiKey]) -> Result<(), Unmet> {
+        Ok(apis.iter().try_for_each(|api| Client::version_for(*api, &self.versions).map(drop))?)
+    }
+
+    /// A setting of the brokers that is a number of milliseconds.
+    pub fn interval(&self, name: &str) -> Option<Duration> {
+        self.settings.get(name)?.parse().ok().map(Duration::from_millis)
+    }
+
+    /// The shortest session of a classic group member.
+    pub fn shortest_session(&self) -> Duration {
+        self.interval("group.min.session.timeout.ms").unwrap_or(Duration::from_secs(6))
+    }
+
+    pub fn created(&self) -> MutexGuard<'_, Created> {
+        self.created.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// The full name of a group that is about to be used.
+    pub fn group(&self, name: &str) -> String {
+        let name = format!("{}{name}", self.prefix);
+        self.created().groups.insert(name.clone());
+        name
+    }
+
+    /// The full name of a transactional id that is about to be used.
+    pub fn transactional_id(&self, name: &str) -> String {
+        let name = format!("{}{name}", self.prefix);
+        self.created().transactional_ids.insert(name.clone());
+        name
+    }
+
+    /// Creates a topic with at least this many partitions, and returns its full name once they all serve.
+    pub async fn topic(&self, name: &str, partitions: i32, configs: &[(&str, &str)]) -> Result<String, Unmet> {
+        let (name, client) = (format!("{}{name}", self.prefix), self.client.sibling());
+        self.created().topics.insert(name.clone());
+        let topic = match self.offers(&[ApiKey::CreateTopics]) {
+            Ok(()) => {
+                let usual = self.topic_configs.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+                let usual = usual.filter(|(name, _)| configs.iter().all(|(own, _)| own != name));
+                let all: Vec<_> = usual.chain(configs.iter().copied()).collect();
+                match client.create_topic(&name, partitions, self.replication() as i16, &all).await {
+                    Err(error) if !configs.is_empty() && is_about_settings(&error) => {
+                        return Err(Unmet::not_offered(format!("it refuses a topic with {configs:?}: {error}")));
+                    }
+                    created => created?,
+                }
+            }
+            Err(unmet) if !configs.is_empty() => return Err(unmet),
+            Err(_) => self.create_by_metadata(&client, &name).await?,
+        };
+        if topic.partitions.len() < partitions as usize {
+            return Err(Unmet::not_offered(format!(
+                "it lacks CreateTopics, and gives a topic fewer than {partitions} partitions"
+            )));
+        }
+        for partition in topic.partitions.keys() {
+            client.list_offset(&name, *partition, bellwether_client::LATEST).await?;
+        }
+        Ok(name)
+    }
+
+    async fn create_by_metadata(&self, client: &Client, name: &str) -> Result<Topic, Unmet> {
+        let topic = MetadataRequestTopic::default().with_name(Some(TopicName(text(name))));
+        let request = MetadataRequest::default().with_topics(Some(vec![topic])).with_allow_auto_topic_creation(true);
+        client.call_broker(self.first_broker(), request).await?;
+        let is_led =
+            |topic: &Topic| !topic.partitions.is_empty() && topic.partitions.values().all(|p| p.leader.is_some());
+        let created = client.wait_for_topic(name, self.patience(), is_led).await;
+        created.map_err(|_| Unmet::not_offered("it lacks CreateTopics, and creates no topic on first use"))
+    }
+
+    /// The broker that takes requests about topics. Apache Kafka forwards them, but not every system does.
+    pub fn controller(&self) -> NodeId {
+        self.client.metadata().controller.filter(|node| self.brokers.contains_key(node)).unwrap_or(self.first_broker())
+    }
+
+    pub fn first_broker(&self) -> NodeId {
+        self.brokers.keys().next().copied().unwrap_or_default()
+    }
+
+    /// Repeats a request while its error is one that a client retries.
+    pub async fn retry<T, F: Future<Output = Result<T, ClientError>>>(
+        &self,
+        attempt: impl Fn() -> F,
+    ) -> Result<T, ClientError> {
+        let deadline = time::now() + self.patience();
+        loop {
+            match attempt().await {
+                Err(error) if error.is_retriable() && time::now() < deadline => time::sleep(PAUSE).await,
+                outcome => return outcome,
+            }
+        }
+    }
+}
+
+fn is_about_settings(error: &ClientError) -> bool {
+    matches!(error.broker_error(), Some(ResponseError::InvalidConfig | ResponseError::PolicyViolation))
+}

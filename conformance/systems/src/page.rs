@@ -1,0 +1,141 @@
+//! The page with the table: a row for each check, a column for each system, and the history of each failure.
+
+use std::fmt::Write as _;
+
+use serde_json::Value;
+
+use crate::system::System;
+
+/// A history shows at most this many characters of a line.
+const WIDTH: usize = 260;
+
+const HEAD: &str = "\
+# Real systems
+
+What [the conformance suite](your-cluster.md) says about systems that speak Kafka's protocol. One command writes this page, and needs
+a JDK, Maven, Go and Python 3:
+
+```sh
+cargo xtask systems --out docs/systems.md
+```
+
+Each system runs once, with three brokers on one machine and its default settings. Apache Kafka and Bellwether have a process for each
+node, and their nodes are killed and paused. kfake and librdkafka's mock cluster are test doubles in one process, and do not claim to
+keep all of Kafka's promises. A check that passes shows nothing beyond that run.
+";
+
+pub fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().map_or(&[], Vec::as_slice)
+}
+
+pub fn with_result<'a>(report: &'a Value, result: &'a str) -> impl Iterator<Item = &'a Value> {
+    list(&report["checks"]).iter().filter(move |check| check["result"] == result)
+}
+
+const RESULTS: [&str; 4] = ["passed", "failed", "not-offered", "not-run"];
+
+pub fn counts(report: &Value) -> String {
+    RESULTS.map(|result| format!("{} {result}", with_result(report, result).count())).join(", ")
+}
+
+fn heading(system: &System, check: &Value) -> String {
+    format!("{}: {}", system.title, text(&check["id"]))
+}
+
+/// The anchor that GitHub gives a heading.
+fn anchor(heading: &str) -> String {
+    heading
+        .to_lowercase()
+        .chars()
+        .filter(|c| c.is_alphanumeric() || " -_".contains(*c))
+        .collect::<String>()
+        .replace(' ', "-")
+}
+
+pub fn page(results: &[(&System, Value)]) -> String {
+    let row = |name: &str, cell: &dyn Fn(&System, &Value) -> String| {
+        format!(
+            "| {name} | {} |\n",
+            results.iter().map(|(system, report)| cell(system, report)).collect::<Vec<_>>().join(" | ")
+        )
+    };
+    let head = format!("{}|{}\n", row("", &|system, _| system.title.to_owned()), "---|".repeat(results.len() + 1));
+    let mut out = format!("{HEAD}\n{head}");
+    for result in RESULTS {
+        out += &row(&format!("checks {}", result.replace('-', " ")), &|_, report| {
+            with_result(report, result).count().to_string()
+        });
+    }
+    out += &row("kills and pauses", &|_, report| {
+        of_nodes(report, |nodes| format!("{} and {}", nodes["faults"]["kills"], nodes["faults"]["pauses"]))
+    });
+    out += &row("records lost meanwhile, as acks=1 allows", &|_, report| {
+        of_nodes(report, |nodes| format!("{} of {}", nodes["lost_acks_1"], nodes["acknowledged_acks_1"]))
+    });
+    let _ = write!(
+        out,
+        "\n## Each check\n\nA failure links to its history, and other results to [their reasons](#what-was-not-judged).\n\n{head}"
+    );
+    for id in results.first().into_iter().flat_map(|(_, report)| list(&report["checks"])).map(|check| &check["id"]) {
+        out += &row(&format!("`{}`", text(id)), &|system, report| {
+            let Some(check) = list(&report["checks"]).iter().find(|check| check["id"] == *id) else {
+                return "–".into();
+            };
+            match text(&check["result"]) {
+                "failed" => format!("[**failed**](#{})", anchor(&heading(system, check))),
+                "passed" => "passed".into(),
+                other => other.replace('-', " "),
+            }
+        });
+    }
+    out += "\n## What was not judged\n\n| system | checks | why |\n|---|---|---|\n";
+    results.iter().for_each(|(system, report)| out += &reasons(system, report));
+    out += "\n## Failures\n";
+    for (system, check) in
+        results.iter().flat_map(|(system, report)| with_result(report, "failed").map(move |check| (system, check)))
+    {
+        let _ = write!(out, "\n### {}\n\n```text\n{}```\n", heading(system, check), history(check));
+    }
+    out
+}
+
+fn of_nodes(report: &Value, cell: impl Fn(&Value) -> String) -> String {
+    list(&report["histories"]).iter().find(|history| history["id"] == "histories.nodes").map_or("–".into(), cell)
+}
+
+fn reasons(system: &System, report: &Value) -> String {
+    let mut reasons: Vec<(&str, Vec<String>)> = Vec::new();
+    for check in with_result(report, "not-offered").chain(with_result(report, "not-run")) {
+        let (why, id) = (text(&check["why"]), format!("`{}`", text(&check["id"])));
+        match reasons.iter_mut().find(|(known, _)| *known == why) {
+            Some((_, ids)) => ids.push(id),
+            None => reasons.push((why, vec![id])),
+        }
+    }
+    let row = |(why, ids): (&str, Vec<String>)| {
+        let checks = if ids.len() > 3 { format!("{} and {} more", ids[0], ids.len() - 1) } else { ids.join(", ") };
+        let why: String =
+            cut(why).chars().flat_map(|c| "\\|<>[]`*_".contains(c).then_some('\\').into_iter().chain([c])).collect();
+        format!("| {} | {checks} | {why} |\n", system.title)
+    };
+    reasons.into_iter().map(row).collect()
+}
+
+/// The check's smallest example, or only its reason.
+fn history(check: &Value) -> String {
+    let smallest = list(&check["examples"]).iter().min_by_key(|example| list(&example["history"]).len());
+    let mut lines = vec![cut(text(&check["why"]))];
+    if let Some(example) = smallest {
+        lines.extend((example["what"] != check["why"]).then(|| cut(text(&example["what"]))));
+        lines.extend(list(&example["history"]).iter().map(|line| format!("  {}", cut(text(line)))));
+    }
+    lines.into_iter().map(|line| line.replace("```", "'''") + "\n").collect()
+}
+
+fn cut(line: &str) -> String {
+    line.chars().take(WIDTH).chain(line.chars().nth(WIDTH).map(|_| '…')).collect()
+}

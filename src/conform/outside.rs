@@ -1,0 +1,145 @@
+//! `conform --bootstrap`: judges someone else's cluster. `--level cluster` shares its options and its reports.
+
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::sync::Arc;
+use std::sync::atomic::AtomicBool;
+use std::time::{Duration, Instant};
+
+use anyhow::Context as _;
+use bellwether_broker::HostPort;
+use bellwether_suite::{NodeFault, Nodes, Options, Report, Suite};
+use bellwether_workload::commands::{CommandLines, Commands};
+use indicatif::ProgressBar;
+
+use super::results::Results;
+use super::{Args, expected};
+use crate::check::{Format, progress_bar};
+use crate::settings::{self, printable};
+
+/// Leaves room for the rest of a topic's name, which may have 249 characters.
+const LONGEST_PREFIX: usize = 100;
+
+#[derive(clap::Args, Debug)]
+#[command(next_help_heading = "Someone else's cluster")]
+pub(super) struct BootstrapArgs {
+    /// Judge this running cluster from outside
+    #[arg(long, value_name = "HOST:PORT,…", value_delimiter = ',', conflicts_with_all = ["level", "SimArgs", "out", "mutant"])]
+    pub bootstrap: Vec<HostPort>,
+    /// Kafka's usual file for the client
+    #[arg(long, value_name = "FILE", requires = "bootstrap")]
+    command_config: Option<PathBuf>,
+    /// The beginning of the names of all topics, groups and transactional ids; a random part follows [default: bellwether-]
+    #[arg(long, value_name = "TEXT", value_parser = prefix, requires = "bootstrap")]
+    prefix: Option<String>,
+    /// A shell command that kills the broker with the id {node}
+    #[arg(long, value_name = "COMMAND", requires_all = ["bootstrap", "start_cmd"], group = "ends_a_node")]
+    kill_cmd: Option<String>,
+    /// One that stops it cleanly, and waits for that
+    #[arg(long, value_name = "COMMAND", requires_all = ["bootstrap", "start_cmd"], group = "ends_a_node")]
+    stop_cmd: Option<String>,
+    /// One that starts it again
+    #[arg(long, value_name = "COMMAND", requires = "ends_a_node")]
+    start_cmd: Option<String>,
+    /// One that pauses it, or cuts it off
+    #[arg(long, value_name = "COMMAND", requires_all = ["bootstrap", "resume_cmd"])]
+    pause_cmd: Option<String>,
+    /// One that undoes that
+    #[arg(long, value_name = "COMMAND", requires = "pause_cmd")]
+    resume_cmd: Option<String>,
+}
+
+#[derive(clap::Args, Debug)]
+#[command(next_help_heading = "With --bootstrap or --level cluster")]
+pub(super) struct RunArgs {
+    /// How long nodes fail, and how long a check may wait for the cluster's timers; the other histories take half [default: 30]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=600))]
+    seconds: Option<u64>,
+    /// The number of seconds that the cluster may make no progress before it counts as stuck [default: 30]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=600))]
+    patience: Option<u64>,
+    /// A file with the id of a check on each line. These may fail, and are reported if they pass
+    #[arg(long, value_name = "FILE")]
+    expected_failures: Option<PathBuf>,
+}
+
+impl RunArgs {
+    pub fn are_given(&self) -> bool {
+        self.seconds.is_some() || self.patience.is_some() || self.expected_failures.is_some()
+    }
+}
+
+fn prefix(text: &str) -> Result<String, String> {
+    let is_legal = text.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c));
+    match is_legal && text.len() <= LONGEST_PREFIX && !text.starts_with("__") {
+        true => Ok(text.to_owned()),
+        false => Err(format!(
+            "a prefix has at most {LONGEST_PREFIX} ASCII letters, digits, '.', '_' and '-', and does not begin with '__'"
+        )),
+    }
+}
+
+/// What both levels need before they touch a cluster.
+pub(super) struct Run {
+    pub options: Options,
+    pub bar: ProgressBar,
+    expected: Vec<String>,
+    began: Instant,
+}
+
+impl Run {
+    /// `ids` are those of all checks of the level.
+    pub fn new(args: &Args, ids: &[String], stop: Arc<AtomicBool>) -> anyhow::Result<Run> {
+        let mut options = Options::new(Vec::new());
+        options.stop = stop;
+        options.only =
+            args.only.iter().map(|part| expected::part(part, ids)).collect::<Result<_, _>>().context("--only")?;
+        options.duration = args.run.seconds.map_or(options.duration, Duration::from_secs);
+        options.client.patience = args.run.patience.map_or(options.client.patience, Duration::from_secs);
+        options.client.request_timeout = options.client.request_timeout.min(options.client.patience);
+        let expected = args.run.expected_failures.as_ref().map(|path| expected::read(path, ids)).transpose()?;
+        let bar = progress_bar(args.format == Format::Human);
+        bar.enable_steady_tick(Duration::from_millis(200));
+        Ok(Run { options, bar, expected: expected.unwrap_or_default(), began: Instant::now() })
+    }
+
+    pub fn results(&self, level: &'static str, subject: String, report: Report) -> Results {
+        self.bar.finish_and_clear();
+        Results::new(level, subject, report, &self.expected, self.began.elapsed())
+    }
+}
+
+/// Commands for nodes block the thread that runs the suite, so clients have others.
+pub(super) fn runtime() -> std::io::Result<tokio::runtime::Runtime> {
+    tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()
+}
+
+pub(super) fn run(args: &Args, stop: Arc<AtomicBool>) -> anyhow::Result<ExitCode> {
+    let own = &args.bootstrap;
+    let ids: Vec<String> = bellwether_suite::checks()
+        .into_iter()
+        .map(|check| check.id)
+        .filter(|id| !id.starts_with("histories.upgrade"))
+        .collect();
+    let mut run = Run::new(args, &ids, stop)?;
+    let entries = own.command_config.as_deref().map(settings::file::read).transpose()?.unwrap_or_default();
+    run.options.client = settings::client::config(entries.concat(), run.options.client)?;
+    run.options.bootstrap = own.bootstrap.iter().map(HostPort::to_string).collect();
+    run.options.prefix = own.prefix.clone().unwrap_or(run.options.prefix);
+    let mut lines = CommandLines::default();
+    (lines.kill, lines.stop, lines.start) = (own.kill_cmd.clone(), own.stop_cmd.clone(), own.start_cmd.clone());
+    (lines.pause, lines.resume) = (own.pause_cmd.clone(), own.resume_cmd.clone());
+    let faults = [(&lines.kill, NodeFault::Kill), (&lines.stop, NodeFault::Stop), (&lines.pause, NodeFault::Pause)];
+    let faults = faults.into_iter().filter(|(line, _)| line.is_some()).map(|(_, fault)| fault).collect();
+
+    let (addresses, runtime) = (printable(&run.options.bootstrap.join(",")), runtime()?);
+    run.bar.set_message("looking at the cluster");
+    let suite =
+        runtime.block_on(Suite::connect(run.options.clone())).with_context(|| format!("--bootstrap {addresses}"))?;
+    let mut commands = Commands::new(lines, suite.brokers());
+    let report =
+        runtime.block_on(suite.run(Nodes::new(&mut commands, faults), |next| run.bar.set_message(next.to_owned())));
+    // A lookup of a name that hangs must not keep the verdict back.
+    runtime.shutdown_background();
+    run.results("bootstrap", addresses, report).publish(args)
+}

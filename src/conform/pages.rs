@@ -1,0 +1,134 @@
+//! The pages of `conform --html`: the verdict, the diagram of each failure, and time lines.
+
+use bellwether_model::exchange::Step;
+use bellwether_oracle::reader::Run;
+use bellwether_sim::{Activity, Outcome as DayOutcome, Scenario};
+use bellwether_suite::{Check, Example, Outcome};
+use bellwether_workload::journal::{Kind, Operation};
+use maud::{Markup, html};
+
+use super::report::{self, Failure, Report};
+use super::results::{Results, summary};
+use super::{SHOWN, counted};
+use crate::report::page::{page, steps};
+use crate::report::plain;
+use crate::report::timeline::timeline;
+use crate::validate;
+
+pub(super) fn titled(body: Markup) -> String {
+    page("bellwether conform", html! { h1 { "bellwether conform" } (body) })
+}
+
+pub(super) fn of_checks(results: &Results) -> String {
+    let checks = &results.report.checks;
+    let body = html! {
+        p.verdict { (results.verdict()) }
+        @for part in results.now_passing() { p { code { (part) } " now passes. Remove it from the file of expected failures." } }
+        @for check in checks.iter().filter(|check| check.outcome == Outcome::Failed) { (failure(results, check)) }
+        @for history in &results.report.timelines {
+            h2 { "The time line of " (history.id) }
+            p { (summary(history)) "." }
+            (timeline(&history.operations, &|text| results.shown(text)))
+        }
+        h2 { "All checks" }
+        div.wide tabindex="0" { table.checks {
+            thead { tr { th { "check" } th { "result" } th { "expects" } th { "seen" } } }
+            tbody { @for check in checks {
+                tr {
+                    th scope="row" { code { (check.id) } }
+                    td.(check.outcome.name()) {
+                        @if check.outcome == Outcome::Failed { a href={ "#" (check.id) } { "failed" } } @else { (check.outcome.name()) }
+                    }
+                    td { (expectation(check)) }
+                    td { (results.why(check)) }
+                }
+            } }
+        } }
+    };
+    titled(body)
+}
+
+fn expectation(check: &Check) -> Markup {
+    html! { (check.about) @for source in &check.sources { " " code { (source) } } }
+}
+
+fn failure(results: &Results, check: &Check) -> Markup {
+    let diagram = |example: &Example| {
+        let step =
+            |(operation, text): (&Operation, String)| Step { text, parties: parties(operation), nodes: Vec::new() };
+        let all: Vec<Step> = example.operations.iter().zip(results.history(example)).map(step).collect();
+        steps(&[], &all, &results.shown(&example.what), false)
+    };
+    html! {
+        h2 id=(check.id) { (check.id) " failed" @if results.is_expected(check) { ", as expected" } }
+        p { "Expected: " (expectation(check)) }
+        @if check.examples.is_empty() { p.wrong { (results.why(check)) } }
+        @for example in &check.examples { (diagram(example)) }
+        @if let Some(rejection) = results.rejection.as_ref().filter(|_| check.id == "cluster.traces") { (rejection) }
+    }
+}
+
+/// The sender and the receiver of an operation's most telling message.
+fn parties(operation: &Operation) -> Vec<String> {
+    // A lane is narrow.
+    let client = operation.client.replace("transactional producer", "txn producer");
+    let cluster = "cluster".to_owned();
+    match operation.kind {
+        Kind::Fault | Kind::Leader => vec![cluster],
+        Kind::Other => vec![client],
+        Kind::Poll | Kind::ReadBack | Kind::Reset | Kind::Assign | Kind::FetchOffset => vec![cluster, client],
+        _ => vec![client, cluster],
+    }
+}
+
+/// `replay` runs a day again, with its operations. Without failures, the page shows the `first` day.
+pub(super) fn of_days(
+    report: &Report,
+    first: Option<Scenario>,
+    replay: impl Fn(&Scenario) -> (DayOutcome, Activity),
+) -> String {
+    let body = html! {
+        @for (nth, line) in report.summary().lines().enumerate() { p.verdict[nth == 0] { (line) } }
+        @for failure in report.failures.iter().take(SHOWN) { (failed_day(failure, replay(&failure.scenario))) }
+        @for failure in report.failures.iter().skip(SHOWN) {
+            p { "Seed " (failure.seed) " failed too: " (failure.outcome.complaint().unwrap_or_default()) }
+        }
+        @if let Some(first) = first.filter(|_| report.failures.is_empty()) {
+            @let (_, activity) = replay(&first);
+            h2 { "The first day: seed " (first.day.seed) }
+            p { "It had " (counted(&activity.faults)) "." }
+            (timeline(&activity.operations, &plain))
+        }
+    };
+    titled(body)
+}
+
+pub(super) fn failed_day(failure: &Failure, (outcome, activity): (DayOutcome, Activity)) -> Markup {
+    html! {
+        h2 { "Seed " (failure.seed) " failed" }
+        p { "To reproduce it: " code { (failure.again) } }
+        pre { (report::parts(&failure.scenario).join("\n")) }
+        (timeline(&activity.operations, &plain))
+        (diagram_of_day(outcome, &activity))
+    }
+}
+
+/// The events before a rejection; or the operations on the records that an anomaly names.
+fn diagram_of_day(outcome: DayOutcome, activity: &Activity) -> Markup {
+    let complaint = outcome.complaint().unwrap_or_default();
+    if outcome.verdict.rejected_at.is_some() {
+        let order = (0..outcome.trace.lines.len()).map(|line| (0, line)).collect();
+        let run = Run { id: outcome.trace.header.run.clone(), files: vec![outcome.trace], order };
+        return validate::page::rejection(&outcome.verdict, Some(&run));
+    }
+    let step = |operation: &Operation| {
+        let text = format!("{:.3} s  {operation}", operation.began.as_secs_f64());
+        Step { text, parties: parties(operation), nodes: Vec::new() }
+    };
+    steps(
+        &[],
+        &Vec::from_iter(bellwether_suite::operations_named_in(&complaint, &activity.operations).iter().map(step)),
+        &complaint,
+        false,
+    )
+}
