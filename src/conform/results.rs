@@ -252,8 +252,8 @@ pub(super) fn summary(timeline: &Timeline) -> String {
         timeline.operations.iter().filter(|operation| !matches!(operation.kind, Kind::Fault | Kind::Leader));
     let acks_1 = match timeline.acks_1 {
         (0, _) => String::new(),
-        (acknowledged, 0) => format!("; none of {acknowledged} records with acks=1 was lost"),
-        (acknowledged, lost) => format!("; {lost} of {acknowledged} records with acks=1 were lost, as acks=1 allows"),
+        (acknowledged, 0) => format!("; 0 of {acknowledged} records with acks=1 lost"),
+        (acknowledged, lost) => format!("; {lost} of {acknowledged} records with acks=1 lost, as acks=1 allows"),
     };
     format!("{} operations, with {}{acks_1}", operations.count(), counted(&timeline.faults))
 }

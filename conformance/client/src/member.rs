@@ -203,7 +203,11 @@ impl Member {
     }
 
     /// Sends a request to the coordinator, looking it up first if it is unknown.
-    async fn call(&mut self, request: RequestKind, timeout: Duration) -> Result<(NodeId, ResponseKind), ClientError> {
+    async fn call(
+        &mut self,
+        mut request: RequestKind,
+        timeout: Duration,
+    ) -> Result<(NodeId, ResponseKind), ClientError> {
         let (node, address) = match &self.coordinator {
             Some(known) => known.clone(),
             None => {
@@ -212,7 +216,12 @@ impl Member {
             }
         };
         let answer = match self.client.connection(&address).await {
-            Ok(connection) => connection.call(request, timeout).await,
+            Ok(connection) => {
+                if let RequestKind::ConsumerGroupHeartbeat(heartbeat) = &mut request {
+                    consumer::add_empty_pattern(heartbeat, connection.versions());
+                }
+                connection.call(request, timeout).await
+            }
             Err(error) => Err(error),
         };
         if answer.is_err() {

@@ -11,6 +11,7 @@ mod witness;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::Duration;
 
 use bellwether_client::Interference;
 use bellwether_env::{chance, time};
@@ -81,17 +82,13 @@ pub(crate) fn is_of_upgrade(id: &str) -> bool {
 
 /// Runs the calm history and the one with faults of requests. They have their own topics and connections.
 pub(crate) async fn without_node_faults(target: &Arc<Target>) -> Report {
-    let wait = || {
-        target.options.within(target.options.duration, async {
-            time::sleep(target.options.duration / 2).await;
-            Ok(())
-        })
-    };
-    let interference = Arc::new(Interference::new(chance::uuid().as_u64_pair().0));
-    let calm = run(target, Conditions::Calm, None, async |_: &Clients| wait().await.map(|()| BTreeMap::new()));
-    let requests = run(target, Conditions::Requests, Some(interference.clone()), async |_: &Clients| {
-        let outcome = wait().await;
-        outcome.and(Ok(interference.end().await))
+    let (duration, interference) =
+        (target.options.duration / 2, Arc::new(Interference::new(chance::uuid().as_u64_pair().0)));
+    let calm = run(target, Conditions::Calm, None, async |clients: &Clients| {
+        clients.work(duration).await.map(|()| BTreeMap::new())
+    });
+    let requests = run(target, Conditions::Requests, Some(interference.clone()), async |clients: &Clients| {
+        clients.work(duration).await.and(Ok(interference.end().await))
     });
     let (mut report, other) = tokio::join!(calm, requests);
     report.add(other);
@@ -120,7 +117,8 @@ pub(crate) async fn with_node_faults(target: &Arc<Target>, mut nodes: Nodes<'_, 
             let outcome =
                 if conditions == Conditions::Upgrade { operator.roll().await } else { operator.strike().await };
             node_error = operator.error;
-            outcome
+            let faults = outcome?;
+            clients.work(Duration::ZERO).await.map(|()| faults)
         };
         report.add(run(target, conditions, None, act).await);
         report.node_error = node_error;

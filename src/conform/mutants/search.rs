@@ -146,7 +146,8 @@ fn search(args: &Args, rule: Rule, shrinks: bool, stop: &AtomicBool) -> anyhow::
         _ => args.sim.clients(),
     };
     let (first, days, rules) = (args.sim.seed.unwrap_or(1), Days::new(args, clients)?, Rules::without(rule));
-    let seeds: Vec<u64> = (first..first.saturating_add(args.sim.seeds.unwrap_or(SEEDS))).collect();
+    let seeds: Vec<u64> =
+        (first..first.saturating_add(args.sim.seeds.unwrap_or(if args.only.is_empty() { SEEDS } else { 1 }))).collect();
     let (mut runs, mut failed) = (0, None);
     run_days(
         &seeds,

@@ -163,7 +163,8 @@ fn own_error(value: &Value) -> Option<&str> {
     }
 }
 
-fn first_error(value: &Value) -> Option<&str> {
+/// The first error in an answer, at any depth.
+pub(super) fn first_error(value: &Value) -> Option<&str> {
     let inner = || match value {
         Value::List(items) => items.iter().filter(|item| item.text().is_none()).find_map(first_error),
         Value::Map(fields) => {
@@ -209,6 +210,16 @@ impl Comparison<'_> {
             ("partitions", ..) if recorded_in.get("topic").and_then(Value::text) == Some("__consumer_offsets") => SAME,
             ("logStartOffset", ..) if self.api.name == "Produce" => SAME,
             ("lastStableOffset", ..) if !self.read_committed => SAME,
+            // For a duplicate, Kafka answers with the time of the batch, even if that is the producer's.
+            ("logAppendTimeMs", Some(Value::Int(_)), _) => SAME,
+            // Between two transactions, these states are the same to a producer.
+            ("transactionState", Some(Value::Text(ended)), Some(Value::Text(state)))
+                if ended.starts_with("Complete") && state == "Empty" =>
+            {
+                SAME
+            }
+            ("groupState", ..) if self.api.name == "ConsumerGroupDescribe" => SAME,
+            ("members", None, _) if self.api.name == "JoinGroup" => SAME,
             ("waited", Some(_), _) => SAME,
             ("waited", None, _) => (Effect::Harmful, "the answer took all the time that the request allowed".into()),
             _ if CHOSEN.contains(&name) || is_assignment => {
@@ -247,10 +258,10 @@ impl Comparison<'_> {
                 }
             })
         });
-        // A fetch session may repeat what has not changed.
-        let extra = answered
-            .iter()
-            .filter(|item| self.api.name != "Fetch" && !recorded.iter().any(|other| is_same(other, item)));
+        // A fetch session may repeat what has not changed, and more metadata does no harm.
+        let extra = answered.iter().filter(|item| {
+            !["Fetch", "Metadata"].contains(&self.api.name) && !recorded.iter().any(|other| is_same(other, item))
+        });
         let extra = extra.filter(|item| first_error(item).is_none() && !self.says_nothing(item));
         worst(missing.chain(extra.map(|item| (Effect::Harmful, format!("{path} also has {item}")))))
     }
@@ -279,7 +290,10 @@ impl Comparison<'_> {
             (Some(recorded), None) if MALFORMED.contains(&recorded) || NOT_YET.contains(&recorded) => changed,
             (None, Some(_)) if self.has_altered_batch => changed,
             (Some(recorded), Some(answered)) => match reaction(recorded) {
-                _ if recorded == answered || MALFORMED.contains(&recorded) => Effect::Harmless,
+                // A member that leaves goes whatever the error is.
+                _ if recorded == answered || MALFORMED.contains(&recorded) || self.api.name == "LeaveGroup" => {
+                    Effect::Harmless
+                }
                 None if !NO_REFUSAL.contains(&answered) || NO_REFUSAL.contains(&recorded) => Effect::Harmless,
                 Some(expected) if Some(expected) == reaction(answered) => Effect::Harmless,
                 _ => Effect::Harmful,

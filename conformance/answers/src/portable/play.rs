@@ -184,6 +184,8 @@ impl<'a> Player<'a> {
         let compared = self.recordings.iter().filter_map(|recording| recording.get(&key)).map(compare);
         let closest = compared.min_by_key(|(effect, _)| *effect);
         match closest.unwrap_or((Effect::Diverges, "it was not recorded".into())) {
+            // The recorded answer is the awaited one, so an answer like it will do.
+            (Effect::Harmless, what) if ask.keep.is_empty() && usage == Use::Compare => (Effect::Harmless, what),
             (effect, _) if !received.is_awaited && effect != Effect::Harmful => {
                 let awaited = ask.until.iter().map(|(path, value)| format!("{path} {value}")).collect::<Vec<_>>();
                 (Effect::Harmful, format!("no answer had {}", awaited.join(" and ")))
@@ -230,7 +232,11 @@ impl<'a> Player<'a> {
                     let (request, answer) = (body.to_string(), received.said.to_string());
                     self.played.harmful.push(Difference { step, api, request, what, answer });
                 }
-                let goes_on = !api.writes && received.is_awaited && self.played.harmful.len() < MOST_HARMFUL;
+                let key = Answer { sentence: ask.sentence.clone(), version, said: Value::Null };
+                let is_refused = |answer| harm::first_error(answer).is_some();
+                let both_refuse = is_refused(&received.said) && self.recordings[0].get(&key).is_some_and(is_refused);
+                let goes_on =
+                    (!api.writes || both_refuse) && received.is_awaited && self.played.harmful.len() < MOST_HARMFUL;
                 return if goes_on { Ok(()) } else { Err(halt) };
             }
         }

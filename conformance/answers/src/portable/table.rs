@@ -74,7 +74,8 @@ const GROUPS: &[Need] = &[Need::Groups];
 const CONSUMERS: &[Need] = &[Need::Groups, Need::ConsumerProtocol];
 const KIP_890: &[Need] = &[Need::Transactions, Need::Kip890];
 
-/// The scripts. Those that wait longest come first.
+/// The scripts. Those that wait longest come first. Unless a comment gives another reason, a step is left out because
+/// no answer to it can harm a client: none sends that request, or none depends on Kafka's choice.
 pub const SCRIPTS: &[Portable] = &[
     // The limits of a session are settings, and Kafka does not always keep the group of a refused member. By default,
     // each of the other steps takes 3 s to form a group.
@@ -90,7 +91,7 @@ pub const SCRIPTS: &[Portable] = &[
         "What the coordinator knows",
     ]),
     script!("leave_group").needs(GROUPS),
-    script!("fetch_waits"),
+    script!("fetch_waits").without(&["It wants more than its limits allow"]),
     script!("classic_groups").needs(GROUPS),
     script!("static_members").needs(GROUPS),
     // The size of the metadata is a setting.
@@ -98,8 +99,12 @@ pub const SCRIPTS: &[Portable] = &[
         "Metadata of 4096",
         "One more is too",
         "The others are committed",
+        "A refusal is for every",
     ]),
-    script!("offset_delete", newest).needs(GROUPS).before("A consumer joins the group"),
+    script!("offset_delete", newest)
+        .needs(GROUPS)
+        .without(&["Partitions that are not there"])
+        .before("A consumer joins the group"),
     script!("offset_fetch", newest).needs(GROUPS),
     script!("consumer_group_heartbeat", newest).needs(CONSUMERS),
     script!("consumer_group_describe", newest).needs(CONSUMERS),
@@ -113,24 +118,25 @@ pub const SCRIPTS: &[Portable] = &[
         .before("Verification is switched off"),
     script!("txn_offsets").needs(&[Need::Groups, Need::Transactions, Need::Kip890]).without(&["Too much metadata"]),
     script!("fetch_order"),
-    // No client sends a leader epoch of -2.
-    script!("fetch_errors").without(&["A leader epoch below all others"]),
+    script!("fetch_errors").without(&["A leader epoch below all others", "What was read last"]),
     script!("fetch_limits"),
-    script!("fetch_records"),
-    script!("fetch_sessions"),
+    script!("fetch_records").without(&["Without topics", "A topic without partitions"]),
+    script!("fetch_sessions").before("A session by names"),
     script!("list_offsets"),
-    script!("offset_for_leader_epoch"),
+    script!("offset_for_leader_epoch").without(&["An epoch below all"]),
     script!("delete_records"),
     script!("produce"),
     script!("produce_requests"),
     script!("produce_sequences"),
-    script!("produce_times"),
+    script!("produce_times").without(&["The smallest time"]),
     script!("produce_batches"),
     script!("init_producer_id"),
     script!("find_coordinator").needs(GROUPS),
     // Whether a request for metadata creates topics is a setting.
     script!("metadata").before("A topic that is not there is created"),
-    script!("create_partitions").before("One new partition with its broker"),
+    script!("create_partitions")
+        .without(&["As many partitions as there are"])
+        .before("One new partition with its broker"),
     script!("delete_topics"),
 ];
 

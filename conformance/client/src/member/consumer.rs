@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use bellwether_wire::messages::ConsumerGroupHeartbeatRequest;
 use bellwether_wire::messages::consumer_group_heartbeat_request::TopicPartitions;
-use bellwether_wire::{ResponseError, ResponseKind, Uuid};
+use bellwether_wire::{ApiKey, ResponseError, ResponseKind, Uuid};
 
 use super::{Change, Member, milliseconds, text};
 use crate::groups::group_id;
-use crate::{ClientError, topic_name};
+use crate::{Client, ClientError, topic_name};
 
 /// Member epochs for leaving for good, and for static members that will return.
 const LEAVES: i32 = -1;
@@ -36,6 +36,14 @@ pub(super) fn rows(owned: &Partitions) -> Vec<TopicPartitions> {
         TopicPartitions::default().with_topic_id(*id).with_partitions(partitions.iter().copied().collect())
     };
     owned.iter().map(row).collect()
+}
+
+/// Like librdkafka, sends an empty pattern beside the names of topics. Its mock cluster aborts without one.
+pub(super) fn add_empty_pattern(request: &mut ConsumerGroupHeartbeatRequest, offered: &BTreeMap<i16, (i16, i16)>) {
+    let has_patterns = Client::version_for(ApiKey::ConsumerGroupHeartbeat, offered).is_ok_and(|version| version >= 1);
+    if has_patterns && request.subscribed_topic_names.is_some() {
+        request.subscribed_topic_regex = Some(text(""));
+    }
 }
 
 impl Member {

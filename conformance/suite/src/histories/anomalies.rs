@@ -11,8 +11,8 @@ use super::witness::Subject;
 use crate::report::{Check, Example, Outcome, Unmet};
 
 /// With fewer successful operations than these, a history does not count.
-const FEWEST_RECORDS: u64 = 30;
-const FEWEST_COMMITS: u64 = 3;
+pub(super) const FEWEST_RECORDS: u64 = 30;
+pub(super) const FEWEST_COMMITS: u64 = 3;
 /// Of each anomaly, this many occurrences compete for the smallest history.
 const CANDIDATES: usize = 10;
 

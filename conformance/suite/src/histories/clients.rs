@@ -9,13 +9,14 @@ use bellwether_env::sim::Chance;
 use bellwether_env::task::{self, JoinHandle};
 use bellwether_env::{chance, time};
 use bellwether_wire::ApiKey;
-use bellwether_workload::history::{ClusterJudgement, TransactionJudgement};
+use bellwether_workload::history::{ClusterJudgement, Place, TransactionJudgement};
 use bellwether_workload::journal::{Journal, Kind, Operation};
 use bellwether_workload::load::{
     ClientPlan, Load, LoadConfig, MemberPlan, ProcessorPlan, SharedHistory, TransactionConfig, TransactionLoad,
     TransactionalPlan,
 };
 
+use super::anomalies::{FEWEST_COMMITS, FEWEST_RECORDS};
 use crate::report::{Timeline, Unmet};
 use crate::target::{PAUSE, Target};
 
@@ -71,6 +72,11 @@ impl Part {
                 target.groups.clone().and(target.offers(&[JoinGroup, SyncGroup, Heartbeat, LeaveGroup]))
             }
             Part::Group(Protocol::Consumer) => target.consumer_protocol.clone(),
+            Part::Transactions
+                if Client::version_for(ApiKey::OffsetFetch, &target.versions).is_ok_and(|version| version < 7) =>
+            {
+                Err(Unmet::not_offered("it lacks OffsetFetch 7, which waits for offsets in transactions (KIP-447)"))
+            }
             Part::Transactions => target
                 .transactions
                 .clone()
@@ -179,6 +185,24 @@ impl Clients {
             transactions,
             _leaders,
         })
+    }
+
+    /// Lets the clients work for this long. On a slow cluster, waits until they have done enough to be judged.
+    pub async fn work(&self, duration: Duration) -> Result<(), Unmet> {
+        let place = Place { topic: self.topic.clone(), partition: 0 };
+        let has_enough = || {
+            let batches = self.history.lock().unwrap_or_else(PoisonError::into_inner).acknowledged_batches(&place);
+            batches >= FEWEST_RECORDS / 2
+                && self.transactions.as_ref().is_none_or(|load| load.confirmed().0 as u64 > FEWEST_COMMITS)
+        };
+        let (began, longest) = (time::now(), duration + self.target.patience() / 2);
+        let work = async {
+            while began.elapsed() < duration || began.elapsed() < longest && !has_enough() {
+                time::sleep(PAUSE).await;
+            }
+            Ok(())
+        };
+        self.target.options.within(2 * longest, work).await
     }
 
     /// Lets all clients finish, if the cluster is healthy again, and reads everything back.

@@ -65,13 +65,19 @@ impl<'a> Group<'a> {
     /// Sends a member's heartbeats until something goes wrong.
     async fn follow(&self, member: Option<&mut Named>) -> Unmet {
         let Some((name, member)) = member else { return std::future::pending().await };
+        let mut last_error = None;
         loop {
             time::sleep_until(member.due()).await;
             let partitions = match member.beat().await {
                 Ok(Change::Assigned(partitions)) => partitions,
                 Ok(Change::Lost) => BTreeSet::new(),
                 Ok(Change::None) => continue,
-                Err(error) if error.is_retriable() => continue,
+                Err(error) if error.is_retriable() => {
+                    if last_error.replace(error.clone()).as_ref() != Some(&error) {
+                        self.probe.say(name, &format!("tries to join or to stay: {error}"));
+                    }
+                    continue;
+                }
                 Err(error) => return error.into(),
             };
             self.probe.say(name, &format!("owns the partitions {partitions:?}"));
@@ -177,6 +183,7 @@ pub(super) async fn sharing(probe: Probe, protocol: Protocol) -> Checked {
     group.settle(&mut first, None, patience).await?;
     let former = first.1.epoch();
     group.settle(&mut first, Some(&mut second), patience).await?;
+    require!(second.1.epoch() > former, "a partition has moved without a new epoch");
     let moved = group.owned().get(second.0).and_then(|partitions| partitions.first().copied()).unwrap_or(0);
     group.commit((second.0, second.1.name(), second.1.epoch()), moved, 7).await?.map_or(Ok(()), Err)?;
     let refusal = group.commit((first.0, first.1.name(), former), moved, 3).await?;
@@ -200,7 +207,6 @@ pub(super) async fn static_member(probe: Probe) -> Checked {
     group.owned().clear();
     probe.say(new.0, "joins with the same instance id");
     group.settle(&mut new, None, patience).await?;
-    // A heartbeat that was dropped may still hold its connection.
     let answer = old.1.beat().await;
     probe.say(
         old.0,

@@ -164,7 +164,7 @@ impl TransactionLoad {
     }
 
     /// The numbers of commits and aborts that were confirmed so far.
-    pub(crate) fn confirmed(&self) -> (usize, usize) {
+    pub fn confirmed(&self) -> (usize, usize) {
         self.shared.history().confirmed()
     }
 

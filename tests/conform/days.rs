@@ -1,15 +1,9 @@
-//! `bellwether conform`: a seed always gives the same files, and reports describe the run.
-
-mod support;
+//! `conform --level sim`: a seed always gives the same files, and reports describe the run.
 
 use std::path::Path;
-use std::process::Output;
 
+use crate::conform;
 use crate::support::bellwether;
-
-fn conform(arguments: &[&str]) -> Output {
-    bellwether(["conform"].iter().chain(arguments))
-}
 
 #[test]
 fn a_seed_always_gives_the_same_trace_and_the_oracle_accepts_it() {
@@ -47,7 +41,19 @@ fn the_report_counts_transactions() {
 
 #[test]
 fn usage_errors_exit_with_2() {
-    for wrong in [&["--shard", "3/2"][..], &["--seeds", "0"], &["--level", "moon"], &["--mutant", "no.such-rule"]] {
+    for wrong in [
+        &["--shard", "3/2"][..],
+        &["--seeds", "0"],
+        &["--level", "moon"],
+        &["--mutant", "no.such-rule"],
+        &["--only", "3"],
+        &["--seed", "1", "--only", "answers"],
+        &["--seconds", "3"],
+        &["--kill-cmd", "true", "--start-cmd", "true"],
+        &["--level", "cluster", "--seeds", "3"],
+        &["--level", "cluster", "--only", "everything"],
+        &["--html", "no/such/folder/page.html"],
+    ] {
         assert_eq!(conform(wrong).status.code(), Some(2), "{wrong:?}");
     }
 }
@@ -60,4 +66,31 @@ fn the_day_that_detects_a_mutant_is_kept() {
     let judged = bellwether([Path::new("validate"), &dir.path().join(format!("{rule}.ndjson"))]);
     assert_eq!(judged.status.code(), Some(1));
     assert!(String::from_utf8_lossy(&judged.stdout).contains(rule));
+}
+
+#[test]
+fn a_passing_run_names_its_faults_in_each_report() {
+    let dir = tempfile::tempdir().unwrap();
+    let [xml, page] = ["report.xml", "report.html"].map(|name| dir.path().join(name).to_str().unwrap().to_owned());
+    let output = conform(&["--restarts", "--seeds", "2", "--lasts", "2000", "--junit", &xml, "--html", &page]);
+    let said = String::from_utf8_lossy(&output.stdout);
+    assert!(
+        output.status.success() && said.lines().any(|line| line.starts_with("they had ") && line.contains("kills (")),
+        "{said}"
+    );
+    assert!(std::fs::read_to_string(xml).unwrap().contains(r#"tests="2""#));
+    let page = std::fs::read_to_string(page).unwrap();
+    assert!(["fault", "leader", "operations"].iter().all(|class| page.contains(&format!("class=\"{class}\""))));
+}
+
+#[test]
+#[cfg(feature = "mutants")]
+fn a_failed_day_shrinks_to_a_few_faults_and_its_command_repeats_it() {
+    let report =
+        |arguments: &[&str]| crate::json(&conform(&[arguments, &["--format", "json"]].concat()))["mutants"][0].clone();
+    let caught = report(&["--mutant", "fetch.leader-epoch", "--light"]);
+    assert!(caught["smallest"]["faults"].as_u64().is_some_and(|faults| (1..=5).contains(&faults)), "{caught:#}");
+    let again: Vec<&str> = caught["smallest"]["again"].as_str().unwrap().split(' ').skip(2).collect();
+    assert!(again.contains(&"--only"), "{again:?}");
+    assert_eq!(report(&again)["runs"], 1);
 }

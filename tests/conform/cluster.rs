@@ -1,0 +1,74 @@
+//! `conform --level cluster`: our processes under the suite's load, with their traces.
+
+use crate::{check, ids, judged};
+
+#[test]
+fn nodes_are_killed_stopped_and_paused_and_their_traces_are_accepted() {
+    let report = judged(0, &["--level", "cluster", "--only", "histories.nodes", "--seconds", "1"]);
+    assert_eq!(ids(&report, "passed").len(), 9, "{report:#}");
+    assert_eq!(report["histories"][0]["faults"], serde_json::json!({"kills": 1, "clean stops": 1, "pauses": 1}));
+    assert!(check(&report, "cluster.traces")["why"].as_str().unwrap().ends_with("events of 8 processes accepted"));
+}
+
+mod deep {
+    use super::*;
+
+    #[test]
+    #[cfg(feature = "mutants")]
+    fn a_mutant_is_rejected_and_its_files_are_kept() {
+        let (dir, rule) = (tempfile::tempdir().unwrap(), "acks.all-high-watermark");
+        let out = dir.path().to_str().unwrap();
+        let report = judged(
+            1,
+            &[
+                "--level",
+                "cluster",
+                "--only",
+                "histories.calm.records",
+                "--seconds",
+                "1",
+                "--mutant",
+                rule,
+                "--out",
+                out,
+            ],
+        );
+        assert!(
+            check(&report, "cluster.traces")["why"].as_str().unwrap().contains(rule) && report["kept"] == out,
+            "{report:#}"
+        );
+    }
+
+    #[test]
+    fn an_upgrade_replaces_each_process_by_this_program() {
+        let dir = tempfile::tempdir().unwrap();
+        let (old, starts) = (dir.path().join("old"), dir.path().join("starts"));
+        let script =
+            format!("#!/bin/sh\necho >> '{}'\nexec '{}' \"$@\"\n", starts.display(), crate::support::BELLWETHER);
+        // A file that this process has had open for writing may be too busy to run.
+        crate::support::run(
+            std::process::Command::new("sh")
+                .args(["-c", r#"printf %s "$1" > "$0" && chmod 755 "$0""#])
+                .arg(&old)
+                .arg(script),
+        );
+        let report = judged(
+            0,
+            &[
+                "--level",
+                "cluster",
+                "--only",
+                "histories.upgrade",
+                "--seconds",
+                "2",
+                "--upgrade-from",
+                old.to_str().unwrap(),
+            ],
+        );
+        assert_eq!(
+            (std::fs::read(starts).unwrap().len(), &report["histories"][0]["faults"]["upgraded nodes"]),
+            (6, &6.into())
+        );
+        assert!(check(&report, "cluster.traces")["why"].as_str().unwrap().ends_with("events of 12 processes accepted"));
+    }
+}
