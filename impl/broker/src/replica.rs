@@ -137,6 +137,8 @@ impl Replica {
         settings.flush.announce(&outbox);
         let mut log = log;
         log.set_config(settings.log_of(random()));
+        // After a crash of the process, the tail may still be only in the page cache.
+        let unflushed = log.end_offset().saturating_sub(log.recovery_point()).max(0).unsigned_abs();
         let inner = Inner {
             partition,
             log,
@@ -148,7 +150,7 @@ impl Replica {
             caught_up: false,
             cleaned,
             uncleanable: false,
-            unflushed: 0,
+            unflushed,
             flushed_at: 0,
             ticking: false,
             flushing: false,

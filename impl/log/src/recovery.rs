@@ -284,7 +284,10 @@ fn epochs(files: &Files, scan: &Scan, said: EpochCache, start: i64, end: i64) ->
         cache = EpochCache::default();
         for header in files.headers(start) {
             let header = header?;
-            cache.assign(header.leader_epoch, header.base_offset);
+            // Compaction keeps the first batch of each epoch, but that of the oldest may have been deleted since. If an
+            // epoch begins too early, a follower fetches more again. Too late, it could keep records that differ.
+            let begins = if cache.latest().is_none() && start > 0 { start } else { header.base_offset };
+            cache.assign(header.leader_epoch, begins);
         }
     }
     cache.truncate_start(start);

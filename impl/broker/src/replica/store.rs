@@ -295,7 +295,7 @@ impl Store {
             text::write_offsets(known.into_iter())
         };
         let texts = [all(|p| p.high_watermark), all(|p| p.recovery_point), some(|p| p.log_start), some(|p| p.cleaned)];
-        let mut written = self.written.lock();
+        let (mut written, mut has_changed) = (self.written.lock(), false);
         self.outdated.store(true, Ordering::Relaxed);
         for (name, (text, written)) in CHECKPOINTS.iter().zip(texts.into_iter().zip(written.iter_mut())) {
             if text == *written {
@@ -303,7 +303,12 @@ impl Store {
             }
             let path = dir.join(name);
             replace(&path, text.as_bytes()).map_err(|source| LogError::Io { path, source })?;
-            *written = text;
+            (*written, has_changed) = (text, true);
+        }
+        if has_changed {
+            // Otherwise a power failure could bring back the old files, and with them records that were deleted.
+            let sync = || fs::File::open(dir)?.sync_all();
+            spare::with_spare_fd(sync).map_err(|source| LogError::Io { path: dir.clone(), source })?;
         }
         self.outdated.store(false, Ordering::Relaxed);
         Ok(())

@@ -272,6 +272,22 @@ fn names(dir: &Path) -> BTreeSet<String> {
 }
 
 #[test]
+fn epochs_that_are_rebuilt_from_the_batches_begin_at_the_start_of_the_log() {
+    let dir = TempDir::new().expect("a folder");
+    let (mut log, _) = reopen(dir.path(), 0);
+    let (mut reference, keys) = (Reference::default(), [(1, false)]);
+    for _ in 0..20 {
+        reference.append(&mut log, &keyed(&keys, Codec::None, None, 0), &keys, 0, 3);
+    }
+    clean(&mut log, 0, i64::MAX, at(7)).expect("cleans");
+    assert!(content(&log).iter().all(|(header, _)| header.base_offset != 1));
+    drop(log);
+    let (_, recovery) =
+        Log::open_at(dir.path(), SMALL, Checkpoints { recovery_point: 0, log_start: 1 }).expect("opens");
+    assert_eq!(recovery.epochs, [(3, 1)]);
+}
+
+#[test]
 fn a_crash_at_any_step_loses_no_records_and_leaves_no_files() {
     let mut starts = [0, 0];
     for points in 0.. {
