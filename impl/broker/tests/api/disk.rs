@@ -84,20 +84,18 @@ async fn records_are_acknowledged_only_if_they_can_be_flushed() {
     let request = IncrementalAlterConfigsRequest::default().with_resources(vec![topic.with_configs(vec![flush])]);
     let ResponseKind::IncrementalAlterConfigs(answer) = client.call(1, request).await else { panic!("wrong response") };
     assert_eq!(answer.responses[0].error_code, 0);
+    // Metadata is applied in order. Without the setting, the next records would begin a segment with files of its own.
+    assert_eq!(client.create("later", 1, 1).await, 0);
+    assert_eq!(Client::to_leader(&cluster, "later", 0).await.produce("later", 0, -1, values(&["a"])).await.0, 0);
     // The first flush must open this file.
     let index = dir.path().join("bad-0/00000000000000000000.index");
     fs::remove_file(index).unwrap();
-    // The configuration takes effect soon.
-    let mut acknowledged = 1;
-    while client.produce("bad", 0, -1, values(&["a"])).await.0 == 0 {
-        acknowledged += 1;
-        assert!(acknowledged < 1_000, "nothing is flushed");
-    }
+    assert_eq!(client.produce("bad", 0, -1, values(&["a"])).await.0, STORAGE);
     assert_one_is_offline(cluster, client, dir.path()).await;
     let cluster = start(1, &config).await;
     let leader = Client::to_leader(&cluster, "bad", 0).await;
-    let found = leader.read("bad", 0, acknowledged).await;
-    assert!(found.len() >= acknowledged && found.iter().all(|value| value == "a"), "{found:?}");
+    let found = leader.read("bad", 0, 1).await;
+    assert!(!found.is_empty() && found.iter().all(|value| value == "a"), "{found:?}");
     cluster.shutdown().await;
 }
 
