@@ -6,6 +6,7 @@ mod expected;
 mod mutants;
 mod outside;
 mod pages;
+mod parts;
 mod report;
 mod results;
 
@@ -26,7 +27,8 @@ use crate::report::{print, save};
 /// By default, each seed is a "bad day" of ten simulated seconds: producers, consumers, groups and an operator use three
 /// brokers and one, three or five controllers while processes are killed, machines lose power, links are cut and clocks
 /// jump. The model must explain every step, and no client may see an anomaly. The same seed always produces the same
-/// day. Some days have transactions too.
+/// day. Some days have transactions too. Without options that choose days, the run has three more parts in simulated
+/// time: Apache Kafka's recorded answers, Kafka's promises, and audits that check every field of lookups and fetches.
 ///
 /// With --bootstrap, any cluster is judged from outside, in three parts. Its answers are compared with those of Apache
 /// Kafka; Kafka's promises are checked one by one; and the histories of concurrent clients are searched for anomalies,
@@ -46,8 +48,8 @@ pub struct Args {
     /// Where our own cluster runs [default: sim]
     #[arg(long, value_enum)]
     level: Option<Level>,
-    /// For a real cluster, run only these parts or checks, such as answers or promises.groups. For a simulated day,
-    /// keep only these clients and faults, by their numbers in the report
+    /// Run only these parts: answers, promises, audits or days in simulated time; answers, promises, histories or single
+    /// checks on a real cluster. Numbers keep only those clients and faults of a day
     #[arg(long, value_name = "PART,…", value_delimiter = ',')]
     only: Vec<String>,
     /// Write one trace file per seed to this directory; with --mutant, RULE.ndjson for the day that detects each rule;

@@ -38,7 +38,7 @@ fn own_checks() -> [Check; 2] {
     ]
 }
 
-fn decided(mut check: Check, outcome: Result<Option<String>, String>) -> Check {
+fn decided(mut check: Check, outcome: Decision) -> Check {
     (check.outcome, check.why) = outcome.map_or_else(|why| (Outcome::Failed, Some(why)), |why| (Outcome::Passed, why));
     check
 }
@@ -100,8 +100,11 @@ async fn drive(
     Ok((report, cluster.traces().to_vec()))
 }
 
+/// What a check has counted, or why it fails.
+type Decision = Result<Option<String>, String>;
+
 /// The oracle's verdict, and the diagram of a rejection.
-fn validated(traces: &[PathBuf]) -> anyhow::Result<(Result<Option<String>, String>, Option<Markup>)> {
+fn validated(traces: &[PathBuf]) -> anyhow::Result<(Decision, Option<Markup>)> {
     let run = read_runs(traces)
         .map_err(|error| anyhow::anyhow!("{error}"))?
         .into_iter()

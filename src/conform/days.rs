@@ -10,6 +10,7 @@ use bellwether_broker::Rules;
 use bellwether_sim::{Outcome, Scenario, Size, USUAL_MS, replay, run_days, run_scenario, shrink_freely};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
+use super::parts::{self, PARTS, Task};
 use super::report::{Failure, Report};
 use super::{Args, SHOWN, pages};
 use crate::check::Format;
@@ -47,6 +48,9 @@ pub(super) struct SimArgs {
     /// End the day after this many simulated milliseconds [default: 10000]
     #[arg(long, value_name = "MS")]
     lasts: Option<u64>,
+    /// Stop at the first failure, and do not shrink it
+    #[arg(long)]
+    fail_fast: bool,
     /// Number of threads [default: one per processor]
     #[arg(long, value_name = "N")]
     threads: Option<std::num::NonZeroUsize>,
@@ -94,16 +98,15 @@ impl Clients {
 
 impl SimArgs {
     pub fn are_given(&self) -> bool {
-        let flags = [
-            self.light,
-            self.transactions,
-            self.quorum,
-            self.restarts,
-            self.twice,
-            self.shard.is_some(),
-            self.threads.is_some(),
-        ];
-        flags.contains(&true) || self.seeds.or(self.seed).or(self.lasts).is_some()
+        self.choose_days() || self.fail_fast || self.threads.is_some()
+    }
+
+    /// Whether any option is about particular days.
+    fn choose_days(&self) -> bool {
+        self.clients() != Clients::Full
+            || self.twice
+            || self.shard.is_some()
+            || self.seeds.or(self.seed).or(self.lasts).is_some()
     }
 
     pub fn clients(&self) -> Clients {
@@ -116,9 +119,10 @@ impl SimArgs {
         }
     }
 
-    fn seeds(&self) -> Vec<u64> {
+    /// `usual` is their number without --seed and --seeds.
+    fn seeds(&self, usual: u64) -> Vec<u64> {
         let first = self.seed.unwrap_or(1);
-        let count = self.seeds.unwrap_or(if self.seed.is_some() { 1 } else { 100 });
+        let count = self.seeds.unwrap_or(if self.seed.is_some() { 1 } else { usual });
         let (part, of) = self.shard.unwrap_or((1, 1));
         (first..first.saturating_add(count)).filter(|seed| seed % of == part % of).collect()
     }
@@ -138,9 +142,12 @@ pub(super) struct Days<'a> {
 
 impl Days<'_> {
     pub fn new(args: &Args, clients: Clients) -> anyhow::Result<Days<'_>> {
-        anyhow::ensure!(args.only.is_empty() || args.sim.seed.is_some(), "--only needs --seed");
+        if args.only.iter().all(|part| PARTS.contains(&part.as_str())) {
+            return Ok(Days { args: &args.sim, clients, only: Vec::new() });
+        }
         let number = |part: &String| {
-            part.parse().with_context(|| format!("--only: '{part}' is not the number of a client or a fault"))
+            part.parse()
+                .with_context(|| format!("--only: '{part}' is neither one of {} nor a number", PARTS.join(", ")))
         };
         Ok(Days { args: &args.sim, clients, only: args.only.iter().map(number).collect::<Result<_, _>>()? })
     }
@@ -194,9 +201,21 @@ pub(super) fn run(args: &Args, stop: &AtomicBool) -> anyhow::Result<ExitCode> {
     if let Some(dir) = &args.out {
         std::fs::create_dir_all(dir).with_context(|| format!("--out {}", dir.display()))?;
     }
-    let (begun, seeds, days) = (Instant::now(), args.sim.seeds(), Days::new(args, args.sim.clients())?);
-    let bar = progress_bar(args.format, seeds.len());
-    let mut report = Report::new(seeds.len(), args.sim.clients());
+    let (begun, days, fail_fast) = (Instant::now(), Days::new(args, args.sim.clients())?, args.sim.fail_fast);
+    anyhow::ensure!(days.only.is_empty() || args.sim.seed.is_some(), "--only with numbers needs --seed");
+    let parts: Vec<&str> = match (args.only.is_empty(), args.sim.choose_days()) {
+        (true, false) => PARTS.into(),
+        (false, _) if days.only.is_empty() => args.only.iter().map(String::as_str).collect(),
+        _ => vec!["days"],
+    };
+    let tasks = Task::all(&parts, |usual| args.sim.seeds(usual));
+    let mut seeds = if parts.contains(&"days") { args.sim.seeds(100) } else { Vec::new() };
+    let bar = progress_bar(args.format, tasks.len() + seeds.len());
+    let mut report = Report::new((seeds.len(), tasks.len()), args.sim.clients());
+    report.tasks = parts::run(&tasks, args.sim.threads(), fail_fast, args.out.as_deref(), stop, || bar.inc(1));
+    if fail_fast && report.has_failed() {
+        seeds.clear();
+    }
     let (mut unwritten, mut next) = (None, seeds.iter().copied());
     run_days(
         &seeds,
@@ -216,10 +235,10 @@ pub(super) fn run(args: &Args, stop: &AtomicBool) -> anyhow::Result<ExitCode> {
             let seed = next.next().unwrap_or_default();
             report.add(seed, &scenario, &outcome, &activity);
             if outcome.complaint().is_some() {
-                let rules = (report.failures.len() < SHOWN).then(Rules::all);
+                let rules = (report.failures.len() < SHOWN && !fail_fast).then(Rules::all);
                 report.failures.push(days.failure(seed, scenario, outcome, rules));
             }
-            true
+            !(fail_fast && report.has_failed())
         },
     );
     bar.finish_and_clear();
@@ -236,7 +255,7 @@ pub(super) fn progress_bar(format: Format, days: usize) -> ProgressBar {
     let shown = format == Format::Human && std::io::stderr().is_terminal();
     let target = if shown { ProgressDrawTarget::stderr() } else { ProgressDrawTarget::hidden() };
     let bar = ProgressBar::with_draw_target(Some(days as u64), target);
-    if let Ok(style) = ProgressStyle::with_template("{spinner} {elapsed} {pos} of {len} days {msg}") {
+    if let Ok(style) = ProgressStyle::with_template("{spinner} {elapsed} {pos} of {len} {msg}") {
         bar.set_style(style);
     }
     bar

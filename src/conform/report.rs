@@ -14,6 +14,7 @@ use bellwether_workload::history::TransactionCounts;
 use serde_json::{Value, json};
 
 use super::days::Clients;
+use super::parts::{Done, PARTS};
 use super::{SHOWN, counted};
 use crate::report::junit::{Case, CaseResult, junit};
 
@@ -31,8 +32,10 @@ pub(super) struct Failure {
 }
 
 pub(super) struct Report {
-    /// The number of days requested.
+    /// The numbers of days and of other tasks that were requested.
     wanted: usize,
+    wanted_tasks: usize,
+    pub tasks: Vec<Done>,
     clients: Clients,
     pub failures: Vec<Failure>,
     seeds: Vec<u64>,
@@ -49,9 +52,11 @@ pub(super) struct Report {
 }
 
 impl Report {
-    pub fn new(wanted: usize, clients: Clients) -> Report {
+    pub fn new((wanted, wanted_tasks): (usize, usize), clients: Clients) -> Report {
         Report {
             wanted,
+            wanted_tasks,
+            tasks: Vec::new(),
             clients,
             failures: Vec::new(),
             seeds: Vec::new(),
@@ -100,10 +105,18 @@ impl Report {
         situations
     }
 
+    pub fn has_failed(&self) -> bool {
+        !self.failures.is_empty() || self.tasks.iter().any(|done| done.outcome.is_err())
+    }
+
+    fn is_complete(&self) -> bool {
+        self.runs == self.wanted && self.tasks.len() == self.wanted_tasks
+    }
+
     pub fn exit_code(&self) -> ExitCode {
-        if !self.failures.is_empty() {
+        if self.has_failed() {
             ExitCode::from(1)
-        } else if self.runs < self.wanted {
+        } else if !self.is_complete() {
             ExitCode::from(3)
         } else {
             ExitCode::from(u8::from(!self.missing().is_empty()))
@@ -111,7 +124,7 @@ impl Report {
     }
 
     fn ok(&self) -> bool {
-        self.failures.is_empty() && self.runs == self.wanted && self.missing().is_empty()
+        !self.has_failed() && self.is_complete() && self.missing().is_empty()
     }
 
     pub fn json(&self) -> Value {
@@ -127,6 +140,10 @@ impl Report {
                 "again": failure.again, "findings": failure.outcome.findings,
             })
         });
+        let check = |Done { task, outcome }: &Done| {
+            let result = if outcome.is_ok() { "passed" } else { "failed" };
+            json!({"id": task.name(), "result": result, "why": outcome.as_ref().err(), "again": task.again()})
+        };
         json!({
             "command": "conform",
             "ok": self.ok(),
@@ -142,6 +159,7 @@ impl Report {
             "faults": self.faults,
             "transactions": self.transactions,
             "coverage": {"actions": self.coverage.actions, "missing": self.missing()},
+            "checks": Vec::from_iter(self.tasks.iter().map(check)),
             "mutants": [],
         })
     }
@@ -155,10 +173,14 @@ impl Report {
             };
             case(format!("seed {seed}"), failure.map_or(CaseResult::Passed, failed))
         };
-        let mut cases: Vec<Case> = self.seeds.iter().map(day).collect();
+        let task = |Done { task, outcome }: &Done| {
+            let failed = |why: &String| CaseResult::Failed(why.clone(), task.again());
+            case(task.name(), outcome.as_ref().map_or_else(failed, |_| CaseResult::Passed))
+        };
+        let mut cases: Vec<Case> = self.tasks.iter().map(task).chain(self.seeds.iter().map(day)).collect();
         let missing = self.missing().into_iter().map(|situation| format!("there was never {situation}"));
         cases.extend(missing.map(|why| case(why.clone(), CaseResult::Failed(why, String::new()))));
-        if self.runs < self.wanted {
+        if !self.is_complete() {
             cases.push(case("the other seeds".into(), CaseResult::Error("the run was stopped".into())));
         }
         junit("bellwether conform", &cases, self.duration)
@@ -174,6 +196,30 @@ impl Report {
 
     /// What was run, and what was not.
     pub fn summary(&self) -> String {
+        self.of_tasks() + &if self.wanted > 0 { self.of_days() } else { String::new() }
+    }
+
+    fn of_tasks(&self) -> String {
+        let mut out = String::new();
+        for (task, why) in self.tasks.iter().filter_map(|done| Some((done.task, done.outcome.as_ref().err()?))) {
+            let _ = writeln!(out, "{} FAILED: {why}\n  to reproduce: {}", task.name(), task.again());
+        }
+        for part in PARTS {
+            let own = || self.tasks.iter().filter(|done| done.task.part() == part);
+            let (passed, all) = (own().filter(|done| done.outcome.is_ok()).count(), own().count());
+            let _ = match own().flat_map(|done| &done.outcome).sum::<usize>() {
+                _ if all == 0 => Ok(()),
+                0 => writeln!(out, "{part}: {passed} of {all} runs passed"),
+                answers => writeln!(out, "{part}: {passed} of {all} scripts passed, with {answers} answers"),
+            };
+        }
+        if self.tasks.len() < self.wanted_tasks {
+            out += "INCOMPLETE: stopped before all parts had run\n";
+        }
+        out
+    }
+
+    fn of_days(&self) -> String {
         let (mut out, failed, runs) = (String::new(), self.failures.len(), self.runs);
         let _ = writeln!(
             out,

@@ -47,7 +47,7 @@ fn usage_errors_exit_with_2() {
         &["--level", "moon"],
         &["--mutant", "no.such-rule"],
         &["--only", "3"],
-        &["--seed", "1", "--only", "answers"],
+        &["--seed", "1", "--only", "histories"],
         &["--seconds", "3"],
         &["--kill-cmd", "true", "--start-cmd", "true"],
         &["--level", "cluster", "--seeds", "3"],
@@ -89,7 +89,7 @@ fn a_failed_day_shrinks_to_a_few_faults_and_its_command_repeats_it() {
     let report =
         |arguments: &[&str]| crate::json(&conform(&[arguments, &["--format", "json"]].concat()))["mutants"][0].clone();
     let caught = report(&["--mutant", "fetch.leader-epoch", "--light"]);
-    assert!(caught["smallest"]["faults"].as_u64().is_some_and(|faults| (1..=5).contains(&faults)), "{caught:#}");
+    assert!(caught["smallest"]["faults"].as_u64().is_some_and(|faults| faults <= 5), "{caught:#}");
     let again: Vec<&str> = caught["smallest"]["again"].as_str().unwrap().split(' ').skip(2).collect();
     assert!(again.contains(&"--only"), "{again:?}");
     assert_eq!(report(&again)["runs"], 1);

@@ -1,4 +1,4 @@
-// Opens the pages of `check`, `guarantees`, `validate` and `spec`, and the Explorer, in Chromium.
+// Opens the pages of `check`, `guarantees`, `validate`, `conform` and `spec`, and the Explorer, in Chromium.
 // With SCREENSHOTS=DIR, saves pictures.
 
 import assert from "node:assert/strict";
@@ -88,6 +88,29 @@ test("the answers for a configuration lead to their examples and findings", asyn
   await picture(page, "guarantees-example");
   await page.getByRole("link", { name: "See the finding." }).first().click();
   assert.match(await page.locator("h2:target + p").innerText(), /is then elected again/);
+});
+
+test("a passing run of simulated days has a time line with its faults", async (t) => {
+  const page = await written(t, ["conform", "--seed", "3"], 0, "days.html");
+  assert.match(await page.locator("main").innerText(), /1 of 1 traces accepted/);
+  assert.match(await page.locator("svg.timeline").textContent() ?? "", /node 1/);
+  await picture(page, "conform-days");
+});
+
+test("a failed check of a cluster leads to its diagram", async (t) => {
+  const broker = spawn(BELLWETHER, "broker --listen 127.0.0.1:0 --format json -c group.max.size=1".split(" "));
+  t.after(() => broker.kill("SIGKILL"));
+  const { value: line } = await createInterface(broker.stdout)[Symbol.asyncIterator]().next();
+  const [id, address] = ["promises.groups.classic", JSON.parse(line).bootstrap];
+  const args = ["conform", "--bootstrap", address, "--seconds", "4", "--patience", "5", "--only", `${id},histories.requests.records`];
+  const page = await written(t, args, 1, "cluster.html");
+  await picture(page, "conform-cluster");
+  await page.getByRole("link", { name: "failed" }).first().click();
+  assert.equal(await page.locator("h2:target").innerText(), `${id} failed`);
+  assert.match(await page.locator("g.step").first().textContent() ?? "", /member 1 owns/);
+  assert.match(await page.locator(".wrong").innerText(), /GROUP_MAX_SIZE_REACHED/);
+  assert.deepEqual(await cutOff(page), []);
+  assert.match(await page.locator("svg.timeline").textContent() ?? "", /requests-records-0.*producer 0/s);
 });
 
 test("the specs lead from their summary to each rule's diagram", async (t) => {

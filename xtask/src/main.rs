@@ -30,6 +30,7 @@ cargo xtask answers …    compare our broker's answers with Apache Kafka's; `--
                          `--help`
 cargo xtask systems …    run the conformance suite on Apache Kafka and other systems, and write docs/systems.md; see
                          `--help`. Needs a JDK, Maven, Go and Python 3
+cargo xtask power …      put mistakes into a copy of the broker, and count those that `conform` catches; see `--help`
 cargo xtask dist         build the static binary target/dist/bellwether and check its size; `--target TARGET` builds for
                          another platform, `--quick` links a larger one from the tests' build
 cargo xtask image        write the container image, from that binary, from `--quick` or from each `--binary FILE`;
@@ -66,6 +67,7 @@ fn dispatch() -> Result<bool, String> {
         ["recipes", options @ ..] => recipes(options),
         ["answers", options @ ..] => answers(options),
         ["systems", options @ ..] => systems(options),
+        ["power", options @ ..] => power(options),
         ["dist", options @ ..] => dist::dist(&root(), options),
         ["image", options @ ..] => image::image(&root(), options),
         ["packages", options @ ..] => packages::packages(&root(), options),
@@ -123,6 +125,12 @@ fn answers(options: &[&str]) -> Result<bool, String> {
 /// Builds the broker, and runs its conformance suite on other systems. Exit code 1 means a failure that is not known.
 fn systems(options: &[&str]) -> Result<bool, String> {
     Ok(build::everything()? && told("bellwether-systems", build::BUILT, options)?)
+}
+
+/// Exit code 1 means that too few mistakes were caught.
+fn power(options: &[&str]) -> Result<bool, String> {
+    Ok(run("cargo build --quiet --package bellwether-power --target-dir target")?
+        && told("bellwether-power", "target/debug", options)?)
 }
 
 /// Builds the broker, then tests all clients against it. Exit code 1 means that a client failed, 2 that something is

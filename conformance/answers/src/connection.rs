@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use bellwether_client::raw::{RawConnection, is_closed};
 
+use crate::host::{self, Call};
 use crate::value::Value;
 use crate::{codec, schema};
 
@@ -14,14 +15,33 @@ pub const PATIENCE: Duration = Duration::from_secs(60);
 /// A connection.
 #[derive(Debug)]
 pub struct Connection {
-    raw: RawConnection,
+    transport: Transport,
     sent: i32,
+}
+
+#[derive(Debug)]
+enum Transport {
+    Real(RawConnection),
+    /// Its number in the world, and the timeout.
+    Simulated(usize, Duration),
+}
+
+impl Drop for Connection {
+    fn drop(&mut self) {
+        if let Transport::Simulated(number, _) = self.transport {
+            host::call(|| Call::Close(number));
+        }
+    }
 }
 
 impl Connection {
     /// Connects to `host:port`. `timeout` also applies to each response.
     pub fn open(address: &str, timeout: Duration) -> io::Result<Connection> {
-        Ok(Connection { raw: RawConnection::connect(address, timeout)?, sent: 0 })
+        let transport = match host::call(|| Call::Connect(address.to_owned())) {
+            Some(outcome) => Transport::Simulated(outcome?.connection, timeout),
+            None => Transport::Real(RawConnection::connect(address, timeout)?),
+        };
+        Ok(Connection { transport, sent: 0 })
     }
 
     /// Sends a request, and returns the correlation id of its response.
@@ -33,7 +53,10 @@ impl Connection {
         frame.extend(b"\0\x07answers");
         frame.extend(flexible.then_some(0));
         frame.extend(body);
-        self.raw.write_frame(&frame)?;
+        match &mut self.transport {
+            Transport::Real(raw) => raw.write_frame(&frame)?,
+            Transport::Simulated(number, _) => drop(host::call(|| Call::Write(*number, frame)).transpose()?),
+        }
         Ok(self.sent)
     }
 
@@ -53,9 +76,14 @@ impl Connection {
     /// Reads the next response: its correlation id, and the remaining bytes. None if the broker has closed the
     /// connection.
     pub fn receive(&mut self) -> io::Result<Option<(i32, Vec<u8>)>> {
-        let frame = match self.raw.read_frame() {
-            Err(error) if is_closed(&error) => None,
-            frame => frame?,
+        let frame = match &mut self.transport {
+            Transport::Real(raw) => match raw.read_frame() {
+                Err(error) if is_closed(&error) => None,
+                frame => frame?.map(Vec::from),
+            },
+            Transport::Simulated(number, timeout) => {
+                host::call(|| Call::Read(*number, *timeout)).transpose()?.and_then(|outcome| outcome.frame)
+            }
         };
         let Some(frame) = frame else { return Ok(None) };
         let (id, rest) = frame.split_first_chunk().ok_or(io::ErrorKind::InvalidData)?;

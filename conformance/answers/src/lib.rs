@@ -5,8 +5,10 @@
 //! scripts to a broker and compares. This crate has its own protocol schema, generated from Kafka's definitions, so it
 //! also detects mistakes in the broker's codec.
 
+mod archive;
 mod codec;
 mod connection;
+mod host;
 mod nodes;
 mod normal;
 mod play;
@@ -16,6 +18,7 @@ mod records;
 mod schema;
 mod script;
 mod session;
+pub mod simulated;
 mod suite;
 mod value;
 

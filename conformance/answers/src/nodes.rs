@@ -51,7 +51,12 @@ impl Shape {
         }
     }
 
-    fn brokers(self) -> &'static [i32] {
+    /// All nodes, the controller first.
+    pub(crate) fn nodes(self) -> &'static [i32] {
+        if self == Shape::One { &[1] } else { &[100, 1, 2, 3] }
+    }
+
+    pub(crate) fn brokers(self) -> &'static [i32] {
         if self == Shape::One { &[1] } else { &[1, 2, 3] }
     }
 }
@@ -73,6 +78,34 @@ offsets.topic.replication.factor=3
 replica.lag.time.max.ms=2000
 replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector
 ";
+
+/// A node's configuration file, given its own address and that of the controller.
+pub(crate) fn configuration(
+    shape: Shape,
+    node: i32,
+    (own, controller): (&str, &str),
+    logs: &str,
+    more: &str,
+) -> String {
+    let (roles, listeners) = match (shape, node) {
+        (Shape::One, _) => ("broker,controller", format!("PLAINTEXT://{own},CONTROLLER://{controller}")),
+        (_, 100) => ("controller", format!("CONTROLLER://{controller}")),
+        _ => ("broker", format!("PLAINTEXT://{own}")),
+    };
+    let special = if shape == Shape::One { ONE.to_owned() } else { format!("{THREE}broker.rack=r{node}\n") };
+    format!(
+        "node.id={node}\nprocess.roles={roles}\ncontroller.quorum.voters={}@{controller}\nlisteners={listeners}\n\
+         controller.listener.names=CONTROLLER\nlog.dirs={logs}\n{COMMON}{special}{more}",
+        shape.nodes()[0]
+    )
+}
+
+/// Whether the broker at an address lists all of these.
+pub(crate) fn knows_all(address: &str, brokers: &[i32]) -> bool {
+    let metadata = ask(address, "Metadata", 12, &Value::Map(vec![("topics".into(), Value::List(Vec::new()))]));
+    metadata
+        .is_ok_and(|metadata| brokers.iter().all(|broker| metadata.at(&format!("brokers.nodeId={broker}")).is_some()))
+}
 
 /// A running cluster. Dropping it kills its processes.
 #[derive(Debug)]
@@ -97,13 +130,10 @@ impl Cluster {
 
     /// Like [`Cluster::start`], with more lines at the end of each node's configuration file.
     pub(crate) fn start_with(system: &System, shape: Shape, properties: &str) -> anyhow::Result<Cluster> {
-        let nodes = match shape {
-            Shape::One => &[1][..],
-            Shape::Three => &[100, 1, 2, 3],
-        };
+        let nodes = shape.nodes();
         let reserved = Ports::reserve(2 * nodes.len())?;
         let ports: Vec<u16> = reserved.numbers().collect();
-        let controller = format!("{}@127.0.0.1:{}", nodes[0], ports[0]);
+        let controller = format!("127.0.0.1:{}", ports[0]);
         let mut cluster = Cluster {
             system: system.clone(),
             shape,
@@ -116,21 +146,8 @@ impl Cluster {
         };
         let mut formats = Vec::new();
         for node in nodes {
-            let own = cluster.ports[node];
-            let (roles, listeners) = match (shape, node) {
-                (Shape::One, _) => {
-                    ("broker,controller", format!("PLAINTEXT://127.0.0.1:{own},CONTROLLER://127.0.0.1:{}", ports[0]))
-                }
-                (_, 100) => ("controller", format!("CONTROLLER://127.0.0.1:{}", ports[0])),
-                _ => ("broker", format!("PLAINTEXT://127.0.0.1:{own}")),
-            };
-            let logs = cluster.folder.path().join(format!("logs-{node}"));
-            let special = if shape == Shape::One { ONE.to_owned() } else { format!("{THREE}broker.rack=r{node}\n") };
-            let text = format!(
-                "node.id={node}\nprocess.roles={roles}\ncontroller.quorum.voters={controller}\nlisteners={listeners}\n\
-                 controller.listener.names=CONTROLLER\nlog.dirs={}\n{COMMON}{special}{properties}",
-                logs.display()
-            );
+            let (own, logs) = (cluster.address(*node), cluster.folder.path().join(format!("logs-{node}")));
+            let text = configuration(shape, *node, (&own, &controller), &logs.display().to_string(), properties);
             fs::write(cluster.properties(*node), text)?;
             if let System::Kafka(kafka) = system {
                 formats.push(kafka.format(JVM, &cluster.properties(*node))?);
@@ -238,10 +255,7 @@ impl Cluster {
         if self.silent.is_some() {
             return ask(&self.address(node), "ApiVersions", 3, &crate::software()).is_ok();
         }
-        let metadata =
-            ask(&self.address(node), "Metadata", 12, &Value::Map(vec![("topics".into(), Value::List(Vec::new()))]));
-        let Ok(metadata) = metadata else { return false };
-        brokers.iter().all(|broker| metadata.at(&format!("brokers.nodeId={broker}")).is_some())
+        knows_all(&self.address(node), brokers)
     }
 
     /// Performs a script's action on a node, and returns when it is complete.

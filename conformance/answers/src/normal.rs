@@ -95,7 +95,7 @@ fn unmistakable(value: &Value) -> bool {
 }
 
 fn is_now(time: i64) -> bool {
-    let now = std::time::UNIX_EPOCH.elapsed().map_or(0, |since| since.as_millis() as i64);
+    let now = crate::host::wall_ms();
     (now - NOW..now + NOW).contains(&time)
 }
 

@@ -1,11 +1,13 @@
 //! Plays a script to a fresh cluster, and collects the answers.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use anyhow::{Context as _, anyhow, bail, ensure};
 
 use crate::connection::PATIENCE;
+use crate::host;
 use crate::nodes::Cluster;
+use crate::normal::Kept;
 use crate::script::{Ask, Script, Step};
 use crate::session::{Link, Received, Request, Session, codes, fill, has_succeeded};
 use crate::value::Value;
@@ -41,14 +43,49 @@ pub struct Answer {
     pub said: Value,
 }
 
+/// A fresh cluster, of real processes or of simulated ones. [`Cluster`] describes these functions.
+pub(crate) trait Stage {
+    fn given(&self) -> anyhow::Result<Kept>;
+    fn address(&self, node: i32) -> String;
+    fn running(&self) -> Vec<i32>;
+    fn pause_after_changes(&self) -> Duration;
+    fn act(&mut self, what: &str, node: i32) -> anyhow::Result<()>;
+}
+
+impl Stage for Cluster {
+    fn given(&self) -> anyhow::Result<Kept> {
+        self.given()
+    }
+
+    fn address(&self, node: i32) -> String {
+        self.address(node)
+    }
+
+    fn running(&self) -> Vec<i32> {
+        self.running()
+    }
+
+    fn pause_after_changes(&self) -> Duration {
+        self.pause_after_changes()
+    }
+
+    fn act(&mut self, what: &str, node: i32) -> anyhow::Result<()> {
+        self.act(what, node)
+    }
+}
+
 struct Player<'a> {
-    cluster: &'a mut Cluster,
+    cluster: &'a mut dyn Stage,
     session: Session<'a>,
     answers: Vec<Option<Answer>>,
 }
 
 /// Plays all steps. An error means that the environment or the script is at fault, and includes the last answers.
 pub fn play(script: &Script, cluster: &mut Cluster) -> anyhow::Result<Vec<Answer>> {
+    play_on(script, cluster)
+}
+
+pub(crate) fn play_on(script: &Script, cluster: &mut dyn Stage) -> anyhow::Result<Vec<Answer>> {
     let mut player = Player { session: Session::new(cluster.given()?, PATIENCE), cluster, answers: Vec::new() };
     let played = player.play(script);
     let answers: Vec<_> = player.answers.into_iter().flatten().collect();
@@ -76,7 +113,7 @@ impl<'a> Player<'a> {
     }
 
     fn ask(&mut self, ask: &'a Ask, version: i16) -> anyhow::Result<()> {
-        let began = Instant::now();
+        let began = host::now();
         let place = self.answers.len();
         self.answers.push(None);
         loop {
@@ -94,17 +131,17 @@ impl<'a> Player<'a> {
             }
             // COORDINATOR_LOAD_IN_PROGRESS and COORDINATOR_NOT_AVAILABLE; for a single node also NOT_COORDINATOR.
             let loading = if self.cluster.running().len() == 1 { 14..=16 } else { 14..=15 };
-            if codes(&answer).iter().any(|(_, code)| loading.contains(code)) && began.elapsed() < LOADING {
-                std::thread::sleep(Duration::from_millis(20));
+            if codes(&answer).iter().any(|(_, code)| loading.contains(code)) && host::now() - began < LOADING {
+                host::sleep(Duration::from_millis(20))?;
                 continue;
             }
             if is_awaited {
                 return Ok(());
             }
-            if began.elapsed() > UNTIL {
+            if host::now() - began > UNTIL {
                 bail!("expected an answer with {:?}, but the last one was {answer}", ask.until);
             }
-            std::thread::sleep(Duration::from_millis(20));
+            host::sleep(Duration::from_millis(20))?;
         }
     }
 
@@ -134,18 +171,18 @@ impl<'a> Player<'a> {
         };
         let log = Value::parse("{topics: [{topicName: __cluster_metadata, partitions: [{partitionIndex: 0}]}]}");
         let log = log.map_err(|why| anyhow!("{why}"))?;
-        let (nodes, began) = (self.cluster.running(), Instant::now());
+        let (nodes, began) = (self.cluster.running(), host::now());
         let end = |node: &i32| number(*node, "DescribeQuorum", 0, &log, "topics.0.partitions.0.highWatermark");
         let committed = nodes.iter().find_map(end).unwrap_or(0) - 1;
         for node in nodes {
             let applied = || number(node, "ApiVersions", 3, &crate::software(), "finalizedFeaturesEpoch");
             while applied().is_some_and(|offset| offset < committed) {
-                ensure!(began.elapsed() < UNTIL, "broker {node} does not reach offset {committed} of the metadata");
-                std::thread::sleep(Duration::from_millis(2));
+                ensure!(host::now() - began < UNTIL, "broker {node} does not reach offset {committed} of the metadata");
+                host::sleep(Duration::from_millis(2))?;
             }
         }
         // A broker still has to process the metadata that it has read.
-        std::thread::sleep(self.cluster.pause_after_changes());
+        host::sleep(self.cluster.pause_after_changes())?;
         Ok(())
     }
 }

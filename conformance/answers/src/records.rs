@@ -8,6 +8,7 @@ use bellwether_wire::compression::{Codec, Levels, compress, decompress};
 use bellwether_wire::varint::{put_i64, take_i64};
 
 use crate::codec::{bytes_of, text_of};
+use crate::host::wall_ms;
 use crate::value::Value;
 
 /// Byte positions in a batch.
@@ -50,7 +51,7 @@ fn batch_of(batch: &Value) -> Result<Vec<u8>, String> {
     }
     let number = |name: &str, default: i64| match batch.get(name) {
         None => Ok(default),
-        Some(Value::Text(text)) if text == "now" => Ok(now()),
+        Some(Value::Text(text)) if text == "now" => Ok(wall_ms()),
         Some(value) => value.int().ok_or_else(|| format!("{name}: {value} is not a number")),
     };
     let none = Vec::new();
@@ -146,10 +147,6 @@ fn header_checksum(input: &[u8]) -> u8 {
     hash = (hash ^ hash >> 15).wrapping_mul(p2);
     hash = (hash ^ hash >> 13).wrapping_mul(p3);
     ((hash ^ hash >> 16) >> 8) as u8
-}
-
-fn now() -> i64 {
-    std::time::UNIX_EPOCH.elapsed().map_or(0, |since| since.as_millis() as i64)
 }
 
 /// Encodes a record without its length prefix. Also returns its offset and timestamp deltas.

@@ -7,6 +7,7 @@ use anyhow::{Context as _, anyhow, bail};
 
 use crate::codec::{bytes_of, decode, encode, text_of};
 use crate::connection::Connection;
+use crate::host;
 use crate::normal::{Kept, normal};
 use crate::script::Ask;
 use crate::value::Value;
@@ -71,7 +72,7 @@ impl<'a> Session<'a> {
     }
 
     /// Sends a request. `address` is that of the link's node.
-    pub fn send(&mut self, link: &Link, address: &str, request: Request<'a>) -> anyhow::Result<()> {
+    pub fn send(&mut self, link: &Link, address: &str, mut request: Request<'a>) -> anyhow::Result<()> {
         let Request { sent_as: version, ref body, .. } = request;
         let (key, version, flexible, bytes) = match request.ask.request() {
             Some(message) => {
@@ -80,7 +81,8 @@ impl<'a> Session<'a> {
             None => {
                 let number = |name| body.get(name).and_then(Value::int).unwrap_or(0) as i16;
                 let bytes = bytes_of(body.get("bytes").and_then(Value::text).unwrap_or_default());
-                (number("key"), number("version"), false, bytes)
+                request.version = number("version");
+                (number("key"), request.version, false, bytes)
             }
         };
         let bytes = bytes.map_err(|why| anyhow!("{why}"))?;
@@ -88,7 +90,7 @@ impl<'a> Session<'a> {
             self.connections.insert(link.clone(), (Connection::open(address, self.timeout)?, VecDeque::new()));
         }
         let (connection, waiting) = self.connections.get_mut(link).context("the connection was just opened")?;
-        let asked = Instant::now();
+        let asked = host::now();
         let id = connection.send(key, version, flexible, &bytes)?;
         waiting.push_back(Open { request, id, asked });
         Ok(())
@@ -103,7 +105,9 @@ impl<'a> Session<'a> {
         let silent = ask.api == "Produce" && ask.body.get("acks") == Some(&Value::Int(0));
         let id = if silent { connection.send(18, 0, false, &[])? } else { open.id };
         let frame = match connection.receive() {
-            Err(error) if error.kind() == std::io::ErrorKind::WouldBlock => bail!("no answer in time"),
+            Err(error) if error.kind() == std::io::ErrorKind::WouldBlock => {
+                bail!("'{}' gets no answer in time", ask.sentence)
+            }
             frame => frame?,
         };
         let text = match frame {
@@ -127,7 +131,7 @@ impl<'a> Session<'a> {
         let message = ask.response().context("the request has no definition")?;
         let wait = ["maxWaitMs", "timeoutMs"].iter().find_map(|name| body.get(name)?.int());
         let is_over =
-            |wait: i64| wait >= LONG_WAIT && open.asked.elapsed() >= Duration::from_millis(wait as u64 * 9 / 10);
+            |wait: i64| wait >= LONG_WAIT && host::now() - open.asked >= Duration::from_millis(wait as u64 * 9 / 10);
         let waited = wait.is_some_and(is_over);
         // The ApiVersions response header never has tagged fields (KIP-511), so that clients with unsupported versions
         // can read it.

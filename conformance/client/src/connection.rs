@@ -190,7 +190,7 @@ impl Reply {
 }
 
 /// Splits `host:port`, and removes the brackets around an IPv6 address.
-fn host_and_port(address: &str) -> Result<(&str, u16), ClientError> {
+pub fn host_and_port(address: &str) -> Result<(&str, u16), ClientError> {
     let parts = address.rsplit_once(':').and_then(|(host, port)| Some((host, port.parse().ok()?)));
     let (host, port) = parts.ok_or_else(|| ClientError::Connection {
         address: address.to_owned(),

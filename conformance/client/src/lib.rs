@@ -38,6 +38,8 @@ use bellwether_wire::messages::{InitProducerIdRequest, ListOffsetsRequest, Metad
 use bellwether_wire::{ApiKey, BatchError, RequestKind, ResponseKind, StrBytes, Uuid, WireError};
 
 use connection::Connection;
+#[doc(hidden)]
+pub use connection::host_and_port;
 pub use consumer::{Consumer, Fetched};
 #[doc(hidden)]
 pub use interference::Interference;
@@ -494,7 +496,8 @@ fn spoken(api: ApiKey) -> Option<(i16, i16)> {
         // Version 5 has the group's protocol.
         ApiKey::ListGroups => (0, 5),
         ApiKey::DescribeGroups => (0, 5),
-        ApiKey::ConsumerGroupDescribe | ApiKey::ListTransactions => (0, 0),
+        ApiKey::ConsumerGroupDescribe | ApiKey::ListTransactions | ApiKey::DescribeProducers => (0, 0),
+        ApiKey::OffsetForLeaderEpoch => (3, 4),
         ApiKey::DeleteGroups => (0, 2),
         // The first version with static members (KIP-345).
         ApiKey::JoinGroup => (5, 9),

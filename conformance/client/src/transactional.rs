@@ -46,6 +46,7 @@ pub struct TransactionalProducer {
     /// The partitions that it has added to the open transaction.
     added: BTreeSet<(String, i32)>,
     recent: Vec<Request>,
+    key: Option<Bytes>,
 }
 
 impl TransactionalProducer {
@@ -61,6 +62,7 @@ impl TransactionalProducer {
             sequences: BTreeMap::new(),
             added: BTreeSet::new(),
             recent: Vec::new(),
+            key: None,
         }
     }
 
@@ -78,6 +80,18 @@ impl TransactionalProducer {
         self.added.clear();
         self.enter_epoch(answer.producer_id, answer.producer_epoch);
         Ok(())
+    }
+
+    /// Gives its next records this key.
+    #[doc(hidden)]
+    pub fn set_key(&mut self, key: Bytes) {
+        self.key = Some(key);
+    }
+
+    /// Its producer id.
+    #[doc(hidden)]
+    pub fn id(&self) -> i64 {
+        self.producer_id.0
     }
 
     /// Writes a record in the open transaction, or opens one with it.
@@ -101,7 +115,12 @@ impl TransactionalProducer {
         }
         let sequence = self.sequences.entry(place).or_default();
         let now = i64::try_from(time::wall().as_millis()).unwrap_or(i64::MAX);
-        let batch = batch::build_transactional(&[(None, Some(value), now)], self.producer_id.0, self.epoch, *sequence);
+        let batch = batch::build_transactional(
+            &[(self.key.clone(), Some(value), now)],
+            self.producer_id.0,
+            self.epoch,
+            *sequence,
+        );
         *sequence += 1;
         let timeout = self.route.client().config().request_timeout;
         let body = produce::request((topic, Uuid::nil()), partition, Acks::All, timeout, batch);

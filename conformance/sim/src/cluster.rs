@@ -45,9 +45,17 @@ const SNAPSHOT_LIMITS: [&str; 2] = ["metadata.log.max.record.bytes.between.snaps
 pub(crate) struct Shape {
     pub(crate) quorum: Quorum,
     pub(crate) rules: Rules,
+    /// Settings that replace the usual ones.
+    pub(crate) settings: Vec<(&'static str, &'static str)>,
+    /// Whether the brokers keep their records in memory.
+    pub(crate) in_memory: bool,
 }
 
 impl Shape {
+    pub(crate) fn new(quorum: Quorum, rules: Rules) -> Shape {
+        Shape { quorum, rules, settings: Vec::new(), in_memory: false }
+    }
+
     /// All nodes, the brokers first.
     pub(crate) fn nodes(&self) -> Vec<NodeId> {
         (1..=BROKERS).chain(self.quorum.controllers.iter().copied().filter(|node| *node > BROKERS)).collect()
@@ -124,14 +132,17 @@ impl Cluster {
             rack: Some(format!("rack-{id}")),
             rack_aware_reads: true,
             min_isr: 2,
-            log_dir: Some(if self.new_disks.contains(&id) { "/new" } else { "/data" }.into()),
+            log_dir: (!self.shape.in_memory || !broker)
+                .then(|| if self.new_disks.contains(&id) { "/new" } else { "/data" }.into()),
             rules: self.shape.rules,
             ..Config::default()
         };
         config.test_timeouts();
         let bytes = self.shape.quorum.snapshot_bytes.map(|bytes| bytes.to_string());
         let limits = bytes.iter().flat_map(|bytes| SNAPSHOT_LIMITS.map(|name| (name, bytes.as_str())));
-        for (name, value) in CONFIG.iter().chain(TransactionLoad::BROKER_CONFIG).copied().chain(limits) {
+        for (name, value) in
+            CONFIG.iter().chain(TransactionLoad::BROKER_CONFIG).chain(&self.shape.settings).copied().chain(limits)
+        {
             if let Err(error) = config.set(name, value) {
                 panic!("{name}={value}: {error}");
             }
@@ -217,7 +228,7 @@ impl Cluster {
         })
     }
 
-    async fn shut_down(&mut self, node: NodeId) -> Result<(), String> {
+    pub(crate) async fn shut_down(&mut self, node: NodeId) -> Result<(), String> {
         self.stop(node);
         let begun = time::now();
         while self.running.contains_key(&node) {

@@ -1,21 +1,25 @@
 //! Runs the real broker in simulated time: whole clusters that go through bad days, each generated from a seed.
 
 mod activity;
+mod audit;
 mod batch;
 mod cluster;
 mod day;
 mod diagram;
 mod faults;
 mod mutants;
+mod promises;
 mod quorum;
 mod restarts;
 mod run;
 mod scenario;
+mod scripts;
 mod shrink;
 mod trace;
 mod weather;
 
 pub use activity::Activity;
+pub use audit::audit;
 pub use batch::{
     ENOUGH, ENOUGH_WITH_TRANSACTIONS, SITUATIONS, missing, missing_in_quorum, missing_in_transactions, run_all,
     run_days, run_scenarios,
@@ -23,8 +27,10 @@ pub use batch::{
 pub use day::{Act, Day, Size, What};
 pub use diagram::diagram;
 pub use mutants::UNNOTICED;
+pub use promises::promises;
 pub use quorum::{Quorum, QuorumAct};
 pub use run::{Outcome, replay, run, run_scenario, verify};
 pub use scenario::Scenario;
+pub use scripts::{play_script, scripts};
 pub use shrink::{shrink, shrink_freely, shrink_scenario};
 pub use weather::USUAL_MS;

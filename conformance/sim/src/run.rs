@@ -77,13 +77,17 @@ impl Outcome {
 
 /// Failures and anomalies seen by clients.
 #[derive(Default)]
-struct Seen {
+pub(crate) struct Seen {
     findings: Vec<String>,
     anomalies: BTreeMap<&'static str, u64>,
     transactions: TransactionCounts,
 }
 
 impl Seen {
+    pub(crate) fn of(findings: Vec<String>) -> Seen {
+        Seen { findings, ..Seen::default() }
+    }
+
     fn with(mut self, transactions: &TransactionJudgement) -> Seen {
         for anomaly in &transactions.anomalies {
             self.findings.push(anomaly.to_string());
@@ -113,9 +117,8 @@ pub fn replay(scenario: &Scenario, rules: Rules) -> (Outcome, Activity) {
 }
 
 pub(crate) fn run_day(scenario: &Scenario, rules: Rules, keeps_journal: bool) -> (Outcome, Activity) {
-    simulate(scenario.day.seed, Shape { quorum: scenario.quorum.clone(), rules }, keeps_journal, async |cluster| {
-        let mut seen =
-            live(scenario, cluster).await.unwrap_or_else(|stuck| Seen { findings: vec![stuck], ..Seen::default() });
+    simulate(scenario.day.seed, Shape::new(scenario.quorum.clone(), rules), keeps_journal, async |cluster| {
+        let mut seen = live(scenario, cluster).await.unwrap_or_else(|stuck| Seen::of(vec![stuck]));
         seen.findings.extend(cluster.shut_down_all().await);
         seen
     })
@@ -125,7 +128,7 @@ pub(crate) fn run_day(scenario: &Scenario, rules: Rules, keeps_journal: bool) ->
 pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> Outcome {
     let controllers = QuorumPlan::default();
     let quorum = Quorum { controllers: controllers.controllers.clone(), ..Quorum::default() };
-    let (outcome, _) = simulate(seed, Shape { quorum, rules }, false, async |cluster| {
+    let (outcome, _) = simulate(seed, Shape::new(quorum, rules), false, async |cluster| {
         let QuorumReport { cluster: report, transactions, .. } =
             carry_out_with_quorum(cluster, plan, &controllers, |_| {}).await;
         let mut anomalies = BTreeMap::new();
@@ -138,7 +141,7 @@ pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> Outcome {
 }
 
 /// Runs `act` on a cluster in a new simulation, and checks its trace.
-fn simulate(
+pub(crate) fn simulate(
     seed: u64,
     shape: Shape,
     keeps_journal: bool,
@@ -166,10 +169,7 @@ fn simulate(
             seen
         })
     }));
-    let seen = lived.unwrap_or_else(|panic| {
-        let text = panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref::<&str>().copied());
-        Seen { findings: vec![format!("a panic: {}", text.unwrap_or("no message"))], ..Seen::default() }
-    });
+    let seen = lived.unwrap_or_else(|panic| Seen::of(vec![describe_panic(&*panic)]));
     let header = Header { format: FORMAT, run: format!("seed-{seed}"), nodes, rules_off: vec![] };
     let lines = trace.get().map(|trace| std::mem::take(&mut *trace.lines())).unwrap_or_default();
     let order = (0..lines.len()).map(|at| (0, at)).collect();
@@ -186,6 +186,11 @@ fn simulate(
         anomalies: seen.anomalies,
     };
     (outcome, Activity { transactions: seen.transactions, faults, operations: journal.operations() })
+}
+
+pub(crate) fn describe_panic(panic: &(dyn std::any::Any + Send)) -> String {
+    let text = panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref::<&str>().copied());
+    format!("a panic: {}", text.unwrap_or("no message"))
 }
 
 /// How long a cluster without faults may take to recover.

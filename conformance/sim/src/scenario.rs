@@ -13,7 +13,7 @@ use crate::restarts;
 use crate::weather::{USUAL_MS, any};
 
 /// About one in this many full days has transactions. They are chosen at random, so that every shard has some.
-const TRANSACTIONS_EVERY: u64 = 15;
+const TRANSACTIONS_EVERY: u64 = 3;
 /// The numbers of voters that days choose from.
 const VOTERS: [usize; 8] = [1, 1, 3, 3, 3, 3, 3, 5];
 /// The longest time between two faults of a quorum, besides those of the day.

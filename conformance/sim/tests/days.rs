@@ -50,7 +50,7 @@ fn transactions_add_parts_to_some_days_and_change_no_others() {
         assert_eq!((rest.day, rest.transactional), (day, Vec::new()));
         with_transactions += usize::from(!scenario.transactional.is_empty());
     }
-    assert!((ENOUGH_WITH_TRANSACTIONS..20).contains(&with_transactions), "{with_transactions}");
+    assert!((ENOUGH_WITH_TRANSACTIONS..50).contains(&with_transactions), "{with_transactions}");
 }
 
 #[test]

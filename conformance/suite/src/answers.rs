@@ -33,7 +33,14 @@ pub(crate) fn checks() -> Vec<Check> {
 
 pub(crate) async fn run(target: &Arc<Target>) -> Vec<Check> {
     let (turns, mut running, mut checks) = (Arc::new(Semaphore::new(AT_ONCE)), JoinSet::new(), Vec::new());
-    for script in SCRIPTS.iter().filter(|script| target.options.selects(&check(script).id)) {
+    // When a topic is deleted, Kafka 3.9 also drops all empty groups, and with them the ids of members that are joining.
+    let selected = SCRIPTS.iter().filter(|script| target.options.selects(&check(script).id));
+    let (deleting, others): (Vec<_>, Vec<_>) = selected.partition(|script| script.deletes_topics());
+    let first_deleting = others.len();
+    for (index, script) in others.into_iter().chain(deleting).enumerate() {
+        while index == first_deleting && !running.is_empty() {
+            checks.extend(running.join_next().await.and_then(Result::ok));
+        }
         let Ok(turn) = turns.clone().acquire_owned().await else { break };
         checks.extend(std::iter::from_fn(|| running.try_join_next()).flatten());
         if checks.iter().filter(|(_, is_broken)| *is_broken).count() >= MOST_BROKEN {

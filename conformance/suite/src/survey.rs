@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use bellwether_client::{Client, ClientError, TransactionProtocol};
+use bellwether_client::{Client, ClientError, TransactionProtocol, host_and_port};
+use bellwether_env::net::TcpStream;
 use bellwether_env::{chance, time};
 use bellwether_wire::messages::create_topics_request::{CreatableReplicaAssignment, CreatableTopic};
 use bellwether_wire::messages::{ConsumerGroupHeartbeatRequest, CreateTopicsRequest, GroupId, TopicName};
@@ -83,7 +84,8 @@ async fn wait_for_listener(options: &Options) -> Result<(), ClientError> {
     loop {
         let mut errors = Vec::new();
         for address in &options.bootstrap {
-            let why = match time::timeout(options.client.request_timeout, tokio::net::TcpStream::connect(address)).await
+            let why = match time::timeout(options.client.request_timeout, TcpStream::connect(host_and_port(address)?))
+                .await
             {
                 Ok(Ok(_)) => return Ok(()),
                 Ok(Err(error)) => error.to_string(),

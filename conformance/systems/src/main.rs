@@ -64,6 +64,7 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     {
         let running =
             system.start(&program, target, args.nodes).with_context(|| format!("cannot start {}", system.name))?;
+        wait_for_brokers(&running).with_context(|| format!("{} does not become ready", system.name))?;
         for number in 1..=args.runs {
             let report = conform(args, &program, &running, &format!("{}-{number}", system.name))?;
             as_known &= is_as_known(system, &running, &report)?;
@@ -74,6 +75,18 @@ fn run(args: &Args) -> anyhow::Result<bool> {
         std::fs::write(path, page::page(&results)).with_context(|| format!("cannot write {}", path.display()))?;
     }
     Ok(as_known)
+}
+
+/// A broker listens before the others know it, and the suite judges only those that it is told about.
+fn wait_for_brokers(running: &Running) -> anyhow::Result<()> {
+    let (addresses, runtime) = (running.bootstrap(), tokio::runtime::Runtime::new()?);
+    for address in &addresses {
+        runtime.block_on(async {
+            let client = Client::connect(std::slice::from_ref(address), ClientConfig::default()).await?;
+            client.wait_for_brokers(addresses.len()).await
+        })?;
+    }
+    Ok(())
 }
 
 fn conform(args: &Args, program: &Path, running: &Running, name: &str) -> anyhow::Result<Value> {

@@ -103,6 +103,8 @@ impl QuorumNode {
         let outcome = self.settle(state, fx).map(|done| (done, self.announce(state)));
         match outcome {
             Ok((done, calls)) => {
+                self.runtime
+                    .assert_invariants(|| state.machine.broken_invariant().or(state.folder.log.broken_invariant()));
                 drop(locked);
                 calls.into_iter().for_each(|call| self.runtime.spawn(self.clone().send(call)));
                 done.then_some(result)

@@ -4,6 +4,8 @@ use std::future::Future;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 
+use bellwether_core::Rules;
+use bellwether_env::sim::World;
 use bellwether_env::task::{self, JoinSet};
 use bellwether_trace::{Event, NodeId};
 use parking_lot::Mutex;
@@ -71,6 +73,15 @@ impl Runtime {
     /// Writes events of this node to the trace.
     pub(crate) fn record(&self, events: impl IntoIterator<Item = Event>) {
         self.sink.record(self.config.node_id, events);
+    }
+
+    /// Panics if `broken` names an invariant. Only debug builds and simulated nodes check, and only while every rule
+    /// is on: a mutant is there to break them.
+    pub(crate) fn assert_invariants(&self, broken: impl FnOnce() -> Option<&'static str>) {
+        if (cfg!(debug_assertions) || World::is_here()) && self.config.rules == Rules::all() {
+            let broken = broken();
+            assert!(broken.is_none(), "node {} broke an invariant: {}", self.node(), broken.unwrap_or_default());
+        }
     }
 
     /// Runs a task until the broker stops.

@@ -21,6 +21,7 @@ mod group;
 mod growth;
 mod host;
 mod image;
+mod invariants;
 mod java_double;
 mod lifecycle;
 mod metadata;

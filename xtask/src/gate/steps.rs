@@ -72,6 +72,7 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         step(BUILD_STEP, "cargo xtask build").after("clippy-shipped"),
         step("test", &command_of(readme, "cargo xtask test")?).with(IN_THE_GATE).needs_build(),
         ours("sim", "conform --level sim --seeds 30 --twice --lasts 4000").background(),
+        ours("sim-parts", "conform --only answers,promises,audits").background(),
         // The tests keep both cores busy. These mostly wait for clusters, so two run at a time.
         step("static", "cargo xtask dist --quick").needs_build().after("test"),
         step("packages", "cargo xtask packages --quick --test").needs_build().after("static"),
@@ -116,6 +117,12 @@ pub(super) fn deep() -> Vec<Step> {
         seeded,
         step("days", "cargo run --release -- conform --level sim --seeds 1000 --twice"),
         step("restarts", "cargo run --release -- conform --level sim --restarts --seeds 1000"),
+        step("audits", "cargo run --release -- conform --only audits --seeds 1000"),
+        step(
+            "cluster",
+            "cargo run --release -- conform --level cluster --seconds 120 --only answers,promises,histories",
+        ),
+        step("systems", "cargo xtask systems"),
         step("standard", "cargo run --release -- check --scope standard"),
         step("scope", "cargo run --release -- check --scope deep"),
         step("guarantees", "cargo run --release -- guarantees --check specs/guarantees.md"),

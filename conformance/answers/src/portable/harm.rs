@@ -218,6 +218,8 @@ impl Comparison<'_> {
             {
                 SAME
             }
+            // During a rebalance, the assignment is that of a generation that has ended.
+            ("memberAssignment", _, None) if recorded_in.get("memberMetadata").is_none() => SAME,
             ("groupState", ..) if self.api.name == "ConsumerGroupDescribe" => SAME,
             ("members", None, _) if self.api.name == "JoinGroup" => SAME,
             ("waited", Some(_), _) => SAME,
@@ -429,7 +431,7 @@ mod tests {
             ("records: [{offset: 0, codec: gzip, records: [a]}, {offset: 1, records: [b]}, {cutAfter: 9}]", Harmless),
             ("records: [{offset: 1, records: [b]}]", Harmless),
             ("records: [{offset: 0, records: [a, x]}]", Harmful),
-            ("records: [{offset: 0, time: 7, records: [a]}]", Harmful),
+            ("records: [{offset: 0, time: 7, records: [a, b]}]", Harmful),
             ("records: [{offset: 2, attributes: 16, producerId: $p, records: [c]}]", Harmful),
             ("records: []", Harmful),
             (&format!("records: [{batches}]"), Harmful),

@@ -37,6 +37,8 @@ struct Player<'a> {
     names: Names,
     /// What to do with the answer to each request so far.
     sent: Vec<(&'static Api, Use)>,
+    /// Whether a topic has been deleted. Each coordinator then removes its offsets in its own time.
+    has_deleted: bool,
     played: Played,
 }
 
@@ -54,6 +56,7 @@ impl Portable {
             routes: Routes::new(site, *home),
             names: Names::new(format!("{}a{number}-", site.prefix)),
             sent: Vec::new(),
+            has_deleted: false,
             played: Played { steps: plan.compared(), ..Played::default() },
         };
         let halt = player.play(&plan).err();
@@ -202,7 +205,8 @@ impl<'a> Player<'a> {
             return None;
         }
         let has = |errors: &[i64]| codes(&received.full).iter().any(|(_, code)| errors.contains(code));
-        let may_pass = has(&OF_COORDINATORS) || has(&OF_METADATA) && elapsed < BEHIND;
+        let may_be_behind = has(&OF_METADATA) || self.has_deleted && !api.writes;
+        let may_pass = has(&OF_COORDINATORS) || may_be_behind && elapsed < BEHIND;
         match may_pass && !(api.writes && has_succeeded(&received.full)) {
             true => Some(true),
             false => (!received.is_awaited).then_some(false),
@@ -263,6 +267,7 @@ impl<'a> Player<'a> {
             let Some(name) = by_name.or_else(|| self.routes.name_of(result.get("topicId")?)) else { continue };
             if api.name == "DeleteTopics" {
                 self.routes.wait_until_gone(&name)?;
+                self.has_deleted = true;
                 continue;
             }
             let asked =

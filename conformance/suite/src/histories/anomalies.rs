@@ -86,7 +86,9 @@ fn of_records(seen: &Seen) -> Judged {
         }
     }
     found.extend(judgement.anomalies.iter().filter_map(|anomaly| of_record(anomaly, &seen.topic, &read)));
-    let is_of_group = |finding: &&String| seen.judgement.groups.keys().any(|group| finding.contains(group));
+    let groups = Part::ALL.into_iter().filter(|part| matches!(part, Part::Group(_)));
+    let groups: Vec<String> = groups.map(|part| format!("{}{}", seen.prefix, part.name())).collect();
+    let is_of_group = |finding: &&String| groups.iter().any(|group| finding.contains(group));
     // The producer's own report of a retry with another offset is a duplicate, or a misplaced record, above.
     let (twice, others): (Vec<&String>, _) =
         seen.findings.iter().flatten().filter(|f| !is_of_group(f)).partition(|f| f.contains("sent twice"));

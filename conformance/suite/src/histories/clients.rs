@@ -141,6 +141,8 @@ impl Clients {
         if parts.contains(&Part::Transactions) {
             let mut config = TransactionConfig::default();
             (config.prefix, config.reads_output, config.journal) = (prefix.clone(), true, journal.clone());
+            // Apache Kafka 4.1.2 has answered an EndTxn with one. The history shows whether it does any harm.
+            config.survives_server_errors = true;
             for topic in config.topics() {
                 target.topic(&topic[target.prefix.len()..], TransactionLoad::PARTITIONS, &[]).await?;
             }

@@ -69,6 +69,8 @@ pub struct TransactionConfig {
     pub prefix: String,
     /// Whether transactions also read the output, which can show reads of their own writes, and cycles.
     pub reads_output: bool,
+    /// Whether UNKNOWN_SERVER_ERROR only ends a process, as other fatal errors do. Otherwise it is a finding.
+    pub survives_server_errors: bool,
     /// Where clients note their operations.
     pub journal: Journal,
 }

@@ -350,6 +350,7 @@ where
                 }
             }
         }
+        self.runtime.assert_invariants(|| machine.broken_invariant());
         let after = machine.next_timer();
         if after.is_some_and(|after| before.is_none_or(|before| after < before)) {
             self.sooner.notify_one();

@@ -20,6 +20,7 @@ mod assignor;
 mod classic;
 mod consumer;
 mod heartbeat;
+mod invariants;
 mod join;
 mod leave;
 mod messages;
@@ -503,6 +504,10 @@ impl Machine for GroupCoordinator {
 
     fn high_watermark(&mut self, at: &Moment<'_>, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
         self.high_watermark(at, high_watermark, fx);
+    }
+
+    fn broken_invariant(&self) -> Option<&'static str> {
+        self.groups.values().take(crate::invariants::CHECKED).filter(|_| self.loaded).find_map(Group::broken_invariant)
     }
 
     fn next_timer(&self) -> Option<Millis> {

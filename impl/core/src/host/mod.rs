@@ -87,6 +87,11 @@ pub trait Machine: Sized {
     /// Everything below `high_watermark` is committed.
     fn high_watermark(&mut self, at: &Moment<'_>, high_watermark: i64, fx: &mut Vec<HostEffect<Self::Response>>);
 
+    /// An invariant of its state that does not hold, if there is one. Tests and simulations ask after each step.
+    fn broken_invariant(&self) -> Option<&'static str> {
+        None
+    }
+
     /// When [`Machine::tick`] is due.
     fn next_timer(&self) -> Option<Millis>;
 

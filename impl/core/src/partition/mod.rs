@@ -12,6 +12,7 @@ mod consumer;
 mod delete;
 mod fetch;
 mod follower;
+mod invariants;
 mod isr;
 mod leader;
 mod role;

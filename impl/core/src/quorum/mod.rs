@@ -11,6 +11,7 @@ mod calls;
 mod changes;
 mod election;
 mod follower;
+mod invariants;
 mod leader;
 mod log;
 mod messages;

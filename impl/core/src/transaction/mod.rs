@@ -9,6 +9,7 @@
 
 mod admin;
 mod decide;
+mod invariants;
 mod markers;
 mod messages;
 mod requests;
@@ -241,6 +242,10 @@ impl Machine for TransactionCoordinator {
         while let Some((id, _)) = self.commits.next_committed() {
             self.stored(at, id, fx);
         }
+    }
+
+    fn broken_invariant(&self) -> Option<&'static str> {
+        invariants::first(self)
     }
 
     fn next_timer(&self) -> Option<Millis> {

@@ -56,7 +56,10 @@ const REFUSALS: [ResponseError; 7] = [
     ResponseError::OffsetOutOfRange,
 ];
 
-fn is_expected(error: &ClientError, plan: &ProcessorPlan) -> bool {
+fn is_expected(error: &ClientError, plan: &ProcessorPlan, shared: &Shared) -> bool {
+    if error.broker_error() == Some(ResponseError::UnknownServerError) {
+        return shared.config.survives_server_errors;
+    }
     // After a late record of an earlier transaction in the same epoch, Kafka refuses all higher sequence numbers
     // (`ProducerAppendInfo.checkSequence`).
     if error.broker_error() == Some(ResponseError::OutOfOrderSequenceNumber) {
@@ -75,7 +78,9 @@ pub(super) async fn run(client: Client, shared: Arc<Shared>, plan: ProcessorPlan
     while !processor.shared.is_stopping() {
         match processor.run_process().await {
             Ok(()) => {}
-            Err(error) if is_expected(&error, &processor.plan) => time::sleep(processor.client.config().backoff).await,
+            Err(error) if is_expected(&error, &processor.plan, &processor.shared) => {
+                time::sleep(processor.client.config().backoff).await
+            }
             Err(error) => return vec![format!("{} cannot continue: {error}", processor.plan.id)],
         }
     }
@@ -101,7 +106,7 @@ pub(super) async fn commit_once_more(
         };
         match attempt.await {
             // A late InitProducerId of an earlier process may still fence this one.
-            Err(error) if is_expected(&error, plan) && time::now() < deadline => {
+            Err(error) if is_expected(&error, plan, shared) && time::now() < deadline => {
                 time::sleep(10 * client.config().backoff).await;
             }
             outcome => return outcome,

@@ -1,0 +1,153 @@
+//! An audit: one client takes random steps, one at a time, and compares every field of every answer with its own record.
+//!
+//! On a day, clients overlap and faults are under way, so most answers can only be judged loosely. Here the cluster is
+//! at rest between two steps, and each lookup and fetch has one right answer. The steps include restarts, power cuts,
+//! retention, compaction and expiry, so that what was stored is read back, and no client may wait for a timeout.
+
+mod ledger;
+mod lookups;
+mod steps;
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use bellwether_broker::Rules;
+use bellwether_client::{Client, ClientConfig, ClientError, TransactionProtocol, TransactionalProducer};
+use bellwether_env::sim::Chance;
+use bytes::Bytes;
+
+use crate::cluster::{BROKERS, Cluster, Shape};
+use crate::quorum::Quorum;
+use crate::run::{Outcome, Seen, simulate};
+use crate::weather::any;
+use ledger::Ledger;
+
+const TOPIC: &str = "audited";
+const GROUP: &str = "auditors";
+const STEPS: usize = 60;
+/// Each periodic task of the brokers has run after this time.
+const TIMERS_RUN: Duration = Duration::from_millis(2_500);
+
+/// Followers and consumers would wait for seconds, so an answer that comes by a timeout is noticed.
+const SETTINGS: [(&str, &str); 12] = [
+    ("replica.high.watermark.checkpoint.interval.ms", "1000"),
+    ("replica.fetch.wait.max.ms", "2000"),
+    ("replica.lag.time.max.ms", "10000"),
+    ("broker.heartbeat.interval.ms", "500"),
+    ("broker.session.timeout.ms", "2000"),
+    ("log.cleaner.backoff.ms", "1000"),
+    ("log.initial.task.delay.ms", "0"),
+    ("log.retention.check.interval.ms", "1000"),
+    ("offsets.retention.check.interval.ms", "1000"),
+    ("producer.id.expiration.check.interval.ms", "1000"),
+    ("transaction.remove.expired.transaction.cleanup.interval.ms", "1000"),
+    ("transaction.abort.timed.out.transaction.cleanup.interval.ms", "1000"),
+];
+
+/// How the brokers keep their records.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Storage {
+    /// No broker restarts.
+    Memory,
+    /// All brokers may be killed at once.
+    Files,
+    /// Each record is flushed, so all brokers may lose power at once.
+    FlushedByCount,
+    /// So may they, once the interval has passed.
+    FlushedByTime,
+}
+
+/// Why an audit ended early.
+struct Wrong(String);
+type Audited<T = ()> = Result<T, Wrong>;
+
+impl From<ClientError> for Wrong {
+    fn from(error: ClientError) -> Wrong {
+        Wrong(error.to_string())
+    }
+}
+
+/// Ends an audit unless two values are equal.
+fn expect<T: PartialEq + std::fmt::Debug>(what: impl std::fmt::Display, answered: T, expected: T) -> Audited {
+    if answered == expected { Ok(()) } else { Err(Wrong(format!("{what} is {answered:?}, not {expected:?}"))) }
+}
+
+struct Auditor<'a> {
+    cluster: &'a mut Cluster,
+    storage: Storage,
+    client: Client,
+    chance: Chance,
+    ledger: Ledger,
+    /// The idempotent producer's id, its next sequence number, and its last batch with that one's offset.
+    producer: (i64, i32, Option<(Bytes, i64)>),
+    transactional: [TransactionalProducer; 2],
+    /// The group's offset, with its leader epoch and metadata.
+    committed: Option<(i64, i32, String)>,
+    /// The settings that the topic has been given.
+    configs: BTreeMap<&'static str, String>,
+}
+
+/// Runs the audit of a seed.
+pub fn audit(seed: u64, rules: Rules) -> Outcome {
+    let storage =
+        [Storage::Memory, Storage::Files, Storage::FlushedByCount, Storage::FlushedByTime][(seed % 4) as usize];
+    let flushes: &[_] = match storage {
+        Storage::FlushedByCount => &[("log.flush.interval.messages", "1")],
+        Storage::FlushedByTime => &[("log.flush.interval.ms", "500"), ("log.flush.scheduler.interval.ms", "500")],
+        Storage::Memory | Storage::Files => &[],
+    };
+    let settings = [&SETTINGS[..], flushes].concat();
+    let shape = Shape { settings, in_memory: storage == Storage::Memory, ..Shape::new(Quorum::default(), rules) };
+    let (outcome, _) = simulate(seed, shape, false, async |cluster| {
+        let audited = async { Auditor::start(cluster, storage, seed).await?.run().await };
+        let mut findings = Vec::from_iter(audited.await.err().map(|Wrong(why)| why));
+        findings.extend(cluster.shut_down_all().await);
+        Seen::of(findings)
+    });
+    outcome
+}
+
+impl<'a> Auditor<'a> {
+    async fn start(cluster: &'a mut Cluster, storage: Storage, seed: u64) -> Audited<Auditor<'a>> {
+        let (client, mut chance) =
+            (Client::connect(&cluster.bootstrap(), ClientConfig::default()).await?, Chance::new(seed));
+        client.wait_for_brokers(BROKERS as usize).await?;
+        let configs = BTreeMap::from([
+            ("index.interval.bytes", any(&["1", "300", "4096"], "1", &mut chance).to_owned()),
+            ("segment.ms", any(&["300", "2000"], "300", &mut chance).to_owned()),
+            ("min.cleanable.dirty.ratio", "0.01".to_owned()),
+        ]);
+        client
+            .create_topic(TOPIC, 1, 3, &Vec::from_iter(configs.iter().map(|(name, value)| (*name, value.as_str()))))
+            .await?;
+        client.committed(GROUP, TOPIC, 1).await?;
+        let mut transactional = ["first", "second"].map(|id| {
+            TransactionalProducer::new(&client.sibling(), id, TransactionProtocol::Kip890, Duration::from_secs(900))
+        });
+        for producer in &mut transactional {
+            producer.init().await?;
+        }
+        let producer = (client.init_producer_id().await?.0, 0, None);
+        Ok(Auditor {
+            cluster,
+            storage,
+            client,
+            chance,
+            ledger: Ledger::default(),
+            producer,
+            transactional,
+            committed: None,
+            configs,
+        })
+    }
+
+    async fn run(mut self) -> Audited {
+        self.come_to_rest().await?;
+        for number in 1..=STEPS {
+            let (name, stepped) = self.step().await;
+            let looked = if stepped.is_ok() { self.look().await } else { stepped };
+            looked.map_err(|Wrong(why)| Wrong(format!("at step {number}, {name}: {why}")))?;
+        }
+        self.expire().await.map_err(|Wrong(why)| Wrong(format!("when time passes: {why}")))
+    }
+}

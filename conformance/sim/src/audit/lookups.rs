@@ -1,0 +1,239 @@
+//! The auditor's questions. Each answer must be what its ledger says.
+
+use std::time::Duration;
+
+use bellwether_client::{Consumer, EARLIEST, LATEST, ResponseError};
+use bellwether_env::time;
+use bellwether_trace::NodeId;
+use bellwether_wire::messages::describe_producers_request::TopicRequest;
+use bellwether_wire::messages::describe_producers_response::ProducerState;
+use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
+use bellwether_wire::messages::fetch_response::PartitionData;
+use bellwether_wire::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
+use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestTopic;
+use bellwether_wire::messages::offset_for_leader_epoch_request::{OffsetForLeaderPartition, OffsetForLeaderTopic};
+use bellwether_wire::messages::{
+    DescribeProducersRequest, FetchRequest, GroupId, ListOffsetsRequest, OffsetFetchRequest,
+    OffsetForLeaderEpochRequest, TopicName,
+};
+use bellwether_wire::{ResponseKind, batch};
+
+use super::ledger::{Ledger, Role};
+use super::{Audited, Auditor, GROUP, TOPIC, Wrong, expect};
+
+/// The timestamp that asks for the record with the latest time (KIP-734).
+const LATEST_TIME: i64 = -3;
+
+pub(super) fn topic() -> TopicName {
+    TopicName(TOPIC.into())
+}
+
+/// The part of an answer that is about the partition.
+macro_rules! part {
+    ($answer:expr, $kind:ident, $topics:ident) => {
+        match $answer {
+            ResponseKind::$kind(answer) => answer.$topics.into_iter().flat_map(|topic| topic.partitions).next(),
+            _ => None,
+        }
+        .ok_or_else(|| Wrong(concat!(stringify!($kind), " says nothing about the partition").into()))?
+    };
+}
+
+impl Auditor<'_> {
+    pub(super) fn leader(&self) -> NodeId {
+        self.client.metadata().topics.get(TOPIC).and_then(|topic| topic.partitions.get(&0)?.leader).unwrap_or(1)
+    }
+
+    /// A random offset from the start to the end.
+    fn any_offset(&mut self) -> i64 {
+        self.ledger.start + self.chance.below(self.ledger.end().abs_diff(self.ledger.start) + 1) as i64
+    }
+
+    /// Asks each kind of question once, with random arguments.
+    pub(super) async fn look(&mut self) -> Audited {
+        self.look_at_ends().await?;
+        self.look_up_time().await?;
+        self.look_at_fetch().await?;
+        self.look_at_committed_records().await?;
+        self.look_at_epochs().await?;
+        self.look_at_producers().await?;
+        self.look_at_group().await
+    }
+
+    /// The offset, the time and the leader epoch in the answer.
+    async fn list_offset(&self, timestamp: i64, read_committed: bool) -> Audited<(i64, i64, i32)> {
+        let asked = ListOffsetsTopic::default()
+            .with_name(topic())
+            .with_partitions(vec![ListOffsetsPartition::default().with_timestamp(timestamp)]);
+        let request =
+            ListOffsetsRequest::default().with_replica_id((-1).into()).with_isolation_level(read_committed.into());
+        let answer =
+            part!(self.client.call_broker(self.leader(), request.with_topics(vec![asked])).await?, ListOffsets, topics);
+        expect(format_args!("the error of ListOffsets for {timestamp}"), answer.error_code, 0)?;
+        Ok((answer.offset, answer.timestamp, answer.leader_epoch))
+    }
+
+    async fn look_at_ends(&self) -> Audited {
+        let ledger = &self.ledger;
+        expect("the earliest offset", self.list_offset(EARLIEST, false).await?.0, ledger.start)?;
+        expect("the latest offset", self.list_offset(LATEST, false).await?, (ledger.end(), -1, ledger.leader_epoch))?;
+        expect("the last stable offset", self.list_offset(LATEST, true).await?.0, ledger.last_stable())
+    }
+
+    async fn look_up_time(&mut self) -> Audited {
+        let (from, shift) = (self.any_offset(), self.chance.below(3) as i64 - 1);
+        let ledger = &self.ledger;
+        let Some(time) = ledger.entries().find(|(offset, _)| *offset >= from).map(|(_, entry)| entry.time + shift)
+        else {
+            return Ok(());
+        };
+        for (asked, least) in [(time, Some(time)), (LATEST_TIME, None)] {
+            let (offset, time, epoch) = self.list_offset(asked, false).await?;
+            let later = ledger.entries().filter(|(_, entry)| entry.time >= least.unwrap_or(time));
+            let is_right = Ledger::can_be_first(later, Some(offset).filter(|offset| *offset >= 0))
+                && (least.is_some() || ledger.entries().all(|(_, entry)| entry.is_obsolete || entry.time <= time));
+            expect(format_args!("whether offset {offset} answers the lookup of time {asked}"), is_right, true)?;
+            let entry = ledger.entries().find(|(own, _)| *own == offset);
+            let expected = entry.map_or((-1, -1), |(_, entry)| (entry.time, entry.leader_epoch));
+            expect(format_args!("the time and epoch of offset {offset}"), (time, epoch), expected)?;
+        }
+        Ok(())
+    }
+
+    pub(super) async fn fetch(&self, offset: i64, max_bytes: i32) -> Audited<PartitionData> {
+        let id = self.client.metadata().topics.get(TOPIC).map(|topic| topic.id).unwrap_or_default();
+        let asked = FetchPartition::default().with_fetch_offset(offset).with_partition_max_bytes(max_bytes);
+        let request = FetchRequest::default()
+            .with_topics(vec![FetchTopic::default().with_topic_id(id).with_partitions(vec![asked])]);
+        Ok(part!(self.client.call_broker(self.leader(), request).await?, Fetch, responses))
+    }
+
+    async fn look_at_fetch(&mut self) -> Audited {
+        let (from, limit) = (self.any_offset(), [1, 200, 1_000, 100_000][self.chance.below(4) as usize]);
+        let (answer, ledger) = (self.fetch(from, limit).await?, &self.ledger);
+        let fields = (answer.error_code, answer.log_start_offset, answer.last_stable_offset, answer.high_watermark);
+        expect(
+            "a fetch's error, start, stable offset and end",
+            fields,
+            (0, ledger.start, ledger.last_stable(), ledger.end()),
+        )?;
+        let bytes = answer.records.unwrap_or_default();
+        let batches = batch::split_fetched(&bytes).map_err(|error| Wrong(error.to_string()))?;
+        let allowed = batches.first().map_or(0, |first| first.bytes.len()).max(limit as usize);
+        expect(
+            format_args!("whether {} bytes are within a limit of {limit}", bytes.len()),
+            bytes.len() <= allowed,
+            true,
+        )?;
+        expect(format_args!("whether a fetch at {from} is empty"), batches.is_empty(), from == ledger.end())?;
+        let mut next = from;
+        for batch in &batches {
+            for record in batch::records(batch)
+                .map_err(|error| Wrong(error.to_string()))?
+                .into_iter()
+                .filter(|r| r.offset >= from)
+            {
+                let rest = ledger.entries().filter(|(offset, _)| *offset >= next);
+                expect(
+                    format_args!("whether offset {} is the next from {next} on", record.offset),
+                    Ledger::can_be_first(rest.clone(), Some(record.offset)),
+                    true,
+                )?;
+                let answered = (record.key, record.value, record.timestamp, batch.header.leader_epoch);
+                let expected = rest
+                    .clone()
+                    .find(|(offset, _)| *offset == record.offset)
+                    .map(|(_, e)| (e.key.clone(), e.value.clone(), e.time, e.leader_epoch));
+                expect(format_args!("the record at {}", record.offset), Some(answered), expected)?;
+                next = record.offset + 1;
+            }
+        }
+        for outside in [ledger.start - 1, ledger.end() + 1] {
+            let error = ResponseError::try_from_code(self.fetch(outside, 1).await?.error_code);
+            expect(format_args!("the error of a fetch at {outside}"), error, Some(ResponseError::OffsetOutOfRange))?;
+        }
+        Ok(())
+    }
+
+    /// Reads with `read_committed` from a random offset to the last stable one, from the leader or from a follower.
+    async fn look_at_committed_records(&mut self) -> Audited {
+        let (from, rack) = (self.any_offset(), format!("rack-{}", 1 + self.chance.below(3)));
+        let (stable, wait, mut read) = (self.ledger.last_stable(), Duration::from_millis(100), Vec::new());
+        let limit = [300, 100_000][self.chance.below(2) as usize];
+        let mut consumer =
+            Consumer::new(&self.client, TOPIC, 0, from, wait).read_committed().in_rack(&rack).with_max_bytes(limit);
+        for _ in 0..300 {
+            read.extend(consumer.poll().await?.records.into_iter().map(|record| record.offset));
+            if consumer.position() >= stable {
+                break;
+            }
+            // A follower refuses an offset until its next fetch brings the high watermark.
+            time::sleep(wait / 5).await;
+        }
+        let visible = self.ledger.entries().filter(|(offset, entry)| {
+            let is_there = !entry.is_obsolete || read.contains(offset);
+            (from..stable).contains(offset) && matches!(entry.role, Role::Plain | Role::Committed) && is_there
+        });
+        expect(
+            format_args!("what read_committed gives from {from} on, in {rack}"),
+            &read,
+            &visible.map(|(offset, _)| offset).collect(),
+        )
+    }
+
+    async fn look_at_epochs(&mut self) -> Audited {
+        let offset = self.any_offset();
+        let ledger = &self.ledger;
+        let epoch = ledger
+            .entries()
+            .find(|(own, _)| *own == offset)
+            .map_or(ledger.leader_epoch, |(_, entry)| entry.leader_epoch);
+        let end =
+            ledger.entries().find(|(_, entry)| entry.leader_epoch > epoch).map_or(ledger.end(), |(offset, _)| offset);
+        let asked = OffsetForLeaderPartition::default().with_leader_epoch(epoch);
+        let asked = OffsetForLeaderTopic::default().with_topic(topic()).with_partitions(vec![asked]);
+        let request = OffsetForLeaderEpochRequest::default().with_replica_id((-1).into()).with_topics(vec![asked]);
+        let answer = part!(self.client.call_broker(self.leader(), request).await?, OffsetForLeaderEpoch, topics);
+        expect(
+            format_args!("the end of leader epoch {epoch}"),
+            (answer.error_code, answer.leader_epoch, answer.end_offset),
+            (0, epoch, end),
+        )
+    }
+
+    pub(super) async fn producers(&self) -> Audited<Vec<ProducerState>> {
+        let request = DescribeProducersRequest::default()
+            .with_topics(vec![TopicRequest::default().with_name(topic()).with_partition_indexes(vec![0])]);
+        Ok(part!(self.client.call_broker(self.leader(), request).await?, DescribeProducers, topics).active_producers)
+    }
+
+    async fn look_at_producers(&self) -> Audited {
+        let described = self.producers().await?;
+        let of = |id: i64| described.iter().find(|producer| producer.producer_id.0 == id);
+        let (id, next, last) = &self.producer;
+        if last.as_ref().is_some_and(|(_, offset)| *offset >= self.ledger.start) {
+            expect(
+                "the producer's last sequence number",
+                of(*id).map(|producer| producer.last_sequence),
+                Some(next - 1),
+            )?;
+        }
+        for id in self.transactional.iter().map(|producer| producer.id()) {
+            let first = of(id).map(|producer| producer.current_txn_start_offset).filter(|offset| *offset >= 0);
+            expect("the start of a producer's open transaction", first, self.ledger.first_open(id))?;
+        }
+        Ok(())
+    }
+
+    pub(super) async fn look_at_group(&self) -> Audited {
+        // This waits for a coordinator that is loading.
+        self.client.committed(GROUP, TOPIC, 1).await?;
+        let asked = OffsetFetchRequestTopic::default().with_name(topic()).with_partition_indexes(vec![0]);
+        let request = OffsetFetchRequest::default().with_group_id(GroupId(GROUP.into())).with_topics(Some(vec![asked]));
+        let answer =
+            part!(self.client.call_broker(self.client.coordinator(GROUP).await?, request).await?, OffsetFetch, topics);
+        let answered =
+            (answer.committed_offset, answer.committed_leader_epoch, answer.metadata.unwrap_or_default().to_string());
+        expect("the committed offset", answered, self.committed.clone().unwrap_or((-1, -1, String::new())))
+    }
+}

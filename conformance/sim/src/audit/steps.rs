@@ -1,0 +1,284 @@
+//! What the auditor does between its questions. Each step ends with the cluster at rest, and the ledger up to date.
+
+use std::time::Duration;
+
+use bellwether_client::{Acks, Consumer, EARLIEST, LATEST, Topic};
+use bellwether_env::time;
+use bellwether_wire::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
+use bellwether_wire::messages::{GroupId, ListTransactionsRequest, OffsetCommitRequest};
+use bellwether_wire::{ResponseKind, StrBytes, batch};
+use bytes::Bytes;
+
+use super::ledger::Role;
+use super::lookups::topic;
+use super::{Audited, Auditor, GROUP, Storage, TIMERS_RUN, TOPIC, Wrong, expect};
+use crate::cluster::{BROKERS, CONTROLLER, host};
+use crate::scenario::brokers_from;
+
+/// A cluster at rest answers within this time. Its own timeouts are longer.
+const PROMPT: Duration = Duration::from_millis(400);
+const HOUR_MS: i64 = 3_600_000;
+
+fn now_ms() -> i64 {
+    time::wall().as_millis() as i64
+}
+
+/// Awaits something that must not take until a timeout.
+async fn promptly<T, E: Into<Wrong>>(what: &str, work: impl Future<Output = Result<T, E>>) -> Audited<T> {
+    let (began, outcome) = (time::now(), work.await.map_err(Into::into)?);
+    if began.elapsed() > PROMPT {
+        Err(Wrong(format!("{what} took {} ms", began.elapsed().as_millis())))
+    } else {
+        Ok(outcome)
+    }
+}
+
+impl Auditor<'_> {
+    /// Takes a random step, and returns its name.
+    pub(super) async fn step(&mut self) -> (&'static str, Audited) {
+        let nth = self.chance.below(2) as usize;
+        match self.chance.below(30) {
+            0..5 => ("a batch", self.write(false).await),
+            5..9 => ("an idempotent batch", self.write(true).await),
+            9..11 => ("a repeated batch", self.repeat().await),
+            11..16 => ("a record in a transaction", self.write_in_transaction(nth).await),
+            16..20 => ("the end of a transaction", self.end_transaction(nth).await),
+            20..22 => ("a commit", self.commit().await),
+            22 => ("DeleteRecords", self.delete_records().await),
+            23 => ("retention", self.retain().await),
+            24 => ("compaction", self.compact().await),
+            25..27 => ("a new leader", self.move_leader().await),
+            _ if self.storage == Storage::Memory => ("a batch", self.write(false).await),
+            _ => ("a restart", self.restart().await),
+        }
+    }
+
+    fn key(&mut self) -> Bytes {
+        format!("key {}", self.chance.below(4)).into()
+    }
+
+    fn value(&mut self) -> Bytes {
+        format!("{:.<1$}", self.ledger.end(), self.chance.below(150) as usize).into()
+    }
+
+    /// Writes a batch, for which a consumer is waiting.
+    async fn write(&mut self, idempotent: bool) -> Audited {
+        time::sleep(Duration::from_millis(self.chance.below(300))).await;
+        let count = 1 + self.chance.below(4);
+        let mut record = || {
+            (
+                Some(self.key()),
+                Some(self.value()).filter(|_| self.chance.below(8) > 0),
+                now_ms() - self.chance.below(200) as i64,
+            )
+        };
+        let records: Vec<_> = (0..count).map(|_| record()).collect();
+        let (id, epoch, sequence) =
+            if idempotent { (self.producer.0, 0, self.producer.1) } else { (batch::NO_PRODUCER_ID, -1, -1) };
+        let (bytes, end) = (batch::build(&records, id, epoch, sequence), self.ledger.end());
+        let mut consumer = Consumer::new(&self.client.sibling(), TOPIC, 0, end, 10 * PROMPT);
+        let write = async {
+            time::sleep(PROMPT / 8).await;
+            self.client.produce_batch(TOPIC, 0, Acks::All, bytes.clone()).await
+        };
+        let (offset, fetched) =
+            tokio::try_join!(promptly("a write", write), promptly("a waiting fetch", consumer.poll()))?;
+        expect("the offset of a batch, and its length", (offset, fetched.records.len()), (Some(end), records.len()))?;
+        for (left, record) in (0..count).rev().zip(records) {
+            self.ledger.push(record, Role::Plain, if left == 0 { bytes.len() } else { 0 });
+        }
+        if idempotent {
+            self.producer = (id, sequence + count as i32, Some((bytes, end)));
+        }
+        Ok(())
+    }
+
+    async fn repeat(&mut self) -> Audited {
+        let Some((bytes, offset)) = self.producer.2.clone().filter(|(_, offset)| *offset >= self.ledger.start) else {
+            return Ok(());
+        };
+        expect(
+            "the offset of a duplicate",
+            promptly("a duplicate", self.client.produce_batch(TOPIC, 0, Acks::All, bytes)).await?,
+            Some(offset),
+        )
+    }
+
+    async fn write_in_transaction(&mut self, nth: usize) -> Audited {
+        let (key, value, time) = (self.key(), self.value(), now_ms());
+        let producer = &mut self.transactional[nth];
+        producer.set_key(key.clone());
+        producer.write(TOPIC, 0, value.clone()).await?;
+        let record = (Some(key), Some(value), time);
+        let bytes = batch::build(std::slice::from_ref(&record), -1, -1, -1).len();
+        self.ledger.push(record, Role::Open(producer.id()), bytes);
+        Ok(())
+    }
+
+    async fn end_transaction(&mut self, nth: usize) -> Audited {
+        let (id, commit, end) = (self.transactional[nth].id(), self.chance.below(2) == 0, self.ledger.end());
+        if self.ledger.first_open(id).is_none() {
+            return Ok(());
+        }
+        self.transactional[nth].end(commit).await?;
+        // Only the broker knows the time of the marker, and the epoch of its coordinator.
+        let mut consumer = Consumer::new(&self.client, TOPIC, 0, end, 10 * PROMPT);
+        let (_, batches) = promptly("a marker", consumer.poll_batches()).await?;
+        let markers: Vec<_> = batches
+            .iter()
+            .map(|batch| (batch.header.producer_id, batch::marker(batch).map(|marker| marker.commit)))
+            .collect();
+        expect("the producer and the outcome of a marker", markers, vec![(id, Some(commit))])?;
+        for record in batch::records(&batches[0]).map_err(|error| Wrong(error.to_string()))? {
+            self.ledger.push((record.key, record.value, record.timestamp), Role::Marker, batches[0].bytes.len());
+        }
+        self.ledger.decide(id, commit);
+        Ok(())
+    }
+
+    async fn commit(&mut self) -> Audited {
+        let (offset, epoch, metadata) =
+            (self.ledger.end(), self.chance.below(9) as i32, format!("note {}", self.chance.below(100)));
+        let row =
+            OffsetCommitRequestPartition::default().with_committed_offset(offset).with_committed_leader_epoch(epoch);
+        let row = row.with_committed_metadata(Some(StrBytes::from_string(metadata.clone())));
+        let rows = OffsetCommitRequestTopic::default().with_name(topic()).with_partitions(vec![row]);
+        let request = OffsetCommitRequest::default().with_group_id(GroupId(GROUP.into())).with_topics(vec![rows]);
+        promptly("a commit", self.client.call_broker(self.client.coordinator(GROUP).await?, request)).await?;
+        self.committed = Some((offset, epoch, metadata));
+        Ok(())
+    }
+
+    async fn delete_records(&mut self) -> Audited {
+        let below =
+            self.ledger.start + self.chance.below(self.ledger.last_stable().abs_diff(self.ledger.start) / 2 + 1) as i64;
+        expect("the low watermark", self.client.delete_records(TOPIC, 0, below).await?, below)?;
+        self.ledger.start = below;
+        // As in Kafka, the new start survives a crash of all replicas only after their next checkpoint.
+        time::sleep(TIMERS_RUN).await;
+        Ok(())
+    }
+
+    /// Gives the topic a setting until the brokers' periodic tasks have run. Before that, all records get a closed segment.
+    async fn with_setting(&mut self, name: &str, value: &str) -> Audited {
+        for nth in 0..self.transactional.len() {
+            self.end_transaction(nth).await?;
+        }
+        time::sleep(TIMERS_RUN).await;
+        self.write(false).await?;
+        self.client.alter_config(TOPIC, name, Some(value)).await?;
+        time::sleep(TIMERS_RUN).await;
+        self.client.alter_config(TOPIC, name, None).await?;
+        time::sleep(TIMERS_RUN).await;
+        Ok(())
+    }
+
+    async fn retain(&mut self) -> Audited {
+        let (limit, closed) = ([1, 1_500][self.chance.below(2) as usize], self.ledger.end());
+        self.with_setting("retention.bytes", &limit.to_string()).await?;
+        let start = self.client.list_offset(TOPIC, 0, EARLIEST).await?;
+        let kept: usize =
+            self.ledger.entries().filter(|(offset, _)| *offset >= start).map(|(_, entry)| entry.batch_bytes).sum();
+        let is_right = start >= self.ledger.start
+            && (start == self.ledger.start || kept >= limit)
+            && (limit > 1 || start >= closed);
+        expect(
+            format_args!("whether a log with retention.bytes={limit} may start at {start}, with {kept} bytes"),
+            is_right,
+            true,
+        )?;
+        self.ledger.start = start;
+        Ok(())
+    }
+
+    async fn compact(&mut self) -> Audited {
+        self.ledger.allow_compaction();
+        let obsolete: Vec<i64> =
+            self.ledger.entries().filter(|(_, entry)| entry.is_obsolete).map(|(offset, _)| offset).collect();
+        self.with_setting("cleanup.policy", "compact").await?;
+        self.ledger.allow_compaction();
+        let left = self
+            .client
+            .read_all(TOPIC, 0)
+            .await?
+            .into_iter()
+            .map(|record| record.offset)
+            .filter(|offset| obsolete.contains(offset));
+        expect("the obsolete records that compaction has left", left.collect(), Vec::new())
+    }
+
+    async fn move_leader(&mut self) -> Audited {
+        let replicas = brokers_from(self.leader() % BROKERS + 1);
+        self.client.reassign(TOPIC, 0, Some(&replicas)).await?;
+        self.client.elect_leader(TOPIC, 0, false).await?;
+        self.come_to_rest().await
+    }
+
+    /// Takes down the leader or all nodes, in the hardest way that loses nothing.
+    async fn restart(&mut self) -> Audited {
+        let nodes = if self.chance.below(3) == 0 { vec![self.leader()] } else { vec![1, 2, 3, CONTROLLER] };
+        let how = self.chance.below(3);
+        if how == 2 && self.storage == Storage::FlushedByTime {
+            time::sleep(TIMERS_RUN).await;
+        }
+        for node in nodes {
+            match how {
+                0 => self.cluster.shut_down(node).await.map_err(Wrong)?,
+                2 if self.storage != Storage::Files => self.cluster.cut_power(node),
+                _ => self.cluster.kill(node),
+            }
+        }
+        time::sleep(Duration::from_millis(100)).await;
+        self.cluster.start_all();
+        self.come_to_rest().await?;
+        let names: Vec<&str> = self.configs.keys().copied().collect();
+        let described =
+            self.client.topic_configs(&[TOPIC], &names).await?.remove(TOPIC).transpose()?.unwrap_or_default();
+        expect("the topic's settings", described.values().collect::<Vec<_>>(), self.configs.values().collect())
+    }
+
+    /// Waits until all replicas of all topics are in sync, and have stayed so for longer than a broker's session.
+    pub(super) async fn come_to_rest(&mut self) -> Audited {
+        let is_whole =
+            |topic: &Topic| topic.partitions.values().all(|p| p.leader.is_some() && p.isr.len() == p.replicas.len());
+        for pause in [TIMERS_RUN, PROMPT] {
+            time::sleep(pause).await;
+            for name in [TOPIC, "__consumer_offsets", "__transaction_state"] {
+                self.client.wait_for_topic(name, self.client.config().patience, is_whole).await?;
+            }
+        }
+        self.client.list_offset(TOPIC, 0, LATEST).await?;
+        self.ledger.leader_epoch = self.client.metadata().leader(TOPIC, 0).map_or(-1, |(_, epoch)| epoch);
+        Ok(())
+    }
+
+    /// Sets all clocks ahead: by an hour, in which nothing expires, and by eight days, in which everything does.
+    pub(super) async fn expire(&mut self) -> Audited {
+        for nth in 0..self.transactional.len() {
+            self.end_transaction(nth).await?;
+        }
+        self.write(true).await?;
+        self.commit().await?;
+        for (ahead_ms, is_over) in [(HOUR_MS, false), (8 * 24 * HOUR_MS, true)] {
+            [1, 2, 3, CONTROLLER]
+                .into_iter()
+                .for_each(|node| self.cluster.world.set_clock(host(node), ahead_ms * 1_000));
+            time::sleep(2 * TIMERS_RUN).await;
+            if is_over {
+                (self.ledger.start, self.committed, self.producer.2) = (self.ledger.end(), None, None);
+            }
+            self.look().await?;
+            expect("whether the partition has forgotten its producers", self.producers().await?.is_empty(), is_over)?;
+            let mut ids = 0;
+            for node in 1..=BROKERS {
+                if let ResponseKind::ListTransactions(answer) =
+                    self.client.call_broker(node, ListTransactionsRequest::default()).await?
+                {
+                    ids += answer.transaction_states.len();
+                }
+            }
+            expect("the number of transactional ids", ids, if is_over { 0 } else { self.transactional.len() })?;
+        }
+        Ok(())
+    }
+}

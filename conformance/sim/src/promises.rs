@@ -1,0 +1,42 @@
+//! The promises that the suite checks on any cluster, on a simulated one. Here no timer is too long to wait for.
+
+use std::time::Duration;
+
+use bellwether_broker::Rules;
+use bellwether_client::{Client, ClientConfig};
+use bellwether_suite::{Nodes, Options, Outcome as Checked, Suite};
+
+use crate::cluster::{BROKERS, Shape};
+use crate::quorum::Quorum;
+use crate::run::{Outcome, Seen, simulate};
+
+const TIMERS: [(&str, &str); 3] =
+    [("log.cleaner.backoff.ms", "500"), ("log.initial.task.delay.ms", "0"), ("log.retention.check.interval.ms", "500")];
+
+/// Checks all promises. Each one that does not pass is a finding. The brokers of even seeds keep their records in memory.
+pub fn promises(seed: u64, rules: Rules) -> Outcome {
+    let shape =
+        Shape { settings: TIMERS.into(), in_memory: seed.is_multiple_of(2), ..Shape::new(Quorum::default(), rules) };
+    let (outcome, _) = simulate(seed, shape, false, async |cluster| {
+        let mut options = Options::new(cluster.bootstrap());
+        (options.only, options.duration) = (vec!["promises".into()], Duration::from_secs(60));
+        let connect = async {
+            Client::connect(&options.bootstrap, ClientConfig::default())
+                .await?
+                .wait_for_brokers(BROKERS as usize)
+                .await?;
+            Suite::connect(options.clone()).await
+        };
+        let mut findings = match connect.await {
+            Ok(suite) => {
+                let checks = suite.run(Nodes::new(&mut *cluster, Vec::new()), |_| {}).await.checks.into_iter();
+                let unmet = checks.filter(|check| check.outcome != Checked::Passed);
+                unmet.map(|check| format!("{}: {}", check.id, check.why.unwrap_or_default())).collect()
+            }
+            Err(error) => vec![format!("no broker answers: {error}")],
+        };
+        findings.extend(cluster.shut_down_all().await);
+        Seen::of(findings)
+    });
+    outcome
+}

@@ -1,0 +1,71 @@
+//! Apache Kafka's recorded answers, compared with those of simulated nodes.
+
+use std::collections::BTreeMap;
+use std::io;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Arc;
+
+use bellwether_answers::simulated::{self, Nodes};
+use bellwether_broker::{Config, Node, StartError, TraceSink};
+use bellwether_env::sim::{Latency, World};
+use bellwether_env::task::JoinHandle;
+use tokio::sync::oneshot;
+
+pub use bellwether_answers::simulated::scripts;
+
+use crate::cluster::host;
+use crate::run::describe_panic;
+
+/// Scripts also send what only a broker would, so the model does not explain their traces, and none are written.
+struct Hosts {
+    world: Arc<World>,
+    running: BTreeMap<i32, Running>,
+}
+
+/// What stops a node, and its task.
+type Running = (oneshot::Sender<()>, JoinHandle<Result<(), StartError>>);
+
+impl Nodes for Hosts {
+    fn host(&self, node: i32) -> String {
+        host(node).name()
+    }
+
+    fn start(&mut self, node: i32, configuration: &str) -> io::Result<()> {
+        let (mut config, (stop, stopped)) = (Config::default(), oneshot::channel());
+        config.read_text(configuration).map_err(io::Error::other)?;
+        let ended = self.world.start(host(node), async move {
+            let node = Node::start(config, Arc::new(TraceSink::off())).await?;
+            if stopped.await.is_ok() {
+                node.shutdown().await;
+            }
+            Ok(())
+        });
+        self.running.insert(node, (stop, ended));
+        Ok(())
+    }
+
+    async fn act(&mut self, what: &str, node: i32) {
+        match what {
+            "pause" => self.world.pause(host(node)),
+            "resume" => self.world.resume(host(node)),
+            _ => {
+                if let Some((stop, ended)) = self.running.remove(&node).filter(|_| what == "stop") {
+                    let _ = stop.send(());
+                    let _ = ended.await;
+                }
+                self.world.kill(host(node));
+            }
+        }
+    }
+}
+
+/// Plays one of [`scripts`]. Returns the number of its answers, or the first that is not Kafka's and not declared.
+pub fn play_script(name: &'static str) -> Result<usize, String> {
+    let play = || {
+        World::run(1, Latency { at_once: 1_000, most_ms: 1 }, async |world| {
+            simulated::check(name, &mut Hosts { world, running: BTreeMap::new() }).await
+        })
+    };
+    let verdict = catch_unwind(AssertUnwindSafe(play)).unwrap_or_else(|panic| Err(describe_panic(&*panic)))?;
+    verdict.wrong.into_iter().next().map_or(Ok(verdict.steps), Err)
+}

@@ -1,0 +1,9 @@
+//! The form of a machine's own invariants. The shell asserts them after each step, in tests and in simulation.
+
+/// The sentence of the first invariant that does not hold.
+pub(crate) fn first_broken<const N: usize>(invariants: [(bool, &'static str); N]) -> Option<&'static str> {
+    invariants.into_iter().find(|(holds, _)| !holds).map(|(_, sentence)| sentence)
+}
+
+/// A coordinator checks only this many groups or ids, so that a step takes no longer when it has many.
+pub(crate) const CHECKED: usize = 16;
