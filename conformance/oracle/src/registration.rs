@@ -24,10 +24,13 @@ impl PartitionOracle {
             _ => return,
         };
         let Some(incarnation) = epoch.and_then(|epoch| nodes.repeated_registration(sender, epoch)) else { return };
-        let place = self.names.replica(sender).and_then(|b| self.state.brokers.get_mut(usize::from(b)));
-        if let Some(broker) = place {
-            broker.incarnation = broker.incarnation.max(incarnation);
+        let Some(b) = self.names.replica(sender).map(usize::from) else { return };
+        let (Some(broker), Some(joined)) = (self.state.brokers.get_mut(b), self.joined.get_mut(b)) else { return };
+        // It is still the same process, which may never have got a replica.
+        if *joined == broker.incarnation {
+            *joined = incarnation.max(*joined);
         }
+        broker.incarnation = broker.incarnation.max(incarnation);
     }
 
     /// Handles a registration. For the controller, a process that registers again is a new one from here on. The broker

@@ -213,6 +213,24 @@ fn a_process_may_register_twice() {
     assert_eq!(rejected(&lines), None);
 }
 
+/// Its disk is full, so it catches up with the metadata log but cannot create the replica.
+#[test]
+fn a_process_without_a_log_is_unfenced_after_its_second_registration() {
+    let crash = Action::Crash { broker: 1, keep: 0, high_watermark: 0 };
+    let register = Action::Register { broker: 1, leader: None, clean: false };
+    let mut lines = script(&[crash, Action::Restart { broker: 1 }, register]).lines().to_vec();
+    let again = Event::Register { broker: 2, broker_epoch: 91, clean: false, metadata_offset: 91, changes: vec![] };
+    push(&mut lines, CONTROLLER, again);
+    push(&mut lines, CONTROLLER, Event::Unfence { broker: 2, metadata_offset: 92, changes: vec![] });
+    assert!(rejected(&lines).is_some(), "a broker with a log must apply the partition first");
+    let Some(Event::Start { logs, .. }) = lines.iter_mut().rev().find(|line| line.n == 2).map(|line| &mut line.event)
+    else {
+        panic!("the broker has done nothing since it started")
+    };
+    logs.clear();
+    assert_eq!(rejected(&lines), None);
+}
+
 /// Messages from a process that has ended may arrive until its successor has registered.
 #[test]
 fn a_late_heartbeat_unfences_a_restarted_broker_only_until_it_registers() {
