@@ -64,6 +64,8 @@ struct Scan {
     scanned: usize,
     /// Why the last segment ends before the end of its file, if it does.
     reason: Option<TailError>,
+    /// The checkpoint need not have the epochs of the records below this offset.
+    log_start: i64,
     /// A batch's epoch differs from the checkpoint.
     epochs_differ: bool,
     /// The open transactions where the scan is. Loaded at the first batch that needs them.
@@ -80,13 +82,13 @@ pub(crate) fn open(dir: &Path, config: &LogConfig, checkpoints: Checkpoints) -> 
     delete_orphans(dir, &bases).map_err(io())?;
     let said = EpochCache::from_entries(checkpoint::read_epochs(dir).map_err(io())?);
     let trusted_below = if marker.is_some() { i64::MAX } else { checkpoints.recovery_point };
-    let mut scan = read(dir, &bases, config, &said, trusted_below)?;
+    let mut scan = read(dir, &bases, config, &said, checkpoints.log_start, trusted_below)?;
     let mut clean = false;
     if let Some(marker) = marker {
         clean = scan.reason.is_none() && scan.looks() == marker;
         if !clean {
             // The files have changed since: trust nothing.
-            scan = read(dir, &bases, config, &said, i64::MIN)?;
+            scan = read(dir, &bases, config, &said, checkpoints.log_start, i64::MIN)?;
         }
     }
     let truncated_bytes = cut_tail(dir, &bases, &mut scan)?;
@@ -142,9 +144,10 @@ fn read(
     bases: &[i64],
     config: &LogConfig,
     said: &EpochCache,
+    log_start: i64,
     trusted_below: i64,
 ) -> Result<Scan, LogError> {
-    let mut scan = Scan::default();
+    let mut scan = Scan { log_start, ..Scan::default() };
     for (i, base) in bases.iter().enumerate() {
         let next = bases.get(i + 1).copied();
         // The active segment ends where the log does.
@@ -211,8 +214,9 @@ impl Scan {
                 break;
             }
             end = walk.expected;
+            let has_epoch = header.leader_epoch >= 0 && header.last_offset() >= self.log_start;
             self.epochs_differ |=
-                header.leader_epoch >= 0 && said.epoch_at(header.base_offset) != Some(header.leader_epoch);
+                has_epoch && said.epoch_at(header.base_offset.max(self.log_start)) != Some(header.leader_epoch);
             entries.note(position, &header);
             if aborted::affects_transactions(&header) {
                 let producers = match &mut self.transactions {
@@ -282,11 +286,13 @@ fn epochs(files: &Files, scan: &Scan, said: EpochCache, start: i64, end: i64) ->
     if scan.epochs_differ || last_epoch(files, end)?.is_some_and(|epoch| cache.latest() != Some(epoch)) {
         // If the checkpoint is wrong in one place, trust none of it.
         cache = EpochCache::default();
-        for header in files.headers(start) {
+        // A batch below the start may be all that compaction has left of the oldest epoch.
+        for header in files.headers(files.start_offset()) {
             let header = header?;
             // Compaction keeps the first batch of each epoch, but that of the oldest may have been deleted since. If an
             // epoch begins too early, a follower fetches more again. Too late, it could keep records that differ.
-            let begins = if cache.latest().is_none() && start > 0 { start } else { header.base_offset };
+            let begins =
+                if cache.latest().is_none() && start > 0 { start.min(header.base_offset) } else { header.base_offset };
             cache.assign(header.leader_epoch, begins);
         }
     }

@@ -288,6 +288,26 @@ fn epochs_that_are_rebuilt_from_the_batches_begin_at_the_start_of_the_log() {
 }
 
 #[test]
+fn the_oldest_epoch_is_remembered_when_compaction_has_left_it_only_a_deleted_batch() {
+    for has_checkpoint in [true, false] {
+        let dir = TempDir::new().expect("a folder");
+        let (mut log, _) = reopen(dir.path(), 0);
+        let (mut reference, keys) = (Reference::default(), [(1, false)]);
+        for epoch in [3, 3, 3].into_iter().chain([4; 20]) {
+            reference.append(&mut log, &keyed(&keys, Codec::None, None, 0), &keys, 0, epoch);
+        }
+        clean(&mut log, 0, i64::MAX, at(7)).expect("cleans");
+        if has_checkpoint {
+            log.set_epochs(&[(3, 1), (4, 3)]).expect("writes");
+        }
+        drop(log);
+        let (_, recovery) =
+            Log::open_at(dir.path(), SMALL, Checkpoints { recovery_point: 0, log_start: 1 }).expect("opens");
+        assert_eq!(recovery.epochs, [(3, 1), (4, 3)]);
+    }
+}
+
+#[test]
 fn a_crash_at_any_step_loses_no_records_and_leaves_no_files() {
     let mut starts = [0, 0];
     for points in 0.. {
