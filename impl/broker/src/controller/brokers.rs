@@ -178,12 +178,18 @@ impl ControllerNode {
                     Ok(Err(ErrorCode::StaleBrokerEpoch)) => {
                         response.error_code = ErrorCode::StaleBrokerEpoch.code();
                     }
+                    Ok(Err(_)) if decisions.image().topic(tp.topic).is_none() => {
+                        data.error_code = ResponseError::UnknownTopicId.code();
+                    }
                     Ok(Err(error)) => data.error_code = error.code(),
                     Err(error) => response.error_code = error.code(),
                 }
                 answer.partitions.push(data);
             }
             response.topics.push(answer);
+        }
+        if response.error_code != 0 {
+            response.topics.clear();
         }
         response
     }

@@ -133,6 +133,9 @@ fn outcomes(response: &AlterPartitionResponse) -> BTreeMap<TopicPartition, Resul
 
 /// Error codes of AlterPartition that have names in the trace. Any other means that this controller cannot help.
 fn error_code(code: i16) -> ErrorCode {
+    if code == ResponseError::UnknownTopicId.code() {
+        return ErrorCode::UnknownTopicOrPartition;
+    }
     let known = [
         ErrorCode::StaleBrokerEpoch,
         ErrorCode::NotController,

@@ -37,7 +37,7 @@ impl GroupCoordinator {
         let mut group = before.clone();
         let comes = request.member_id.is_empty();
         let member_id = if comes { caller.fresh.to_string() } else { request.member_id.to_string() };
-        let refuse = |error| Err((error, request.member_id.to_string()));
+        let refuse = |error| Err((error, String::new()));
         if group.members.len() >= self.config.consumer_max_size && !group.members.contains_key(&member_id) {
             return refuse(ResponseError::GroupMaxSizeReached);
         }
@@ -89,7 +89,7 @@ impl GroupCoordinator {
         event.owned = Some(traced(&owned));
         let beat = Beat { group, before: member, about, owned: Some(owned), records, event };
         let advanced = self.advance(at, id, beat, fx);
-        let (records, member) = advanced.map_err(|refusal| (refusal.0, request.member_id.to_string()))?;
+        let (records, member) = advanced.map_err(|refusal| (refusal.0, String::new()))?;
         let mut response = JoinGroupResponse::default();
         response.member_id = StrBytes::from(member.id.clone());
         response.generation_id = member.epoch;
