@@ -4,12 +4,15 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-const FOLDERS: [&str; 7] = [
+const FOLDERS: [&str; 10] = [
+    "scripts/controller",
     "scripts/one",
     "scripts/three",
+    "recorded/4.1.2/controller",
     "recorded/4.1.2/one",
     "recorded/4.1.2/three",
     "recorded/4.4.0/one",
+    "recorded/bellwether/controller",
     "recorded/bellwether/one",
     "recorded/bellwether/three",
 ];

@@ -160,7 +160,14 @@ impl Days<'_> {
     }
 
     /// The failure of a seed's day. With `rules`, the day is first made as small as possible.
-    pub fn failure(&self, seed: u64, scenario: Scenario, outcome: Outcome, rules: Option<Rules>) -> Failure {
+    pub fn failure(
+        &self,
+        seed: u64,
+        scenario: Scenario,
+        outcome: Outcome,
+        rules: Option<Rules>,
+        stop: &AtomicBool,
+    ) -> Failure {
         // The parts of a day that is longer than usual have other numbers when it is shorter.
         let lasts_ms = scenario.day.lasts_ms;
         let keeps_numbers = |scenario: &Scenario| lasts_ms <= USUAL_MS || scenario.day.lasts_ms == lasts_ms;
@@ -171,7 +178,7 @@ impl Days<'_> {
                 scenario.day.lasts_ms = if keeps_numbers(&scenario) { scenario.day.lasts_ms } else { lasts_ms };
                 run_scenario(&scenario, rules).0
             };
-            (scenario, outcome) = shrink_freely(&scenario, outcome, run_day);
+            (scenario, outcome) = shrink_freely(&scenario, outcome, run_day, stop);
             scenario.day.lasts_ms = if keeps_numbers(&scenario) { scenario.day.lasts_ms } else { lasts_ms };
         }
         Failure { seed, again: self.command(seed, &scenario), scenario, outcome }
@@ -236,7 +243,7 @@ pub(super) fn run(args: &Args, stop: &AtomicBool) -> anyhow::Result<ExitCode> {
             report.add(seed, &scenario, &outcome, &activity);
             if outcome.complaint().is_some() {
                 let rules = (report.failures.len() < SHOWN && !fail_fast).then(Rules::all);
-                report.failures.push(days.failure(seed, scenario, outcome, rules));
+                report.failures.push(days.failure(seed, scenario, outcome, rules, stop));
             }
             !(fail_fast && report.has_failed())
         },

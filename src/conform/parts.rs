@@ -1,4 +1,4 @@
-//! The parts of a simulated run besides its days: recorded answers, promises and audits.
+//! The parts of a simulated run besides its days: recorded answers, promises, drills and audits.
 
 use std::path::Path;
 use std::sync::Mutex;
@@ -7,9 +7,10 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use bellwether_broker::Rules;
 
 /// The names of all parts, in the order in which they run: the quickest first.
-pub(super) const PARTS: [&str; 4] = ["answers", "promises", "audits", "days"];
+pub(super) const PARTS: [&str; 5] = ["answers", "promises", "drills", "audits", "days"];
 /// The number of seeds of each, unless --seeds sets another.
 const PROMISES: u64 = 2;
+const DRILLS: u64 = 2;
 const AUDITS: u64 = 24;
 
 /// One script or one seed of a part.
@@ -17,6 +18,7 @@ const AUDITS: u64 = 24;
 pub(super) enum Task {
     Script(&'static str),
     Promises(u64),
+    Drill(&'static str, u64),
     Audit(u64),
 }
 
@@ -30,8 +32,10 @@ impl Task {
     /// The tasks of these parts. `seeds` has those for a given default number.
     pub fn all(parts: &[&str], seeds: impl Fn(u64) -> Vec<u64>) -> Vec<Task> {
         let scripts = bellwether_sim::scripts().into_iter().map(Task::Script);
+        let drills = |seed| bellwether_sim::DRILLS.iter().map(move |name| Task::Drill(name, seed));
         let all = scripts
             .chain(seeds(PROMISES).into_iter().map(Task::Promises))
+            .chain(seeds(DRILLS).into_iter().flat_map(drills))
             .chain(seeds(AUDITS).into_iter().map(Task::Audit));
         all.filter(|task| parts.contains(&task.part())).collect()
     }
@@ -40,6 +44,7 @@ impl Task {
         match self {
             Task::Script(_) => "answers",
             Task::Promises(_) => "promises",
+            Task::Drill(..) => "drills",
             Task::Audit(_) => "audits",
         }
     }
@@ -47,6 +52,7 @@ impl Task {
     pub fn name(self) -> String {
         match self {
             Task::Script(name) => format!("answers, script {name}"),
+            Task::Drill(name, seed) => format!("drills, {name}, seed {seed}"),
             Task::Promises(seed) | Task::Audit(seed) => format!("{}, seed {seed}", self.part()),
         }
     }
@@ -55,7 +61,7 @@ impl Task {
     pub fn again(self) -> String {
         match self {
             Task::Script(_) => "bellwether conform --only answers".to_owned(),
-            Task::Promises(seed) | Task::Audit(seed) => {
+            Task::Promises(seed) | Task::Drill(_, seed) | Task::Audit(seed) => {
                 format!("bellwether conform --only {} --seed {seed}", self.part())
             }
         }
@@ -66,9 +72,11 @@ impl Task {
         let outcome = match self {
             Task::Script(name) => return bellwether_sim::play_script(name),
             Task::Promises(seed) => bellwether_sim::promises(seed, Rules::all()),
+            Task::Drill(name, seed) => bellwether_sim::drill(name, seed, Rules::all()),
             Task::Audit(seed) => bellwether_sim::audit(seed, Rules::all()),
         };
-        if let Some(path) = out.map(|out| out.join(format!("{}-{}", self.part(), outcome.trace.path.display()))) {
+        let prefix = if let Task::Drill(name, _) = self { name } else { self.part() };
+        if let Some(path) = out.map(|out| out.join(format!("{prefix}-{}", outcome.trace.path.display()))) {
             std::fs::write(&path, outcome.text()).map_err(|error| format!("{}: {error}", path.display()))?;
         }
         outcome.complaint().map_or(Ok(0), Err)

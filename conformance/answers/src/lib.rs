@@ -6,6 +6,7 @@
 //! also detects mistakes in the broker's codec.
 
 mod archive;
+mod census;
 mod codec;
 mod connection;
 mod host;

@@ -100,6 +100,27 @@ pub(crate) fn configuration(
     )
 }
 
+/// The configuration file of a controller without brokers. See [`Cluster::start_controller`] for `more`.
+pub(crate) fn controller_configuration((own, silent): (u16, u16), logs: &str, more: &str) -> String {
+    let text = format!(
+        "node.id=1\nprocess.roles=controller\ncontroller.quorum.voters=1@127.0.0.1:$own\n\
+         listeners=CONTROLLER://127.0.0.1:$own\ncontroller.listener.names=CONTROLLER\nlog.dirs={logs}\n{COMMON}{more}"
+    );
+    text.replace("$own", &own.to_string()).replace("$silent", &silent.to_string())
+}
+
+/// The values that the script for such a controller has from its start.
+pub(crate) fn kept_ports((own, silent): (u16, u16)) -> Kept {
+    [("own", own), ("silent", silent)]
+        .map(|(name, port)| (name.into(), ("port".into(), Value::Int(port.into()))))
+        .into()
+}
+
+/// Whether the node at an address answers.
+pub(crate) fn answers(address: &str) -> bool {
+    ask(address, "ApiVersions", 3, &crate::software()).is_ok()
+}
+
 /// Whether the broker at an address lists all of these.
 pub(crate) fn knows_all(address: &str, brokers: &[i32]) -> bool {
     let metadata = ask(address, "Metadata", 12, &Value::Map(vec![("topics".into(), Value::List(Vec::new()))]));
@@ -169,12 +190,8 @@ impl Cluster {
         let (silent, folder) = (TcpListener::bind(("127.0.0.1", 0))?, tempfile::tempdir()?);
         let reserved = Ports::reserve(1)?;
         let own = reserved.numbers().start;
-        let text = format!(
-            "node.id=1\nprocess.roles=controller\ncontroller.quorum.voters=1@127.0.0.1:$own\n\
-             listeners=CONTROLLER://127.0.0.1:$own\ncontroller.listener.names=CONTROLLER\nlog.dirs={}\n{COMMON}{properties}",
-            folder.path().join("logs-1").display()
-        );
-        let text = text.replace("$own", &own.to_string()).replace("$silent", &silent.local_addr()?.port().to_string());
+        let logs = folder.path().join("logs-1").display().to_string();
+        let text = controller_configuration((own, silent.local_addr()?.port()), &logs, properties);
         let mut cluster = Cluster {
             system: system.clone(),
             shape: Shape::One,
@@ -196,8 +213,7 @@ impl Cluster {
     /// The values that a script has from its start: for a controller without brokers, the ports `$own` and `$silent`.
     pub(crate) fn given(&self) -> anyhow::Result<Kept> {
         let Some(silent) = &self.silent else { return Ok(Kept::new()) };
-        let ports = [("own", self.ports[&1]), ("silent", silent.local_addr()?.port())];
-        Ok(ports.map(|(name, port)| (name.into(), ("port".into(), Value::Int(port.into())))).into())
+        Ok(kept_ports((self.ports[&1], silent.local_addr()?.port())))
     }
 
     fn properties(&self, node: i32) -> PathBuf {
@@ -253,7 +269,7 @@ impl Cluster {
 
     fn knows(&self, node: i32, brokers: &[i32]) -> bool {
         if self.silent.is_some() {
-            return ask(&self.address(node), "ApiVersions", 3, &crate::software()).is_ok();
+            return answers(&self.address(node));
         }
         knows_all(&self.address(node), brokers)
     }

@@ -14,6 +14,8 @@ pub type Kept = BTreeMap<String, (String, Value)>;
 
 /// Timestamps within this range of the current time count as now, in ms.
 const NOW: i64 = 86_400_000;
+/// The attribute of a batch whose time is when the cleaner may remove its tombstones (KIP-534).
+const DELETE_HORIZON: i64 = 64;
 
 /// Replaces everything that differs between runs. Lists of structs are sorted, since Kafka's order often comes from a
 /// hash map.
@@ -104,10 +106,17 @@ fn without_times(value: &Value, kept: &Kept) -> Value {
     match value {
         Value::List(items) => Value::List(items.iter().map(|item| without_times(item, kept)).collect()),
         Value::Map(fields) => {
+            let has_horizon =
+                value.get("attributes").and_then(Value::int).is_some_and(|bits| bits & DELETE_HORIZON != 0);
+            let horizon = value.get("time").and_then(Value::int).filter(|_| has_horizon);
             let field = |(name, value): &(String, Value)| {
                 (
                     name.clone(),
                     match value {
+                        Value::List(records) if horizon.is_some() => {
+                            let dated = |record| without_times(&with_whole_time(record, horizon.unwrap_or(0)), kept);
+                            Value::List(records.iter().map(dated).collect())
+                        }
                         Value::Int(_) => plain(name, &Kind::Int(8), value, kept),
                         value => without_times(value, kept),
                     },
@@ -117,6 +126,14 @@ fn without_times(value: &Value, kept: &Kept) -> Value {
         }
         value => value.clone(),
     }
+}
+
+/// A record with its own time, instead of the difference to that of its batch.
+fn with_whole_time(record: &Value, base: i64) -> Value {
+    let Value::Map(fields) = record else { return record.clone() };
+    let time = base.saturating_add(record.get("time").and_then(Value::int).unwrap_or(0));
+    let others = fields.iter().filter(|(name, _)| name != "time").cloned();
+    Value::Map(others.chain([("time".into(), Value::Int(time))]).collect())
 }
 
 /// Kafka's name for an error.

@@ -8,7 +8,7 @@ use crate::connection::PATIENCE;
 use crate::host;
 use crate::nodes::Cluster;
 use crate::normal::Kept;
-use crate::script::{Ask, Script, Step};
+use crate::script::{Ask, Script, Step, WAIT};
 use crate::session::{Link, Received, Request, Session, codes, fill, has_succeeded};
 use crate::value::Value;
 
@@ -100,6 +100,7 @@ impl<'a> Player<'a> {
     fn play(&mut self, script: &'a Script) -> anyhow::Result<()> {
         for step in &script.steps {
             match step {
+                Step::Node(what, ms) if what == WAIT => host::sleep(Duration::from_millis(ms.unsigned_abs().into()))?,
                 Step::Node(what, node) => self.cluster.act(what, *node)?,
                 Step::Collect(connection) => self.collect(Some(connection))?,
                 Step::Ask(ask) => {

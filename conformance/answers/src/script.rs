@@ -4,6 +4,9 @@ use crate::codec::check_names;
 use crate::schema::{Message, messages};
 use crate::value::Value;
 
+/// The step in which time passes.
+pub(crate) const WAIT: &str = "wait";
+
 /// The steps of one script file.
 #[derive(Debug)]
 pub struct Script {
@@ -18,7 +21,7 @@ pub struct Script {
 pub enum Step {
     /// A request, in one or more versions.
     Ask(Box<Ask>),
-    /// An action on a node: `stop`, `kill`, `start`, `pause`, `resume`.
+    /// An action on a node: `stop`, `kill`, `start`, `pause`, `resume`. Or `wait`, with a time in ms.
     Node(String, i32),
     /// Reads the pending answers on the connections with this name.
     Collect(String),
@@ -80,6 +83,11 @@ impl Script {
         Ok(script)
     }
 
+    /// Whether its answers depend on when a request arrives. On a busy machine they could differ.
+    pub(crate) fn is_timed(&self) -> bool {
+        self.steps.iter().any(|step| matches!(step, Step::Node(what, _) if what == WAIT))
+    }
+
     /// The script's requests.
     pub fn asks(&self) -> impl Iterator<Item = &Ask> {
         self.steps.iter().filter_map(|step| match step {
@@ -93,7 +101,7 @@ fn step_of(step: &Value) -> Result<Step, String> {
     let Value::Map(fields) = step else { return Err(format!("{step} is not a step")) };
     if let [(what, which)] = &fields[..] {
         return match (what.as_str(), which) {
-            ("stop" | "kill" | "start" | "pause" | "resume", Value::Int(node)) => {
+            ("stop" | "kill" | "start" | "pause" | "resume" | WAIT, Value::Int(node)) => {
                 Ok(Step::Node(what.clone(), *node as i32))
             }
             ("collect", Value::Text(connection)) => Ok(Step::Collect(connection.clone())),

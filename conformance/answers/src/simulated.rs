@@ -12,16 +12,37 @@ use bellwether_env::net::{OwnedReadHalf, OwnedWriteHalf, TcpStream};
 use bellwether_env::time;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 
-use crate::archive;
 use crate::host::{self, Call, Line, Outcome};
 use crate::nodes::{self, Shape};
 use crate::normal::Kept;
 use crate::play::{Stage, play_on};
 use crate::recording::{Verdict, judge};
 use crate::suite::{DECIDES, OURS};
+use crate::{archive, census};
 
 const PORT: u16 = 9092;
 const CONTROLLER_PORT: u16 = 9093;
+/// On each node's host, this port must accept connections and never answer.
+pub const SILENT_PORT: u16 = 9094;
+const LOGS: &str = "/logs";
+const SNAPSHOT_BYTES: &str = "metadata.log.max.record.bytes.between.snapshots";
+
+/// The beginnings of the names of the scripts that are about records.
+const ABOUT_RECORDS: [&str; 11] = [
+    "one/compaction",
+    "one/delete_records",
+    "one/describe_producers",
+    "one/fetch",
+    "one/list_offsets",
+    "one/offset_for_leader_epoch",
+    "one/produce_sequences",
+    "one/produce_times",
+    "one/retention",
+    "one/txn_compaction",
+    "one/txn_read",
+];
+/// This script leaves the broker unregistered.
+const UNREGISTERS: &str = "one/unregister_broker";
 
 /// The nodes of a world.
 #[expect(async_fn_in_trait, reason = "a world has one thread")]
@@ -36,21 +57,40 @@ pub trait Nodes {
     async fn act(&mut self, what: &str, node: i32);
 }
 
-/// The names of the scripts for brokers, such as `one/fetch_limits`.
+/// The names of all scripts, such as `one/fetch_limits`.
 pub fn scripts() -> Vec<&'static str> {
     archive::names(".yaml").collect()
 }
 
+/// Where a broker keeps its records.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Storage {
+    /// In files. A single broker is restarted after the script, and must still have all that the script has left.
+    Files,
+    /// In memory.
+    Memory,
+}
+
+impl Storage {
+    /// The kinds for a script. The answers of those that are about records must not depend on it.
+    pub fn all_for(name: &str) -> &'static [Storage] {
+        let is_about_records = ABOUT_RECORDS.iter().any(|start| name.starts_with(start));
+        if is_about_records { &[Storage::Files, Storage::Memory] } else { &[Storage::Files] }
+    }
+}
+
 /// The player's view of the nodes.
 struct Simulated {
-    shape: Shape,
+    /// None for a controller without brokers.
+    shape: Option<Shape>,
     addresses: Vec<(i32, String)>,
     running: BTreeSet<i32>,
 }
 
 impl Stage for Simulated {
     fn given(&self) -> anyhow::Result<Kept> {
-        Ok(Kept::new())
+        Ok(if self.shape.is_none() { nodes::kept_ports((CONTROLLER_PORT, SILENT_PORT)) } else { Kept::new() })
     }
 
     fn address(&self, node: i32) -> String {
@@ -58,7 +98,7 @@ impl Stage for Simulated {
     }
 
     fn running(&self) -> Vec<i32> {
-        self.shape.brokers().iter().copied().filter(|node| self.running.contains(node)).collect()
+        self.shape.unwrap_or(Shape::One).brokers().iter().copied().filter(|node| self.running.contains(node)).collect()
     }
 
     fn pause_after_changes(&self) -> Duration {
@@ -77,25 +117,52 @@ impl Stage for Simulated {
 
 impl Simulated {
     fn settle(&self) -> anyhow::Result<()> {
-        let (began, brokers) = (host::now(), self.running());
-        while !brokers.iter().all(|node| nodes::knows_all(&self.address(*node), &brokers)) {
+        let (began, running) = (host::now(), self.running());
+        let is_ready = |node: &i32| match self.shape {
+            Some(_) => nodes::knows_all(&self.address(*node), &running),
+            None => nodes::answers(&self.address(*node)),
+        };
+        while !running.iter().all(is_ready) {
             ensure!(host::now() - began < Duration::from_secs(60), "the nodes did not become ready");
             host::sleep(Duration::from_millis(10))?;
         }
         Ok(())
     }
+
+    fn play(&mut self, name: &str, storage: Storage) -> Result<Verdict, String> {
+        let script = archive::script(name)?;
+        let answers = self.settle().and_then(|()| play_on(&script, self)).map_err(|error| format!("{error:#}"))?;
+        let mut verdict =
+            judge(&script, &answers, &archive::recording(DECIDES, name)?, &archive::recording(OURS, name)?);
+        // The logger belongs to a process, which a simulated node does not have.
+        verdict.wrong.retain(|wrong| !wrong.contains("root logger"));
+        if (self.shape, storage) == (Some(Shape::One), Storage::Files) && name != UNREGISTERS {
+            verdict.wrong.extend(census::survives_restarts(self).err().map(|error| format!("{name}: {error:#}")));
+        }
+        Ok(verdict)
+    }
 }
 
 /// Starts a cluster in the current world, plays a script to it, and compares its answers with the recorded ones.
-pub async fn check(name: &'static str, nodes: &mut impl Nodes) -> Result<Verdict, String> {
-    let shape = Shape::of(name).ok_or_else(|| format!("{name} is not in a known directory"))?;
+pub async fn check(name: &'static str, storage: Storage, nodes: &mut impl Nodes) -> Result<Verdict, String> {
+    let shape = Shape::of(name);
     let own = archive::names(".properties").filter(|start| name.starts_with(start));
-    let properties =
-        own.map(|start| archive::text(&format!("scripts/{start}.properties"))).collect::<Vec<_>>().join("\n");
-    let addresses: Vec<_> = shape.nodes().iter().map(|node| (*node, format!("{}:{PORT}", nodes.host(*node)))).collect();
-    let controller = format!("{}:{CONTROLLER_PORT}", nodes.host(shape.nodes()[0]));
-    let configuration =
-        |node, address: &str| nodes::configuration(shape, node, (address, &controller), "/logs", &properties);
+    let mut properties: String =
+        own.map(|start| archive::text(&format!("scripts/{start}.properties")) + "\n").collect();
+    // A start then reads a snapshot, and the records after it.
+    if shape == Some(Shape::One) && !archive::text(&format!("scripts/{name}.yaml")).contains(SNAPSHOT_BYTES) {
+        properties += &format!("{SNAPSHOT_BYTES}=1000\n");
+    }
+    let (ids, port) = shape.map_or((&[1][..], CONTROLLER_PORT), |shape| (shape.nodes(), PORT));
+    let addresses: Vec<_> = ids.iter().map(|node| (*node, format!("{}:{port}", nodes.host(*node)))).collect();
+    let controller = format!("{}:{CONTROLLER_PORT}", nodes.host(ids[0]));
+    let configuration = |node, address: &str| {
+        let text = match shape {
+            Some(shape) => nodes::configuration(shape, node, (address, &controller), LOGS, &properties),
+            None => nodes::controller_configuration((CONTROLLER_PORT, SILENT_PORT), LOGS, &properties),
+        };
+        if storage == Storage::Memory { text.replace(&format!("log.dirs={LOGS}\n"), "") } else { text }
+    };
     for (node, address) in &addresses {
         nodes.start(*node, &configuration(*node, address)).map_err(|error| error.to_string())?;
     }
@@ -103,17 +170,10 @@ pub async fn check(name: &'static str, nodes: &mut impl Nodes) -> Result<Verdict
     let clocks = || (time::now().into_std(), time::wall());
     let ((calls, called), (answer, outcomes)) = (mpsc::channel(), mpsc::channel());
     let line = Line { calls, outcomes, clocks: clocks() };
-    let mut stage = Simulated { shape, addresses: addresses.clone(), running: shape.nodes().iter().copied().collect() };
+    let mut stage = Simulated { shape, addresses: addresses.clone(), running: ids.iter().copied().collect() };
     let player = std::thread::spawn(move || {
         host::enter(line);
-        let script = archive::script(name)?;
-        let answers =
-            stage.settle().and_then(|()| play_on(&script, &mut stage)).map_err(|error| format!("{error:#}"))?;
-        let mut verdict =
-            judge(&script, &answers, &archive::recording(DECIDES, name)?, &archive::recording(OURS, name)?);
-        // The logger belongs to a process, which a simulated node does not have.
-        verdict.wrong.retain(|wrong| !wrong.contains("root logger"));
-        Ok(verdict)
+        stage.play(name, storage)
     });
     let mut connections = Vec::new();
     // The line closes when the player's thread ends.

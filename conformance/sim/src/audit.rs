@@ -4,6 +4,7 @@
 //! at rest between two steps, and each lookup and fetch has one right answer. The steps include restarts, power cuts,
 //! retention, compaction and expiry, so that what was stored is read back, and no client may wait for a timeout.
 
+mod faults;
 mod ledger;
 mod lookups;
 mod steps;
@@ -12,11 +13,12 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use bellwether_broker::Rules;
-use bellwether_client::{Client, ClientConfig, ClientError, TransactionProtocol, TransactionalProducer};
+use bellwether_client::{Client, ClientConfig, TransactionProtocol, TransactionalProducer};
 use bellwether_env::sim::Chance;
 use bytes::Bytes;
 
 use crate::cluster::{BROKERS, Cluster, Shape};
+use crate::expect::{Checked, Wrong};
 use crate::quorum::Quorum;
 use crate::run::{Outcome, Seen, simulate};
 use crate::weather::any;
@@ -57,21 +59,6 @@ enum Storage {
     FlushedByTime,
 }
 
-/// Why an audit ended early.
-struct Wrong(String);
-type Audited<T = ()> = Result<T, Wrong>;
-
-impl From<ClientError> for Wrong {
-    fn from(error: ClientError) -> Wrong {
-        Wrong(error.to_string())
-    }
-}
-
-/// Ends an audit unless two values are equal.
-fn expect<T: PartialEq + std::fmt::Debug>(what: impl std::fmt::Display, answered: T, expected: T) -> Audited {
-    if answered == expected { Ok(()) } else { Err(Wrong(format!("{what} is {answered:?}, not {expected:?}"))) }
-}
-
 struct Auditor<'a> {
     cluster: &'a mut Cluster,
     storage: Storage,
@@ -108,7 +95,7 @@ pub fn audit(seed: u64, rules: Rules) -> Outcome {
 }
 
 impl<'a> Auditor<'a> {
-    async fn start(cluster: &'a mut Cluster, storage: Storage, seed: u64) -> Audited<Auditor<'a>> {
+    async fn start(cluster: &'a mut Cluster, storage: Storage, seed: u64) -> Checked<Auditor<'a>> {
         let (client, mut chance) =
             (Client::connect(&cluster.bootstrap(), ClientConfig::default()).await?, Chance::new(seed));
         client.wait_for_brokers(BROKERS as usize).await?;
@@ -141,7 +128,7 @@ impl<'a> Auditor<'a> {
         })
     }
 
-    async fn run(mut self) -> Audited {
+    async fn run(mut self) -> Checked {
         self.come_to_rest().await?;
         for number in 1..=STEPS {
             let (name, stepped) = self.step().await;

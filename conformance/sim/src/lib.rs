@@ -6,6 +6,8 @@ mod batch;
 mod cluster;
 mod day;
 mod diagram;
+mod drill;
+mod expect;
 mod faults;
 mod mutants;
 mod promises;
@@ -26,6 +28,7 @@ pub use batch::{
 };
 pub use day::{Act, Day, Size, What};
 pub use diagram::diagram;
+pub use drill::{DRILLS, drill};
 pub use mutants::UNNOTICED;
 pub use promises::promises;
 pub use quorum::{Quorum, QuorumAct};

@@ -5,8 +5,9 @@ use std::io;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
-use bellwether_answers::simulated::{self, Nodes};
+use bellwether_answers::simulated::{self, Nodes, SILENT_PORT, Storage};
 use bellwether_broker::{Config, Node, StartError, TraceSink};
+use bellwether_env::net::TcpListener;
 use bellwether_env::sim::{Latency, World};
 use bellwether_env::task::JoinHandle;
 use tokio::sync::oneshot;
@@ -34,6 +35,7 @@ impl Nodes for Hosts {
         let (mut config, (stop, stopped)) = (Config::default(), oneshot::channel());
         config.read_text(configuration).map_err(io::Error::other)?;
         let ended = self.world.start(host(node), async move {
+            let _silent = TcpListener::bind_all(SILENT_PORT).await;
             let node = Node::start(config, Arc::new(TraceSink::off())).await?;
             if stopped.await.is_ok() {
                 node.shutdown().await;
@@ -61,9 +63,18 @@ impl Nodes for Hosts {
 
 /// Plays one of [`scripts`]. Returns the number of its answers, or the first that is not Kafka's and not declared.
 pub fn play_script(name: &'static str) -> Result<usize, String> {
+    let mut steps = 0;
+    for storage in Storage::all_for(name) {
+        let place = if *storage == Storage::Memory { "with records in memory, " } else { "" };
+        steps = play_with(name, *storage).map_err(|why| format!("{place}{why}"))?;
+    }
+    Ok(steps)
+}
+
+fn play_with(name: &'static str, storage: Storage) -> Result<usize, String> {
     let play = || {
         World::run(1, Latency { at_once: 1_000, most_ms: 1 }, async |world| {
-            simulated::check(name, &mut Hosts { world, running: BTreeMap::new() }).await
+            simulated::check(name, storage, &mut Hosts { world, running: BTreeMap::new() }).await
         })
     };
     let verdict = catch_unwind(AssertUnwindSafe(play)).unwrap_or_else(|panic| Err(describe_panic(&*panic)))?;

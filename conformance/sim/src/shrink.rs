@@ -3,6 +3,8 @@
 //! Leaving out a part also changes the timing of everything after it, so a failure often disappears although the part
 //! had nothing to do with it. [`shrink_freely`] therefore tries such a day again with other timings.
 
+use std::sync::atomic::{AtomicBool, Ordering};
+
 use crate::day::Day;
 use crate::run::Outcome;
 use crate::scenario::Scenario;
@@ -26,20 +28,23 @@ pub fn shrink_scenario(
     outcome: Outcome,
     run_day: impl Fn(&Scenario) -> Outcome,
 ) -> (Scenario, Outcome) {
-    search(scenario, outcome, run_day, false)
+    search(scenario, outcome, run_day, false, &AtomicBool::new(false))
 }
 
-/// Like [`shrink_scenario`], but the result may have another seed, which then decides only the timing.
+/// Like [`shrink_scenario`], but the result may have another seed, which then decides only the timing. Once
+/// `stop` is true, it returns the smallest day so far.
 pub fn shrink_freely(
     scenario: &Scenario,
     outcome: Outcome,
     run_day: impl Fn(&Scenario) -> Outcome,
+    stop: &AtomicBool,
 ) -> (Scenario, Outcome) {
-    search(scenario, outcome, run_day, true)
+    search(scenario, outcome, run_day, true, stop)
 }
 
-struct Search<F> {
+struct Search<'a, F> {
     run_day: F,
+    stop: &'a AtomicBool,
     kind: String,
     scenario: Scenario,
     outcome: Outcome,
@@ -53,11 +58,12 @@ fn search(
     outcome: Outcome,
     run_day: impl Fn(&Scenario) -> Outcome,
     may_reseed: bool,
+    stop: &AtomicBool,
 ) -> (Scenario, Outcome) {
     let Some(kind) = kind(&outcome) else { return (scenario.clone(), outcome) };
-    let mut search = Search { run_day, kind, scenario: scenario.clone(), outcome, spent: 0, seed: 0 };
+    let mut search = Search { run_day, stop, kind, scenario: scenario.clone(), outcome, spent: 0, seed: 0 };
     let mut timings = 1;
-    while search.spent < BUDGET {
+    while !search.is_over() {
         let before = search.scenario.parts().len();
         search.shorten();
         // Clients come first: without them, every later try is cheaper.
@@ -89,7 +95,11 @@ fn faults(scenario: &Scenario) -> Vec<usize> {
     all.into_iter().map(|(_, n)| n).collect()
 }
 
-impl<F: Fn(&Scenario) -> Outcome> Search<F> {
+impl<F: Fn(&Scenario) -> Outcome> Search<'_, F> {
+    fn is_over(&self) -> bool {
+        self.spent >= BUDGET || self.stop.load(Ordering::Relaxed)
+    }
+
     /// Takes over a candidate if it fails in the same way with one of this many timings.
     fn take(&mut self, mut candidate: Scenario, timings: usize) -> bool {
         for _ in 0..timings {
@@ -99,7 +109,7 @@ impl<F: Fn(&Scenario) -> Outcome> Search<F> {
                 (self.scenario, self.outcome) = (candidate, outcome);
                 return true;
             }
-            if self.spent >= BUDGET {
+            if self.is_over() {
                 break;
             }
             self.seed += 1;
@@ -114,7 +124,7 @@ impl<F: Fn(&Scenario) -> Outcome> Search<F> {
         while size > 0 {
             let mut at = 0;
             while let Some(dropped) = parts(&self.scenario).get(at..).and_then(|rest| rest.chunks(size).next()) {
-                if self.spent >= BUDGET {
+                if self.is_over() {
                     return;
                 }
                 let kept: Vec<usize> =
@@ -145,7 +155,7 @@ impl<F: Fn(&Scenario) -> Outcome> Search<F> {
     /// Ends the day as early as possible.
     fn shorten(&mut self) {
         let mut step = if self.cut_at_rejection() { 0 } else { self.scenario.day.lasts_ms / 2 };
-        while step >= 250 {
+        while step >= 250 && !self.stop.load(Ordering::Relaxed) {
             let lasts_ms = self.scenario.day.lasts_ms.saturating_sub(step).max(1);
             self.take(self.scenario.clone().until(lasts_ms), 1);
             step /= 2;

@@ -172,7 +172,7 @@ fn search(args: &Args, rule: Rule, shrinks: bool, stop: &AtomicBool) -> anyhow::
     }
     let (caught, begun) = (outcome.complaint().map(|what| (seed, what)), Instant::now());
     let smallest = shrinks.then(|| {
-        let mut failure = days.failure(seed, scenario, outcome, Some(rules));
+        let mut failure = days.failure(seed, scenario, outcome, Some(rules), stop);
         failure.again += &format!(" --mutant {rule}");
         (failure, begun.elapsed())
     });

@@ -72,7 +72,7 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         step(BUILD_STEP, "cargo xtask build").after("clippy-shipped"),
         step("test", &command_of(readme, "cargo xtask test")?).with(IN_THE_GATE).needs_build(),
         ours("sim", "conform --level sim --seeds 30 --twice --lasts 4000").background(),
-        ours("sim-parts", "conform --only answers,promises,audits").background(),
+        ours("sim-parts", "conform --only answers,promises,drills,audits").background(),
         // The tests keep both cores busy. These mostly wait for clusters, so two run at a time.
         step("static", "cargo xtask dist --quick").needs_build().after("test"),
         step("packages", "cargo xtask packages --quick --test").needs_build().after("static"),

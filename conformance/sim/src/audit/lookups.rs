@@ -19,7 +19,8 @@ use bellwether_wire::messages::{
 use bellwether_wire::{ResponseKind, batch};
 
 use super::ledger::{Ledger, Role};
-use super::{Audited, Auditor, GROUP, TOPIC, Wrong, expect};
+use super::{Auditor, GROUP, TOPIC};
+use crate::expect::{Checked, Wrong, expect};
 
 /// The timestamp that asks for the record with the latest time (KIP-734).
 const LATEST_TIME: i64 = -3;
@@ -50,7 +51,7 @@ impl Auditor<'_> {
     }
 
     /// Asks each kind of question once, with random arguments.
-    pub(super) async fn look(&mut self) -> Audited {
+    pub(super) async fn look(&mut self) -> Checked {
         self.look_at_ends().await?;
         self.look_up_time().await?;
         self.look_at_fetch().await?;
@@ -61,7 +62,7 @@ impl Auditor<'_> {
     }
 
     /// The offset, the time and the leader epoch in the answer.
-    async fn list_offset(&self, timestamp: i64, read_committed: bool) -> Audited<(i64, i64, i32)> {
+    async fn list_offset(&self, timestamp: i64, read_committed: bool) -> Checked<(i64, i64, i32)> {
         let asked = ListOffsetsTopic::default()
             .with_name(topic())
             .with_partitions(vec![ListOffsetsPartition::default().with_timestamp(timestamp)]);
@@ -73,14 +74,14 @@ impl Auditor<'_> {
         Ok((answer.offset, answer.timestamp, answer.leader_epoch))
     }
 
-    async fn look_at_ends(&self) -> Audited {
+    async fn look_at_ends(&self) -> Checked {
         let ledger = &self.ledger;
         expect("the earliest offset", self.list_offset(EARLIEST, false).await?.0, ledger.start)?;
         expect("the latest offset", self.list_offset(LATEST, false).await?, (ledger.end(), -1, ledger.leader_epoch))?;
         expect("the last stable offset", self.list_offset(LATEST, true).await?.0, ledger.last_stable())
     }
 
-    async fn look_up_time(&mut self) -> Audited {
+    async fn look_up_time(&mut self) -> Checked {
         let (from, shift) = (self.any_offset(), self.chance.below(3) as i64 - 1);
         let ledger = &self.ledger;
         let Some(time) = ledger.entries().find(|(offset, _)| *offset >= from).map(|(_, entry)| entry.time + shift)
@@ -100,7 +101,7 @@ impl Auditor<'_> {
         Ok(())
     }
 
-    pub(super) async fn fetch(&self, offset: i64, max_bytes: i32) -> Audited<PartitionData> {
+    pub(super) async fn fetch(&self, offset: i64, max_bytes: i32) -> Checked<PartitionData> {
         let id = self.client.metadata().topics.get(TOPIC).map(|topic| topic.id).unwrap_or_default();
         let asked = FetchPartition::default().with_fetch_offset(offset).with_partition_max_bytes(max_bytes);
         let request = FetchRequest::default()
@@ -108,7 +109,7 @@ impl Auditor<'_> {
         Ok(part!(self.client.call_broker(self.leader(), request).await?, Fetch, responses))
     }
 
-    async fn look_at_fetch(&mut self) -> Audited {
+    async fn look_at_fetch(&mut self) -> Checked {
         let (from, limit) = (self.any_offset(), [1, 200, 1_000, 100_000][self.chance.below(4) as usize]);
         let (answer, ledger) = (self.fetch(from, limit).await?, &self.ledger);
         let fields = (answer.error_code, answer.log_start_offset, answer.last_stable_offset, answer.high_watermark);
@@ -156,7 +157,7 @@ impl Auditor<'_> {
     }
 
     /// Reads with `read_committed` from a random offset to the last stable one, from the leader or from a follower.
-    async fn look_at_committed_records(&mut self) -> Audited {
+    async fn look_at_committed_records(&mut self) -> Checked {
         let (from, rack) = (self.any_offset(), format!("rack-{}", 1 + self.chance.below(3)));
         let (stable, wait, mut read) = (self.ledger.last_stable(), Duration::from_millis(100), Vec::new());
         let limit = [300, 100_000][self.chance.below(2) as usize];
@@ -181,7 +182,7 @@ impl Auditor<'_> {
         )
     }
 
-    async fn look_at_epochs(&mut self) -> Audited {
+    async fn look_at_epochs(&mut self) -> Checked {
         let offset = self.any_offset();
         let ledger = &self.ledger;
         let epoch = ledger
@@ -201,13 +202,13 @@ impl Auditor<'_> {
         )
     }
 
-    pub(super) async fn producers(&self) -> Audited<Vec<ProducerState>> {
+    pub(super) async fn producers(&self) -> Checked<Vec<ProducerState>> {
         let request = DescribeProducersRequest::default()
             .with_topics(vec![TopicRequest::default().with_name(topic()).with_partition_indexes(vec![0])]);
         Ok(part!(self.client.call_broker(self.leader(), request).await?, DescribeProducers, topics).active_producers)
     }
 
-    async fn look_at_producers(&self) -> Audited {
+    async fn look_at_producers(&self) -> Checked {
         let described = self.producers().await?;
         let of = |id: i64| described.iter().find(|producer| producer.producer_id.0 == id);
         let (id, next, last) = &self.producer;
@@ -225,7 +226,7 @@ impl Auditor<'_> {
         Ok(())
     }
 
-    pub(super) async fn look_at_group(&self) -> Audited {
+    pub(super) async fn look_at_group(&self) -> Checked {
         // This waits for a coordinator that is loading.
         self.client.committed(GROUP, TOPIC, 1).await?;
         let asked = OffsetFetchRequestTopic::default().with_name(topic()).with_partition_indexes(vec![0]);

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use bellwether_client::{Acks, Consumer, EARLIEST, LATEST, Topic};
+use bellwether_client::{Acks, Consumer, EARLIEST};
 use bellwether_env::time;
 use bellwether_wire::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
 use bellwether_wire::messages::{GroupId, ListTransactionsRequest, OffsetCommitRequest};
@@ -11,33 +11,21 @@ use bytes::Bytes;
 
 use super::ledger::Role;
 use super::lookups::topic;
-use super::{Audited, Auditor, GROUP, Storage, TIMERS_RUN, TOPIC, Wrong, expect};
+use super::{Auditor, GROUP, Storage, TIMERS_RUN, TOPIC};
 use crate::cluster::{BROKERS, CONTROLLER, host};
-use crate::scenario::brokers_from;
+use crate::expect::{Checked, PROMPT, Wrong, expect, promptly};
 
-/// A cluster at rest answers within this time. Its own timeouts are longer.
-const PROMPT: Duration = Duration::from_millis(400);
 const HOUR_MS: i64 = 3_600_000;
 
-fn now_ms() -> i64 {
+pub(super) fn now_ms() -> i64 {
     time::wall().as_millis() as i64
-}
-
-/// Awaits something that must not take until a timeout.
-async fn promptly<T, E: Into<Wrong>>(what: &str, work: impl Future<Output = Result<T, E>>) -> Audited<T> {
-    let (began, outcome) = (time::now(), work.await.map_err(Into::into)?);
-    if began.elapsed() > PROMPT {
-        Err(Wrong(format!("{what} took {} ms", began.elapsed().as_millis())))
-    } else {
-        Ok(outcome)
-    }
 }
 
 impl Auditor<'_> {
     /// Takes a random step, and returns its name.
-    pub(super) async fn step(&mut self) -> (&'static str, Audited) {
+    pub(super) async fn step(&mut self) -> (&'static str, Checked) {
         let nth = self.chance.below(2) as usize;
-        match self.chance.below(30) {
+        match self.chance.below(35) {
             0..5 => ("a batch", self.write(false).await),
             5..9 => ("an idempotent batch", self.write(true).await),
             9..11 => ("a repeated batch", self.repeat().await),
@@ -48,7 +36,9 @@ impl Auditor<'_> {
             23 => ("retention", self.retain().await),
             24 => ("compaction", self.compact().await),
             25..27 => ("a new leader", self.move_leader().await),
+            27..29 => ("a leader that is cut off", self.cut_off_leader().await),
             _ if self.storage == Storage::Memory => ("a batch", self.write(false).await),
+            29..32 => ("a crash during compaction or retention", self.crash_in_upkeep().await),
             _ => ("a restart", self.restart().await),
         }
     }
@@ -62,7 +52,7 @@ impl Auditor<'_> {
     }
 
     /// Writes a batch, for which a consumer is waiting.
-    async fn write(&mut self, idempotent: bool) -> Audited {
+    pub(super) async fn write(&mut self, idempotent: bool) -> Checked {
         time::sleep(Duration::from_millis(self.chance.below(300))).await;
         let count = 1 + self.chance.below(4);
         let mut record = || {
@@ -93,7 +83,7 @@ impl Auditor<'_> {
         Ok(())
     }
 
-    async fn repeat(&mut self) -> Audited {
+    async fn repeat(&mut self) -> Checked {
         let Some((bytes, offset)) = self.producer.2.clone().filter(|(_, offset)| *offset >= self.ledger.start) else {
             return Ok(());
         };
@@ -104,7 +94,7 @@ impl Auditor<'_> {
         )
     }
 
-    async fn write_in_transaction(&mut self, nth: usize) -> Audited {
+    async fn write_in_transaction(&mut self, nth: usize) -> Checked {
         let (key, value, time) = (self.key(), self.value(), now_ms());
         let producer = &mut self.transactional[nth];
         producer.set_key(key.clone());
@@ -115,7 +105,7 @@ impl Auditor<'_> {
         Ok(())
     }
 
-    async fn end_transaction(&mut self, nth: usize) -> Audited {
+    async fn end_transaction(&mut self, nth: usize) -> Checked {
         let (id, commit, end) = (self.transactional[nth].id(), self.chance.below(2) == 0, self.ledger.end());
         if self.ledger.first_open(id).is_none() {
             return Ok(());
@@ -136,7 +126,7 @@ impl Auditor<'_> {
         Ok(())
     }
 
-    async fn commit(&mut self) -> Audited {
+    async fn commit(&mut self) -> Checked {
         let (offset, epoch, metadata) =
             (self.ledger.end(), self.chance.below(9) as i32, format!("note {}", self.chance.below(100)));
         let row =
@@ -149,7 +139,7 @@ impl Auditor<'_> {
         Ok(())
     }
 
-    async fn delete_records(&mut self) -> Audited {
+    async fn delete_records(&mut self) -> Checked {
         let below =
             self.ledger.start + self.chance.below(self.ledger.last_stable().abs_diff(self.ledger.start) / 2 + 1) as i64;
         expect("the low watermark", self.client.delete_records(TOPIC, 0, below).await?, below)?;
@@ -159,13 +149,18 @@ impl Auditor<'_> {
         Ok(())
     }
 
-    /// Gives the topic a setting until the brokers' periodic tasks have run. Before that, all records get a closed segment.
-    async fn with_setting(&mut self, name: &str, value: &str) -> Audited {
+    /// Ends all transactions, and puts all records so far into closed segments.
+    pub(super) async fn close_segment(&mut self) -> Checked {
         for nth in 0..self.transactional.len() {
             self.end_transaction(nth).await?;
         }
         time::sleep(TIMERS_RUN).await;
-        self.write(false).await?;
+        self.write(false).await
+    }
+
+    /// Gives the topic a setting until the brokers' periodic tasks have run.
+    async fn with_setting(&mut self, name: &str, value: &str) -> Checked {
+        self.close_segment().await?;
         self.client.alter_config(TOPIC, name, Some(value)).await?;
         time::sleep(TIMERS_RUN).await;
         self.client.alter_config(TOPIC, name, None).await?;
@@ -173,7 +168,7 @@ impl Auditor<'_> {
         Ok(())
     }
 
-    async fn retain(&mut self) -> Audited {
+    async fn retain(&mut self) -> Checked {
         let (limit, closed) = ([1, 1_500][self.chance.below(2) as usize], self.ledger.end());
         self.with_setting("retention.bytes", &limit.to_string()).await?;
         let start = self.client.list_offset(TOPIC, 0, EARLIEST).await?;
@@ -188,10 +183,11 @@ impl Auditor<'_> {
             true,
         )?;
         self.ledger.start = start;
-        Ok(())
+        self.look_at_replicas(true).await?;
+        self.await_checkpoint().await
     }
 
-    async fn compact(&mut self) -> Audited {
+    async fn compact(&mut self) -> Checked {
         self.ledger.allow_compaction();
         let obsolete: Vec<i64> =
             self.ledger.entries().filter(|(_, entry)| entry.is_obsolete).map(|(offset, _)| offset).collect();
@@ -207,53 +203,8 @@ impl Auditor<'_> {
         expect("the obsolete records that compaction has left", left.collect(), Vec::new())
     }
 
-    async fn move_leader(&mut self) -> Audited {
-        let replicas = brokers_from(self.leader() % BROKERS + 1);
-        self.client.reassign(TOPIC, 0, Some(&replicas)).await?;
-        self.client.elect_leader(TOPIC, 0, false).await?;
-        self.come_to_rest().await
-    }
-
-    /// Takes down the leader or all nodes, in the hardest way that loses nothing.
-    async fn restart(&mut self) -> Audited {
-        let nodes = if self.chance.below(3) == 0 { vec![self.leader()] } else { vec![1, 2, 3, CONTROLLER] };
-        let how = self.chance.below(3);
-        if how == 2 && self.storage == Storage::FlushedByTime {
-            time::sleep(TIMERS_RUN).await;
-        }
-        for node in nodes {
-            match how {
-                0 => self.cluster.shut_down(node).await.map_err(Wrong)?,
-                2 if self.storage != Storage::Files => self.cluster.cut_power(node),
-                _ => self.cluster.kill(node),
-            }
-        }
-        time::sleep(Duration::from_millis(100)).await;
-        self.cluster.start_all();
-        self.come_to_rest().await?;
-        let names: Vec<&str> = self.configs.keys().copied().collect();
-        let described =
-            self.client.topic_configs(&[TOPIC], &names).await?.remove(TOPIC).transpose()?.unwrap_or_default();
-        expect("the topic's settings", described.values().collect::<Vec<_>>(), self.configs.values().collect())
-    }
-
-    /// Waits until all replicas of all topics are in sync, and have stayed so for longer than a broker's session.
-    pub(super) async fn come_to_rest(&mut self) -> Audited {
-        let is_whole =
-            |topic: &Topic| topic.partitions.values().all(|p| p.leader.is_some() && p.isr.len() == p.replicas.len());
-        for pause in [TIMERS_RUN, PROMPT] {
-            time::sleep(pause).await;
-            for name in [TOPIC, "__consumer_offsets", "__transaction_state"] {
-                self.client.wait_for_topic(name, self.client.config().patience, is_whole).await?;
-            }
-        }
-        self.client.list_offset(TOPIC, 0, LATEST).await?;
-        self.ledger.leader_epoch = self.client.metadata().leader(TOPIC, 0).map_or(-1, |(_, epoch)| epoch);
-        Ok(())
-    }
-
     /// Sets all clocks ahead: by an hour, in which nothing expires, and by eight days, in which everything does.
-    pub(super) async fn expire(&mut self) -> Audited {
+    pub(super) async fn expire(&mut self) -> Checked {
         for nth in 0..self.transactional.len() {
             self.end_transaction(nth).await?;
         }

@@ -1,0 +1,150 @@
+//! The auditor's faults: new leaders, restarts, crashes, and a leader that is cut off. None may lose a record.
+
+use std::time::Duration;
+
+use bellwether_client::{Acks, EARLIEST, LATEST, Topic};
+use bellwether_env::time;
+use bellwether_trace::NodeId;
+use bellwether_wire::batch;
+
+use super::steps::now_ms;
+use super::{Auditor, Storage, TIMERS_RUN, TOPIC};
+use crate::cluster::{BROKERS, CONTROLLER, host};
+use crate::expect::{Checked, PROMPT, expect};
+use crate::scenario::brokers_from;
+
+/// A leader that is cut off for this long is replaced, and the next one has time to write.
+const CUT_OFF: Duration = Duration::from_millis(4_500);
+
+impl Auditor<'_> {
+    /// The leader takes records that no follower gets. It must drop them, and all that it has learned from them.
+    pub(super) async fn cut_off_leader(&mut self) -> Checked {
+        let (old, began) = (self.leader(), time::now());
+        for other in [1, 2, 3, CONTROLLER].into_iter().filter(|node| *node != old) {
+            self.cluster.world.cut(host(old), host(other), CUT_OFF);
+            self.cluster.world.cut(host(other), host(old), CUT_OFF);
+        }
+        for nth in 0..=self.chance.below(4) as i32 {
+            // Far enough apart for segments of their own, and later than all records that will stay.
+            let record = (Some("key 0".into()), Some("lost".into()), now_ms() + 60_000 + 1_100 * i64::from(nth));
+            let lost = batch::build(&[record], self.producer.0, 0, self.producer.1 + nth);
+            self.client.produce_batch_at(old, TOPIC, 0, Acks::One, lost).await?;
+        }
+        time::sleep_until(began + CUT_OFF + PROMPT).await;
+        self.come_to_rest().await?;
+        if self.chance.below(2) == 0 {
+            self.write(true).await?;
+        }
+        self.lead(old).await?;
+        self.write(true).await
+    }
+
+    /// Each broker crashes after a different number of disk operations, while it compacts or deletes segments.
+    pub(super) async fn crash_in_upkeep(&mut self) -> Checked {
+        self.close_segment().await?;
+        time::sleep(TIMERS_RUN).await;
+        let compacts = self.chance.below(4) > 0;
+        let (name, value) = if compacts { ("cleanup.policy", "compact") } else { ("retention.bytes", "1500") };
+        if compacts {
+            self.ledger.allow_compaction();
+        }
+        self.client.alter_config(TOPIC, name, Some(value)).await?;
+        for node in 1..=BROKERS {
+            self.cluster.world.fail_after(host(node), self.chance.below(if compacts { 200 } else { 50 }));
+        }
+        time::sleep(TIMERS_RUN).await;
+        let loses_power = self.storage != Storage::Files && self.chance.below(2) == 0;
+        for node in 1..=BROKERS {
+            if loses_power {
+                self.cluster.cut_power(node)
+            } else {
+                self.cluster.kill(node)
+            }
+            self.cluster.world.heal_disk(host(node));
+        }
+        self.cluster.start_all();
+        self.come_to_rest().await?;
+        self.look_at_replicas(!compacts).await?;
+        self.client.alter_config(TOPIC, name, None).await?;
+        time::sleep(PROMPT).await;
+        self.await_checkpoint().await
+    }
+
+    /// Has each replica lead in turn. Their segments may end at different offsets, so after retention the log starts where
+    /// the shortest one does.
+    pub(super) async fn look_at_replicas(&mut self, after_retention: bool) -> Checked {
+        for _ in 1..=BROKERS {
+            self.move_leader().await?;
+            if after_retention {
+                self.ledger.start = self.client.list_offset(TOPIC, 0, EARLIEST).await?.max(self.ledger.start);
+            }
+            self.look().await?;
+        }
+        Ok(())
+    }
+
+    /// As in Kafka, the deletion of a segment is not flushed. It survives a power cut once the next checkpoint is written.
+    pub(super) async fn await_checkpoint(&mut self) -> Checked {
+        self.write(false).await?;
+        time::sleep(TIMERS_RUN).await;
+        Ok(())
+    }
+
+    pub(super) async fn move_leader(&mut self) -> Checked {
+        self.lead(self.leader() % BROKERS + 1).await
+    }
+
+    async fn lead(&mut self, leader: NodeId) -> Checked {
+        if leader == self.leader() {
+            return Ok(());
+        }
+        let replicas = brokers_from(leader);
+        self.client.reassign(TOPIC, 0, Some(&replicas)).await?;
+        self.client.elect_leader(TOPIC, 0, false).await?;
+        self.come_to_rest().await
+    }
+
+    /// Takes down the leader or all nodes, in the hardest way that loses nothing.
+    pub(super) async fn restart(&mut self) -> Checked {
+        let nodes = if self.chance.below(3) == 0 { vec![self.leader()] } else { vec![1, 2, 3, CONTROLLER] };
+        let how = self.chance.below(3);
+        if how == 2 && self.storage == Storage::FlushedByTime {
+            time::sleep(TIMERS_RUN).await;
+        }
+        for node in nodes.iter().copied() {
+            match how {
+                0 => {
+                    self.cluster.shut_down(node).await?;
+                    self.cluster.cut_power(node);
+                }
+                2 if self.storage != Storage::Files || nodes.len() == 1 => self.cluster.cut_power(node),
+                _ => self.cluster.kill(node),
+            }
+        }
+        time::sleep(Duration::from_millis(100)).await;
+        self.cluster.start_all();
+        self.come_to_rest().await?;
+        if let [restarted] = nodes[..] {
+            self.lead(restarted).await?;
+        }
+        let names: Vec<&str> = self.configs.keys().copied().collect();
+        let described =
+            self.client.topic_configs(&[TOPIC], &names).await?.remove(TOPIC).transpose()?.unwrap_or_default();
+        expect("the topic's settings", described.values().collect::<Vec<_>>(), self.configs.values().collect())
+    }
+
+    /// Waits until all replicas of all topics are in sync, and have stayed so for longer than a broker's session.
+    pub(super) async fn come_to_rest(&mut self) -> Checked {
+        let is_whole =
+            |topic: &Topic| topic.partitions.values().all(|p| p.leader.is_some() && p.isr.len() == p.replicas.len());
+        for pause in [TIMERS_RUN, PROMPT] {
+            time::sleep(pause).await;
+            for name in [TOPIC, "__consumer_offsets", "__transaction_state"] {
+                self.client.wait_for_topic(name, self.client.config().patience, is_whole).await?;
+            }
+        }
+        self.client.list_offset(TOPIC, 0, LATEST).await?;
+        self.ledger.leader_epoch = self.client.metadata().leader(TOPIC, 0).map_or(-1, |(_, epoch)| epoch);
+        Ok(())
+    }
+}

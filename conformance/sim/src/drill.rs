@@ -1,0 +1,153 @@
+//! A drill: one fault, or none, and the time in which the cluster must have dealt with it.
+//!
+//! A day asks only that the cluster recovers in the end. Here the nodes have Kafka's default timeouts, which are far
+//! longer than a message takes. So a timer that is missing, early or late shows, and so does a node that waits for one
+//! although it could act.
+
+mod brokers;
+mod controllers;
+mod limits;
+
+use std::time::Duration;
+
+use bellwether_broker::Rules;
+use bellwether_client::{Acks, Client, ClientConfig, Partition};
+use bellwether_env::time;
+use bellwether_trace::NodeId;
+use bellwether_wire::batch;
+use bytes::Bytes;
+
+use crate::cluster::{BROKERS, Cluster, Shape, host};
+use crate::expect::{Checked, Wrong, promptly};
+use crate::quorum::Quorum;
+use crate::run::{Outcome, Seen, simulate};
+
+/// Its one partition is on all brokers, and node 1 leads it at first.
+const TOPIC: &str = "drilled";
+const CONTROLLERS: [NodeId; 3] = [101, 102, 103];
+/// No drill waits longer for a state.
+const PATIENCE: Duration = Duration::from_secs(60);
+/// With more polls of their tasks a second than this, nodes retry without a pause. They need about 100, and 350 during
+/// elections.
+const BUSY: u64 = 700;
+
+/// Kafka's defaults, and limits that a drill can reach.
+const SETTINGS: [(&str, &str); 12] = [
+    ("broker.heartbeat.interval.ms", "2000"),
+    ("broker.session.timeout.ms", "9000"),
+    ("controller.quorum.election.backoff.max.ms", "1000"),
+    ("controller.quorum.election.timeout.ms", "1000"),
+    ("controller.quorum.fetch.timeout.ms", "2000"),
+    ("controller.quorum.request.timeout.ms", "2000"),
+    ("replica.fetch.backoff.ms", "1000"),
+    ("replica.fetch.wait.max.ms", "500"),
+    ("replica.lag.time.max.ms", "30000"),
+    ("leader.imbalance.check.interval.seconds", "300"),
+    ("max.incremental.fetch.session.cache.slots", "2"),
+    ("replica.fetch.max.bytes", "1000"),
+];
+
+macro_rules! drills {
+    ($($name:literal: $method:ident,)*) => {
+        /// The names of all drills. The list grows.
+        pub const DRILLS: &[&str] = &[$($name),*];
+
+        impl Drill<'_> {
+            async fn run(&mut self, name: &str) -> Checked {
+                match name {
+                    $($name => self.$method().await,)*
+                    _ => Err(Wrong(format!("there is no drill '{name}'"))),
+                }
+            }
+        }
+    };
+}
+
+drills! {
+    "idle": stay_idle,
+    "controller-stops": stop_controller,
+    "controller-falls-silent": silence_controller,
+    "controller-cut-off": cut_off_controller,
+    "voter-cut-off": cut_off_voter,
+    "majority-lost": lose_majority,
+    "controller-disks-full": fill_controller_disks,
+    "broker-stops": stop_broker,
+    "broker-falls-silent": silence_broker,
+    "broker-killed": kill_broker,
+    "follower-lags": delay_follower,
+    "disk-fails": fail_disk,
+    "preferred-leader": await_preferred_leader,
+    "throttles": throttle_replicas,
+    "fetch-sessions": evict_sessions,
+}
+
+struct Drill<'a> {
+    cluster: &'a mut Cluster,
+    client: Client,
+}
+
+/// Runs one of [`DRILLS`], with the timing of a seed.
+pub fn drill(name: &str, seed: u64, rules: Rules) -> Outcome {
+    let quorum = Quorum { controllers: CONTROLLERS.into(), ..Quorum::default() };
+    let shape = Shape { settings: SETTINGS.into(), ..Shape::new(quorum, rules) };
+    let (outcome, _) = simulate(seed, shape, false, async |cluster| {
+        let drilled = async { Drill::start(cluster).await?.run(name).await };
+        let mut findings = Vec::from_iter(drilled.await.err().map(|Wrong(why)| why));
+        findings.extend(cluster.shut_down_all().await);
+        Seen::of(findings)
+    });
+    outcome
+}
+
+impl<'a> Drill<'a> {
+    async fn start(cluster: &'a mut Cluster) -> Checked<Drill<'a>> {
+        let config = ClientConfig { backoff: Duration::from_millis(20), patience: PATIENCE, ..ClientConfig::default() };
+        let connect = async {
+            let client = Client::connect(&cluster.bootstrap(), config).await?;
+            client.wait_for_brokers(BROKERS as usize).await.map(|()| client)
+        };
+        let drill = Drill { client: promptly("the cluster's start", connect).await?, cluster };
+        drill.create(TOPIC).await?;
+        Ok(drill)
+    }
+
+    /// Creates a topic like [`TOPIC`], with one record.
+    async fn create(&self, topic: &str) -> Checked {
+        promptly("a new topic", self.client.create_topic(topic, 1, 3, &[])).await?;
+        self.client.reassign(topic, 0, Some(&[1, 2, 3])).await?;
+        if self.client.metadata().topics.get(topic).is_some_and(|topic| topic.partitions[&0].leader != Some(1)) {
+            self.client.elect_leader(topic, 0, false).await?;
+        }
+        self.until(topic, |partition| partition.leader == Some(1)).await?;
+        time::sleep(Duration::from_secs(2)).await;
+        promptly("a write", self.write(topic, Acks::All, 1)).await
+    }
+
+    async fn write(&self, topic: &str, acks: Acks, bytes: usize) -> Checked {
+        let record = (None, Some(Bytes::from(vec![0; bytes])), time::wall().as_millis() as i64);
+        self.client.produce_batch(topic, 0, acks, batch::build(&[record], batch::NO_PRODUCER_ID, -1, -1)).await?;
+        Ok(())
+    }
+
+    /// Waits for a state of a topic's partition.
+    async fn until(&self, topic: &str, is_so: impl Fn(&Partition) -> bool) -> Checked {
+        self.client.wait_for_topic(topic, PATIENCE, |topic| topic.partitions.values().all(&is_so)).await?;
+        Ok(())
+    }
+
+    /// Cuts the links between a node and others, in both directions.
+    fn cut(&self, node: NodeId, others: &[NodeId], seconds: u64) {
+        for other in others.iter().filter(|other| **other != node) {
+            self.cluster.world.cut(host(node), host(*other), Duration::from_secs(seconds));
+            self.cluster.world.cut(host(*other), host(node), Duration::from_secs(seconds));
+        }
+    }
+
+    /// Lets time pass without a request, in which nodes must mostly wait.
+    async fn rest(&self, seconds: u64) -> Checked {
+        let before = self.cluster.world.counts().polls;
+        time::sleep(Duration::from_secs(seconds)).await;
+        let polls = (self.cluster.world.counts().polls - before) / seconds;
+        if polls <= BUSY { Ok(()) } else { Err(Wrong(format!("without requests, tasks ran {polls} times a second"))) }
+    }
+}

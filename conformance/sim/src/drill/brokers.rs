@@ -1,0 +1,99 @@
+//! Drills of brokers: their sessions (KIP-631), the ISR, and the leaders of partitions.
+
+use std::ops::RangeInclusive;
+use std::time::Duration;
+
+use bellwether_client::{Acks, Partition};
+use bellwether_env::time;
+use bellwether_trace::Event;
+
+use super::{Drill, TOPIC};
+use crate::cluster::host;
+use crate::expect::{Checked, expect, promptly, takes};
+
+/// In ms. A follower may first have to finish a fetch that waits, or pause after one that failed.
+const REJOINS: RangeInclusive<u128> = 0..=1_600;
+
+fn is_whole(partition: &Partition) -> bool {
+    partition.isr.len() == partition.replicas.len()
+}
+
+fn has_moved(partition: &Partition) -> bool {
+    partition.leader.is_some_and(|leader| leader != 1)
+}
+
+fn is_fencing(event: &Event) -> bool {
+    matches!(event, Event::Fence { .. })
+}
+
+impl Drill<'_> {
+    /// Neither a controlled shutdown nor a start waits for the next heartbeat.
+    pub(super) async fn stop_broker(&mut self) -> Checked {
+        for node in [1, 3] {
+            promptly("the broker's stop", self.cluster.shut_down(node)).await?;
+            let is_gone = |partition: &Partition| has_moved(partition) && !partition.isr.contains(&node);
+            promptly("its leaving the ISR", self.until(TOPIC, is_gone)).await?;
+            promptly("a write", self.write(TOPIC, Acks::All, 1)).await?;
+            self.rest(3).await?;
+            self.cluster.start(node);
+            takes("its return to the ISR", REJOINS, self.until(TOPIC, is_whole)).await?;
+        }
+        Ok(())
+    }
+
+    /// It is fenced when its session ends, which began up to one heartbeat ago.
+    pub(super) async fn silence_broker(&mut self) -> Checked {
+        self.cluster.world.pause(host(1));
+        takes("the fencing", 7_000..=10_200, self.next("a fencing", is_fencing)).await?;
+        self.rest(5).await?;
+        self.cluster.world.resume(host(1));
+        promptly("the unfencing", self.next("an unfencing", |event| matches!(event, Event::Unfence { .. }))).await?;
+        takes("its return to the ISR", REJOINS, self.until(TOPIC, |p| has_moved(p) && is_whole(p))).await
+    }
+
+    /// Its followers pause between their attempts, and its next process waits for the session of the last one.
+    pub(super) async fn kill_broker(&mut self) -> Checked {
+        self.cluster.kill(1);
+        self.rest(4).await?;
+        self.cluster.start(1);
+        let registration = self.next("a registration", |event| matches!(event, Event::Register { .. }));
+        takes("the registration", 3_000..=8_200, registration).await?;
+        takes("its return to the ISR", REJOINS, self.until(TOPIC, |p| has_moved(p) && is_whole(p))).await
+    }
+
+    /// A follower leaves the ISR after replica.lag.time.max.ms, which the leader checks twice in that time.
+    pub(super) async fn delay_follower(&mut self) -> Checked {
+        let began = time::now();
+        self.cut(3, &[1], 50);
+        self.write(TOPIC, Acks::One, 1).await?;
+        takes("its leaving the ISR", 29_000..=45_500, self.until(TOPIC, |partition| partition.isr.len() == 2)).await?;
+        promptly("a write", self.write(TOPIC, Acks::All, 1)).await?;
+        time::sleep_until(began + Duration::from_secs(50)).await;
+        takes("its return to the ISR", REJOINS, self.until(TOPIC, is_whole)).await
+    }
+
+    /// One log fails. Another broker leads it, and the broker keeps its other partitions.
+    pub(super) async fn fail_disk(&mut self) -> Checked {
+        self.create("healthy").await?;
+        self.cluster.world.fail_disk(host(1), TOPIC, Duration::MAX);
+        let refused = self.write(TOPIC, Acks::All, 1).await.is_err();
+        expect("whether a log that cannot be written refuses a record", refused, true)?;
+        promptly("the election", self.until(TOPIC, has_moved)).await?;
+        self.rest(3).await?;
+        promptly("a write to the new leader", self.write(TOPIC, Acks::One, 1)).await?;
+        promptly("a write to another topic", self.write("healthy", Acks::All, 1)).await?;
+        self.cluster.world.heal_disk(host(1));
+        self.cluster.shut_down(1).await?;
+        self.cluster.start(1);
+        takes("its return to the ISR", REJOINS, self.until(TOPIC, is_whole)).await
+    }
+
+    /// The preferred replica leads again at the next check for imbalance, and no sooner.
+    pub(super) async fn await_preferred_leader(&mut self) -> Checked {
+        self.cluster.shut_down(1).await?;
+        self.cluster.start(1);
+        self.until(TOPIC, |partition| has_moved(partition) && is_whole(partition)).await?;
+        time::sleep(Duration::from_secs(280)).await;
+        takes("the election", 10_000..=22_000, self.until(TOPIC, |partition| partition.leader == Some(1))).await
+    }
+}

@@ -1,0 +1,52 @@
+//! What audits and drills expect of a cluster: exact values, and bounds on simulated time.
+
+use std::fmt::{Debug, Display};
+use std::ops::RangeInclusive;
+use std::time::Duration;
+
+use bellwether_client::ClientError;
+use bellwether_env::time;
+
+/// A healthy cluster answers within this time. Its own timeouts are longer.
+pub(crate) const PROMPT: Duration = Duration::from_millis(400);
+
+/// Why a run ended early.
+pub(crate) struct Wrong(pub String);
+pub(crate) type Checked<T = ()> = Result<T, Wrong>;
+
+impl From<ClientError> for Wrong {
+    fn from(error: ClientError) -> Wrong {
+        Wrong(error.to_string())
+    }
+}
+
+impl From<String> for Wrong {
+    fn from(why: String) -> Wrong {
+        Wrong(why)
+    }
+}
+
+/// Fails unless two values are equal.
+pub(crate) fn expect<T: PartialEq + Debug>(what: impl Display, answered: T, expected: T) -> Checked {
+    if answered == expected { Ok(()) } else { Err(Wrong(format!("{what} is {answered:?}, not {expected:?}"))) }
+}
+
+/// Awaits something that must take this many ms.
+pub(crate) async fn takes<T, E: Into<Wrong>>(
+    what: &str,
+    ms: RangeInclusive<u128>,
+    work: impl Future<Output = Result<T, E>>,
+) -> Checked<T> {
+    let (began, outcome) = (time::now(), work.await.map_err(Into::into)?);
+    let took = began.elapsed().as_millis();
+    if ms.contains(&took) {
+        Ok(outcome)
+    } else {
+        Err(Wrong(format!("{what} took {took} ms, not {} to {}", ms.start(), ms.end())))
+    }
+}
+
+/// Awaits something that must not take until a timeout.
+pub(crate) async fn promptly<T, E: Into<Wrong>>(what: &str, work: impl Future<Output = Result<T, E>>) -> Checked<T> {
+    takes(what, 0..=PROMPT.as_millis(), work).await
+}
