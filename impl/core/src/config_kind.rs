@@ -1,6 +1,5 @@
 //! The types and valid values of configurations (`ConfigDef` and its validators), and their names in DescribeConfigs.
 
-use std::borrow::Cow;
 use std::fmt::Display;
 use std::str::FromStr;
 
@@ -127,7 +126,10 @@ impl ConfigKind {
             ConfigKind::Short(from, to) => within(value, *from, *to).map(|n| n.to_string()),
             ConfigKind::Int(from, to) => within(value, *from, *to).map(|n| n.to_string()),
             ConfigKind::Long(from, to) => within(value, *from, *to).map(|n| n.to_string()),
-            ConfigKind::Double(from, to) => within(&decimal(value), *from, *to).map(java_double),
+            ConfigKind::Double(from, to) => {
+                let number = crate::java_double::parse(value).ok_or(NO_NUMBER)?;
+                within(&number.to_string(), *from, *to).map(java_double)
+            }
             ConfigKind::GzipLevel => match within(value, -1, 9) {
                 Ok(0) | Err(_) => Err("it must be from 1 to 9, or -1".to_owned()),
                 Ok(level) => Ok(level.to_string()),
@@ -155,6 +157,8 @@ impl ConfigKind {
     }
 }
 
+const NO_NUMBER: &str = "it is not a number of this type";
+
 /// Java's `String.trim`.
 fn trimmed(value: &str) -> &str {
     value.trim_matches(|c| c <= ' ')
@@ -167,29 +171,12 @@ fn items(value: &str) -> Vec<&str> {
 
 fn within<T: FromStr + PartialOrd + Display>(value: &str, from: T, to: T) -> Result<T, String> {
     match value.parse::<T>() {
-        Err(_) => Err("it is not a number of this type".to_owned()),
+        Err(_) => Err(NO_NUMBER.to_owned()),
         Ok(n) if n < from => Err(format!("the value must be at least {from}")),
         Ok(n) if n > to => Err(format!("the value must be no more than {to}")),
         // NaN is neither below nor above the range: Java accepts it.
         Ok(n) => Ok(n),
     }
-}
-
-/// Converts other forms that `Double.parseDouble` accepts, such as `0.5f` and `0x1p-1`, to a plain number.
-fn decimal(value: &str) -> Cow<'_, str> {
-    let (sign, digits) = value.strip_prefix('-').map_or((1.0, value), |digits| (-1.0, digits));
-    if let Some(hex) = digits.strip_prefix("0x").or_else(|| digits.strip_prefix("0X")) {
-        let number = hex.split_once(['p', 'P']).and_then(|(mantissa, exponent)| {
-            let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
-            let bits = u64::from_str_radix(&format!("{whole}{fraction}"), 16).ok()?;
-            let exponent =
-                exponent.parse::<i16>().ok()?.checked_sub(i16::try_from(fraction.len()).ok()?.checked_mul(4)?)?;
-            Some(sign * bits as f64 * f64::from(exponent).exp2())
-        });
-        return number.map_or(Cow::Borrowed(value), |number| Cow::Owned(number.to_string()));
-    }
-    let plain = value.strip_suffix(['f', 'F', 'd', 'D']);
-    Cow::Borrowed(plain.filter(|rest| rest.ends_with(|c: char| c.is_ascii_digit() || c == '.')).unwrap_or(value))
 }
 
 /// A number as `Double.toString` writes it: 1.0, 0.5, 1.0E10.
@@ -230,7 +217,7 @@ mod tests {
             (Short(1, i16::MAX), &["0", "32768", "x"]),
             (Int(-2, 5), &["-3", "6", "", "1.5", "4294967298"]),
             (Long(0, i64::MAX), &["-1", "9223372036854775808"]),
-            (Double(0.0, 1.0), &["-0.1", "1.1", "Infinity", "half", "f", "0x1", "-0x1p0"]),
+            (Double(0.0, 1.0), &["-0.1", "1.1", "Infinity", "half", "nan", "f", "0x1", "-0x1p0"]),
             (GzipLevel, &["0", "10", "-2"]),
             (OneOf(&["a", "b"]), &["A", "", "a,b"]),
             (ListOf(&["a", "b"]), &["c", "a,c", "a,"]),

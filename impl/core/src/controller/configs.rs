@@ -6,7 +6,6 @@
 use std::collections::BTreeMap;
 
 use crate::ConfigKind::{self, *};
-use crate::java_double;
 
 /// A topic configuration that Kafka has.
 pub struct TopicConfig {
@@ -298,13 +297,7 @@ pub(super) fn check(configs: &[(String, Option<String>)]) -> Result<BTreeMap<Str
 
 /// The value as Kafka writes it, if the configuration exists and Kafka would accept the value.
 pub(super) fn check_value(name: &str, value: &str) -> Result<String, String> {
-    let kind = TopicConfig::named(name).ok_or_else(|| format!("Unknown topic config name: {name}"))?.kind;
-    match (kind, java_double::parse(value.trim())) {
-        // NaN is neither below nor above the range, which is all that Kafka checks (`ConfigDef.Range`).
-        (Double(..), Some(number)) if number.is_nan() => Ok("NaN".to_owned()),
-        (Double(..), Some(number)) => kind.take(name, &number.to_string()),
-        _ => kind.take(name, value),
-    }
+    TopicConfig::named(name).ok_or_else(|| format!("Unknown topic config name: {name}"))?.kind.take(name, value)
 }
 
 /// Checks that involve several configurations of a topic (`LogConfig.validate`).
