@@ -16,19 +16,20 @@ use std::process::ExitCode;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use anyhow::{Context as _, ensure};
+use anyhow::ensure;
 use serde_json::Value;
 
 use crate::check::Format;
-use crate::report::{print, save};
+use crate::report::{check_writable, print, save};
 
 /// Run the conformance suite: on simulated clusters of ours, on real processes of ours, or on any running cluster.
 ///
 /// By default, each seed is a "bad day" of ten simulated seconds: producers, consumers, groups and an operator use three
 /// brokers and one, three or five controllers while processes are killed, machines lose power, links are cut and clocks
 /// jump. The model must explain every step, and no client may see an anomaly. The same seed always produces the same
-/// day. Some days have transactions too. Without options that choose days, the run has three more parts in simulated
-/// time: Apache Kafka's recorded answers, Kafka's promises, and audits that check every field of lookups and fetches.
+/// day. Some days have transactions too. Without options that choose days, the run has five more parts in simulated
+/// time: Apache Kafka's recorded answers, Kafka's promises, drills with deadlines, audits that check every field of
+/// lookups and fetches, and days that focus on restarts, the quorum or transactions.
 ///
 /// With --bootstrap, any cluster is judged from outside, in three parts. Its answers are compared with those of Apache
 /// Kafka; Kafka's promises are checked one by one; and the histories of concurrent clients are searched for anomalies,
@@ -48,8 +49,8 @@ pub struct Args {
     /// Where our own cluster runs [default: sim]
     #[arg(long, value_enum)]
     level: Option<Level>,
-    /// Run only these parts: answers, promises, audits or days in simulated time; answers, promises, histories or single
-    /// checks on a real cluster. Numbers keep only those clients and faults of a day
+    /// Run only these parts: answers, promises, drills, audits, focused or days in simulated time; answers, promises, histories or
+    /// single checks on a real cluster. Numbers keep only those clients and faults of a day
     #[arg(long, value_name = "PART,…", value_delimiter = ',')]
     only: Vec<String>,
     /// Write one trace file per seed to this directory; with --mutant, RULE.ndjson for the day that detects each rule;
@@ -92,18 +93,7 @@ const SHOWN: usize = 3;
 
 /// Runs the suite and prints the report.
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
-    // A long run must not end in a file that cannot be written.
-    for path in args.junit.iter().chain(&args.html) {
-        let is_new = !path.exists();
-        std::fs::File::options()
-            .append(true)
-            .create(true)
-            .open(path)
-            .with_context(|| format!("cannot write {}", path.display()))?;
-        if is_new {
-            std::fs::remove_file(path)?;
-        }
-    }
+    args.junit.iter().chain(&args.html).try_for_each(|path| check_writable(path))?;
     let stop = stopped_by_signals(!args.bootstrap.bootstrap.is_empty())?;
     if !args.bootstrap.bootstrap.is_empty() {
         return outside::run(&args, stop);

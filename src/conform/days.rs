@@ -1,6 +1,5 @@
 //! `conform --level sim`: runs simulated clusters through days of faults, and checks their traces and clients.
 
-use std::io::IsTerminal as _;
 use std::process::ExitCode;
 use std::sync::atomic::AtomicBool;
 use std::time::Instant;
@@ -8,12 +7,11 @@ use std::time::Instant;
 use anyhow::Context as _;
 use bellwether_broker::Rules;
 use bellwether_sim::{Outcome, Scenario, Size, USUAL_MS, replay, run_days, run_scenario, shrink_freely};
-use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 
 use super::parts::{self, PARTS, Task};
 use super::report::{Failure, Report};
 use super::{Args, SHOWN, pages};
-use crate::check::Format;
+use crate::report::{progress_bar, shard};
 
 #[derive(clap::Args, Debug)]
 #[command(next_help_heading = "Simulated days")]
@@ -29,7 +27,7 @@ pub(super) struct SimArgs {
     timing: Option<u64>,
     /// Run only part I of N of the seeds, to split them between N machines
     #[arg(long, value_name = "I/N", value_parser = shard)]
-    shard: Option<(u64, u64)>,
+    shard: Option<(u32, u32)>,
     /// Use one producer, at 20 records per second, and one reader instead of the full load
     #[arg(long)]
     light: bool,
@@ -56,12 +54,6 @@ pub(super) struct SimArgs {
     threads: Option<std::num::NonZeroUsize>,
 }
 
-fn shard(text: &str) -> Result<(u64, u64), String> {
-    let parts = text.split_once('/').and_then(|(part, of)| Some((part.parse().ok()?, of.parse().ok()?)));
-    let bad = || format!("'{text}' is not I/N with I from 1 to N");
-    parts.filter(|(part, of)| (1..=*of).contains(part)).ok_or_else(bad)
-}
-
 /// The clients of each day.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Clients {
@@ -75,7 +67,7 @@ pub(super) enum Clients {
 }
 
 impl Clients {
-    fn scenario(self, seed: u64, lasts_ms: u64) -> Scenario {
+    pub fn scenario(self, seed: u64, lasts_ms: u64) -> Scenario {
         match self {
             Clients::Transactional => Scenario::of_transactions(seed, lasts_ms),
             Clients::Quorum => Scenario::of_quorum(seed, lasts_ms),
@@ -85,7 +77,7 @@ impl Clients {
     }
 
     /// What selects them on the command line.
-    fn flag(self) -> &'static str {
+    pub fn flag(self) -> &'static str {
         match self {
             Clients::Full => "",
             Clients::Light => " --light",
@@ -123,7 +115,7 @@ impl SimArgs {
     fn seeds(&self, usual: u64) -> Vec<u64> {
         let first = self.seed.unwrap_or(1);
         let count = self.seeds.unwrap_or(if self.seed.is_some() { 1 } else { usual });
-        let (part, of) = self.shard.unwrap_or((1, 1));
+        let (part, of) = self.shard.map_or((1, 1), |(part, of)| (u64::from(part), u64::from(of)));
         (first..first.saturating_add(count)).filter(|seed| seed % of == part % of).collect()
     }
 
@@ -255,15 +247,4 @@ pub(super) fn run(args: &Args, stop: &AtomicBool) -> anyhow::Result<ExitCode> {
         || pages::of_days(&report, seeds.first().map(|seed| days.of(*seed)), |scenario| replay(scenario, Rules::all()));
     args.publish(|| report.human(), || report.json(), || report.junit(), page)?;
     Ok(report.exit_code())
-}
-
-/// Shown only on a terminal, and never with JSON output.
-pub(super) fn progress_bar(format: Format, days: usize) -> ProgressBar {
-    let shown = format == Format::Human && std::io::stderr().is_terminal();
-    let target = if shown { ProgressDrawTarget::stderr() } else { ProgressDrawTarget::hidden() };
-    let bar = ProgressBar::with_draw_target(Some(days as u64), target);
-    if let Ok(style) = ProgressStyle::with_template("{spinner} {elapsed} {pos} of {len} {msg}") {
-        bar.set_style(style);
-    }
-    bar
 }

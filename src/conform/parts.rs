@@ -1,17 +1,21 @@
-//! The parts of a simulated run besides its days: recorded answers, promises, drills and audits.
+//! The parts of a simulated run besides its days: recorded answers, promises, drills, audits and focused days.
 
 use std::path::Path;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
 use bellwether_broker::Rules;
+use bellwether_sim::USUAL_MS;
+
+use super::days::Clients;
 
 /// The names of all parts, in the order in which they run: the quickest first.
-pub(super) const PARTS: [&str; 5] = ["answers", "promises", "drills", "audits", "days"];
+pub(super) const PARTS: [&str; 6] = ["answers", "promises", "drills", "audits", "focused", "days"];
 /// The number of seeds of each, unless --seeds sets another.
 const PROMISES: u64 = 2;
 const DRILLS: u64 = 2;
 const AUDITS: u64 = 24;
+const FOCUSED: u64 = 24;
 
 /// One script or one seed of a part.
 #[derive(Clone, Copy)]
@@ -20,6 +24,8 @@ pub(super) enum Task {
     Promises(u64),
     Drill(&'static str, u64),
     Audit(u64),
+    /// A day that is about one subject.
+    Focused(Clients, u64),
 }
 
 pub(super) struct Done {
@@ -33,10 +39,13 @@ impl Task {
     pub fn all(parts: &[&str], seeds: impl Fn(u64) -> Vec<u64>) -> Vec<Task> {
         let scripts = bellwether_sim::scripts().into_iter().map(Task::Script);
         let drills = |seed| bellwether_sim::DRILLS.iter().map(move |name| Task::Drill(name, seed));
+        let focused =
+            |seed| [Clients::Restarts, Clients::Quorum, Clients::Transactional].map(|own| Task::Focused(own, seed));
         let all = scripts
             .chain(seeds(PROMISES).into_iter().map(Task::Promises))
             .chain(seeds(DRILLS).into_iter().flat_map(drills))
-            .chain(seeds(AUDITS).into_iter().map(Task::Audit));
+            .chain(seeds(AUDITS).into_iter().map(Task::Audit))
+            .chain(seeds(FOCUSED).into_iter().flat_map(focused));
         all.filter(|task| parts.contains(&task.part())).collect()
     }
 
@@ -46,6 +55,7 @@ impl Task {
             Task::Promises(_) => "promises",
             Task::Drill(..) => "drills",
             Task::Audit(_) => "audits",
+            Task::Focused(..) => "focused",
         }
     }
 
@@ -53,6 +63,7 @@ impl Task {
         match self {
             Task::Script(name) => format!("answers, script {name}"),
             Task::Drill(name, seed) => format!("drills, {name}, seed {seed}"),
+            Task::Focused(clients, seed) => format!("focused,{}, seed {seed}", clients.flag()),
             Task::Promises(seed) | Task::Audit(seed) => format!("{}, seed {seed}", self.part()),
         }
     }
@@ -61,6 +72,7 @@ impl Task {
     pub fn again(self) -> String {
         match self {
             Task::Script(_) => "bellwether conform --only answers".to_owned(),
+            Task::Focused(clients, seed) => format!("bellwether conform{} --seed {seed}", clients.flag()),
             Task::Promises(seed) | Task::Drill(_, seed) | Task::Audit(seed) => {
                 format!("bellwether conform --only {} --seed {seed}", self.part())
             }
@@ -74,8 +86,15 @@ impl Task {
             Task::Promises(seed) => bellwether_sim::promises(seed, Rules::all()),
             Task::Drill(name, seed) => bellwether_sim::drill(name, seed, Rules::all()),
             Task::Audit(seed) => bellwether_sim::audit(seed, Rules::all()),
+            Task::Focused(clients, seed) => {
+                bellwether_sim::run_scenario(&clients.scenario(seed, USUAL_MS), Rules::all()).0
+            }
         };
-        let prefix = if let Task::Drill(name, _) = self { name } else { self.part() };
+        let prefix = match self {
+            Task::Drill(name, _) => name,
+            Task::Focused(clients, _) => clients.flag().trim_start_matches([' ', '-']),
+            _ => self.part(),
+        };
         if let Some(path) = out.map(|out| out.join(format!("{prefix}-{}", outcome.trace.path.display()))) {
             std::fs::write(&path, outcome.text()).map_err(|error| format!("{}: {error}", path.display()))?;
         }

@@ -65,8 +65,8 @@ struct Auditor<'a> {
     client: Client,
     chance: Chance,
     ledger: Ledger,
-    /// The idempotent producer's id, its next sequence number, and its last batch with that one's offset.
-    producer: (i64, i32, Option<(Bytes, i64)>),
+    /// The idempotent producer's id, its next sequence number, and its batches with their offsets.
+    producer: (i64, i32, Vec<(Bytes, i64)>),
     transactional: [TransactionalProducer; 2],
     /// The group's offset, with its leader epoch and metadata.
     committed: Option<(i64, i32, String)>,
@@ -114,7 +114,7 @@ impl<'a> Auditor<'a> {
         for producer in &mut transactional {
             producer.init().await?;
         }
-        let producer = (client.init_producer_id().await?.0, 0, None);
+        let producer = (client.init_producer_id().await?.0, 0, Vec::new());
         Ok(Auditor {
             cluster,
             storage,

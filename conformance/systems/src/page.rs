@@ -21,7 +21,8 @@ cargo xtask systems --out docs/systems.md
 
 Each system runs once, with three brokers on one machine and its default settings. Apache Kafka and Bellwether have a process for each
 node, and their nodes are killed and paused. kfake and librdkafka's mock cluster are test doubles in one process, and do not claim to
-keep all of Kafka's promises. A check that passes shows nothing beyond that run.
+keep all of Kafka's promises. A check that passes shows nothing beyond that run. Nisshi is missing: its version 0.8.1 needs Rust 1.96,
+and the table was made with 1.95.
 ";
 
 pub fn text(value: &Value) -> &str {

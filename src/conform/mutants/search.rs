@@ -12,10 +12,11 @@ use bellwether_trace::{Judge, Rule};
 use maud::html;
 use serde_json::{Value, json};
 
-use crate::conform::days::{Clients, Days, progress_bar};
+use crate::conform::days::{Clients, Days};
 use crate::conform::report::Failure;
 use crate::conform::{Args, pages};
 use crate::report::junit::{Case, CaseResult, junit};
+use crate::report::progress_bar;
 
 /// Seeds tried for each rule, unless --seeds sets another number.
 const SEEDS: u64 = 300;

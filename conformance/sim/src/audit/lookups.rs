@@ -1,8 +1,9 @@
 //! The auditor's questions. Each answer must be what its ledger says.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
-use bellwether_client::{Consumer, EARLIEST, LATEST, ResponseError};
+use bellwether_client::{Acks, Consumer, EARLIEST, LATEST, ResponseError};
 use bellwether_env::time;
 use bellwether_trace::NodeId;
 use bellwether_wire::messages::describe_producers_request::TopicRequest;
@@ -20,7 +21,7 @@ use bellwether_wire::{ResponseKind, batch};
 
 use super::ledger::{Ledger, Role};
 use super::{Auditor, GROUP, TOPIC};
-use crate::expect::{Checked, Wrong, expect};
+use crate::expect::{Checked, Wrong, expect, promptly};
 
 /// The timestamp that asks for the record with the latest time (KIP-734).
 const LATEST_TIME: i64 = -3;
@@ -50,14 +51,17 @@ impl Auditor<'_> {
         self.ledger.start + self.chance.below(self.ledger.end().abs_diff(self.ledger.start) + 1) as i64
     }
 
-    /// Asks each kind of question once, with random arguments.
+    /// Asks each kind of question, with random arguments.
     pub(super) async fn look(&mut self) -> Checked {
         self.look_at_ends().await?;
-        self.look_up_time().await?;
-        self.look_at_fetch().await?;
+        for _ in 0..3 {
+            self.look_up_time().await?;
+            self.look_at_fetch().await?;
+        }
         self.look_at_committed_records().await?;
         self.look_at_epochs().await?;
         self.look_at_producers().await?;
+        self.repeat_batches().await?;
         self.look_at_group().await
     }
 
@@ -182,13 +186,16 @@ impl Auditor<'_> {
         )
     }
 
-    async fn look_at_epochs(&mut self) -> Checked {
-        let offset = self.any_offset();
+    async fn look_at_epochs(&self) -> Checked {
+        let written = self.ledger.entries().map(|(_, entry)| entry.leader_epoch);
+        for epoch in written.chain([self.ledger.leader_epoch]).collect::<BTreeSet<_>>() {
+            self.look_at_epoch(epoch).await?;
+        }
+        Ok(())
+    }
+
+    async fn look_at_epoch(&self, epoch: i32) -> Checked {
         let ledger = &self.ledger;
-        let epoch = ledger
-            .entries()
-            .find(|(own, _)| *own == offset)
-            .map_or(ledger.leader_epoch, |(_, entry)| entry.leader_epoch);
         let end =
             ledger.entries().find(|(_, entry)| entry.leader_epoch > epoch).map_or(ledger.end(), |(offset, _)| offset);
         let asked = OffsetForLeaderPartition::default().with_leader_epoch(epoch);
@@ -211,8 +218,8 @@ impl Auditor<'_> {
     async fn look_at_producers(&self) -> Checked {
         let described = self.producers().await?;
         let of = |id: i64| described.iter().find(|producer| producer.producer_id.0 == id);
-        let (id, next, last) = &self.producer;
-        if last.as_ref().is_some_and(|(_, offset)| *offset >= self.ledger.start) {
+        let (id, next, batches) = &self.producer;
+        if batches.last().is_some_and(|(_, offset)| *offset >= self.ledger.start) {
             expect(
                 "the producer's last sequence number",
                 of(*id).map(|producer| producer.last_sequence),
@@ -222,6 +229,26 @@ impl Auditor<'_> {
         for id in self.transactional.iter().map(|producer| producer.id()) {
             let first = of(id).map(|producer| producer.current_txn_start_offset).filter(|offset| *offset >= 0);
             expect("the start of a producer's open transaction", first, self.ledger.first_open(id))?;
+        }
+        Ok(())
+    }
+
+    /// The last five batches of a producer are answered with their offsets, and the one before them is refused.
+    async fn repeat_batches(&self) -> Checked {
+        const KNOWN: usize = 5;
+        let is_kept = |from| self.ledger.entries().all(|(offset, entry)| offset < from || !entry.is_obsolete);
+        for (age, (bytes, offset)) in self.producer.2.iter().rev().take(KNOWN + 1).enumerate() {
+            // After a restart, batches before the last are known only from a log that compaction has not changed.
+            if *offset < self.ledger.start || (age > 0 && !is_kept(*offset)) {
+                break;
+            }
+            let answer = self.client.produce_batch(TOPIC, 0, Acks::All, bytes.clone());
+            let answer = promptly("a duplicate", async { Checked::Ok(answer.await.ok()) }).await?;
+            expect(
+                format_args!("the offset of the duplicate of age {age}"),
+                answer,
+                (age < KNOWN).then_some(Some(*offset)),
+            )?;
         }
         Ok(())
     }

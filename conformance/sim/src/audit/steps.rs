@@ -27,8 +27,7 @@ impl Auditor<'_> {
         let nth = self.chance.below(2) as usize;
         match self.chance.below(35) {
             0..5 => ("a batch", self.write(false).await),
-            5..9 => ("an idempotent batch", self.write(true).await),
-            9..11 => ("a repeated batch", self.repeat().await),
+            5..11 => ("an idempotent batch", self.write(true).await),
             11..16 => ("a record in a transaction", self.write_in_transaction(nth).await),
             16..20 => ("the end of a transaction", self.end_transaction(nth).await),
             20..22 => ("a commit", self.commit().await),
@@ -78,20 +77,10 @@ impl Auditor<'_> {
             self.ledger.push(record, Role::Plain, if left == 0 { bytes.len() } else { 0 });
         }
         if idempotent {
-            self.producer = (id, sequence + count as i32, Some((bytes, end)));
+            self.producer.1 += count as i32;
+            self.producer.2.push((bytes, end));
         }
         Ok(())
-    }
-
-    async fn repeat(&mut self) -> Checked {
-        let Some((bytes, offset)) = self.producer.2.clone().filter(|(_, offset)| *offset >= self.ledger.start) else {
-            return Ok(());
-        };
-        expect(
-            "the offset of a duplicate",
-            promptly("a duplicate", self.client.produce_batch(TOPIC, 0, Acks::All, bytes)).await?,
-            Some(offset),
-        )
     }
 
     async fn write_in_transaction(&mut self, nth: usize) -> Checked {
@@ -216,7 +205,7 @@ impl Auditor<'_> {
                 .for_each(|node| self.cluster.world.set_clock(host(node), ahead_ms * 1_000));
             time::sleep(2 * TIMERS_RUN).await;
             if is_over {
-                (self.ledger.start, self.committed, self.producer.2) = (self.ledger.end(), None, None);
+                (self.ledger.start, self.committed, self.producer.2) = (self.ledger.end(), None, Vec::new());
             }
             self.look().await?;
             expect("whether the partition has forgotten its producers", self.producers().await?.is_empty(), is_over)?;
