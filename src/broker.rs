@@ -63,6 +63,10 @@ pub(crate) struct Args {
     /// min.insync.replicas=2. Any configuration overrides them.
     #[arg(long, requires = "nodes")]
     test_cluster: bool,
+    /// Use a sweep's defaults for coordinators: one partition for each of their topics, and heartbeats of the consumer
+    /// protocol every 100 ms. Any configuration overrides them.
+    #[arg(long)]
+    quick_coordinators: bool,
     /// Run one node of a multi-process cluster, with this id.
     #[arg(long, value_name = "I", conflicts_with = "nodes")]
     node_id: Option<NodeId>,
@@ -116,14 +120,14 @@ impl Args {
 
     fn configuration_with(&self, mounted: Option<&Mounted>) -> anyhow::Result<(Config, Option<usize>)> {
         let mut config = Config::default();
-        if self.test_timeouts || self.test_cluster {
+        if self.test_timeouts {
             config.test_timeouts();
         }
         if let Some(nodes) = self.nodes.filter(|_| self.test_cluster) {
-            config.set("default.replication.factor", &nodes.min(3).to_string())?;
-            if nodes >= 3 {
-                config.set("min.insync.replicas", "2")?;
-            }
+            as_test_cluster(&mut config, nodes)?;
+        }
+        if self.quick_coordinators {
+            quicken_coordinators(&mut config)?;
         }
         if let Some(mounted) = mounted {
             config.read_file_leniently(&mounted.path)?;
@@ -210,6 +214,23 @@ impl Args {
         #[cfg(not(feature = "mutants"))]
         Vec::new()
     }
+}
+
+/// Applies the defaults of --test-cluster.
+pub(crate) fn as_test_cluster(config: &mut Config, nodes: u16) -> anyhow::Result<()> {
+    config.test_timeouts();
+    config.set("default.replication.factor", &nodes.min(3).to_string())?;
+    if nodes >= 3 {
+        config.set("min.insync.replicas", "2")?;
+    }
+    Ok(())
+}
+
+/// Applies the defaults of --quick-coordinators. Each run of a sweep waits for new coordinators, and for rebalances.
+pub(crate) fn quicken_coordinators(config: &mut Config) -> anyhow::Result<()> {
+    config.set("offsets.topic.num.partitions", "1")?;
+    config.set("transaction.state.log.num.partitions", "1")?;
+    Ok(config.set("group.consumer.heartbeat.interval.ms", "100")?)
 }
 
 fn warn_of_dropped(option: &str, name: &str, before: &[Listener], after: &[Listener]) {

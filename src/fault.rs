@@ -119,7 +119,8 @@ impl Call {
     }
 
     fn send(&self, address: &str) -> anyhow::Result<(StatusCode, Value)> {
-        let waits = Duration::from_millis(self.body["timeout_ms"].as_u64().unwrap_or(0));
+        let in_query = self.path.split(['?', '&']).find_map(|pair| pair.strip_prefix("timeout_ms=")?.parse().ok());
+        let waits = Duration::from_millis(self.body["timeout_ms"].as_u64().or(in_query).unwrap_or(0));
         // A proxy from the environment leads to the internet, not to a broker under test.
         let config = ureq::Agent::config_builder().proxy(None).max_redirects(0).http_status_as_error(false);
         let config = config.timeout_connect(Some(CONNECT_WITHIN)).timeout_global(Some(waits + ANSWER_WITHIN));

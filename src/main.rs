@@ -12,6 +12,7 @@ mod report;
 mod serve;
 mod settings;
 mod spec;
+mod sweep;
 mod validate;
 mod verify;
 
@@ -43,6 +44,7 @@ enum Command {
     Guarantees(guarantees::Args),
     Proxy(proxy::Args),
     Spec(spec::Args),
+    Sweep(sweep::Args),
     Validate(validate::Args),
     Verify(verify::Args),
 }
@@ -57,6 +59,7 @@ fn main() -> ExitCode {
         Command::Guarantees(args) => guarantees::run(args),
         Command::Proxy(args) => proxy::run(args),
         Command::Spec(args) => spec::run(args),
+        Command::Sweep(args) => sweep::run(args),
         Command::Validate(args) => validate::run(args),
         Command::Verify(args) => verify::run(args),
     };

@@ -53,6 +53,9 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
 /// The proxy relays for as long as the result lives.
 async fn start(args: &Args, began: Instant) -> anyhow::Result<(Arc<Door>, Option<TcpListener>)> {
     let (listener, requests) = (args.serve.listen().await?, Requests::new());
+    if listener.is_some() {
+        requests.watch_application();
+    }
     let proxy = Proxy::start(&args.bootstrap, &args.listen, args.advertise.as_deref(), requests.clone()).await?;
     let addresses: Vec<_> = proxy.nodes().into_iter().map(|node| node.address).collect();
     args.serve.print_ready(&addresses.join(","), listener.as_ref(), began)?;

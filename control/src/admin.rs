@@ -1,5 +1,6 @@
 //! What the control address does through Kafka's protocol, so that it works on any cluster.
 
+mod disturb;
 mod elect;
 mod groups;
 mod joining;
@@ -7,10 +8,12 @@ mod records;
 mod sessions;
 mod state;
 mod survey;
+mod topic_contents;
 mod topics;
 mod unclean;
 mod views;
 mod wait;
+mod write;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -30,6 +33,7 @@ pub use views::{
     State, TopicView,
 };
 pub use wait::Until;
+pub(crate) use write::{NewRecord, Position};
 
 /// How long a node may take to answer from its memory.
 const QUICK: Duration = Duration::from_secs(2);
@@ -131,12 +135,16 @@ questions! {
     ElectLeaders ElectLeadersRequest ElectLeadersResponse 1..=2, SLOW;
     Fetch FetchRequest FetchResponse 4..=12, SLOW;
     FindCoordinator FindCoordinatorRequest FindCoordinatorResponse 1..=3, SLOW;
+    InitProducerId InitProducerIdRequest InitProducerIdResponse 0..=4, SLOW;
+    JoinGroup JoinGroupRequest JoinGroupResponse 5..=9, SLOW;
     LeaveGroup LeaveGroupRequest LeaveGroupResponse 3..=5, SLOW;
     ListGroups ListGroupsRequest ListGroupsResponse 0..=5, QUICK;
     ListOffsets ListOffsetsRequest ListOffsetsResponse 1..=7, QUICK;
     ListPartitionReassignments ListPartitionReassignmentsRequest ListPartitionReassignmentsResponse 0..=0, QUICK;
     Metadata MetadataRequest MetadataResponse 7..=12, QUICK;
+    OffsetCommit OffsetCommitRequest OffsetCommitResponse 2..=8, SLOW;
     OffsetFetch OffsetFetchRequest OffsetFetchResponse 8..=8, QUICK;
+    Produce ProduceRequest ProduceResponse 3..=12, SLOW;
 }
 
 /// Repeats an attempt while it fails with [`Error::Unavailable`]. The first is completed even if `limit` is zero.

@@ -1,11 +1,14 @@
 //! What the control address does, apart from HTTP: faults, waits, topics and resets, and which may run together.
 
 mod inject;
+mod records;
+mod sweep;
 mod topics;
 mod wait;
 
 use std::sync::Arc;
 
+use parking_lot::Mutex;
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 use tokio::sync::{RwLock, Semaphore, watch};
@@ -33,6 +36,7 @@ pub struct Door {
     resets_waiting: watch::Sender<usize>,
     changes: Semaphore,
     waits: Semaphore,
+    sweeping: Mutex<Option<sweep::Sweeping>>,
 }
 
 impl Door {
@@ -49,6 +53,7 @@ impl Door {
             resets_waiting: watch::Sender::new(0),
             changes: Semaphore::new(MAX_CHANGES),
             waits: Semaphore::new(MAX_WAITS),
+            sweeping: Mutex::default(),
         })
     }
 
@@ -97,7 +102,12 @@ impl Door {
     }
 
     pub(crate) async fn reset(self: Arc<Self>, values: Values) -> Result<Value, Error> {
-        let mut topics = topics::after_reset(&values, &self.topics, self.faults.brokers().len())?;
+        let topics = topics::after_reset(&values, &self.topics, self.faults.brokers().len())?;
+        self.reset_to(topics).await
+    }
+
+    /// Empties the cluster, and creates these topics.
+    pub(crate) async fn reset_to(self: Arc<Self>, mut topics: Vec<NewTopic>) -> Result<Value, Error> {
         finish(async move {
             self.resets_waiting.send_modify(|waiting| *waiting += 1);
             let _access = self.access.write().await;
@@ -107,6 +117,21 @@ impl Door {
             Ok(json!({"topics": self.admin.ensure_topics(&topics).await?, "warnings": warnings}))
         })
         .await
+    }
+
+    /// The verdict on the broker, with that on the application.
+    pub(crate) async fn verdict(&self) -> Result<Value, Error> {
+        let mut verdict = self.faults.verdict().await?;
+        if let Some(fields) = verdict.as_object_mut() {
+            fields.insert("application".into(), json!(self.findings().await.unwrap_or_default()));
+        }
+        Ok(verdict)
+    }
+
+    /// The verdict on the application alone, which the proxy has too.
+    pub(crate) async fn application(&self) -> Result<Value, Error> {
+        let unwatched = || Error::Refused("a verdict needs a broker started with --verify".into());
+        Ok(json!({"application": self.findings().await.ok_or_else(unwatched)?}))
     }
 
     /// Nodes that fail on request are healthy: a container must not be replaced in the middle of a test.

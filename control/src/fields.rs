@@ -16,8 +16,8 @@ use crate::requests::{api_name, apis, error_codes, error_name};
 pub(crate) use json::object;
 pub(crate) use spelling::{nearest, quote, unknown};
 pub(crate) use table::{Condition, KINDS, Kind, MAX_PARTITIONS, OnCluster, OnNode, OnRequest, WAITS};
-pub use table::{RECORDS, REQUESTS, RESET, TOPIC};
-pub use types::Type;
+pub use table::{OFFSETS, RECORDS, REQUESTS, RESET, TOPIC};
+pub use types::{Type, millis};
 
 /// A kind of fault, a condition to wait for, or another call with fields.
 #[derive(Debug)]
@@ -69,6 +69,15 @@ pub(crate) fn catalogue() -> Value {
         "waits": waits().map(form).collect::<Value>(),
         "apis": apis().map(api_name).collect::<Value>(),
         "errors": error_codes().map(error_name).collect::<Value>(),
+    })
+}
+
+/// Reads a body whose fields are not in a table, because they nest.
+pub(crate) fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, Error> {
+    let mut object = object(body)?;
+    object.retain(|_, value| !value.is_null());
+    T::deserialize(Value::Object(object)).map_err(|error| {
+        Error::Invalid(format!("the body is wrong: {}", error.to_string().chars().take(300).collect::<String>()))
     })
 }
 

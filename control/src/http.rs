@@ -15,24 +15,27 @@ use axum::routing::{get, post};
 use serde_json::{Value, json};
 
 use crate::faults::finish;
-use crate::fields::{self, KINDS, RECORDS, REQUESTS, RESET, TOPIC, WAITS, quote, unknown};
-use crate::{Door, Error, Target as _, page};
+use crate::fields::{self, KINDS, OFFSETS, RECORDS, REQUESTS, RESET, TOPIC, WAITS, quote, unknown};
+use crate::{Door, Error, page};
 
 pub(crate) use server::serve;
 
-const DEFAULT_RECORDS: usize = 20;
-
 /// The paths and their methods, for error messages.
-const PATHS: [(&str, &str); 13] = [
+const PATHS: [(&str, &str); 18] = [
     ("/faults", "GET, POST or DELETE"),
     ("/faults/ID", "GET or DELETE"),
     ("/wait", "POST"),
     ("/topics", "POST"),
     ("/reset", "POST"),
+    ("/offsets", "POST"),
+    ("/sweep", "POST"),
+    ("/sweep/next", "POST"),
     ("/verdict", "GET"),
+    ("/application", "GET"),
+    ("/timeline", "GET"),
     ("/warnings", "GET"),
     ("/state", "GET"),
-    ("/records", "GET"),
+    ("/records", "GET or POST"),
     ("/requests", "GET"),
     ("/kinds", "GET"),
     ("/metrics", "GET"),
@@ -74,11 +77,16 @@ pub(crate) fn routes(door: Arc<Door>) -> Router {
         .route("/wait", post(wait))
         .route("/topics", post(create_topic))
         .route("/reset", post(reset))
+        .route("/offsets", post(reset_offsets))
+        .route("/sweep", post(begin_sweep))
+        .route("/sweep/next", post(continue_sweep))
         .route_layer(map_request(without_query))
         .route("/verdict", get(verdict))
+        .route("/application", get(application))
+        .route("/timeline", get(timeline))
         .route("/warnings", get(warnings))
         .route("/state", get(state))
-        .route("/records", get(records))
+        .route("/records", get(records).post(produce))
         .route("/requests", get(requests))
         .route("/kinds", get(|| async { Json(fields::catalogue()) }))
         .route("/health", get(health))
@@ -112,12 +120,16 @@ async fn inject(State(door): Shared, body: Bytes) -> Answer {
 
 async fn clear(State(door): Shared, uri: Uri) -> Answer {
     let id = fault_id(&uri)?;
+    door.requests.note(format!("fault {id} is cleared"));
     finish(async move { door.faults.clear(id).await }).await.map(Json)
 }
 
 async fn clear_all(State(door): Shared, body: Bytes) -> Answer {
     if !fields::object(&body)?.is_empty() {
         return Err(Error::Invalid("DELETE /faults takes no fields; DELETE /faults/ID clears one fault".into()));
+    }
+    if !door.faults.all().is_empty() {
+        door.requests.note("all faults are cleared".into());
     }
     finish(async move { door.faults.clear_all().await }).await.map(Json)
 }
@@ -137,7 +149,23 @@ async fn reset(State(door): Shared, body: Bytes) -> Answer {
 }
 
 async fn verdict(State(door): Shared) -> Answer {
-    door.faults.verdict().await.map(Json)
+    door.verdict().await.map(Json)
+}
+
+async fn application(State(door): Shared) -> Answer {
+    door.application().await.map(Json)
+}
+
+async fn timeline(State(door): Shared) -> Json {
+    Json(json!({"timeline": door.requests.timeline()}))
+}
+
+async fn begin_sweep(State(door): Shared, body: Bytes) -> Answer {
+    finish(async move { door.begin_sweep(&body).await }).await.map(Json)
+}
+
+async fn continue_sweep(State(door): Shared, body: Bytes) -> Answer {
+    finish(async move { door.continue_sweep(&body).await }).await.map(Json)
 }
 
 async fn warnings(State(door): Shared) -> Json {
@@ -149,10 +177,16 @@ async fn state(State(door): Shared) -> Json {
 }
 
 async fn records(State(door): Shared, uri: Uri) -> Answer {
-    let values = RECORDS.check_query(uri.query().unwrap_or_default())?;
-    let (topic, partition) = (values.need::<String>("topic")?, values.get("partition").unwrap_or(0));
-    let records = door.admin.records(&topic, partition, values.get("limit").unwrap_or(DEFAULT_RECORDS)).await?;
-    Ok(Json(json!(records)))
+    door.records(&RECORDS.check_query(uri.query().unwrap_or_default())?).await.map(Json)
+}
+
+async fn produce(State(door): Shared, body: Bytes) -> Answer {
+    door.change(|door| async move { door.produce(&body).await }).await.map(Json)
+}
+
+async fn reset_offsets(State(door): Shared, body: Bytes) -> Answer {
+    let values = OFFSETS.check(fields::object(&body)?)?;
+    door.change(|door| async move { door.reset_offsets(&values).await }).await.map(Json)
 }
 
 async fn requests(State(door): Shared, uri: Uri) -> Answer {

@@ -6,6 +6,7 @@
 )]
 
 pub mod admin;
+mod application;
 mod door;
 mod error;
 mod faults;
@@ -17,11 +18,13 @@ mod metrics;
 mod page;
 mod proxy;
 pub mod requests;
+pub mod sweep;
 mod target;
 mod upstream;
 mod verdict;
 
 pub use admin::{Admin, NewTopic};
+pub use application::{Finding, Mishap};
 pub use door::Door;
 pub use error::Error;
 pub use local::Local;

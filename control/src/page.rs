@@ -21,7 +21,7 @@ use axum::routing::get;
 use maud::{Markup, html};
 use serde_json::Value;
 
-use crate::{Door, Error, NodeView, Target as _, admin, metrics};
+use crate::{Door, Error, NodeView, admin, metrics};
 use parts::{heading, known, link, name, number, visible};
 use place::{Place, View};
 
@@ -63,11 +63,19 @@ async fn view(door: &Door, place: &Place) -> Result<Markup, Error> {
     match place.view()? {
         View::Cluster => Ok(cluster(place, &admin.state().await, &admin.controllers(), &door.faults.all())),
         View::Broker(id) => brokers::view(place, &admin.state().await, &door.faults.all(), id),
-        View::Topic(topic) => topics::view(place, &admin.state().await, topic),
+        View::Topic(topic) => {
+            topics::view(place, &admin.state().await, topic, &admin.settings(topic).await.unwrap_or_default())
+        }
+        View::Records(topic, from) => Ok(records::of_topic(place, topic, admin.window(topic, from).await?)),
         View::Partition(topic, index) => Ok(records::view(place, admin.records(topic, index, records::LIMIT).await?)),
         View::Group(id) => groups::view(place, &admin.state().await, id),
         View::Requests => Ok(requests::view(place, door.requests.log(0))),
-        View::Verdict => Ok(verdict::view(place, &door.faults.verdict().await?)),
+        View::Verdict => match door.verdict().await {
+            Ok(verdict) => Ok(verdict::view(place, &verdict)),
+            Err(error) => {
+                Ok(verdict::of_application(place, &door.application().await.map_err(|_| error.clone())?, &error))
+            }
+        },
     }
 }
 

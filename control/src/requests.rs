@@ -2,6 +2,7 @@
 
 mod armed;
 mod connection;
+mod deed;
 mod failure;
 mod fault;
 mod journal;
@@ -10,6 +11,7 @@ mod names;
 mod record;
 mod results;
 mod standing;
+mod timeline;
 mod topics;
 
 use std::sync::Arc;
@@ -18,18 +20,23 @@ use bellwether_broker::tap::{ConnectionTap, Tap};
 use bellwether_trace::NodeId;
 use parking_lot::Mutex;
 
+use crate::application::Application;
+use crate::sweep::Run;
 use crate::{Error, NewTopic};
 pub use armed::Armed;
 use connection::Connection;
+pub(crate) use deed::{Deed, Presence, Row};
 pub use fault::{Action, LONGEST_DELAY, RequestFault, Selector, When};
 use journal::Journal;
-pub use journal::{Counters, LoggedRequest, Outcome, RequestCounters, TopicCounters};
+pub use journal::{Counters, LoggedPartition, LoggedRequest, Outcome, RequestCounters, TopicCounters};
 pub use names::{api_name, apis, error_codes, error_name, parse_api, parse_error};
 pub(crate) use standing::StandingTopics;
 use topics::Topics;
 
 /// The client id with which a control address asks brokers in other processes. Their faults and logs leave it out.
 pub(crate) const CONTROL_CLIENT: &str = "bellwether-control";
+/// Stands for the fault of a sweep, which is not listed.
+const SWEEP_FAULT: u64 = u64::MAX;
 
 /// The request faults of a cluster, and the record of its clients' requests.
 #[derive(Default)]
@@ -39,6 +46,9 @@ pub struct Requests {
     topics: Mutex<Topics>,
     journal: Mutex<Journal>,
     standing: Mutex<StandingTopics>,
+    pub(crate) application: Mutex<Application>,
+    /// The run of a sweep that is under way.
+    pub(crate) sweep: Mutex<Option<Arc<Run>>>,
 }
 
 impl Requests {
@@ -73,12 +83,28 @@ impl Requests {
     /// Ends all faults, and clears the log and the counters.
     pub fn reset(&self) {
         self.journal.lock().reset();
+        self.application.lock().reset();
         self.faults.lock().drain(..).for_each(|armed| armed.end());
     }
 
     /// The recent requests with a `seq` above `after`, oldest first.
     pub fn log(&self, after: u64) -> Vec<LoggedRequest> {
-        self.journal.lock().log.iter().filter(|request| request.seq > after).cloned().collect()
+        let journal = self.journal.lock();
+        journal.struck.iter().chain(&journal.log).filter(|request| request.seq > after).cloned().collect()
+    }
+
+    /// Follows records and offsets from now on, for the verdict on the application.
+    pub fn watch_application(&self) {
+        self.application.lock().watch_records();
+    }
+
+    /// Adds something that no client did to the time line.
+    pub(crate) fn note(&self, text: String) {
+        self.journal.lock().timeline.note(text);
+    }
+
+    pub(crate) fn timeline(&self) -> Vec<String> {
+        self.journal.lock().timeline.lines()
     }
 
     /// The totals since the start or the last reset.

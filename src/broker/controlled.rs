@@ -28,6 +28,9 @@ pub(super) async fn run(
     let recorder = Recorder::new(args.verify, args.trace.clone(), config.run_id.clone(), args.rules_off(), ids)
         .map_err(|error| StartError::Trace(args.trace.clone().unwrap_or_default(), error))?;
     let requests = Requests::new();
+    if args.verify {
+        requests.watch_application();
+    }
     let local = Local::start(nodes, &config, recorder.clone(), requests.clone()).await?;
     let door = Door::new(local.clone(), requests, args.topics.clone());
     let serve = async {

@@ -1,7 +1,7 @@
 //! The subcommands of `bellwether fault`, and the call that each one makes.
 
 use anyhow::{Context as _, bail};
-use bellwether_control::fields::{self, Field, Form, RECORDS, REQUESTS, RESET, TOPIC, Type};
+use bellwether_control::fields::{self, Field, Form, OFFSETS, RECORDS, REQUESTS, RESET, TOPIC, Type};
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use serde_json::{Value, json};
@@ -43,14 +43,50 @@ pub(super) fn define(command: Command) -> Command {
         .subcommand(plain("list", "List the faults", "list --format json"))
         .subcommand(plain("clear", "End one fault, or all", "clear 2").arg(id))
         .subcommand(wait)
-        .subcommands([&TOPIC, &RESET, &RECORDS, &REQUESTS].map(|form| with_fields("", form)))
+        .subcommands([&TOPIC, &RESET, &RECORDS, &OFFSETS, &REQUESTS].map(|form| with_fields("", form)))
+        .subcommand(produce())
         .subcommand(plain("state", "Show brokers, partitions and groups", "state"))
         .subcommand(plain("verdict", "Report whether a broker with --verify has kept its promises", "verdict"))
+        .subcommand(plain(
+            "application",
+            "Show what has gone wrong for the clients; needs --verify or the proxy",
+            "application",
+        ))
+        .subcommand(plain("timeline", "Show faults, the requests that they struck, rebalances and commits", "timeline"))
         .subcommand(plain("health", "Check that the broker or proxy is up", "health"))
 }
 
 fn plain(name: &'static str, about: &'static str, example: &str) -> Command {
     Command::new(name).about(about).after_help(format!("Example: bellwether fault {example}"))
+}
+
+fn produce() -> Command {
+    let option = |name: &'static str, value, help| Arg::new(name).long(name).value_name(value).help(help);
+    plain("produce", "Write records, and wait until they are acknowledged", "produce --topic orders --key 17 tea cake")
+        .arg(option("topic", "NAME", "The topic").required(true))
+        .arg(
+            option("partition", "N", "The partition [default: that of the key, or 0]").value_parser(value_parser!(u16)),
+        )
+        .arg(option("key", "TEXT", "The key of each record [default: null]"))
+        .arg(
+            Arg::new("values")
+                .value_name("VALUE")
+                .num_args(1..)
+                .help("One for each record [default: the lines of standard input]"),
+        )
+}
+
+fn records_to_produce(given: &ArgMatches) -> anyhow::Result<Value> {
+    let values: Vec<String> = match given.get_many::<String>("values") {
+        Some(values) => values.cloned().collect(),
+        None => {
+            let text = std::io::read_to_string(std::io::stdin()).context("cannot read standard input as UTF-8")?;
+            text.trim_start_matches('\u{feff}').lines().map(str::to_owned).collect()
+        }
+    };
+    let records = values.iter().map(|value| json!({"key": given.get_one::<String>("key"), "value": value}));
+    let (topic, partition) = (given.get_one::<String>("topic"), given.get_one::<u16>("partition"));
+    Ok(json!({"topic": topic, "partition": partition, "records": records.collect::<Value>()}))
 }
 
 fn with_fields(parent: &str, form: &Form) -> Command {
@@ -101,7 +137,12 @@ pub(super) fn call(matches: &ArgMatches) -> anyhow::Result<Call> {
         "wait" => post("/wait", tagged("until", fields::waits(), given)?, show::waited),
         "topic" => post("/topics", body(&TOPIC, given)?, show::topic),
         "reset" => post("/reset", body(&RESET, given)?, show::done),
+        "records" if given.contains_id("all") => get(&with_query(&RECORDS, given), show::all_records),
         "records" => get(&with_query(&RECORDS, given), show::records),
+        "produce" => post("/records", records_to_produce(given)?, show::produced),
+        "offsets" => post("/offsets", body(&OFFSETS, given)?, show::done),
+        "application" => get("/application", show::application),
+        "timeline" => get("/timeline", show::timeline),
         "requests" => get(&with_query(&REQUESTS, given), show::requests),
         "state" => get("/state", show::state),
         "verdict" => get("/verdict", show::verdict),

@@ -119,11 +119,37 @@ pub(super) fn state(state: &Value) -> Vec<String> {
     tables.join(&String::new())
 }
 
+fn data(data: &Value) -> String {
+    let prefix = if data["binary"] == true { "0x" } else { "" };
+    format!("{prefix}{}{}", text(&data["text"]), if data["truncated"] == true { "…" } else { "" })
+}
+
+pub(super) fn all_records(answer: &Value) -> Vec<String> {
+    let rows = items(&answer["records"]).map(|record| {
+        let [partition, offset] = cells(record, ["partition", "offset"]);
+        [partition, offset, data(&record["key"]), data(&record["value"])]
+    });
+    table(["partition", "offset", "key", "value"], rows)
+}
+
+pub(super) fn produced(answer: &Value) -> Vec<String> {
+    vec![format!("wrote {} record(s) to {}", items(&answer["records"]).count(), text(&answer["topic"]))]
+}
+
+pub(super) fn timeline(answer: &Value) -> Vec<String> {
+    items(&answer["timeline"]).map(text).collect()
+}
+
+pub(super) fn application(answer: &Value) -> Vec<String> {
+    let lines = findings(answer);
+    if lines.is_empty() { vec!["The requests of the clients show nothing wrong.".into()] } else { lines }
+}
+
+fn findings(answer: &Value) -> Vec<String> {
+    items(&answer["application"]).map(|finding| cells(finding, ["kind", "why"]).join(": ")).collect()
+}
+
 pub(super) fn records(answer: &Value) -> Vec<String> {
-    let data = |data: &Value| {
-        let prefix = if data["binary"] == true { "0x" } else { "" };
-        format!("{prefix}{}{}", text(&data["text"]), if data["truncated"] == true { "…" } else { "" })
-    };
     let rows = items(&answer["records"]).map(|record| {
         let [offset, timestamp, marker] = cells(record, ["offset", "timestamp", "marker"]);
         [offset, timestamp, marker, data(&record["key"]), data(&record["value"])]
@@ -132,13 +158,20 @@ pub(super) fn records(answer: &Value) -> Vec<String> {
 }
 
 pub(super) fn requests(answer: &Value) -> Vec<String> {
-    let columns = ["seq", "node", "client_id", "api", "topics", "group", "outcome", "fault", "errors"];
-    table(columns, items(&answer["requests"]).map(|request| cells(request, columns)))
+    let columns = ["seq", "node", "client_id", "api", "topics", "group", "outcome", "fault", "errors", "partitions"];
+    let row = |request: &Value| {
+        let place = |of: &Value| format!("{}@{}", text(&of["partition"]), text(&of["offset"]));
+        let mut row = cells(request, columns);
+        row[9] = text(&items(&request["partitions"]).map(place).collect());
+        row
+    };
+    table(columns, items(&answer["requests"]).map(row))
 }
 
 pub(super) fn verdict(verdict: &Value) -> Vec<String> {
     let mut lines: Vec<_> = verdict["summary"].as_str().unwrap_or_default().lines().map(printable).collect();
     lines.extend(items(&verdict["lost"]).map(|lost| format!("lost:{}", pairs(lost, &[]))));
+    lines.extend(findings(verdict));
     for promise in items(&verdict["not_promised"]) {
         let [topic, id, why] = cells(promise, ["topic", "id", "why"]);
         lines.push(format!("not promised for {topic}: {id}: {why}"));

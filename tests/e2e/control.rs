@@ -4,6 +4,7 @@ mod application;
 mod client;
 mod cluster;
 mod command;
+mod findings;
 mod growth;
 mod guards;
 mod levels;
@@ -15,7 +16,9 @@ mod page;
 mod processes;
 mod proxy;
 mod raw;
+mod records;
 mod requests;
+mod sweep;
 mod verdict;
 mod warnings;
 

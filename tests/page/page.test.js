@@ -99,6 +99,41 @@ test("each view shows the cluster, and its buttons take effect", async (t) => {
   await inspect(page, "verdict");
 });
 
+test("records are searched, sought and written, and a group is rewound", async (t) => {
+  const cluster = await start(t, "broker --verify --topic orders:2");
+  const values = ['{"item":"bell","sizes":[1,2]}', "<b>tea</b>", "cake"];
+  await cluster.call("/records", { topic: "orders", records: values.map((value, i) => ({ value, partition: i % 2 })) });
+  await cluster.call("/offsets", { group: "billing", topic: "orders", to: "latest" });
+  const page = await open(t, browser, `${cluster.url}/?topic=orders`);
+  await see(row(page, "cleanup.policy"), "delete");
+
+  await follow(page, "Records of all partitions");
+  await see(page, "<b>tea</b>");
+  await page.getByText("JSON, 29 bytes").click();
+  await see(page, /"sizes": \[/);
+  await page.getByLabel("Key", { exact: true }).fill("k");
+  await page.getByLabel("Value", { exact: true }).fill("pie");
+  await press(page, "Write");
+  await row(page, "pie").waitFor();
+  await inspect(page, "all-records");
+  await page.getByLabel("From offset").fill("1");
+  await row(page, "tea").waitFor({ state: "detached" });
+  await page.getByLabel("Filter records").fill("cake");
+  await row(page, "pie").waitFor({ state: "detached" });
+  await row(page, "cake").waitFor();
+
+  await page.goto(`${cluster.url}/?group=billing`);
+  await press(page, "Reset offsets");
+  await see(page, "Reset the offsets.");
+  assert.equal((await cluster.call("/state")).groups[0].lag, 4);
+
+  await cluster.call("/faults", { kind: "drop", api: "Produce", when: "after", times: 1 });
+  await cluster.produce("checkout", "orders", [{ key: "order-7", value: "soup" }]);
+  await follow(page, "Verdict");
+  await see(row(page, "appended-twice"), "order-7");
+  await inspect(page, "application");
+});
+
 test("each button of a broker posts a fault that is accepted", async (t) => {
   const cluster = await start(t, "broker --nodes 3");
   const page = await open(t, browser, `${cluster.url}/?node=3`);

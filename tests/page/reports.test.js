@@ -1,4 +1,4 @@
-// Opens the pages of `check`, `guarantees`, `validate`, `conform` and `spec`, and the Explorer, in Chromium.
+// Opens the pages of `check`, `guarantees`, `validate`, `conform`, `sweep` and `spec`, and the Explorer, in Chromium.
 // With SCREENSHOTS=DIR, saves pictures.
 
 import assert from "node:assert/strict";
@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { after, test } from "node:test";
-import { pathToFileURL } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { BELLWETHER, launch, open } from "./harness.js";
 
 const browser = await launch();
@@ -23,7 +23,8 @@ after(() => browser.close().finally(() => rmSync(folder, { recursive: true })));
  * @param {string} name
  */
 function written(t, args, status, name, below = "") {
-  const ran = spawnSync(BELLWETHER, [...args, "--html", join(folder, name)], { encoding: "utf8" });
+  const [command = "", ...rest] = args;
+  const ran = spawnSync(BELLWETHER, [command, "--html", join(folder, name), ...rest], { encoding: "utf8" });
   assert.equal(ran.status, status, ran.stderr);
   return open(t, browser, pathToFileURL(join(folder, name, below)).href);
 }
@@ -123,6 +124,18 @@ test("the specs lead from their summary to each rule's diagram", async (t) => {
     await picture(page, `spec-${title.split(" ").at(-1)}`);
     await page.locator("nav a").click();
   }
+});
+
+test("a sweep shows its failure before its schedules", async (t) => {
+  process.env.NODE_PATH = fileURLToPath(new URL("node_modules", import.meta.url));
+  const job = fileURLToPath(new URL("../applications/node/batch_again.cjs", import.meta.url));
+  const args = ["sweep", "--topic", "invoices", "--expect", "invoices=exactly-once", "--", process.execPath, job];
+  const page = await written(t, args, 1, "sweep.html");
+  assert.match(await page.locator("h2").first().innerText(), /fails when the 2nd Produce to invoices .* was refused/);
+  assert.match(await page.locator("details").first().innerText(), /TOPIC_AUTHORIZATION_FAILED \(refused\)/);
+  assert.ok((await page.locator("tbody tr").count()) > 5);
+  assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+  await picture(page, "sweep");
 });
 
 for (const [model, options, node, found] of [

@@ -19,7 +19,7 @@ use crate::Error;
 /// The most records that [`Admin::records`] returns.
 pub const MAX_RECORDS: usize = 200;
 /// The bytes that one call may fetch and decompress.
-const BUDGET: usize = 32 << 20;
+pub(super) const BUDGET: usize = 32 << 20;
 /// The bytes that one fetch asks for. A larger batch comes whole.
 const FETCH_BYTES: i32 = 128 << 10;
 /// The bytes shown of a key or value.
@@ -63,9 +63,17 @@ impl Admin {
 
 impl Log<'_> {
     /// Reads backwards in growing steps: records may be huge, and compaction leaves gaps of any length.
-    async fn last(&self, limit: usize) -> Result<Records, Error> {
+    pub(super) async fn last(&self, limit: usize) -> Result<Records, Error> {
         let Range { start, end: high_watermark } = self.offsets;
-        let mut tail = Tail { records: VecDeque::new(), limit, start, budget: BUDGET, truncated: false };
+        let mut tail = Tail {
+            partition: self.partition,
+            records: VecDeque::new(),
+            limit,
+            start,
+            end: high_watermark,
+            budget: BUDGET,
+            truncated: false,
+        };
         let (mut end, mut step) = (high_watermark, 1_i64);
         while end > start && tail.wants_more() {
             let from = start.max(end - step);
@@ -108,23 +116,33 @@ impl Log<'_> {
     pub(super) async fn has_nothing_to_deliver(&self) -> Result<bool, Error> {
         let (mut from, mut read) = (self.offsets.start, 0);
         while from < self.offsets.end {
-            let (batches, mut aborted) = self.fetch(from, true).await?;
-            if batches.is_empty() || read > BUDGET {
+            let Some((batches, next)) = self.deliverable(from, &mut read).await?.filter(|_| read <= BUDGET) else {
+                return Ok(false);
+            };
+            if !batches.is_empty() {
                 return Ok(false);
             }
-            let mut aborting = BTreeSet::new();
-            for Batch { header, bytes } in batches {
-                let begun = aborted.extract_if(.., |transaction| transaction.first_offset <= header.last_offset());
-                aborting.extend(begun.map(|transaction| transaction.producer_id.0));
-                if header.is_control() {
-                    aborting.remove(&header.producer_id);
-                } else if header.record_count > 0 && !aborting.contains(&header.producer_id) {
-                    return Ok(false);
-                }
-                (from, read) = (header.next_offset(), read + bytes.len());
-            }
+            from = next;
         }
         Ok(true)
+    }
+
+    /// The batches of one fetch that a consumer with `read_committed` passes on, and its next offset. None at the last
+    /// stable offset. `read` counts the bytes.
+    pub(super) async fn deliverable(&self, from: i64, read: &mut usize) -> Result<Option<(Vec<Batch>, i64)>, Error> {
+        let (mut batches, mut aborted) = self.fetch(from, true).await?;
+        let Some(next) = batches.last().map(|batch| batch.header.next_offset()) else { return Ok(None) };
+        let mut aborting = BTreeSet::new();
+        batches.retain(|Batch { header, bytes }| {
+            *read += bytes.len();
+            let begun = aborted.extract_if(.., |transaction| transaction.first_offset <= header.last_offset());
+            aborting.extend(begun.map(|transaction| transaction.producer_id.0));
+            if header.is_control() {
+                aborting.remove(&header.producer_id);
+            }
+            !header.is_control() && header.record_count > 0 && !aborting.contains(&header.producer_id)
+        });
+        Ok(Some((batches, next)))
     }
 
     async fn fetch(&self, from: i64, read_committed: bool) -> Result<(Vec<Batch>, Vec<AbortedTransaction>), Error> {
@@ -148,10 +166,12 @@ impl Log<'_> {
 
 /// The records found so far, which reach to the end of the log.
 struct Tail {
+    partition: i32,
     records: VecDeque<RecordView>,
     limit: usize,
-    /// The log's start, which may lie inside a batch.
+    /// The range to read. Its start and its end may lie inside a batch.
     start: i64,
+    end: i64,
     budget: usize,
     truncated: bool,
 }
@@ -180,26 +200,32 @@ impl Tail {
             rest = &plain;
         }
         let count = usize::try_from(batch.header.record_count).ok()?;
-        let skipped = count.saturating_sub(self.limit - self.records.len());
+        let beyond = usize::try_from(batch.header.next_offset().saturating_sub(self.end)).unwrap_or(0);
+        let skipped = count.saturating_sub(beyond).saturating_sub(self.limit - self.records.len());
         let mut found = Vec::new();
-        for nth in 0..count {
+        for nth in 0..count.min(skipped + self.limit) {
             let body = field(&mut rest)??;
             if nth >= skipped {
-                found.push(record(batch, body)?);
+                found.push(record(self.partition, batch, body)?);
             }
         }
-        found.into_iter().rev().filter(|r| r.offset >= self.start).for_each(|r| self.records.push_front(r));
+        found
+            .into_iter()
+            .rev()
+            .filter(|r| (self.start..self.end).contains(&r.offset))
+            .for_each(|r| self.records.push_front(r));
         Some(())
     }
 }
 
-fn record(batch: &Batch, body: &[u8]) -> Option<RecordView> {
+fn record(partition: i32, batch: &Batch, body: &[u8]) -> Option<RecordView> {
     let header = &batch.header;
     let (_attributes, mut body) = body.split_first()?;
     let created = header.base_timestamp.wrapping_add(take_i64(&mut body)?);
     let timestamp = if header.is_log_append_time() { header.max_timestamp } else { created };
     let offset = header.base_offset.saturating_add(take_i32(&mut body)?.into());
-    let mut record = RecordView { offset, timestamp, key: None, value: None, headers: Vec::new(), marker: None };
+    let mut record =
+        RecordView { partition, offset, timestamp, key: None, value: None, headers: Vec::new(), marker: None };
     if header.is_control() {
         record.marker = Some(batch::marker(batch).map_or("control", |m| if m.commit { "commit" } else { "abort" }));
         return Some(record);
@@ -219,7 +245,7 @@ fn field<'a>(input: &mut &'a [u8]) -> Option<Option<&'a [u8]>> {
     input.split_off(..size).map(Some)
 }
 
-fn data(bytes: &[u8], limit: usize) -> Data {
+pub(super) fn data(bytes: &[u8], limit: usize) -> Data {
     let shown = bytes.get(..limit).unwrap_or(bytes);
     let truncated = shown.len() < bytes.len();
     let text = match std::str::from_utf8(shown) {

@@ -44,6 +44,11 @@ impl Admin {
         self.survey(Some(&[topic])).await.partition(topic, partition)?.led(topic)
     }
 
+    /// The size of a partition's ISR.
+    pub(crate) async fn in_sync_replicas(&self, topic: &str, partition: i32) -> Result<Vec<NodeId>, Error> {
+        Ok(self.survey(Some(&[topic])).await.partition(topic, partition)?.isr.clone())
+    }
+
     /// Asks every running node about these topics, or about all. Creates none.
     pub(super) async fn survey(&self, topics: Option<&[&str]>) -> Survey {
         let named = |name: &&str| MetadataRequestTopic::default().with_name(Some(text(name)));

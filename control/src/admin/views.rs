@@ -155,6 +155,8 @@ pub struct Records {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct RecordView {
+    /// Its partition.
+    pub partition: i32,
     /// Its offset.
     pub offset: i64,
     /// Its time, in milliseconds since 1970.

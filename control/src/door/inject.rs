@@ -17,7 +17,13 @@ use crate::{Error, NodeFault, Party, Target as _};
 const RESTART_TIMEOUT: Duration = Duration::from_secs(30);
 
 impl Door {
-    pub(crate) async fn inject(self: Arc<Self>, kind: Kind, mut values: Values) -> Result<Value, Error> {
+    pub(crate) async fn inject(self: Arc<Self>, kind: Kind, values: Values) -> Result<Value, Error> {
+        let fault = self.carry_out(kind, values).await?;
+        self.requests.note(described(&fault));
+        Ok(fault)
+    }
+
+    async fn carry_out(&self, kind: Kind, mut values: Values) -> Result<Value, Error> {
         if let Some(node) = values.get("node") {
             self.check_node(node)?;
         }
@@ -166,6 +172,15 @@ impl Door {
         values.set("members", ended);
         Ok(())
     }
+}
+
+/// A listed fault on one line.
+pub(super) fn described(fault: &Value) -> String {
+    let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+    let [id, kind] = ["id", "kind"].map(|name| fault.get(name).map(text).unwrap_or_default());
+    let fields = fault.as_object().into_iter().flatten();
+    let fields = fields.filter(|(name, _)| !["id", "kind", "struck", "active", "warnings"].contains(&name.as_str()));
+    fields.fold(format!("fault {id}: {kind}"), |line, (name, value)| format!("{line} {name}={}", text(value)))
 }
 
 fn request_fault(kind: OnRequest, values: &Values) -> Result<RequestFault, Error> {

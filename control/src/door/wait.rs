@@ -3,7 +3,9 @@
 use std::time::Duration;
 
 use serde_json::Value;
+use tokio::sync::SemaphorePermit;
 
+use super::inject::described;
 use super::{Door, MAX_WAITS};
 use crate::Error;
 use crate::admin::Until;
@@ -14,8 +16,7 @@ const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
 impl Door {
     /// Returns the call's fields, and what was seen.
     pub(crate) async fn wait(&self, condition: Condition, mut values: Values) -> Result<Value, Error> {
-        let busy = |_| Error::Unavailable(format!("{MAX_WAITS} calls are waiting already"));
-        let _place = self.waits.try_acquire().map_err(busy)?;
+        let _place = self.place_to_wait()?;
         let limit = values.duration("timeout_ms").unwrap_or(DEFAULT_TIMEOUT);
         values.set("warnings", Value::Array(Vec::new()));
         let (topic, group) = (values.need("topic"), values.need("group"));
@@ -29,10 +30,26 @@ impl Door {
             Condition::Consumed => Until::Consumed { group: group?, topic: topic? },
             Condition::Ready => Until::Ready { node },
         };
-        if let Value::Object(seen) = self.admin.wait(&until, limit).await? {
+        if let Value::Object(seen) =
+            self.admin.wait(&until, limit).await.map_err(|error| self.explained(error, &values))?
+        {
             values.0.extend(seen);
         }
         Ok(values.0.into())
+    }
+
+    pub(super) fn place_to_wait(&self) -> Result<SemaphorePermit<'_>, Error> {
+        self.waits.try_acquire().map_err(|_| Error::Unavailable(format!("{MAX_WAITS} calls are waiting already")))
+    }
+
+    /// Adds to a timeout what may have caused it: vanished members, open transactions, and faults that are active.
+    pub(super) fn explained(&self, error: Error, values: &Values) -> Error {
+        let Error::TimedOut(seen) = error else { return error };
+        let mut causes = self.requests.application.lock().members.obstacles(values.text("group"), values.text("topic"));
+        let active = self.faults.all().into_iter().filter(|fault| fault.get("active") == Some(&Value::Bool(true)));
+        let disturbs = active.filter(|fault| fault.get("kind") != Some(&"count".into()));
+        causes.extend(disturbs.take(3).map(|fault| format!("This is still active: {}.", described(&fault))));
+        Error::TimedOut(if causes.is_empty() { seen } else { format!("{seen}. {}", causes.join(" ")) })
     }
 
     async fn until_struck(&self, mut values: Values, limit: Duration) -> Result<Value, Error> {

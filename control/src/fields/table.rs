@@ -243,9 +243,26 @@ pub static RESET: Form = form(
 /// `GET /records`.
 pub static RECORDS: Form = form(
     "records",
-    "Show the last records of a partition",
+    "Show the last records of a partition, or all of a topic",
     "--topic orders --limit 5",
-    &[&[THE_TOPIC, PARTITION, optional("limit", Number(1, MAX_RECORDS as u64), "Number of records [default: 20]")]],
+    &[
+        &[
+            THE_TOPIC,
+            PARTITION,
+            optional("limit", Number(1, MAX_RECORDS as u64), "Number of records [default: 20]"),
+            optional("all", Flag, "Every record that a consumer with read_committed gets, whole, from all partitions"),
+            optional("count", INDEX, "Wait until there are at least this many of them [default: 0]"),
+        ],
+        TIMEOUT,
+    ],
+);
+
+/// `POST /offsets`.
+pub static OFFSETS: Form = form(
+    "offsets",
+    "Set the committed offsets of a group that has no members",
+    "--group billing --topic orders --to earliest",
+    &[&[THE_GROUP, THE_TOPIC, ANY_PARTITION, required("to", Text, "Where it reads on: earliest, latest or an offset")]],
 );
 
 /// `GET /requests`.

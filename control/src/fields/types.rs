@@ -146,7 +146,7 @@ impl Field {
 }
 
 /// A number with an optional unit, in milliseconds.
-fn millis(text: &str) -> Option<u64> {
+pub fn millis(text: &str) -> Option<u64> {
     let with_unit = UNITS.iter().find_map(|(unit, factor)| Some((text.strip_suffix(unit)?, *factor)));
     let Some((number, factor)) = with_unit else { return text.parse().ok() };
     let number: f64 = number.parse().ok()?;

@@ -1,5 +1,7 @@
 //! Groups, their members and their lag.
 
+use std::collections::BTreeSet;
+
 use maud::{Markup, Render, html};
 use serde_json::json;
 
@@ -56,11 +58,30 @@ pub fn view(place: &Place, state: &State, id: &str) -> Result<Markup, Error> {
         columns: &["Topic", "Partition", "#Committed", "#Lag"],
         empty: "This group has no assigned partitions and no committed offsets.",
     };
+    let topics: BTreeSet<&str> = group.offsets.iter().map(|offset| offset.topic.as_str()).collect();
     Ok(html! {
         (heading(html! { span.muted { "Group " } (name(id)) }, buttons, &facts))
         (members.show(place, &group.members, |member| member_row(id, member)))
         (offsets.filter(place, &group.offsets, |o| format!("{} {}", o.topic, o.partition), offset_row))
+        @if !topics.is_empty() { (reset_form(group, &topics)) }
     })
+}
+
+fn reset_form(group: &GroupView, topics: &BTreeSet<&str>) -> Markup {
+    html! {
+        section data-key="reset" {
+            header.row { h2 { "Reset offsets" } }
+            form.fields.padded autocomplete="off" autocapitalize="off" spellcheck="false" {
+                input type="hidden" name="group" value=(group.id);
+                label { "Topic" select name="topic" { @for topic in topics { option value=(topic) { (name(topic)) } } } }
+                label { "Partition" input name="partition" placeholder="all" inputmode="numeric" data-number; }
+                label.wide { "To" input name="to" value="earliest" required placeholder="earliest, latest or an offset"; }
+                button.primary.wide data-call="POST /offsets" data-done="Reset the offsets." disabled[!group.members.is_empty()] {
+                    @if group.members.is_empty() { "Reset offsets" } @else { "Stop the members first" }
+                }
+            }
+        }
+    }
 }
 
 fn member_row(group: &str, member: &MemberView) -> Markup {

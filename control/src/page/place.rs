@@ -17,6 +17,8 @@ pub enum View<'a> {
     Broker(NodeId),
     Topic(&'a str),
     Partition(&'a str, i32),
+    /// The records of all partitions, from an offset on or at their ends.
+    Records(&'a str, Option<i64>),
     Group(&'a str),
     Requests,
     Verdict,
@@ -46,6 +48,10 @@ impl Place {
     }
 
     pub fn view(&self) -> Result<View<'_>, Error> {
+        if let (Some(topic), Some("records")) = (self.get("topic"), self.get("view")) {
+            // The offset is being typed, so anything else counts as none.
+            return Ok(View::Records(topic, self.get("from").and_then(|from| from.trim().parse().ok())));
+        }
         if let Some(topic) = self.get("topic") {
             return Ok(self.number("partition")?.map_or(View::Topic(topic), |number| View::Partition(topic, number)));
         }

@@ -30,6 +30,7 @@ fn row(request: &LoggedRequest) -> Markup {
             td { (request.api) span.muted { " v" (request.version) } }
             td.text {
                 @for topic in &request.topics { (topic_link(topic)) " " }
+                @for partition in &request.partitions { span.muted { (name(&partition.to_string())) } " " }
                 @if let Some(id) = &request.group { span.muted { "group " } (link(&Place::of("group", id), name(id))) }
                 @if let Some(id) = &request.transactional_id { span.muted { " transaction " } (name(id)) }
             }
@@ -48,6 +49,7 @@ fn results(request: &LoggedRequest) -> Vec<(Tone, String)> {
         Outcome::Hung => vec![(Tone::Bad, "never answered".into())],
     };
     results.extend(request.fault.map(|id| (Tone::Warn, format!("fault #{id}"))));
+    results.extend(request.swept.map(|name| (Tone::Warn, name.to_owned())));
     results
 }
 

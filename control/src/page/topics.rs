@@ -40,7 +40,7 @@ pub fn table(place: &Place, state: &State) -> Markup {
     table.filter(place, &topics, |topic| topic.name.clone(), row)
 }
 
-pub fn view(place: &Place, state: &State, wanted: &str) -> Result<Markup, Error> {
+pub fn view(place: &Place, state: &State, wanted: &str, settings: &[(String, String, bool)]) -> Result<Markup, Error> {
     let topic = state.topics.iter().find(|topic| topic.name == wanted);
     let topic = topic.ok_or_else(|| Error::NotFound(format!("no broker reports a topic '{wanted}'")))?;
     let facts = [("State", health(topic)), ("Size", known(total(topic, |p| p.size).map(bytes)))];
@@ -60,9 +60,21 @@ pub fn view(place: &Place, state: &State, wanted: &str) -> Result<Markup, Error>
         empty: "This topic has no partitions yet.",
     };
     let text = |p: &PartitionView| format!("{} {}", p.partition, Health::of(p).describe().1);
+    let configuration =
+        Table { title: "Configuration", columns: &["Setting", "Value"], empty: "No broker has described it." };
+    let setting = |(key, value, is_own): &(String, String, bool)| {
+        html! {
+            tr data-key=(key) {
+                td.text { (name(key)) }
+                td.text { code { (name(value)) } " " @if *is_own { (badge(Tone::Plain, "set on the topic")) } }
+            }
+        }
+    };
+    let records = link(&Place::of("topic", wanted).with("view", "records"), "Records of all partitions");
     Ok(html! {
-        (heading(html! { span.muted { "Topic " } (name(wanted)) }, html! {}, &facts))
+        (heading(html! { span.muted { "Topic " } (name(wanted)) }, records, &facts))
         (table.filter(place, &topic.partitions, text, |p| partition_row(wanted, p)))
+        (configuration.filter(place, settings, |(key, ..)| key.clone(), setting))
     })
 }
 

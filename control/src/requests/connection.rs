@@ -12,9 +12,11 @@ use parking_lot::Mutex;
 use tokio::time::Instant;
 
 use super::armed::{Armed, Claim};
+use super::deed::Open;
 use super::failure::Failures;
 use super::record::Record;
-use super::{Action, CONTROL_CLIENT, Outcome, Requests, When};
+use super::{Action, CONTROL_CLIENT, Outcome, Requests, SWEEP_FAULT, When};
+use crate::sweep::Strike;
 
 /// A client's connection to a node.
 #[derive(Clone)]
@@ -22,6 +24,7 @@ pub(super) struct Connection {
     requests: Arc<Requests>,
     node: NodeId,
     throttled: Arc<Mutex<Throttled>>,
+    open: Arc<Open>,
 }
 
 #[derive(Default)]
@@ -44,11 +47,13 @@ struct Passage {
     /// A drop or a hang.
     ending: Option<Claim>,
     forwarded: bool,
+    /// The fault of a sweep.
+    strike: Option<Strike>,
 }
 
 impl Connection {
     pub(super) fn new(requests: Arc<Requests>, node: NodeId) -> Connection {
-        Connection { requests, node, throttled: Arc::default() }
+        Connection { requests, node, throttled: Arc::default(), open: Arc::default() }
     }
 }
 
@@ -82,15 +87,40 @@ fn untouched(response: Option<Bytes>) -> Tapped {
 }
 
 impl Passage {
-    /// Offers the request to each fault, oldest first.
     fn new(connection: Connection, request: RequestTree, topic_name: TopicName<'_>) -> Passage {
-        let (Connection { requests, node, throttled }, exchange) = (&connection, request.exchange);
+        let Connection { requests, node, open, .. } = &connection;
         let parts = requests.topics.lock().parts(*node, &request, topic_name);
-        let mut record = Record::new(requests.clone(), *node, &request, &parts);
+        let record = Record::new(requests.clone(), *node, &request, &parts, open.0.clone());
+        let (delays, throttles, failures) = Default::default();
+        Passage {
+            connection,
+            request,
+            parts,
+            record,
+            delays,
+            throttles,
+            failures,
+            ending: None,
+            forwarded: false,
+            strike: None,
+        }
+    }
+
+    /// Lets a sweep strike, if this request is one of its points.
+    async fn meet_sweep(&mut self) {
+        let Some(run) = self.connection.requests.sweep.lock().clone() else { return };
+        self.strike = run.meet(self.connection.node, &self.record.deed).await;
+        self.record.entry.swept = self.strike.as_ref().map(Strike::name);
+    }
+
+    /// Offers the request to the fault of a sweep, and then to each other one, oldest first.
+    fn offer(&mut self) {
+        let Passage { connection, request, parts, record, delays, throttles, failures, ending, strike, .. } = self;
+        let (Connection { requests, node, throttled, .. }, exchange) = (&*connection, request.exchange);
         let has_waited = exchange.api == ApiKey::Fetch && std::mem::take(&mut throttled.lock().fetch);
-        let (mut delays, mut throttles, mut failures, mut ending) = (Vec::new(), Vec::new(), Failures::default(), None);
+        let swept = strike.as_ref().and_then(Strike::on_request).map(|fault| Arc::new(Armed::new(SWEEP_FAULT, fault)));
         let faults = requests.faults.lock().clone();
-        for armed in &faults {
+        for armed in swept.iter().chain(&faults) {
             let selector = &armed.fault.selector;
             if !selector.matches_sender(*node, exchange.api, &request.client_id)
                 || !parts.iter().any(|part| selector.matches(part))
@@ -103,15 +133,18 @@ impl Passage {
                 }
                 Action::Delay(time, _) => delays.extend(armed.claim().map(|claim| (claim, time))),
                 Action::Throttle(time) if !has_waited => throttles.extend(armed.claim().map(|claim| (claim, time))),
-                Action::Error(code, _) if ending.is_none() => failures.offer(armed, code, &request, &parts),
-                Action::Drop(_) | Action::Hang(_) if ending.is_none() && failures.is_empty() => ending = armed.claim(),
+                Action::Error(code, _) if ending.is_none() => failures.offer(armed, code, request, parts),
+                Action::Drop(_) | Action::Hang(_) if ending.is_none() && failures.is_empty() => *ending = armed.claim(),
                 _ => {}
             }
         }
-        Passage { connection, request, parts, record, delays, throttles, failures, ending, forwarded: false }
     }
 
     async fn before(mut self) -> Tapped {
+        if self.request.exchange.api != ApiKey::Fetch {
+            self.meet_sweep().await;
+        }
+        self.offer();
         self.delay(When::Before).await;
         let forward = if self.ends(When::Before) {
             Forward::Nothing
@@ -148,6 +181,16 @@ impl Passage {
             if let Some(response) = &response {
                 self.connection.requests.topics.lock().learn(self.connection.node, &self.request, &response.body);
             }
+        }
+        // Only its response tells whether a fetch is a point.
+        if self.record.deed.fetched().next().is_some() {
+            self.meet_sweep().await;
+            if self.strike.as_ref().is_some_and(Strike::loses_answer) {
+                return self.end().await;
+            }
+        }
+        if let Some(strike) = &self.strike {
+            strike.after_effect().await;
         }
         if !self.ends(When::Before) {
             self.delay(When::After).await;
@@ -191,6 +234,9 @@ impl Passage {
     /// Ends the connection: for a drop, after a hang, or to report an error under acks=0, as Kafka does.
     async fn end(mut self) -> Reply {
         self.ends(When::After);
+        if !self.strike.as_ref().is_some_and(Strike::kills) {
+            self.record.deed.presence.cut();
+        }
         if let Some(claim) = self.ending.take_if(|claim| matches!(claim.armed.fault.action, Action::Hang(_))) {
             self.record.entry.outcome = Outcome::Hung;
             drop(self);

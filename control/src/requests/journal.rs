@@ -4,9 +4,13 @@ use std::collections::{BTreeMap, VecDeque};
 
 use bellwether_trace::NodeId;
 
+use super::timeline::Timeline;
+
 /// Number of requests in the log.
 const LOGGED: usize = 1000;
-/// Number of topics, and of errors, in a log entry.
+/// This many requests that a fault has struck stay in the log, however old they are.
+const STRUCK: usize = 200;
+/// Number of topics, of partitions, and of errors, in a log entry.
 pub(super) const LISTED: usize = 16;
 /// Characters that are kept of a name. Every valid topic name fits.
 const LONGEST_NAME: usize = 255;
@@ -31,6 +35,8 @@ pub struct LoggedRequest {
     pub version: i16,
     /// The first topics that it names.
     pub topics: Vec<String>,
+    /// The first partitions that it writes, gets records of, or commits.
+    pub partitions: Vec<LoggedPartition>,
     /// The first group that it names.
     pub group: Option<String>,
     /// The first transactional id that it names.
@@ -41,8 +47,41 @@ pub struct LoggedRequest {
     pub errors: Vec<String>,
     /// The fault that struck it. Of several, the one that changed the most.
     pub fault: Option<u64>,
+    /// The fault of a sweep that struck it.
+    pub swept: Option<&'static str>,
     /// How it ended.
     pub outcome: Outcome,
+}
+
+impl LoggedRequest {
+    pub(crate) fn is_struck(&self) -> bool {
+        self.fault.is_some() || self.swept.is_some()
+    }
+}
+
+/// A partition of a request in the log.
+#[derive(Clone, PartialEq, Eq, Debug, serde::Serialize)]
+#[non_exhaustive]
+pub struct LoggedPartition {
+    /// Its topic.
+    pub topic: String,
+    /// Its number.
+    pub partition: i32,
+    /// The first offset that was written or fetched, or the one that is committed. None if nothing was written.
+    pub offset: Option<i64>,
+    /// The offset after the last one that was written or fetched.
+    pub end: Option<i64>,
+}
+
+impl std::fmt::Display for LoggedPartition {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{}-{}", self.topic, self.partition)?;
+        match (self.offset, self.end.map(|end| end.saturating_sub(1))) {
+            (Some(first), Some(last)) if last > first => write!(f, "@{first}..{last}"),
+            (Some(offset), _) => write!(f, "@{offset}"),
+            (None, _) => Ok(()),
+        }
+    }
 }
 
 /// How a request ended.
@@ -97,7 +136,10 @@ pub struct TopicCounters {
 #[derive(Default)]
 pub(super) struct Journal {
     last: u64,
+    /// Struck requests that are older than all of `log`.
+    pub(super) struck: VecDeque<LoggedRequest>,
     pub(super) log: VecDeque<LoggedRequest>,
+    pub(super) timeline: Timeline,
     pub(super) counters: Counters,
     /// The number of resets. A request that began before a reset is not recorded after it.
     pub(super) resets: u64,
@@ -123,7 +165,10 @@ impl Journal {
         self.last += 1;
         request.seq = self.last;
         if self.log.len() == LOGGED {
-            self.log.pop_front();
+            self.struck.extend(self.log.pop_front().filter(LoggedRequest::is_struck));
+        }
+        if self.struck.len() > STRUCK {
+            self.struck.pop_front();
         }
         self.log.push_back(request);
     }

@@ -2,20 +2,23 @@
 
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
-use std::time::{Instant, SystemTime};
+use std::time::Instant;
 
 use bellwether_trace::NodeId;
 use bellwether_wire::tree::{Part, RequestTree, ResponseTree, Role, Struct};
 use bellwether_wire::{ApiKey, Uuid, batch};
 use bytes::Bytes;
 
-use super::journal::{LISTED, LoggedRequest, Outcome, TopicCounters, shortened};
+use super::deed::{Deed, Presence, Row, names_by_id};
+use super::journal::{LISTED, LoggedPartition, LoggedRequest, Outcome, TopicCounters, shortened};
+use super::timeline::now_ms;
 use super::topics::key_in;
 use super::{Requests, api_name, error_name};
 
 /// Goes into the journal when it is dropped, so that a request whose connection ends is recorded too.
 pub(super) struct Record {
     pub(super) entry: LoggedRequest,
+    pub(super) deed: Deed,
     traffic: Vec<(String, TopicCounters)>,
     requests: Arc<Requests>,
     began: Instant,
@@ -23,30 +26,43 @@ pub(super) struct Record {
 }
 
 impl Record {
-    pub(super) fn new(requests: Arc<Requests>, node: NodeId, request: &RequestTree, parts: &[Part]) -> Record {
+    pub(super) fn new(
+        requests: Arc<Requests>,
+        node: NodeId,
+        request: &RequestTree,
+        parts: &[Part],
+        presence: Presence,
+    ) -> Record {
         let names = |role| parts.iter().filter_map(move |part| part.text(role));
         let mut seen = BTreeSet::new();
         let entry = LoggedRequest {
             seq: 0,
-            time_ms: SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as u64,
+            time_ms: now_ms(),
             node,
             client_id: shortened(&request.client_id),
             api: api_name(request.exchange.api),
             version: request.exchange.version,
             topics: names(Role::Topic).filter(|name| seen.insert(*name)).take(LISTED).map(shortened).collect(),
+            partitions: Vec::new(),
             group: names(Role::Group).next().map(shortened),
             transactional_id: names(Role::TransactionalId).next().map(shortened),
             duration_ms: 0.0,
             errors: Vec::new(),
             fault: None,
+            swept: None,
             outcome: Outcome::Closed,
         };
         let resets = requests.journal.lock().resets;
-        Record { entry, traffic: Vec::new(), requests, began: Instant::now(), resets }
+        let deed = Deed::of(request, parts, presence);
+        requests.application.lock().begin(&deed);
+        Record { entry, deed, traffic: Vec::new(), requests, began: Instant::now(), resets }
     }
 
     /// Counts the batches of a request that the broker got, except those that its response rejects.
     pub(super) fn handled(&mut self, request: &RequestTree, parts: &[Part], response: Option<&ResponseTree>) {
+        if let Some(response) = response {
+            self.deed.handled(parts, response);
+        }
         if request.exchange.api != ApiKey::Produce {
             return;
         }
@@ -71,7 +87,8 @@ impl Record {
 
     /// Notes the response that the client gets.
     pub(super) fn answered(&mut self, api: ApiKey, parts: &[Part], response: &ResponseTree) {
-        self.entry.errors = response.errors().into_iter().take(LISTED).map(error_name).collect();
+        self.deed.answered(response);
+        self.entry.errors = self.deed.told.iter().flatten().copied().take(LISTED).map(error_name).collect();
         if matches!(api, ApiKey::Fetch | ApiKey::ShareFetch) {
             let names = names_by_id(parts);
             for topic in response.body.structs("responses") {
@@ -92,14 +109,24 @@ impl Record {
 
 impl Drop for Record {
     fn drop(&mut self) {
-        let entry = LoggedRequest { duration_ms: self.began.elapsed().as_micros() as f64 / 1e3, ..self.entry.clone() };
+        let is_fetch = self.deed.api == ApiKey::Fetch;
+        let rows = self.deed.rows.values().filter(|row| !is_fetch || row.stored.is_some());
+        let entry = LoggedRequest {
+            duration_ms: self.began.elapsed().as_micros() as f64 / 1e3,
+            partitions: rows.take(LISTED).map(logged).collect(),
+            fault: self.entry.fault.filter(|id| *id != super::SWEEP_FAULT),
+            ..self.entry.clone()
+        };
         let mut journal = self.requests.journal.lock();
         if journal.resets == self.resets {
+            journal.timeline.request(&entry, &self.deed);
             journal.record(entry, std::mem::take(&mut self.traffic));
+            self.requests.application.lock().end(&self.deed);
         }
     }
 }
 
-fn names_by_id(parts: &[Part]) -> HashMap<Uuid, &str> {
-    parts.iter().filter_map(|part| Some((part.topic_id()?, part.text(Role::Topic)?))).collect()
+fn logged(row: &Row) -> LoggedPartition {
+    let (first, end) = row.stored.filter(|_| !row.batches.is_empty()).unzip();
+    LoggedPartition { topic: shortened(&row.topic), partition: row.partition, offset: first.max(row.asked), end }
 }

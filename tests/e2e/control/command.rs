@@ -45,7 +45,8 @@ fn against(answer: &str, arguments: &str) -> (i32, Value) {
 
 /// Every form, with its subcommand.
 fn forms() -> impl Iterator<Item = (String, &'static Form)> {
-    let direct = fields::kinds().chain([&fields::TOPIC, &fields::RESET, &fields::RECORDS, &fields::REQUESTS]);
+    let direct =
+        fields::kinds().chain([&fields::TOPIC, &fields::RESET, &fields::RECORDS, &fields::OFFSETS, &fields::REQUESTS]);
     direct.map(|form| (form.name.into(), form)).chain(fields::waits().map(|form| (format!("wait {}", form.name), form)))
 }
 

@@ -1,0 +1,66 @@
+//! What other clients can do to a member or a producer. A sweep uses these as faults.
+
+use bellwether_wire::ResponseError;
+use bellwether_wire::messages::join_group_request::JoinGroupRequestProtocol;
+use bellwether_wire::messages::leave_group_request::MemberIdentity;
+use bellwether_wire::messages::{DescribeGroupsRequest, InitProducerIdRequest, JoinGroupRequest, LeaveGroupRequest};
+
+use super::{Admin, Key, QUICK, SLOW, require, retry, succeeded, text};
+use crate::Error;
+
+/// The instance id of the member that causes a rebalance.
+const VISITOR: &str = "bellwether-visitor";
+/// For that member, and for the producer that fences another one.
+const TIMEOUT_MS: i32 = 10_000;
+
+impl Admin {
+    /// Removes a member as the end of its session would, even one that only has an id so far.
+    pub(crate) async fn expel(&self, group: &str, member: &str) -> Result<(), Error> {
+        retry(SLOW, || self.leave(group, MemberIdentity::default().with_member_id(text(member)))).await
+    }
+
+    async fn leave(&self, group: &str, member: MemberIdentity) -> Result<(), Error> {
+        let request = LeaveGroupRequest::default().with_group_id(text(group)).with_members(vec![member]);
+        let answer = self.ask(self.coordinator(&Key::Group(group.into())).await?, request).await?;
+        let mut codes = answer.members.iter().map(|member| member.error_code).chain([answer.error_code]);
+        codes.try_for_each(|code| succeeded("removing a member", code, None))
+    }
+
+    /// Makes a stable group of the classic protocol rebalance: one more member joins it, and leaves at once.
+    pub(crate) async fn rebalance(&self, group: &str) -> Result<(), Error> {
+        let node = self.coordinator(&Key::Group(group.into())).await?;
+        let described = self.ask(node, DescribeGroupsRequest::default().with_groups(vec![text(group)])).await?;
+        let stable = described.groups.into_iter().find(|group| group.group_state.as_str() == "Stable");
+        let stable = stable.ok_or_else(|| Error::Refused(format!("group {group:?} is not stable")))?;
+        let metadata = stable.members.first().map(|member| member.member_metadata.clone()).unwrap_or_default();
+        let join = JoinGroupRequest::default()
+            .with_group_id(text(group))
+            .with_group_instance_id(Some(text(VISITOR)))
+            .with_session_timeout_ms(TIMEOUT_MS)
+            .with_rebalance_timeout_ms(TIMEOUT_MS)
+            .with_protocol_type(stable.protocol_type)
+            .with_protocols(vec![
+                JoinGroupRequestProtocol::default().with_name(stable.protocol_data).with_metadata(metadata),
+            ]);
+        let visitor = MemberIdentity::default().with_group_instance_id(Some(text(VISITOR)));
+        let leave = retry(QUICK, || async {
+            self.leave(group, visitor.clone()).await.map_err(|error| Error::Unavailable(error.to_string()))
+        });
+        tokio::join!(self.ask(node, join), leave).1
+    }
+
+    /// Starts another producer with this id, which fences the current one and aborts its transaction.
+    pub(crate) async fn fence(&self, id: &str) -> Result<(), Error> {
+        let request = InitProducerIdRequest::default().with_transactional_id(Some(text(id)));
+        let request = request.with_transaction_timeout_ms(TIMEOUT_MS);
+        retry(SLOW, || async {
+            let code =
+                self.ask(self.coordinator(&Key::Transaction(id.into())).await?, request.clone()).await?.error_code;
+            require(code != ResponseError::ConcurrentTransactions.code(), || {
+                format!("transaction {id:?} is not over")
+            })?;
+            succeeded("fencing the producer", code, None)
+        })
+        .await
+    }
+}

@@ -1,0 +1,170 @@
+//! Reads across the partitions of a topic: what a consumer would get, a window for the page, and its settings.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use bellwether_wire::batch;
+use bellwether_wire::messages::describe_configs_request::DescribeConfigsResource;
+use bellwether_wire::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
+use bellwether_wire::messages::{DescribeConfigsRequest, ListOffsetsRequest};
+
+use super::records::{BUDGET, data};
+use super::state::Measure;
+use super::{
+    Admin, HeaderView, MAX_RECORDS, PartitionView, RecordView, TopicView, not_yet, require, retry, succeeded, text,
+    topics,
+};
+use crate::Error;
+
+/// The replica id that asks for the end of a log instead of its high watermark (`ListOffsetsRequest.DEBUGGING_REPLICA_ID`).
+const DEBUGGING: i32 = -2;
+/// A window has records of this many partitions at most.
+const WINDOW_PARTITIONS: usize = 32;
+/// The type of a topic as a resource, and the source of a setting that it was given.
+const TOPIC: i8 = 2;
+const OWN_SETTING: i8 = 1;
+
+impl Admin {
+    async fn measured(&self, topic: &str) -> Result<Vec<PartitionView>, Error> {
+        topics::check_name(topic)?;
+        let survey = self.survey(Some(&[topic])).await;
+        let mut topics = [survey.topic(topic)?];
+        self.measure(&survey, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
+        let [TopicView { partitions, .. }] = topics;
+        Ok(partitions)
+    }
+
+    /// All records that a consumer with `read_committed` gets, by partition and offset, once there are at least `count`.
+    pub(crate) async fn committed_records(
+        &self,
+        topic: &str,
+        count: usize,
+        limit: Duration,
+    ) -> Result<Vec<RecordView>, Error> {
+        retry(limit, || async {
+            let partitions =
+                self.measured(topic).await.map_err(|error| if count > 0 { not_yet(error) } else { error })?;
+            let (mut all, mut read) = (Vec::new(), 0);
+            for partition in &partitions {
+                self.read_whole(topic, partition, &mut all, &mut read).await?;
+            }
+            require(all.len() >= count, || format!("topic {topic:?} has {} of {count} records", all.len()))?;
+            Ok(all)
+        })
+        .await
+    }
+
+    async fn read_whole(
+        &self,
+        topic: &str,
+        p: &PartitionView,
+        all: &mut Vec<RecordView>,
+        read: &mut usize,
+    ) -> Result<(), Error> {
+        /// What a record takes in an answer besides its contents.
+        const FRAME: usize = 100;
+        let log = self.log(topic, p)?;
+        let (mut from, mut fetched) = (log.offsets.start, 0);
+        while from < log.offsets.end
+            && let Some((batches, next)) = log.deliverable(from, &mut fetched).await?
+        {
+            for batch in &batches {
+                let records = batch::records(batch)
+                    .map_err(|error| Error::Refused(format!("reading {topic:?} failed: {error}")))?;
+                for record in records.into_iter().filter(|record| record.offset >= from) {
+                    let mut whole = |bytes: &[u8]| {
+                        *read += bytes.len();
+                        data(bytes, usize::MAX)
+                    };
+                    let (key, value) = (record.key.map(|key| whole(&key)), record.value.map(|value| whole(&value)));
+                    let headers = record.headers.into_iter();
+                    let headers = headers
+                        .map(|(key, value)| HeaderView { key: whole(&key).text, value: value.map(|v| whole(&v)) });
+                    let (offset, timestamp, headers) = (record.offset, record.timestamp, headers.collect());
+                    all.push(RecordView {
+                        partition: p.partition,
+                        offset,
+                        timestamp,
+                        key,
+                        value,
+                        headers,
+                        marker: None,
+                    });
+                    *read += FRAME;
+                    if *read > BUDGET {
+                        return Err(Error::Refused(format!(
+                            "topic {topic:?} has more than 32 MiB: read it with a consumer"
+                        )));
+                    }
+                }
+            }
+            from = next;
+        }
+        Ok(())
+    }
+
+    /// The last records of each partition, or those from an offset on, and whether any partition or record is left out.
+    pub(crate) async fn window(&self, topic: &str, from: Option<i64>) -> Result<(Vec<RecordView>, bool), Error> {
+        let partitions = self.measured(topic).await?;
+        let filled = || partitions.iter().filter(|p| p.high_watermark > p.log_start.max(from));
+        let (mut all, mut is_partial) = (Vec::new(), filled().count() > WINDOW_PARTITIONS);
+        let each = (5 * MAX_RECORDS / filled().count().clamp(1, WINDOW_PARTITIONS)).min(MAX_RECORDS);
+        for partition in filled().take(WINDOW_PARTITIONS) {
+            let mut log = self.log(topic, partition)?;
+            log.offsets.start = log.offsets.start.max(from.unwrap_or(0));
+            is_partial |= log.offsets.end - log.offsets.start > each as i64;
+            if from.is_some() {
+                log.offsets.end = log.offsets.end.min(log.offsets.start + each as i64);
+            }
+            let read = log.last(each).await?;
+            is_partial |= read.truncated;
+            all.extend(read.records);
+        }
+        Ok((all, is_partial))
+    }
+
+    /// The name and the value of each setting of a topic, and whether the topic was given it. Those come first.
+    pub(crate) async fn settings(&self, topic: &str) -> Result<Vec<(String, String, bool)>, Error> {
+        let resource = DescribeConfigsResource::default().with_resource_type(TOPIC).with_resource_name(text(topic));
+        let request = DescribeConfigsRequest::default().with_resources(vec![resource.with_configuration_keys(None)]);
+        let result = self.ask(self.any_node().await?, request).await?.results.pop().unwrap_or_default();
+        succeeded("describing the topic", result.error_code, None)?;
+        let settings = result.configs.into_iter();
+        let mut all: Vec<_> = settings
+            .map(|one| {
+                (one.name.to_string(), one.value.unwrap_or_default().to_string(), one.config_source == OWN_SETTING)
+            })
+            .collect();
+        all.sort_by(|a, b| (!a.2, &a.0).cmp(&(!b.2, &b.0)));
+        Ok(all)
+    }
+
+    /// The ends of the leaders' logs, for those of these partitions whose leaders answer.
+    pub(crate) async fn log_ends(&self, places: impl Iterator<Item = &(String, i32)>) -> BTreeMap<(String, i32), i64> {
+        let topics: BTreeSet<&str> = places.map(|(topic, _)| topic.as_str()).collect();
+        let (mut by_leader, mut ends) = (BTreeMap::<_, Vec<_>>::new(), BTreeMap::new());
+        if topics.is_empty() {
+            return ends;
+        }
+        let survey = self.survey(Some(&Vec::from_iter(topics.iter().copied()))).await;
+        for TopicView { name, partitions, .. } in topics.into_iter().filter_map(|topic| survey.topic(topic).ok()) {
+            for leader in partitions.iter().filter_map(|p| p.leader).collect::<BTreeSet<_>>() {
+                let led = partitions.iter().filter(|p| p.leader == Some(leader));
+                let led =
+                    led.map(|p| ListOffsetsPartition::default().with_partition_index(p.partition).with_timestamp(-1));
+                by_leader
+                    .entry(leader)
+                    .or_default()
+                    .push(ListOffsetsTopic::default().with_name(text(&name)).with_partitions(led.collect()));
+            }
+        }
+        for (leader, topics) in by_leader.into_iter().filter(|(leader, _)| self.running().contains(leader)) {
+            let request = ListOffsetsRequest::default().with_replica_id(DEBUGGING.into()).with_topics(topics);
+            for topic in self.ask(leader, request).await.map(|answer| answer.topics).unwrap_or_default() {
+                let known = topic.partitions.iter().filter(|p| p.error_code == 0);
+                ends.extend(known.map(|p| ((topic.name.to_string(), p.partition_index), p.offset)));
+            }
+        }
+        ends
+    }
+}

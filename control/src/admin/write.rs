@@ -1,0 +1,143 @@
+//! Writes records and committed offsets, so that a test needs no Kafka client for that.
+
+use std::collections::BTreeMap;
+use std::time::SystemTime;
+
+use bellwether_wire::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
+use bellwether_wire::messages::produce_request::{PartitionProduceData, TopicProduceData};
+use bellwether_wire::messages::{OffsetCommitRequest, ProduceRequest};
+use bellwether_wire::{ResponseError, batch};
+use bytes::Bytes;
+
+use super::state::Measure;
+use super::{Admin, Key, PartitionView, SLOW, TopicView, require, retry, succeeded, text, topics};
+use crate::Error;
+
+/// A record to write. Without a partition, it goes where a Java producer would put its key, or else to partition 0.
+pub(crate) struct NewRecord {
+    pub partition: Option<i32>,
+    pub key: Option<Bytes>,
+    pub value: Option<Bytes>,
+}
+
+/// Where a group reads on.
+#[derive(Clone, Copy)]
+pub(crate) enum Position {
+    Earliest,
+    Latest,
+    Offset(i64),
+}
+
+impl Admin {
+    /// Writes one batch to each partition, with acks=all. Returns the partition and the offset of each record.
+    pub(crate) async fn produce(&self, topic: &str, records: Vec<NewRecord>) -> Result<Vec<(i32, i64)>, Error> {
+        topics::check_name(topic)?;
+        let count = retry(SLOW, || async { self.survey(Some(&[topic])).await.topic(topic) }).await?.partitions.len();
+        let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as i64;
+        let (mut batches, mut places) = (BTreeMap::<i32, Vec<_>>::new(), Vec::new());
+        for NewRecord { partition, key, value } in records {
+            let of_key = || key.as_ref().map_or(0, |key| (murmur2(key) & i32::MAX) % count.max(1) as i32);
+            let partition = partition.unwrap_or_else(of_key);
+            if !(0..count as i32).contains(&partition) {
+                return Err(Error::NotFound(format!("topic {topic:?} has no partition {partition}")));
+            }
+            let batch = batches.entry(partition).or_default();
+            places.push((partition, batch.len() as i64));
+            batch.push((key, value, now));
+        }
+        let mut bases = BTreeMap::new();
+        for (partition, records) in batches {
+            let batch = batch::build(&records, batch::NO_PRODUCER_ID, -1, -1);
+            bases.insert(partition, retry(SLOW, || self.append(topic, partition, batch.clone())).await??);
+        }
+        Ok(places
+            .into_iter()
+            .map(|(partition, nth)| (partition, bases.get(&partition).map_or(-1, |base| base + nth)))
+            .collect())
+    }
+
+    /// The outer error says that nothing was appended, so only then is a retry safe.
+    async fn append(&self, topic: &str, partition: i32, batch: Bytes) -> Result<Result<i64, Error>, Error> {
+        let leader = self.served(topic, Some(partition)).await?.first().map_or(Ok(-1), |p| p.led(topic))?;
+        let data = PartitionProduceData::default().with_index(partition).with_records(Some(batch));
+        let data = TopicProduceData::default().with_name(text(topic)).with_partition_data(vec![data]);
+        let request = ProduceRequest::default().with_acks(-1).with_timeout_ms(10_000).with_topic_data(vec![data]);
+        let answer = match self.ask(leader, request).await {
+            Ok(answer) => {
+                answer.responses.into_iter().flat_map(|topic| topic.partition_responses).next().unwrap_or_default()
+            }
+            Err(error) => return Ok(Err(error)),
+        };
+        let what = format!("writing to {topic}-{partition}");
+        require(answer.error_code != ResponseError::NotEnoughReplicas.code(), || {
+            format!("{what} needs more replicas in sync")
+        })?;
+        Ok(succeeded(&what, answer.error_code, answer.error_message.as_deref()).map(|()| answer.base_offset))
+    }
+
+    /// Sets the committed offsets of a group without members, for one partition of a topic or for all. Returns them.
+    pub(crate) async fn reset_offsets(
+        &self,
+        group: &str,
+        (topic, partition): (&str, Option<i32>),
+        to: Position,
+    ) -> Result<BTreeMap<i32, i64>, Error> {
+        topics::check_name(topic)?;
+        let survey = self.survey(Some(&[topic])).await;
+        let mut topics = [survey.topic(topic)?];
+        partition.map(|partition| survey.partition(topic, partition)).transpose()?;
+        self.measure(&survey, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
+        let [TopicView { partitions, .. }] = topics;
+        let target = |p: &PartitionView| {
+            let offsets = self.log(topic, p)?.offsets;
+            Ok(match to {
+                Position::Earliest => (p.partition, offsets.start),
+                Position::Latest => (p.partition, offsets.end),
+                Position::Offset(offset) => (p.partition, offset.min(offsets.end).max(offsets.start)),
+            })
+        };
+        let chosen = partitions.iter().filter(|p| partition.is_none_or(|wanted| wanted == p.partition));
+        let offsets = chosen.map(target).collect::<Result<BTreeMap<_, _>, Error>>()?;
+        let row = |(index, offset): (&i32, &i64)| {
+            OffsetCommitRequestPartition::default().with_partition_index(*index).with_committed_offset(*offset)
+        };
+        let rows = OffsetCommitRequestTopic::default()
+            .with_name(text(topic))
+            .with_partitions(offsets.iter().map(row).collect());
+        let request = OffsetCommitRequest::default().with_group_id(text(group)).with_topics(vec![rows]);
+        retry(SLOW, || async {
+            let answer = self.ask(self.coordinator(&Key::Group(group.into())).await?, request.clone()).await?;
+            answer.topics.iter().flat_map(|topic| &topic.partitions).try_for_each(|result| {
+                if result.error_code == ResponseError::UnknownMemberId.code() {
+                    return Err(Error::Refused(format!("group {group:?} has members: stop them first")));
+                }
+                succeeded("committing the offsets", result.error_code, None)
+            })
+        })
+        .await?;
+        Ok(offsets)
+    }
+}
+
+/// MurmurHash2, with the seed of Kafka's default partitioner.
+fn murmur2(key: &[u8]) -> i32 {
+    const M: u32 = 0x5bd1_e995;
+    let (words, tail) = key.as_chunks::<4>();
+    let mut hash = words.iter().fold(0x9747_b28c ^ key.len() as u32, |hash: u32, word| {
+        let mixed = u32::from_le_bytes(*word).wrapping_mul(M);
+        hash.wrapping_mul(M) ^ (mixed ^ mixed >> 24).wrapping_mul(M)
+    });
+    if !tail.is_empty() {
+        hash = (hash ^ tail.iter().rev().fold(0, |word, byte| word << 8 | u32::from(*byte))).wrapping_mul(M);
+    }
+    hash = (hash ^ hash >> 13).wrapping_mul(M);
+    (hash ^ hash >> 15) as i32
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn keys_have_the_hashes_that_kafka_gives_them() {
+        assert_eq!([&b"21"[..], b"foobar", b"abc"].map(super::murmur2), [-973_932_308, -790_332_482, 479_470_107]);
+    }
+}

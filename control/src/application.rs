@@ -1,0 +1,173 @@
+//! The verdict on the application: what the requests of its clients show to have gone wrong.
+//!
+//! It is built from the wire alone, so it works behind the proxy too. It cannot know what an application did with a
+//! record, so a finding is a hint, and fails nothing.
+
+mod members;
+mod reads;
+mod writes;
+
+use bellwether_wire::batch;
+use bytes::Bytes;
+use serde::Serialize;
+
+use crate::Door;
+use crate::requests::Deed;
+pub(crate) use members::Members;
+use reads::Reads;
+use writes::Writes;
+
+/// Number of findings of each kind that are kept.
+const LISTED: usize = 20;
+/// Number of partitions, members or transactions that are followed. Further ones are not.
+const FOLLOWED: usize = 10_000;
+/// Characters that are kept of a key.
+const KEY_CHARS: usize = 80;
+
+/// A topic and a partition.
+type Place = (String, i32);
+
+/// What went wrong, the worst first. The list grows.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Mishap {
+    /// Acknowledged records are no longer in the log.
+    Lost,
+    /// A group committed an offset past records that it never fetched.
+    CommittedUnread,
+    /// A group committed an offset after a write had failed for good.
+    CommittedAfterFailedWrite,
+    /// A retry appended records a second time.
+    AppendedTwice,
+    /// Records were sent to a group more than once.
+    DeliveredTwice,
+    /// A transaction is still open.
+    OpenTransaction,
+    /// A member closed its connection without leaving its group.
+    VanishedMember,
+}
+
+/// Something that went wrong for a client. Offset and key are those of the first record that it concerns.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Finding {
+    /// Its kind.
+    pub kind: Mishap,
+    /// The client's id.
+    pub client_id: String,
+    /// The topic.
+    pub topic: Option<String>,
+    /// The partition.
+    pub partition: Option<i32>,
+    /// The offset.
+    pub offset: Option<i64>,
+    /// The key, as text.
+    pub key: Option<String>,
+    /// The finding in words.
+    pub why: String,
+}
+
+impl Finding {
+    fn new(kind: Mishap, client: &str, why: &str) -> Finding {
+        let why = format!("Client '{}' {why}.", client.escape_debug());
+        Finding { kind, client_id: client.to_owned(), topic: None, partition: None, offset: None, key: None, why }
+    }
+
+    fn at(mut self, (topic, partition): &Place, offset: Option<i64>, key: Option<String>) -> Finding {
+        self.why += &format!(" It begins in {}-{partition}", topic.escape_debug());
+        self.why.extend(offset.map(|offset| format!(" at offset {offset}")));
+        self.why.extend(key.as_ref().map(|key| format!(", with the key '{}'", key.escape_debug())));
+        self.why.push('.');
+        Finding { topic: Some(topic.clone()), partition: Some(*partition), offset, key, ..self }
+    }
+}
+
+/// The findings that no later request can undo.
+#[derive(Default)]
+struct Found(Vec<Finding>);
+
+impl Found {
+    /// Keeps one finding of a kind for each client and partition. `finding` may be costly.
+    fn add(&mut self, kind: Mishap, client: &str, place: &Place, finding: impl FnOnce() -> Finding) {
+        let alike = || self.0.iter().filter(|found| found.kind == kind);
+        let is_same = |found: &Finding| {
+            (found.client_id.as_str(), found.topic.as_ref(), found.partition) == (client, Some(&place.0), Some(place.1))
+        };
+        if alike().count() < LISTED && !alike().any(is_same) {
+            self.0.push(finding());
+        }
+    }
+}
+
+/// What the clients have done since the last reset.
+#[derive(Default)]
+pub(crate) struct Application {
+    /// Members and transactions are always followed, since they explain why a wait times out.
+    pub members: Members,
+    watches_records: bool,
+    writes: Writes,
+    reads: Reads,
+    found: Found,
+}
+
+impl Application {
+    pub fn watch_records(&mut self) {
+        self.watches_records = true;
+    }
+
+    pub fn reset(&mut self) {
+        *self = Application { watches_records: self.watches_records, ..Application::default() };
+    }
+
+    /// A request has arrived.
+    pub fn begin(&mut self, deed: &Deed) {
+        self.members.begin(deed);
+    }
+
+    /// A request has ended, with or without an answer.
+    pub fn end(&mut self, deed: &Deed) {
+        self.members.end(deed);
+        if self.watches_records {
+            self.writes.end(deed, &self.members, &mut self.found);
+            self.reads.end(deed, &mut self.found);
+        }
+    }
+
+    /// The group for which a client reads a topic, if that is clear.
+    pub fn group_of(&self, client: &str, topic: &str) -> Option<String> {
+        self.reads.group_of(client, topic).map(str::to_owned)
+    }
+}
+
+impl Door {
+    /// What has gone wrong for the clients since the last reset. None unless their records are watched.
+    pub(crate) async fn findings(&self) -> Option<Vec<Finding>> {
+        let acknowledged = {
+            let application = self.requests.application.lock();
+            application.watches_records.then(|| application.writes.ends())?
+        };
+        let ends = self.admin.log_ends(acknowledged.keys()).await;
+        let application = self.requests.application.lock();
+        let mut found = Found(application.found.0.clone());
+        // Records that were acknowledged after the question may lie beyond its answer.
+        for (place, end) in ends.iter().filter(|(place, end)| acknowledged.get(*place).is_some_and(|own| own > *end)) {
+            application.writes.lost_from(place, *end, &mut found);
+        }
+        application.writes.committed_despite_failures(&mut found);
+        let mut all = found.0;
+        all.extend(application.members.findings());
+        all.sort_by_key(|finding| finding.kind);
+        Some(all)
+    }
+}
+
+/// The records in these pieces of batches. Without any if they cannot be read.
+fn records(pieces: &[Bytes]) -> impl Iterator<Item = batch::Record> + use<> {
+    let batches = batch::split_fetched(&pieces.concat().into()).unwrap_or_default().into_iter();
+    batches.filter(|batch| !batch.header.is_control()).flat_map(|batch| batch::records(&batch).unwrap_or_default())
+}
+
+fn key_of(record: &batch::Record) -> Option<String> {
+    record.key.as_ref().map(|key| String::from_utf8_lossy(key).chars().take(KEY_CHARS).collect())
+}

@@ -1,0 +1,207 @@
+//! What became of each batch that a producer sent outside a transaction.
+
+use std::collections::{BTreeMap, HashMap, VecDeque};
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+
+use bellwether_wire::{ApiKey, ResponseError, batch};
+use bytes::Bytes;
+
+use super::{FOLLOWED, Finding, Found, Members, Mishap, Place, key_of, records};
+use crate::requests::{Deed, Row, error_name};
+
+/// The latest acknowledged batches that are followed, and the latest of each partition that went wrong.
+const ACKNOWLEDGED: usize = 100_000;
+const DOUBTFUL: usize = 16;
+/// Of the acknowledged batches, this many bytes are kept to name their keys.
+const KEPT_BYTES: usize = 32 << 20;
+
+#[derive(Default)]
+pub(super) struct Writes {
+    partitions: HashMap<Place, Partition>,
+    /// The partitions and offsets of the acknowledged batches, oldest first, and the bytes that are kept of them.
+    order: VecDeque<(Place, i64)>,
+    bytes: usize,
+}
+
+#[derive(Default)]
+struct Partition {
+    /// By their first offsets.
+    acknowledged: BTreeMap<i64, Acknowledged>,
+    doubtful: VecDeque<Doubtful>,
+}
+
+struct Acknowledged {
+    client: String,
+    end: i64,
+    crc: u32,
+    batch: Bytes,
+}
+
+/// A batch that was not acknowledged.
+struct Doubtful {
+    client: String,
+    /// The hashes of its records that have not been sent again, each with its offset in the batch and its key.
+    records: HashMap<u64, (i64, Option<String>)>,
+    /// Where it was appended all the same.
+    stored: Option<i64>,
+    /// The error for which its producer does not retry.
+    refusal: Option<i16>,
+    /// A group for which an offset was committed afterwards.
+    committed: Option<String>,
+}
+
+/// A retry may be encoded anew, with other timestamps.
+fn hash(record: &batch::Record) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    (&record.key, &record.value).hash(&mut hasher);
+    hasher.finish()
+}
+
+impl Writes {
+    pub(super) fn end(&mut self, deed: &Deed, members: &Members, found: &mut Found) {
+        match deed.api {
+            ApiKey::Produce if deed.transaction.is_none() => {
+                deed.rows.values().for_each(|row| self.write(deed, row, found))
+            }
+            ApiKey::OffsetCommit if deed.took_effect && !deed.members.is_empty() => {
+                // In some clients, a producer and a consumer cannot have the same id.
+                let doubtful = self.partitions.values_mut().flat_map(|partition| &mut partition.doubtful);
+                let is_own = |client: &str| client == deed.client || !members.is_member(client);
+                for batch in doubtful.filter(|batch| batch.refusal.is_some() && is_own(&batch.client)) {
+                    batch.committed.clone_from(&deed.group);
+                }
+            }
+            ApiKey::DeleteTopics => self.partitions.retain(|(topic, _), _| !deed.topics.contains(topic)),
+            _ => {}
+        }
+    }
+
+    fn write(&mut self, deed: &Deed, row: &Row, found: &mut Found) {
+        let place = (row.topic.clone(), row.partition);
+        let Some(bytes) = row.batches.first() else { return };
+        if self.partitions.len() >= FOLLOWED && !self.partitions.contains_key(&place) {
+            return;
+        }
+        let partition = self.partitions.entry(place.clone()).or_default();
+        let crc = batch::parse_header(bytes).map_or(0, |header| header.crc);
+        if let Some((first, end)) = row.stored {
+            partition.settle_doubts(&deed.client, row, first, (&place, found));
+            let overlapping = partition.acknowledged.range(..end).rev().take_while(|(_, batch)| batch.end > first);
+            // The broker answers an idempotent retry with the offset of the first copy.
+            let replaced = overlapping.filter(|(at, batch)| (**at, batch.crc) != (first, crc));
+            for at in replaced.map(|(at, _)| *at).collect::<Vec<_>>().into_iter().rev() {
+                if let Some(lost) = partition.acknowledged.remove(&at) {
+                    self.bytes -= lost.batch.len();
+                    lost.report(&place, at, at, found);
+                }
+            }
+        }
+        match (row.stored, row.told) {
+            (Some((first, end)), Some(0)) => {
+                let batch = if self.bytes + bytes.len() <= KEPT_BYTES { bytes.clone() } else { Bytes::new() };
+                self.bytes += batch.len();
+                let earlier =
+                    partition.acknowledged.insert(first, Acknowledged { client: deed.client.clone(), end, crc, batch });
+                self.bytes -= earlier.map_or(0, |earlier| earlier.batch.len());
+                self.order.push_back((place, first));
+                self.forget_oldest();
+            }
+            (stored, told) => {
+                let is_final =
+                    |code: &i16| ResponseError::try_from_code(*code).is_some_and(|error| !error.is_retriable());
+                let refusal = told.filter(is_final).filter(|_| stored.is_none());
+                if stored.is_some() || refusal.is_some() {
+                    let records = records(&row.batches).map(|record| (hash(&record), (record.offset, key_of(&record))));
+                    let (client, stored) = (deed.client.clone(), stored.map(|(first, _)| first));
+                    partition.doubtful.push_back(Doubtful {
+                        client,
+                        records: records.collect(),
+                        stored,
+                        refusal,
+                        committed: None,
+                    });
+                    partition.doubtful.drain(..partition.doubtful.len().saturating_sub(DOUBTFUL));
+                }
+            }
+        }
+    }
+
+    fn forget_oldest(&mut self) {
+        if self.order.len() > ACKNOWLEDGED
+            && let Some((place, offset)) = self.order.pop_front()
+            && let Some(batch) = self.partitions.get_mut(&place).and_then(|own| own.acknowledged.remove(&offset))
+        {
+            self.bytes -= batch.batch.len();
+        }
+    }
+
+    /// Where each log must reach.
+    pub(super) fn ends(&self) -> BTreeMap<Place, i64> {
+        let end =
+            |(place, own): (&Place, &Partition)| Some((place.clone(), own.acknowledged.values().next_back()?.end));
+        self.partitions.iter().filter_map(end).collect()
+    }
+
+    /// Reports the first acknowledged record at or beyond the end of a log.
+    pub(super) fn lost_from(&self, place: &Place, end: i64, found: &mut Found) {
+        let batches = self.partitions.get(place).into_iter().flat_map(|partition| &partition.acknowledged);
+        for (first, batch) in batches.filter(|(_, batch)| batch.end > end) {
+            batch.report(place, *first, end.max(*first), found);
+        }
+    }
+
+    pub(super) fn committed_despite_failures(&self, found: &mut Found) {
+        for (place, batch) in
+            self.partitions.iter().flat_map(|(place, own)| own.doubtful.iter().map(move |b| (place, b)))
+        {
+            let (Some(group), Some(code), Some((_, key))) =
+                (&batch.committed, batch.refusal, batch.records.values().min())
+            else {
+                continue;
+            };
+            found.add(Mishap::CommittedAfterFailedWrite, &batch.client, place, || {
+                let (error, group) = (error_name(code), group.escape_debug());
+                let why = format!(
+                    "never repeated a write that failed with {error}, but the group '{group}' committed after it"
+                );
+                Finding::new(Mishap::CommittedAfterFailedWrite, &batch.client, &why).at(place, None, key.clone())
+            });
+        }
+    }
+}
+
+impl Partition {
+    /// A batch was stored at `first`. Its records may be those of one that was not acknowledged.
+    fn settle_doubts(&mut self, client: &str, row: &Row, first: i64, (place, found): (&Place, &mut Found)) {
+        if self.doubtful.is_empty() {
+            return;
+        }
+        for record in records(&row.batches) {
+            let (hash, offset) = (hash(&record), first.saturating_add(record.offset));
+            for batch in &mut self.doubtful {
+                let Some((index, key)) = batch.records.remove(&hash) else { continue };
+                let earlier = batch.stored.map(|stored| stored.saturating_add(index));
+                if let Some(earlier) = earlier.filter(|earlier| *earlier < offset && batch.client == client) {
+                    found.add(Mishap::AppendedTwice, client, place, || {
+                        let why =
+                            format!("got no acknowledgement for offset {earlier}, and appended the same records again");
+                        Finding::new(Mishap::AppendedTwice, client, &why).at(place, Some(offset), key)
+                    });
+                }
+            }
+        }
+        self.doubtful.retain(|batch| !batch.records.is_empty());
+    }
+}
+
+impl Acknowledged {
+    /// The batch began at `first`, and is lost from `offset` on.
+    fn report(&self, place: &Place, first: i64, offset: i64, found: &mut Found) {
+        found.add(Mishap::Lost, &self.client, place, || {
+            let record = records(std::slice::from_ref(&self.batch)).nth(offset.abs_diff(first) as usize);
+            let finding =
+                Finding::new(Mishap::Lost, &self.client, "wrote records that were acknowledged and then lost");
+            finding.at(place, Some(offset), record.as_ref().and_then(key_of))
+        });
+    }
+}

@@ -1,0 +1,98 @@
+//! `POST /records`, `GET /records` and `POST /offsets`: what a test would otherwise need a Kafka client for.
+
+use std::time::Duration;
+
+use bytes::Bytes;
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::Door;
+use crate::Error;
+use crate::admin::{NewRecord, Position};
+use crate::fields::{Values, parse, quote};
+
+const DEFAULT_RECORDS: usize = 20;
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// Several records, or the fields of one.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Produce {
+    topic: String,
+    records: Option<Vec<Record>>,
+    partition: Option<i32>,
+    key: Option<Value>,
+    value: Option<Value>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Record {
+    partition: Option<i32>,
+    key: Option<Value>,
+    value: Option<Value>,
+}
+
+/// Text stands for its UTF-8, and `{"hex": "00ff"}` for any bytes.
+fn bytes(data: Option<Value>) -> Result<Option<Bytes>, Error> {
+    let of_hex = |hex: &str| {
+        let digits: Vec<u32> = hex.chars().map(|digit| digit.to_digit(16)).collect::<Option<_>>()?;
+        let (pairs, []) = digits.as_chunks::<2>() else { return None };
+        Some(pairs.iter().map(|[high, low]| (high << 4 | low) as u8).collect())
+    };
+    let wrong = || Error::Invalid(r#"a key or value is a string, {"hex": "00ff"} or null"#.into());
+    data.map(|data| match data {
+        Value::String(text) => Ok(text.into()),
+        data => data.get("hex").and_then(Value::as_str).and_then(of_hex).ok_or_else(wrong),
+    })
+    .transpose()
+}
+
+impl Door {
+    pub(crate) async fn produce(&self, body: &[u8]) -> Result<Value, Error> {
+        let Produce { topic, records, partition, key, value } = parse(body)?;
+        if records.is_some() && (key.is_some() || value.is_some()) {
+            return Err(Error::Invalid("give 'records', or 'key' and 'value', not both".into()));
+        }
+        let new = |record: Record| {
+            Ok(NewRecord {
+                partition: record.partition.or(partition),
+                key: bytes(record.key)?,
+                value: bytes(record.value)?,
+            })
+        };
+        let records = records.unwrap_or_else(|| vec![Record { partition, key, value }]).into_iter().map(new);
+        let places = self.admin.produce(&topic, records.collect::<Result<_, Error>>()?).await?;
+        let places = places.into_iter().map(|(partition, offset)| json!({"partition": partition, "offset": offset}));
+        Ok(json!({"topic": topic, "records": places.collect::<Value>()}))
+    }
+
+    pub(crate) async fn records(&self, values: &Values) -> Result<Value, Error> {
+        let topic = values.need::<String>("topic")?;
+        if !values.flag("all") {
+            ["count", "timeout_ms"].into_iter().try_for_each(|field| values.only_with(field, "all"))?;
+            let (partition, limit) =
+                (values.get("partition").unwrap_or(0), values.get("limit").unwrap_or(DEFAULT_RECORDS));
+            return Ok(json!(self.admin.records(&topic, partition, limit).await?));
+        }
+        ["partition", "limit"].into_iter().try_for_each(|field| values.at_most_one_of(&["all", field]))?;
+        let _place = self.place_to_wait()?;
+        let (count, limit) =
+            (values.get("count").unwrap_or(0), values.duration("timeout_ms").unwrap_or(DEFAULT_TIMEOUT));
+        let records = self.admin.committed_records(&topic, count, limit).await;
+        Ok(json!({"records": records.map_err(|error| self.explained(error, values))?, "topic": topic}))
+    }
+
+    pub(crate) async fn reset_offsets(&self, values: &Values) -> Result<Value, Error> {
+        let (group, topic, to) =
+            (values.need::<String>("group")?, values.need::<String>("topic")?, values.need::<String>("to")?);
+        let position = match (to.trim().to_ascii_lowercase().as_str(), to.trim().parse::<u64>()) {
+            ("earliest", _) => Position::Earliest,
+            ("latest", _) => Position::Latest,
+            (_, Ok(offset)) => Position::Offset(offset.try_into().unwrap_or(i64::MAX)),
+            _ => return Err(Error::Invalid(format!("'to' is earliest, latest or an offset, not {}", quote(&to)))),
+        };
+        let committed = self.admin.reset_offsets(&group, (&topic, values.get("partition")), position).await?;
+        Ok(json!({"group": group, "topic": topic, "committed": committed}))
+    }
+}

@@ -1,0 +1,247 @@
+//! What a request asks for and what became of it, in the terms of an application: records, offsets, members.
+
+use std::collections::{BTreeMap, HashMap};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use bellwether_wire::batch::{self, HEADER_LEN};
+use bellwether_wire::tree::{Part, RequestTree, ResponseTree, Role, Struct};
+use bellwether_wire::{ApiKey, Uuid};
+use bytes::Bytes;
+
+use super::topics::{PartitionKey, key_in};
+
+/// A request, as far as it matters to an application.
+pub(crate) struct Deed {
+    pub api: ApiKey,
+    pub client: String,
+    pub group: Option<String>,
+    pub transaction: Option<String>,
+    /// The topics that it names, each once.
+    pub topics: Vec<String>,
+    /// The members for which it speaks. A new one may get its id from the response.
+    pub members: Vec<String>,
+    pub is_static: bool,
+    pub joins: bool,
+    pub leaves: bool,
+    /// For Produce.
+    pub acks: Option<i64>,
+    /// For EndTxn.
+    pub commits: bool,
+    /// For InitProducerId.
+    pub timeout_ms: Option<i64>,
+    pub rows: BTreeMap<PartitionKey, Row>,
+    /// Whether the broker has handled it without an error.
+    pub took_effect: bool,
+    /// The errors that the client was told. None if it got no response.
+    pub told: Option<Vec<i16>>,
+    pub presence: Presence,
+}
+
+/// A partition of a Produce, a Fetch or a commit.
+#[derive(Default)]
+pub(crate) struct Row {
+    pub topic: String,
+    pub partition: i32,
+    /// The offset that a fetch asks for, or that is committed.
+    pub asked: Option<i64>,
+    /// The batches that are written or fetched, in pieces.
+    pub batches: Vec<Bytes>,
+    /// The offsets of these batches in the log, if they are there.
+    pub stored: Option<(i64, i64)>,
+    /// The error that the client was told, or 0.
+    pub told: Option<i16>,
+}
+
+/// Whether a client's connection is still open.
+#[derive(Clone, Default, Debug)]
+pub(crate) struct Presence(Arc<[AtomicBool; 2]>);
+
+/// Marks its [`Presence`] as closed when it is dropped.
+#[derive(Default)]
+pub(super) struct Open(pub Presence);
+
+impl Drop for Open {
+    fn drop(&mut self) {
+        let [closed, _] = &*self.0.0;
+        closed.store(true, Ordering::Relaxed);
+    }
+}
+
+impl Presence {
+    /// A fault closes the connection, so the client may well be back.
+    pub(super) fn cut(&self) {
+        let [_, cut] = &*self.0;
+        cut.store(true, Ordering::Relaxed);
+    }
+
+    pub(crate) fn is_closed(&self) -> bool {
+        let [closed, _] = &*self.0;
+        closed.load(Ordering::Relaxed)
+    }
+
+    /// Whether the connection has ended, and no fault on its requests was the cause.
+    pub(crate) fn has_vanished(&self) -> bool {
+        let [_, cut] = &*self.0;
+        self.is_closed() && !cut.load(Ordering::Relaxed)
+    }
+}
+
+/// The names of the fields that list topics, their partitions, and a partition's index.
+type Layout = [&'static str; 3];
+
+fn layouts(api: ApiKey) -> Option<(Layout, Layout)> {
+    const COMMIT: Layout = ["topics", "partitions", "partition_index"];
+    match api {
+        ApiKey::Produce => {
+            Some((["topic_data", "partition_data", "index"], ["responses", "partition_responses", "index"]))
+        }
+        ApiKey::Fetch => Some((["topics", "partitions", "partition"], ["responses", "partitions", "partition_index"])),
+        ApiKey::OffsetCommit | ApiKey::TxnOffsetCommit => Some((COMMIT, COMMIT)),
+        _ => None,
+    }
+}
+
+fn partitions(body: &Struct, [topics, partitions, index]: Layout) -> impl Iterator<Item = (PartitionKey, &Struct)> {
+    body.structs(topics).flat_map(move |topic| {
+        topic.structs(partitions).filter_map(move |partition| Some((key_in(topic, partition.int(index)?)?, partition)))
+    })
+}
+
+/// The names of the topics that a request gives by id.
+pub(super) fn names_by_id(parts: &[Part]) -> HashMap<Uuid, &str> {
+    parts.iter().filter_map(|part| Some((part.topic_id()?, part.text(Role::Topic)?))).collect()
+}
+
+impl Deed {
+    pub(super) fn of(request: &RequestTree, parts: &[Part], presence: Presence) -> Deed {
+        let (api, body) = (request.exchange.api, &request.body);
+        let first = |role| parts.iter().find_map(|part| part.text(role)).map(str::to_owned);
+        let mut topics: Vec<&str> = parts.iter().filter_map(|part| part.text(Role::Topic)).collect();
+        topics.sort_unstable();
+        topics.dedup();
+        let members = std::iter::once(body).chain(body.structs("members")).filter_map(|of| of.text("member_id"));
+        let epoch = body.int("member_epoch");
+        let mut deed = Deed {
+            api,
+            client: request.client_id.clone(),
+            group: first(Role::Group),
+            transaction: first(Role::TransactionalId),
+            topics: topics.into_iter().map(str::to_owned).collect(),
+            members: members.filter(|id| !id.is_empty()).map(str::to_owned).collect(),
+            is_static: body.text("group_instance_id").or(body.text("instance_id")).is_some(),
+            joins: api == ApiKey::JoinGroup || (api == ApiKey::ConsumerGroupHeartbeat && epoch == Some(0)),
+            leaves: api == ApiKey::LeaveGroup || epoch.is_some_and(|epoch| epoch < 0),
+            acks: body.int("acks"),
+            commits: body.int("committed") == Some(1),
+            timeout_ms: body.int("transaction_timeout_ms"),
+            rows: BTreeMap::new(),
+            took_effect: false,
+            told: None,
+            presence,
+        };
+        let names = names_by_id(parts);
+        for (key, asked) in layouts(api).into_iter().flat_map(|(layout, _)| partitions(body, layout)) {
+            let row = deed.row(key, &names);
+            row.asked = asked.int("fetch_offset").or(asked.int("committed_offset"));
+            row.batches = asked.bytes("records").to_vec();
+        }
+        deed
+    }
+
+    fn row(&mut self, key: PartitionKey, names: &HashMap<Uuid, &str>) -> &mut Row {
+        self.rows.entry(key).or_insert_with_key(|(id, name, partition)| Row {
+            topic: id.and_then(|id| names.get(&id).copied()).unwrap_or(name).to_owned(),
+            partition: *partition as i32,
+            ..Row::default()
+        })
+    }
+
+    /// Takes note of the broker's own response, before any fault has changed it.
+    pub(super) fn handled(&mut self, parts: &[Part], response: &ResponseTree) {
+        self.took_effect = response.errors().is_empty();
+        if let Some(id) = response.body.text("member_id").filter(|id| self.joins && !id.is_empty()) {
+            self.members = vec![id.to_owned()];
+        }
+        let (api, names) = (self.api, names_by_id(parts));
+        for (key, answer) in layouts(api).into_iter().flat_map(|(_, layout)| partitions(&response.body, layout)) {
+            let fetched = answer.bytes("records");
+            if answer.int("error_code") != Some(0) || (api == ApiKey::Fetch && fetched.is_empty()) {
+                continue;
+            }
+            let row = self.row(key, &names);
+            row.stored = match api {
+                ApiKey::Fetch => {
+                    row.batches = fetched.to_vec();
+                    offsets_of(fetched)
+                }
+                ApiKey::Produce => {
+                    let count = offsets_of(&row.batches).map(|(first, end)| end.saturating_sub(first));
+                    let base = answer.int("base_offset").filter(|base| *base >= 0);
+                    base.zip(count).map(|(base, count)| (base, base.saturating_add(count)))
+                }
+                _ => row.asked.map(|offset| (offset, offset)),
+            };
+        }
+    }
+
+    /// Takes note of the response that the client gets.
+    pub(super) fn answered(&mut self, response: &ResponseTree) {
+        self.told = Some(response.errors());
+        for (key, answer) in layouts(self.api).into_iter().flat_map(|(_, layout)| partitions(&response.body, layout)) {
+            if let Some(row) = self.rows.get_mut(&key) {
+                row.told = answer.int("error_code").map(|code| code as i16);
+            }
+        }
+    }
+
+    /// The partitions of a fetch that have records.
+    pub(crate) fn fetched(&self) -> impl Iterator<Item = &Row> {
+        self.rows.values().filter(|row| self.api == ApiKey::Fetch && row.stored.is_some())
+    }
+}
+
+/// The first offset of the whole batches in these pieces, and the one after their last. Only headers are copied.
+fn offsets_of(pieces: &[Bytes]) -> Option<(i64, i64)> {
+    let (mut left, mut offsets) = (pieces.iter().map(Bytes::len).sum::<usize>(), None);
+    let (mut header, mut skip) = (Vec::with_capacity(HEADER_LEN), 0);
+    for piece in pieces {
+        let mut rest = &piece[..];
+        while !rest.is_empty() {
+            let wanted = if skip > 0 { skip } else { HEADER_LEN - header.len() };
+            let (taken, after) = rest.split_at(wanted.min(rest.len()));
+            rest = after;
+            if skip > 0 {
+                skip -= taken.len();
+                continue;
+            }
+            header.extend_from_slice(taken);
+            if header.len() == HEADER_LEN {
+                let Some(parsed) = batch::parse_header(&header).ok().filter(|parsed| parsed.size() <= left) else {
+                    return offsets;
+                };
+                offsets = Some((offsets.map_or(parsed.base_offset, |(first, _)| first), parsed.next_offset()));
+                (left, skip) = (left - parsed.size(), parsed.size().saturating_sub(HEADER_LEN));
+                header.clear();
+            }
+        }
+    }
+    offsets
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn offsets_are_found_wherever_the_pieces_end_and_a_partial_batch_does_not_count() {
+        let one = batch::build(&[(None, Some("a".into()), 0), (None, None, 0)], -1, -1, -1);
+        let at = |offset: i64| [&offset.to_be_bytes()[..], &one[8..]].concat();
+        let all = Bytes::from([at(4), at(6), at(8)].concat());
+        for size in [1, 16, HEADER_LEN, one.len(), all.len()] {
+            let pieces = |len: usize| Vec::from_iter(all[..len].chunks(size).map(Bytes::copy_from_slice));
+            assert_eq!(offsets_of(&pieces(all.len())), Some((4, 10)));
+            assert_eq!(offsets_of(&pieces(all.len() - 1)), Some((4, 8)));
+        }
+    }
+}

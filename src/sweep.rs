@@ -1,0 +1,190 @@
+//! `bellwether sweep`: runs a test again with each fault that Kafka could cause at each of its requests.
+
+mod job;
+mod process;
+mod publish;
+
+use std::ffi::OsString;
+use std::num::NonZeroUsize;
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use bellwether_broker::Config;
+use bellwether_control::NewTopic;
+use bellwether_control::fields::millis;
+use bellwether_control::sweep::{Expectation, Next, Options, Planner, Schedule};
+use tokio::signal::unix::{SignalKind, signal};
+use tokio::task::JoinSet;
+
+use crate::check::Format;
+use crate::report::{check_writable, progress_bar, shard};
+use crate::{broker, serve};
+use job::Job;
+
+/// The time limit of the run without faults. Later runs get a multiple of its duration, and at least `LEAST_TIME`.
+const FIRST_TIME: Duration = Duration::from_secs(600);
+const LEAST_TIME: Duration = Duration::from_secs(30);
+const TIMES_AS_LONG: u32 = 5;
+
+/// Find the fault that breaks your application.
+///
+/// Runs a test against an empty cluster, and then again with each fault that Kafka could cause at each of its requests:
+/// lost answers, errors, leaders that move or die, sessions that end, transactions that time out. The test is the judge:
+/// it fails with any exit code but 0. It gets the cluster's addresses in BELLWETHER_BOOTSTRAP and BELLWETHER_CONTROL, and
+/// an empty directory in BELLWETHER_DIR.
+///
+/// Exit codes: 0 the test survived every fault; 1 it failed with one; 2 wrong usage, or the test fails without faults or
+/// never talks to the broker; 3 stopped early, or no fault struck.
+#[derive(clap::Args)]
+#[command(after_help = "Examples:
+  bellwether sweep --topic orders -- python3 test_shop.py
+  bellwether sweep --topic orders --topic invoices --app ./billing --expect invoices=exactly-once -- ./test.sh")]
+pub(crate) struct Args {
+    /// Also run this shell command during each test, with the same variables. It is killed at each point, and started
+    /// again whenever it fails
+    #[arg(long, value_name = "CMD")]
+    app: Option<String>,
+    /// The number of faults in a run
+    #[arg(long, value_name = "1|2", default_value_t = 1, value_parser = clap::value_parser!(u8).range(1..=2))]
+    depth: u8,
+    /// Also fail a run if this topic's committed records differ from those of the run without faults. May be repeated
+    #[arg(long, value_name = "TOPIC=exactly-once|at-least-once", value_parser = expectation)]
+    expect: Vec<(String, Expectation)>,
+    /// Strike no client whose id begins like this, such as the test's own. May be repeated
+    #[arg(long, value_name = "CLIENT_ID")]
+    spare: Vec<String>,
+    /// Try every fault at every request. Otherwise, of many alike only the first two, the middle one and the last are struck
+    #[arg(long)]
+    all_points: bool,
+    /// Also try unclean elections, which lose records that were acknowledged with acks=all
+    #[arg(long)]
+    unclean: bool,
+    /// Run only this schedule, as a report prints it
+    #[arg(long, value_name = "SCHEDULE", conflicts_with = "shard")]
+    only: Option<Schedule>,
+    /// Run only part I of N of the schedules, to split them between N machines
+    #[arg(long, value_name = "I/N", value_parser = shard)]
+    shard: Option<(u32, u32)>,
+    /// Run this many tests at once, each with its own cluster. They must share no files or ports
+    #[arg(long, value_name = "N", default_value = "1")]
+    jobs: NonZeroUsize,
+    /// Fail a run that takes longer, such as 20s [default: five times the run without faults, and at least 30s]
+    #[arg(long, value_name = "DURATION", value_parser = duration)]
+    timeout: Option<Duration>,
+    /// Also write the results as JUnit XML
+    #[arg(long, value_name = "FILE")]
+    junit: Option<PathBuf>,
+    /// Also write a page, with the time line of each failure
+    #[arg(long, value_name = "FILE")]
+    html: Option<PathBuf>,
+    /// Output format
+    #[arg(long, value_enum, default_value_t = Format::Human)]
+    format: Format,
+    /// Create this topic before each run. May be repeated
+    #[arg(long = "topic", value_name = "NAME[:PARTITIONS[:REPLICAS]]", help_heading = "The cluster")]
+    topics: Vec<NewTopic>,
+    /// Number of nodes. With fewer than three, no leader moves or dies
+    #[arg(long, value_name = "N", default_value_t = 3, value_parser = clap::value_parser!(u16).range(1..=20), help_heading = "The cluster")]
+    nodes: u16,
+    /// Read a server.properties file. Its addresses and directories are not used
+    #[arg(long, value_name = "FILE", help_heading = "The cluster")]
+    config: Option<PathBuf>,
+    /// Set one configuration, using Kafka's name for it
+    #[arg(short = 'c', value_name = "KEY=VALUE", help_heading = "The cluster")]
+    set: Vec<String>,
+    /// Also check every step of the broker against the model
+    #[arg(long, help_heading = "The cluster")]
+    verify: bool,
+    /// The test, and its arguments
+    #[arg(last = true, required = true, value_name = "TEST")]
+    test: Vec<OsString>,
+}
+
+fn expectation(text: &str) -> Result<(String, Expectation), String> {
+    let (topic, how) = text.split_once('=').ok_or("it must be TOPIC=exactly-once or TOPIC=at-least-once")?;
+    Ok((topic.to_owned(), how.parse().map_err(|error| format!("{error}"))?))
+}
+
+fn duration(text: &str) -> Result<Duration, String> {
+    let ms = millis(text).filter(|ms| *ms > 0);
+    ms.map(Duration::from_millis).ok_or_else(|| "it must be like 500ms, 20s or 2m".to_owned())
+}
+
+impl Args {
+    fn configuration(&self) -> anyhow::Result<Config> {
+        let mut config = Config::default();
+        broker::as_test_cluster(&mut config, self.nodes)?;
+        broker::quicken_coordinators(&mut config)?;
+        self.config.iter().try_for_each(|file| config.read_file(file))?;
+        self.set.iter().try_for_each(|pair| config.set_pair(pair))?;
+        (config.broker, config.controller, config.log_dir) = (true, true, None);
+        config.voters.clear();
+        config.advertised.clear();
+        config.listen_on(serve::loopback(0));
+        config.check()?;
+        Ok(config)
+    }
+
+    fn options(&self) -> Options {
+        let mut options = Options::default();
+        (options.pairs, options.all_points, options.shard) = (self.depth == 2, self.all_points, self.shard);
+        (options.expect, options.spare, options.only) = (self.expect.clone(), self.spare.clone(), self.only.clone());
+        options.unclean = self.unclean;
+        options
+    }
+}
+
+pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
+    args.junit.iter().chain(&args.html).try_for_each(|path| check_writable(path))?;
+    let (args, began) = (Arc::new(args), Instant::now());
+    serve::run_on_this_thread(async {
+        let mut planner = Planner::new(args.options());
+        let [mut interrupt, mut terminate, mut hang_up] =
+            [signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?, signal(SignalKind::hangup())?];
+        let mut running = JoinSet::new();
+        let outcome = tokio::select! {
+            outcome = sweep(&args, &mut planner, &mut running) => outcome,
+            _ = interrupt.recv() => Ok(()),
+            _ = terminate.recv() => Ok(()),
+            _ = hang_up.recv() => Ok(()),
+        };
+        // This ends the processes of each run.
+        running.shutdown().await;
+        outcome?;
+        publish::publish(&args, &planner.report(), began.elapsed())
+    })
+}
+
+async fn sweep(
+    args: &Arc<Args>,
+    planner: &mut Planner,
+    running: &mut JoinSet<anyhow::Result<job::Ended>>,
+) -> anyhow::Result<()> {
+    let (config, bar) =
+        (args.configuration()?, progress_bar(args.format, 1).with_finish(indicatif::ProgressFinish::AndClear));
+    let (mut idle, mut limit) = (Vec::new(), args.timeout.or(args.only.as_ref().map(|_| 4 * LEAST_TIME)));
+    loop {
+        while running.len() < args.jobs.get()
+            && let Next::Run(trial) = planner.next_trial()
+        {
+            let job = match idle.pop() {
+                Some(job) => job,
+                None => Job::start(args.clone(), &config).await?,
+            };
+            bar.set_message(trial.schedule().to_string());
+            running.spawn(job.run(trial, limit.unwrap_or(FIRST_TIME)));
+        }
+        let Some(ended) = running.join_next().await else { return Ok(()) };
+        let job::Ended { job, trial, failure, output, took, observed } = ended??;
+        limit.get_or_insert((TIMES_AS_LONG * took).max(LEAST_TIME));
+        planner.record(trial, failure, output, took, observed);
+        idle.push(job);
+        let (done, left) = planner.progress();
+        bar.update(|state| {
+            state.set_len(done + left);
+            state.set_pos(done);
+        });
+    }
+}

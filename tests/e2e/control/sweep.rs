@@ -1,0 +1,116 @@
+//! `bellwether sweep`, with applications of tests/applications.
+
+use std::path::Path;
+use std::process::Command;
+
+use serde_json::{Value, json};
+
+use super::PATIENCE;
+use super::application::{LONG, cluster, each};
+use super::cluster::assert_fails;
+use super::raw::eventually;
+use crate::common::python;
+use crate::support::{BELLWETHER, spawn};
+
+/// The options are separated by spaces. The test is a shell command, in which `python` has confluent-kafka.
+fn sweep(options: &str, test: &str) -> Command {
+    let folders =
+        [Path::new(BELLWETHER).to_owned(), python()].map(|program| program.parent().unwrap().display().to_string());
+    let mut command = Command::new(BELLWETHER);
+    command.args(["sweep", "--topic", "invoices"]).args(options.split_whitespace()).args(["--", "sh", "-c", test]);
+    command.env("PATH", format!("{}:{}", folders.join(":"), std::env::var("PATH").unwrap()));
+    command.current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/applications"));
+    command
+}
+
+fn report(options: &str, test: &str) -> (i32, Value) {
+    let output = sweep(&format!("--format json {options}"), test).output().unwrap();
+    (output.status.code().unwrap(), serde_json::from_slice(&output.stdout).unwrap_or_else(|_| panic!("{output:?}")))
+}
+
+const WRITES: &str = "python -B python/no_idempotence.py";
+
+#[test]
+fn the_wire_judges_only_what_is_expected_of_it() {
+    let folder = tempfile::tempdir().unwrap();
+    let files = format!("--junit {0}/sweep.xml --html {0}/sweep.html", folder.path().display());
+    let (code, found) = report(&format!("--jobs 2 --verify --expect invoices=exactly-once {files}"), WRITES);
+    assert_eq!((code, &found["complete"]), (1, &json!(true)), "{found}");
+    let failure = &found["failures"][0];
+    assert_eq!(failure["schedule"], "billing:Produce:invoices:1:lost-answer");
+    assert_eq!(
+        (&failure["cause"], each(&failure["application"], "/kind")),
+        (&json!("retried-write"), json!(["appended-twice"]))
+    );
+    let read = |name| std::fs::read_to_string(folder.path().join(name)).unwrap();
+    assert_eq!(read("sweep.xml").matches("<failure").count(), found["failures"].as_array().unwrap().len());
+    assert!(read("sweep.html").contains("is in invoices 2 times, and 1 time without faults"));
+
+    let output = sweep("--only billing:Produce:invoices:1:lost-answer", WRITES).output().unwrap();
+    let text = String::from_utf8(output.stdout).unwrap();
+    assert!(output.status.success() && text.contains("note: the test passed with") && text.contains("again"), "{text}");
+}
+
+#[test]
+fn only_on_request_does_a_sweep_lose_what_all_replicas_in_sync_had() {
+    let options = "--expect invoices=at-least-once --only billing:Produce:invoices:1:unclean-election";
+    assert_eq!(report(options, WRITES).1["not_reached"], 1);
+    let (code, found) = report(&format!("--unclean {options}"), WRITES);
+    let failure = &found["failures"][0];
+    assert_eq!((code, &failure["cause"]), (1, &json!("unclean-election")), "{found}");
+    assert_eq!(failure["application"][0]["kind"], "lost");
+}
+
+#[test]
+fn a_point_that_never_comes_is_not_a_pass() {
+    let (code, found) = report("--only billing:Produce:invoices:9:refused", WRITES);
+    assert_eq!((code, &found["ok"], &found["not_reached"]), (3, &json!(false), &json!(1)), "{found}");
+}
+
+#[test]
+fn a_test_that_cannot_be_swept_is_refused_with_the_reason() {
+    for (options, test, words) in [
+        (
+            "",
+            "echo its own words; exit 7",
+            "fails without faults (the test ended with exit status: 7)\n    its own words",
+        ),
+        ("", "true", "never talks to the broker"),
+        ("--timeout 200ms", "sleep 600", "did not end within 0.2 s"),
+        ("--spare bill", WRITES, "no fault can strike"),
+        ("--expect other=at-least-once", WRITES, "is empty without faults"),
+        ("--only a:Produce:t:1:refuse", "true", "refused"),
+    ] {
+        let output = sweep(options, test).output().unwrap();
+        let stderr = String::from_utf8(output.stderr).unwrap();
+        assert!(output.status.code() == Some(2) && stderr.contains(words), "{test}: {stderr}");
+    }
+}
+
+#[test]
+fn a_signal_ends_all_that_the_test_and_the_application_have_started() {
+    let folder = tempfile::tempdir().unwrap();
+    let list = folder.path().join("pids");
+    let lingers = format!("sleep 600 & echo $! >> {}; wait", list.display());
+    std::fs::write(folder.path().join("app"), &lingers).unwrap();
+    let mut process = spawn(&mut sweep(&format!("--app .${{IFS}}{}/app", folder.path().display()), &lingers));
+    let pids = || std::fs::read_to_string(&list).unwrap_or_default();
+    eventually(|| pids().lines().count() == 2);
+    assert_eq!(process.stop(PATIENCE).unwrap().code(), Some(3));
+    // Where nothing reaps orphans, they stay as zombies, which have no command line.
+    let runs = |pid: &str| std::fs::read(format!("/proc/{pid}/cmdline")).is_ok_and(|line| !line.is_empty());
+    eventually(|| !pids().lines().any(runs));
+}
+
+#[test]
+fn the_control_address_refuses_a_wrong_sweep() {
+    let kafka = cluster(1, LONG, "");
+    for (path, body, status, words) in [
+        ("/sweep/next", json!({}), 409, "no sweep is under way"),
+        ("/sweep", json!({"depth": 3}), 400, "1 or 2"),
+        ("/sweep", json!({"expect": {"t": "twice"}}), 400, "exactly-once or at-least-once"),
+        ("/sweep", json!({"only": "x"}), 400, "CLIENT:API"),
+    ] {
+        assert_fails(&kafka, path, body, status, words);
+    }
+}
