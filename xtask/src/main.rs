@@ -26,6 +26,8 @@ cargo xtask bench --baseline FILE
                          compare our broker only with an older build of it; exit code 1 if it is slower
 cargo xtask clients …    test all clients against the broker, and print a table; see `--help`
 cargo xtask recipes …    run the recipes of docs/recipes.md with real clients, and print a table; see `--help`
+cargo xtask applications …
+                         sweep applications that have one bug each, and their repaired twins; see `--help`
 cargo xtask answers …    compare our broker's answers with Apache Kafka's; `--record` records Kafka's again; see
                          `--help`
 cargo xtask systems …    run the conformance suite on Apache Kafka and other systems, and write docs/systems.md; see
@@ -64,7 +66,7 @@ fn dispatch() -> Result<bool, String> {
         ["deep", wanted @ ..] => gate::deep(&root(), wanted),
         ["bench", args @ ..] => bench(args),
         ["clients", options @ ..] => clients(options),
-        ["recipes", options @ ..] => recipes(options),
+        [name @ ("recipes" | "applications"), options @ ..] => with_clients(name, options),
         ["answers", options @ ..] => answers(options),
         ["systems", options @ ..] => systems(options),
         ["power", options @ ..] => power(options),
@@ -147,23 +149,23 @@ fn clients(options: &[&str]) -> Result<bool, String> {
     told("bellwether-clients", built, options)
 }
 
-/// Builds the broker unless a binary is named, then runs the recipes. Exit code 1 means that one failed, 2 that something
-/// is missing.
-fn recipes(options: &[&str]) -> Result<bool, String> {
+/// Builds the broker unless a binary is named, then runs the recipes or sweeps the applications. Exit code 1 means that one
+/// failed, 2 that something is missing.
+fn with_clients(name: &str, options: &[&str]) -> Result<bool, String> {
     let builds = !options.iter().any(|option| option.starts_with("--binary") || ["--help", "-h"].contains(option));
     if builds && !build::everything()? {
         return Ok(false);
     }
     // -B keeps compiled files out of the source tree.
-    let mut recipes = Command::new("python3");
-    recipes.arg("-B").arg(root().join("tests/recipes/run.py")).args(options);
+    let mut runner = Command::new("python3");
+    runner.arg("-B").arg(root().join(format!("tests/{name}/run.py"))).args(options);
     if builds {
-        recipes.arg("--binary").arg(root().join(build::BUILT).join("bellwether"));
+        runner.arg("--binary").arg(root().join(build::BUILT).join("bellwether"));
     }
-    match recipes.status().map_err(|e| format!("python3: {e}"))?.code() {
+    match runner.status().map_err(|e| format!("python3: {e}"))?.code() {
         Some(0) => Ok(true),
         Some(1) => Ok(false),
-        _ => Err("the recipes were not run".into()),
+        _ => Err(format!("the {name} were not run")),
     }
 }
 

@@ -26,6 +26,10 @@ const IN_THE_GATE: Variables = &[("PROPTEST_RNG_SEED", "1")];
 /// The documentation is for people who work on this code, so it includes private items, which may be linked to.
 const RUSTDOC: Variables = &[("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links")];
 
+/// Five that are quick to sweep.
+const APPLICATIONS: &str =
+    "cargo xtask applications charge_twice commit_first offsets_outside read_uncommitted batch_again";
+
 const LOOM: Variables = &[("RUSTFLAGS", "--cfg loom")];
 const EXPLORE: &str = "cargo test -p bellwether-sync --test loom --target-dir target/loom";
 
@@ -72,7 +76,7 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         step(BUILD_STEP, "cargo xtask build").after("clippy-shipped"),
         step("test", &command_of(readme, "cargo xtask test")?).with(IN_THE_GATE).needs_build(),
         ours("sim", "conform --level sim --seeds 30 --twice --lasts 4000").background(),
-        ours("sim-parts", "conform --only answers,promises,drills,audits").background(),
+        ours("sim-parts", "conform --only answers,promises,drills,audits,focused").background(),
         // The tests keep both cores busy. These mostly wait for clusters, so two run at a time.
         step("static", "cargo xtask dist --quick").needs_build().after("test"),
         step("packages", "cargo xtask packages --quick --test").needs_build().after("static"),
@@ -80,6 +84,7 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         step("recipes", "cargo xtask recipes --client confluent-kafka --client franz-go").needs_build().after("image"),
         ours("verify", verify.trim_start_matches("cargo run --release -- ")).after("test"),
         step("clients", "cargo xtask clients --ci").needs_build().after("verify"),
+        step("applications", APPLICATIONS).needs_build().after("clients"),
     ])
 }
 
@@ -118,6 +123,7 @@ pub(super) fn deep() -> Vec<Step> {
         step("days", "cargo run --release -- conform --level sim --seeds 1000 --twice"),
         step("restarts", "cargo run --release -- conform --level sim --restarts --seeds 1000"),
         step("audits", "cargo run --release -- conform --only audits --seeds 1000"),
+        step("drills", "cargo run --release -- conform --only drills --seeds 30"),
         step(
             "cluster",
             "cargo run --release -- conform --level cluster --seconds 120 --only answers,promises,histories",
@@ -142,6 +148,7 @@ pub(super) fn deep() -> Vec<Step> {
         step("recipes", "cargo xtask recipes"),
         step("recipes-without", "cargo xtask recipes --without-faults"),
         step("recipes-kafka", "cargo xtask recipes --kafka"),
+        step("applications", "cargo xtask applications --repeats 10"),
         step("packages-lint", "cargo xtask packages --lint"),
         step("packages-git", "cargo xtask packages --quick --git"),
         step("page", "npm --prefix tests/page run deep"),
