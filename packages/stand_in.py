@@ -15,6 +15,7 @@ VERDICT = {
     "not_promised": [{"topic": "orders", "id": "acked-durable", "why": "one replica"}],
     "lost": [{"topic": "orders", "partition": 0, "records": 3}],
     "summary": "1 violation",
+    "timeline": [],
 }
 
 

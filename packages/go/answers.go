@@ -19,6 +19,19 @@ type Verdict struct {
 	NotPromised []Finding `json:"not_promised"`
 	Lost        []Loss    `json:"lost"`
 	Summary     string    `json:"summary"`
+	// Application is what went wrong for the clients. It leaves the verdict OK.
+	Application []Mishap `json:"application"`
+}
+
+// Mishap is something that went wrong for a client, such as a record that its retry appended twice.
+type Mishap struct {
+	Kind      string `json:"kind"`
+	ClientID  string `json:"client_id"`
+	Topic     string `json:"topic"`
+	Partition *int   `json:"partition"`
+	Offset    *int64 `json:"offset"`
+	Key       string `json:"key"`
+	Why       string `json:"why"`
 }
 
 // Finding is a promise that was broken or never made. `bellwether spec ID` explains it.

@@ -136,6 +136,24 @@ func (b *Broker) State(ctx context.Context) (map[string]any, error) {
 	return call[map[string]any](ctx, b, http.MethodGet, "/state", nil)
 }
 
+// Requests lists the latest requests of clients, and older ones that a fault has struck.
+func (b *Broker) Requests(ctx context.Context) ([]map[string]any, error) {
+	answer, err := call[struct{ Requests []map[string]any }](ctx, b, http.MethodGet, "/requests", nil)
+	return answer.Requests, err
+}
+
+// Timeline tells what has happened: faults, the requests that they struck, rebalances and commits.
+func (b *Broker) Timeline(ctx context.Context) ([]string, error) {
+	answer, err := call[struct{ Timeline []string }](ctx, b, http.MethodGet, "/timeline", nil)
+	return answer.Timeline, err
+}
+
+// Application lists what has gone wrong for the clients. It needs Options.Verify or Options.Proxy.
+func (b *Broker) Application(ctx context.Context) ([]Mishap, error) {
+	answer, err := call[struct{ Application []Mishap }](ctx, b, http.MethodGet, "/application", nil)
+	return answer.Application, err
+}
+
 // Verdict judges the time since the start or the last reset. It needs Options.Verify.
 func (b *Broker) Verdict(ctx context.Context) (Verdict, error) {
 	answer, err := call[struct {

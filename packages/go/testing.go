@@ -2,6 +2,7 @@ package bellwether
 
 import (
 	"context"
+	"strings"
 	"testing"
 )
 
@@ -18,6 +19,7 @@ func New(t testing.TB, options Options) *TestBroker {
 	b := &TestBroker{broker, t}
 	b.must(err)
 	t.Cleanup(func() {
+		broker.explain(t)
 		if err := broker.Stop(); err != nil {
 			t.Errorf("bellwether: %v", err)
 		}
@@ -33,11 +35,22 @@ func (b *Broker) For(t testing.TB) *TestBroker {
 	t.Cleanup(func() {
 		defer b.turn.Unlock()
 		defer b.test.Store(owner)
+		b.explain(t)
 		if err := b.Reset(context.Background()); err != nil {
 			t.Errorf("bellwether: %v", err)
 		}
 	})
 	return &TestBroker{b, t}
+}
+
+// explain shows what happened in Kafka if the test has failed.
+func (b *Broker) explain(t testing.TB) {
+	if !t.Failed() {
+		return
+	}
+	if lines, _ := b.Timeline(context.Background()); len(lines) > 0 {
+		t.Logf("Kafka time line:\n%s", strings.Join(lines, "\n"))
+	}
 }
 
 // Fault calls [Broker.Fault].
@@ -86,6 +99,44 @@ func (b *TestBroker) State() map[string]any {
 	state, err := b.Broker.State(context.Background())
 	b.must(err)
 	return state
+}
+
+// Produce calls [Broker.Produce].
+func (b *TestBroker) Produce(topic string, records []NewRecord) {
+	b.t.Helper()
+	b.must(b.Broker.Produce(context.Background(), topic, records))
+}
+
+// Records calls [Broker.Records].
+func (b *TestBroker) Records(topic string, count int) []Record {
+	b.t.Helper()
+	answer, err := b.Broker.Records(context.Background(), topic, count)
+	b.must(err)
+	return answer
+}
+
+// Requests calls [Broker.Requests].
+func (b *TestBroker) Requests() []map[string]any {
+	b.t.Helper()
+	answer, err := b.Broker.Requests(context.Background())
+	b.must(err)
+	return answer
+}
+
+// Timeline calls [Broker.Timeline].
+func (b *TestBroker) Timeline() []string {
+	b.t.Helper()
+	answer, err := b.Broker.Timeline(context.Background())
+	b.must(err)
+	return answer
+}
+
+// Application calls [Broker.Application].
+func (b *TestBroker) Application() []Mishap {
+	b.t.Helper()
+	answer, err := b.Broker.Application(context.Background())
+	b.must(err)
+	return answer
 }
 
 // Verdict calls [Broker.Verdict].

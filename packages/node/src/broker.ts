@@ -5,9 +5,10 @@
 import { Agent, type IncomingMessage, request } from "node:http";
 import { text } from "node:stream/consumers";
 
+import { parseMishaps, parseRecord, type ShownMishaps, type ShownRecord } from "./answers.js";
 import { Child } from "./child.js";
 import { BellwetherError, ControlError, VerdictError, warn } from "./errors.js";
-import type { Conditions, Fault, Faults, Options, TopicOptions, Verdict } from "./types.js";
+import type { Conditions, Data, Fault, Faults, KafkaRecord, Mishap, Options, TopicOptions, Verdict } from "./types.js";
 
 /** The broker limits each call itself. This limit is for a process that is frozen. */
 const ANSWER_MS = 120_000;
@@ -85,6 +86,61 @@ export class Broker {
     this.#warn(await this.#call("POST", "/wait", { ...fields, until, fault: idOf(fault) }));
   }
 
+  /** Writes a record for each value, and resolves when all are acknowledged. No fault on requests strikes them. */
+  async produce(
+    topic: string,
+    values: Data | readonly Data[],
+    { key = null, partition }: { key?: Data; partition?: number } = {},
+  ): Promise<void> {
+    const sent = (data: Data) => (data instanceof Uint8Array ? { hex: Buffer.from(data).toString("hex") } : data);
+    const records = [values].flat().map((value) => ({ key: sent(key), value: sent(value) }));
+    await this.#call("POST", "/records", { topic, partition, records });
+  }
+
+  /** Resolves to a topic's committed records, by partition and offset, once there are at least `count`. */
+  async records(topic: string, { count = 0, timeoutMs = 10_000 } = {}): Promise<KafkaRecord[]> {
+    const query = `topic=${encodeURIComponent(topic)}&all=true&count=${count}&timeout_ms=${timeoutMs}`;
+    const answer = await this.#call<{ records: ShownRecord[] }>("GET", `/records?${query}`, undefined, timeoutMs);
+    return answer.records.map(parseRecord);
+  }
+
+  /** Lists the latest requests of clients, and older ones that a fault has struck. */
+  async requests(): Promise<Record<string, unknown>[]> {
+    return (await this.#call<{ requests: Record<string, unknown>[] }>("GET", "/requests")).requests;
+  }
+
+  /** Tells what has happened: faults, the requests that they struck, rebalances and commits. */
+  async timeline(): Promise<string[]> {
+    return (await this.#call<{ timeline: string[] }>("GET", "/timeline")).timeline;
+  }
+
+  /** Runs a test. If it throws an Error, the time line is added to that. */
+  async explain<Result>(test: () => Result): Promise<Awaited<Result>> {
+    try {
+      return await test();
+    } catch (error) {
+      const lines = await this.timeline().catch(() => []);
+      if (error instanceof Error && lines.length > 0) {
+        // Some runners print the message, and others the stack. Neither is writable in every Error.
+        const { message, stack = "" } = error;
+        const longer = [message, "Kafka time line:", ...lines].join("\n");
+        Reflect.set(error, "message", longer);
+        Reflect.set(error, "stack", stack.replace(message, () => longer));
+      }
+      throw error;
+    }
+  }
+
+  /** Lists what has gone wrong for the clients. Needs `verify` or `proxy`. */
+  async application(): Promise<Mishap[]> {
+    return parseMishaps(await this.#call("GET", "/application"));
+  }
+
+  /** @internal */
+  post<Answer>(path: string, body: object): Promise<Answer> {
+    return this.#call("POST", path, body);
+  }
+
   /** Creates a topic, and resolves when it is usable. */
   async topic(name: string, options: TopicOptions = {}): Promise<void> {
     const configs = Object.entries(options.configs ?? {}).map(([key, value]) => [key, String(value)] as const);
@@ -98,10 +154,11 @@ export class Broker {
 
   /** Judges the time since the start or the last reset. Needs `verify`. */
   async verdict(): Promise<Verdict> {
-    type Answer = Omit<Verdict, "notPromised"> & Warned & { not_promised: Verdict["notPromised"] };
+    type Renamed = ShownMishaps & { not_promised: Verdict["notPromised"] };
+    type Answer = Omit<Verdict, "notPromised" | "application"> & Warned & Renamed;
     const { not_promised: notPromised, ...rest } = await this.#call<Answer>("GET", "/verdict");
     this.#warn(rest);
-    return { ...rest, notPromised };
+    return { ...rest, notPromised, application: parseMishaps(rest) };
   }
 
   /** Returns the last 64 KiB of the broker's log. */
@@ -149,11 +206,11 @@ export class Broker {
     }
   }
 
-  async #call<Answer>(method: string, path: string, body?: object): Promise<Answer> {
+  async #call<Answer>(method: string, path: string, body?: object, waitMs = 0): Promise<Answer> {
     // Another process may have the port by now.
     if (!this.#child.running) throw new BellwetherError(`the broker has stopped\n${this.log()}`);
     const content = body && JSON.stringify(snakeCase(body));
-    const { timeoutMs = 0 }: { timeoutMs?: number } = body ?? {};
+    const { timeoutMs = waitMs }: { timeoutMs?: number } = body ?? {};
     // The broker explains what is wrong with any other value.
     const ms = Number.isInteger(timeoutMs) && timeoutMs > 0 && timeoutMs < 2 ** 30 ? timeoutMs : 0;
     const headers = { "Content-Type": "application/json" };

@@ -28,6 +28,9 @@ export class VerdictError extends BellwetherError {
   }
 }
 
+/** A sweep found a failure, or could not run. The message is its report. */
+export class SweepError extends BellwetherError {}
+
 /** Says that a test may check less than it seems to. */
 export function warn(message: string): void {
   process.emitWarning(message, "BellwetherWarning");

@@ -1,5 +1,6 @@
 // A Kafka broker for your tests, which fails when you tell it to.
 
 export { type Broker, start } from "./broker.js";
-export { BellwetherError, ControlError, StartError, VerdictError } from "./errors.js";
+export { BellwetherError, ControlError, StartError, SweepError, VerdictError } from "./errors.js";
+export { sweep } from "./sweep.js";
 export type * from "./types.js";

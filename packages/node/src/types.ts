@@ -20,6 +20,19 @@ export interface Options {
   binary?: string;
 }
 
+export interface SweepOptions extends Options {
+  /** The size of the cluster, by default 3. With fewer, no leader moves or dies. */
+  nodes?: number;
+  /** The number of faults in a run, by default 1. */
+  depth?: 1 | 2;
+  /** Tries every fault at every request, not only at some of many alike. */
+  allPoints?: boolean;
+  /** Topics whose committed records must be as in the run without faults. */
+  expect?: Record<string, "exactly-once" | "at-least-once">;
+  /** No fault strikes clients whose ids begin like this. */
+  spare?: readonly string[];
+}
+
 export interface TopicOptions {
   /** By default 1. */
   partitions?: number;
@@ -103,6 +116,31 @@ export interface Fault {
   active: boolean;
 }
 
+/** A key or a value to write. Text is written as UTF-8. */
+export type Data = string | Uint8Array | null;
+
+/** A record of a topic. */
+export interface KafkaRecord {
+  partition: number;
+  offset: number;
+  /** In milliseconds since 1970. */
+  timestamp: number;
+  key: Buffer | null;
+  value: Buffer | null;
+  headers: { key: string; value: Buffer | null }[];
+}
+
+/** Something that went wrong for a client, such as a record that its retry appended twice. */
+export interface Mishap {
+  kind: string;
+  clientId: string;
+  topic: string | null;
+  partition: number | null;
+  offset: number | null;
+  key: string | null;
+  why: string;
+}
+
 /** Whether the broker kept its promises. An incomplete check is never `ok`. */
 export interface Verdict {
   ok: boolean;
@@ -113,4 +151,6 @@ export interface Verdict {
   /** Acknowledged records that a partition's leader lacks. */
   lost: { topic: string; partition: number; records: number }[];
   summary: string;
+  /** What went wrong for the clients. It leaves the verdict `ok`. */
+  application?: Mishap[];
 }

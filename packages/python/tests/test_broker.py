@@ -1,5 +1,6 @@
 """The calls, without the pytest plugin."""
 
+import asyncio
 import os
 import socket
 import subprocess
@@ -9,6 +10,7 @@ from pathlib import Path
 
 import pytest
 from client import write_and_read
+from confluent_kafka import Producer
 
 import bellwether
 
@@ -157,3 +159,31 @@ def test_the_command_is_installed() -> None:
     with bellwether.start(binary=command) as kafka:
         subprocess.run([command, "fault", "--control", kafka.control, "pause"], check=True)
         assert [fault.kind for fault in kafka.faults()] == ["pause"]
+
+
+def test_records_are_written_and_read_without_a_client() -> None:
+    async def read_while_writing(kafka: bellwether.Broker) -> list[bellwether.Record]:
+        waits = asyncio.gather(
+            kafka.records_async("orders", 3, timeout_ms=LONG), kafka.wait_async("topic", topic="late")
+        )
+        await asyncio.sleep(0.05)
+        kafka.topic("late")
+        kafka.produce("orders", "é", b"\xff\0", None, key="k", partition=1)
+        return (await waits)[0]
+
+    with bellwether.start(topics="orders:2") as kafka:
+        records = asyncio.run(read_while_writing(kafka))
+        assert [record.value for record in records] == ["é".encode(), b"\xff\0", None]
+        assert (records[2].partition, records[2].offset, records[2].key) == (1, 2, b"k")
+
+
+def test_a_retry_that_appends_twice_is_reported() -> None:
+    with bellwether.start(topics="orders", verify=True) as kafka:
+        kafka.fault("drop", api="Produce", when="after", times=1)
+        producer = Producer({"bootstrap.servers": kafka.address, "client.id": "shop"})
+        producer.produce("orders", b"one", key=b"k")
+        producer.flush()
+        (found,) = kafka.application()
+        assert (found.kind, found.client_id, found.offset, found.key) == ("appended-twice", "shop", 1, "k")
+        assert kafka.verdict().application == [found]
+        assert [request["api"] for request in kafka.requests() if request["fault"]] == ["Produce"]

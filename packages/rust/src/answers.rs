@@ -21,6 +21,8 @@ pub enum Error {
     },
     /// The broker broke a promise, or the check was incomplete.
     Verdict(Verdict),
+    /// A sweep found a failure, or could not run. The text is its report.
+    Sweep(String),
 }
 
 /// A fault at the time of the call that returned it.
@@ -59,6 +61,26 @@ pub struct Verdict {
     pub summary: String,
 }
 
+/// Something that went wrong for a client, such as a record that its retry appended twice.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Mishap {
+    /// Its kind, such as "appended-twice".
+    pub kind: String,
+    /// The client's id.
+    pub client_id: String,
+    /// The topic.
+    pub topic: Option<String>,
+    /// The partition.
+    pub partition: Option<i32>,
+    /// The offset of the first record that it concerns.
+    pub offset: Option<i64>,
+    /// That record's key.
+    pub key: Option<String>,
+    /// All this in words.
+    pub why: String,
+}
+
 /// A promise that was broken or never made.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -87,6 +109,7 @@ impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Error::Start(message) | Error::NoAnswer(message) | Error::Control { message, .. } => f.write_str(message),
+            Error::Sweep(report) => f.write_str(report),
             Error::Verdict(verdict) => {
                 f.write_str(&verdict.summary)?;
                 verdict.violations.iter().try_for_each(|violation| write!(f, "\n{}", violation.why))
@@ -126,6 +149,18 @@ pub(crate) fn verdict(json: &Value) -> Option<Verdict> {
     })
 }
 
+pub(crate) fn mishap(json: &Value) -> Option<Mishap> {
+    Some(Mishap {
+        kind: text(&json["kind"])?,
+        client_id: text(&json["client_id"])?,
+        topic: text(&json["topic"]),
+        partition: json["partition"].as_i64().and_then(|partition| partition.try_into().ok()),
+        offset: json["offset"].as_i64(),
+        key: text(&json["key"]),
+        why: text(&json["why"])?,
+    })
+}
+
 pub(crate) fn list<T>(json: &Value, item: fn(&Value) -> Option<T>) -> Option<Vec<T>> {
     json.as_array()?.iter().map(item).collect()
 }
@@ -139,6 +174,6 @@ fn loss(json: &Value) -> Option<Loss> {
     Some(Loss { topic: text(&json["topic"])?, partition, records: json["records"].as_u64()? })
 }
 
-fn text(json: &Value) -> Option<String> {
+pub(crate) fn text(json: &Value) -> Option<String> {
     json.as_str().map(str::to_owned)
 }

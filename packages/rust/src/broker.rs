@@ -2,16 +2,18 @@
 
 use std::collections::BTreeSet;
 use std::fmt;
+use std::future::poll_fn;
 use std::path::PathBuf;
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError, mpsc};
+use std::task::{Poll, Waker};
 use std::time::Duration;
 
 use serde_json::{Value, json};
 
 use crate::child::{Child, default_binary, warn};
-use crate::{Error, Fault, Injected, Topic, Until, Verdict, answers};
+use crate::{Error, Fault, Injected, Mishap, Topic, Until, Verdict, answers};
 
 /// The broker limits each call itself. This limit is for a process that is frozen.
 const ANSWER_WITHIN: Duration = Duration::from_secs(120);
@@ -21,6 +23,7 @@ pub struct Broker {
     child: Child,
     verify: bool,
     has_faults: AtomicBool,
+    has_timed_out: AtomicBool,
     /// The ids of the faults whose warning has been shown.
     warned_faults: Mutex<BTreeSet<u64>>,
 }
@@ -29,7 +32,7 @@ pub struct Broker {
 #[derive(Clone, Default, Debug)]
 #[must_use]
 pub struct Builder {
-    nodes: Option<u16>,
+    pub(crate) nodes: Option<u16>,
     verify: bool,
     proxy: Option<String>,
     args: Vec<String>,
@@ -86,7 +89,8 @@ impl Builder {
         }
         command.args(self.verify.then_some("--verify")).args(&self.args);
         let child = Child::start(command)?;
-        Ok(Broker { child, verify: self.verify, has_faults: false.into(), warned_faults: Mutex::default() })
+        let (has_faults, has_timed_out, warned_faults) = Default::default();
+        Ok(Broker { child, verify: self.verify, has_faults, has_timed_out, warned_faults })
     }
 }
 
@@ -140,6 +144,28 @@ impl Broker {
     /// Waits for a condition.
     pub fn wait(&self, until: Until) -> Result<(), Error> {
         self.call("POST", "/wait", Some(until.0), |json| self.warn(json))
+    }
+
+    /// Like [`Broker::wait`], but the runtime's other tasks go on meanwhile.
+    pub async fn wait_async(&self, until: Until) -> Result<(), Error> {
+        let control = self.control().to_owned();
+        let answer = in_thread(move || exchange(&control, "POST", "/wait", Some(until.0))).await;
+        self.read("POST", "/wait", answer, |json| self.warn(json))
+    }
+
+    /// The latest requests of clients, and older ones that a fault has struck.
+    pub fn requests(&self) -> Result<Vec<Value>, Error> {
+        self.call("GET", "/requests", None, |json| json["requests"].as_array().cloned())
+    }
+
+    /// What has happened: faults, the requests that they struck, rebalances and commits.
+    pub fn timeline(&self) -> Result<Vec<String>, Error> {
+        self.call("GET", "/timeline", None, |json| answers::list(&json["timeline"], answers::text))
+    }
+
+    /// What has gone wrong for the clients. Needs [`Builder::verify`] or [`Builder::proxy`].
+    pub fn application(&self) -> Result<Vec<Mishap>, Error> {
+        self.call("GET", "/application", None, |json| answers::list(&json["application"], answers::mishap))
     }
 
     /// Creates a topic, and returns when it is usable.
@@ -196,38 +222,72 @@ impl Broker {
         Some(())
     }
 
-    fn call<T>(
+    pub(crate) fn call<T>(
         &self,
         method: &str,
         path: &str,
         body: Option<Value>,
         read: impl FnOnce(&Value) -> Option<T>,
     ) -> Result<T, Error> {
+        self.read(method, path, exchange(self.control(), method, path, body), read)
+    }
+
+    fn read<T>(
+        &self,
+        method: &str,
+        path: &str,
+        answer: Result<(u16, String), ureq::Error>,
+        read: impl FnOnce(&Value) -> Option<T>,
+    ) -> Result<T, Error> {
         let failed = |why: String| Error::NoAnswer(format!("{method} {path} failed: {why}\n{}", self.log()));
-        let (status, text) = self.exchange(method, path, body).map_err(|e| failed(e.to_string()))?;
+        let (status, text) = answer.map_err(|e| failed(e.to_string()))?;
         let json = serde_json::from_str::<Value>(&text).unwrap_or_default();
         if status != 200 {
+            self.has_timed_out.fetch_or(status == 504, Ordering::Relaxed);
             return Err(Error::Control { status, message: json["error"].as_str().unwrap_or(&text).to_owned() });
         }
         read(&json).ok_or_else(|| failed(format!("unexpected answer {text}")))
     }
+}
 
-    /// Each call has its own connection, so a wait blocks no other thread.
-    fn exchange(&self, method: &str, path: &str, body: Option<Value>) -> Result<(u16, String), ureq::Error> {
-        let wait = Duration::from_millis(body.as_ref().and_then(|body| body["timeout_ms"].as_u64()).unwrap_or(0));
-        let config = ureq::Agent::config_builder().proxy(None).http_status_as_error(false);
-        let agent = config.timeout_global(Some(ANSWER_WITHIN + wait)).build().new_agent();
-        let request = ureq::http::Request::builder().method(method).uri(format!("http://{}{path}", self.control()));
-        let mut response = match body {
-            Some(body) => agent.run(request.header("Content-Type", "application/json").body(body.to_string())?),
-            None => agent.run(request.body(())?),
-        }?;
-        Ok((response.status().as_u16(), response.body_mut().with_config().read_to_string()?))
-    }
+/// Each call has its own connection, so a wait blocks no other thread.
+fn exchange(control: &str, method: &str, path: &str, body: Option<Value>) -> Result<(u16, String), ureq::Error> {
+    let in_query = path.rsplit_once("&timeout_ms=").and_then(|(_, ms)| ms.parse().ok());
+    let wait =
+        Duration::from_millis(body.as_ref().and_then(|body| body["timeout_ms"].as_u64()).or(in_query).unwrap_or(0));
+    let config = ureq::Agent::config_builder().proxy(None).http_status_as_error(false);
+    let agent = config.timeout_global(Some(ANSWER_WITHIN + wait)).build().new_agent();
+    let request = ureq::http::Request::builder().method(method).uri(format!("http://{control}{path}"));
+    let mut response = match body {
+        Some(body) => agent.run(request.header("Content-Type", "application/json").body(body.to_string())?),
+        None => agent.run(request.body(())?),
+    }?;
+    Ok((response.status().as_u16(), response.body_mut().with_config().read_to_string()?))
+}
+
+/// Does blocking work in a thread of its own, for any runtime.
+async fn in_thread<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
+    let (own, (sender, result)) = (Arc::new(Mutex::new(Waker::noop().clone())), mpsc::channel());
+    let waker = own.clone();
+    std::thread::spawn(move || {
+        let _ = sender.send(work());
+        waker.lock().unwrap_or_else(PoisonError::into_inner).wake_by_ref();
+    });
+    poll_fn(move |context| {
+        own.lock().unwrap_or_else(PoisonError::into_inner).clone_from(context.waker());
+        result.try_recv().map_or(Poll::Pending, Poll::Ready)
+    })
+    .await
 }
 
 impl Drop for Broker {
     fn drop(&mut self) {
+        // A test that returns an error does not panic. The test harness shows this only if the test fails.
+        if (std::thread::panicking() || *self.has_timed_out.get_mut())
+            && let Some(lines) = self.timeline().ok().filter(|lines| !lines.is_empty())
+        {
+            eprintln!("Kafka time line:\n{}", lines.join("\n"));
+        }
         if *self.has_faults.get_mut() {
             // A broker that has ended has no faults.
             let _ = self.call("GET", "/warnings", None, |json| self.warn(json));

@@ -1,13 +1,17 @@
 //! A Kafka broker for your tests, which fails when you tell it to.
 //!
-//! [`Broker::start`] runs it in a child process, which ends with the value or with this process. All calls block: in
-//! async code, move [`Broker::wait`] to a thread if the client under test needs the runtime meanwhile.
+//! [`Broker::start`] runs it in a child process, which ends with the value or with this process. Calls block, except
+//! [`Broker::wait_async`], which works with any runtime.
 
 mod answers;
 mod broker;
 mod child;
+mod records;
 mod requests;
+mod sweep;
 
-pub use answers::{Error, Finding, Injected, Loss, Verdict};
+pub use answers::{Error, Finding, Injected, Loss, Mishap, Verdict};
 pub use broker::{Broker, Builder};
+pub use records::{NewRecord, Record};
 pub use requests::{Fault, Topic, Until};
+pub use sweep::Sweep;

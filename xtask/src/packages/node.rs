@@ -35,7 +35,7 @@ fn test(job: &Job, binary: &Binary, source: Source) -> Result<Installed, String>
         }
     }
     let user = |arguments| job.as_user(job.command("node", arguments), binary, source);
-    user("--test --test-reporter=spec example.test.mjs broker.test.mjs command.test.mjs").run()?;
+    user("--test --test-reporter=spec example.test.mjs broker.test.mjs command.test.mjs sweep.test.mjs").run()?;
     Ok(Installed { parent: user("parent.cjs"), cost: None })
 }
 

@@ -5,7 +5,7 @@ Call `start`, or ask pytest for the `kafka` fixture.
 
 from ._broker import Broker, start
 from ._errors import BellwetherError, BellwetherWarning, ControlError, StartError, VerdictError, WaitTimeout
-from ._types import Fault, Finding, Loss, Verdict
+from ._types import Fault, Finding, Loss, Mishap, Record, Verdict
 
 __all__ = [
     "BellwetherError",
@@ -15,6 +15,8 @@ __all__ = [
     "Fault",
     "Finding",
     "Loss",
+    "Mishap",
+    "Record",
     "StartError",
     "Verdict",
     "VerdictError",

@@ -6,20 +6,37 @@ import json
 import os
 import re
 import socket
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from http import HTTPStatus
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
+from urllib.parse import urlencode
 
 from ._errors import BellwetherError, ControlError, VerdictError, WaitTimeout, warn
 from ._process import Process
-from ._types import Configs, Fault, FaultFields, Kind, Until, Verdict, WaitFields, parse_fault, parse_verdict
+from ._types import (
+    Configs,
+    Fault,
+    FaultFields,
+    Kind,
+    Mishap,
+    Record,
+    Until,
+    Verdict,
+    WaitFields,
+    parse_fault,
+    parse_mishaps,
+    parse_record,
+    parse_verdict,
+)
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
 
 # The broker limits each call itself. This limit is for a process that is frozen.
 _ANSWER_SECONDS = 120
+
+_Result = TypeVar("_Result")
 
 
 def start(
@@ -101,6 +118,38 @@ class Broker:
         """Waits for a condition. Raises WaitTimeout after `timeout_ms`, by default 10 seconds."""
         self._warn(self._call("POST", "/wait", _body({"until": until, **fields})))
 
+    async def wait_async(self, until: Until, **fields: Unpack[WaitFields]) -> None:
+        """Like `wait`, but the event loop of asyncio goes on meanwhile."""
+        await _in_thread(lambda: self.wait(until, **fields))
+
+    def produce(
+        self, topic: str, *values: str | bytes | None, key: str | bytes | None = None, partition: int | None = None
+    ) -> None:
+        """Writes a record for each value, and returns when all are acknowledged. No fault on requests strikes them."""
+        records = [{"key": _data(key), "value": _data(value)} for value in values]
+        self._call("POST", "/records", {"topic": topic, "partition": partition, "records": records})
+
+    def records(self, topic: str, count: int = 0, *, timeout_ms: int = 10_000) -> list[Record]:
+        """Returns a topic's committed records, by partition and offset, once there are at least `count`."""
+        query = urlencode({"topic": topic, "all": "true", "count": count, "timeout_ms": timeout_ms})
+        return [parse_record(record) for record in self._call("GET", f"/records?{query}", None, timeout_ms)["records"]]
+
+    async def records_async(self, topic: str, count: int = 0, *, timeout_ms: int = 10_000) -> list[Record]:
+        """Like `records`, but the event loop of asyncio goes on meanwhile."""
+        return await _in_thread(lambda: self.records(topic, count, timeout_ms=timeout_ms))
+
+    def requests(self) -> list[dict[str, Any]]:
+        """Lists the latest requests of clients, and older ones that a fault has struck."""
+        return list(self._call("GET", "/requests")["requests"])
+
+    def timeline(self) -> list[str]:
+        """Tells what has happened: faults, the requests that they struck, rebalances and commits."""
+        return list(self._call("GET", "/timeline")["timeline"])
+
+    def application(self) -> list[Mishap]:
+        """Lists what has gone wrong for the clients. Needs `verify` or `proxy`."""
+        return parse_mishaps(self._call("GET", "/application"))
+
     def topic(
         self, name: str, partitions: int = 1, *, replicas: int | None = None, configs: Configs | None = None
     ) -> None:
@@ -173,12 +222,14 @@ class Broker:
         for warning in new:
             warn(warning)
 
-    def _call(self, method: str, path: str, body: Mapping[str, object] | None = None) -> dict[str, Any]:
+    def _call(
+        self, method: str, path: str, body: Mapping[str, object] | None = None, timeout_ms: object = None
+    ) -> dict[str, Any]:
         __tracebackhide__ = True
         # Another process may have the port by now.
         if not self.running:
             raise BellwetherError(f"the broker has stopped\n{self.log()}")
-        timeout_ms = (body or {}).get("timeout_ms")
+        timeout_ms = (body or {}).get("timeout_ms", timeout_ms)
         # The broker explains what is wrong with any other value.
         seconds = timeout_ms / 1000 if isinstance(timeout_ms, (int, float)) and 0 < timeout_ms < 2**30 else 0
         content = "" if body is None else json.dumps(body)
@@ -208,6 +259,17 @@ def _exchange(address: str, request: str, content: str, timeout: float) -> tuple
     if not head:
         raise ConnectionError("it closed the connection")
     return int(head.partition(b" ")[2][:3]), json.loads(answer)
+
+
+async def _in_thread(call: Callable[[], _Result]) -> _Result:
+    # Importing it takes longer than a broker's start, and most tests never need it.
+    import asyncio
+
+    return await asyncio.to_thread(call)
+
+
+def _data(data: str | bytes | None) -> object:
+    return {"hex": data.hex()} if isinstance(data, bytes) else data
 
 
 def _body(fields: Mapping[str, object]) -> dict[str, object]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Literal, TypedDict, Union
 
 Configs = Mapping[str, Union[str, int, float, bool]]
@@ -104,6 +104,31 @@ class Loss:
 
 
 @dataclass(frozen=True)
+class Mishap:
+    """Something that went wrong for a client, such as a record that its retry appended twice."""
+
+    kind: str
+    client_id: str
+    topic: str | None
+    partition: int | None
+    offset: int | None
+    key: str | None
+    why: str
+
+
+@dataclass(frozen=True)
+class Record:
+    """A record of a topic. `timestamp` is in milliseconds since 1970."""
+
+    partition: int
+    offset: int
+    timestamp: int
+    key: bytes | None
+    value: bytes | None
+    headers: list[tuple[str, bytes | None]]
+
+
+@dataclass(frozen=True)
 class Verdict:
     """Whether the broker kept its promises. An incomplete check is never `ok`."""
 
@@ -114,6 +139,7 @@ class Verdict:
     not_promised: list[Finding]
     lost: list[Loss]
     summary: str
+    application: list[Mishap] = field(default_factory=list)
 
     def __str__(self) -> str:
         return "\n".join([self.summary, *(violation.why for violation in self.violations)])
@@ -129,6 +155,23 @@ def parse_verdict(answer: dict[str, Any]) -> Verdict:
         for name in ("violations", "not_promised")
     )
     lost = [Loss(loss["topic"], loss["partition"], loss["records"]) for loss in answer["lost"]]
-    return Verdict(
-        answer["ok"], answer["complete"], answer["events"], violations, not_promised, lost, answer["summary"]
-    )
+    ok, complete, events, summary = (answer[name] for name in ("ok", "complete", "events", "summary"))
+    return Verdict(ok, complete, events, violations, not_promised, lost, summary, parse_mishaps(answer))
+
+
+def parse_mishaps(answer: dict[str, Any]) -> list[Mishap]:
+    names = ("kind", "client_id", "topic", "partition", "offset", "key", "why")
+    return [Mishap(*(found[name] for name in names)) for found in answer.get("application", ())]
+
+
+def parse_record(answer: dict[str, Any]) -> Record:
+    headers = [(header["key"], _bytes(header["value"])) for header in answer["headers"]]
+    key, value = _bytes(answer["key"]), _bytes(answer["value"])
+    return Record(answer["partition"], answer["offset"], answer["timestamp"], key, value, headers)
+
+
+def _bytes(data: dict[str, Any] | None) -> bytes | None:
+    if data is None:
+        return None
+    text: str = data["text"]
+    return bytes.fromhex(text) if data["binary"] else text.encode()

@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 import warnings
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
 import pytest
 
 from . import BellwetherError, BellwetherWarning, Broker, StartError, VerdictError, start
+from ._broker import _strings
+from ._sweep import Sweep
 
-_MARKER = "kafka(nodes=1, topics=[], configs={}, verify=False, fresh=False, proxy=None, args=[])"
+_MARKER = "kafka(nodes=1, topics=[], configs={}, verify=False, fresh=False, proxy=None, args=[], sweep=False)"
 _BROKER = pytest.StashKey[Broker]()
+_SWEEP = pytest.StashKey[Sweep]()
 # Shared brokers that stay running, besides the one for tests without options.
 _KEPT = 4
 
@@ -21,10 +24,30 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group = parser.getgroup("bellwether")
     group.addoption("--kafka-fresh", action="store_true", help="start a broker for each test, instead of sharing one")
     group.addoption("--kafka-verify", action="store_true", help="fail a test if the broker's verdict on it is bad")
+    group.addoption("--kafka-sweep", action="store_true", help="run each test with each fault that Kafka could cause")
 
 
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", f"{_MARKER}: set up the kafka fixture")
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_protocol(item: pytest.Item) -> None:
+    """Sweeps a test. Its usual run follows, without faults, and reports the result."""
+    wanted = _marked(item, "sweep", item.config.getoption("kafka_sweep"))
+    if wanted and "kafka" in getattr(item, "fixturenames", ()) and not _marked(item, "proxy", None):
+        sweep = item.stash[_SWEEP] = Sweep(wanted if isinstance(wanted, Mapping) else {})
+        sweep.run(item)
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
+    """Shows what happened in Kafka when a test fails."""
+    report = (yield).get_result()
+    if report.failed and (broker := item.stash.get(_BROKER, None)):
+        with suppress(BellwetherError):
+            if lines := broker.timeline():
+                report.sections.append(("Kafka time line", "\n".join(lines)))
 
 
 @pytest.hookimpl(trylast=True)
@@ -41,19 +64,37 @@ def pytest_runtest_call(item: pytest.Item) -> None:
     """Runs after a test's body has passed. In a teardown, a bad verdict would leave the test counted as passed."""
     if broker := item.stash.get(_BROKER, None):
         broker._check()
+    sweep = item.stash.get(_SWEEP, None)
+    if sweep and sweep.done and not sweep.step["ok"]:
+        # Of all tests, some only ask the broker about itself.
+        if sweep.step["report"]["no_points"] and not _marked(item, "sweep", False):
+            warnings.warn(f"this test was not swept: {sweep.step['text'].strip()}", BellwetherWarning, 1)
+        else:
+            pytest.fail(sweep.step["text"], pytrace=False)
 
 
 @pytest.fixture
 def kafka(request: pytest.FixtureRequest, _kafka_pool: _Pool) -> Iterator[Broker]:
     """An empty Kafka without faults. The marker `kafka` sets its nodes, topics and configs."""
-    options = _options(request.node, _kafka_pool.defaults)
-    topics, fresh = options.pop("topics"), options.pop("fresh")
+    sweep: Sweep | None = request.node.stash.get(_SWEEP, None)
+    options = _options(request.node, {**_kafka_pool.defaults, "nodes": 3} if sweep else _kafka_pool.defaults)
+    topics, fresh, _ = options.pop("topics"), options.pop("fresh") and not sweep, options.pop("sweep")
+    if not sweep and _marked(request.node, "sweep", False):
+        pytest.fail("a sweep needs the fixture kafka as an argument, and no proxy", pytrace=False)
+    if sweep:
+        options["args"] = ["--quick-coordinators", *_strings(options["args"])]
     if "kafka_session" in request.fixturenames and (fresh or repr(options) != repr(_kafka_pool.defaults)):
         why = "a fresh broker (--kafka-fresh or fresh=True)" if fresh else "a broker with the marker's options"
         message = f"kafka and kafka_session are different brokers in this test: kafka is {why}"
         warnings.warn(f"{message}, and its faults do not reach clients of kafka_session", BellwetherWarning, 1)
     if fresh:
         broker = _kafka_pool.start({**options, "topics": topics})
+    elif sweep and not sweep.done:
+        broker = _kafka_pool.get(options)
+        if not sweep.broker:
+            sweep.begin(broker, topics)
+        elif broker is not sweep.broker:
+            pytest.fail("the broker stopped during the sweep", pytrace=False)
     else:
         broker = _kafka_pool.get(options)
         # That verdict is about an earlier test.
@@ -124,12 +165,17 @@ class _Pool:
 
 def _options(item: pytest.Item, defaults: dict[str, Any]) -> dict[str, Any]:
     """Merges the markers of module, class and function. The closest wins, and configs add up."""
-    options = {**defaults, "topics": [], "fresh": item.config.getoption("kafka_fresh")}
+    options = {**defaults, "topics": [], "fresh": item.config.getoption("kafka_fresh"), "sweep": False}
     for marker in reversed(list(item.iter_markers("kafka"))):
         if unknown := [*marker.args, *(name for name in marker.kwargs if name not in options)]:
             pytest.fail(f"unexpected {unknown[0]!r}: the marker takes the keywords {_MARKER}", pytrace=False)
         options.update(marker.kwargs, configs={**options["configs"], **marker.kwargs.get("configs", {})})
     return options
+
+
+def _marked(item: pytest.Item, name: str, default: object) -> object:
+    """An option of the closest marker that has it."""
+    return next((marker.kwargs[name] for marker in item.iter_markers("kafka") if name in marker.kwargs), default)
 
 
 def _discard(broker: Broker) -> None:

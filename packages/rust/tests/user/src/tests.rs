@@ -1,12 +1,18 @@
 //! The calls of the crate.
 
+use std::pin::pin;
 use std::process::Command;
+use std::sync::Arc;
+use std::task::{Context, Poll, Wake, Waker};
 use std::time::Duration;
 use std::{env, thread};
 
-use bellwether_testing::{Broker, Error, Fault, Topic, Until};
+use bellwether_testing::{Broker, Error, Fault, NewRecord, Sweep, Topic, Until};
 
 const LONG: Duration = Duration::from_secs(60);
+/// Writes a record without idempotence.
+const WRITE: &str = "import sys, confluent_kafka as k
+p = k.Producer({'bootstrap.servers': sys.argv[1], 'log_level': 0}); p.produce('orders', b'one'); p.flush()";
 
 /// Uses librdkafka through Python, since building it for Rust takes minutes.
 pub(crate) fn write_and_read(address: &str, value: &str) -> String {
@@ -50,6 +56,51 @@ fn a_wait_does_not_block_other_threads() -> Result<(), Error> {
     kafka.reset(&["orders"])?;
     assert_eq!(kafka.state()?["topics"][0]["name"], "orders");
     Ok(())
+}
+
+#[test]
+fn an_async_wait_lets_its_thread_go_on() -> Result<(), Error> {
+    struct Unpark(thread::Thread);
+    impl Wake for Unpark {
+        fn wake(self: Arc<Self>) {
+            self.0.unpark();
+        }
+    }
+    let (kafka, waker) = (Broker::start()?, Waker::from(Arc::new(Unpark(thread::current()))));
+    let (mut wait, context) =
+        (pin!(kafka.wait_async(Until::topic("late").within(LONG))), &mut Context::from_waker(&waker));
+    assert!(wait.as_mut().poll(context).is_pending());
+    kafka.topic(Topic::new("late", 1))?;
+    loop {
+        match wait.as_mut().poll(context) {
+            Poll::Ready(result) => return result,
+            Poll::Pending => thread::park(),
+        }
+    }
+}
+
+#[test]
+fn records_are_written_and_read_without_a_client() -> Result<(), Error> {
+    let kafka = Broker::builder().topic("orders:2").verify().start()?;
+    kafka.produce("orders", ["é".into(), NewRecord::default().key([255, 0]).partition(1)])?;
+    let found =
+        kafka.records("orders", 2, LONG)?.into_iter().map(|record| (record.partition, record.key, record.value));
+    assert_eq!(Vec::from_iter(found), [(0, None, Some("é".into())), (1, Some(vec![255, 0]), None)]);
+    assert_eq!((kafka.requests()?, kafka.application()?, kafka.timeline()?), (vec![], vec![], vec![]));
+    Ok(())
+}
+
+#[test]
+fn a_sweep_fails_only_the_test_that_a_fault_breaks() -> Result<(), Error> {
+    let sweep = |most: usize| {
+        Broker::builder().topic("orders").sweep(Sweep::default(), |kafka| {
+            Command::new("../venv/bin/python").args(["-c", WRITE, kafka.address()]).status().unwrap();
+            assert!(kafka.records("orders", 0, LONG)?.len() <= most, "too many");
+            Ok::<_, Error>(())
+        })
+    };
+    fails(sweep(1), "its answer was lost:\n    too many");
+    sweep(2)
 }
 
 #[test]

@@ -2,6 +2,7 @@ package bellwether;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -72,6 +73,7 @@ public final class BellwetherExtension
             return;
         }
         try {
+            context.getExecutionException().ifPresent(this::explain);
             if (classes > 0 && broker != null && broker.running()) {
                 broker.reset();
             } else {
@@ -92,12 +94,27 @@ public final class BellwetherExtension
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == Broker.class;
+        return parameter.getParameter().getType() == Broker.class
+                && !AnnotationSupport.isAnnotated(context.getTestMethod(), Sweep.class);
     }
 
     @Override
     public Broker resolveParameter(ParameterContext parameter, ExtensionContext context) {
         return broker();
+    }
+
+    /** Adds the time line to a test's failure, where every report shows it. */
+    private void explain(Throwable failure) {
+        try {
+            List<String> lines = broker == null ? List.of() : broker.timeline();
+            if (!lines.isEmpty()) {
+                var note = new BellwetherException("Kafka time line:\n" + String.join("\n", lines), 0);
+                note.setStackTrace(new StackTraceElement[0]);
+                failure.addSuppressed(note);
+            }
+        } catch (BellwetherException e) {
+            // A broker that has ended has nothing to tell.
+        }
     }
 
     private boolean isInheritedBy(Class<?> tests) {

@@ -8,14 +8,18 @@ import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * A Kafka cluster in a child process, which fails when you tell it to. Threads may share it. Calls that fail throw
@@ -103,6 +107,60 @@ public final class Broker implements AutoCloseable {
     /** Waits for a condition. */
     public void await(Until until, Duration timeout) {
         showWarnings(call("POST", "/wait", until.with("timeout_ms", timeout.toMillis()).fields, timeout.toMillis()));
+    }
+
+    /** Waits for a condition in a thread of its own. */
+    public CompletableFuture<Void> awaitAsync(Until until, Duration timeout) {
+        return CompletableFuture.runAsync(() -> await(until, timeout), wait -> {
+            Thread thread = new Thread(wait, "bellwether-wait");
+            thread.setDaemon(true);
+            thread.start();
+        });
+    }
+
+    /** Writes each value to partition 0, and returns when all are acknowledged. No fault on requests strikes them. */
+    public void produce(String topic, String... values) {
+        List<Object> records = new ArrayList<>();
+        for (String value : values) {
+            records.add(Collections.singletonMap("value", value));
+        }
+        call("POST", "/records", Map.of("topic", topic, "records", records), 0);
+    }
+
+    /** Writes one record. All but the topic may be null. Without a partition, it goes to that of its key. */
+    public void produce(String topic, Integer partition, byte[] key, byte[] value) {
+        Map<String, Object> record = new LinkedHashMap<>();
+        record.put("partition", partition);
+        record.put("key", KafkaRecord.sent(key));
+        record.put("value", KafkaRecord.sent(value));
+        call("POST", "/records", Map.of("topic", topic, "records", List.of(record)), 0);
+    }
+
+    /** The committed records of a topic, by partition and offset. */
+    public List<KafkaRecord> records(String topic) {
+        return records(topic, 0, Duration.ofSeconds(10));
+    }
+
+    /** The committed records of a topic, by partition and offset, once there are at least this many. */
+    public List<KafkaRecord> records(String topic, int count, Duration timeout) {
+        String query = "topic=" + URLEncoder.encode(topic, UTF_8) + "&count=" + count + "&timeout_ms=" + timeout.toMillis();
+        return Json.list(call("GET", "/records?all=true&" + query, null, timeout.toMillis()).get("records"), KafkaRecord::new);
+    }
+
+    /** The latest requests of clients, and older ones that a fault has struck. */
+    public List<Map<?, ?>> requests() {
+        return Json.list(call("GET", "/requests", null, 0).get("requests"), request -> request);
+    }
+
+    /** What has happened: faults, the requests that they struck, rebalances and commits. */
+    public List<String> timeline() {
+        List<?> lines = (List<?>) call("GET", "/timeline", null, 0).get("timeline");
+        return lines.stream().map(String.class::cast).collect(Collectors.toUnmodifiableList());
+    }
+
+    /** What has gone wrong for the clients. Needs {@link Builder#verify} or {@link Builder#proxy}. */
+    public List<Mishap> application() {
+        return Mishap.listedIn(call("GET", "/application", null, 0));
     }
 
     /** Creates a topic with a replica on each node, up to three, and returns when it is usable. */
@@ -226,7 +284,7 @@ public final class Broker implements AutoCloseable {
         }
     }
 
-    private Map<String, Object> call(String method, String path, Object body, long waitMs) {
+    Map<String, Object> call(String method, String path, Object body, long waitMs) {
         // Another process may have the port by now.
         if (!running()) {
             throw new BellwetherException("the broker has stopped\n" + log(), null);

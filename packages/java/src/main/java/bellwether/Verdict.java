@@ -43,6 +43,11 @@ public final class Verdict {
         return Json.list(fields.get("lost"), Loss::new);
     }
 
+    /** What went wrong for the clients. It leaves the verdict ok. */
+    public List<Mishap> application() {
+        return Mishap.listedIn(fields);
+    }
+
     /** The verdict in words. */
     public String summary() {
         return (String) fields.get("summary");

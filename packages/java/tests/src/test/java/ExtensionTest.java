@@ -68,7 +68,7 @@ class ExtensionTest {
         assertTrue(summary.getFailures().get(0).getException().getMessage().contains("was lost"));
     }
 
-    private static TestExecutionSummary run(Class<?>... classes) {
+    static TestExecutionSummary run(Class<?>... classes) {
         SEEN.clear();
         var listener = new SummaryGeneratingListener();
         var request = LauncherDiscoveryRequestBuilder.request()

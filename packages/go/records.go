@@ -1,0 +1,106 @@
+package bellwether
+
+import (
+	"context"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/url"
+	"time"
+)
+
+// Record is a record of a topic. A key or value that is nil is null.
+type Record struct {
+	Partition  int
+	Offset     int64
+	Time       time.Time
+	Key, Value []byte
+	Headers    []Header
+}
+
+// Header is a header of a record.
+type Header struct {
+	Key   string
+	Value []byte
+}
+
+// NewRecord is a record to write. Without a partition it goes to that of its key, or else to partition 0.
+type NewRecord struct {
+	Partition  *int
+	Key, Value []byte
+}
+
+// Values returns a record without a key for each value.
+func Values(values ...string) []NewRecord {
+	records := make([]NewRecord, len(values))
+	for i, value := range values {
+		records[i].Value = []byte(value)
+	}
+	return records
+}
+
+// Produce writes records, and returns when all are acknowledged. No fault on requests strikes them.
+func (b *Broker) Produce(ctx context.Context, topic string, records []NewRecord) error {
+	sent := make([]fields, len(records))
+	for i, record := range records {
+		sent[i] = fields{"partition": record.Partition, "key": data(record.Key), "value": data(record.Value)}
+	}
+	return b.do(ctx, http.MethodPost, "/records", fields{"topic": topic, "records": sent})
+}
+
+// Records returns a topic's committed records, by partition and offset, once there are at least count. It waits until
+// shortly before the context's deadline, for 10 seconds without one, and for 100 at most.
+func (b *Broker) Records(ctx context.Context, topic string, count int) ([]Record, error) {
+	wait := 10 * time.Second
+	if deadline, ok := ctx.Deadline(); ok {
+		wait = min(max(time.Until(deadline)*9/10, 0), 100*time.Second)
+	}
+	query := fmt.Sprintf("topic=%s&all=true&count=%d&timeout_ms=%d", url.QueryEscape(topic), count, wait.Milliseconds())
+	answer, err := call[struct{ Records []shownRecord }](ctx, b, http.MethodGet, "/records?"+query, nil)
+	var records []Record
+	for _, shown := range answer.Records {
+		record := Record{shown.Partition, shown.Offset, time.UnixMilli(shown.Timestamp), shown.Key, shown.Value, nil}
+		for _, header := range shown.Headers {
+			record.Headers = append(record.Headers, Header{header.Key, header.Value})
+		}
+		records = append(records, record)
+	}
+	return records, err
+}
+
+type shownRecord struct {
+	Partition         int
+	Offset, Timestamp int64
+	Key, Value        data
+	Headers           []struct {
+		Key   string
+		Value data
+	}
+}
+
+// data is a key or a value as the control address takes and shows it.
+type data []byte
+
+func (d data) MarshalJSON() ([]byte, error) {
+	if d == nil {
+		return json.Marshal(nil)
+	}
+	return json.Marshal(fields{"hex": hex.EncodeToString(d)})
+}
+
+func (d *data) UnmarshalJSON(text []byte) error {
+	var shown *struct {
+		Text   string
+		Binary bool
+	}
+	err := json.Unmarshal(text, &shown)
+	switch {
+	case err != nil || shown == nil:
+	case shown.Binary:
+		*d, err = hex.DecodeString(shown.Text)
+	default:
+		*d = data(shown.Text)
+	}
+	return err
+}

@@ -1,0 +1,73 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	bw "bellwether"
+	"github.com/twmb/franz-go/pkg/kgo"
+)
+
+var withOrders = bw.Options{Topics: []string{"orders"}}
+
+// watched keeps what a test would print.
+type watched struct {
+	testing.TB
+	text     string
+	cleanups []func()
+}
+
+func (w *watched) Errorf(format string, args ...any) { w.text += fmt.Sprintf(format, args...) }
+func (w *watched) Logf(format string, args ...any)   { w.text += fmt.Sprintf(format, args...) }
+func (w *watched) Failed() bool                      { return true }
+func (w *watched) Cleanup(f func())                  { w.cleanups = append(w.cleanups, f) }
+
+// copies writes one record, and returns how often the topic has it.
+func copies(t testing.TB, kafka *bw.TestBroker, options ...kgo.Opt) int {
+	soon := kgo.RetryBackoffFn(func(int) time.Duration { return time.Millisecond })
+	options = append(options, kgo.SeedBrokers(kafka.Brokers()...), soon, kgo.MetadataMinAge(10*time.Millisecond))
+	client, err := kgo.NewClient(options...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(client.Close)
+	t.Log(client.ProduceSync(t.Context(), &kgo.Record{Topic: "orders", Key: []byte("k")}).FirstErr())
+	return len(kafka.Records("orders", 0))
+}
+
+func TestASweepFailsOnlyTheTestThatAFaultBreaks(t *testing.T) {
+	atMostOnce := func(options ...kgo.Opt) func(testing.TB, *bw.TestBroker) {
+		return func(t testing.TB, kafka *bw.TestBroker) {
+			if n := copies(t, kafka, options...); n > 1 {
+				t.Fatalf("%d copies", n)
+			}
+		}
+	}
+	bw.Sweep(t, bw.SweepOptions{Options: withOrders}, atMostOnce())
+	failed := &watched{TB: t}
+	bw.Sweep(failed, bw.SweepOptions{Options: withOrders}, atMostOnce(kgo.DisableIdempotentWrite()))
+	equal(t, strings.Contains(failed.text, "its answer was lost:\n    2 copies"), true)
+}
+
+func TestAFailedTestShowsTheTimeLine(t *testing.T) {
+	failed := &watched{TB: t}
+	kafka := bw.New(failed, bw.Options{Topics: []string{"orders"}, Verify: true})
+	kafka.Fault(bw.Drop().API("Produce").After().Times(1))
+	equal(t, copies(t, kafka, kgo.DisableIdempotentWrite()), 2)
+	found := kafka.Application()[0]
+	equal(t, fmt.Sprintln(found.Kind, *found.Offset, found.Key), "appended-twice 1 k\n")
+	equal(t, kafka.Verdict().Application[0].Why, found.Why)
+	equal(t, kafka.Requests()[0]["api"], "ApiVersions")
+	failed.cleanups[0]()
+	equal(t, strings.Contains(failed.text, "Produce orders-0@0: it took effect, but got no answer"), true)
+}
+
+func TestRecordsAreWrittenAndReadWithoutAClient(t *testing.T) {
+	kafka := bw.New(t, withOrders)
+	kafka.Produce("orders", append(bw.Values("é"), bw.NewRecord{Key: []byte{255, 0}}))
+	records := kafka.Records("orders", 2)
+	equal(t, string(records[0].Value), "é")
+	equal(t, fmt.Sprint(records[1].Offset, records[1].Key, records[1].Value == nil), "1 [255 0] true")
+}

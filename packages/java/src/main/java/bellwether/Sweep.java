@@ -1,0 +1,47 @@
+package bellwether;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.TestTemplate;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/**
+ * Takes the place of {@code @Test}: runs the method, and then again with each fault that Kafka could cause at each of its
+ * requests. Each run gets an empty cluster as a parameter of type {@link Broker}, and must close its clients.
+ *
+ * <p>A run that fails is shown as aborted. The last one, "result", then fails with the report.
+ */
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+@Retention(RetentionPolicy.RUNTIME)
+@TestTemplate
+@Execution(ExecutionMode.SAME_THREAD)
+@ExtendWith(SweepExtension.class)
+public @interface Sweep {
+    /** Topics that exist in each run, each as NAME[:PARTITIONS[:REPLICAS]]. */
+    String[] topics() default {};
+
+    /** The size of the cluster. With fewer than three nodes, no leader moves or dies. */
+    int nodes() default 3;
+
+    /** Further command-line arguments of the broker, such as {@code -cnum.partitions=2}. */
+    String[] args() default {};
+
+    /** The number of faults in a run: 1 or 2. */
+    int depth() default 1;
+
+    /** Tries every fault at every request, not only at some of many alike. */
+    boolean allPoints() default false;
+
+    /** Topics in which each record must occur as often as in the run without faults. */
+    String[] exactlyOnce() default {};
+
+    /** Topics in which each record must occur at least as often as in the run without faults. */
+    String[] atLeastOnce() default {};
+
+    /** No fault strikes clients whose ids begin like this. */
+    String[] spare() default {};
+}

@@ -1,0 +1,93 @@
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bellwether.BellwetherExtension;
+import bellwether.Broker;
+import bellwether.Fault;
+import bellwether.Mishap;
+import bellwether.Sweep;
+import bellwether.Until;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Sweeps, records without a client, and what a failed test shows. */
+class SweepTest {
+    @Sweep(topics = "orders")
+    void anIdempotentProducerWritesAtMostOnce(Broker kafka) {
+        assertTrue(copies(kafka, true) <= 1);
+    }
+
+    @Test
+    void aSweepFailsOnceWithItsReport() {
+        var failures = ExtensionTest.run(Swept.class).getFailures();
+        assertEquals(List.of("result"), failures.stream().map(one -> one.getTestIdentifier().getDisplayName()).toList());
+        String report = failures.get(0).getException().getMessage();
+        assertTrue(report.contains("its answer was lost") && report.contains("too many"), report);
+    }
+
+    @Test
+    void aFailedTestShowsTheTimeLine() {
+        Throwable failure = ExtensionTest.run(Failing.class).getFailures().get(0).getException();
+        assertTrue(failure.getMessage().startsWith("appended-twice 0 1 k"), failure.toString());
+        assertTrue(failure.getSuppressed()[0].getMessage().contains("Produce orders-0@0: it took effect"));
+    }
+
+    @Test
+    void recordsAreWrittenAndReadWithoutAClient() throws Exception {
+        try (Broker kafka = Broker.start()) {
+            var known = kafka.awaitAsync(Until.topic("orders"), Duration.ofMinutes(1));
+            assertFalse(known.isDone());
+            kafka.topic("orders", 2);
+            known.get();
+            kafka.produce("orders", "é");
+            kafka.produce("orders", 1, new byte[] {-1, 0}, null);
+            var records = kafka.records("orders", 2, Duration.ofMinutes(1));
+            assertEquals("é", records.get(0).text());
+            assertArrayEquals(new byte[] {-1, 0}, records.get(1).key());
+            assertNull(records.get(1).value());
+            assertEquals(List.of(), kafka.requests());
+        }
+    }
+
+    /** Writes one record, and returns how often the topic has it. */
+    private static int copies(Broker kafka, boolean idempotent) {
+        Map<String, Object> config = Map.of("bootstrap.servers", kafka.address(), "enable.idempotence", idempotent,
+                "retry.backoff.ms", 1, "reconnect.backoff.ms", 1);
+        try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>("orders", "k", "one"));
+        }
+        return kafka.records("orders").size();
+    }
+
+    @ExtendWith(BellwetherExtension.class)
+    static class Swept {
+        @Sweep(topics = "orders")
+        void writesAtMostOnce(Broker kafka) {
+            assertTrue(copies(kafka, false) <= 1, "too many");
+        }
+    }
+
+    static class Failing {
+        @RegisterExtension
+        static BellwetherExtension bellwether = new BellwetherExtension(Broker.builder().topics("orders").verify());
+
+        @Test
+        void fails(Broker kafka) {
+            kafka.fault(Fault.drop().api("Produce").after().times(1));
+            copies(kafka, false);
+            Mishap found = kafka.verdict().application().get(0);
+            assertEquals(found.why(), kafka.application().get(0).why());
+            throw new AssertionError(found.kind() + " " + found.partition() + " " + found.offset() + " " + found.key());
+        }
+    }
+}

@@ -1,0 +1,25 @@
+// Turns the broker's JSON into what the calls return.
+
+import type { KafkaRecord, Mishap } from "./types.js";
+
+type Shown = { text: string; binary: boolean } | null;
+
+export interface ShownRecord extends Pick<KafkaRecord, "partition" | "offset" | "timestamp"> {
+  key: Shown;
+  value: Shown;
+  headers: { key: string; value: Shown }[];
+}
+
+export interface ShownMishaps {
+  application?: (Omit<Mishap, "clientId"> & { client_id: string })[];
+}
+
+export function parseRecord({ partition, offset, timestamp, key, value, headers }: ShownRecord): KafkaRecord {
+  const bytes = (data: Shown) => data && Buffer.from(data.text, data.binary ? "hex" : "utf8");
+  const parsed = headers.map((header) => ({ key: header.key, value: bytes(header.value) }));
+  return { partition, offset, timestamp, key: bytes(key), value: bytes(value), headers: parsed };
+}
+
+export function parseMishaps({ application = [] }: ShownMishaps): Mishap[] {
+  return application.map(({ client_id: clientId, ...rest }) => ({ ...rest, clientId }));
+}

@@ -1,0 +1,50 @@
+import assert from "node:assert/strict";
+import { Buffer } from "node:buffer";
+import { test } from "node:test";
+import { start, sweep, SweepError } from "bellwether";
+import kafkajs from "kafkajs";
+
+const options = { topics: ["orders"] };
+
+/**
+ * Writes one record without idempotence, and returns the number of its copies.
+ * @param {import("bellwether").Broker} kafka
+ */
+async function write(kafka) {
+  const quiet = { logLevel: kafkajs.logLevel.NOTHING, retry: { initialRetryTime: 10, retries: 20 } };
+  const client = new kafkajs.Kafka({ brokers: kafka.brokers, clientId: "shop", connectionTimeout: 60_000, ...quiet });
+  const producer = client.producer();
+  await producer.connect();
+  await producer.send({ topic: "orders", messages: [{ key: "k", value: "one" }] }).catch(() => undefined);
+  await producer.disconnect();
+  return (await kafka.records("orders")).length;
+}
+
+test("a sweep fails only the test that a fault breaks", async () => {
+  await sweep(options, async (kafka) => assert.ok((await write(kafka)) <= 2));
+  const failed = sweep(options, async (kafka) => assert.ok((await write(kafka)) <= 1, "too many"));
+  await assert.rejects(failed, SweepError);
+  await assert.rejects(failed, /1st Produce to orders .* its answer was lost:\n.*too many/);
+});
+
+test("a failed test shows the time line, and the verdict names the record", async (t) => {
+  const kafka = await start({ ...options, verify: true });
+  t.after(() => kafka.stop());
+  await kafka.fault("drop", { api: "Produce", when: "after", times: 1 });
+  const failed = kafka.explain(async () => assert.equal(await write(kafka), 1));
+  await assert.rejects(failed, /Kafka time line:\n.*fault 1: drop.*\n.*shop: Produce orders-0@0/);
+  const [found] = await kafka.application();
+  assert.deepEqual([found?.kind, found?.clientId, found?.offset, found?.key], ["appended-twice", "shop", 1, "k"]);
+  assert.deepEqual((await kafka.verdict()).application, [found]);
+  assert.ok((await kafka.requests()).some((request) => request.fault === 1));
+});
+
+test("records are written and read without a client", async (t) => {
+  const kafka = await start({ topics: ["orders:2"] });
+  t.after(() => kafka.stop());
+  const [read, binary] = [kafka.records("orders", { count: 3, timeoutMs: 60_000 }), Buffer.of(255, 0)];
+  await kafka.produce("orders", binary, { partition: 1 });
+  await kafka.produce("orders", ["é", null], { partition: 1, key: "k" });
+  const found = (await read).map(({ partition, key, value }) => [partition, key?.toString(), value]);
+  assert.deepEqual(found, [[1, undefined, binary], [1, "k", Buffer.from("é")], [1, "k", null]]);
+});

@@ -1,0 +1,51 @@
+"""Runs a test of pytest once for each schedule that the broker hands out."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+import pytest
+from _pytest.runner import runtestprotocol
+
+from ._broker import Broker, _strings
+
+# Characters of a failed run's output that the broker gets.
+_OUTPUT = 8000
+
+
+class Sweep:
+    """The sweep of one test. It begins when the test's first run asks for its broker."""
+
+    def __init__(self, options: Mapping[str, object]) -> None:
+        self._options = options
+        self.broker: Broker | None = None
+        # The broker's latest answer.
+        self.step: dict[str, Any] = {}
+
+    @property
+    def done(self) -> bool:
+        return bool(self.step.get("done"))
+
+    def begin(self, broker: Broker, topics: Sequence[str]) -> None:
+        self.step = broker._call("POST", "/sweep", {**self._options, "topics": _strings(topics)})
+        self.broker = broker
+
+    def run(self, item: pytest.Item) -> None:
+        """Reports none of these runs. Fixtures of a wider scope than the function stay in place."""
+        while not self.done:
+            reports = runtestprotocol(item, log=False, nextitem=item.parent)  # type: ignore[arg-type]
+            item._report_sections.clear()
+            if not self.broker or not self.broker.running:
+                return
+            self.step = self.broker._call("POST", "/sweep/next", _outcome(reports))
+
+
+def _outcome(reports: list[pytest.TestReport]) -> dict[str, object]:
+    for report in reports:
+        if report.failed:
+            crash = getattr(report.longrepr, "reprcrash", None)
+            why = crash.message if crash else f"the {report.when} failed"
+            output = report.capstdout + report.capstderr + report.longreprtext
+            return {"failure": why[:_OUTPUT], "output": output[-_OUTPUT:]}
+    return {}

@@ -1,0 +1,98 @@
+//! Writes and reads records without a Kafka client.
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use crate::{Broker, Error, answers};
+
+/// A record of a topic.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Record {
+    /// Its partition.
+    pub partition: i32,
+    /// Its offset.
+    pub offset: i64,
+    /// Its time, in milliseconds since 1970.
+    pub timestamp: i64,
+    /// Its key, unless that is null.
+    pub key: Option<Vec<u8>>,
+    /// Its value, unless that is null.
+    pub value: Option<Vec<u8>>,
+    /// Its headers.
+    pub headers: Vec<(String, Option<Vec<u8>>)>,
+}
+
+/// A record to write. By default its key and value are null. Text converts into a record with that value.
+#[derive(Clone, Default, Debug)]
+#[must_use]
+pub struct NewRecord(Value);
+
+impl NewRecord {
+    /// Sets the value.
+    pub fn value(self, value: impl AsRef<[u8]>) -> Self {
+        self.with("value", hex(value.as_ref()))
+    }
+
+    /// Sets the key.
+    pub fn key(self, key: impl AsRef<[u8]>) -> Self {
+        self.with("key", hex(key.as_ref()))
+    }
+
+    /// Sets the partition. The default is that of the key, or else 0.
+    pub fn partition(self, partition: i32) -> Self {
+        self.with("partition", partition.into())
+    }
+
+    fn with(mut self, name: &str, value: Value) -> Self {
+        self.0[name] = value;
+        self
+    }
+}
+
+impl From<&str> for NewRecord {
+    fn from(value: &str) -> NewRecord {
+        NewRecord::default().value(value)
+    }
+}
+
+impl Broker {
+    /// Writes records, and returns when all are acknowledged. No fault on requests strikes them.
+    pub fn produce(&self, topic: &str, records: impl IntoIterator<Item = impl Into<NewRecord>>) -> Result<(), Error> {
+        let object = |record: NewRecord| if record.0.is_null() { json!({}) } else { record.0 };
+        let records: Value = records.into_iter().map(Into::into).map(object).collect();
+        self.call("POST", "/records", Some(json!({"topic": topic, "records": records})), |_| Some(()))
+    }
+
+    /// The committed records of a topic, by partition and offset, once there are at least `count`.
+    pub fn records(&self, topic: &str, count: usize, within: Duration) -> Result<Vec<Record>, Error> {
+        let topic: String = topic.bytes().map(|byte| format!("%{byte:02X}")).collect();
+        let path = format!("/records?topic={topic}&all=true&count={count}&timeout_ms={}", within.as_millis());
+        self.call("GET", &path, None, |json| answers::list(&json["records"], record))
+    }
+}
+
+fn hex(bytes: &[u8]) -> Value {
+    json!({"hex": bytes.iter().map(|byte| format!("{byte:02x}")).collect::<String>()})
+}
+
+fn record(json: &Value) -> Option<Record> {
+    let header = |header: &Value| Some((answers::text(&header["key"])?, bytes(&header["value"])));
+    Some(Record {
+        partition: json["partition"].as_i64()?.try_into().ok()?,
+        offset: json["offset"].as_i64()?,
+        timestamp: json["timestamp"].as_i64()?,
+        key: bytes(&json["key"]),
+        value: bytes(&json["value"]),
+        headers: answers::list(&json["headers"], header)?,
+    })
+}
+
+fn bytes(shown: &Value) -> Option<Vec<u8>> {
+    let text = shown["text"].as_str()?;
+    if shown["binary"] != true {
+        return Some(text.into());
+    }
+    (0..text.len()).step_by(2).map(|at| u8::from_str_radix(text.get(at..at + 2)?, 16).ok()).collect()
+}

@@ -1,0 +1,84 @@
+//! Runs a test once for each schedule that the broker hands out.
+
+use std::any::Any;
+use std::fmt::Debug;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use serde_json::{Value, json};
+
+use crate::{Broker, Builder, Error, answers};
+
+/// Characters of a failure that the broker gets.
+const OUTPUT: usize = 8000;
+
+/// What a sweep tries. The default is one fault in each run.
+#[derive(Clone, Default, Debug)]
+#[must_use]
+pub struct Sweep {
+    depth: Option<u8>,
+    all_points: bool,
+    expect: Value,
+    spare: Vec<String>,
+}
+
+impl Sweep {
+    /// Sets the number of faults in a run: 1 or 2.
+    pub fn depth(self, depth: u8) -> Self {
+        Self { depth: Some(depth), ..self }
+    }
+
+    /// Tries every fault at every request, not only at some of many alike.
+    pub fn all_points(self) -> Self {
+        Self { all_points: true, ..self }
+    }
+
+    /// Each record of this topic must occur as often as in the run without faults.
+    pub fn exactly_once(mut self, topic: &str) -> Self {
+        self.expect[topic] = "exactly-once".into();
+        self
+    }
+
+    /// Each record of this topic must occur at least as often as in the run without faults.
+    pub fn at_least_once(mut self, topic: &str) -> Self {
+        self.expect[topic] = "at-least-once".into();
+        self
+    }
+
+    /// No fault strikes clients whose ids begin like this.
+    pub fn spare(mut self, client_id: &str) -> Self {
+        self.spare.push(client_id.to_owned());
+        self
+    }
+}
+
+impl Builder {
+    /// Runs a test, and then again with each fault that Kafka could cause at each of its requests. Each run gets an empty
+    /// cluster, by default of three nodes, and must close its clients. A run fails with an error or a panic.
+    pub fn sweep<E: Debug>(
+        mut self,
+        sweep: Sweep,
+        mut test: impl FnMut(&Broker) -> Result<(), E>,
+    ) -> Result<(), Error> {
+        self.nodes.get_or_insert(3);
+        let (kafka, Sweep { depth, all_points, expect, spare }) = (self.arg("--quick-coordinators").start()?, sweep);
+        let post = |path, body| kafka.call("POST", path, Some(body), |json| Some(json.clone()));
+        let mut step =
+            post("/sweep", json!({"depth": depth, "all_points": all_points, "expect": expect, "spare": spare}))?;
+        while step["done"] == false {
+            let failure = match catch_unwind(AssertUnwindSafe(|| test(&kafka))) {
+                Ok(result) => result.err().map(|error| format!("{error:?}")),
+                Err(panic) => Some(message(&*panic).to_owned()),
+            };
+            let failure = failure.map(|why| why.chars().take(OUTPUT).collect::<String>());
+            step = post("/sweep/next", json!({"failure": failure}))?;
+        }
+        if step["ok"] != true {
+            return Err(Error::Sweep(answers::text(&step["text"]).unwrap_or_else(|| step.to_string())));
+        }
+        kafka.stop()
+    }
+}
+
+fn message(panic: &(dyn Any + Send)) -> &str {
+    panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref().copied()).unwrap_or("the test panicked")
+}
