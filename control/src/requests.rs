@@ -25,7 +25,7 @@ use crate::sweep::Run;
 use crate::{Error, NewTopic};
 pub use armed::Armed;
 use connection::Connection;
-pub(crate) use deed::{Deed, Presence, Row};
+pub(crate) use deed::{Deed, Open, Presence, Row};
 pub use fault::{Action, LONGEST_DELAY, RequestFault, Selector, When};
 use journal::Journal;
 pub use journal::{Counters, LoggedPartition, LoggedRequest, Outcome, RequestCounters, TopicCounters};

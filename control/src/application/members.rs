@@ -140,19 +140,22 @@ impl Members {
         self.members.iter().filter(|(_, heard)| heard.presence.has_vanished() && !heard.is_static)
     }
 
-    /// The groups and ids of vanished members, for which one that has joined since would wait.
+    /// The groups and ids of the members without a connection, for which others would wait.
     ///
-    /// A member whose connection a fault has closed may be back. But some clients return under a new member id, so it
-    /// counts if it has been silent for this long while its client has another member.
+    /// One that has vanished is in the way at once if a member has joined since, and after `silence` if any other is still
+    /// there. One whose connection a fault has closed may be back. But some clients return under a new member id, so it
+    /// counts after `silence` if another member with its client id has joined since.
     pub fn in_the_way(&self, silence: Duration) -> Vec<(String, String)> {
-        let is_replaced = |group: &String, heard: &Heard| {
-            heard.presence.is_closed() && heard.at.elapsed() >= silence && self.ids_of(group, &heard.client).len() > 1
+        let is_in_the_way = |group: &String, heard: &Heard| {
+            let has_vanished = heard.presence.has_vanished();
+            let is_overtaken = self.joined.get(group).is_some_and(|at| *at > heard.at);
+            let replaces = |other: &Heard| is_overtaken && other.client == heard.client;
+            let waits = |other: &Heard| !other.presence.is_closed() && (has_vanished || replaces(other));
+            (has_vanished && is_overtaken)
+                || (heard.at.elapsed() >= silence && self.of_group(group).any(|(_, other)| waits(other)))
         };
-        let is_gone =
-            |group, heard: &Heard| !heard.is_static && (heard.presence.has_vanished() || is_replaced(group, heard));
-        let is_awaited = |group: &String, heard: &Heard| self.joined.get(group).is_some_and(|at| *at > heard.at);
-        let gone = self.members.iter().filter(|((group, _), heard)| is_awaited(group, heard) && is_gone(group, heard));
-        gone.map(|(key, _)| key.clone()).collect()
+        let closed = self.members.iter().filter(|(_, heard)| heard.presence.is_closed() && !heard.is_static);
+        closed.filter(|((group, _), heard)| is_in_the_way(group, heard)).map(|(key, _)| key.clone()).collect()
     }
 
     fn open(&self) -> impl Iterator<Item = (&String, &Transaction)> {
@@ -191,5 +194,28 @@ impl Members {
             Finding::new(Mishap::VanishedMember, &heard.client, &why)
         });
         open.take(LISTED).chain(vanished.take(LISTED))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::requests::Open;
+
+    #[test]
+    fn a_member_that_vanishes_after_its_successor_has_joined_is_in_the_way() {
+        let (mut members, [old, new]) = (Members::default(), [Open::default(), Open::default()]);
+        members.joined.insert("g".into(), Instant::now());
+        for (id, open) in [("old", &old), ("new", &new)] {
+            let (client, presence) = (id.to_owned(), open.0.clone());
+            let heard = Heard { client, presence, at: Instant::now(), is_static: false, is_classic: true };
+            members.members.insert(("g".into(), id.into()), heard);
+        }
+        assert_eq!(members.in_the_way(Duration::ZERO), []);
+        drop(old);
+        assert_eq!(members.in_the_way(Duration::MAX), []);
+        assert_eq!(members.in_the_way(Duration::ZERO), [("g".into(), "old".into())]);
+        drop(new);
+        assert_eq!(members.in_the_way(Duration::ZERO), []);
     }
 }

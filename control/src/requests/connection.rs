@@ -12,10 +12,9 @@ use parking_lot::Mutex;
 use tokio::time::Instant;
 
 use super::armed::{Armed, Claim};
-use super::deed::Open;
 use super::failure::Failures;
 use super::record::Record;
-use super::{Action, CONTROL_CLIENT, Outcome, Requests, SWEEP_FAULT, When};
+use super::{Action, CONTROL_CLIENT, Open, Outcome, Requests, SWEEP_FAULT, When};
 use crate::sweep::Strike;
 
 /// A client's connection to a node.

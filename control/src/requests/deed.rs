@@ -59,7 +59,7 @@ pub(crate) struct Presence(Arc<[AtomicBool; 2]>);
 
 /// Marks its [`Presence`] as closed when it is dropped.
 #[derive(Default)]
-pub(super) struct Open(pub Presence);
+pub(crate) struct Open(pub Presence);
 
 impl Drop for Open {
     fn drop(&mut self) {
