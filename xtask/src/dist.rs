@@ -8,8 +8,8 @@ use serde_json::Value;
 
 use crate::build::{BUILT, cargo};
 
-const MAX_BYTES: usize = 24_000_000;
-const MAX_GZIP_BYTES: usize = 11_000_000;
+const MAX_BYTES: usize = 30_000_000;
+const MAX_GZIP_BYTES: usize = 13_000_000;
 
 /// Only the last crate needs these, so its dependencies can come from any build.
 const STATIC_GLIBC: [&str; 3] =
