@@ -19,7 +19,7 @@ use crate::controller::ControllerNode;
 use crate::error::StartError;
 use crate::host::{self, Groups, Transactions};
 use crate::metadata::{ControllerLink, Metadata, Registration, Signals};
-use crate::net::tap::Tap;
+use crate::net::tap::{Step, Tap};
 use crate::net::{
     Answer, BoundListener, Limits, OpenListener, OpenListeners, RequestContext, Service, follow_limits, serve,
 };
@@ -65,7 +65,17 @@ impl Node {
         Node::start_on(listeners, config, sink, UnderTest::default()).await
     }
 
-    pub(crate) async fn start_on(
+    /// Starts a node on open listeners. Without the box, each crate that starts one would compile the whole server again.
+    pub(crate) fn start_on(
+        listeners: OpenListeners,
+        config: Config,
+        sink: Arc<TraceSink>,
+        test: UnderTest,
+    ) -> Step<'static, Result<Node, StartError>> {
+        Box::pin(Node::assemble(listeners, config, sink, test))
+    }
+
+    async fn assemble(
         listeners: OpenListeners,
         config: Config,
         sink: Arc<TraceSink>,
@@ -188,8 +198,12 @@ impl Node {
         &self.listener
     }
 
-    /// Passes a request to the broker without a connection.
-    pub(crate) async fn ask(&self, version: i16, request: RequestKind) -> Option<ResponseKind> {
+    /// Passes a request to the broker without a connection. Boxed for the same reason as [`Node::start_on`].
+    pub(crate) fn ask(&self, version: i16, request: RequestKind) -> Step<'_, Option<ResponseKind>> {
+        Box::pin(self.answer(version, request))
+    }
+
+    async fn answer(&self, version: i16, request: RequestKind) -> Option<ResponseKind> {
         let key = request.api_key();
         let context = RequestContext::local(self.listener.clone(), "bellwether-control", key, version);
         let pieces = match self.broker.as_ref()?.call(context, request).await {
