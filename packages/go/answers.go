@@ -34,6 +34,20 @@ type Mishap struct {
 	Why       string `json:"why"`
 }
 
+// ACL is an ACL that a principal has needed.
+type ACL struct {
+	Principal    string `json:"principal"`
+	ResourceType string `json:"resource_type"`
+	Name         string `json:"name"`
+	Operation    string `json:"operation"`
+	// API is that of a request that needed it.
+	API string `json:"api"`
+	// Denied counts how often it was denied.
+	Denied int `json:"denied"`
+	// Options are those of kafka-acls.sh that add it.
+	Options string `json:"options"`
+}
+
 // Finding is a promise that was broken or never made. `bellwether spec ID` explains it.
 type Finding struct {
 	ID    string `json:"id"`

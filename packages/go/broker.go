@@ -35,6 +35,14 @@ type Options struct {
 	Configs map[string]string
 	// Verify checks the broker's promises. Reset and Stop then return a [VerdictError] if the verdict is bad.
 	Verify bool
+	// TLS serves TLS, with certificates in a temporary directory.
+	TLS bool
+	// Certificates is a directory to use instead, and implies TLS. Its files are created if necessary, and stay.
+	Certificates string
+	// SASL demands a login with this mechanism: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER.
+	SASL string
+	// Users can log in. The first is the one in [Broker.ClientConfig].
+	Users []User
 	// Proxy is the address of another Kafka. If it is set, a proxy in front of it starts instead of a broker.
 	Proxy string
 	// Args are further command-line arguments.
@@ -46,10 +54,11 @@ type Options struct {
 
 // Broker is a cluster in a child process. Goroutines may share it.
 type Broker struct {
-	child  *child
-	verify bool
-	stop   sync.Once
-	turn   sync.Mutex
+	child    *child
+	security *security
+	verify   bool
+	stop     sync.Once
+	turn     sync.Mutex
 	// test gets the warnings. It is nil outside of New and For.
 	test         atomic.Pointer[testing.TB]
 	hasFaults    atomic.Bool
@@ -74,11 +83,16 @@ func start(ctx context.Context, options Options, test *testing.TB) (*Broker, err
 	if err != nil {
 		return nil, err
 	}
-	child, err := startChild(ctx, binary, options.arguments())
+	security, err := newSecurity(options)
 	if err != nil {
 		return nil, err
 	}
-	broker := &Broker{child: child, verify: options.Verify}
+	child, err := startChild(ctx, binary, append(options.arguments(), security.arguments(options.Proxy != "")...))
+	if err != nil {
+		security.close()
+		return nil, err
+	}
+	broker := &Broker{child: child, security: security, verify: options.Verify}
 	broker.test.Store(test)
 	broker.warn(child.warnings)
 	return broker, nil
@@ -154,6 +168,16 @@ func (b *Broker) Application(ctx context.Context) ([]Mishap, error) {
 	return answer.Application, err
 }
 
+// ACLs lists the least ACLs that each principal has needed since the start or the last reset.
+func (b *Broker) ACLs(ctx context.Context) ([]ACL, error) {
+	answer, err := call[struct {
+		ACLs []ACL
+		warned
+	}](ctx, b, http.MethodGet, "/acls", nil)
+	b.warn(answer.Warnings)
+	return answer.ACLs, err
+}
+
 // Verdict judges the time since the start or the last reset. It needs Options.Verify.
 func (b *Broker) Verdict(ctx context.Context) (Verdict, error) {
 	answer, err := call[struct {
@@ -178,6 +202,7 @@ func (b *Broker) Stop() (err error) {
 			_ = b.do(context.Background(), http.MethodGet, "/warnings", nil)
 		}
 		b.child.stop()
+		b.security.close()
 	})
 	return err
 }
@@ -256,6 +281,9 @@ func call[Answer any](ctx context.Context, b *Broker, method, path string, body 
 		return answer, err
 	}
 	request.Header.Set("Content-Type", "application/json")
+	if b.child.token != "" {
+		request.Header.Set("Authorization", "Bearer "+b.child.token)
+	}
 	response, err := client.Do(request)
 	if err != nil {
 		return answer, fmt.Errorf("the broker did not answer: %w\n%s", err, b.Log())

@@ -19,6 +19,7 @@ const (
 	logBytes     = 64 * 1024
 
 	warningPrefix = " WARN "
+	tokenVariable = "BELLWETHER_CONTROL_TOKEN"
 )
 
 var readyLine = regexp.MustCompile(`^ready bootstrap=(\S+) .*control=(\S+)`)
@@ -31,10 +32,15 @@ type child struct {
 	stdin            io.Closer
 	ended            chan struct{}
 	log              tail
+	// token is the control token. The child keeps the one that it inherits, even if the variable changes.
+	token string
 }
 
 func startChild(ctx context.Context, binary string, args []string) (*child, error) {
-	c := &child{ended: make(chan struct{})}
+	c := &child{ended: make(chan struct{}), token: strings.TrimSpace(os.Getenv(tokenVariable))}
+	if strings.ContainsFunc(c.token, func(r rune) bool { return r < ' ' || r > '~' }) {
+		return nil, fmt.Errorf("%s must be printable ASCII", tokenVariable)
+	}
 	command := exec.Command(binary, args...)
 	command.Stderr, command.WaitDelay = &c.log, stopTimeout
 	stdout, err := command.StdoutPipe()

@@ -51,6 +51,12 @@ func Hang() Fault { return kind("hang") }
 // Count only counts requests.
 func Count() Fault { return kind("count") }
 
+// ExpireCredential ends the SASL sessions of a user or of all, and refuses new logins.
+func ExpireCredential() Fault { return kind("expire-credential") }
+
+// WithdrawPermission denies requests, as a missing ACL does.
+func WithdrawPermission() Fault { return kind("withdraw-permission") }
+
 // Elect elects a leader, by default another replica of partition 0.
 func Elect(topic string) Fault { return kind("elect").With("topic", topic) }
 
@@ -86,6 +92,12 @@ func (f Fault) ClientID(id string) Fault { return f.With("client_id", id) }
 
 // Member chooses a group member by its id.
 func (f Fault) Member(id string) Fault { return f.With("member", id) }
+
+// User chooses the user who loses a credential or a permission.
+func (f Fault) User(name string) Fault { return f.With("user", name) }
+
+// Operation chooses the operation to deny, such as Write.
+func (f Fault) Operation(operation string) Fault { return f.With("operation", operation) }
 
 // Times strikes this often, instead of at every match.
 func (f Fault) Times(times int) Fault { return f.With("times", times) }

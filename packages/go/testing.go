@@ -53,6 +53,22 @@ func (b *Broker) explain(t testing.TB) {
 	}
 }
 
+// ClientConfig calls [Broker.ClientConfig].
+func (b *TestBroker) ClientConfig() ClientConfig {
+	b.t.Helper()
+	answer, err := b.Broker.ClientConfig()
+	b.must(err)
+	return answer
+}
+
+// ClientConfigFor calls [Broker.ClientConfigFor].
+func (b *TestBroker) ClientConfigFor(user string) ClientConfig {
+	b.t.Helper()
+	answer, err := b.Broker.ClientConfigFor(user)
+	b.must(err)
+	return answer
+}
+
 // Fault calls [Broker.Fault].
 func (b *TestBroker) Fault(fault Fault) Injected {
 	b.t.Helper()
@@ -135,6 +151,14 @@ func (b *TestBroker) Timeline() []string {
 func (b *TestBroker) Application() []Mishap {
 	b.t.Helper()
 	answer, err := b.Broker.Application(context.Background())
+	b.must(err)
+	return answer
+}
+
+// ACLs calls [Broker.ACLs].
+func (b *TestBroker) ACLs() []ACL {
+	b.t.Helper()
+	answer, err := b.Broker.ACLs(context.Background())
 	b.must(err)
 	return answer
 }

@@ -1,6 +1,6 @@
 // Turns the broker's JSON into what the calls return.
 
-import type { KafkaRecord, Mishap } from "./types.js";
+import type { Acl, KafkaRecord, Mishap } from "./types.js";
 
 type Shown = { text: string; binary: boolean } | null;
 
@@ -12,6 +12,12 @@ export interface ShownRecord extends Pick<KafkaRecord, "partition" | "offset" | 
 
 export interface ShownMishaps {
   application?: (Omit<Mishap, "clientId"> & { client_id: string })[];
+}
+
+export type ShownAcl = Omit<Acl, "resourceType"> & { resource_type: string };
+
+export function parseAcl({ resource_type: resourceType, ...rest }: ShownAcl): Acl {
+  return { ...rest, resourceType };
 }
 
 export function parseRecord({ partition, offset, timestamp, key, value, headers }: ShownRecord): KafkaRecord {

@@ -5,10 +5,24 @@
 import { Agent, type IncomingMessage, request } from "node:http";
 import { text } from "node:stream/consumers";
 
-import { parseMishaps, parseRecord, type ShownMishaps, type ShownRecord } from "./answers.js";
+import { parseAcl, parseMishaps, parseRecord, type ShownAcl, type ShownMishaps, type ShownRecord } from "./answers.js";
 import { Child } from "./child.js";
 import { BellwetherError, ControlError, VerdictError, warn } from "./errors.js";
-import type { Conditions, Data, Fault, Faults, KafkaRecord, Mishap, Options, TopicOptions, Verdict } from "./types.js";
+import { Security } from "./security.js";
+import type {
+  Acl,
+  Conditions,
+  Data,
+  Fault,
+  Faults,
+  KafkaJSConfig,
+  KafkaRecord,
+  LibrdkafkaConfig,
+  Mishap,
+  Options,
+  TopicOptions,
+  Verdict,
+} from "./types.js";
 
 /** The broker limits each call itself. This limit is for a process that is frozen. */
 const ANSWER_MS = 120_000;
@@ -21,10 +35,12 @@ interface Warned {
 
 /** Starts a broker on free ports, and resolves when clients can connect. */
 export async function start(options: Options = {}): Promise<Broker> {
-  const { nodes = 1, topics = [], configs = {}, verify = false, proxy, args = [], binary, ...rest } = options;
+  const { nodes = 1, topics = [], configs = {}, verify = false, proxy, args = [], binary, ...others } = options;
+  const { tls, sasl, users, ...rest } = others;
   const [unknown] = Object.keys(rest);
   if (unknown) {
-    throw new TypeError(`unknown option '${unknown}': expected nodes, topics, configs, verify, proxy, args or binary`);
+    const known = "nodes, topics, configs, verify, tls, sasl, users, proxy, args or binary";
+    throw new TypeError(`unknown option '${unknown}': expected ${known}`);
   }
   const command = proxy === undefined ? ["broker"] : ["proxy", `--bootstrap=${proxy}`];
   command.push("--embedded");
@@ -32,8 +48,14 @@ export async function start(options: Options = {}): Promise<Broker> {
   if (verify) command.push("--verify");
   command.push(...topics.map((topic) => `--topic=${topic}`));
   command.push(...Object.entries(configs).map(([name, value]) => `-c${name}=${value}`));
-  const child = new Child(binary, [...command, ...args]);
-  return new Broker(child, await child.ready(), verify);
+  const security = new Security(tls, sasl, users);
+  try {
+    const child = new Child(binary, [...command, ...security.arguments(proxy !== undefined), ...args]);
+    return new Broker(child, await child.ready(), security, verify);
+  } catch (error) {
+    security.close();
+    throw error;
+  }
 }
 
 /** A cluster in a child process. Calls may overlap, and `await using` stops it. */
@@ -46,19 +68,34 @@ export class Broker {
   readonly control: string;
   /** The id of the child process. */
   readonly pid: number;
+  /** With `tls`, the directory of ca.pem, and of client.pem and client-key.pem. */
+  readonly certificates: string | undefined;
   readonly #child: Child;
+  readonly #security: Security;
   readonly #warnedFaults = new Set<string>();
   #hasFaults = false;
   #verify: boolean;
 
   /** @internal */
-  constructor(child: Child, ready: Pick<Broker, "address" | "control" | "pid">, verify: boolean) {
+  constructor(child: Child, ready: Pick<Broker, "address" | "control" | "pid">, security: Security, verify: boolean) {
     this.address = ready.address;
     this.brokers = ready.address.split(",");
     this.control = ready.control;
     this.pid = ready.pid;
+    this.certificates = security.certificates;
     this.#child = child;
+    this.#security = security;
     this.#verify = verify;
+  }
+
+  /** Returns KafkaJS's settings for the address, TLS and the login of a user, by default the first. */
+  kafkaJSConfig(user?: string): KafkaJSConfig {
+    return { brokers: [...this.brokers], ...this.#security.forKafkaJS(user) };
+  }
+
+  /** Returns the same settings for clients that are built on librdkafka. */
+  librdkafkaConfig(user?: string): LibrdkafkaConfig {
+    return { "bootstrap.servers": this.address, ...this.#security.forLibrdkafka(user) };
   }
 
   /** Injects a fault, and resolves when it is in effect. */
@@ -136,6 +173,13 @@ export class Broker {
     return parseMishaps(await this.#call("GET", "/application"));
   }
 
+  /** Lists the least ACLs that each principal has needed since the start or the last reset. */
+  async acls(): Promise<Acl[]> {
+    const answer = await this.#call<{ acls: ShownAcl[] } & Warned>("GET", "/acls");
+    this.#warn(answer);
+    return answer.acls.map(parseAcl);
+  }
+
   /** @internal */
   post<Answer>(path: string, body: object): Promise<Answer> {
     return this.#call("POST", path, body);
@@ -184,6 +228,7 @@ export class Broker {
       // A broker that has ended has no faults.
       if (this.#hasFaults) this.#warn(await this.#call<Warned>("GET", "/warnings").catch(() => ({})));
       await this.#child.stop();
+      this.#security.close();
     }
   }
 
@@ -213,7 +258,8 @@ export class Broker {
     const { timeoutMs = waitMs }: { timeoutMs?: number } = body ?? {};
     // The broker explains what is wrong with any other value.
     const ms = Number.isInteger(timeoutMs) && timeoutMs > 0 && timeoutMs < 2 ** 30 ? timeoutMs : 0;
-    const headers = { "Content-Type": "application/json" };
+    const { token } = this.#child;
+    const headers = { "Content-Type": "application/json", ...(token && { Authorization: `Bearer ${token}` }) };
     const options = { method, agent, headers, signal: AbortSignal.timeout(ANSWER_MS + ms) };
     let response, answer;
     try {

@@ -3,6 +3,8 @@
 /** Configurations, by Kafka's names. */
 export type Configs = Record<string, string | number | boolean>;
 
+export type Mechanism = "PLAIN" | "SCRAM-SHA-256" | "SCRAM-SHA-512" | "OAUTHBEARER";
+
 export interface Options {
   /** The size of the cluster, by default 1. Several nodes replicate their topics and fail over quickly. */
   nodes?: number;
@@ -12,6 +14,12 @@ export interface Options {
   configs?: Configs;
   /** Checks the broker's promises. `reset` and `stop` then throw a VerdictError if the verdict is bad. */
   verify?: boolean;
+  /** Serves TLS. The certificates are in this directory, or with `true` in a temporary one. */
+  tls?: boolean | string;
+  /** Demands a login with this mechanism. */
+  sasl?: Mechanism;
+  /** Passwords by user name. */
+  users?: Readonly<Record<string, string>>;
   /** The address of another Kafka. Starts a proxy in front of it instead of a broker. */
   proxy?: string;
   /** Further command-line arguments. */
@@ -31,6 +39,29 @@ export interface SweepOptions extends Options {
   expect?: Record<string, "exactly-once" | "at-least-once">;
   /** No fault strikes clients whose ids begin like this. */
   spare?: readonly string[];
+}
+
+/** Settings for `new Kafka(…)` of KafkaJS. */
+export interface KafkaJSConfig {
+  brokers: string[];
+  ssl?: { ca: string[] };
+  sasl?:
+    | { mechanism: "plain"; username: string; password: string }
+    | { mechanism: "scram-sha-256"; username: string; password: string }
+    | { mechanism: "scram-sha-512"; username: string; password: string }
+    | { mechanism: "oauthbearer"; oauthBearerProvider: () => Promise<{ value: string }> };
+}
+
+/** Settings for node-rdkafka and Confluent's client. */
+export interface LibrdkafkaConfig {
+  "bootstrap.servers": string;
+  "security.protocol"?: "ssl" | "sasl_plaintext" | "sasl_ssl";
+  "ssl.ca.location"?: string;
+  "sasl.mechanism"?: string;
+  "sasl.username"?: string;
+  "sasl.password"?: string;
+  "enable.sasl.oauthbearer.unsecure.jwt"?: boolean;
+  "sasl.oauthbearer.config"?: string;
 }
 
 export interface TopicOptions {
@@ -73,6 +104,21 @@ export interface TimedRequestFault extends RequestFault {
   when?: "before" | "after";
 }
 
+export interface UserFault {
+  /** By default it strikes all clients. */
+  user?: string;
+  /** Ends the fault after this time. */
+  forMs?: number;
+}
+
+/** Chooses at most one resource, and an operation. By default it denies all. */
+export interface PermissionFault extends UserFault {
+  topic?: string;
+  group?: string;
+  transactionalId?: string;
+  operation?: "Read" | "Write" | "Create" | "Delete" | "Alter" | "Describe" | "DescribeConfigs" | "AlterConfigs";
+}
+
 /** The kinds of faults, with their fields. */
 export interface Faults {
   stop: NodeFault;
@@ -89,6 +135,8 @@ export interface Faults {
   drop: TimedRequestFault;
   hang: TimedRequestFault;
   count: RequestFault;
+  "expire-credential": UserFault;
+  "withdraw-permission": PermissionFault;
   elect: { topic: string; partition?: number; leader?: number; unclean?: boolean };
   "move-coordinator": ({ group: string } | { transactionalId: string }) & { to?: number };
   "end-session": { group: string; member?: string; clientId?: string } | { node: number };
@@ -114,6 +162,20 @@ export interface Fault {
   node?: number;
   struck: number;
   active: boolean;
+}
+
+/** An ACL that a principal has needed. */
+export interface Acl {
+  principal: string;
+  resourceType: string;
+  name: string;
+  operation: string;
+  /** The API of a request that needed it. */
+  api: string;
+  /** How often it was denied. */
+  denied: number;
+  /** The options of kafka-acls.sh that add it. */
+  options: string;
 }
 
 /** A key or a value to write. Text is written as UTF-8. */

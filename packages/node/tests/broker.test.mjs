@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import process, { env, execPath } from "node:process";
 import { setImmediate } from "node:timers/promises";
 import { test } from "node:test";
+import { inspect } from "node:util";
 import { start, StartError } from "bellwether";
 import kafkajs from "kafkajs";
 
@@ -122,4 +124,49 @@ test("the command is installed", async () => {
 
 test("a forgotten broker does not keep Node.js running", () => {
   execFileSync(execPath, ["-e", "require('bellwether').start()"], { timeout: timeoutMs });
+});
+
+for (const sasl of /** @type {const} */ (["SCRAM-SHA-512", "OAUTHBEARER"])) {
+  test(`a client logs in over TLS with ${sasl}`, async (t) => {
+    const kafka = await start({ topics: ["orders"], tls: true, sasl, users: { admin: "secret", app: 'se"cret: 2' } });
+    const logLevel = kafkajs.logLevel.NOTHING;
+    const producer = new kafkajs.Kafka({ ...kafka.kafkaJSConfig("app"), connectionTimeout: timeoutMs, logLevel }).producer();
+    t.after(() => producer.disconnect().finally(() => kafka.stop()));
+    const send = () => producer.send({ topic: "orders", messages: [{ value: "one" }] });
+
+    await producer.connect();
+    await send();
+    const acl = (await kafka.acls()).find(({ operation }) => operation === "Write");
+    assert.deepEqual([acl?.principal, acl?.resourceType, acl?.name], ["User:app", "Topic", "orders"]);
+    await kafka.fault("withdraw-permission", { user: "app", topic: "orders", operation: "Write" });
+    await assert.rejects(send, { type: "TOPIC_AUTHORIZATION_FAILED" });
+    assert.doesNotMatch(inspect(kafka, { showHidden: true, depth: null }), /secret/);
+  });
+}
+
+test("the settings for librdkafka have the first user and certificates that end with the broker", async () => {
+  const kafka = await start({ tls: true, sasl: "PLAIN", users: { app: "one", other: "two" } });
+  assert.deepEqual(kafka.librdkafkaConfig(), {
+    "bootstrap.servers": kafka.address,
+    "security.protocol": "sasl_ssl",
+    "ssl.ca.location": `${kafka.certificates}/ca.pem`,
+    "sasl.mechanism": "PLAIN",
+    "sasl.username": "app",
+    "sasl.password": "one",
+  });
+  assert.throws(() => kafka.librdkafkaConfig("nobody"), /no user 'nobody'/);
+  await kafka.stop();
+  assert.equal(existsSync(String(kafka.certificates)), false);
+});
+
+test("calls carry the control token", async (t) => {
+  t.after(() => delete env.BELLWETHER_CONTROL_TOKEN);
+  env.BELLWETHER_CONTROL_TOKEN = " secret\n";
+  const kafka = await start();
+  assert.deepEqual(await kafka.faults(), []);
+  assert.equal((await globalThis.fetch(`http://${kafka.control}/faults`)).status, 401);
+  assert.deepEqual(kafka.kafkaJSConfig(), { brokers: kafka.brokers });
+  await kafka.stop();
+  env.BELLWETHER_CONTROL_TOKEN = "sec\nret";
+  await assert.rejects(start(), { message: "BELLWETHER_CONTROL_TOKEN must be printable ASCII" });
 });

@@ -23,6 +23,8 @@ pub enum Error {
     Verdict(Verdict),
     /// A sweep found a failure, or could not run. The text is its report.
     Sweep(String),
+    /// A client's settings need a user that the builder lacks: the one with this name, or any.
+    UnknownUser(Option<String>),
 }
 
 /// A fault at the time of the call that returned it.
@@ -81,6 +83,26 @@ pub struct Mishap {
     pub why: String,
 }
 
+/// An ACL that a principal has needed.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Acl {
+    /// The principal, such as "User:app".
+    pub principal: String,
+    /// The type of the resource, such as "Topic".
+    pub resource_type: String,
+    /// The name of the resource.
+    pub name: String,
+    /// The operation, such as "Write".
+    pub operation: String,
+    /// The API of a request that needed it.
+    pub api: String,
+    /// How often it was denied.
+    pub denied: u64,
+    /// The options of `kafka-acls.sh` that add it.
+    pub options: String,
+}
+
 /// A promise that was broken or never made.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -110,6 +132,8 @@ impl fmt::Display for Error {
         match self {
             Error::Start(message) | Error::NoAnswer(message) | Error::Control { message, .. } => f.write_str(message),
             Error::Sweep(report) => f.write_str(report),
+            Error::UnknownUser(Some(name)) => write!(f, "the options have no user '{name}'"),
+            Error::UnknownUser(None) => f.write_str("the options have no user"),
             Error::Verdict(verdict) => {
                 f.write_str(&verdict.summary)?;
                 verdict.violations.iter().try_for_each(|violation| write!(f, "\n{}", violation.why))
@@ -158,6 +182,18 @@ pub(crate) fn mishap(json: &Value) -> Option<Mishap> {
         offset: json["offset"].as_i64(),
         key: text(&json["key"]),
         why: text(&json["why"])?,
+    })
+}
+
+pub(crate) fn acl(json: &Value) -> Option<Acl> {
+    Some(Acl {
+        principal: text(&json["principal"])?,
+        resource_type: text(&json["resource_type"])?,
+        name: text(&json["name"])?,
+        operation: text(&json["operation"])?,
+        api: text(&json["api"])?,
+        denied: json["denied"].as_u64()?,
+        options: text(&json["options"])?,
     })
 }
 

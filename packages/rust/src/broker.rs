@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt;
 use std::future::poll_fn;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError, mpsc};
@@ -13,7 +13,8 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use crate::child::{Child, default_binary, warn};
-use crate::{Error, Fault, Injected, Mishap, Topic, Until, Verdict, answers};
+use crate::security::{self, Directory, Security, User};
+use crate::{Acl, Error, Fault, Injected, Mishap, Topic, Until, Verdict, answers};
 
 /// The broker limits each call itself. This limit is for a process that is frozen.
 const ANSWER_WITHIN: Duration = Duration::from_secs(120);
@@ -21,6 +22,8 @@ const ANSWER_WITHIN: Duration = Duration::from_secs(120);
 /// A Kafka cluster in a child process. Threads may share it. Dropping it stops it.
 pub struct Broker {
     child: Child,
+    /// After the child, so that the certificates outlive it.
+    security: Security,
     verify: bool,
     has_faults: AtomicBool,
     has_timed_out: AtomicBool,
@@ -34,6 +37,7 @@ pub struct Broker {
 pub struct Builder {
     pub(crate) nodes: Option<u16>,
     verify: bool,
+    security: security::Options,
     proxy: Option<String>,
     args: Vec<String>,
     binary: Option<PathBuf>,
@@ -58,6 +62,30 @@ impl Builder {
     /// Checks the broker's promises. If the verdict is bad, a reset or a stop then fails, and a drop panics.
     pub fn verify(self) -> Self {
         Self { verify: true, ..self }
+    }
+
+    /// Serves TLS, with certificates in a temporary directory.
+    pub fn tls(mut self) -> Self {
+        self.security.tls.get_or_insert(Directory::Temporary);
+        self
+    }
+
+    /// Serves TLS, with the certificates in this directory. They are created if necessary, and stay.
+    pub fn certificates(mut self, directory: impl Into<PathBuf>) -> Self {
+        self.security.tls = Some(Directory::Given(directory.into()));
+        self
+    }
+
+    /// Demands a login with this mechanism: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER.
+    pub fn sasl(mut self, mechanism: &str) -> Self {
+        self.security.sasl = Some(mechanism.to_owned());
+        self
+    }
+
+    /// Adds a user. The first is the one in [`Broker::client_config`].
+    pub fn user(mut self, name: &str, password: &str) -> Self {
+        self.security.users.push(User { name: name.to_owned(), password: password.to_owned() });
+        self
     }
 
     /// Starts a proxy in front of the Kafka at this address, instead of a broker.
@@ -88,9 +116,11 @@ impl Builder {
             command.arg(format!("--nodes={nodes}")).arg("--test-cluster");
         }
         command.args(self.verify.then_some("--verify")).args(&self.args);
+        let security = Security::new(&self.security)?;
+        command.args(security.arguments(self.proxy.is_some()));
         let child = Child::start(command)?;
         let (has_faults, has_timed_out, warned_faults) = Default::default();
-        Ok(Broker { child, verify: self.verify, has_faults, has_timed_out, warned_faults })
+        Ok(Broker { child, security, verify: self.verify, has_faults, has_timed_out, warned_faults })
     }
 }
 
@@ -108,6 +138,22 @@ impl Broker {
     /// The value for bootstrap.servers.
     pub fn address(&self) -> &str {
         &self.child.address
+    }
+
+    /// The settings of librdkafka for the address, TLS and the login of the first user. Collect them into the
+    /// `ClientConfig` of the crate rdkafka.
+    pub fn client_config(&self) -> Result<Vec<(String, String)>, Error> {
+        self.security.client_config(self.address(), None)
+    }
+
+    /// Like [`Broker::client_config`], for the user with this name.
+    pub fn client_config_for(&self, user: &str) -> Result<Vec<(String, String)>, Error> {
+        self.security.client_config(self.address(), Some(user))
+    }
+
+    /// With TLS, the directory of ca.pem, and of client.pem and client-key.pem.
+    pub fn certificates(&self) -> Option<&Path> {
+        self.security.certificates.as_deref()
     }
 
     /// The control address, HOST:PORT, for a browser or `bellwether fault`.
@@ -148,8 +194,8 @@ impl Broker {
 
     /// Like [`Broker::wait`], but the runtime's other tasks go on meanwhile.
     pub async fn wait_async(&self, until: Until) -> Result<(), Error> {
-        let control = self.control().to_owned();
-        let answer = in_thread(move || exchange(&control, "POST", "/wait", Some(until.0))).await;
+        let (control, token) = (self.control().to_owned(), self.child.token.clone());
+        let answer = in_thread(move || exchange(&control, token.as_deref(), "POST", "/wait", Some(until.0))).await;
         self.read("POST", "/wait", answer, |json| self.warn(json))
     }
 
@@ -166,6 +212,11 @@ impl Broker {
     /// What has gone wrong for the clients. Needs [`Builder::verify`] or [`Builder::proxy`].
     pub fn application(&self) -> Result<Vec<Mishap>, Error> {
         self.call("GET", "/application", None, |json| answers::list(&json["application"], answers::mishap))
+    }
+
+    /// The least ACLs that each principal has needed since the start or the last reset.
+    pub fn acls(&self) -> Result<Vec<Acl>, Error> {
+        self.call("GET", "/acls", None, |json| self.warn(json).and(answers::list(&json["acls"], answers::acl)))
     }
 
     /// Creates a topic, and returns when it is usable.
@@ -229,7 +280,7 @@ impl Broker {
         body: Option<Value>,
         read: impl FnOnce(&Value) -> Option<T>,
     ) -> Result<T, Error> {
-        self.read(method, path, exchange(self.control(), method, path, body), read)
+        self.read(method, path, exchange(self.control(), self.child.token.as_deref(), method, path, body), read)
     }
 
     fn read<T>(
@@ -251,13 +302,22 @@ impl Broker {
 }
 
 /// Each call has its own connection, so a wait blocks no other thread.
-fn exchange(control: &str, method: &str, path: &str, body: Option<Value>) -> Result<(u16, String), ureq::Error> {
+fn exchange(
+    control: &str,
+    token: Option<&str>,
+    method: &str,
+    path: &str,
+    body: Option<Value>,
+) -> Result<(u16, String), ureq::Error> {
     let in_query = path.rsplit_once("&timeout_ms=").and_then(|(_, ms)| ms.parse().ok());
     let wait =
         Duration::from_millis(body.as_ref().and_then(|body| body["timeout_ms"].as_u64()).or(in_query).unwrap_or(0));
     let config = ureq::Agent::config_builder().proxy(None).http_status_as_error(false);
     let agent = config.timeout_global(Some(ANSWER_WITHIN + wait)).build().new_agent();
-    let request = ureq::http::Request::builder().method(method).uri(format!("http://{control}{path}"));
+    let mut request = ureq::http::Request::builder().method(method).uri(format!("http://{control}{path}"));
+    if let Some(token) = token {
+        request = request.header("Authorization", format!("Bearer {token}"));
+    }
     let mut response = match body {
         Some(body) => agent.run(request.header("Content-Type", "application/json").body(body.to_string())?),
         None => agent.run(request.body(())?),

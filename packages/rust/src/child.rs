@@ -13,11 +13,14 @@ use crate::Error;
 const START_WITHIN: Duration = Duration::from_secs(60);
 const STOP_WITHIN: Duration = Duration::from_secs(10);
 const LOG_BYTES: usize = 64 * 1024;
+const TOKEN_VARIABLE: &str = "BELLWETHER_CONTROL_TOKEN";
 
 /// A broker that ends when its standard input closes, and therefore with this process.
 pub(crate) struct Child {
     pub(crate) address: String,
     pub(crate) control: String,
+    /// The control token. The child keeps the one that it inherits, even if the variable changes.
+    pub(crate) token: Option<String>,
     pub(crate) log: Log,
     process: process::Child,
     /// Receives once the log has ended. The lock only lets threads share the broker.
@@ -41,6 +44,7 @@ pub(crate) fn default_binary() -> PathBuf {
 impl Child {
     /// Returns when the broker is ready.
     pub(crate) fn start(mut command: Command) -> Result<Child, Error> {
+        let token = control_token()?;
         let program = command.get_program().display().to_string();
         let spawned = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
         let mut process =
@@ -54,8 +58,8 @@ impl Child {
         warnings.iter().for_each(|warning| warn(warning));
         let field = |name| line.split(' ').find_map(|word| word.strip_prefix(name)).unwrap_or_default().to_owned();
 
-        let child =
-            Child { address: field("bootstrap="), control: field("control="), log: log.clone(), process, ended };
+        let (address, control) = (field("bootstrap="), field("control="));
+        let child = Child { address, control, token, log: log.clone(), process, ended };
         if child.control.is_empty() {
             // This completes the log.
             drop(child);
@@ -97,6 +101,14 @@ impl Write for Log {
     fn flush(&mut self) -> io::Result<()> {
         Ok(())
     }
+}
+
+fn control_token() -> Result<Option<String>, Error> {
+    let token = env::var_os(TOKEN_VARIABLE).unwrap_or_default().to_string_lossy().trim_ascii().to_owned();
+    if !token.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
+        return Err(Error::Start(format!("{TOKEN_VARIABLE} must be printable ASCII")));
+    }
+    Ok(Some(token).filter(|token| !token.is_empty()))
 }
 
 /// The warnings about the configuration, and the line after them.

@@ -8,9 +8,10 @@ mod broker;
 mod child;
 mod records;
 mod requests;
+mod security;
 mod sweep;
 
-pub use answers::{Error, Finding, Injected, Loss, Mishap, Verdict};
+pub use answers::{Acl, Error, Finding, Injected, Loss, Mishap, Verdict};
 pub use broker::{Broker, Builder};
 pub use records::{NewRecord, Record};
 pub use requests::{Fault, Topic, Until};

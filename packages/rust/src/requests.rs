@@ -83,6 +83,16 @@ impl Fault {
         Self::new("count")
     }
 
+    /// Ends the SASL sessions of a user or of all, and refuses new logins.
+    pub fn expire_credential() -> Self {
+        Self::new("expire-credential")
+    }
+
+    /// Denies requests, as a missing ACL does.
+    pub fn withdraw_permission() -> Self {
+        Self::new("withdraw-permission")
+    }
+
     /// Elects a leader, by default another replica of partition 0.
     pub fn elect(topic: &str) -> Self {
         Self::new("elect").with("topic", topic)
@@ -146,6 +156,16 @@ impl Fault {
     /// Chooses a group member by its id.
     pub fn member(self, id: &str) -> Self {
         self.with("member", id)
+    }
+
+    /// Chooses the user who loses a credential or a permission.
+    pub fn user(self, name: &str) -> Self {
+        self.with("user", name)
+    }
+
+    /// Chooses the operation to deny, such as Write.
+    pub fn operation(self, operation: &str) -> Self {
+        self.with("operation", operation)
     }
 
     /// Strikes this often, instead of at every match.

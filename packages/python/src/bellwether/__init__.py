@@ -5,9 +5,10 @@ Call `start`, or ask pytest for the `kafka` fixture.
 
 from ._broker import Broker, start
 from ._errors import BellwetherError, BellwetherWarning, ControlError, StartError, VerdictError, WaitTimeout
-from ._types import Fault, Finding, Loss, Mishap, Record, Verdict
+from ._types import Acl, Fault, Finding, Loss, Mishap, Record, Verdict
 
 __all__ = [
+    "Acl",
     "BellwetherError",
     "BellwetherWarning",
     "Broker",

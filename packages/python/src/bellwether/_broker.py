@@ -9,12 +9,16 @@ import socket
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from http import HTTPStatus
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
 from urllib.parse import urlencode
 
 from ._errors import BellwetherError, ControlError, VerdictError, WaitTimeout, warn
 from ._process import Process
+from ._security import Security, Users
 from ._types import (
+    Acl,
+    Client,
     Configs,
     Fault,
     FaultFields,
@@ -24,6 +28,7 @@ from ._types import (
     Until,
     Verdict,
     WaitFields,
+    parse_acl,
     parse_fault,
     parse_mishaps,
     parse_record,
@@ -45,6 +50,9 @@ def start(
     topics: Sequence[str] = (),
     configs: Configs | None = None,
     verify: bool = False,
+    tls: bool | str | os.PathLike[str] = False,
+    sasl: str | None = None,
+    users: Mapping[str, str] | None = None,
     proxy: str | None = None,
     args: Sequence[str] = (),
     binary: str | os.PathLike[str] | None = None,
@@ -56,10 +64,14 @@ def start(
         topics: Topics that exist at the start and after each reset, each as NAME[:PARTITIONS[:REPLICAS]].
         configs: Broker configurations, by Kafka's names.
         verify: Checks the broker's promises. `reset` and `stop` then raise VerdictError if the verdict is bad.
+        tls: Serves TLS. The certificates are in this directory, or with True in a temporary one.
+        sasl: Demands a login with this mechanism: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER.
+        users: Passwords by user name.
         proxy: The address of another Kafka. Starts a proxy in front of it instead of a broker.
         args: Further command-line arguments.
         binary: The program to run, instead of BELLWETHER_BINARY or the packaged one.
     """
+    __tracebackhide__ = True
     command = ["broker"] if proxy is None else ["proxy", f"--bootstrap={proxy}"]
     command.append("--embedded")
     if nodes != 1:
@@ -68,14 +80,18 @@ def start(
         command.append("--verify")
     command += [f"--topic={topic}" for topic in _strings(topics)]
     command += [f"-c{name}={value}" for name, value in _texts(configs).items()]
-    return Broker(Process(binary, command + _strings(args)), verify)
+    command += _strings(args)
+    security = Security(tls, sasl, Users(users))
+    process = Process(binary, command + security.arguments(is_proxy=proxy is not None), security.close)
+    return Broker(process, security, verify)
 
 
 class Broker:
     """A cluster in a child process, as `start` returns it. Threads and forks may share it, and `with` stops it."""
 
-    def __init__(self, process: Process, verify: bool) -> None:
+    def __init__(self, process: Process, security: Security, verify: bool) -> None:
         self._process = process
+        self._security = security
         self._verify = verify
         self._last_fault: Fault | None = None
         self._warned_faults: set[str] = set()
@@ -99,6 +115,18 @@ class Broker:
     def running(self) -> bool:
         """Whether the child process is running. Faults never end it."""
         return self._process.running
+
+    @property
+    def certificates(self) -> Path | None:
+        """With `tls`, the directory of ca.pem, and of client.pem and client-key.pem."""
+        return self._security.certificates
+
+    def client_config(self, client: Client = "confluent-kafka", *, user: str | None = None) -> dict[str, Any]:
+        """Returns a client's settings for the address, TLS and the login of a user, by default the first.
+
+        Write `Producer(config)` for confluent-kafka, and `KafkaProducer(**config)` for the others.
+        """
+        return self._security.client_config(self.address, client, user)
 
     def fault(self, kind: Kind, **fields: Unpack[FaultFields]) -> Fault:
         """Injects a fault, and returns when it is in effect. The field `from` is written `from_`."""
@@ -149,6 +177,12 @@ class Broker:
     def application(self) -> list[Mishap]:
         """Lists what has gone wrong for the clients. Needs `verify` or `proxy`."""
         return parse_mishaps(self._call("GET", "/application"))
+
+    def acls(self) -> list[Acl]:
+        """Lists the least ACLs that each principal has needed since the start or the last reset."""
+        answer = self._call("GET", "/acls")
+        self._warn(answer)
+        return [parse_acl(acl) for acl in answer["acls"]]
 
     def topic(
         self, name: str, partitions: int = 1, *, replicas: int | None = None, configs: Configs | None = None
@@ -234,7 +268,7 @@ class Broker:
         seconds = timeout_ms / 1000 if isinstance(timeout_ms, (int, float)) and 0 < timeout_ms < 2**30 else 0
         content = "" if body is None else json.dumps(body)
         try:
-            status, answer = _exchange(self.control, f"{method} {path}", content, _ANSWER_SECONDS + seconds)
+            status, answer = _exchange(self._process, f"{method} {path}", content, _ANSWER_SECONDS + seconds)
         except (OSError, ValueError) as error:
             raise BellwetherError(f"the broker did not answer {method} {path}: {error}\n{self.log()}") from error
         if status != HTTPStatus.OK:
@@ -243,14 +277,18 @@ class Broker:
         return answer
 
 
-def _exchange(address: str, request: str, content: str, timeout: float) -> tuple[int, dict[str, Any]]:
+def _exchange(process: Process, request: str, content: str, timeout: float) -> tuple[int, dict[str, Any]]:
     """Makes one call on its own connection, so a wait blocks no other thread.
 
     A plain socket costs each test less than http.client, which tools that mock HTTP also replace. With HTTP/1.0, the
     answer is all that arrives until the connection closes.
     """
-    host, port = address.rsplit(":", 1)
-    headers = f"Host: {address}\r\nContent-Type: application/json\r\nContent-Length: {len(content)}"
+    # Otherwise pytest --showlocals would print the token.
+    __tracebackhide__ = True
+    host, port = process.control.rsplit(":", 1)
+    headers = f"Host: {process.control}\r\nContent-Type: application/json\r\nContent-Length: {len(content)}"
+    if process.token:
+        headers += f"\r\nAuthorization: Bearer {process.token}"
     with socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET) as connection:
         connection.settimeout(timeout)
         connection.connect((host.strip("[]"), int(port)))

@@ -7,6 +7,7 @@ import re
 import selectors
 import subprocess
 import tempfile
+from collections.abc import Callable
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -18,17 +19,23 @@ _START_SECONDS = 60
 _STOP_SECONDS = 10
 _LOG_BYTES = 64 * 1024
 _WARNING = " WARN "
+_TOKEN_VARIABLE = "BELLWETHER_CONTROL_TOKEN"
 
 
 class Process:
     """A broker that is ready. It ends when its standard input closes, and therefore with this process."""
 
-    def __init__(self, binary: str | os.PathLike[str] | None, args: list[str]) -> None:
+    def __init__(self, binary: str | os.PathLike[str] | None, args: list[str], at_end: Callable[[], None]) -> None:
         __tracebackhide__ = True
         binary = binary or os.environ.get("BELLWETHER_BINARY") or (PACKAGED if PACKAGED.exists() else "bellwether")
         self._final_log: str | None = None
         self._parent = os.getpid()
         with ExitStack() as cleanup:
+            cleanup.callback(at_end)
+            # The child keeps the token that it inherits, even if the variable changes.
+            self.token = os.environ.get(_TOKEN_VARIABLE, "").strip()
+            if not (self.token.isascii() and self.token.isprintable()):
+                raise StartError(f"{_TOKEN_VARIABLE} must be printable ASCII")
             # A file, unlike a pipe, needs no reader.
             self._log = cleanup.enter_context(tempfile.TemporaryFile())
             try:

@@ -8,6 +8,8 @@ from typing import Any, Literal, TypedDict, Union
 
 Configs = Mapping[str, Union[str, int, float, bool]]
 
+Client = Literal["confluent-kafka", "kafka-python", "aiokafka"]
+
 Kind = Literal[
     "stop",
     "kill",
@@ -23,6 +25,8 @@ Kind = Literal[
     "drop",
     "hang",
     "count",
+    "expire-credential",
+    "withdraw-permission",
     "elect",
     "move-coordinator",
     "end-session",
@@ -43,6 +47,8 @@ class FaultFields(TypedDict, total=False):
     api: str
     client_id: str
     member: str
+    user: str
+    operation: Literal["Read", "Write", "Create", "Delete", "Alter", "Describe", "DescribeConfigs", "AlterConfigs"]
     times: int
     from_request: int
     probability: float
@@ -83,6 +89,19 @@ class Fault:
     node: int | None
     struck: int
     active: bool
+
+
+@dataclass(frozen=True)
+class Acl:
+    """An ACL that a principal has needed. `denied` counts refusals, and `options` are those of kafka-acls.sh."""
+
+    principal: str
+    resource_type: str
+    name: str
+    operation: str
+    api: str
+    denied: int
+    options: str
 
 
 @dataclass(frozen=True)
@@ -147,6 +166,11 @@ class Verdict:
 
 def parse_fault(answer: dict[str, Any]) -> Fault:
     return Fault(answer["id"], answer["kind"], answer.get("node"), answer["struck"], answer["active"])
+
+
+def parse_acl(answer: dict[str, Any]) -> Acl:
+    names = ("principal", "resource_type", "name", "operation", "api", "denied", "options")
+    return Acl(*(answer[name] for name in names))
 
 
 def parse_verdict(answer: dict[str, Any]) -> Verdict:

@@ -11,9 +11,13 @@ import pytest
 
 from . import BellwetherError, BellwetherWarning, Broker, StartError, VerdictError, start
 from ._broker import _strings
+from ._security import Users
 from ._sweep import Sweep
 
-_MARKER = "kafka(nodes=1, topics=[], configs={}, verify=False, fresh=False, proxy=None, args=[], sweep=False)"
+_MARKER = (
+    "kafka(nodes=1, topics=[], configs={}, verify=False, fresh=False, proxy=None, args=[], sweep=False, tls=False, "
+    "sasl=None, users={})"
+)
 _BROKER = pytest.StashKey[Broker]()
 _SWEEP = pytest.StashKey[Sweep]()
 # Shared brokers that stay running, besides the one for tests without options.
@@ -83,7 +87,7 @@ def kafka(request: pytest.FixtureRequest, _kafka_pool: _Pool) -> Iterator[Broker
         pytest.fail("a sweep needs the fixture kafka as an argument, and no proxy", pytrace=False)
     if sweep:
         options["args"] = ["--quick-coordinators", *_strings(options["args"])]
-    if "kafka_session" in request.fixturenames and (fresh or repr(options) != repr(_kafka_pool.defaults)):
+    if "kafka_session" in request.fixturenames and (fresh or _key(options) != _key(_kafka_pool.defaults)):
         why = "a fresh broker (--kafka-fresh or fresh=True)" if fresh else "a broker with the marker's options"
         message = f"kafka and kafka_session are different brokers in this test: kafka is {why}"
         warnings.warn(f"{message}, and its faults do not reach clients of kafka_session", BellwetherWarning, 1)
@@ -133,17 +137,18 @@ class _Pool:
 
     def __init__(self, verify: bool) -> None:
         self.defaults: dict[str, Any] = {"nodes": 1, "configs": {}, "verify": verify, "proxy": None, "args": []}
+        self.defaults.update(tls=False, sasl=None, users=Users({}))
         self.of_session: Broker | None = None
         # The least recently used comes first.
         self._brokers: dict[str, Broker] = {}
 
     def get(self, options: dict[str, Any]) -> Broker:
-        broker = self._brokers.pop(repr(options), None)
+        broker = self._brokers.pop(_key(options), None)
         if broker and not broker.running:
             _discard(broker)
             broker = None
-        broker = self._brokers[repr(options)] = broker or self.start(options)
-        for key in [key for key in self._brokers if key != repr(self.defaults)][:-_KEPT]:
+        broker = self._brokers[_key(options)] = broker or self.start(options)
+        for key in [key for key in self._brokers if key != _key(self.defaults)][:-_KEPT]:
             _discard(self._brokers.pop(key))
         return broker
 
@@ -154,7 +159,7 @@ class _Pool:
             if "cannot listen on" not in str(error):
                 raise
         # The broker of an earlier test may have the same fixed port.
-        for key in [key for key in self._brokers if key != repr(self.defaults)]:
+        for key in [key for key in self._brokers if key != _key(self.defaults)]:
             _discard(self._brokers.pop(key))
         return start(**options)
 
@@ -165,12 +170,18 @@ class _Pool:
 
 def _options(item: pytest.Item, defaults: dict[str, Any]) -> dict[str, Any]:
     """Merges the markers of module, class and function. The closest wins, and configs add up."""
+    __tracebackhide__ = True
     options = {**defaults, "topics": [], "fresh": item.config.getoption("kafka_fresh"), "sweep": False}
     for marker in reversed(list(item.iter_markers("kafka"))):
         if unknown := [*marker.args, *(name for name in marker.kwargs if name not in options)]:
             pytest.fail(f"unexpected {unknown[0]!r}: the marker takes the keywords {_MARKER}", pytrace=False)
         options.update(marker.kwargs, configs={**options["configs"], **marker.kwargs.get("configs", {})})
-    return options
+    return {**options, "users": Users(options["users"])}
+
+
+def _key(options: dict[str, Any]) -> str:
+    """Equal for options that can share a broker. The order of the users matters, because the first is the default."""
+    return repr({**options, "users": list(options["users"].items())})
 
 
 def _marked(item: pytest.Item, name: str, default: object) -> object:

@@ -1,5 +1,7 @@
 //! The calls of the crate.
 
+use std::io::{self, Write as _};
+use std::net::TcpStream;
 use std::pin::pin;
 use std::process::Command;
 use std::sync::Arc;
@@ -13,6 +15,9 @@ const LONG: Duration = Duration::from_secs(60);
 /// Writes a record without idempotence.
 const WRITE: &str = "import sys, confluent_kafka as k
 p = k.Producer({'bootstrap.servers': sys.argv[1], 'log_level': 0}); p.produce('orders', b'one'); p.flush()";
+/// Writes a record with the settings in its arguments.
+const WRITE_WITH: &str = "import sys, confluent_kafka as k
+p = k.Producer(dict(a.split('=', 1) for a in sys.argv[1:])); p.produce('orders', b'one'); p.flush(20)";
 
 /// Uses librdkafka through Python, since building it for Rust takes minutes.
 pub(crate) fn write_and_read(address: &str, value: &str) -> String {
@@ -153,6 +158,46 @@ fn what_checks_nothing_warns_once() -> Result<(), Error> {
     kafka.fault(Fault::drop().topic("reset"))?;
     kafka.reset(&[])?;
     kafka.fault(Fault::drop().topic("stopped")).map(drop)
+}
+
+#[test]
+fn a_client_logs_in_over_tls() -> Result<(), Error> {
+    let builder = Broker::builder().topic("orders").tls().sasl("SCRAM-SHA-512");
+    let builder = builder.user("app", "secret: 1").user("other", "secret2");
+    let kafka = builder.start()?;
+    let fault = kafka.fault(Fault::withdraw_permission().user("other").topic("orders").operation("Write"))?;
+    for config in [kafka.client_config()?, kafka.client_config_for("other")?] {
+        let settings = config.iter().map(|(name, value)| format!("{name}={value}"));
+        Command::new("../venv/bin/python").args(["-c", WRITE_WITH]).args(settings).status().unwrap();
+    }
+    kafka.wait(Until::struck(&fault, 1))?;
+    assert_eq!(kafka.records("orders", 1, LONG)?.len(), 1);
+    assert!(kafka.acls()?.iter().any(|acl| acl.principal == "User:app" && acl.operation == "Write"));
+    fails(kafka.client_config_for("nobody"), "no user 'nobody'");
+    assert!(!format!("{builder:?} {kafka:?}").contains("secret"));
+    let certificates = kafka.certificates().unwrap().to_owned();
+    kafka.stop()?;
+    assert!(!certificates.exists());
+    Ok(())
+}
+
+/// Runs itself in a new process, to set a variable.
+#[test]
+fn calls_carry_the_control_token() -> Result<(), Box<dyn std::error::Error>> {
+    if env::var_os("BELLWETHER_CONTROL_TOKEN").is_none() {
+        let mut again = Command::new(env::current_exe()?);
+        let output =
+            again.arg("calls_carry_the_control_token").env("BELLWETHER_CONTROL_TOKEN", " secret\n").output()?;
+        assert!(output.status.success(), "{output:?}");
+        return Ok(());
+    }
+    let kafka = Broker::start()?;
+    assert_eq!(kafka.faults()?, []);
+    let mut stranger = TcpStream::connect(kafka.control())?;
+    stranger.write_all(b"GET /faults HTTP/1.0\r\n\r\n")?;
+    assert!(io::read_to_string(stranger)?.contains(" 401 "));
+    assert_eq!(kafka.client_config()?, [("bootstrap.servers".into(), kafka.address().into())]);
+    Ok(())
 }
 
 #[track_caller]

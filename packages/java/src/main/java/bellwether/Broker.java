@@ -16,6 +16,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,14 +36,17 @@ public final class Broker implements AutoCloseable {
     private static final Duration REJOIN = Duration.ofSeconds(10);
 
     private final Child child;
+    private final Security security;
     /** A reset of a proxy leaves the groups alone. */
     private final boolean isProxy;
     private final Set<String> warnedFaults = ConcurrentHashMap.newKeySet();
     private volatile boolean hasFaults;
     private volatile boolean verify;
 
-    private Broker(Child child, boolean isProxy, boolean verify) {
+    private Broker(Child child, Security security, boolean isProxy, boolean verify) {
         this.child = child;
+        this.security = security;
+        security.deleteOnExit();
         this.isProxy = isProxy;
         this.verify = verify;
         for (String warning : child.warnings) {
@@ -61,6 +67,35 @@ public final class Broker implements AutoCloseable {
     /** The value for bootstrap.servers. */
     public String address() {
         return child.address;
+    }
+
+    /** A new map with the settings of kafka-clients for the address, TLS and the login of the first user. */
+    public Map<String, Object> clientConfig() {
+        return clientConfig(null);
+    }
+
+    /** Like {@link #clientConfig()}, for the user with this name. */
+    public Map<String, Object> clientConfig(String user) {
+        Map<String, Object> config = security.clientConfig(user);
+        config.put("bootstrap.servers", address());
+        return config;
+    }
+
+    /** {@link #clientConfig()} as properties. */
+    public Properties clientProperties() {
+        return clientProperties(null);
+    }
+
+    /** {@link #clientConfig(String)} as properties. */
+    public Properties clientProperties(String user) {
+        Properties properties = new Properties();
+        properties.putAll(clientConfig(user));
+        return properties;
+    }
+
+    /** With TLS, the directory of ca.pem, and of client-store.pem for a client's key store. */
+    public Optional<Path> certificates() {
+        return Optional.ofNullable(security.certificates);
     }
 
     /** The control address, HOST:PORT, for a browser or {@code bellwether fault}. */
@@ -163,6 +198,11 @@ public final class Broker implements AutoCloseable {
         return Mishap.listedIn(call("GET", "/application", null, 0));
     }
 
+    /** The least ACLs that each principal has needed since the start or the last reset. */
+    public List<Acl> acls() {
+        return Json.list(showWarnings(call("GET", "/acls", null, 0)).get("acls"), Acl::new);
+    }
+
     /** Creates a topic with a replica on each node, up to three, and returns when it is usable. */
     public void topic(String name, int partitions) {
         call("POST", "/topics", Map.of("name", name, "partitions", partitions), 0);
@@ -211,6 +251,7 @@ public final class Broker implements AutoCloseable {
         } finally {
             verify = false;
             child.stop();
+            security.close();
         }
     }
 
@@ -294,6 +335,9 @@ public final class Broker implements AutoCloseable {
             var http = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
             http.setRequestMethod(method);
             http.setRequestProperty("Connection", "close");
+            if (!child.token.isEmpty()) {
+                http.setRequestProperty("Authorization", "Bearer " + child.token);
+            }
             http.setReadTimeout(ANSWER_MS + (int) Math.max(0, Math.min(waitMs, Integer.MAX_VALUE - ANSWER_MS)));
             if (body != null) {
                 send(http, Json.write(body).getBytes(UTF_8));
@@ -329,9 +373,13 @@ public final class Broker implements AutoCloseable {
     /** The options of a broker. */
     public static final class Builder {
         private final List<String> args = new ArrayList<>();
+        private final Map<String, String> users = new LinkedHashMap<>();
         private List<String> subcommand = List.of("broker");
         private int nodes = 1;
         private boolean verify;
+        private boolean tls;
+        private Path certificates;
+        private String sasl = "";
         private Path binary;
 
         private Builder() {}
@@ -359,6 +407,46 @@ public final class Broker implements AutoCloseable {
         public Builder verify() {
             verify = true;
             return this;
+        }
+
+        /** Serves TLS, with certificates in a temporary directory. */
+        public Builder tls() {
+            tls = true;
+            return this;
+        }
+
+        /** Serves TLS, with the certificates in this directory. They are created if necessary, and stay. */
+        public Builder tls(Path directory) {
+            certificates = directory.toAbsolutePath();
+            return tls();
+        }
+
+        /** Demands a login with this mechanism: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER. */
+        public Builder sasl(String mechanism) {
+            sasl = Objects.requireNonNull(mechanism, "mechanism");
+            return this;
+        }
+
+        /** Adds a user. The first is the one in {@link Broker#clientConfig()}. */
+        public Builder user(String name, String password) {
+            if (name.contains(":")) {
+                throw new IllegalArgumentException("a user's name cannot contain a colon");
+            }
+            users.put(name, Objects.requireNonNull(password, "password"));
+            return this;
+        }
+
+        /** Applies the attributes that the annotations have in common. */
+        Builder secured(boolean tls, String certificates, String sasl, String... users) {
+            for (String user : users) {
+                String[] parts = user.split(":", 2);
+                if (parts.length < 2) {
+                    throw new IllegalArgumentException("each of users must be NAME:PASSWORD");
+                }
+                user(parts[0], parts[1]);
+            }
+            this.tls = tls;
+            return (certificates.isEmpty() ? this : tls(Path.of(certificates))).sasl(sasl);
         }
 
         /** Starts a proxy in front of the Kafka at this address, instead of a broker. */
@@ -392,7 +480,15 @@ public final class Broker implements AutoCloseable {
                 command.add("--verify");
             }
             command.addAll(args);
-            return new Broker(new Child(command), subcommand.contains("proxy"), verify);
+            boolean isProxy = subcommand.contains("proxy");
+            Security security = new Security(tls, certificates, sasl, users);
+            command.addAll(security.arguments(isProxy));
+            try {
+                return new Broker(new Child(command), security, isProxy, verify);
+            } catch (RuntimeException e) {
+                security.close();
+                throw e;
+            }
         }
     }
 }

@@ -13,6 +13,7 @@ import java.lang.annotation.Target;
  * <p>The broker is a bean of type {@link Broker}, and lives as long as the application context: classes that share a
  * cached context share its broker, and nothing is reset between tests. The address is in the properties
  * spring.kafka.bootstrap-servers and spring.embedded.kafka.brokers. Texts may contain <code>${placeholders}</code>.
+ * With TLS or SASL, the settings of {@link Broker#clientConfig()} are below spring.kafka.properties.
  */
 @Documented
 @Inherited
@@ -33,6 +34,18 @@ public @interface EmbeddedBellwether {
 
     /** A further property that gets the address. */
     String bootstrapServersProperty() default "spring.kafka.bootstrap-servers";
+
+    /** Serves TLS, with certificates in a temporary directory. */
+    boolean tls() default false;
+
+    /** Serves TLS, with the certificates in this directory. They are created if necessary, and stay. */
+    String certificates() default "";
+
+    /** Demands a login with this mechanism: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER. */
+    String sasl() default "";
+
+    /** Users, each as NAME:PASSWORD. */
+    String[] users() default {};
 
     /** Further command-line arguments. */
     String[] args() default {};

@@ -86,6 +86,16 @@ public final class Fault {
         return of("count");
     }
 
+    /** Ends the SASL sessions of a user or of all, and refuses new logins. */
+    public static Fault expireCredential() {
+        return of("expire-credential");
+    }
+
+    /** Denies requests, as a missing ACL does. */
+    public static Fault withdrawPermission() {
+        return of("withdraw-permission");
+    }
+
     /** Elects a leader, by default another replica of partition 0. */
     public static Fault elect(String topic) {
         return of("elect").with("topic", topic);
@@ -149,6 +159,16 @@ public final class Fault {
     /** Chooses a group member by its id. */
     public Fault member(String id) {
         return with("member", id);
+    }
+
+    /** Chooses the user who loses a credential or a permission. */
+    public Fault user(String name) {
+        return with("user", name);
+    }
+
+    /** Chooses the operation to deny, such as Write. */
+    public Fault operation(String operation) {
+        return with("operation", operation);
     }
 
     /** Strikes this often, instead of at every match. */

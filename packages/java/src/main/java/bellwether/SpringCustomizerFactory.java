@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -46,7 +47,7 @@ final class SpringCustomizerFactory implements ContextCustomizerFactory {
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
             Broker broker = builder(context.getEnvironment()).start();
-            Map<String, Object> properties = new HashMap<>();
+            Map<String, Object> properties = securityProperties(broker);
             properties.put("spring.kafka.bootstrap-servers", broker.address());
             properties.put("spring.embedded.kafka.brokers", broker.address());
             properties.put(options.bootstrapServersProperty(), broker.address());
@@ -73,7 +74,39 @@ final class SpringCustomizerFactory implements ContextCustomizerFactory {
             for (String arg : options.args()) {
                 builder.args(environment.resolveRequiredPlaceholders(arg));
             }
-            return builder;
+            return builder.secured(
+                    options.tls(),
+                    environment.resolveRequiredPlaceholders(options.certificates()),
+                    environment.resolveRequiredPlaceholders(options.sasl()),
+                    users(environment));
+        }
+
+        private String[] users(Environment environment) {
+            try {
+                return Stream.of(options.users()).map(environment::resolveRequiredPlaceholders).toArray(String[]::new);
+            } catch (IllegalArgumentException e) {
+                // Spring's message quotes the text, and so the password.
+                throw new IllegalArgumentException("cannot resolve a placeholder in the users of @EmbeddedBellwether");
+            }
+        }
+
+        /** Stops the broker if it fails, because no bean owns the broker yet. */
+        private static Map<String, Object> securityProperties(Broker broker) {
+            Map<String, Object> config;
+            try {
+                config = broker.clientConfig();
+            } catch (BellwetherException e) {
+                broker.stop();
+                throw e;
+            }
+            config.remove("bootstrap.servers");
+            Map<String, Object> properties = new HashMap<>();
+            config.forEach((name, value) -> properties.put("spring.kafka.properties." + name, value));
+            // Spring Boot prefers this one, which the application may have set for production.
+            if (config.containsKey("security.protocol")) {
+                properties.put("spring.kafka.security.protocol", config.get("security.protocol"));
+            }
+            return properties;
         }
 
         private static Properties parse(String line) {

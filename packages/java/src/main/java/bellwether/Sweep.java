@@ -27,6 +27,18 @@ public @interface Sweep {
     /** The size of the cluster. With fewer than three nodes, no leader moves or dies. */
     int nodes() default 3;
 
+    /** Serves TLS, with certificates in a temporary directory. */
+    boolean tls() default false;
+
+    /** Serves TLS, with the certificates in this directory. They are created if necessary, and stay. */
+    String certificates() default "";
+
+    /** Demands a login with this mechanism: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER. */
+    String sasl() default "";
+
+    /** Users, each as NAME:PASSWORD. */
+    String[] users() default {};
+
     /** Further command-line arguments of the broker, such as {@code -cnum.partitions=2}. */
     String[] args() default {};
 

@@ -38,6 +38,7 @@ final class SweepExtension implements TestTemplateInvocationContextProvider {
         var options = Map.of(
                 "depth", sweep.depth(), "all_points", sweep.allPoints(), "expect", expect, "spare", List.of(sweep.spare()));
         var builder = Broker.builder().nodes(sweep.nodes()).topics(sweep.topics());
+        builder.secured(sweep.tls(), sweep.certificates(), sweep.sasl(), sweep.users());
         Broker broker = builder.args("--quick-coordinators").args(sweep.args()).start();
         try {
             // JUnit asks for each element when the one before it has run.
