@@ -1,6 +1,10 @@
 //! `broker --from-env`: reads the variables of Kafka's container images, and prints the lines that their users wait for.
 
+mod bitnami;
 mod files;
+mod listeners;
+mod secrets;
+mod security;
 mod variables;
 
 use std::io::Write as _;
@@ -10,6 +14,7 @@ use bellwether_broker::{Config, HostPort, Listener};
 use bellwether_trace::NodeId;
 
 pub(crate) use files::{Mounted, choose_directory};
+pub(crate) use security::name_jaas_file;
 use variables::{Settings, settings};
 
 /// The configurations for what Kafka's images pass to `kafka-storage.sh`.
@@ -62,12 +67,10 @@ fn apply(config: &mut Config, mut settings: Settings) -> anyhow::Result<()> {
     }
     let initial = settings.remove(INITIAL_CONTROLLERS);
     // In the order of names, so node.id overrides broker.id, and log.dirs overrides log.dir.
-    for (key, (variable, value)) in settings.iter().filter(|(key, _)| !key.starts_with("zookeeper.")) {
-        match config.set(key, value) {
-            Err(error) if error.0.starts_with("unknown configuration") => {
-                tracing::warn!("{variable}: {error}; it is ignored");
-            }
-            outcome => outcome.with_context(|| variable.clone())?,
+    for (key, (variable, value)) in &settings {
+        let is_later = key.starts_with(listeners::PREFIX) || secrets::claims(key) || bitnami::claims(key);
+        if !is_later && !key.starts_with("zookeeper.") {
+            set(config, key, variable, value)?;
         }
     }
     if let Some((variable, _)) = settings.remove(CLUSTER_ID) {
@@ -81,7 +84,32 @@ fn apply(config: &mut Config, mut settings: Settings) -> anyhow::Result<()> {
     if !config.given.contains_key("listeners") {
         config.listeners = default_listeners(config);
     }
+    configure_listeners(config, &settings)?;
+    secrets::apply(config, &settings)?;
+    bitnami::apply(config, &settings)?;
+    security::locate_files(config);
     Ok(())
+}
+
+fn set(config: &mut Config, key: &str, variable: &str, value: &str) -> anyhow::Result<()> {
+    match config.set(key, value) {
+        Err(error) if error.0.starts_with("unknown configuration") => {
+            tracing::warn!("{variable}: {error}; it is ignored");
+            Ok(())
+        }
+        outcome => outcome.with_context(|| variable.to_owned()),
+    }
+}
+
+/// Applies the variables for single listeners, which can be read only once the listeners' names are known.
+fn configure_listeners(config: &mut Config, settings: &Settings) -> anyhow::Result<()> {
+    let mut spelled: Vec<_> = settings.iter().filter(|(key, _)| key.starts_with(listeners::PREFIX)).collect();
+    spelled.sort_by_key(|(_, (variable, _))| variable.starts_with("KAFKA_CFG_"));
+    let mut respelled = Settings::new();
+    for (key, (variable, value)) in spelled {
+        variables::insert(&mut respelled, listeners::respell(key, config), variable, value);
+    }
+    respelled.iter().try_for_each(|(key, (variable, value))| set(config, key, variable, value))
 }
 
 /// Sets the first voters, and makes them the bootstrap servers if there are none.
@@ -161,6 +189,23 @@ mod tests {
     fn only_bad_values_are_errors() {
         of("KAFKA_PORT=tcp://kafka:9092 KAFKA_=1 KAFKA_NODE_ID= KAFKA_ZOOKEEPER_CONNECT=z KAFKA_BROKER_ID=-1").unwrap();
         assert_eq!(of("KAFKA_NUM_PARTITIONS=many").unwrap_err().to_string(), "KAFKA_NUM_PARTITIONS");
+    }
+
+    #[test]
+    fn a_listeners_name_may_have_underscores() {
+        let listeners = "KAFKA_LISTENERS=PLAINTEXT://:1,A://:2,A_SSL://:3,A_PLAIN://:4 \
+                         KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=PLAINTEXT:PLAINTEXT,A:SSL,A_SSL:SSL,A_PLAIN:SSL";
+        for (variable, key) in [
+            ("A_SSL_KEY_PASSWORD", "a.ssl.key.password"),
+            ("A_SSL_SSL_KEY_PASSWORD", "a_ssl.ssl.key.password"),
+            ("A_PLAIN_SASL_JAAS_CONFIG", "a.plain.sasl.jaas.config"),
+            ("A__SSL_SCRAM___SHA___256_SASL_JAAS_CONFIG", "a_ssl.scram-sha-256.sasl.jaas.config"),
+            ("A_SSL_SCRAM-SHA-256_SASL_JAAS_CONFIG", "a_ssl.scram-sha-256.sasl.jaas.config"),
+            ("A_PLAIN_SCRAM_SHA_512_SASL_JAAS_CONFIG", "a_plain.scram-sha-512.sasl.jaas.config"),
+        ] {
+            let config = of(&format!("{listeners} KAFKA_LISTENER_NAME_{variable}=x")).unwrap();
+            assert_eq!(config.others.into_keys().collect::<Vec<_>>(), [format!("listener.name.{key}")]);
+        }
     }
 
     #[test]

@@ -1,5 +1,5 @@
-//! A container's files: a mounted server.properties, and the data directory. The image's start script knows where they
-//! may be, and passes that on in variables.
+//! A container's files: a mounted server.properties, the files that settings name, and the data directory. The image's
+//! start script looks for the first and the last, and passes them on in variables.
 
 use std::path::{Path, PathBuf};
 
@@ -7,6 +7,9 @@ use bellwether_broker::Config;
 
 use super::CLUSTER_ID;
 use super::variables::{MOUNTED_DIR, value};
+
+/// Where Bitnami's image has its configuration.
+pub(super) const BITNAMI_CONFIG: &str = "/opt/bitnami/kafka/config";
 
 /// The id of a cluster whose only controller is in memory.
 const DEFAULT_CLUSTER_ID: &str = "YmVsbHdldGhlci1pbWFnZQ";
@@ -28,7 +31,9 @@ impl Mounted {
         let Some(path) = value(MOUNTED_DIR).map(|dir| Path::new(&dir).join("server.properties")) else { return base };
         // A file that may exist but cannot be seen gets its warning when it is read.
         if !path.try_exists().unwrap_or(true) {
-            tracing::warn!("{MOUNTED_DIR} is ignored: there is no {}", path.display());
+            if !["certs", "kafka_jaas.conf"].iter().any(|other| path.with_file_name(other).exists()) {
+                tracing::warn!("{MOUNTED_DIR} is ignored: there is no {}", path.display());
+            }
             return base;
         }
         if let Some(base) = base {
@@ -36,6 +41,26 @@ impl Mounted {
         }
         Some(Mounted { path, replaces_variables: true })
     }
+}
+
+/// Finds a file below `BELLWETHER_DATA_ROOT`, or else as it is. Apache's and Bitnami's images copy a mounted folder over
+/// their configuration, so a path in the latter is first looked up in the former.
+pub(super) fn locate(path: &str) -> Option<String> {
+    let copied = [
+        ("/opt/kafka/config", Some("/mnt/shared/config".to_owned())),
+        (BITNAMI_CONFIG, value(MOUNTED_DIR)),
+        (BITNAMI_CONFIG, Some("/bitnami/kafka/config".to_owned())),
+    ];
+    let originals = copied
+        .into_iter()
+        .filter_map(|(to, from)| Some(format!("{}/{}", from?, path.strip_prefix(to)?.strip_prefix('/')?)));
+    let root = value("BELLWETHER_DATA_ROOT").unwrap_or_default();
+    let mut places = originals
+        .chain([path.to_owned()])
+        .flat_map(|path| [path.starts_with('/').then(|| format!("{}{path}", root.trim_end_matches('/'))), Some(path)])
+        .flatten();
+    // A file that may exist but cannot be seen gets its error when it is read.
+    places.find(|path| Path::new(path).try_exists().unwrap_or(true))
 }
 
 /// Unless a directory is configured, uses the volume, or the container's own files for one node of several: the others

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::security::{JVM_OPTIONS, jaas_file_in};
 use super::{CLUSTER_ID, INITIAL_CONTROLLERS};
 
 /// Configurations by name, each with its variable and its value.
@@ -16,13 +17,34 @@ const ALIASES: &[(&str, &str)] = &[
     ("KAFKA_KRAFT_CLUSTER_ID", CLUSTER_ID),
     ("KAFKA_CLUSTER_ID", CLUSTER_ID),
     ("KAFKA_INITIAL_CONTROLLERS", INITIAL_CONTROLLERS),
+    ("KAFKA_BROKER_USER", "client.users"),
+    ("KAFKA_BROKER_PASSWORD", "client.passwords"),
     ("KAFKA_LOGS_DIRS", "log.dirs"),
     ("KAFKA_MAX_MESSAGE_BYTES", "message.max.bytes"),
     ("KAFKA_SEGMENT_BYTES", "log.segment.bytes"),
 ];
 
 /// Variables whose value Bitnami's image also reads from the file that `NAME_FILE` names.
-const FROM_FILES: [&str; 4] = ["KAFKA_CLUSTER_ID", "KAFKA_INITIAL_CONTROLLERS", "KAFKA_KRAFT_CLUSTER_ID", MOUNTED_DIR];
+const FROM_FILES: &[&str] = &[
+    "KAFKA_CERTIFICATE_PASSWORD",
+    "KAFKA_CFG_SASL_ENABLED_MECHANISMS",
+    "KAFKA_CLIENT_LISTENER_NAME",
+    "KAFKA_CLIENT_PASSWORDS",
+    "KAFKA_CLIENT_USERS",
+    "KAFKA_CLUSTER_ID",
+    "KAFKA_CONTROLLER_PASSWORD",
+    "KAFKA_CONTROLLER_USER",
+    "KAFKA_INITIAL_CONTROLLERS",
+    "KAFKA_INTER_BROKER_PASSWORD",
+    "KAFKA_INTER_BROKER_USER",
+    "KAFKA_KRAFT_CLUSTER_ID",
+    "KAFKA_TLS_CLIENT_AUTH",
+    "KAFKA_TLS_TYPE",
+    MOUNTED_DIR,
+];
+
+/// The end of the only variables for which an empty value counts: it turns off the check of host names.
+const MAY_BE_EMPTY: &str = "_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM";
 
 /// The value of a variable of this process. Compose turns one that is not set into an empty one.
 pub(super) fn value(name: &str) -> Option<String> {
@@ -30,6 +52,8 @@ pub(super) fn value(name: &str) -> Option<String> {
     let file = read(&format!("{name}_FILE")).filter(|file| !file.is_empty() && FROM_FILES.contains(&name));
     let content = file.and_then(|file| {
         let content = std::fs::read_to_string(&file);
+        // The variable may hold the password itself by mistake.
+        let file = if name.contains("PASSWORD") { "its file" } else { &file };
         content.inspect_err(|error| tracing::warn!("{name}_FILE is ignored: cannot read {file}: {error}")).ok()
     });
     let content = content.map(|content| content.trim_start_matches('\u{feff}').trim().to_owned());
@@ -40,31 +64,54 @@ pub(super) fn value(name: &str) -> Option<String> {
 pub(super) fn all() -> impl Iterator<Item = (String, String)> {
     let names = std::env::vars_os().map(|(name, _)| name.to_string_lossy().into_owned());
     let is_listed = |name: &str| FROM_FILES.contains(&name.strip_suffix("_FILE").unwrap_or(name));
-    let listed = FROM_FILES.into_iter().filter(|name| *name != MOUNTED_DIR).map(String::from);
-    names.filter(move |name| !is_listed(name)).chain(listed).filter_map(|name| value(&name).map(|value| (name, value)))
+    let listed = FROM_FILES.iter().copied().filter(|name| *name != MOUNTED_DIR).map(String::from);
+    names.filter(move |name| !is_listed(name)).chain(listed).map(|name| {
+        let value = value(&name).unwrap_or_default();
+        (name, value)
+    })
 }
 
 /// The configurations that these variables set. Warns about those that are overridden, or meant for other programs.
 pub(super) fn settings(variables: impl Iterator<Item = (String, String)>) -> Settings {
-    let mut variables: Vec<_> = variables.filter(|(_, value)| !value.is_empty()).collect();
+    let mut variables: Vec<_> =
+        variables.filter(|(name, value)| !value.is_empty() || name.ends_with(MAY_BE_EMPTY)).collect();
     // The last one wins.
     let rank = |name: &str| ALIASES.iter().position(|(alias, _)| *alias == name).unwrap_or(ALIASES.len());
     variables.sort_by_key(|(name, _)| (name.starts_with("KAFKA_CFG_"), rank(name), name.clone()));
     let (mut settings, mut foreign) = (Settings::new(), BTreeMap::<_, Vec<_>>::new());
     for (name, value) in variables {
         if let Some(consequence) = for_another_program(&name) {
-            foreign.entry(consequence).or_default().push(name);
-        } else if let Some(key) = key(&name)
-            && let Some((other, lost)) = settings.insert(key, (name.clone(), value.clone()))
-            && lost != value
-        {
-            tracing::warn!("{other} is ignored: {name} overrides it");
+            if let Some(part) = ignored_part(name, &value) {
+                foreign.entry(consequence).or_default().push(part);
+            }
+        } else if let Some(key) = key(&name) {
+            // A list of variables in a Compose file keeps the quotes.
+            let value = if name.ends_with(MAY_BE_EMPTY) { value.trim_matches(['"', '\'', ' ']) } else { &value };
+            insert(&mut settings, key, &name, value);
         }
     }
     for (consequence, names) in foreign {
         tracing::warn!("{}: ignored, because {consequence}", names.join(", "));
     }
     settings
+}
+
+/// Adds a setting, with a warning if it replaces another value.
+pub(super) fn insert(settings: &mut Settings, key: String, variable: &str, value: &str) {
+    if let Some((other, lost)) = settings.insert(key, (variable.to_owned(), value.to_owned()))
+        && lost != value
+    {
+        tracing::warn!("{other} is ignored: {variable} overrides it");
+    }
+}
+
+/// What is ignored of a variable for another program: all but the JAAS file.
+fn ignored_part(variable: String, value: &str) -> Option<String> {
+    let (jaas, others): (Vec<_>, Vec<_>) = value.split_whitespace().partition(|word| jaas_file_in(word).is_some());
+    if variable != JVM_OPTIONS || jaas.is_empty() {
+        return Some(variable);
+    }
+    (!others.is_empty()).then(|| format!("{variable} (except for the JAAS file)"))
 }
 
 fn without_prefix(variable: &str) -> Option<&str> {

@@ -100,7 +100,7 @@ fn variables_override_apaches_file_and_bitnamis_file_replaces_them() {
 #[test]
 fn what_a_mounted_file_asks_in_vain_is_a_warning() {
     for (line, partitions, warning) in [
-        ("authorizer.class.name=A", "3", "every client may do everything"),
+        ("authorizer.class.name=A", "3", "A cannot be loaded"),
         ("inter.broker.listener.name=SSL", "1", "nothing that it sets applies"),
     ] {
         let root = tempdir().unwrap();
@@ -108,6 +108,20 @@ fn what_a_mounted_file_asks_in_vain_is_a_warning() {
         let broker = start(&root, LISTENER);
         assert_eq!(broker.value("num.partitions").0.as_deref(), Some(partitions));
         assert!(broker.messages().contains(warning), "{line}");
+    }
+}
+
+#[test]
+fn the_jaas_file_is_found_below_the_root_and_other_options_are_named() {
+    let sasl = "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=PLAINTEXT:SASL_PLAINTEXT KAFKA_SASL_ENABLED_MECHANISMS=PLAIN \
+                KAFKA_SASL_MECHANISM_INTER_BROKER_PROTOCOL=PLAIN";
+    for (more, is_named) in [("", false), ("+-Xmx1g", true)] {
+        let root = tempdir().unwrap();
+        let jaas = "KafkaServer { PlainLoginModule required username=a password=b user_a=b; };";
+        fs::write(root.path().join("jaas.conf"), jaas).unwrap();
+        let options = format!("KAFKA_OPTS=-Djava.security.auth.login.config=/jaas.conf{more}");
+        let messages = start(&root, &format!("{LISTENER} {sasl} {options}")).messages();
+        assert_eq!(messages.contains("KAFKA_OPTS"), is_named, "{messages}");
     }
 }
 

@@ -1,6 +1,9 @@
 """A real client, confluent-kafka, outside the containers."""
 
-from confluent_kafka import Consumer, Producer, TopicPartition
+import time
+from collections.abc import Mapping
+
+from confluent_kafka import Consumer, KafkaError, Producer, TopicPartition
 
 from container import PATIENCE
 
@@ -12,6 +15,19 @@ def write_and_read(bootstrap: str) -> None:
     producer.produce("greetings", b"hello")
     assert producer.flush(PATIENCE) == 0
     read(bootstrap)
+
+
+def write(settings: Mapping[str, str]) -> str:
+    """Writes a record. Returns the first error that the client reports, or else "stored"."""
+    outcomes: list[KafkaError | None] = []
+    producer = Producer({**settings, **FAST, "error_cb": outcomes.append, "log_level": 0})
+    producer.produce("greetings", b"hello", on_delivery=lambda error, _: outcomes.append(error))
+    deadline = time.monotonic() + PATIENCE
+    while not outcomes:
+        assert time.monotonic() < deadline
+        producer.poll(0.01)
+    producer.purge()
+    return "stored" if outcomes[0] is None else str(outcomes[0])
 
 
 def read(bootstrap: str) -> None:

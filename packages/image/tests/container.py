@@ -84,9 +84,12 @@ class Container:
         self.enter += [f"--map-user={user}", f"--map-group={group}"] if ROOTLESS else ["-S", user, "-G", group]
         self.enter += ["/bin/env", "-i", *self.config["Env"], *(f"{key}={value}" for key, value in environment.items())]
         unshare = ["unshare", "--net", "--mount", "--uts", "--pid", "--kill-child", "sh", "-ec", SET_UP, "set-up"]
+        # An engine looks in the PATH, but BusyBox's env prefers its own shell.
+        program, *arguments = command or self.config["Cmd"]
+        command = ["/bin/sh" if program == "sh" else program, *arguments]
         with self.log_file.open("ab") as log:
             self.process = subprocess.Popen(
-                [*unshare, *self.enter, *(command or self.config["Cmd"])],
+                [*unshare, *self.enter, *command],
                 cwd=self.root,
                 env={"PATH": os.environ["PATH"], "NAME": name, "VOLUME": str(volume or "")},
                 stdin=subprocess.PIPE,
@@ -112,10 +115,10 @@ class Container:
         self.began = time.monotonic()
         self.proceed("")
 
-    def write(self, path: str, text: str) -> None:
+    def write(self, path: str, content: str | bytes) -> None:
         file = self.root / path.lstrip("/")
         file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text(text)
+        file.write_bytes(content.encode() if isinstance(content, str) else content)
         file.chmod(0o755)
 
     def publish(self, outside: int, inside: int) -> None:

@@ -33,9 +33,12 @@ const PACKAGES: [(&str, &str, &str); 2] =
     [("bash-static", "bin/bash-static", "bin/bash"), ("busybox-static", "bin/busybox", "bin/busybox")];
 
 /// BusyBox's commands that get a link. The others run as `busybox NAME`.
-const COMMANDS: &str = "[ awk base64 basename cat chmod chown cp cut date df dirname du echo env false find grep gzip \
-    head hostname id ip kill less ln ls mkdir mktemp mv nc netstat nslookup printf ps pwd readlink rm sed seq sh sleep \
-    sort stat tail tar tee test timeout top touch tr true uname uniq vi wc wget which whoami xargs";
+const COMMANDS: &str = "[ ash awk base64 basename bc bunzip2 bzip2 cat chgrp chmod chown cmp cp cut date dd df diff \
+    dirname dos2unix du echo egrep env expr false fgrep find fold free getopt grep groups gunzip gzip head hexdump \
+    hostname id ifconfig ip kill killall less ln ls md5sum mkdir mkfifo mktemp mv nc netstat nl nproc nslookup od \
+    paste pidof ping printf ps pwd readlink realpath rev rm rmdir sed seq setsid sha1sum sha256sum sha512sum shuf \
+    sleep sort stat sync tac tail tar tee telnet test timeout top touch tr true truncate uname uniq unzip uptime \
+    usleep vi watch wc wget which whoami xargs xxd xz yes zcat";
 
 /// Writes the layer as an uncompressed tar file, and returns its path.
 pub(super) fn write(root: &Path, architecture: &str, binary: &Path) -> Result<PathBuf, String> {
@@ -82,6 +85,8 @@ fn add_shells(work: &Path, architecture: &str, files: &Path) -> Result<(), Strin
     for licence in ["GPL-2", "GPL-3", "LGPL-2.1"].map(|name| format!("usr/share/common-licenses/{name}")) {
         copy(&Path::new("/").join(&licence), &files.join(&licence), 0o644)?;
     }
+    // BusyBox's shell drops variables with hyphens, such as those for SCRAM-SHA-256.
+    symlink("bash", files.join("bin/sh")).map_err(at(files))?;
     let mut links = COMMANDS.split(' ').map(|name| files.join("bin").join(name)).chain([files.join("usr/bin/env")]);
     links.try_for_each(|link| symlink("/bin/busybox", &link).map_err(at(&link)))
 }

@@ -17,6 +17,7 @@ class GenericContainer {
   withExposedPorts = (...more) => Object.assign(this, { ports: new Set([...this.ports, ...more]) });
   withEntrypoint = (entrypoint) => Object.assign(this, { entrypoint });
   withCommand = (command) => Object.assign(this, { command });
+  withCopyContentToContainer = () => this;
   withStartupTimeout = () => this;
 }
 
@@ -35,13 +36,19 @@ runInNewContext(readFileSync(require.resolve("@testcontainers/kafka/build/kafka-
   require: (name) => (name === "testcontainers" ? core : require(name)),
 });
 
-async function describe(image) {
-  const container = new kafka.KafkaContainer(image);
+const secure = {
+  port: 9096,
+  sasl: { mechanism: "SCRAM-SHA-512", user: { name: "alice", password: "alice-secret" } },
+  keystore: { passphrase: "store-secret" },
+};
+
+async function describe(image, listener) {
+  const container = new kafka.KafkaContainer(image).withSaslSslListener(listener);
   await container.beforeContainerCreated();
   const [file] = await new Promise((resolve, reject) => {
     const started = {
       getHost: () => "localhost",
-      getMappedPort: () => 29000,
+      getMappedPort: (port) => (port === (listener?.port ?? 9093) ? 29000 : 29001),
       // Never completes: the module's next step needs an engine.
       copyContentToContainer: (files) => new Promise(() => resolve(files)),
     };
@@ -50,11 +57,17 @@ async function describe(image) {
   return {
     environment: container.environment,
     command: [...container.entrypoint, ...container.command],
-    ports: [...container.ports],
+    ports: listener ? [listener.port] : [...container.ports],
     path: file.target,
     script: file.content,
     awaited: null,
   };
 }
 
-stdout.write(JSON.stringify({ zookeeper: await describe("bellwether:0.1.0"), kraft: await describe("bellwether:8.0.0") }));
+stdout.write(
+  JSON.stringify({
+    zookeeper: await describe("bellwether:0.1.0"),
+    kraft: await describe("bellwether:8.0.0"),
+    secure: await describe("bellwether:8.0.0", secure),
+  }),
+);

@@ -1,0 +1,73 @@
+//! The variables of Apache's and Confluent's images that name stores and password files in their secrets folder.
+
+use std::fs;
+
+use anyhow::{Context as _, bail};
+use bellwether_broker::Config;
+
+use super::files::locate;
+use super::listeners;
+use super::security::configured;
+use super::variables::Settings;
+
+const FOLDER: &str = "/etc/kafka/secrets";
+
+/// The names that the variables spell, each with the configuration that its file provides.
+const FILES: [(&str, &str); 5] = [
+    ("ssl.key.credentials", "ssl.key.password"),
+    ("ssl.keystore.credentials", "ssl.keystore.password"),
+    ("ssl.keystore.filename", "ssl.keystore.location"),
+    ("ssl.truststore.credentials", "ssl.truststore.password"),
+    ("ssl.truststore.filename", "ssl.truststore.location"),
+];
+
+/// Whether this is one of these variables, and so no configuration.
+pub(super) fn claims(key: &str) -> bool {
+    FILES.iter().any(|(name, _)| *name == key)
+}
+
+/// Where Kafka's images read a variable, it overrides the configuration and its file must exist. Elsewhere it is only a
+/// default.
+pub(super) fn apply(config: &mut Config, settings: &Settings) -> anyhow::Result<()> {
+    let has_tls = listeners::in_use(config).iter().any(|name| config.protocol_of(name).tls);
+    let reads_keys = config.advertised.iter().any(|listener| listener.name.ends_with("SSL"));
+    let reads_trust = reads_keys && configured(config, "ssl.client.auth").is_some_and(|demand| demand != "none");
+    for (name, key) in FILES {
+        let Some((variable, file)) = settings.get(name) else { continue };
+        if !has_tls {
+            tracing::warn!("{variable} is ignored: no listener has TLS");
+            continue;
+        }
+        let is_binding = if key.starts_with("ssl.truststore.") { reads_trust } else { reads_keys };
+        let value = match provided(key, file) {
+            Ok(value) => value,
+            Err(error) if is_binding => return Err(error.context(variable.clone())),
+            Err(error) => {
+                tracing::warn!("{variable} is ignored: {error:#}");
+                continue;
+            }
+        };
+        match configured(config, key).filter(|other| locate(other).as_deref().unwrap_or(other) != value) {
+            Some(_) if !is_binding => tracing::warn!("{variable} is ignored: {key} overrides it"),
+            other => {
+                if other.is_some() {
+                    tracing::warn!("{key} is ignored: {variable} overrides it");
+                }
+                config.set(key, &value)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The path of a store, or the content of a password file. An error does not name the latter: the variable may hold
+/// the password itself by mistake.
+fn provided(key: &str, file: &str) -> anyhow::Result<String> {
+    let path = format!("{FOLDER}/{file}");
+    if key.ends_with(".location") {
+        return locate(&path).with_context(|| format!("there is no {path}"));
+    }
+    let Some(path) = locate(&path) else { bail!("it must name a file in {FOLDER} that holds the password") };
+    let password = fs::read_to_string(path).context("cannot read its file")?;
+    Ok(password.trim_start_matches('\u{feff}').trim().to_owned())
+}

@@ -1,0 +1,43 @@
+//! What Kafka's scripts and container images do for TLS and SASL before they start a broker.
+
+use bellwether_broker::Config;
+
+use super::files::locate;
+
+pub(super) const JAAS_FILE: &str = "bellwether.jaas.file";
+pub(super) const JVM_OPTIONS: &str = "KAFKA_OPTS";
+const JAAS_OPTION: &str = "-Djava.security.auth.login.config=";
+
+/// Takes the JAAS file from `KAFKA_OPTS`, as `kafka-server-start.sh` does, unless one is configured.
+pub(crate) fn name_jaas_file(config: &mut Config) -> anyhow::Result<()> {
+    let options = std::env::var(JVM_OPTIONS).unwrap_or_default();
+    let named = options.split_whitespace().rev().find_map(jaas_file_in);
+    if let Some(path) = named.filter(|_| !config.given.contains_key(JAAS_FILE)) {
+        config.set(JAAS_FILE, path)?;
+    }
+    Ok(())
+}
+
+/// The JAAS file, if this option of the JVM names one.
+pub(super) fn jaas_file_in(option: &str) -> Option<&str> {
+    // For Java, a second equals sign means that no other file counts.
+    let path = option.trim_matches(['"', '\'']).strip_prefix(JAAS_OPTION)?.trim_start_matches(['=', '"', '\'']);
+    Some(path.strip_prefix("file:").unwrap_or(path))
+}
+
+/// Points the paths of the JAAS file and of all stores to where the files are.
+pub(super) fn locate_files(config: &mut Config) {
+    let given = config.given.iter_mut().map(|(key, value)| (*key, value));
+    for (key, path) in given.chain(config.others.iter_mut().map(|(key, value)| (key.as_str(), value))) {
+        if (key == JAAS_FILE || key.ends_with("store.location"))
+            && let Some(found) = locate(path)
+        {
+            *path = found;
+        }
+    }
+}
+
+/// The value of a configuration of the broker or of one listener, if it is set.
+pub(super) fn configured<'a>(config: &'a Config, key: &str) -> Option<&'a str> {
+    config.given.get(key).or_else(|| config.others.get(key)).map(String::as_str)
+}
