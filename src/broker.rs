@@ -2,6 +2,7 @@
 
 mod controlled;
 mod founding;
+mod secured;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -89,6 +90,8 @@ pub(crate) struct Args {
     #[cfg(feature = "mutants")]
     #[arg(long, value_name = "RULE")]
     mutant: Option<bellwether_trace::Rule>,
+    #[command(flatten)]
+    secured: secured::Options,
 }
 
 /// One node, or several.
@@ -137,6 +140,7 @@ impl Args {
             None if mounted.is_some() => {}
             None => config.without_file(),
         }
+        environment::name_jaas_file(&mut config)?;
         if self.from_env {
             environment::configure(&mut config, mounted)?;
         }
@@ -166,6 +170,8 @@ impl Args {
         if one_of_several && self.nodes.is_some() {
             bail!("--nodes runs a whole cluster, but the configuration is for a single node");
         }
+        let is_whole = !one_of_several && (self.nodes.is_some() || config.bootstrap_servers.is_empty());
+        self.secured.apply(&mut config, is_whole)?;
         config.check()?;
         let nodes = (!one_of_several).then(|| self.nodes.unwrap_or(1).into());
         let has_peers = self.nodes.is_none() && founding::names_other_controllers(&config, self.from_env);

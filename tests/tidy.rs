@@ -14,14 +14,17 @@ const MAX_LINES: usize = 700;
 const MAX_PROSE: usize = 200;
 
 /// Files with more than [`MAX_LINES`] lines, and the reason why they are not split.
-const LONG: &[(&str, &str)] = &[];
+const LONG: &[(&str, &str)] =
+    &[("impl/wire/src/metadata/records.rs", "`cargo xtask schemas` writes it from the definitions of Kafka")];
 
 /// The modules of the broker's shell, from the ground up. Each imports only from those before it.
-const LAYERS: [&str; 17] = [
+const LAYERS: [&str; 19] = [
     "config",
     "clock",
     "error",
     "sink",
+    "security",
+    "access",
     "runtime",
     "net",
     "replica",
@@ -271,7 +274,7 @@ fn dependencies(manifest: &str) -> (String, BTreeSet<String>) {
 /// Dependencies that give a crate a second job, or put test support into the binary.
 fn wrong_dependencies(crates: &Crates) -> Vec<String> {
     let mut wrong = Vec::new();
-    for (name, allowed) in [("oracle", &["trace", "model"][..]), ("client", &["wire", "env", "trace"])] {
+    for (name, allowed) in [("oracle", &["trace", "model"][..]), ("client", &["wire", "env", "trace", "security"])] {
         let others = crates[name].iter().filter(|used| !allowed.contains(&used.as_str()));
         wrong.extend(others.map(|used| format!("{name} uses {used}, but may use only {allowed:?}")));
     }

@@ -16,6 +16,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "groups.md",
     "transactions.md",
     "quorum.md",
+    "access.md",
     "guarantees.md",
     "witnesses.md",
     "traces.md",

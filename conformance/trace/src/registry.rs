@@ -388,6 +388,16 @@ registry! {
         QuorumSnapshotCommitted = "quorum.snapshot-committed", Judge::Model, "KIP-630";
         /// A leader makes decisions only after it has replayed its log up to a committed record of its own epoch.
         QuorumActiveAfterReplay = "quorum.active-after-replay", Judge::Model, "KAFKA-15345, KAFKA-17333";
+        /// An ACL that denies an operation overrides every ACL that allows it.
+        AccessDenyWins = "access.deny-wins", Judge::Test, "KIP-11, StandardAuthorizerData.java";
+        /// Allowing an operation allows those that it implies, and denying it denies no other.
+        AccessImplied = "access.implied-operations", Judge::Test, "KIP-11, StandardAuthorizerData.java";
+        /// Only a prefixed ACL covers names that are longer than its own.
+        AccessPrefix = "access.prefix", Judge::Test, "KIP-290";
+        /// allow.everyone.if.no.acl.found applies only to a resource that has no ACL for anybody.
+        AccessDefault = "access.default", Judge::Test, "KIP-801, StandardAuthorizerData.java";
+        /// A connection whose session has expired is closed, unless its next request begins a new login.
+        AccessSessionExpiry = "access.session-expiry", Judge::Test, "KIP-368";
     }
     judge: Judge
 }
@@ -566,12 +576,13 @@ fn model_of(id: &str) -> &'static str {
         "group" | "groups" | "member" | "assignment" | "offsets" | "coordinator" => "groups",
         "txn" => "transactions",
         "quorum" => "quorum",
+        "access" => "access",
         _ => "replication",
     }
 }
 
 impl Rule {
-    /// The name of the model that has the rule, as in `bellwether check`.
+    /// The name of the model that has the rule, as in `bellwether check`. The rules of `access` have only tests.
     pub fn model(self) -> &'static str {
         model_of(self.id())
     }

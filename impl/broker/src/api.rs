@@ -1,6 +1,5 @@
 //! The broker's APIs. Each handler turns a decoded request into a response, with the help of the modules below.
 
-mod acls;
 mod alter_configs;
 mod auto_create;
 mod describe_configs;
@@ -16,27 +15,30 @@ mod produce;
 mod producers;
 mod quotas;
 mod resources;
-mod sasl;
 mod scram;
 mod telemetry;
 #[cfg(test)]
 mod tests;
-mod tokens;
+mod throttle;
 mod transactions;
 
 use std::collections::BTreeSet;
+use std::net::IpAddr;
 use std::sync::Arc;
+use std::time::Duration;
 
-use bellwether_core::{FetchSessions, TelemetryClients};
+use bellwether_core::{FetchSessions, MetadataImage, QuotaKind, TelemetryClients};
+use bellwether_env::time;
 use bellwether_sync::Budget;
 use bellwether_trace::TopicId;
 use bellwether_wire::messages::TopicName;
 use bellwether_wire::{RequestKind, ResponseKind, SUPPORTED, Uuid};
-use parking_lot::Mutex;
+use parking_lot::{Mutex, RwLock};
 
+use crate::access::acls;
 use crate::host::{Groups, Transactions};
-use crate::metadata::{Metadata, api_versions_response};
-use crate::net::{Answer, RequestContext, Service};
+use crate::metadata::{Metadata, api_versions_response, changes_security, tokens};
+use crate::net::{Answer, RequestContext, Service, no_login};
 use crate::replica::Replicas;
 use crate::replication::Replication;
 use crate::runtime::Runtime;
@@ -58,6 +60,7 @@ pub(crate) struct Api {
     telemetry: Mutex<TelemetryClients>,
     /// Topics whose auto-creation is in progress.
     creating: Mutex<BTreeSet<TopicName>>,
+    usage: throttle::Usage,
 }
 
 /// The outcome of a request that needs no waiting.
@@ -99,6 +102,7 @@ impl Api {
             answers: Budget::new(answers - answers / 4, false),
             telemetry: Mutex::default(),
             creating: Mutex::default(),
+            usage: throttle::Usage::new(&runtime.config),
             runtime,
             replicas,
             metadata,
@@ -114,15 +118,50 @@ impl Service for Api {
         self.metadata.image.read().topic(TopicId(id.as_u128())).map(|topic| topic.name.to_string())
     }
 
-    async fn call(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Answer {
+    async fn metadata(&self) -> Option<&RwLock<MetadataImage>> {
+        self.metadata.registration.serving().await;
+        Some(&self.metadata.image)
+    }
+
+    fn refuse_connection(&self, address: IpAddr) -> Option<Duration> {
+        Api::refuse_connection(self, address)
+    }
+
+    async fn call(self: &Arc<Self>, mut context: RequestContext, mut body: RequestKind) -> Answer {
         let (api, version) = (self, context.version);
         if let RequestKind::ApiVersions(request) = &body {
-            let body = api_versions_response(version, request, SUPPORTED.iter(), &api.metadata.image.read());
+            let applied = *api.metadata.image_offset.borrow();
+            let body = api_versions_response(version, request, SUPPORTED.iter(), &api.metadata.image.read(), applied);
             return context.answer(body);
         }
         if !api.metadata.registration.is_serving() {
             api.metadata.registration.serving().await;
         }
+        context.authorize(&api.runtime.security, &api.metadata.image, false);
+        let timed = api.allowance(&context, QuotaKind::Request).map(|allowance| (allowance, time::now()));
+        if let Some((allowance, _)) = &timed {
+            context.throttle(api.charge(allowance, 0.0));
+        }
+        if matches!(body, RequestKind::Produce(_))
+            && let Some(allowance) = api.allowance(&context, QuotaKind::Produce)
+        {
+            context.throttle(api.charge(&allowance, context.size() as f64));
+        }
+        let answer = match api.screen(&mut context, &mut body) {
+            Some(answer) => answer,
+            None => api.handle(context, body).await,
+        };
+        if let Some((allowance, began)) = timed {
+            api.charge(&allowance, began.elapsed().as_secs_f64() * 100.0);
+        }
+        answer
+    }
+}
+
+impl Api {
+    /// Passes an authorized request to its handler.
+    async fn handle(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Answer {
+        let (api, version) = (self, context.version);
         match body {
             RequestKind::Produce(request) => produce::produce(api, context, request).await,
             RequestKind::Fetch(request) => fetch::fetch(api, context, request),
@@ -155,7 +194,7 @@ impl Service for Api {
                 later!(api, context, producers::init_producer_id(&api, version, &request).await)
             }
             RequestKind::AddPartitionsToTxn(request) => {
-                later!(api, context, transactions::add_partitions(&api, version, request).await)
+                later!(api, context, transactions::add_partitions(&api, &context, request).await)
             }
             RequestKind::AddOffsetsToTxn(request) => {
                 later!(api, context, transactions::add_offsets(&api, version, &request).await)
@@ -174,9 +213,7 @@ impl Service for Api {
             },
         }
     }
-}
 
-impl Api {
     /// Answers requests that need no waiting. `None`: a coordinator or the controller must answer.
     fn answer_now(self: &Arc<Self>, context: &RequestContext, body: &RequestKind) -> Option<Outcome> {
         let (version, known) = (context.version, &self.metadata);
@@ -192,16 +229,18 @@ impl Api {
             RequestKind::DescribeLogDirs(request) => logs::describe_log_dirs(&self.replicas, request).into(),
             RequestKind::DescribeProducers(request) => producers::describe_producers(known, request).into(),
             RequestKind::DescribeConfigs(request) => describe_configs::describe_configs(known, request).into(),
-            RequestKind::DescribeAcls(request) => acls::describe(request),
-            RequestKind::CreateAcls(request) => acls::create(request),
-            RequestKind::DeleteAcls(request) => acls::delete(request),
-            RequestKind::SaslHandshake(_) => sasl::handshake().into(),
-            RequestKind::SaslAuthenticate(_) => sasl::authenticate().into(),
+            _ if acls::is_malformed(body) => Outcome::Malformed,
+            RequestKind::DescribeAcls(_) | RequestKind::CreateAcls(_) | RequestKind::DeleteAcls(_)
+                if self.runtime.security.authorizer.is_none() =>
+            {
+                acls::disabled(body)?.into()
+            }
+            RequestKind::DescribeAcls(request) => acls::describe(known.image.read().acls(), request).into(),
+            RequestKind::SaslHandshake(_) | RequestKind::SaslAuthenticate(_) => no_login(context.api_key).into(),
             RequestKind::DescribeUserScramCredentials(request) => scram::describe(known, request).into(),
-            RequestKind::CreateDelegationToken(request) => tokens::create(context, request).into(),
-            RequestKind::RenewDelegationToken(_) => tokens::renew().into(),
-            RequestKind::ExpireDelegationToken(_) => tokens::expire().into(),
-            RequestKind::DescribeDelegationToken(_) => tokens::describe().into(),
+            RequestKind::DescribeDelegationToken(request) => {
+                tokens::describe(context, &self.runtime.security.logins, &known.image.read(), request).into()
+            }
             RequestKind::DescribeClientQuotas(request) => quotas::describe(known, request).into(),
             RequestKind::ListTransactions(request) => transactions::list(self, request).into(),
             RequestKind::DescribeTransactions(request) => transactions::describe(self, request).into(),
@@ -226,6 +265,10 @@ impl Api {
     fn forward(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Answer {
         match groups::answer(self, &context, body) {
             Ok(body) => Answer::later(async move { context.encode(body.await) }),
+            Err(body) if changes_security(&body) => {
+                let api = self;
+                later!(api, context, api.metadata.change_security(&context, *body).await?)
+            }
             Err(body) => {
                 let body = *body;
                 // For example, requests that only the controller's listener accepts

@@ -17,6 +17,7 @@ mod listeners;
 mod manual;
 mod neighbours;
 pub mod properties;
+mod security;
 mod table;
 #[cfg(test)]
 mod tests;
@@ -155,8 +156,7 @@ pub struct Config {
     pub rules: Rules,
     /// Configurations set by name, including those without a field.
     pub given: BTreeMap<&'static str, String>,
-    /// Configurations in a file that Kafka does not know, or that apply to a single listener. Only limits on
-    /// connections have an effect.
+    /// Configurations in a file that Kafka does not know, or that apply to a single listener.
     pub others: BTreeMap<String, String>,
     /// The place in a file that sets a configuration, for messages: `server.properties: line 3`.
     pub origins: BTreeMap<&'static str, String>,
@@ -260,8 +260,7 @@ impl Config {
     }
 
     /// Sets one configuration by its Kafka name. Accepts all of Kafka's names and values, with a warning if they have
-    /// no effect. Rejects values that promise something this broker does not do (authorizers, policies, tiered
-    /// storage).
+    /// no effect. Rejects values that promise something this broker does not do (policies, tiered storage).
     pub fn set(&mut self, key: &str, value: &str) -> Result<(), ConfigError> {
         self.take(key, value)?;
         warn_without_effect([key]);
@@ -273,7 +272,7 @@ impl Config {
     fn take(&mut self, key: &str, value: &str) -> Result<(), ConfigError> {
         let Some(row) = BrokerConfig::named(key) else {
             let base = of_listener(key).ok_or_else(|| unknown(key))?;
-            if let (true, Err(why)) = (has_effect(key), base.kind.check(value)) {
+            if let (true, Err(why)) = (has_effect(key) && base.name.starts_with("max."), base.kind.check(value)) {
                 tracing::warn!("{key}: '{value}': {why}; the listener has no such limit");
             }
             self.others.insert(key.to_owned(), value.to_owned());
@@ -285,6 +284,9 @@ impl Config {
         if NOT_YET.contains(&key) && Some(value.as_str()) != row.default {
             // The value may be a secret.
             return Err(bad("only the default is supported".to_owned()));
+        }
+        if key == "authorizer.class.name" && !keys::is_known_authorizer(&value) {
+            return Err(bad(format!("{value} cannot be loaded: only Kafka's StandardAuthorizer is supported")));
         }
         if let Some(Key { set, .. }) = Key::named(key) {
             set(self, &value).map_err(bad)?;

@@ -10,6 +10,7 @@ use std::time::Duration;
 use bellwether_env::hosted::{Disk, Hosts};
 use bellwether_env::sim::HostId;
 use bellwether_env::task::JoinSet;
+use bellwether_security::ClientSecurity;
 use bellwether_trace::NodeId;
 use parking_lot::Mutex;
 
@@ -124,6 +125,12 @@ impl ControlledCluster {
         let mut brokers = self.nodes.iter().find_map(|node| node.registered())?;
         brokers.retain(|broker| self.nodes.binary_search_by_key(&broker.id, |node| node.id()).is_err());
         Some(brokers)
+    }
+
+    /// How its nodes log in to other brokers.
+    #[doc(hidden)]
+    pub fn client_security(&self) -> ClientSecurity {
+        self.nodes.iter().find_map(|node| node.client_security()).unwrap_or_default()
     }
 
     /// Waits until every broker is unfenced, and known to all others.

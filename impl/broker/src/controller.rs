@@ -1,6 +1,7 @@
 //! A controller, with a listener of its own. It replays what the quorum commits, and while it leads the quorum it is
 //! the active controller: a machine on the metadata log.
 
+mod access;
 mod admin;
 mod brokers;
 mod cluster;
@@ -57,7 +58,8 @@ impl ControllerNode {
         mut recovered: Recovered,
         quick_restart: bool,
     ) -> Result<Arc<ControllerNode>, StartError> {
-        let bootstrap = recovered.bootstrap.take().unwrap_or_default();
+        let mut bootstrap = recovered.bootstrap.take().unwrap_or_default();
+        bootstrap.extend(runtime.security.logins.initial_records());
         let controller = Arc::new(ControllerNode {
             node: runtime.node(),
             quorum: QuorumNode::start(runtime.clone(), store.clone(), recovered),
@@ -75,6 +77,9 @@ impl ControllerNode {
         standby.catch_up().await.inspect_err(|_| controller.abort())?;
         controller.runtime.spawn(standby.run());
         controller.runtime.spawn(controller.clone().warn_without_log());
+        if controller.runtime.security.logins.has_tokens() {
+            controller.runtime.spawn(controller.clone().remove_expired_tokens());
+        }
         Ok(controller)
     }
 

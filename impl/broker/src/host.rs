@@ -10,6 +10,7 @@ mod shard;
 mod tests;
 mod topic;
 mod transactions;
+mod visible;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

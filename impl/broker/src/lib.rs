@@ -14,6 +14,8 @@
 //! replica         a partition's state machine, log and waiting requests under one lock; the data directory
 //! net             listeners, connections, frames, limits; connections to other nodes
 //! runtime         configuration, clock, trace, tasks
+//! access          what each request needs, and what its client may see
+//! security        TLS and SASL of the listeners, and how this node logs in to others
 //! ```
 #![cfg_attr(test, allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world"))]
 // Input from sockets and files must never cause a panic.
@@ -22,6 +24,7 @@
     warn(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic, clippy::unreachable)
 )]
 
+mod access;
 mod api;
 mod clock;
 mod cluster;
@@ -37,10 +40,13 @@ mod quorum;
 mod replica;
 mod replication;
 mod runtime;
+mod security;
 mod sink;
 #[cfg(test)]
 mod testing;
 
+#[doc(hidden)]
+pub use access::{Need, Watcher};
 pub use api::install_root_logger;
 pub use bellwether_core::Rules;
 pub use cluster::Cluster;

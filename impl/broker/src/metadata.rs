@@ -10,19 +10,22 @@ mod leaders;
 mod producer_ids;
 mod refusals;
 mod registration;
+mod security;
+pub(crate) mod tokens;
 mod topics;
 mod versions;
 
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::{MetadataImage, SessionTopic};
+use bellwether_core::{MetadataImage, ResourceKind, SessionTopic};
 use bellwether_env::{task, time};
 use bellwether_trace::{TopicId, TopicPartition};
 use bellwether_wire::{ResponseError, Uuid};
 use parking_lot::RwLock;
 use tokio::sync::watch;
 
+use crate::access::Access;
 use crate::replica::{Replica, Replicas, Store};
 use crate::runtime::Runtime;
 
@@ -34,6 +37,7 @@ pub(crate) use leaders::Leaders;
 use producer_ids::ProducerIds;
 pub(crate) use refusals::not_controller;
 pub(crate) use registration::{Registration, Signals};
+pub(crate) use security::changes_security;
 pub(crate) use versions::api_versions_response;
 
 /// The id of the directory for lost logs (DirectoryId.LOST).
@@ -121,6 +125,15 @@ impl Metadata {
         match by_id {
             true => self.replica_by_id(TopicPartition { topic: TopicId(id.as_u128()), partition }),
             false => self.replica_by_name(name, partition),
+        }
+    }
+
+    /// Why a request may not use the topic with this id. Its replicas may be gone from the image, but still be here.
+    pub(crate) fn denial_by_id(&self, access: &Access, id: TopicId) -> Option<ResponseError> {
+        match self.image.read().topic(id) {
+            Some(topic) if access.permits(ResourceKind::Topic, &topic.name) => None,
+            Some(_) => Some(ResponseError::TopicAuthorizationFailed),
+            None => Some(ResponseError::UnknownTopicId),
         }
     }
 

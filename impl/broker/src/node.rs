@@ -6,6 +6,7 @@ use std::time::Duration;
 use bellwether_core::{LifecycleInput, MetadataImage};
 use bellwether_env::task::{self, JoinHandle};
 use bellwether_env::time;
+use bellwether_security::ClientSecurity;
 use bellwether_trace::{Event, NodeId};
 use bellwether_wire::{RequestKind, ResponseKind, decode_response};
 use bytes::Bytes;
@@ -27,6 +28,7 @@ use crate::quorum::Recovered;
 use crate::replica::{Inboxes, Outbox, Replicas, Store};
 use crate::replication::Replication;
 use crate::runtime::Runtime;
+use crate::security::{Callee, Security};
 use crate::sink::TraceSink;
 
 /// Timeout for the controller to complete a broker's controlled shutdown.
@@ -89,13 +91,14 @@ impl Node {
             .chain(&listeners.controller)
             .filter_map(|open| Some((open.name.clone(), open.address.clone()?)));
         let (listener, address) = reached.next().ok_or_else(|| ConfigError("listeners: there is none".into()))?;
-        let clock = Clock::start();
+        let (clock, security) = (Clock::start(), Arc::new(Security::new(&config)?));
+        let runtime = || Runtime::secured(config.clone(), sink.clone(), clock, security.clone());
         // Locks the data directory first, so that no other process uses it from here on.
         let store = Arc::new(Store::open(&config)?);
         let recover = || Recovered::open(&config, &store, listeners.controller_endpoints(&config));
         let mut recovered = config.controller.then(recover).transpose()?;
         let broker = match config.broker {
-            true => Some(Broker::open(&config, &store, &listeners, &sink, clock, test.first_producer_id)?),
+            true => Some(Broker::open(runtime(), &store, &listeners, test.first_producer_id)?),
             false => None,
         };
         let logs = broker.as_ref().map_or_else(Vec::new, |broker| broker.api.replicas.recovered());
@@ -107,14 +110,18 @@ impl Node {
         sink.record(id, [Event::Start { logs, clean }]);
         let controller = match recovered {
             Some(recovered) => {
-                let runtime = Runtime::new(config.clone(), sink.clone(), clock);
-                Some(ControllerNode::start(runtime, store.clone(), recovered, test.quick_restart).await?)
+                Some(ControllerNode::start(runtime(), store.clone(), recovered, test.quick_restart).await?)
             }
             None => None,
         };
         let mut tasks = Vec::new();
         if let Some(controller) = &controller {
-            let bound = |OpenListener { name, socket, .. }| BoundListener { name, socket, protected: false };
+            let bound = |OpenListener { name, socket, .. }| BoundListener {
+                security: security.listener(&name),
+                name,
+                socket,
+                protected: false,
+            };
             // Separate limits, so that brokers can reach the controller whatever clients do.
             let bound_listeners = listeners.controller.into_iter().map(bound).collect();
             let limits = Arc::new(Limits::of(&config).await);
@@ -126,7 +133,7 @@ impl Node {
             let inter_broker = listeners.inter_broker;
             let bound = |OpenListener { name, socket, .. }| {
                 let protected = several && name == inter_broker;
-                BoundListener { name, socket, protected }
+                BoundListener { security: security.listener(&name), name, socket, protected }
             };
             let bound_listeners = listeners.broker.into_iter().map(bound).collect();
             let limits = Arc::new(Limits::of(&config).await);
@@ -191,6 +198,11 @@ impl Node {
     pub(crate) fn image(&self) -> Option<&RwLock<MetadataImage>> {
         let of_broker = self.broker.as_ref().map(|api| &api.metadata.image);
         of_broker.or(self.controller.as_ref().map(|controller| &controller.image))
+    }
+
+    /// How this node's broker logs in to other brokers.
+    pub(crate) fn client_security(&self) -> Option<ClientSecurity> {
+        Some(self.broker.as_ref()?.runtime.security.client(Callee::Broker))
     }
 
     /// The name of the listener at [`Node::address`].
@@ -279,18 +291,15 @@ pub(crate) struct Broker {
 impl Broker {
     /// Recovers the logs on disk.
     pub(crate) fn open(
-        config: &Config,
+        runtime: Arc<Runtime>,
         store: &Arc<Store>,
         listeners: &OpenListeners,
-        sink: &Arc<TraceSink>,
-        clock: Clock,
         first_producer_id: i64,
     ) -> Result<Broker, StartError> {
-        let runtime = Runtime::new(config.clone(), sink.clone(), clock);
         runtime.count_producer_ids_from(first_producer_id);
         let (outbox, inboxes) = Outbox::new();
         let (replicas, previous_epoch) = Replicas::open(&runtime, store.clone(), outbox)?;
-        let link = ControllerLink::new(runtime.clone(), listeners.voter(config.node_id));
+        let link = ControllerLink::new(runtime.clone(), listeners.voter(runtime.node()));
         let (registration, signals) =
             Registration::new(listeners.endpoints(), listeners.inter_broker.clone(), previous_epoch);
         let metadata = Metadata::new(replicas, store.clone(), link, registration);

@@ -13,6 +13,7 @@ use tokio::sync::{Semaphore, watch};
 
 use crate::clock::Clock;
 use crate::config::Config;
+use crate::security::Security;
 use crate::sink::TraceSink;
 
 pub(crate) struct Runtime {
@@ -21,6 +22,8 @@ pub(crate) struct Runtime {
     configured: watch::Sender<Arc<Config>>,
     pub(crate) clock: Clock,
     pub(crate) sink: Arc<TraceSink>,
+    /// A node's broker and its controller share it.
+    pub(crate) security: Arc<Security>,
     first_producer_id: AtomicI64,
     /// Limits concurrent long-running work.
     long_running: Arc<Semaphore>,
@@ -28,8 +31,14 @@ pub(crate) struct Runtime {
 }
 
 impl Runtime {
+    #[cfg(test)]
     pub(crate) fn new(config: Config, sink: Arc<TraceSink>, clock: Clock) -> Arc<Runtime> {
+        Runtime::secured(config, sink, clock, Arc::default())
+    }
+
+    pub(crate) fn secured(config: Config, sink: Arc<TraceSink>, clock: Clock, security: Arc<Security>) -> Arc<Runtime> {
         Arc::new(Runtime {
+            security,
             configured: watch::Sender::new(Arc::new(config.clone())),
             config,
             clock,
@@ -68,6 +77,13 @@ impl Runtime {
     /// Applies another configuration.
     pub(crate) fn configure(&self, config: Arc<Config>) {
         self.configured.send_replace(config);
+    }
+
+    /// Reads the key stores and trust stores again, with the configuration in effect.
+    pub(crate) fn reload_stores(&self) {
+        if let Err(error) = self.security.reload(&self.live(), false) {
+            tracing::warn!("the listeners keep their certificates: {error}");
+        }
     }
 
     /// Writes events of this node to the trace.

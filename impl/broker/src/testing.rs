@@ -14,6 +14,7 @@ use crate::config::Config;
 use crate::net::OpenListeners;
 use crate::node::Broker;
 use crate::replica::{Replica, Store};
+use crate::runtime::Runtime;
 use crate::sink::TraceSink;
 
 /// Broker 1 of a cluster of three. Its tasks do not run: requests from replicas stay in the inboxes.
@@ -26,7 +27,9 @@ impl TestBroker {
     pub(crate) fn new(config: Config) -> TestBroker {
         let listeners = OpenListeners { broker: vec![], controller: vec![], inter_broker: "PLAINTEXT".into() };
         let store = Arc::new(Store::open(&config).unwrap());
-        let parts = Broker::open(&config, &store, &listeners, &Arc::new(TraceSink::off()), Clock::start(), 0).unwrap();
+        let parts =
+            Broker::open(Runtime::new(config, Arc::new(TraceSink::off()), Clock::start()), &store, &listeners, 0)
+                .unwrap();
         let controller = Controller::new(9, Rules::all(), ControllerConfig::default());
         let mut broker = TestBroker { parts, controller };
         let founded = broker.controller.found("test".to_owned());

@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use bellwether_trace::{NodeId, PartitionState, TopicId, TopicPartition};
 
-use crate::{BrokerStatus, ConfigResource, Endpoint, Endpoints, PartitionDelta};
+use crate::{Acls, BrokerStatus, ConfigResource, DelegationToken, Endpoint, Endpoints, PartitionDelta, ScramKeys};
 
 pub(crate) use encode::{no_op, split};
 pub(crate) use replay::setting;
@@ -187,6 +187,11 @@ pub struct MetadataImage {
     features: BTreeMap<String, i16>,
     kraft_version: i16,
     next_producer_id: i64,
+    /// Shared with the requests that are judged by them.
+    acls: Arc<Acls>,
+    /// By user and mechanism. Credentials that a released build stored have none.
+    scram_keys: BTreeMap<(String, String), ScramKeys>,
+    tokens: BTreeMap<String, DelegationToken>,
 }
 
 impl MetadataImage {
@@ -209,6 +214,9 @@ impl MetadataImage {
             features: BTreeMap::new(),
             kraft_version: 0,
             next_producer_id: 0,
+            acls: Arc::default(),
+            scram_keys: BTreeMap::new(),
+            tokens: BTreeMap::new(),
         }
     }
 
@@ -344,6 +352,24 @@ impl MetadataImage {
     /// The configurations of all resources except topics.
     pub fn all_configs(&self) -> &BTreeMap<ConfigResource, BTreeMap<String, String>> {
         &self.configs
+    }
+
+    /// The ACLs.
+    #[doc(hidden)]
+    pub fn acls(&self) -> &Arc<Acls> {
+        &self.acls
+    }
+
+    /// The keys of a user's SCRAM credential.
+    #[doc(hidden)]
+    pub fn scram_keys(&self, user: &str, mechanism: &str) -> Option<&ScramKeys> {
+        self.scram_keys.get(&(user.to_owned(), mechanism.to_owned()))
+    }
+
+    /// The delegation tokens, by id.
+    #[doc(hidden)]
+    pub fn tokens(&self) -> &BTreeMap<String, DelegationToken> {
+        &self.tokens
     }
 
     /// The levels of features that differ from those of a new cluster.

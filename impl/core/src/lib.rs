@@ -10,10 +10,12 @@
     warn(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic, clippy::unreachable)
 )]
 
+mod access;
 mod client_metrics;
 mod compaction;
 mod config_kind;
 mod controller;
+mod credentials;
 mod effect;
 mod features;
 mod fetch_sessions;
@@ -36,9 +38,15 @@ mod throttle;
 mod topic_pattern;
 mod transaction;
 
+#[doc(hidden)]
+pub use access::{
+    Acl, AclFilter, Acls, Asker, Authorizer, CLUSTER, Operation, ResourceKind, WILDCARD, is_session_valid,
+};
 pub use client_metrics::{CLIENT_METRICS_CONFIGS, ClientMetricsTable, is_pattern};
 pub use compaction::{CompactionPolicy, Dirty};
 pub use config_kind::{ConfigKind, ConfigType};
+#[doc(hidden)]
+pub use controller::TokenChange;
 pub use controller::{
     AlterPartition, CONTROLLER_EPOCH, ConfigChange, ConfigTable, Controller, ControllerConfig, ControllerMachine,
     ControllerRequest, CreateTopic, CreatedTopic, Decision, Decisions, ElectionType, FeatureUpdate, Heartbeat,
@@ -46,6 +54,8 @@ pub use controller::{
     Registration, SCRAM_MECHANISMS, ScramChange, TOPIC_CONFIGS, TopicConfig, TopicError, UpgradeType, changed_configs,
     check_bootstrap, check_topic_name,
 };
+#[doc(hidden)]
+pub use credentials::{DelegationToken, ScramKeys};
 pub use effect::{Action, Cut, Effect, Effects, Millis, Shell, Token};
 pub use features::{FEATURES, Feature};
 pub use fetch_sessions::{FetchSessions, SessionFetch, SessionPartition, SessionRequest, SessionTopic};
@@ -71,6 +81,8 @@ pub use quorum::{
     ChangeRefused, Leadership, LogFetch, Progress, Quorum, QuorumAnswer, QuorumCall, QuorumConfig, QuorumEffect,
     QuorumLog, QuorumRequest, QuorumResponse, Snapshot, SnapshotDownload, SnapshotFetch, VoterChange, Voters,
 };
+#[doc(hidden)]
+pub use quotas::{Allowance, Meters, QuotaKind};
 pub use quotas::{QuotaEntity, QuotaTable, is_mixed, is_quota_kind};
 pub use retention::{Expired, Retention};
 pub use rules::Rules;

@@ -7,7 +7,7 @@ use bellwether_trace::{NodeId, PartitionState, TopicId};
 use bytes::Bytes;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
 
-use crate::QuotaEntity;
+use crate::{Acl, DelegationToken, QuotaEntity, ScramKeys};
 
 /// A broker's addresses by listener name. Clients get the address of the listener that they connected to.
 pub type Endpoints = BTreeMap<String, Endpoint>;
@@ -119,6 +119,28 @@ pub enum MetadataRecord {
         /// The next id.
         next: i64,
     },
+    /// A user's SCRAM credential. [`ConfigResource::User`] shows its iterations, and removes it.
+    #[doc(hidden)]
+    Credential { user: String, mechanism: String, keys: ScramKeys },
+    /// A new ACL.
+    #[doc(hidden)]
+    Acl {
+        #[serde(with = "as_id")]
+        id: u128,
+        acl: Acl,
+    },
+    /// An ACL is deleted.
+    #[doc(hidden)]
+    RemoveAcl {
+        #[serde(with = "as_id")]
+        id: u128,
+    },
+    /// A new or renewed delegation token.
+    #[doc(hidden)]
+    Token { token: DelegationToken },
+    /// A delegation token is deleted.
+    #[doc(hidden)]
+    RemoveToken { id: String },
 }
 
 /// The older form of a registration, with a single listener.

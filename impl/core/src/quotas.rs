@@ -1,11 +1,14 @@
 //! Client quotas (KIP-546, KIP-612): valid entities and quotas (`ClientQuotaControlManager`).
 
+mod meters;
+
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use bellwether_wire::ResponseError;
 
 use crate::{ConfigTable, TopicError};
+pub use meters::{Allowance, Meters, QuotaKind};
 
 /// The entity that a quota applies to: names by kind, none for the default of that kind.
 pub type QuotaEntity = BTreeMap<String, Option<String>>;

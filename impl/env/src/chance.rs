@@ -15,6 +15,13 @@ pub fn uuid() -> Uuid {
     }
 }
 
+/// A secret of this process. It is random even in a simulation, where it decides nothing.
+#[doc(hidden)]
+pub fn process_secret() -> Uuid {
+    static SECRET: std::sync::LazyLock<Uuid> = std::sync::LazyLock::new(Uuid::new_v4);
+    *SECRET
+}
+
 /// The keys for the hashes of a map. They are random, so that nobody can choose names that collide. In a simulation
 /// they are fixed, and so is the order of the map.
 #[derive(Clone, Debug)]

@@ -407,6 +407,21 @@ pub fn read(path: impl AsRef<Path>) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
+/// Reads up to `limit` bytes of a file that configures a node. It is the machine's own even if the node's disk is in
+/// memory, and no fault reaches it.
+#[doc(hidden)]
+pub fn read_configuration(path: &Path, limit: u64) -> io::Result<Vec<u8>> {
+    if sim::World::is_here() {
+        return read(path);
+    }
+    if !std::fs::metadata(path)?.is_file() {
+        return Err(io::Error::other("it is not a file"));
+    }
+    let mut bytes = Vec::new();
+    Read::read_to_end(&mut Read::take(opening(|| std::fs::File::open(path))?, limit), &mut bytes)?;
+    Ok(bytes)
+}
+
 /// Reads a whole text file.
 pub fn read_to_string(path: impl AsRef<Path>) -> io::Result<String> {
     if sim::disk().is_some() {

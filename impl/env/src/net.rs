@@ -173,6 +173,13 @@ async fn everywhere(port: u16) -> io::Result<tokio::net::TcpListener> {
     }
 }
 
+/// For a connection that a program has accepted itself, outside any node.
+impl From<tokio::net::TcpStream> for TcpStream {
+    fn from(stream: tokio::net::TcpStream) -> TcpStream {
+        TcpStream(Stream::Real(stream, None))
+    }
+}
+
 impl TcpStream {
     /// Connects to a host by its name or address.
     pub async fn connect((host, port): (&str, u16)) -> io::Result<TcpStream> {

@@ -77,7 +77,7 @@ impl Fate {
 
 pub(in crate::conform) fn run(args: &Args, mutant: &str, stop: &AtomicBool) -> anyhow::Result<ExitCode> {
     let rules: Vec<Rule> = match mutant {
-        "all" => Rule::ALL.iter().copied().filter(|rule| rule.judge() != Judge::ModelAlone).collect(),
+        "all" => Rule::ALL.iter().copied().filter(|rule| rule.judge() == Judge::Model).collect(),
         name => vec![name.parse().map_err(anyhow::Error::msg)?],
     };
     let (begun, bar) = (Instant::now(), progress_bar(args.format, rules.len()));

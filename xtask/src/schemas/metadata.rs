@@ -9,7 +9,7 @@ use super::definition::{Field, Message};
 use super::records::condition;
 
 /// The records that the broker reads or writes, without the "Record" at the end of Kafka's names.
-const RECORDS: [&str; 17] = [
+const RECORDS: [&str; 21] = [
     "RegisterBroker",
     "UnregisterBroker",
     "Topic",
@@ -27,6 +27,10 @@ const RECORDS: [&str; 17] = [
     "NoOp",
     "RemoveUserScramCredential",
     "ClearElr",
+    "DelegationToken",
+    "AccessControlEntry",
+    "RemoveAccessControlEntry",
+    "RemoveDelegationToken",
 ];
 
 /// The tagged fields that we add to NoOpRecord, which has none in Kafka (`docs/storage.md`).
@@ -153,6 +157,7 @@ fn code(message: &Message<'_>, field: &Field<'_>, file: &mut String) -> Result<C
             let method = rust.to_lowercase();
             (rust, format!("Reader::{method}"), format!("|each, w| w.{method}(*each)"))
         }
+        None if element == "string" => ("String", "Reader::str".to_owned(), "|each, w| w.str(each)".to_owned()),
         None => {
             add_struct(message, element, message.inner(element, field.definition)?, file)?;
             (element, format!("{element}::read"), format!("{element}::write"))

@@ -21,6 +21,25 @@ type Verdict = Option<Result<(), Refused>>;
 
 /// Handles this broker's resources, and forwards the rest to the controller.
 pub(crate) async fn forward(metadata: &Metadata, version: i16, body: RequestKind) -> Option<ResponseKind> {
+    let is_ours = |kind, name: &str| kind == BROKER && check_id(metadata, name).is_ok();
+    let alters_us = match &body {
+        RequestKind::AlterConfigs(r) => {
+            !r.validate_only && r.resources.iter().any(|r| is_ours(r.resource_type, &r.resource_name))
+        }
+        RequestKind::IncrementalAlterConfigs(r) => {
+            !r.validate_only && r.resources.iter().any(|r| is_ours(r.resource_type, &r.resource_name))
+        }
+        _ => false,
+    };
+    let response = split(metadata, version, body).await;
+    // The file of a store may be new although its name is not (KAFKA-14136).
+    if alters_us {
+        metadata.runtime.reload_stores();
+    }
+    response
+}
+
+async fn split(metadata: &Metadata, version: i16, body: RequestKind) -> Option<ResponseKind> {
     match body {
         RequestKind::AlterConfigs(mut request) => {
             let of = |resource: &Replaced| (resource.resource_type, resource.resource_name.clone());
@@ -148,8 +167,15 @@ fn check(
         let resource = if one { ConfigResource::Broker(ours) } else { ConfigResource::Brokers };
         (Dynamic::of(&image, ours), image.configs(&resource).cloned().unwrap_or_default())
     };
-    let table = BrokerTable { one, broker: Some((&metadata.runtime.config, dynamic)) };
-    match change(&set, &table) {
+    let (runtime, all) = (&metadata.runtime, dynamic.all.clone());
+    let table = BrokerTable { one, broker: Some((&runtime.config, dynamic)) };
+    let changed = change(&set, &table);
+    if let Some(own) = changed.as_ref().ok().filter(|_| one).cloned()
+        && let Err(error) = runtime.security.reload(&runtime.config.under(&Dynamic { own, all }), true)
+    {
+        return Some(Err((ResponseError::InvalidRequest, Some(error.0))));
+    }
+    match changed {
         Err(refused) => Some(Err((refused.error, Some(refused.message)))),
         // Kafka stores the configurations of `01` under this name, where no broker reads them.
         Ok(_) if one && name != ours.to_string() => Some(Ok(())),

@@ -17,6 +17,9 @@ const TIMEOUT_MS: i32 = 1_000;
 /// that they are unknown, and retries. The defaults are this broker's, not the controller's
 /// (`AutoTopicCreationManager`).
 pub(super) fn auto_create(api: &Arc<Api>, names: BTreeSet<TopicName>) {
+    if names.is_empty() {
+        return;
+    }
     let mut creating = api.creating.lock();
     let begins = |name: &TopicName| check_topic_name(name).is_ok() && creating.insert(name.clone());
     let names: BTreeSet<_> = names.into_iter().filter(begins).collect();

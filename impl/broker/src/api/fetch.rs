@@ -4,14 +4,17 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use bellwether_core::{ConsumerFetch, ReadCommitted, SessionFetch, SessionPartition, SessionRequest, SessionTopic};
+use bellwether_core::{
+    Allowance, CLUSTER, ConsumerFetch, QuotaKind, ReadCommitted, ResourceKind, SessionFetch, SessionPartition,
+    SessionRequest, SessionTopic,
+};
 use bellwether_env::chance;
 use bellwether_env::time::{self, Instant};
 use bellwether_sync::Bell;
 use bellwether_trace::{NodeId, TopicId};
 use bellwether_wire::messages::FetchRequest;
 use bellwether_wire::messages::fetch_request::FetchPartition as FetchedPartition;
-use bellwether_wire::{FetchPartition, FetchTopic, ResponseError, Uuid};
+use bellwether_wire::{FetchPartition, FetchReply, FetchTopic, ResponseError, Uuid};
 
 use super::Api;
 use crate::metadata::Leaders;
@@ -38,11 +41,20 @@ struct Asked {
 }
 
 impl Asked {
-    /// Whether the partition does not exist. The response says so, but the fetch neither waits for it nor ends early
-    /// because of it (`KafkaApis.handleFetchRequest`).
+    /// Whether the partition does not exist, or is denied. The response says so, but the fetch neither waits for it nor
+    /// ends early because of it (`KafkaApis.handleFetchRequest`).
     fn is_missing(&self) -> bool {
-        matches!(self.replica, Err(ResponseError::UnknownTopicId | ResponseError::UnknownTopicOrPartition))
+        use ResponseError::*;
+        matches!(self.replica, Err(UnknownTopicId | UnknownTopicOrPartition | TopicAuthorizationFailed))
     }
+}
+
+/// How much a consumer's fetch may return.
+struct Limit {
+    max_bytes: i32,
+    quota: Option<Allowance>,
+    /// It names all its partitions, and continues no session.
+    is_full: bool,
 }
 
 /// Fetch.
@@ -50,7 +62,9 @@ pub(super) fn fetch(api: &Arc<Api>, context: RequestContext, request: FetchReque
     let replica = if context.version >= 15 { request.replica_state.replica_id.0 } else { request.replica_id.0 };
     let deadline = time::now() + Duration::from_millis(u64::try_from(request.max_wait_ms).unwrap_or(0));
     match replica {
-        0.. => replication::follow(&api.replication, context, replica, deadline, request),
+        0.. if context.access.permits(ResourceKind::Cluster, CLUSTER) => {
+            replication::follow(&api.replication, context, replica, deadline, request)
+        }
         _ => consume(api, context, replica, deadline, request),
     }
 }
@@ -62,6 +76,8 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
         return refuse(answer, &request);
     }
     let max_bytes = request.max_bytes.min(i32::try_from(api.runtime.config.fetch_max_bytes).unwrap_or(i32::MAX));
+    let quota = api.allowance(&answer.context, QuotaKind::Fetch);
+    let max_bytes = quota.as_ref().map_or(max_bytes, |quota| max_bytes.min(api.burst(quota)));
     let min_bytes = usize::try_from(request.min_bytes.min(max_bytes)).unwrap_or(0);
     let read_committed = replica == CONSUMER && request.isolation_level == 1;
     // From version 11 on, consumers send their rack, and any replica may serve them (KIP-392). The same goes for
@@ -72,6 +88,7 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
         false => Vec::new(),
     };
     let request = session_request(version, request).without_duplicates();
+    let limit = Limit { max_bytes, quota, is_full: request.begins() };
     let opened: Result<_, ResponseError> = request.without_session().or_else(|request| {
         let now = api.runtime.clock.now();
         let fresh = if request.begins() { (chance::uuid().as_u128() & 0x7fff_ffff) as i32 } else { 0 };
@@ -89,11 +106,26 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
         }
     };
     let mut asked = Vec::with_capacity(session.partitions.len());
+    let (access, mut judged) = (&answer.context.access, None);
     for partition in &session.partitions {
-        let replica = api.metadata.fetched_replica(&partition.topic, partition.index).map_err(|error| match error {
-            ResponseError::UnknownTopicId => unknown_id(api, &session, partition),
-            error => error,
-        });
+        if access.is_judged() && judged.is_none_or(|(topic, _)| topic != &partition.topic) {
+            let denial = match &partition.topic {
+                // A follower that may not be one.
+                _ if replica >= 0 => Some(ResponseError::TopicAuthorizationFailed),
+                SessionTopic::Id(id) => api.metadata.denial_by_id(access, TopicId(*id)),
+                SessionTopic::Name(name) => {
+                    (!access.permits(ResourceKind::Topic, name)).then_some(ResponseError::TopicAuthorizationFailed)
+                }
+            };
+            judged = Some((&partition.topic, denial));
+        }
+        let denied = judged.and_then(|(_, denial)| denial);
+        let replica = denied
+            .map_or_else(|| api.metadata.fetched_replica(&partition.topic, partition.index), Err)
+            .map_err(|error| match error {
+                ResponseError::UnknownTopicId => unknown_id(api, &session, partition),
+                error => error,
+            });
         let fetch = ConsumerFetch {
             leader_epoch: partition.leader_epoch,
             offset: partition.offset,
@@ -124,7 +156,7 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
     let mut waiting = WaitingConsumer { asked, bell: Arc::new(Bell::new()), hung: 0 };
     if min_bytes == 0 || time::now() >= deadline || waiting.enough(min_bytes, true) {
         waiting.remove();
-        read(api, &mut answer, &session, &waiting.asked, max_bytes);
+        read(api, &mut answer, &session, &waiting.asked, &limit);
         return answer.answer();
     }
     let held = waiting.asked.len() * HELD_WAITING;
@@ -137,7 +169,7 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
             }
         }
         waiting.remove();
-        read(&api, &mut answer, &session, &waiting.asked, max_bytes);
+        read(&api, &mut answer, &session, &waiting.asked, &limit);
         answer.encode()
     };
     Answer::Later(Box::pin(later), held)
@@ -253,7 +285,8 @@ impl WaitingConsumer {
 
 /// Reads all partitions, within the node's memory for unread responses. The first batch of the first partition with
 /// data is sent whole, whatever its size; after that the limits apply (KIP-74). As in Kafka, `max_bytes` may be negative.
-fn read(api: &Api, answer: &mut FetchResponse, session: &SessionFetch, asked: &[Asked], max_bytes: i32) {
+fn read(api: &Api, answer: &mut FetchResponse, session: &SessionFetch, asked: &[Asked], limit: &Limit) {
+    let max_bytes = limit.max_bytes;
     let mut held = api.answers.grant(usize::try_from(max_bytes).unwrap_or(0));
     let mut left = max_bytes.min(i32::try_from(held.bytes()).unwrap_or(i32::MAX));
     let (mut none_yet, mut read) = (true, 0);
@@ -300,6 +333,18 @@ fn read(api: &Api, answer: &mut FetchResponse, session: &SessionFetch, asked: &[
         place.records = consumed.records;
     }
     answer.reply.node_endpoints = leaders.endpoints(metadata, answer.context.listener());
+    if let Some(quota) = &limit.quota {
+        let size = read as f64;
+        answer.context.throttle(api.charge(quota, size));
+        if answer.context.is_throttled() {
+            api.charge(quota, -size);
+        }
+    }
+    if answer.context.is_throttled() {
+        // The response is empty, and begins no session (`FetchContext.getThrottledResponse`).
+        answer.reply = FetchReply { session_id: if limit.is_full { 0 } else { session.id }, ..FetchReply::default() };
+        return;
+    }
     if session.id != 0 {
         api.fetch_sessions.lock().answer(session, &mut answer.reply);
     }

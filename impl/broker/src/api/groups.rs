@@ -6,7 +6,7 @@ mod unsupported;
 
 use std::collections::BTreeSet;
 
-use bellwether_core::{Caller, GroupRequest, GroupResponse};
+use bellwether_core::{Caller, GroupRequest, GroupResponse, Operation, ResourceKind};
 use bellwether_env::chance;
 use bellwether_wire::messages::offset_fetch_request::{
     OffsetFetchRequestGroup, OffsetFetchRequestTopic, OffsetFetchRequestTopics,
@@ -59,6 +59,11 @@ pub(super) fn answer(
             let unknown = unknown::of_deletion(&api.metadata.image.read(), &mut r);
             asking.ask(&r.group_id.clone(), GroupRequest::DeleteOffsets(r));
             Kind::DeleteOffsets(unknown)
+        }
+        RequestKind::ConsumerGroupHeartbeat(r) if context.access.is_judged() => {
+            let is_visible = |topic: &str| context.access.has(Operation::Describe, ResourceKind::Topic, topic);
+            asking.replies.push(api.groups.heartbeat_seeing(&caller_of(context), r, &is_visible));
+            Kind::One
         }
         RequestKind::ConsumerGroupHeartbeat(r) => asking.one(&r.group_id.clone(), GroupRequest::ConsumerHeartbeat(r)),
         RequestKind::OffsetFetch(r) => {

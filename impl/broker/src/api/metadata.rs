@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use bellwether_core::{MetadataImage, Topic, check_topic_name};
+use bellwether_core::{MetadataImage, Operation, ResourceKind, Topic, check_topic_name};
 use bellwether_trace::{NodeId, PartitionState, TopicId};
 use bellwether_wire::messages::describe_cluster_response::DescribeClusterBroker;
 use bellwether_wire::messages::describe_topic_partitions_response::{
@@ -20,6 +20,7 @@ use bellwether_wire::{ResponseError, StrBytes, Uuid};
 
 use super::Api;
 use super::auto_create::auto_create;
+use crate::access::Access;
 use crate::metadata::{CLUSTER_OPERATIONS, EndpointType, Metadata, cluster_description};
 use crate::net::RequestContext;
 use crate::replica::INTERNAL_TOPICS;
@@ -57,10 +58,19 @@ pub(crate) fn metadata(api: &Arc<Api>, context: &RequestContext, request: &Metad
     }
     let ids: BTreeSet<u128> = asked.iter().map(|t| t.topic_id.as_u128()).filter(|id| *id != 0).collect();
     let image = api.metadata.image.read();
-    if ids.is_empty() && api.runtime.config.auto_create && request.allow_auto_topic_creation {
-        let named = asked.iter().filter_map(|t| t.name.clone());
-        auto_create(api, named.filter(|n| image.topic_named(n).is_none()).collect());
-    }
+    let access = &context.access;
+    // Each topic once, even if it is named repeatedly: a small request must not cause a huge response.
+    let names: BTreeSet<TopicName> = asked.iter().filter(|_| ids.is_empty()).filter_map(|t| t.name.clone()).collect();
+    let creates = |name: &TopicName| {
+        api.runtime.config.auto_create && request.allow_auto_topic_creation && image.topic_named(name).is_none()
+    };
+    let may_create = |name: &TopicName| {
+        access.has_for_all(Operation::Create) || access.requires(Operation::Create, ResourceKind::Topic, name)
+    };
+    let (names, denied): (Vec<_>, Vec<_>) = names
+        .into_iter()
+        .partition(|name| access.permits(ResourceKind::Topic, name) && (!creates(name) || may_create(name)));
+    auto_create(api, names.iter().filter(|name| creates(name)).cloned().collect());
     let mut response = MetadataResponse::default();
     for (id, b) in image.brokers() {
         let Some(endpoint) = image.endpoint(*id, listener) else { continue };
@@ -81,24 +91,28 @@ pub(crate) fn metadata(api: &Arc<Api>, context: &RequestContext, request: &Metad
         described
     };
     if all {
-        response.topics = image.topics_by_name().map(describe).collect();
+        response.topics = image.topics_by_name().filter(|topic| is_listed(access, topic)).map(describe).collect();
         return response;
     }
     if !ids.is_empty() {
         for id in ids {
-            response.topics.push(image.topic(TopicId(id)).map(describe).unwrap_or_else(|| {
-                let mut unknown = MetadataResponseTopic::default();
-                unknown.error_code = ResponseError::UnknownTopicId.code();
-                unknown.topic_id = Uuid::from_u128(id);
-                unknown.name = None;
-                unknown.topic_authorized_operations = NO_OPERATIONS;
-                unknown
-            }));
+            let topic = image.topic(TopicId(id));
+            response.topics.push(
+                topic.filter(|topic| access.permits(ResourceKind::Topic, &topic.name)).map(describe).unwrap_or_else(
+                    || {
+                        let mut unknown = MetadataResponseTopic::default();
+                        unknown.error_code =
+                            topic.map_or(ResponseError::UnknownTopicId, |_| ResourceKind::Topic.denial()).code();
+                        unknown.topic_id = Uuid::from_u128(id);
+                        unknown.name = None;
+                        unknown.topic_authorized_operations = NO_OPERATIONS;
+                        unknown
+                    },
+                ),
+            );
         }
         return response;
     }
-    // Each topic once, even if it is named repeatedly: a small request must not cause a huge response.
-    let names: BTreeSet<TopicName> = asked.iter().filter_map(|t| t.name.clone()).collect();
     for name in names {
         response.topics.push(image.topic_named(&name).map(describe).unwrap_or_else(|| {
             let mut unknown = MetadataResponseTopic::default();
@@ -110,7 +124,14 @@ pub(crate) fn metadata(api: &Arc<Api>, context: &RequestContext, request: &Metad
             unknown
         }));
     }
+    let refused = MetadataResponseTopic::default().with_error_code(ResourceKind::Topic.denial().code());
+    response.topics.extend(denied.into_iter().map(|name| refused.clone().with_name(Some(name))));
     response
+}
+
+/// Whether a request for all topics shows this one.
+fn is_listed(access: &Access, topic: &Topic) -> bool {
+    access.has(Operation::Describe, ResourceKind::Topic, &topic.name)
 }
 
 /// Whether null fields are valid in this version. The decoder accepts null in all versions; Kafka closes the
@@ -255,6 +276,15 @@ pub(crate) fn describe_topic_partitions(
     if let Some((topic, _)) = &from {
         names = names.split_off(topic);
     }
+    let access = &context.access;
+    let is_allowed = |name: &String| {
+        if all {
+            image.topic_named(name).is_some_and(|topic| is_listed(access, topic))
+        } else {
+            access.permits(ResourceKind::Topic, name)
+        }
+    };
+    let (names, denied): (Vec<_>, Vec<_>) = names.into_iter().partition(is_allowed);
     let limit = request.response_partition_limit.min(metadata.runtime.config.partition_limit).max(1);
     let mut left = usize::try_from(limit).unwrap_or(1);
     for name in names {
@@ -281,6 +311,7 @@ pub(crate) fn describe_topic_partitions(
             break;
         }
     }
+    response.topics.extend(denied.iter().filter(|_| !all).map(|name| undescribed(name, ResourceKind::Topic.denial())));
     response
 }
 

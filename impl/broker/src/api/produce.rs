@@ -7,9 +7,11 @@ use std::hash::Hash;
 use std::sync::Arc;
 use std::time::Duration;
 
+use bellwether_core::ResourceKind;
 use bellwether_env::chance::{HashMap, HashSet, Keys};
 use bellwether_env::task;
 use bellwether_env::time;
+use bellwether_trace::TopicId;
 use bellwether_wire::batch::{Admission, NotAdmitted};
 use bellwether_wire::messages::produce_request::TopicProduceData;
 use bellwether_wire::messages::produce_response::{
@@ -48,19 +50,28 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
     let topics = if repeats(&request.topic_data) { merged(request.topic_data) } else { request.topic_data };
     let records = || topics.iter().flat_map(|t| &t.partition_data).filter_map(|p| p.records.as_ref());
     let all = records().map(Bytes::len).sum();
+    let access = &context.access;
+    let denial = |topic: &TopicProduceData| match version {
+        13.. => api.metadata.denial_by_id(access, TopicId(topic.topic_id.as_u128())),
+        _ => (!access.permits(ResourceKind::Topic, &topic.name)).then_some(ResponseError::TopicAuthorizationFailed),
+    };
+    let denials: Vec<_> = topics.iter().take_while(|_| access.is_judged()).map(denial).collect();
     // The next request of this connection waits too, since its batches must not overtake these.
     let checked = match &request.transactional_id {
-        Some(id) => Box::pin(permits(api, version, id, &topics)).await,
-        None => batch::check_request(version, records()).map(|()| Permits::new()),
+        Some(id) if access.permits(ResourceKind::TransactionalId, id) => {
+            Box::pin(permits(api, version, id, &topics, &denials)).await
+        }
+        _ => batch::check_request(version, records()).map(|()| Permits::new()),
     };
     let (spoiled, mut permits) = (checked.as_ref().err().copied(), checked.unwrap_or_default());
     let (now, wall, acks) = (api.runtime.clock.now(), wall_ms(), request.acks);
     let in_memory = api.runtime.config.log_dir.is_none();
     let mut slot = 0;
-    for topic in topics {
+    for (place, topic) in topics.into_iter().enumerate() {
+        let denied = denials.get(place).copied().flatten();
         let mut indexes = Vec::with_capacity(topic.partition_data.len());
         for partition in topic.partition_data {
-            let found = match spoiled {
+            let found = match spoiled.or(denied) {
                 Some(error) => Err(error),
                 None => api.metadata.replica_of(version >= 13, &topic.name, topic.topic_id, partition.index),
             };

@@ -17,6 +17,7 @@ use bellwether_wire::messages::{
 use super::Api;
 use crate::clock::wall_ms;
 use crate::host::{CoordinatorTopic, Transactions, fenced_as};
+use crate::net::RequestContext;
 
 /// From this version on, EndTxn raises the epoch and returns it (KIP-890).
 const END_RAISES: i16 = 5;
@@ -24,20 +25,20 @@ const END_RAISES: i16 = 5;
 /// AddPartitionsToTxn.
 pub(super) async fn add_partitions(
     api: &Api,
-    version: i16,
+    context: &RequestContext,
     request: AddPartitionsToTxnRequest,
 ) -> AddPartitionsToTxnResponse {
-    let mut response = AddPartitionsToTxnResponse::default();
+    let (version, mut response) = (context.version, AddPartitionsToTxnResponse::default());
     if version < Transactions::ADD_FROM_LEADERS {
         let only = AddPartitionsToTxnTransaction::default()
             .with_transactional_id(request.v3_and_below_transactional_id)
             .with_producer_id(request.v3_and_below_producer_id)
             .with_producer_epoch(request.v3_and_below_producer_epoch)
             .with_topics(request.v3_and_below_topics);
-        response.results_by_topic_v3_and_below = api.transactions.add_partitions(version, &only).await;
+        response.results_by_topic_v3_and_below = api.transactions.add_partitions(version, &only, &context.access).await;
     }
     for asked in request.transactions {
-        let results = api.transactions.add_partitions(version, &asked).await;
+        let results = api.transactions.add_partitions(version, &asked, &context.access).await;
         let row = AddPartitionsToTxnResult::default().with_transactional_id(asked.transactional_id);
         response.results_by_transaction.push(row.with_topic_results(results));
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use bellwether_core::{ConfigKind, ConfigType};
 
-use super::documentation::DOCUMENTATION;
+use super::documentation;
 use super::dynamic::{Dynamic, RATES};
 use super::table::{BROKER_CONFIGS, BrokerConfig};
 use super::{Config, TOPIC_CONFIGS, has_effect, of_listener, topic_config_of};
@@ -92,7 +92,7 @@ impl Config {
         };
         sources.extend(default.map(|default| (DEFAULT_CONFIG, Some(default.to_owned()))));
         let base = of_listener(name).map_or(name, |base| base.name);
-        let documented = DOCUMENTATION.iter().find(|(documented, _)| *documented == base).map(|(_, words)| *words);
+        let documented = documentation::words(base);
         let documented = documented.or_else(|| topic_config_of(name).map(|config| config.documentation));
         Described {
             name: row.map_or_else(|| Cow::Owned(name.to_owned()), |row| Cow::Borrowed(row.name)),

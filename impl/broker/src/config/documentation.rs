@@ -1,6 +1,14 @@
 //! Documentation of the broker configurations.
 
-/// One sentence for each configuration that does not share its meaning and unit with a topic configuration.
+/// The sentence about a configuration, unless it shares its meaning and unit with a topic configuration.
+pub(super) fn words(name: &str) -> Option<&'static str> {
+    DOCUMENTATION
+        .iter()
+        .find(|(known, _)| *known == name)
+        .map(|(_, words)| *words)
+        .or_else(|| super::security::words(name))
+}
+
 pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
     (
         "add.partitions.to.txn.retry.backoff.max.ms",
@@ -26,6 +34,10 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
     ("bellwether.run.id", "The name of this run in its trace."),
     ("broker.heartbeat.interval.ms", "How often a broker sends a heartbeat to the controller, in milliseconds."),
     ("bellwether.initial.controllers", "The first voters of a new dynamic quorum, as id@host:port:directory."),
+    (
+        "security.inter.broker.protocol",
+        "The listener for traffic between brokers, unless `inter.broker.listener.name` is set.",
+    ),
     ("broker.id", "An older name for `node.id`."),
     ("broker.rack", "The rack of this broker."),
     (
@@ -142,7 +154,10 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
         "leader.imbalance.check.interval.seconds",
         "How often the controller checks whether preferred leaders lead, in seconds.",
     ),
-    ("listener.security.protocol.map", "The security protocol of each listener; only PLAINTEXT is supported."),
+    (
+        "listener.security.protocol.map",
+        "The security protocol of each listener: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.",
+    ),
     ("listeners", "The addresses that this node listens on, as NAME://host:port."),
     ("log.dir", "An older name for `log.dirs`."),
     ("log.dirs", "The directory for logs; if it is not set, they are kept in memory."),

@@ -6,7 +6,7 @@ use bellwether_core::{GroupConfig, TopicConfig};
 
 use super::consequences::consequence;
 use super::keys::{Key, items};
-use super::{group, listeners, of_listener, topic_config_of};
+use super::{group, listeners, of_listener, security, topic_config_of};
 
 /// Topic configurations without an effect.
 pub(super) const WITHOUT_EFFECT: &[&str] = &[
@@ -126,8 +126,11 @@ pub(super) fn has_effect(name: &str) -> bool {
     let others = [BY_NAME, listeners::CONFIGS];
     Key::named(name).is_some()
         || others.iter().any(|configs| configs.contains(&name))
-        || of_listener(name)
-            .is_some_and(|base| ["max.connection.creation.rate", "max.connections"].contains(&base.name))
+        || security::words(name).is_some()
+        || of_listener(name).is_some_and(|base| {
+            ["max.connection.creation.rate", "max.connections"].contains(&base.name)
+                || security::is_per_listener(base.name)
+        })
         || TopicConfig::named(name).or_else(|| topic_config_of(name)).is_some_and(|c| !WITHOUT_EFFECT.contains(&c.name))
         || group::GROUP_CONFIGS.iter().any(|setting| setting.name == name && name.starts_with("consumer."))
 }

@@ -11,6 +11,11 @@ use super::{Config, ConfigError, alias, of_listener, unknown};
 /// What to do about a configuration whose value is refused.
 type Refused<'a> = &'a dyn Fn(&str, ConfigError) -> Result<(), ConfigError>;
 
+/// A private key that is pasted without backslashes turns into names, which must not be repeated.
+fn may_be_part_of_a_key(name: &str) -> bool {
+    name.len() >= 16 && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/".contains(&byte))
+}
+
 impl Config {
     /// Reads a server.properties file like Java. Names that Kafka does not know cause a warning.
     pub fn read_file(&mut self, path: &Path) -> Result<(), ConfigError> {
@@ -54,6 +59,13 @@ impl Config {
                 ("log.dir", Some(_)) => continue,
                 ("broker.id", Some(id)) if id.value.trim() != value.trim() => {
                     refused(key, wrong(format!("broker.id: it must equal node.id, which is {}", id.value.trim())))?;
+                    continue;
+                }
+                _ if may_be_part_of_a_key(key) => {
+                    tracing::warn!(
+                        "{}: it is no configuration, and is ignored. Does the line before it lack a \\?",
+                        at(*line)
+                    );
                     continue;
                 }
                 _ => {}

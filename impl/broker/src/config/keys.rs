@@ -225,18 +225,23 @@ pub(super) const KEYS: &[Key] = &[
 ];
 
 /// Configurations that are accepted only with their default, since this broker does not do what other values ask for.
-/// TLS and SASL configurations are not listed: they have no effect in Kafka either unless a listener uses them, and
-/// such listeners are rejected.
 pub(super) const NOT_YET: &[&str] = &[
     "alter.config.policy.class.name",
-    "authorizer.class.name",
     "client.quota.callback.class",
     "config.providers",
     "create.topic.policy.class.name",
-    "delegation.token.secret.key",
     "remote.log.storage.system.enable",
-    "security.inter.broker.protocol",
 ];
+
+/// The classes of Kafka's own authorizers, which decide alike, without their packages.
+const AUTHORIZERS: [&str; 3] = ["StandardAuthorizer", "AclAuthorizer", "SimpleAclAuthorizer"];
+
+/// Whether this value of authorizer.class.name is supported.
+pub(super) fn is_known_authorizer(class: &str) -> bool {
+    let (package, name) = class.rsplit_once('.').unwrap_or(("", class));
+    let is_kafkas = package.is_empty() || package.starts_with("kafka.") || package.starts_with("org.apache.kafka.");
+    class.is_empty() || is_kafkas && AUTHORIZERS.contains(&name)
+}
 
 /// Parses a number that the table has validated. Values below `least` are raised to it.
 fn number<T: TryFrom<i64>>(v: &str, least: i64) -> Result<T, String> {

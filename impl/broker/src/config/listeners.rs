@@ -4,15 +4,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::str::FromStr;
 
+use bellwether_security::Protocol;
 use bellwether_trace::NodeId;
 
 use super::{Config, ConfigError, HostPort};
 
 /// Configurations that are read by name here, without a field.
-pub(super) const CONFIGS: &[&str] = &["controller.listener.names", "inter.broker.listener.name", PROTOCOLS];
+pub(super) const CONFIGS: &[&str] =
+    &["controller.listener.names", "inter.broker.listener.name", PROTOCOLS, INTER_BROKER];
 pub(super) const PROTOCOLS: &str = "listener.security.protocol.map";
 
-/// The only supported security protocol, and the default name of a listener.
+const INTER_BROKER: &str = "security.inter.broker.protocol";
+
+/// The default name of a listener.
 const PLAINTEXT: &str = "PLAINTEXT";
 
 /// A listener's name with the address that it binds or advertises. An empty host stands for all interfaces.
@@ -103,6 +107,22 @@ impl Config {
         first.map(str::to_ascii_uppercase)
     }
 
+    /// The name of the listener for traffic between brokers.
+    pub(crate) fn inter_broker(&self) -> String {
+        match self.text("inter.broker.listener.name") {
+            "" => self.text(INTER_BROKER).to_owned(),
+            name => name.to_ascii_uppercase(),
+        }
+    }
+
+    /// The security protocol of a listener. [`Config::check`] has made sure that it has one.
+    #[doc(hidden)]
+    pub fn protocol_of(&self, listener: &str) -> Protocol {
+        let mut entries = self.list(PROTOCOLS).filter_map(|entry| entry.split_once(':'));
+        let found = entries.find(|(name, _)| name.trim().eq_ignore_ascii_case(listener));
+        found.and_then(|(_, protocol)| protocol.trim().parse().ok()).unwrap_or_default()
+    }
+
     /// Derives the listeners by Kafka's rules (`AbstractKafkaConfig`, `KafkaConfig.validateValues`).
     pub(crate) fn listeners(&self) -> Result<Listeners, ConfigError> {
         let fail = |why: String| Err(ConfigError(why));
@@ -119,10 +139,7 @@ impl Config {
         let advertised = if self.advertised.is_empty() { &self.listeners } else { &self.advertised };
         let told = |l: &Listener| advertised.iter().find(|a| a.name == l.name).map(|a| a.address.clone());
         let broker: Vec<_> = broker.into_iter().map(|l| (l.clone(), told(&l))).collect();
-        let inter_broker = match self.text("inter.broker.listener.name") {
-            "" => PLAINTEXT.to_owned(),
-            name => name.to_ascii_uppercase(),
-        };
+        let inter_broker = self.inter_broker();
         if self.broker && !broker.iter().any(|(l, told)| l.name == inter_broker && told.is_some()) {
             let why = format!("there is no advertised listener {inter_broker}");
             return fail(format!("inter.broker.listener.name: {why}"));
@@ -165,8 +182,7 @@ impl Config {
         Ok((broker, controller))
     }
 
-    /// Checks that every listener has a security protocol, and that it is the supported one. Without a map, a
-    /// controller's listener has it by default.
+    /// Checks that every listener has a security protocol. Without a map, a controller's listener has PLAINTEXT.
     fn check_protocols(&self, of_controllers: &BTreeSet<String>) -> Result<(), ConfigError> {
         let map = self.text(PROTOCOLS);
         let mut protocols = BTreeMap::new();
@@ -174,17 +190,19 @@ impl Config {
             let Some((name, protocol)) = entry.split_once(':') else {
                 return Err(ConfigError(format!("{PROTOCOLS}: '{entry}' is not NAME:PROTOCOL")));
             };
-            protocols.insert(name.trim().to_ascii_uppercase(), protocol.trim().to_ascii_uppercase());
+            if protocols
+                .insert(name.trim().to_ascii_uppercase(), protocol.trim())
+                .is_some_and(|other| !other.eq_ignore_ascii_case(protocol.trim()))
+            {
+                return Err(ConfigError(format!("{PROTOCOLS}: listener {} has two protocols", name.trim())));
+            }
         }
         for Listener { name, .. } in &self.listeners {
             let by_default = !self.given.contains_key(PROTOCOLS) && of_controllers.contains(name);
-            match protocols.get(name).map(String::as_str) {
-                Some(PLAINTEXT) => {}
+            match protocols.get(name).map(|protocol| protocol.parse::<Protocol>()) {
+                Some(Ok(_)) => {}
                 None if by_default => {}
-                Some(other) => {
-                    let why = format!("listener {name}: only PLAINTEXT is supported, not {other}");
-                    return Err(ConfigError(why));
-                }
+                Some(Err(why)) => return Err(ConfigError(format!("{PROTOCOLS}: listener {name}: {why}"))),
                 None => return Err(ConfigError(format!("{PROTOCOLS}: listener {name} is missing"))),
             }
         }
@@ -260,7 +278,10 @@ mod tests {
     #[test]
     fn each_inconsistency_has_a_clear_message() {
         for (lines, why) in [
-            ("listeners=SSL://:1", "listener SSL: only PLAINTEXT is supported, not SSL"),
+            (
+                "listeners=A://:1\nlistener.security.protocol.map=A:TLS",
+                "listener.security.protocol.map: listener A: \"TLS\" is not PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL",
+            ),
             ("listeners=A://:1", "listener.security.protocol.map: listener A is missing"),
             ("listeners=A://:1,a://:2", "line 1: listeners: listener A is listed twice"),
             ("listeners=h:1", "line 1: listeners: 'h:1' is not NAME://HOST:PORT"),

@@ -6,7 +6,7 @@ use std::path::Path;
 use bellwether_core::{TOPIC_CONFIGS, TopicConfig};
 
 use super::consequences::consequence;
-use super::documentation::DOCUMENTATION;
+use super::documentation;
 use super::dynamic::{RATES, is_dynamic};
 use super::group::GROUP_CONFIGS;
 use super::keys::{Key, NOT_YET};
@@ -60,11 +60,13 @@ fn test_timeouts() -> String {
 
 fn of_brokers() -> String {
     let cells = |row: &BrokerConfig| {
-        let words = DOCUMENTATION.iter().find(|(name, _)| *name == row.name).map(|(_, words)| *words);
+        let words = documentation::words(row.name);
         let changes = match row.name {
             name if RATES.contains(&name) => "only",
             // `check_change` refuses a new value for these.
             "listeners" | PROTOCOLS => "",
+            // Only TLS is read again.
+            name if name.starts_with("sasl.") => "",
             name if is_dynamic(name) => "yes",
             _ => "",
         };

@@ -95,8 +95,8 @@ fn unsupported_values_are_rejected() {
     let mut config = Config::default();
     let mut error = |pair: &str| config.set_pair(pair).unwrap_err().to_string();
     assert_eq!(
-        error("security.inter.broker.protocol=SSL"),
-        "security.inter.broker.protocol: only the default is supported"
+        error("create.topic.policy.class.name=com.example.Policy"),
+        "create.topic.policy.class.name: only the default is supported"
     );
     assert_eq!(error("log.roll.hours=0"), "log.roll.hours: '0': the value must be at least 1");
     assert!(error("authorizer.class.name=A").contains("only the default is supported"));

@@ -2,15 +2,19 @@
 //! are set.
 //!
 //! Some are internal to Kafka (`defineInternal`), some were added by later versions, up to 4.4, and the three
-//! replication throttle rates can be set only at run time (`QuotaConfig.brokerQuotaConfigs`). One stands
-//! for an option of `kafka-storage.sh`.
+//! replication throttle rates can be set only at run time (`QuotaConfig.brokerQuotaConfigs`). Two belong
+//! to the authorizer. Ours stand for options of `kafka-storage.sh`, of the JVM and of our command line.
 
 use super::table::{BrokerConfig, null, row};
 use bellwether_core::ConfigKind::*;
 
 /// All of them, sorted by name.
 pub(super) const UNLISTED: &[BrokerConfig] = &[
+    row("allow.everyone.if.no.acl.found", Bool, "false"),
     row("bellwether.initial.controllers", List, ""),
+    null("bellwether.initial.scram", Password),
+    null("bellwether.jaas.file", Text),
+    null("bellwether.users", Password),
     row("config.providers", List, ""),
     row("controller.performance.always.log.threshold.ms", Long(0, i64::MAX), "2000"),
     row("controller.performance.sample.period.ms", Long(100, i64::MAX), "60000"),
@@ -76,6 +80,7 @@ pub(super) const UNLISTED: &[BrokerConfig] = &[
     row("share.coordinator.cached.buffer.max.bytes", Int(524288, i32::MAX), "1048588"),
     row("share.coordinator.cold.partition.snapshot.interval.ms", Int(1, i32::MAX), "300000"),
     row("share.coordinator.state.topic.prune.interval.ms", Int(1, i32::MAX), "300000"),
+    row("super.users", Text, ""),
     row("unclean.leader.election.interval.ms", Long(1, i64::MAX), "300000"),
     row("unstable.api.versions.enable", Bool, "false"),
     row("unstable.feature.versions.enable", Bool, "false"),

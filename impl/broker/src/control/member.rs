@@ -5,6 +5,7 @@ use std::sync::{Arc, Weak};
 
 use bellwether_env::hosted::{Host, Process};
 use bellwether_env::task;
+use bellwether_security::ClientSecurity;
 use bellwether_trace::NodeId;
 use bellwether_wire::{RequestKind, ResponseKind};
 use parking_lot::Mutex;
@@ -179,6 +180,11 @@ impl ControlledNode {
         let for_nodes = state.config.listeners().ok().filter(|_| is_told).map(|listeners| listeners.inter_broker);
         let brokers = brokers_in(&*node.image()?.try_read()?, node.listener(), for_nodes.as_deref());
         Some(brokers).filter(|brokers| !brokers.is_empty())
+    }
+
+    /// How it logs in to other brokers, if it runs and is one.
+    pub(super) fn client_security(&self) -> Option<ClientSecurity> {
+        self.state.lock().running.as_ref()?.node.upgrade()?.client_security()
     }
 
     /// Records that the node has been seen ready, which its own task may not have noticed yet.

@@ -5,14 +5,16 @@
 
 use std::sync::Arc;
 
-use bellwether_core::Decisions;
+use bellwether_core::{Decisions, MetadataImage};
 use bellwether_wire::messages::ApiKey;
 use bellwether_wire::{INTERNAL, RequestKind, ResponseKind, SUPPORTED};
 use bytes::Bytes;
+use parking_lot::RwLock;
 
 use super::ControllerNode;
+use crate::access::acls;
 use crate::metadata::{api_versions_response, not_controller};
-use crate::net::{Answer, RequestContext, Service};
+use crate::net::{Answer, RequestContext, Service, no_login};
 use crate::quorum::wire;
 
 /// The APIs of a controller's listener, as listed by ApiVersions.
@@ -45,20 +47,53 @@ const APIS: &[ApiKey] = &[
     ApiKey::AddRaftVoter,
     ApiKey::RemoveRaftVoter,
     ApiKey::UpdateRaftVoter,
+    ApiKey::SaslHandshake,
+    ApiKey::SaslAuthenticate,
+    ApiKey::DescribeAcls,
+    ApiKey::CreateAcls,
+    ApiKey::DeleteAcls,
+    ApiKey::CreateDelegationToken,
+    ApiKey::RenewDelegationToken,
+    ApiKey::ExpireDelegationToken,
 ];
 
 impl Service for ControllerNode {
-    async fn call(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Answer {
+    async fn metadata(&self) -> Option<&RwLock<MetadataImage>> {
+        Some(&self.image)
+    }
+
+    async fn call(self: &Arc<Self>, mut context: RequestContext, mut body: RequestKind) -> Answer {
+        let security = &self.runtime.security;
+        if security.authorizer.is_some() && context.lamport.is_none() && context.api_key != ApiKey::ApiVersions {
+            // A new leader may not have replayed the latest ACLs yet.
+            self.active().await;
+        }
+        context.authorize(security, &self.image, true);
+        if !context.is_from_node()
+            && APIS.contains(&context.api_key)
+            && let Some(answer) = context.screen(&mut body, &self.image, None)
+        {
+            return answer;
+        }
         if let Some((cluster, request)) = wire::decode_request(&body, self.node, context.listener()) {
             return self.answer_peer(context, &body, cluster, request);
         }
         match &body {
             RequestKind::ApiVersions(request) => {
                 let served = SUPPORTED.iter().chain(INTERNAL).filter(|range| APIS.contains(&range.key));
-                context.answer(api_versions_response(context.version, request, served, &self.image.read()))
+                let image = self.image.read();
+                context.answer(api_versions_response(context.version, request, served, &image, image.offset()))
             }
             RequestKind::DescribeCluster(request) => context.answer(self.describe_cluster(&context, request)),
             RequestKind::DescribeQuorum(request) => context.answer(self.describe_quorum(context.version, request)),
+            RequestKind::SaslHandshake(_) | RequestKind::SaslAuthenticate(_) => {
+                context.answer(no_login(context.api_key))
+            }
+            RequestKind::DescribeAcls(_) if acls::is_malformed(&body) => Answer::Close,
+            RequestKind::DescribeAcls(_) if security.authorizer.is_none() => {
+                acls::disabled(&body).and_then(|body| context.encode(body)).into()
+            }
+            RequestKind::DescribeAcls(request) => context.answer(acls::describe(self.image.read().acls(), request)),
             _ if APIS.contains(&context.api_key) => self.decide(context, body).await,
             _ => Answer::Close,
         }
@@ -81,7 +116,7 @@ impl ControllerNode {
         }
         let asked = Arc::new((context, body));
         let (this, again) = (self.clone(), asked.clone());
-        let request = move |decisions: &mut Decisions<'_>| this.respond(decisions, again.0.version, &again.1);
+        let request = move |decisions: &mut Decisions<'_>| this.respond(decisions, &again.0, &again.1);
         let reply = active.ask(&(), Box::new(request));
         // Meanwhile the connection accepts other requests.
         Answer::later(async move {
@@ -92,8 +127,18 @@ impl ControllerNode {
     }
 
     /// The response to a request, or `None` if this listener does not have the API.
-    fn respond(&self, decisions: &mut Decisions<'_>, version: i16, body: &RequestKind) -> Option<ResponseKind> {
+    fn respond(
+        &self,
+        decisions: &mut Decisions<'_>,
+        context: &RequestContext,
+        body: &RequestKind,
+    ) -> Option<ResponseKind> {
+        let version = context.version;
         Some(match body {
+            RequestKind::CreateAcls(_) | RequestKind::DeleteAcls(_) => self.change_acls(decisions, body)?,
+            RequestKind::CreateDelegationToken(_)
+            | RequestKind::RenewDelegationToken(_)
+            | RequestKind::ExpireDelegationToken(_) => self.change_token(decisions, context, body)?,
             RequestKind::BrokerRegistration(request) => self.register(decisions, request).into(),
             RequestKind::BrokerHeartbeat(request) => self.heartbeat(decisions, request).into(),
             RequestKind::AlterPartition(request) => self.alter_partition(decisions, request).into(),

@@ -1,8 +1,11 @@
-//! Settings for users: quotas and SCRAM credentials. Both are stored and described, but have no effect.
+//! Settings for users: quotas and SCRAM credentials.
 
 use std::collections::BTreeMap;
 
-use bellwether_core::{ConfigChange, ConfigResource, Decisions, QuotaEntity, QuotaTable, ScramChange, TopicError};
+use bellwether_core::{
+    ConfigChange, ConfigResource, Decisions, QuotaEntity, QuotaTable, ScramChange, ScramKeys, TopicError,
+};
+use bellwether_security::sasl::scram::{Credential, Hash};
 use bellwether_wire::messages::alter_client_quotas_request::EntryData as Alteration;
 use bellwether_wire::messages::alter_client_quotas_response::{EntityData, EntryData};
 use bellwether_wire::messages::alter_user_scram_credentials_request::{
@@ -68,12 +71,19 @@ impl ControllerNode {
             iterations: Some(upsertion.iterations),
             has_password: !upsertion.salted_password.is_empty(),
         };
-        let deletions = request.deletions.iter().map(deletion);
-        let upsertions = request.upsertions.iter().map(upsertion);
+        let keys = |one: &ScramCredentialUpsertion| {
+            let credential =
+                Credential::of_salted(Hash::of(one.mechanism)?, &one.salted_password, one.salt.to_vec(), 0);
+            let [stored_key, server_key] =
+                [credential.stored_key, credential.server_key].map(|key| key.expose().to_vec());
+            Some(ScramKeys { iterations: one.iterations, salt: credential.salt, stored_key, server_key })
+        };
+        let deletions = request.deletions.iter().map(|one| (deletion(one), None));
+        let upsertions = request.upsertions.iter().map(|one| (upsertion(one), keys(one)));
         let changes: Vec<_> = deletions.chain(upsertions).collect();
-        let outcomes = match decisions.decide(|c, _| c.alter_scram(&changes)) {
+        let outcomes = match decisions.decide(|c, _| c.alter_credentials(&changes)) {
             Ok(outcomes) => outcomes.into_iter().map(|(user, outcome)| (user, outcome.map_err(refused))).collect(),
-            Err(error) => changes.into_iter().map(|c| (c.user, Err((error, None)))).collect::<BTreeMap<_, _>>(),
+            Err(error) => changes.into_iter().map(|(c, _)| (c.user, Err((error, None)))).collect::<BTreeMap<_, _>>(),
         };
         let result = |(user, outcome): (String, Result<(), Refused>)| {
             let (error, message) = error_fields(outcome);
@@ -96,11 +106,7 @@ fn alter_quotas_of(
         (op.key.to_string(), change)
     };
     let changes: Vec<_> = entry.ops.iter().map(change).collect();
-    decide_or_reject(decisions, |c| c.alter_resource(&ConfigResource::Quota(entity.clone()), &changes, &table, only))?;
-    if changes.iter().any(|(_, change)| *change != ConfigChange::Delete) {
-        tracing::warn!(?entity, "client quotas are stored, but not enforced");
-    }
-    Ok(())
+    decide_or_reject(decisions, |c| c.alter_resource(&ConfigResource::Quota(entity.clone()), &changes, &table, only))
 }
 
 fn refused(TopicError { error, message }: TopicError) -> Refused {

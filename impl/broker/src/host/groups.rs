@@ -7,10 +7,13 @@ use bellwether_wire::ResponseError;
 use bellwether_wire::messages::OffsetCommitRequest;
 use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
 
+use super::visible::Visible;
 use super::{CoordinatorTopic, Host, Reply};
 use crate::config::Config;
 use crate::metadata::Metadata;
 use crate::replica::Replica;
+use bellwether_core::Moment;
+use bellwether_wire::messages::ConsumerGroupHeartbeatRequest;
 
 pub(crate) struct Groups {
     pub(super) host: Host<GroupCoordinator>,
@@ -42,6 +45,21 @@ impl Groups {
             }
             None => elsewhere(request),
         }
+    }
+
+    /// ConsumerGroupHeartbeat of a member whose patterns match only the topics that it may see.
+    pub(crate) fn heartbeat_seeing(
+        &self,
+        caller: &Caller,
+        request: ConsumerGroupHeartbeatRequest,
+        is_visible: &dyn Fn(&str) -> bool,
+    ) -> Reply<GroupResponse> {
+        let (shard, request) = (self.host.shard_for(&request.group_id), GroupRequest::ConsumerHeartbeat(request));
+        let Some(shard) = shard else { return elsewhere(request) };
+        let asked = shard.ask_with(None, request, |machine, at, token, request, fx| {
+            machine.request(&Moment { topics: &Visible(at.topics, is_visible), ..*at }, token, caller, request, fx);
+        });
+        asked.unwrap_or_else(elsewhere)
     }
 
     /// OffsetFetch with `require_stable`.

@@ -83,5 +83,6 @@ fn reconfigure(metadata: &Metadata) {
     let runtime = &metadata.runtime;
     let dynamic = Dynamic::of(&metadata.image.read(), runtime.node());
     runtime.configure(Arc::new(runtime.config.under(&dynamic)));
+    runtime.reload_stores();
     metadata.replicas.reconfigure();
 }

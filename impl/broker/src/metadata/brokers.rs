@@ -13,7 +13,8 @@ use tokio::sync::Semaphore;
 
 use super::Metadata;
 use crate::config::HostPort;
-use crate::net::{MAX_RESPONSE, Peer};
+use crate::net::Peer;
+use crate::security::Callee;
 
 /// Maximum number of connections to one broker. Further requests wait.
 const CONNECTIONS: usize = 16;
@@ -59,7 +60,7 @@ impl Link {
             Some((_, peer)) => peer,
             None => {
                 let (address, client_id) = (metadata.address_of(node)?, format!("broker-{}", metadata.runtime.node()));
-                Peer::connect(&address, &client_id, metadata.runtime.sink.clone(), MAX_RESPONSE).await.ok()?
+                Peer::dial(&metadata.runtime, Callee::Broker, &address, &client_id).await.ok()?
             }
         };
         let response = peer.call(version, body).await.ok()?;

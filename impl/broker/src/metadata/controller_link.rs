@@ -8,8 +8,9 @@ use bellwether_wire::{RequestKind, ResponseKind};
 use tokio::sync::watch;
 
 use crate::config::{HostPort, Voter};
-use crate::net::{MAX_RESPONSE, Peer, PeerError};
+use crate::net::{Peer, PeerError};
 use crate::runtime::Runtime;
+use crate::security::Callee;
 
 /// Default timeout for the controller's response (Kafka's controller.socket.timeout.ms).
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -47,7 +48,7 @@ impl ControllerLink {
     /// Opens a connection to a controller.
     pub(super) async fn connect(&self, address: &HostPort) -> Result<Peer, PeerError> {
         let (runtime, client_id) = (&self.runtime, format!("broker-{}", self.runtime.node()));
-        let connect = Peer::connect(address, &client_id, runtime.sink.clone(), MAX_RESPONSE);
+        let connect = Peer::dial(runtime, Callee::Controller, address, &client_id);
         timeout(runtime.config.duration("controller.quorum.request.timeout.ms"), connect)
             .await
             .unwrap_or(Err(PeerError::Lost))

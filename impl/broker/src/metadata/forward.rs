@@ -14,7 +14,6 @@ pub(crate) fn for_controller(version: i16, body: &RequestKind) -> Option<i16> {
         | RequestKind::UpdateFeatures(_)
         | RequestKind::UnregisterBroker(_) => Some(version),
         RequestKind::AlterClientQuotas(_) => Some(1),
-        RequestKind::AlterUserScramCredentials(_) => Some(0),
         RequestKind::ElectLeaders(_) | RequestKind::AlterConfigs(_) => Some(2),
         RequestKind::AlterPartitionReassignments(_) | RequestKind::IncrementalAlterConfigs(_) => Some(1),
         RequestKind::ListPartitionReassignments(_) => Some(0),

@@ -64,7 +64,10 @@ pub(crate) fn not_controller(body: &RequestKind) -> Option<ResponseKind> {
             });
             IncrementalAlterConfigsResponse::default().with_responses(lost.collect()).into()
         }
-        _ => return None,
+        _ => {
+            let refusal = crate::access::acls::refusal(body, ResponseError::NotController, Some(MESSAGE));
+            return refusal.or_else(|| super::tokens::refusal(body, "", ResponseError::NotController));
+        }
     })
 }
 

@@ -17,12 +17,13 @@ fn is_software(name: &str) -> bool {
 /// ApiVersions. INVALID_REQUEST for a client without a valid software name and version (KIP-511).
 ///
 /// Version 3 adds features, and version 4 those whose minimum level is 0 (KAFKA-17492). The epoch of the finalized
-/// features is the offset of the metadata log.
+/// features is `applied`: the offset of the metadata log up to which all changes are in effect.
 pub(crate) fn api_versions_response<'a>(
     version: i16,
     request: &ApiVersionsRequest,
     served: impl Iterator<Item = &'a VersionRange>,
     image: &MetadataImage,
+    applied: i64,
 ) -> ResponseKind {
     let mut body = ApiVersionsResponse::default();
     if version >= 3 && !(is_software(&request.client_software_name) && is_software(&request.client_software_version)) {
@@ -46,6 +47,6 @@ pub(crate) fn api_versions_response<'a>(
             body.finalized_features.push(finalized);
         }
     }
-    body.finalized_features_epoch = image.offset();
+    body.finalized_features_epoch = applied;
     body.into()
 }

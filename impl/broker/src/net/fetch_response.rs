@@ -35,6 +35,7 @@ impl FetchResponse {
 
     pub(crate) fn encode(mut self) -> Option<Vec<Bytes>> {
         let (correlation_id, lamport) = self.context.stamp();
+        self.reply.throttle_ms = self.context.mute();
         match encode_fetch(self.context.version, correlation_id, lamport, &self.reply) {
             Ok(mut rope) => {
                 if let Some(held) = self.held.take()

@@ -100,6 +100,11 @@ impl<R: AsyncRead + Unpin> FrameReader<R> {
         self
     }
 
+    /// Changes the size limit of frames.
+    pub(crate) fn set_max(&mut self, max: usize) {
+        self.max = max;
+    }
+
     /// The next frame without its length prefix, or `None` at a clean end of the stream. An invalid length or an end
     /// within a frame is an error, and the connection cannot continue. Only the former is
     /// [`io::ErrorKind::InvalidData`].
@@ -234,7 +239,7 @@ async fn write_pieces<W: AsyncWrite + Unpin>(to: &mut W, pieces: &[Bytes], activ
         }
         let mut rest = slices.get_mut(..count).unwrap_or_default();
         if rest.is_empty() {
-            return Ok(());
+            return to.flush().await;
         }
         while !rest.is_empty() {
             match to.write_vectored(rest).await? {

@@ -5,9 +5,11 @@ use std::io;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use bellwether_env::net::{OwnedReadHalf, TcpStream};
 use bellwether_env::task;
 use bellwether_env::task::JoinHandle;
+use bellwether_env::time::{self, Instant};
+use bellwether_security::transport::Reader;
+use bellwether_security::{ClientSecurity, Connected};
 use bellwether_wire::messages::ApiKey;
 use bellwether_wire::{RequestKind, ResponseKind, decode_response, encode_request};
 use bytes::Bytes;
@@ -16,10 +18,12 @@ use tokio::sync::{mpsc, oneshot};
 
 use super::frames::{FrameReader, write_all};
 use crate::config::HostPort;
+use crate::runtime::Runtime;
+use crate::security::Callee;
 use crate::sink::TraceSink;
 
 /// Maximum size of a response from another node.
-pub(crate) const MAX_RESPONSE: usize = 1 << 30;
+const MAX_RESPONSE: usize = 1 << 30;
 
 /// Why a request has no response.
 #[derive(Debug, thiserror::Error)]
@@ -49,6 +53,8 @@ pub struct Peer {
     shared: Arc<Shared>,
     client_id: String,
     tasks: [JoinHandle<()>; 2],
+    /// When its session is about to expire.
+    renew: Option<Instant>,
 }
 
 struct Shared {
@@ -58,17 +64,46 @@ struct Shared {
 }
 
 impl Peer {
-    /// Connects to a node.
+    /// Connects to a node's PLAINTEXT listener.
     pub async fn connect(
         address: &HostPort,
         client_id: &str,
         clock: Arc<TraceSink>,
         max_frame: usize,
     ) -> Result<Peer, PeerError> {
-        let failed = |e| PeerError::Unreachable(address.clone(), e);
-        let stream = TcpStream::connect((address.host.as_str(), address.port)).await.map_err(failed)?;
-        stream.set_nodelay(true).map_err(failed)?;
-        let (read, mut write) = stream.into_split();
+        Peer::open(&ClientSecurity::default(), address, client_id, clock, max_frame).await
+    }
+
+    /// Connects and logs in as this node.
+    pub(crate) async fn dial(
+        runtime: &Runtime,
+        callee: Callee,
+        address: &HostPort,
+        client_id: &str,
+    ) -> Result<Peer, PeerError> {
+        let security = &runtime.security;
+        let peer = Peer::open(&security.client(callee), address, client_id, runtime.sink.clone(), MAX_RESPONSE).await;
+        if let Err(error @ PeerError::Unreachable(_, cause)) = &peer
+            && matches!(
+                cause.kind(),
+                io::ErrorKind::PermissionDenied | io::ErrorKind::InvalidData | io::ErrorKind::Other
+            )
+        {
+            security.warn_of_peer(format_args!("node {} {error}", runtime.node()));
+        }
+        peer
+    }
+
+    async fn open(
+        security: &ClientSecurity,
+        address: &HostPort,
+        client_id: &str,
+        clock: Arc<TraceSink>,
+        max_frame: usize,
+    ) -> Result<Peer, PeerError> {
+        let connected = security.connect((address.host.as_str(), address.port), client_id).await;
+        let Connected { halves: (read, mut write), renew } =
+            connected.map_err(|e| PeerError::Unreachable(address.clone(), e))?;
         let shared =
             Arc::new(Shared { pending: Mutex::new((0, VecDeque::new())), broken: AtomicBool::new(false), clock });
         let (out, mut queue) = mpsc::unbounded_channel::<Bytes>();
@@ -81,12 +116,12 @@ impl Peer {
                 }
             }
         });
-        Ok(Peer { out, shared, client_id: client_id.to_string(), tasks: [reader, writer] })
+        Ok(Peer { out, shared, client_id: client_id.to_string(), tasks: [reader, writer], renew })
     }
 
-    /// Whether the connection has ended.
+    /// Whether the connection has ended, or its session is about to.
     pub fn is_broken(&self) -> bool {
-        self.shared.broken.load(Ordering::Acquire)
+        self.shared.broken.load(Ordering::Acquire) || self.renew.is_some_and(|renew| time::now() >= renew)
     }
 
     /// Closes the connection. Pending requests get no response.
@@ -104,7 +139,7 @@ impl Peer {
         let api_key = body.api_key();
         let (done, response) = oneshot::channel();
         let mut pending = self.shared.pending.lock();
-        if self.is_broken() {
+        if self.shared.broken.load(Ordering::Acquire) {
             return Err(PeerError::Lost);
         }
         let correlation_id = pending.0;
@@ -140,7 +175,7 @@ impl Shared {
     }
 }
 
-async fn read_responses(mut frames: FrameReader<OwnedReadHalf>, shared: Arc<Shared>) {
+async fn read_responses(mut frames: FrameReader<Reader>, shared: Arc<Shared>) {
     while let Ok(Some(frame)) = frames.next().await {
         let Some(pending) = shared.pending.lock().1.pop_front() else { break };
         let outcome = match decode_response(pending.api_key, pending.version, frame) {

@@ -13,21 +13,28 @@ use std::sync::Arc;
 use std::task::Poll;
 use std::time::Duration;
 
+use bellwether_core::MetadataImage;
 use bellwether_env::net::{TcpListener, TcpStream};
 use bellwether_env::task::JoinSet;
 use bellwether_env::{spare, time};
+use bellwether_security::tls::Accepted;
+use bellwether_security::transport;
 use bellwether_sync::{Budget, Charge};
 use bellwether_wire::messages::ApiKey;
 use bellwether_wire::{RequestKind, Uuid, WireError, decode_request};
 use bytes::Bytes;
+use parking_lot::RwLock;
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use super::admission::Admission;
 use super::frames::{Active, FrameReader, Pace, write_all};
 use super::limits::{Connections, Limits};
-use super::session::{Principal, RequestContext, Session};
+use super::login::{self, Handled, Login};
+use super::session::{RequestContext, Session};
 use super::tap::{self, ConnectionTap, Next, Tap};
 use super::versions;
+use crate::access::{Principal, Proof};
+use crate::security::ListenerSecurity;
 use crate::sink::TraceSink;
 use queue::{Answers, Overlap, Queued};
 
@@ -69,6 +76,16 @@ pub(crate) trait Service: Send + Sync + 'static {
     fn topic_name(&self, _id: Uuid) -> Option<String> {
         None
     }
+
+    /// The metadata for logins, once it is there.
+    fn metadata(&self) -> impl Future<Output = Option<&RwLock<MetadataImage>>> + Send {
+        std::future::ready(None)
+    }
+
+    /// If a quota refuses a new connection from this address: how long it is held before it is closed.
+    fn refuse_connection(&self, _address: IpAddr) -> Option<Duration> {
+        None
+    }
 }
 
 /// Ready responses are written together, up to about this many bytes.
@@ -84,6 +101,8 @@ pub(crate) struct BoundListener {
     pub(crate) socket: TcpListener,
     /// The other brokers use this listener, and clients have another one: max.connections does not apply (KIP-402).
     pub(crate) protected: bool,
+    /// `None` for PLAINTEXT.
+    pub(crate) security: Option<Arc<ListenerSecurity>>,
 }
 
 /// Accepts connections until it is dropped or its task is aborted, which also closes them. All listeners share the
@@ -114,20 +133,16 @@ pub(crate) async fn serve<S: Service>(
             (accepted, listener) = accept(&listeners, has_room, &mut turn) => match accepted {
                 Ok((stream, peer)) => match counted.admit(peer.ip(), &limits) {
                     Some(place) => {
-                        let BoundListener { name, protected, .. } = listener;
+                        let BoundListener { name, protected, security, .. } = listener;
                         let ticket = admission.admit(name, *protected, &limits.quota.borrow().listeners, time::now());
-                        let (service, limits) = (service.clone(), limits.clone());
-                        let session = Session {
-                            listener: name.clone(),
-                            principal: Principal::anonymous(),
-                            peer: peer.ip().to_canonical(),
-                            sink: sink.clone(),
-                        };
+                        let (service, limits, security) = (service.clone(), limits.clone(), security.clone());
+                        let watcher = tap.as_ref().and_then(|tap| tap.watcher());
+                        let session = Session::new(name.clone(), peer.ip().to_canonical(), sink.clone(), watcher);
                         let tap = tap.as_ref().map(|tap| tap.connect());
                         connections.spawn(async move {
                             let _place = place;
                             ticket.turn().await;
-                            connection(stream, Arc::new(session), service, &limits, tap).await;
+                            connection(stream, session, security, service, &limits, tap).await;
                         });
                     }
                     None => tracing::info!(%peer, "too many connections"),
@@ -168,17 +183,37 @@ async fn accept<'a>(
 
 async fn connection<S: Service>(
     stream: TcpStream,
-    session: Arc<Session>,
+    mut session: Session,
+    security: Option<Arc<ListenerSecurity>>,
     service: Arc<S>,
     limits: &Limits,
     tap: Option<Box<dyn ConnectionTap>>,
 ) {
     let peer = session.peer;
+    if let Some(delay) = service.refuse_connection(peer) {
+        return time::sleep(delay).await;
+    }
     if let Err(error) = stream.set_nodelay(true) {
         tracing::debug!(%peer, %error, "set_nodelay");
     }
-    let (read, write) = stream.into_split();
-    if let Err(error) = serve_connection(read, write, session, service, limits, tap).await {
+    let (read, write) = match security.as_ref().and_then(|security| security.tls()) {
+        None => transport::plain(stream),
+        Some(tls) => {
+            match time::timeout(login::TIMEOUT, tls.accept(stream)).await.unwrap_or_else(|late| Err(late.into())) {
+                Ok(Accepted { halves, user }) => {
+                    if let Some(user) = user {
+                        session = session.of(Principal::user(&user, peer, Proof::Credential));
+                    }
+                    halves
+                }
+                Err(error) => {
+                    return tracing::info!(%peer, listener = &*session.listener, "a TLS handshake has failed: {error}");
+                }
+            }
+        }
+    };
+    let login = security.filter(|security| security.protocol.sasl).map(|security| Box::new(Login::new(security)));
+    if let Err(error) = serve_connection(read, write, (Arc::new(session), login), service, limits, tap).await {
         tracing::debug!(%peer, %error, "connection closed");
     }
 }
@@ -187,13 +222,13 @@ async fn connection<S: Service>(
 async fn serve_connection<S: Service>(
     read: impl AsyncRead + Unpin,
     mut write: impl AsyncWrite + Unpin,
-    session: Arc<Session>,
+    client: (Arc<Session>, Option<Box<Login>>),
     service: Arc<S>,
     limits: &Limits,
     tap: Option<Box<dyn ConnectionTap>>,
 ) -> io::Result<()> {
     let (answers, active) = (Answers::default(), Arc::new(Active::new()));
-    let reading = std::pin::pin!(read_requests(read, &session, &service, &answers, limits, &active, tap));
+    let reading = std::pin::pin!(read_requests(read, client, &service, &answers, limits, &active, tap));
     let mut writing = std::pin::pin!(write_answers(&mut write, &answers, limits, &active));
     tokio::select! {
         biased;
@@ -212,7 +247,7 @@ async fn serve_connection<S: Service>(
 
 async fn read_requests<S: Service>(
     read: impl AsyncRead + Unpin,
-    session: &Arc<Session>,
+    (mut session, mut login): (Arc<Session>, Option<Box<Login>>),
     service: &Arc<S>,
     answers: &Answers,
     limits: &Limits,
@@ -223,12 +258,32 @@ async fn read_requests<S: Service>(
     let untaken = Budget::new(UNTAKEN, false);
     loop {
         let mut request_held = limits.requests.charge();
-        let frame = match frames.next_charged(Some(&mut request_held)).await {
+        let stranger = login.as_ref().and_then(|login| login.limits());
+        frames.set_max(stranger.map_or(limits.max_frame, |(_, max)| max.min(limits.max_frame)));
+        let frame = match stranger {
+            // Strangers must not use up the memory of clients that have logged in.
+            Some((deadline, _)) => Box::pin(time::timeout_at(deadline, frames.next())).await?,
+            None => frames.next_charged(Some(&mut request_held)).await,
+        };
+        let frame = match frame {
             Ok(Some(frame)) => Ok(frame),
             Ok(None) => return Ok(()),
             Err(error) if error.kind() == io::ErrorKind::InvalidData => Err(error),
             Err(error) => return Err(error),
         };
+        if let (Some(login), Ok(frame)) = (&mut login, &frame)
+            && login.takes(frame, &session)
+        {
+            answers.turn(Overlap::None).await;
+            let Handled { answer, is_last } = Box::pin(login.handle(frame.clone(), &mut session, service)).await;
+            for answer in [answer].into_iter().chain(is_last.then_some(Answer::Close)) {
+                answers.put(Queued { answer, held: (limits.requests.charge(), untaken.charge()) }, Overlap::None).await;
+            }
+            if is_last {
+                return std::future::pending().await;
+            }
+            continue;
+        }
         // A connection's first request always proceeds, so that other clients' requests cannot lock this client out.
         if !answers.is_empty() {
             request_held.room().await;
@@ -237,23 +292,25 @@ async fn read_requests<S: Service>(
         let mut answer_held = untaken.charge();
         let mut overlap = Overlap::None;
         let mut next = Next::AsUsual;
-        let tapped = tap.as_deref_mut().and_then(|tap| Some((tap, frame.as_ref().ok()?.clone())));
-        let answer = match frame.map(decode_request) {
-            Ok(Ok(request)) => {
+        let answer = match frame.map(|frame| Ok((decode_request(frame.clone())?, frame))) {
+            Ok(Ok((request, frame))) => {
                 taken += request.memory;
                 request_held.set(taken);
                 answer_held.room().await;
                 overlap = Overlap::of(&request);
                 answers.turn(overlap).await;
-                match tapped.filter(|_| overlap != Overlap::Peers) {
+                if let Some(until) = session.muted_until() {
+                    Box::pin(time::sleep_until(until)).await;
+                }
+                match tap.as_deref_mut().filter(|_| overlap != Overlap::Peers) {
                     None => {
-                        let (context, body) = RequestContext::new(request, session.clone());
+                        let (context, body) = RequestContext::new(request, Some(frame), session.clone());
                         service.call(context, body).await
                     }
-                    Some((tap, frame)) => {
+                    Some(tap) => {
                         let answer;
                         // Boxed, so that connections without a tap need no memory for it.
-                        (answer, next) = Box::pin(tap::call(tap, frame, request, session, service)).await;
+                        (answer, next) = Box::pin(tap::call(tap, frame, request, &session, service)).await;
                         if next != Next::AsUsual {
                             overlap = Overlap::None;
                         }

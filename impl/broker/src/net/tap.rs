@@ -9,11 +9,19 @@ use bytes::Bytes;
 
 use super::server::{Answer, Service};
 use super::session::{RequestContext, Session};
+use crate::access::Watcher;
 
-/// Sees the requests of a node's clients. It does not see those of other nodes, which carry a Lamport time.
+/// Sees the requests of a node's clients. It does not see their logins, nor the requests of other nodes, which carry a
+/// Lamport time.
 pub trait Tap: Send + Sync + 'static {
     /// Called for each new connection.
     fn connect(&self) -> Box<dyn ConnectionTap>;
+
+    /// Who sees the permissions that these requests need.
+    #[doc(hidden)]
+    fn watcher(&self) -> Option<Arc<dyn Watcher>> {
+        None
+    }
 }
 
 /// Sees the requests of one connection, in order.
@@ -79,15 +87,17 @@ pub(super) async fn call<S: Service>(
     session: &Arc<Session>,
     service: &Arc<S>,
 ) -> (Answer, Next) {
-    let Tapped { forward, finish, next } = tap.request(frame, &|id| service.topic_name(id)).await;
+    let Tapped { forward, finish, next } = tap.request(frame.clone(), &|id| service.topic_name(id)).await;
     let request = match forward {
-        Forward::Unchanged => Ok(request),
-        Forward::Changed(frame) => decode_request(frame).map_err(|_| Answer::Close),
+        Forward::Unchanged => Ok((request, frame)),
+        Forward::Changed(frame) => {
+            decode_request(frame.clone()).map(|request| (request, frame)).map_err(|_| Answer::Close)
+        }
         Forward::Nothing => Err(Answer::Nothing),
     };
     let answer = match request {
-        Ok(request) => {
-            let (context, body) = RequestContext::new(request, session.clone());
+        Ok((request, frame)) => {
+            let (context, body) = RequestContext::new(request, Some(frame), session.clone());
             service.call(context, body).await
         }
         Err(answer) => answer,

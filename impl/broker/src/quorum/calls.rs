@@ -13,7 +13,8 @@ use parking_lot::Mutex;
 use super::QuorumNode;
 use super::wire::{self, Sender};
 use crate::config::HostPort;
-use crate::net::{MAX_RESPONSE, Peer, PeerError};
+use crate::net::{Peer, PeerError};
+use crate::security::Callee;
 
 /// Connections without a request in flight. Each carries one at a time, so that no vote waits behind a fetch.
 #[derive(Default)]
@@ -76,7 +77,7 @@ impl QuorumNode {
 
     async fn connect(&self, to: &HostPort) -> Result<Peer, PeerError> {
         let client_id = format!("raft-client-{}", self.runtime.node());
-        Peer::connect(to, &client_id, self.runtime.sink.clone(), MAX_RESPONSE).await
+        Peer::dial(&self.runtime, Callee::Controller, to, &client_id).await
     }
 
     async fn exchange(

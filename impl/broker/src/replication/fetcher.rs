@@ -21,8 +21,9 @@ use tokio::sync::Notify;
 use super::followers::SESSION_VERSION;
 use crate::config::HostPort;
 use crate::metadata::Metadata;
-use crate::net::{MAX_RESPONSE, Peer, PeerError, kept};
+use crate::net::{Peer, PeerError, kept};
 use crate::replica::Replica;
+use crate::security::Callee;
 use schedule::{FIRST_BACKOFF, Outcome, Schedule};
 
 /// How long a request without partitions may wait: it only keeps the session's fetches alive.
@@ -207,7 +208,7 @@ impl Fetcher {
     ) -> Result<Connection, PeerError> {
         let client_id = format!("broker-{}-fetcher-{}", metadata.runtime.node(), self.leader);
         let begin = async {
-            let peer = Peer::connect(&address, &client_id, metadata.runtime.sink.clone(), MAX_RESPONSE).await?;
+            let peer = Peer::dial(&metadata.runtime, Callee::Broker, &address, &client_id).await?;
             let request = empty_request(metadata, broker_epoch).with_session_epoch(0);
             Ok((accepted(peer.call(SESSION_VERSION, &request.into()).await?)?.session_id, peer))
         };

@@ -7,6 +7,7 @@
 //! Only sessions and reports of failed logs are kept outside the log. A controller that becomes active gives every
 //! unfenced broker a new session, and a broker repeats its report whenever it is elected for a failed log.
 
+mod access;
 mod alter_configs;
 mod alter_partition;
 mod bootstrap;
@@ -34,6 +35,7 @@ use crate::{Endpoints, MetadataImage, MetadataRecord, Millis, ReplayError, Rules
 
 use election::Departure;
 
+pub use access::TokenChange;
 pub use alter_configs::{ConfigChange, ConfigTable, NoConfigs, changed_configs};
 pub use alter_partition::AlterPartition;
 pub use bootstrap::check_bootstrap;

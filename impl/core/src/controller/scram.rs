@@ -1,7 +1,4 @@
 //! AlterUserScramCredentials (KIP-554): SCRAM credentials of users (`ScramControlManager`).
-//!
-//! Only a credential's mechanism and iterations are stored, which is all that clients can query. No listener
-//! authenticates with SASL, so the secrets would have no use.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +6,7 @@ use bellwether_wire::ResponseError;
 
 use super::create::{TopicError, refuse};
 use super::{Controller, Decision};
-use crate::{ConfigResource, MetadataRecord};
+use crate::{ConfigResource, MetadataRecord, ScramKeys};
 
 /// The maximum iterations of a credential.
 const MAX_ITERATIONS: i32 = 16_384;
@@ -31,13 +28,23 @@ pub struct ScramChange {
 }
 
 impl Controller {
-    /// AlterUserScramCredentials: one outcome per user. A request can alter only one credential of each user.
+    /// AlterUserScramCredentials: one outcome per user. A request can alter only one credential of each user. A change
+    /// has no keys, so nobody can log in with these credentials.
     ///
     /// UNACCEPTABLE_CREDENTIAL, UNSUPPORTED_SASL_MECHANISM, DUPLICATE_RESOURCE; UNKNOWN_SERVER_ERROR for an empty
     /// password; RESOURCE_NOT_FOUND when deleting a credential that does not exist.
     pub fn alter_scram(&mut self, changes: &[ScramChange]) -> Decision<BTreeMap<String, Result<(), TopicError>>> {
+        self.alter_credentials(&changes.iter().map(|change| (change.clone(), None)).collect::<Vec<_>>())
+    }
+
+    /// The same, with the keys of the new credentials.
+    #[doc(hidden)]
+    pub fn alter_credentials(
+        &mut self,
+        changes: &[(ScramChange, Option<ScramKeys>)],
+    ) -> Decision<BTreeMap<String, Result<(), TopicError>>> {
         let mut users: BTreeMap<String, Result<MetadataRecord, TopicError>> = BTreeMap::new();
-        for change in changes {
+        for (change, keys) in changes {
             let outcome = match users.get(&change.user) {
                 // The first error is reported.
                 Some(Err(_)) => continue,
@@ -45,19 +52,16 @@ impl Controller {
                     let message = "A user credential cannot be altered twice in the same request";
                     refuse(ResponseError::DuplicateResource, message)
                 }
-                None => self.check_scram(change),
+                None => self.check_scram(change, keys.as_ref()),
             };
             users.insert(change.user.clone(), outcome);
         }
         let records: Vec<_> = users.values().flatten().cloned().collect();
         let outcomes = users.into_iter().map(|(user, outcome)| (user, outcome.map(|_| ()))).collect();
-        if records.is_empty() {
-            return self.reply(outcomes);
-        }
-        self.commit(records, |_| (Vec::new(), outcomes))
+        self.write_all(records, outcomes)
     }
 
-    fn check_scram(&self, change: &ScramChange) -> Result<MetadataRecord, TopicError> {
+    fn check_scram(&self, change: &ScramChange, keys: Option<&ScramKeys>) -> Result<MetadataRecord, TopicError> {
         if change.user.is_empty() {
             return refuse(ResponseError::UnacceptableCredential, "Username must not be empty");
         }
@@ -82,6 +86,13 @@ impl Controller {
                 return refuse(ResponseError::ResourceNotFound, message);
             }
             _ => {}
+        }
+        if let Some(keys) = keys.cloned() {
+            return Ok(MetadataRecord::Credential {
+                user: change.user.clone(),
+                mechanism: (*mechanism).to_owned(),
+                keys,
+            });
         }
         let value = change.iterations.map(|iterations| iterations.to_string());
         Ok(MetadataRecord::Configs { resource, configs: BTreeMap::from([((*mechanism).to_owned(), value)]) })

@@ -142,8 +142,26 @@ impl MetadataImage {
                 if set.is_empty() && !matches!(resource, ConfigResource::Group(_)) {
                     self.configs.remove(resource);
                 }
+                if let ConfigResource::User(user) = resource {
+                    configs
+                        .keys()
+                        .for_each(|mechanism| drop(self.scram_keys.remove(&(user.clone(), mechanism.clone()))));
+                }
                 touched.resources.insert(resource.clone());
             }
+            MetadataRecord::Credential { user, mechanism, keys } => {
+                let resource = ConfigResource::User(user.clone());
+                self.configs
+                    .entry(resource.clone())
+                    .or_default()
+                    .insert(mechanism.clone(), keys.iterations.to_string());
+                self.scram_keys.insert((user.clone(), mechanism.clone()), keys.clone());
+                touched.resources.insert(resource);
+            }
+            MetadataRecord::Acl { id, acl } => Arc::make_mut(&mut self.acls).insert(*id, acl),
+            MetadataRecord::RemoveAcl { id } => Arc::make_mut(&mut self.acls).remove(*id),
+            MetadataRecord::Token { token } => drop(self.tokens.insert(token.id.clone(), token.clone())),
+            MetadataRecord::RemoveToken { id } => drop(self.tokens.remove(id)),
             MetadataRecord::ProducerIds { next } => self.next_producer_id = *next,
         }
         let concerns_none = matches!(
@@ -153,6 +171,11 @@ impl MetadataImage {
                 | MetadataRecord::Feature { .. }
                 | MetadataRecord::Configs { .. }
                 | MetadataRecord::ProducerIds { .. }
+                | MetadataRecord::Credential { .. }
+                | MetadataRecord::Acl { .. }
+                | MetadataRecord::RemoveAcl { .. }
+                | MetadataRecord::Token { .. }
+                | MetadataRecord::RemoveToken { .. }
         );
         if !concerns_none {
             self.last_partition_offset = offset;

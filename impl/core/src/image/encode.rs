@@ -11,7 +11,7 @@ use bellwether_wire::metadata::*;
 use bytes::Bytes;
 
 use super::{Broker, MetadataImage};
-use crate::{ConfigResource, FEATURES, MetadataRecord, SCRAM_MECHANISMS};
+use crate::{ConfigResource, FEATURES, MetadataRecord, SCRAM_MECHANISMS, ScramKeys};
 
 /// The resource types of a ConfigRecord (`ConfigResource.Type`).
 pub(super) const TOPIC: i8 = 2;
@@ -28,7 +28,7 @@ pub(super) const SET: i8 = 1;
 pub(super) const KEEP: i8 = 0;
 pub(super) const CLEAR: i8 = -1;
 
-/// `SecurityProtocol.PLAINTEXT`, the protocol of all our listeners.
+/// `SecurityProtocol.PLAINTEXT`. Nothing reads the protocol of an endpoint. deviation[security.endpoint-protocol]
 const PLAINTEXT: i16 = 0;
 
 type Changes = BTreeMap<String, Option<String>>;
@@ -129,6 +129,35 @@ impl Encoder<'_> {
             // Without the broker that got the block, as in Kafka's snapshots.
             MetadataRecord::ProducerIds { next } => {
                 KafkaRecord::ProducerIds(ProducerIdsRecord { broker_id: -1, broker_epoch: -1, next_producer_id: *next })
+            }
+            MetadataRecord::Credential { user, mechanism, keys } => credential(user, mechanism, Some(keys.clone()))?,
+            MetadataRecord::Acl { id, acl } => {
+                let ([resource_type, pattern_type, operation, permission_type], acl) = (acl.codes(), acl.clone());
+                KafkaRecord::AccessControlEntry(AccessControlEntryRecord {
+                    id: Uuid::from_u128(*id),
+                    resource_type,
+                    resource_name: acl.name,
+                    pattern_type,
+                    principal: acl.principal,
+                    host: acl.host,
+                    operation,
+                    permission_type,
+                })
+            }
+            MetadataRecord::RemoveAcl { id } => {
+                KafkaRecord::RemoveAccessControlEntry(RemoveAccessControlEntryRecord { id: Uuid::from_u128(*id) })
+            }
+            MetadataRecord::Token { token } => KafkaRecord::DelegationToken(DelegationTokenRecord {
+                owner: token.owner.clone(),
+                requester: token.requester.clone(),
+                renewers: token.renewers.clone(),
+                issue_timestamp: token.issued,
+                max_timestamp: token.latest,
+                expiration_timestamp: token.expires,
+                token_id: token.id.clone(),
+            }),
+            MetadataRecord::RemoveToken { id } => {
+                KafkaRecord::RemoveDelegationToken(RemoveDelegationTokenRecord { token_id: id.clone() })
             }
         })
     }
@@ -239,21 +268,33 @@ fn resource_config(resource: &ConfigResource, change: (&String, &Option<String>)
                 remove: value.is_none(),
             })
         }
-        ConfigResource::User(user) => {
-            let (name, mechanism) = (user.clone(), SCRAM_MECHANISMS.iter().find(|(_, name, _)| name == key)?.0);
-            match value {
-                None => KafkaRecord::RemoveUserScramCredential(RemoveUserScramCredentialRecord { name, mechanism }),
-                // The secrets are not stored.
-                Some(iterations) => KafkaRecord::UserScramCredential(UserScramCredentialRecord {
-                    name,
-                    mechanism,
-                    salt: Bytes::new(),
-                    stored_key: Bytes::new(),
-                    server_key: Bytes::new(),
-                    iterations: number(iterations)?,
-                }),
+        ConfigResource::User(user) => match value {
+            None => credential(user, key, None)?,
+            Some(iterations) => {
+                let [salt, stored_key, server_key] = [const { Vec::new() }; 3];
+                credential(
+                    user,
+                    key,
+                    Some(ScramKeys { iterations: number(iterations)?, salt, stored_key, server_key }),
+                )?
             }
-        }
+        },
+    })
+}
+
+/// The record that sets or removes a SCRAM credential.
+fn credential(user: &str, mechanism: &str, keys: Option<ScramKeys>) -> Option<KafkaRecord> {
+    let (name, mechanism) = (user.to_owned(), SCRAM_MECHANISMS.iter().find(|(_, name, _)| *name == mechanism)?.0);
+    Some(match keys {
+        None => KafkaRecord::RemoveUserScramCredential(RemoveUserScramCredentialRecord { name, mechanism }),
+        Some(keys) => KafkaRecord::UserScramCredential(UserScramCredentialRecord {
+            name,
+            mechanism,
+            salt: keys.salt.into(),
+            stored_key: keys.stored_key.into(),
+            server_key: keys.server_key.into(),
+            iterations: keys.iterations,
+        }),
     })
 }
 

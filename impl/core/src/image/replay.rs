@@ -10,7 +10,7 @@ use bytes::Bytes;
 
 use super::encode::{BROKER, CLEAR, CLIENT_METRICS, GROUP, KEEP, SAME_LEADER, SET, TOPIC};
 use super::{MetadataImage, Touched};
-use crate::{ConfigResource, Endpoint, MetadataRecord, SCRAM_MECHANISMS};
+use crate::{Acl, ConfigResource, DelegationToken, Endpoint, MetadataRecord, SCRAM_MECHANISMS, ScramKeys};
 
 /// The types of records that every Kafka cluster writes and that mean nothing to the image: ZkMigrationStateRecord,
 /// BeginTransactionRecord, EndTransactionRecord and RegisterControllerRecord.
@@ -84,6 +84,25 @@ impl MetadataImage {
             KafkaRecord::PartitionChange(r) => self.changed_partition(r)?,
             KafkaRecord::ClearElr(r) => return self.cleared_elrs(&r.topic_name),
             KafkaRecord::ProducerIds(r) => MetadataRecord::ProducerIds { next: r.next_producer_id },
+            KafkaRecord::AccessControlEntry(r) => {
+                let codes = [r.resource_type, r.pattern_type, r.operation, r.permission_type];
+                let acl =
+                    Acl::new(codes, [&r.resource_name, &r.principal, &r.host]).ok_or("an ACL of an unknown kind")?;
+                MetadataRecord::Acl { id: r.id.as_u128(), acl }
+            }
+            KafkaRecord::RemoveAccessControlEntry(r) => MetadataRecord::RemoveAcl { id: r.id.as_u128() },
+            KafkaRecord::DelegationToken(r) => MetadataRecord::Token {
+                token: DelegationToken {
+                    id: r.token_id,
+                    owner: r.owner,
+                    requester: r.requester,
+                    renewers: r.renewers,
+                    issued: r.issue_timestamp,
+                    expires: r.expiration_timestamp,
+                    latest: r.max_timestamp,
+                },
+            },
+            KafkaRecord::RemoveDelegationToken(r) => MetadataRecord::RemoveToken { id: r.token_id },
             record => setting(record).ok_or("an unknown resource or SCRAM mechanism")?,
         };
         Ok(vec![record])
@@ -154,6 +173,11 @@ pub(crate) fn setting(record: KafkaRecord) -> Option<MetadataRecord> {
         KafkaRecord::ClientQuota(r) => {
             let entity = r.entity.into_iter().map(|part| (part.entity_type, part.entity_name)).collect();
             (ConfigResource::Quota(entity), r.key, (!r.remove).then(|| r.value.to_string()))
+        }
+        KafkaRecord::UserScramCredential(r) if !r.stored_key.is_empty() => {
+            let [salt, stored_key, server_key] = [r.salt, r.stored_key, r.server_key].map(Vec::from);
+            let keys = ScramKeys { iterations: r.iterations, salt, stored_key, server_key };
+            return Some(MetadataRecord::Credential { user: r.name, mechanism: mechanism(r.mechanism)?, keys });
         }
         KafkaRecord::UserScramCredential(r) => {
             (ConfigResource::User(r.name), mechanism(r.mechanism)?, Some(r.iterations.to_string()))

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::encode::{Encoder, no_op_with, registration, split};
 use super::replay::{Outcome, decode};
 use super::{Broker, MetadataImage, ReplayError, TopicDefaults, Touched, only_reordered};
-use crate::MetadataRecord;
+use crate::{ConfigResource, MetadataRecord};
 
 /// The number of deleted topics in one record, which limits its size.
 const DELETED_PER_RECORD: usize = 1000;
@@ -60,9 +60,19 @@ impl MetadataImage {
             }
         }
         for (resource, set) in &self.configs {
-            let configs = set.iter().map(|(name, value)| (name.clone(), Some(value.clone()))).collect();
-            add(MetadataRecord::Configs { resource: resource.clone(), configs });
+            let has_keys =
+                |name| matches!(resource, ConfigResource::User(user) if self.scram_keys(user, name).is_some());
+            let others = set.iter().filter(|(name, _)| !has_keys(name));
+            let configs: BTreeMap<_, _> = others.map(|(name, value)| (name.clone(), Some(value.clone()))).collect();
+            if !configs.is_empty() || set.is_empty() {
+                add(MetadataRecord::Configs { resource: resource.clone(), configs });
+            }
         }
+        for ((user, mechanism), keys) in self.scram_keys.clone() {
+            add(MetadataRecord::Credential { user, mechanism, keys });
+        }
+        self.acls.iter().for_each(|(id, acl)| add(MetadataRecord::Acl { id, acl: acl.clone() }));
+        self.tokens.values().for_each(|token| add(MetadataRecord::Token { token: token.clone() }));
         if self.next_producer_id != 0 {
             add(MetadataRecord::ProducerIds { next: self.next_producer_id });
         }

@@ -29,6 +29,10 @@ pub enum KafkaRecord {
     NoOp(NoOpRecord),
     RemoveUserScramCredential(RemoveUserScramCredentialRecord),
     ClearElr(ClearElrRecord),
+    DelegationToken(DelegationTokenRecord),
+    AccessControlEntry(AccessControlEntryRecord),
+    RemoveAccessControlEntry(RemoveAccessControlEntryRecord),
+    RemoveDelegationToken(RemoveDelegationTokenRecord),
 }
 
 impl KafkaRecord {
@@ -52,6 +56,10 @@ impl KafkaRecord {
             (20, 0) => Self::NoOp(NoOpRecord::read(r)?),
             (22, 0) => Self::RemoveUserScramCredential(RemoveUserScramCredentialRecord::read(r)?),
             (28, 0) => Self::ClearElr(ClearElrRecord::read(r)?),
+            (10, 0) => Self::DelegationToken(DelegationTokenRecord::read(r)?),
+            (18, 0) => Self::AccessControlEntry(AccessControlEntryRecord::read(r)?),
+            (19, 0) => Self::RemoveAccessControlEntry(RemoveAccessControlEntryRecord::read(r)?),
+            (26, 0) => Self::RemoveDelegationToken(RemoveDelegationTokenRecord::read(r)?),
             _ => return Ok(None),
         }))
     }
@@ -76,6 +84,10 @@ impl KafkaRecord {
             Self::NoOp(record) => record.write(begin(w, 20, 0)),
             Self::RemoveUserScramCredential(record) => record.write(begin(w, 22, 0)),
             Self::ClearElr(record) => record.write(begin(w, 28, 0)),
+            Self::DelegationToken(record) => record.write(begin(w, 10, 0)),
+            Self::AccessControlEntry(record) => record.write(begin(w, 18, 0)),
+            Self::RemoveAccessControlEntry(record) => record.write(begin(w, 19, 0)),
+            Self::RemoveDelegationToken(record) => record.write(begin(w, 26, 0)),
         }
     }
 }
@@ -600,6 +612,117 @@ impl ClearElrRecord {
 
     fn write(&self, w: &mut Writer) {
         w.str(&self.topic_name);
+        w.end();
+    }
+}
+
+#[derive(PartialEq, Debug)]
+pub struct DelegationTokenRecord {
+    pub owner: String,
+    pub requester: String,
+    pub renewers: Vec<String>,
+    pub issue_timestamp: i64,
+    pub max_timestamp: i64,
+    pub expiration_timestamp: i64,
+    pub token_id: String,
+}
+
+impl DelegationTokenRecord {
+    fn read(r: &mut Reader<'_>) -> Result<Self> {
+        let fields = Self {
+            owner: r.str()?,
+            requester: r.str()?,
+            renewers: r.array(Reader::str)?,
+            issue_timestamp: r.i64()?,
+            max_timestamp: r.i64()?,
+            expiration_timestamp: r.i64()?,
+            token_id: r.str()?,
+        };
+        r.end().map(|()| fields)
+    }
+
+    fn write(&self, w: &mut Writer) {
+        w.str(&self.owner);
+        w.str(&self.requester);
+        w.array(&self.renewers, |each, w| w.str(each));
+        w.i64(self.issue_timestamp);
+        w.i64(self.max_timestamp);
+        w.i64(self.expiration_timestamp);
+        w.str(&self.token_id);
+        w.end();
+    }
+}
+
+#[derive(PartialEq, Debug)]
+pub struct AccessControlEntryRecord {
+    pub id: Uuid,
+    pub resource_type: i8,
+    pub resource_name: String,
+    pub pattern_type: i8,
+    pub principal: String,
+    pub host: String,
+    pub operation: i8,
+    pub permission_type: i8,
+}
+
+impl AccessControlEntryRecord {
+    fn read(r: &mut Reader<'_>) -> Result<Self> {
+        let fields = Self {
+            id: r.uuid()?,
+            resource_type: r.i8()?,
+            resource_name: r.str()?,
+            pattern_type: r.i8()?,
+            principal: r.str()?,
+            host: r.str()?,
+            operation: r.i8()?,
+            permission_type: r.i8()?,
+        };
+        r.end().map(|()| fields)
+    }
+
+    fn write(&self, w: &mut Writer) {
+        w.uuid(self.id);
+        w.i8(self.resource_type);
+        w.str(&self.resource_name);
+        w.i8(self.pattern_type);
+        w.str(&self.principal);
+        w.str(&self.host);
+        w.i8(self.operation);
+        w.i8(self.permission_type);
+        w.end();
+    }
+}
+
+#[derive(PartialEq, Debug)]
+pub struct RemoveAccessControlEntryRecord {
+    pub id: Uuid,
+}
+
+impl RemoveAccessControlEntryRecord {
+    fn read(r: &mut Reader<'_>) -> Result<Self> {
+        let fields = Self { id: r.uuid()? };
+        r.end().map(|()| fields)
+    }
+
+    fn write(&self, w: &mut Writer) {
+        w.uuid(self.id);
+        w.end();
+    }
+}
+
+#[derive(PartialEq, Debug)]
+pub struct RemoveDelegationTokenRecord {
+    pub token_id: String,
+}
+
+impl RemoveDelegationTokenRecord {
+    fn read(r: &mut Reader<'_>) -> Result<Self> {
+        let fields = Self { token_id: r.str()? };
+        r.end().map(|()| fields)
+    }
+
+    fn write(&self, w: &mut Writer) {
+        w.str(&self.token_id);
         w.end();
     }
 }

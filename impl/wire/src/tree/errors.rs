@@ -11,6 +11,12 @@ use super::{Exchange, Part, RequestTree, ResponseTree, Role, Struct, Value, vers
 use crate::schema::{Field, Kind, Schema};
 
 impl Exchange {
+    /// That of a request with this header, unless the API is unknown.
+    #[doc(hidden)]
+    pub fn new(api: ApiKey, version: i16, correlation_id: i32) -> Option<Exchange> {
+        Some(Exchange { api, version, correlation_id, response: crate::schema::of_response(api)? })
+    }
+
     /// Whether the response has an error code for each part of the request.
     pub fn has_errors_by_part(self) -> bool {
         self.response.body.fields.iter().any(|field| self.results(field).is_some())
@@ -96,6 +102,30 @@ impl ResponseTree {
     /// Gives each of these parts its error, in place of any result that it has. Other results stay as they are.
     pub fn fail(&mut self, failures: &[(Part, i16)]) {
         fail_within(self.exchange, &mut self.body, failures.iter().collect());
+    }
+
+    /// Gives each error without a message the one that `message` has for its code.
+    #[doc(hidden)]
+    pub fn explain(&mut self, message: fn(i16) -> Option<&'static str>) {
+        fn within(fields: &mut Struct, message: fn(i16) -> Option<&'static str>) {
+            let own = fields.int("error_code").and_then(|code| message(code as i16));
+            for slot in &mut fields.0 {
+                match (&mut slot.value, own) {
+                    (Value::Null, Some(own)) if slot.field.name == "error_message" => {
+                        slot.value = Value::Text(own.into())
+                    }
+                    (Value::Array(all), _) => {
+                        all.iter_mut().for_each(|one| {
+                            if let Value::Struct(one) = one {
+                                within(one, message)
+                            }
+                        });
+                    }
+                    _ => {}
+                }
+            }
+        }
+        within(&mut self.body, message);
     }
 
     /// Its distinct error codes, in the order in which they first occur.

@@ -23,12 +23,17 @@ pub(super) async fn permits(
     version: i16,
     id: &TransactionalId,
     topics: &[TopicProduceData],
+    denials: &[Option<ResponseError>],
 ) -> Result<Permits, ResponseError> {
     let partitions =
         || topics.iter().flat_map(|topic| topic.partition_data.iter().map(move |partition| (topic, partition)));
     batch::check_transactional_request(version, partitions().filter_map(|(_, partition)| partition.records.as_ref()))?;
     let (mut permits, mut slots, mut batches, mut producer) = (Permits::new(), Vec::new(), Vec::new(), None);
-    for (slot, (topic, partition)) in partitions().enumerate() {
+    let is_denied = |place: usize| matches!(denials.get(place), Some(Some(_)));
+    let denied =
+        topics.iter().enumerate().flat_map(|(place, topic)| topic.partition_data.iter().map(move |_| is_denied(place)));
+    for (slot, ((topic, partition), _)) in partitions().zip(denied).enumerate().filter(|(_, (_, is_denied))| !is_denied)
+    {
         let header =
             batch::only(partition.records.clone(), version).ok().and_then(|only| batch::parse_header(&only).ok());
         let Some(header) = header.filter(|header| header.is_transactional() && header.is_idempotent()) else {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use bellwether_core::ResourceKind;
 use bellwether_core::{TxnReply, TxnRequest};
 use bellwether_trace::{Producer, TxnPartition};
 use bellwether_wire::ResponseError;
@@ -12,6 +13,7 @@ use bellwether_wire::messages::add_partitions_to_txn_response::{
 };
 
 use super::Transactions;
+use crate::access::Access;
 use crate::replica::INTERNAL_TOPICS;
 
 /// The error as a client gets it that `knows` PRODUCER_FENCED, or does not (KIP-588).
@@ -28,16 +30,18 @@ impl Transactions {
         &self,
         version: i16,
         asked: &AddPartitionsToTxnTransaction,
+        access: &Access,
     ) -> Vec<AddPartitionsToTxnTopicResult> {
         let older = version < Self::ADD_FROM_LEADERS;
         let mut errors: BTreeMap<&TopicName, BTreeMap<i32, Option<ResponseError>>> = BTreeMap::new();
         for topic in asked.topics.iter().filter(|topic| !topic.partitions.is_empty()) {
             let image = self.metadata.image.read();
             let known = image.topic_named(&topic.name);
+            let is_denied = older
+                && (INTERNAL_TOPICS.contains(&topic.name.as_str())
+                    || !access.permits(ResourceKind::Topic, &topic.name));
             let error = |index: &i32| match known {
-                _ if older && INTERNAL_TOPICS.contains(&topic.name.as_str()) => {
-                    Some(ResponseError::TopicAuthorizationFailed)
-                }
+                _ if is_denied => Some(ResponseError::TopicAuthorizationFailed),
                 Some(known) if known.partitions.contains_key(index) => None,
                 _ => Some(ResponseError::UnknownTopicOrPartition),
             };

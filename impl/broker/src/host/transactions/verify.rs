@@ -15,6 +15,7 @@ use bellwether_wire::messages::{AddPartitionsToTxnRequest, TransactionalId};
 use bellwether_wire::{ResponseError, ResponseKind, StrBytes};
 
 use super::{Transactions, fenced_as};
+use crate::access::Access;
 use crate::host::CoordinatorTopic;
 use crate::replica::Replica;
 
@@ -121,7 +122,7 @@ impl Transactions {
             |image: &MetadataImage| CoordinatorTopic::Transactions.leader_for(image, &question.transactional_id);
         let node = coordinator(&self.metadata.image.read()).ok_or(ResponseError::CoordinatorNotAvailable)?;
         if node == self.metadata.runtime.node() {
-            return Ok(self.add_partitions(VERSION, question).await);
+            return Ok(self.add_partitions(VERSION, question, &Access::default()).await);
         }
         let request = AddPartitionsToTxnRequest::default().with_transactions(vec![question.clone()]);
         let replaced = |image: &MetadataImage| coordinator(image) != Some(node);

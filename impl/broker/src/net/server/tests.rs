@@ -31,15 +31,10 @@ fn frame(id: i32, client: &str, body: impl Into<RequestKind>) -> Bytes {
 async fn connect(service: &Arc<Slow>) -> (DuplexStream, bellwether_env::task::JoinHandle<io::Result<()>>) {
     let (client, server) = tokio::io::duplex(1 << 16);
     let (read, write) = tokio::io::split(server);
-    let session = Session {
-        listener: "PLAINTEXT".into(),
-        principal: Principal::anonymous(),
-        peer: "127.0.0.1".parse().unwrap(),
-        sink: Arc::new(TraceSink::off()),
-    };
+    let session = Session::new("PLAINTEXT".into(), "127.0.0.1".parse().unwrap(), Arc::new(TraceSink::off()), None);
     let (service, limits) = (service.clone(), Limits::of(&Config::default()).await);
     let served = bellwether_env::task::spawn(async move {
-        serve_connection(read, write, Arc::new(session), service, &limits, None).await
+        serve_connection(read, write, (Arc::new(session), None), service, &limits, None).await
     });
     (client, served)
 }

@@ -1,0 +1,96 @@
+//! One request to an identity provider: for its keys, or for a token.
+//!
+//! It uses HTTP/1.0, whose answers end with the connection, so that it can run on a node's own sockets.
+
+use std::time::Duration;
+
+use bellwether_env::net::TcpStream;
+use bellwether_env::time;
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+
+use crate::settings::{Result, Settings, read_file, wrong};
+use crate::tls::ClientTls;
+use crate::transport;
+
+const TIMEOUT: Duration = Duration::from_secs(10);
+const MAX_ANSWER: u64 = 1 << 20;
+
+/// A `file:`, `http:` or `https:` URL.
+pub(crate) struct Url {
+    /// The setting that has it.
+    pub(crate) setting: &'static str,
+    place: Place,
+}
+
+enum Place {
+    File(String),
+    Server { tls: Option<ClientTls>, authority: String, host: String, port: u16, path: String },
+}
+
+impl Url {
+    /// `trust` has the `ssl.*` settings for HTTPS.
+    pub(crate) fn new(setting: &'static str, url: &str, trust: &Settings) -> Result<Url> {
+        let malformed = || wrong(setting, "it must be a file:, http: or https: URL without a user");
+        if let Some(path) = url.strip_prefix("file:") {
+            return Ok(Url { setting, place: Place::File(path.strip_prefix("//").unwrap_or(path).to_owned()) });
+        }
+        let (tls, default_port, rest) = match url.split_once("://") {
+            Some(("http", rest)) => (None, 80, rest),
+            Some(("https", rest)) => (Some(ClientTls::new(trust)?), 443, rest),
+            _ => return Err(malformed()),
+        };
+        let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));
+        if authority.is_empty() || authority.contains('@') || !url.bytes().all(|byte| byte.is_ascii_graphic()) {
+            return Err(malformed());
+        }
+        let (host, port) = match authority.rsplit_once(':').filter(|_| !authority.ends_with(']')) {
+            Some((host, port)) => (host, port.parse().map_err(|_| malformed())?),
+            None => (authority, default_port),
+        };
+        let (host, authority) = (host.trim_matches(['[', ']']).to_owned(), authority.to_owned());
+        Ok(Url { setting, place: Place::Server { tls, authority, host, port, path: format!("/{path}") } })
+    }
+
+    /// The contents, if it is a file.
+    pub(crate) fn read_file(&self) -> Option<Result<Vec<u8>>> {
+        if let Place::File(path) = &self.place { Some(read_file(self.setting, path)) } else { None }
+    }
+
+    /// The body of the answer. With a value for `Authorization` and a form, the request is a POST.
+    pub(crate) async fn fetch(&self, post: Option<(&str, &str)>) -> Result<Vec<u8>> {
+        let Place::Server { tls, authority, host, port, path } = &self.place else {
+            return self.read_file().unwrap_or(Ok(Vec::new()));
+        };
+        let request = match post {
+            None => format!("GET {path} HTTP/1.0\r\nHost: {authority}\r\nAccept: application/json\r\n\r\n"),
+            Some((authorization, form)) => format!(
+                "POST {path} HTTP/1.0\r\nHost: {authority}\r\nAccept: application/json\r\nAuthorization: {authorization}\r\n\
+                 Content-Type: application/x-www-form-urlencoded\r\nContent-Length: {}\r\n\r\n{form}",
+                form.len()
+            ),
+        };
+        let exchange = async {
+            let stream = TcpStream::connect((host, *port)).await?;
+            let (read, mut write) = match tls {
+                Some(tls) => tls.connect(host, stream).await?,
+                None => transport::plain(stream),
+            };
+            write.write_all(request.as_bytes()).await?;
+            write.flush().await?;
+            let mut answer = Vec::new();
+            read.take(MAX_ANSWER).read_to_end(&mut answer).await.map(|_| answer)
+        };
+        let failed = |why: &dyn std::fmt::Display| wrong(self.setting, format_args!("{authority}: {why}"));
+        let answer = time::timeout(TIMEOUT, exchange).await.map_err(|_| failed(&"no answer within 10 s"))?;
+        let answer = answer.map_err(|error| failed(&error))?;
+        let mut headers = [httparse::EMPTY_HEADER; 128];
+        let mut head = httparse::Response::new(&mut headers);
+        match (head.parse(&answer), head.code) {
+            (Ok(httparse::Status::Complete(size)), Some(200)) => Ok(answer.get(size..).unwrap_or_default().to_vec()),
+            (Ok(httparse::Status::Complete(_)), Some(code)) => {
+                Err(failed(&format_args!("it answers with status {code}")))
+            }
+            _ => Err(failed(&"its answer is not HTTP")),
+        }
+    }
+}

@@ -1,0 +1,34 @@
+//! TLS and SASL under Kafka's settings, for brokers and for clients.
+//!
+//! Users need only [`ClientSecurity`] and [`Settings`]. The hidden items are the broker's side, and may change.
+//!
+//! **Architecture Invariant:** no error, log line or `Debug` output of this crate contains a password, a key or a token.
+#![cfg_attr(test, allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world"))]
+// Input from sockets and files must never cause a panic.
+#![cfg_attr(
+    not(test),
+    warn(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic, clippy::unreachable)
+)]
+
+#[doc(hidden)]
+pub mod authority;
+mod client;
+mod http;
+#[doc(hidden)]
+pub mod jaas;
+#[doc(hidden)]
+pub mod sasl;
+mod settings;
+#[doc(hidden)]
+pub mod stores;
+#[doc(hidden)]
+pub mod tls;
+#[doc(hidden)]
+pub mod transport;
+
+pub use client::ClientSecurity;
+#[doc(hidden)]
+pub use client::{Connected, Protocol};
+#[doc(hidden)]
+pub use settings::Secret;
+pub use settings::{SecurityError, Settings};

@@ -1,0 +1,193 @@
+//! TLS for a listener and for a client, from Kafka's `ssl.*` settings.
+
+mod mapping;
+mod names;
+mod verify;
+
+use std::io;
+use std::pin::Pin;
+use std::sync::Arc;
+use std::time::Duration;
+
+use bellwether_env::net::TcpStream;
+use bellwether_env::time;
+use rustls::crypto::{CryptoProvider, ring};
+use rustls::pki_types::{CertificateDer, ServerName};
+use rustls::sign::{CertifiedKey, SingleCertAndKey};
+use rustls::{ClientConfig, ServerConfig, SupportedCipherSuite, SupportedProtocolVersion, version};
+use tokio_rustls::{TlsAcceptor, TlsConnector};
+use x509_parser::parse_x509_certificate;
+
+use crate::settings::{Result, Settings, wrong};
+use crate::stores::{self, Identity};
+use crate::transport::{self, Reader, Writer};
+pub use mapping::MappingRules;
+pub use names::subject;
+use verify::{Checks, Verifier};
+
+/// How long a refused client has to read the alert.
+const LINGER: Duration = Duration::from_secs(1);
+
+/// Boxed, so that the handshake is compiled only here, and costs a connection no memory afterwards.
+pub(crate) type Pending<'a, T> = Pin<Box<dyn Future<Output = io::Result<T>> + Send + 'a>>;
+
+/// The TLS side of a listener.
+pub struct ServerTls {
+    acceptor: TlsAcceptor,
+    mapping: MappingRules,
+    certificate: CertificateDer<'static>,
+}
+
+/// A connection after its handshake.
+pub struct Accepted {
+    /// Its halves.
+    pub halves: (Reader, Writer),
+    /// The name that the client's certificate maps to, if it has one.
+    pub user: Option<String>,
+}
+
+impl ServerTls {
+    /// Reads the stores.
+    pub fn new(settings: &Settings) -> Result<ServerTls> {
+        let missing = || wrong("ssl.keystore.location", "a listener with TLS needs a key and its certificate");
+        let identity = stores::identity(settings)?.ok_or_else(missing)?;
+        let certificate = identity.chain.first().cloned().ok_or_else(missing)?;
+        let provider = provider(settings)?;
+        let builder = ServerConfig::builder_with_provider(provider.clone());
+        let builder = builder.with_protocol_versions(&versions(settings)?).map_err(|why| wrong(SUITES, why))?;
+        let builder = match settings.get("ssl.client.auth").unwrap_or("none").to_ascii_lowercase().as_str() {
+            "none" => builder.with_no_client_auth(),
+            how @ ("required" | "requested") => {
+                let checks = Checks { chain: true, host: false, mandatory: how == "required" };
+                builder.with_client_cert_verifier(Verifier::new(stores::trusted(settings)?, &provider, checks))
+            }
+            _ => return Err(wrong("ssl.client.auth", "it must be required, requested or none")),
+        };
+        let rules = "ssl.principal.mapping.rules";
+        Ok(ServerTls {
+            acceptor: Arc::new(builder.with_cert_resolver(resolver(identity, &provider)?)).into(),
+            mapping: MappingRules::new(settings.get(rules).unwrap_or("DEFAULT")).map_err(|why| wrong(rules, why))?,
+            certificate,
+        })
+    }
+
+    /// Whether `next` may replace this on a running listener: its clients must still find the names that they know
+    /// (`SslFactory.CertificateEntries`).
+    pub fn check_successor(&self, next: &ServerTls, settings: &Settings) -> Result<()> {
+        let allows = |name| settings.get(name) == Some("true");
+        let [before, after] = [&self.certificate, &next.certificate];
+        if subject(before) != subject(after) && !allows("ssl.allow.dn.changes") {
+            return Err(wrong("ssl.keystore.location", "the new certificate has another subject"));
+        }
+        if !names::alternatives(before).is_subset(&names::alternatives(after)) && !allows("ssl.allow.san.changes") {
+            return Err(wrong("ssl.keystore.location", "the new certificate lacks a name of the old one"));
+        }
+        Ok(())
+    }
+
+    /// Answers a client's handshake.
+    pub fn accept(&self, stream: TcpStream) -> Pending<'_, Accepted> {
+        Box::pin(async move {
+            let stream = match self.acceptor.accept(transport::socket(stream)).into_fallible().await {
+                Ok(stream) => stream,
+                Err((error, mut socket)) => {
+                    // Closing with unread data resets the connection, and the client would never see the alert.
+                    if is_about_certificates(&error) {
+                        let _ = time::timeout(LINGER, tokio::io::copy(&mut socket, &mut tokio::io::sink())).await;
+                    }
+                    return Err(error);
+                }
+            };
+            let user = match stream.get_ref().1.peer_certificates().and_then(<[_]>::first) {
+                Some(certificate) => {
+                    let subject = subject(certificate).ok_or(io::ErrorKind::InvalidData)?;
+                    let unmapped =
+                        || io::Error::other(format!("no rule of ssl.principal.mapping.rules fits {subject:?}"));
+                    Some(self.mapping.apply(&subject).ok_or_else(unmapped)?)
+                }
+                None => None,
+            };
+            Ok(Accepted { halves: transport::encrypted(stream), user })
+        })
+    }
+}
+
+/// Whether a handshake failed because one side refused the other's certificate. Trying again does not help.
+pub fn is_about_certificates(error: &io::Error) -> bool {
+    use rustls::AlertDescription::*;
+    use rustls::Error::*;
+    matches!(
+        error.get_ref().and_then(|inner| inner.downcast_ref()),
+        Some(
+            InvalidCertificate(_)
+                | NoCertificatesPresented
+                | AlertReceived(
+                    BadCertificate | CertificateExpired | CertificateRequired | CertificateUnknown | UnknownCA
+                )
+        )
+    )
+}
+
+/// The TLS side of a client.
+#[derive(Clone)]
+pub(crate) struct ClientTls(TlsConnector);
+
+impl ClientTls {
+    pub(crate) fn new(settings: &Settings) -> Result<ClientTls> {
+        let is = |name, word: &str| settings.given(name).is_some_and(|value| value.eq_ignore_ascii_case(word));
+        let (provider, hosts) = (provider(settings)?, "ssl.endpoint.identification.algorithm");
+        let chain = !is("enable.ssl.certificate.verification", "false");
+        let checks = Checks { chain, host: chain && !is(hosts, "") && !is(hosts, "none"), mandatory: true };
+        let builder = ClientConfig::builder_with_provider(provider.clone());
+        let builder = builder.with_protocol_versions(&versions(settings)?).map_err(|why| wrong(SUITES, why))?;
+        let verifier = Verifier::new(stores::trusted(settings)?, &provider, checks);
+        let builder = builder.dangerous().with_custom_certificate_verifier(verifier);
+        let config = match stores::identity(settings)? {
+            Some(identity) => builder.with_client_cert_resolver(resolver(identity, &provider)?),
+            None => builder.with_no_client_auth(),
+        };
+        Ok(ClientTls(Arc::new(config).into()))
+    }
+
+    pub(crate) async fn connect(&self, host: &str, stream: TcpStream) -> io::Result<(Reader, Writer)> {
+        let name = ServerName::try_from(host.to_owned()).map_err(io::Error::other)?;
+        self.0.connect(name, transport::socket(stream)).await.map(transport::encrypted)
+    }
+}
+
+const SUITES: &str = "ssl.cipher.suites";
+
+fn provider(settings: &Settings) -> Result<Arc<CryptoProvider>> {
+    #[allow(deprecated, reason = "it lacks post-quantum key exchange, but the other provider takes minutes to build")]
+    let mut provider = ring::default_provider();
+    // librdkafka has this setting too, in OpenSSL's syntax.
+    let wanted: Vec<_> = settings.list(SUITES).filter(|name| name.starts_with("TLS_")).collect();
+    if !wanted.is_empty() {
+        let name = |suite: &SupportedCipherSuite| format!("{:?}", suite.suite()).replace("TLS13_", "TLS_");
+        provider.cipher_suites.retain(|suite| wanted.contains(&name(suite).as_str()));
+    }
+    if provider.cipher_suites.is_empty() {
+        return Err(wrong(SUITES, "none is supported: they need ECDHE or TLS 1.3, and GCM or ChaCha20"));
+    }
+    Ok(Arc::new(provider))
+}
+
+fn versions(settings: &Settings) -> Result<Vec<&'static SupportedProtocolVersion>> {
+    let name = "ssl.enabled.protocols";
+    let is_enabled = |version| settings.get(name).is_none() || settings.list(name).any(|given| given == version);
+    let known = [("TLSv1.3", &version::TLS13), ("TLSv1.2", &version::TLS12)];
+    let enabled: Vec<_> = known.into_iter().filter_map(|(name, version)| is_enabled(name).then_some(version)).collect();
+    if enabled.is_empty() { Err(wrong(name, "only TLSv1.2 and TLSv1.3 are supported")) } else { Ok(enabled) }
+}
+
+/// rustls's own check of a key against its certificate refuses version 1 certificates.
+fn resolver(Identity { setting, key, chain }: Identity, provider: &CryptoProvider) -> Result<Arc<SingleCertAndKey>> {
+    let unsupported = |_| wrong(setting, "its key must be RSA with 2048 to 4096 bits, P-256, P-384 or Ed25519");
+    let key = provider.key_provider.load_private_key(key).map_err(unsupported)?;
+    let own = chain.first().and_then(|own| parse_x509_certificate(own).ok());
+    let (_, own) = own.ok_or_else(|| wrong(setting, "its certificate is damaged"))?;
+    if key.public_key().is_some_and(|public| *public != *own.public_key().raw) {
+        return Err(wrong(setting, "its key does not belong to its first certificate"));
+    }
+    Ok(Arc::new(CertifiedKey::new(chain, key).into()))
+}
