@@ -15,6 +15,7 @@ use crate::check::Format;
 use crate::report::print;
 
 const ADDRESS_VARIABLE: &str = "BELLWETHER_CONTROL";
+const TOKEN_VARIABLE: &str = "BELLWETHER_CONTROL_TOKEN";
 const DEFAULT_ADDRESS: &str = "127.0.0.1:9090";
 const CONNECT_WITHIN: Duration = Duration::from_secs(5);
 /// Time for an answer, on top of the call's own `timeout_ms`.
@@ -83,6 +84,7 @@ fn exit_code(call: &Call, status: StatusCode, answer: &Value) -> u8 {
     match status {
         StatusCode::OK if answer["violations"].get(0).is_some() => 1,
         StatusCode::OK if call.path == "/verdict" && answer["ok"] != true => 3,
+        StatusCode::OK if call.path == "/acls" && answer["complete"] != true => 3,
         StatusCode::OK => 0,
         StatusCode::GATEWAY_TIMEOUT => 3,
         _ => 2,
@@ -125,7 +127,10 @@ impl Call {
         let config = ureq::Agent::config_builder().proxy(None).max_redirects(0).http_status_as_error(false);
         let config = config.timeout_connect(Some(CONNECT_WITHIN)).timeout_global(Some(waits + ANSWER_WITHIN));
         let agent = config.build().new_agent();
-        let request = Request::builder().method(&self.method).uri(format!("http://{address}{}", self.path));
+        let mut request = Request::builder().method(&self.method).uri(format!("http://{address}{}", self.path));
+        if let Some(token) = std::env::var(TOKEN_VARIABLE).ok().filter(|token| !token.trim().is_empty()) {
+            request = request.header("authorization", format!("Bearer {}", token.trim()));
+        }
         let response = match &self.body {
             Value::Null => agent.run(request.body(())?),
             body => {

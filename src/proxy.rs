@@ -1,14 +1,17 @@
 //! `bellwether proxy`: faults in front of any Kafka.
 
+use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::Instant;
 
 use bellwether_broker::HostPort;
-use bellwether_control::{Door, Proxy, Requests, Target};
+use bellwether_control::{Door, Proxy, ProxySecurity, Requests, Target};
+use bellwether_security::authority::Authority;
+use bellwether_security::tls::ServerTls;
 use tokio::net::TcpListener;
 
-use crate::serve;
+use crate::{serve, settings};
 
 /// Run a proxy in front of any Kafka, to inject faults between it and its clients.
 ///
@@ -17,7 +20,7 @@ use crate::serve;
 #[derive(clap::Args)]
 #[command(after_help = "Example: bellwether proxy --bootstrap localhost:9092 --control 9090")]
 pub(crate) struct Args {
-    /// Brokers of the real cluster, separated by commas. Their listener must be PLAINTEXT.
+    /// Brokers of the real cluster, separated by commas.
     #[arg(long, value_name = "HOST:PORT", required = true, value_delimiter = ',')]
     bootstrap: Vec<HostPort>,
     /// Address for clients. Additional brokers use the following ports; port 0 picks free ones.
@@ -27,6 +30,13 @@ pub(crate) struct Args {
     /// Host that clients are told to connect to, if it differs from the listen address.
     #[arg(long, value_name = "HOST")]
     advertise: Option<String>,
+    /// A client's properties for TLS and SASL, in the spelling of Java or of librdkafka. The proxy logs in with them to
+    /// find the brokers. Clients get only its TLS, with its certificate if it has one, and log in by themselves.
+    #[arg(long, value_name = "FILE")]
+    command_config: Option<PathBuf>,
+    /// Serve TLS, with certificates from the authority in this directory, which is created if necessary.
+    #[arg(long, value_name = "DIR")]
+    test_certificates: Option<PathBuf>,
     #[command(flatten)]
     serve: serve::Options,
 }
@@ -50,13 +60,35 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     })
 }
 
+impl Args {
+    fn security(&self) -> anyhow::Result<ProxySecurity> {
+        let entries = self.command_config.as_deref().map(settings::file::read).transpose()?.unwrap_or_default();
+        let mut security = ProxySecurity::default();
+        security.to_brokers = settings::client::security(&entries.concat())?;
+        if let Some(dir) = &self.test_certificates {
+            let hosts = self.advertise.iter().chain([&self.listen.host]).cloned();
+            let (chain, key) = Authority::open(dir)?.for_nodes(hosts)?;
+            let store = [("ssl.keystore.certificate.chain", chain), ("ssl.keystore.key", key)];
+            security.for_clients = Some(ServerTls::new(&store.into_iter().collect())?);
+        }
+        Ok(security)
+    }
+}
+
 /// The proxy relays for as long as the result lives.
 async fn start(args: &Args, began: Instant) -> anyhow::Result<(Arc<Door>, Option<TcpListener>)> {
     let (listener, requests) = (args.serve.listen().await?, Requests::new());
     if listener.is_some() {
         requests.watch_application();
     }
-    let proxy = Proxy::start(&args.bootstrap, &args.listen, args.advertise.as_deref(), requests.clone()).await?;
+    let proxy = Proxy::start_secured(
+        &args.bootstrap,
+        &args.listen,
+        args.advertise.as_deref(),
+        requests.clone(),
+        args.security()?,
+    )
+    .await?;
     let addresses: Vec<_> = proxy.nodes().into_iter().map(|node| node.address).collect();
     args.serve.print_ready(&addresses.join(","), listener.as_ref(), began)?;
     Ok((Door::new(proxy, requests, Vec::new()), listener))

@@ -18,8 +18,8 @@ use tracing_subscriber::fmt::writer::MakeWriterExt as _;
 #[derive(clap::Args)]
 pub(crate) struct Options {
     /// Serve faults, a web page and metrics over HTTP at this address. A port alone means 127.0.0.1, and port 0 picks a
-    /// free one. Anybody who can reach it can read records and delete all data. To reach it under a public host name,
-    /// list that in BELLWETHER_CONTROL_HOSTS.
+    /// free one. Anybody who can reach it can read records and delete all data, unless BELLWETHER_CONTROL_TOKEN is
+    /// set. To reach it under a public host name, list that in BELLWETHER_CONTROL_HOSTS.
     #[arg(long, value_name = "[HOST:]PORT", value_parser = control_address)]
     control: Option<HostPort>,
     /// Run as the child of a test, as the packages do: clients and --control get free ports on 127.0.0.1 unless you

@@ -17,6 +17,7 @@ use serde_json::{Value, json};
 use tokio::sync::Mutex as Turn;
 
 use crate::fields::Values;
+use crate::permissions::Withdrawal;
 use crate::requests::{Armed, RequestFault, Requests};
 use crate::{Error, NodeFault, NodeView, Pending, Processes, Target};
 use list::{Effect, Entry, List, is_down, stronger};
@@ -98,9 +99,17 @@ impl Faults {
     }
 
     pub(crate) fn add_on_requests(&self, fault: RequestFault, values: Values) -> Result<Value, Error> {
+        self.add_armed(|id| self.requests.add(id, fault), values)
+    }
+
+    pub(crate) fn add_withdrawal(&self, withdrawal: Withdrawal, values: Values) -> Result<Value, Error> {
+        self.add_armed(|id| self.requests.permissions.withdraw(id, withdrawal), values)
+    }
+
+    fn add_armed(&self, arm: impl FnOnce(u64) -> Result<Arc<Armed>, Error>, values: Values) -> Result<Value, Error> {
         let mut list = self.list.lock();
         list.check_room()?;
-        let armed = self.requests.add(list.next_id(), fault)?;
+        let armed = arm(list.next_id())?;
         Ok(self.insert(&mut list, Effect::Requests(armed), values))
     }
 

@@ -15,7 +15,7 @@ use crate::requests::{api_name, apis, error_codes, error_name};
 
 pub(crate) use json::object;
 pub(crate) use spelling::{nearest, quote, unknown};
-pub(crate) use table::{Condition, KINDS, Kind, MAX_PARTITIONS, OnCluster, OnNode, OnRequest, WAITS};
+pub(crate) use table::{Condition, KINDS, Kind, MAX_PARTITIONS, OnAccess, OnCluster, OnNode, OnRequest, WAITS};
 pub use table::{OFFSETS, RECORDS, REQUESTS, RESET, TOPIC};
 pub use types::{Type, millis};
 

@@ -21,7 +21,7 @@ pub(crate) async fn read(from: &mut (impl AsyncRead + Unpin), max: usize) -> io:
     from.read_exact(&mut prefix).await?;
     let length = frame_len(prefix, max).map_err(|error| match prefix {
         // An alert or a handshake.
-        [21 | 22, 3, ..] => invalid("it uses TLS, and the proxy supports only PLAINTEXT"),
+        [21 | 22, 3, ..] => invalid("it uses TLS, but this side was not set up for that"),
         _ => invalid(format!("it does not seem to speak Kafka's protocol: {error} (the limit is {max})")),
     })?;
     let mut frame = Vec::with_capacity(4 + length.min(RESERVED));
@@ -41,7 +41,7 @@ pub(crate) async fn write(to: &mut (impl AsyncWrite + Unpin), pieces: &[Bytes]) 
             written => IoSlice::advance_slices(&mut rest, written),
         }
     }
-    Ok(())
+    to.flush().await
 }
 
 /// An error for input that breaks the protocol.

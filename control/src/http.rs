@@ -21,7 +21,7 @@ use crate::{Door, Error, page};
 pub(crate) use server::serve;
 
 /// The paths and their methods, for error messages.
-const PATHS: [(&str, &str); 18] = [
+const PATHS: [(&str, &str); 19] = [
     ("/faults", "GET, POST or DELETE"),
     ("/faults/ID", "GET or DELETE"),
     ("/wait", "POST"),
@@ -37,6 +37,7 @@ const PATHS: [(&str, &str); 18] = [
     ("/state", "GET"),
     ("/records", "GET or POST"),
     ("/requests", "GET"),
+    ("/acls", "GET"),
     ("/kinds", "GET"),
     ("/metrics", "GET"),
     ("/health", "GET"),
@@ -88,6 +89,7 @@ pub(crate) fn routes(door: Arc<Door>) -> Router {
         .route("/state", get(state))
         .route("/records", get(records).post(produce))
         .route("/requests", get(requests))
+        .route("/acls", get(acls))
         .route("/kinds", get(|| async { Json(fields::catalogue()) }))
         .route("/health", get(health))
         .merge(page::routes())
@@ -192,6 +194,13 @@ async fn reset_offsets(State(door): Shared, body: Bytes) -> Answer {
 async fn requests(State(door): Shared, uri: Uri) -> Answer {
     let after = REQUESTS.check_query(uri.query().unwrap_or_default())?.get("after");
     Ok(Json(json!({"requests": door.requests.log(after.unwrap_or(0))})))
+}
+
+async fn acls(State(door): Shared) -> Answer {
+    let (acls, is_complete) = door.requests.permissions.least(false)?;
+    let warning = (!is_complete)
+        .then_some("The list is incomplete: there were too many permissions, or names that are too long.");
+    Ok(Json(json!({"acls": acls, "complete": is_complete, "warnings": warning.as_slice()})))
 }
 
 async fn health(State(door): Shared) -> Answer {

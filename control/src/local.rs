@@ -73,7 +73,8 @@ impl Local {
         let given = REPLICATION.iter().filter_map(|name| config.given.get(name)?.parse().ok());
         let processes = Processes { brokers: given.max().unwrap_or(1), may_be_alone: cluster.is_whole() };
         let processes = nodes.is_none().then_some(processes);
-        Ok(Arc::new(Local { cluster, others: Others::new(), processes, recorder, changing: Mutex::default() }))
+        let others = Others::new(cluster.client_security());
+        Ok(Arc::new(Local { cluster, others, processes, recorder, changing: Mutex::default() }))
     }
 
     /// Waits until all nodes serve clients.

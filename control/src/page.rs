@@ -69,7 +69,9 @@ async fn view(door: &Door, place: &Place) -> Result<Markup, Error> {
         View::Records(topic, from) => Ok(records::of_topic(place, topic, admin.window(topic, from).await?)),
         View::Partition(topic, index) => Ok(records::view(place, admin.records(topic, index, records::LIMIT).await?)),
         View::Group(id) => groups::view(place, &admin.state().await, id),
-        View::Requests => Ok(requests::view(place, door.requests.log(0))),
+        View::Requests => {
+            Ok(requests::view(place, door.requests.log(0), door.requests.permissions.least(true).unwrap_or_default().0))
+        }
         View::Verdict => match door.verdict().await {
             Ok(verdict) => Ok(verdict::view(place, &verdict)),
             Err(error) => {

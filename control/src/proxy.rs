@@ -11,6 +11,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_broker::HostPort;
+use bellwether_security::ClientSecurity;
+use bellwether_security::tls::ServerTls;
 use bellwether_trace::NodeId;
 use bellwether_wire::{RequestKind, ResponseKind};
 
@@ -20,6 +22,17 @@ use cluster::Cluster;
 
 /// The client id of the proxy's own requests.
 const CLIENT_ID: &str = "bellwether-proxy";
+
+/// The security of both sides of a proxy. SASL passes through it.
+#[derive(Default)]
+#[doc(hidden)]
+#[non_exhaustive]
+pub struct ProxySecurity {
+    /// For the proxy's own requests. The connections of clients get only its TLS.
+    pub to_brokers: ClientSecurity,
+    /// What clients meet.
+    pub for_clients: Option<ServerTls>,
+}
 
 /// A running proxy. Dropping it closes its ports and connections.
 pub struct Proxy(Arc<Cluster>);
@@ -33,7 +46,20 @@ impl Proxy {
         advertise: Option<&str>,
         requests: Arc<Requests>,
     ) -> Result<Arc<Proxy>, Error> {
-        let proxy = Proxy(Cluster::new(bootstrap, listen, advertise, requests).await?);
+        Proxy::start_secured(bootstrap, listen, advertise, requests, ProxySecurity::default()).await
+    }
+
+    /// The same with TLS or SASL.
+    #[doc(hidden)]
+    pub async fn start_secured(
+        bootstrap: &[HostPort],
+        listen: &HostPort,
+        advertise: Option<&str>,
+        requests: Arc<Requests>,
+        security: ProxySecurity,
+    ) -> Result<Arc<Proxy>, Error> {
+        requests.permissions.hide();
+        let proxy = Proxy(Cluster::new(bootstrap, listen, advertise, requests, security).await?);
         proxy.0.start().await?;
         Ok(Arc::new(proxy))
     }

@@ -16,11 +16,13 @@ mod topics;
 
 use std::sync::Arc;
 
+use bellwether_broker::Watcher;
 use bellwether_broker::tap::{ConnectionTap, Tap};
 use bellwether_trace::NodeId;
 use parking_lot::Mutex;
 
 use crate::application::Application;
+use crate::permissions::Permissions;
 use crate::sweep::Run;
 use crate::{Error, NewTopic};
 pub use armed::Armed;
@@ -47,6 +49,7 @@ pub struct Requests {
     journal: Mutex<Journal>,
     standing: Mutex<StandingTopics>,
     pub(crate) application: Mutex<Application>,
+    pub(crate) permissions: Arc<Permissions>,
     /// The run of a sweep that is under way.
     pub(crate) sweep: Mutex<Option<Arc<Run>>>,
 }
@@ -77,6 +80,7 @@ impl Requests {
 
     /// Ends a fault, if it exists. Requests that it delays proceed, and connections that it hangs are closed.
     pub fn remove(&self, id: u64) {
+        self.permissions.restore(id);
         self.faults.lock().extract_if(.., |armed| armed.id == id).for_each(|armed| armed.end());
     }
 
@@ -84,6 +88,7 @@ impl Requests {
     pub fn reset(&self) {
         self.journal.lock().reset();
         self.application.lock().reset();
+        self.permissions.reset();
         self.faults.lock().drain(..).for_each(|armed| armed.end());
     }
 
@@ -121,5 +126,9 @@ struct NodeTap {
 impl Tap for NodeTap {
     fn connect(&self) -> Box<dyn ConnectionTap> {
         Box::new(Connection::new(self.requests.clone(), self.node))
+    }
+
+    fn watcher(&self) -> Option<Arc<dyn Watcher>> {
+        Some(self.requests.permissions.clone())
     }
 }

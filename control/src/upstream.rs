@@ -2,15 +2,19 @@
 
 use std::io;
 use std::ops::RangeInclusive;
+use std::pin::Pin;
+use std::task::{Context, Waker};
 use std::time::Duration;
 
 use bellwether_broker::HostPort;
+use bellwether_security::transport::{Reader, Writer};
+use bellwether_security::{ClientSecurity, Connected};
 use bellwether_trace::NodeId;
 use bellwether_wire::messages::api_versions_response::ApiVersion;
 use bellwether_wire::messages::{ApiVersionsRequest, MetadataRequest};
 use bellwether_wire::{RequestKind, ResponseKind, api, decode_response, encode_request};
 use parking_lot::Mutex;
-use tokio::net::TcpStream;
+use tokio::io::{AsyncRead as _, ReadBuf};
 use tokio::time::timeout;
 
 use crate::Error;
@@ -26,27 +30,39 @@ pub(crate) struct Upstream {
     /// The address that the broker last advertised.
     pub(crate) address: Mutex<HostPort>,
     client_id: &'static str,
+    security: ClientSecurity,
     idle: Mutex<Vec<Link>>,
 }
 
 struct Link {
     address: HostPort,
-    stream: TcpStream,
+    connected: Connected,
     versions: Vec<ApiVersion>,
 }
 
+impl Link {
+    fn is_usable(&mut self) -> bool {
+        let (Connected { halves: (read, _), renew }, context) =
+            (&mut self.connected, &mut Context::from_waker(Waker::noop()));
+        renew.is_none_or(|renew| bellwether_env::time::now() < renew)
+            && Pin::new(read).poll_read(context, &mut ReadBuf::new(&mut [0])).is_pending()
+    }
+}
+
 impl Upstream {
-    pub(crate) fn new(address: HostPort, client_id: &'static str) -> Upstream {
-        Upstream { address: Mutex::new(address), client_id, idle: Mutex::default() }
+    pub(crate) fn new(address: HostPort, client_id: &'static str, security: ClientSecurity) -> Upstream {
+        Upstream { address: Mutex::new(address), client_id, security, idle: Mutex::default() }
     }
 
-    pub(crate) async fn connect(&self) -> Result<TcpStream, Error> {
+    /// A connection for a client, which logs in by itself.
+    pub(crate) async fn connect(&self) -> Result<(Reader, Writer), Error> {
+        Ok(self.connect_with(&self.security.without_login()).await?.halves)
+    }
+
+    async fn connect_with(&self, security: &ClientSecurity) -> Result<Connected, Error> {
         let HostPort { host, port } = self.address.lock().clone();
-        let connect = async {
-            let stream = timeout(PATIENCE, TcpStream::connect((host, port))).await??;
-            stream.set_nodelay(true).map(|()| stream)
-        };
-        connect.await.map_err(|error| self.unavailable(&error))
+        let connected = timeout(PATIENCE, security.connect((&host, port), self.client_id)).await;
+        connected.unwrap_or_else(|late| Err(late.into())).map_err(|error| self.unavailable(&error))
     }
 
     /// Sends a request in the highest of these versions that both sides know.
@@ -64,8 +80,9 @@ impl Upstream {
                 "Kafka at {address} does not support {key:?} in versions {first} to {last}"
             )));
         };
-        let response =
-            call(&mut link.stream, self.client_id, version, request).await.map_err(|error| self.unavailable(&error))?;
+        let response = call(&mut link.connected, self.client_id, version, request)
+            .await
+            .map_err(|error| self.unavailable(&error))?;
         let mut idle = self.idle.lock();
         if idle.len() < IDLE {
             idle.push(link);
@@ -89,19 +106,18 @@ impl Upstream {
 
     async fn link(&self) -> Result<Link, Error> {
         let address = self.address.lock().clone();
-        let is_open =
-            |link: &Link| link.stream.try_read(&mut [0]).is_err_and(|e| e.kind() == io::ErrorKind::WouldBlock);
-        let kept = std::iter::from_fn(|| self.idle.lock().pop()).find(|link| link.address == address && is_open(link));
+        let usable = |mut link: Link| (link.address == address && link.is_usable()).then_some(link);
+        let kept = std::iter::from_fn(|| self.idle.lock().pop()).find_map(usable);
         if let Some(link) = kept {
             return Ok(link);
         }
-        let mut stream = self.connect().await?;
-        let versions = match call(&mut stream, self.client_id, 0, &ApiVersionsRequest::default().into()).await {
+        let mut connected = self.connect_with(&self.security).await?;
+        let versions = match call(&mut connected, self.client_id, 0, &ApiVersionsRequest::default().into()).await {
             Ok(ResponseKind::ApiVersions(response)) => response.api_keys,
             Ok(_) => Vec::new(),
             Err(error) => return Err(self.unavailable(&error)),
         };
-        Ok(Link { address, stream, versions })
+        Ok(Link { address, connected, versions })
     }
 
     fn unavailable(&self, error: &io::Error) -> Error {
@@ -110,7 +126,8 @@ impl Upstream {
                 "it closed the connection".to_owned()
             }
             io::ErrorKind::UnexpectedEof | io::ErrorKind::ConnectionReset => {
-                "it closed the connection. Does it require TLS or SASL? The proxy supports only PLAINTEXT".to_owned()
+                "it closed the connection. Does it require TLS or SASL? Give the settings with --command-config"
+                    .to_owned()
             }
             _ => error.to_string(),
         };
@@ -120,14 +137,14 @@ impl Upstream {
 
 /// A connection has one request in flight, and is dropped if that fails, so the correlation id can stay the same.
 async fn call(
-    stream: &mut TcpStream,
+    Connected { halves: (read, write), .. }: &mut Connected,
     client_id: &str,
     version: i16,
     request: &RequestKind,
 ) -> io::Result<ResponseKind> {
     let key = request.api_key();
     let frame = encode_request(key, version, 0, Some(client_id), None, request).map_err(invalid)?;
-    frames::write(stream, &[frame]).await?;
-    let frame = frames::read(stream, MAX_RESPONSE).await?;
+    frames::write(write, &[frame]).await?;
+    let frame = frames::read(read, MAX_RESPONSE).await?;
     Ok(decode_response(key, version, frame.slice(4..)).map_err(invalid)?.2)
 }

@@ -132,8 +132,9 @@ impl Results {
 
     fn human(&self) -> String {
         let mut out = format!("{}\n\n", self.verdict());
-        for part in
-            ["cluster", "answers", "promises", "histories"].into_iter().filter(|part| !self.count(part).is_empty())
+        for part in ["cluster", "answers", "promises", "security", "histories"]
+            .into_iter()
+            .filter(|part| !self.count(part).is_empty())
         {
             let _ = writeln!(out, "{part:<11} {}", self.count(part));
         }

@@ -20,7 +20,7 @@ Examples:
   bellwether fault clear
 
 Exit codes: 0 done; 1 the verdict found a violation; 2 wrong usage, refused or unreachable; 3 timed out, or the \
-verdict is incomplete.";
+answer is incomplete.";
 
 pub(super) fn define(command: Command) -> Command {
     let common = |name: &'static str| Arg::new(name).long(name).global(true).help_heading("Common options");
@@ -53,6 +53,11 @@ pub(super) fn define(command: Command) -> Command {
             "application",
         ))
         .subcommand(plain("timeline", "Show faults, the requests that they struck, rebalances and commits", "timeline"))
+        .subcommand(plain(
+            "acls",
+            "Show the least ACLs for what each principal has done, as options of kafka-acls.sh",
+            "acls",
+        ))
         .subcommand(plain("health", "Check that the broker or proxy is up", "health"))
 }
 
@@ -146,6 +151,7 @@ pub(super) fn call(matches: &ArgMatches) -> anyhow::Result<Call> {
         "requests" => get(&with_query(&REQUESTS, given), show::requests),
         "state" => get("/state", show::state),
         "verdict" => get("/verdict", show::verdict),
+        "acls" => get("/acls", show::acls),
         "health" => get("/health", show::done),
         _ => post("/faults", tagged("kind", fields::kinds(), matches)?, show::faults),
     })

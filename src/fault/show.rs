@@ -57,6 +57,10 @@ pub(super) fn done(_: &Value) -> Vec<String> {
     vec!["ok".into()]
 }
 
+pub(super) fn acls(answer: &Value) -> Vec<String> {
+    items(&answer["acls"]).map(|acl| text(&acl["options"])).collect()
+}
+
 /// One fault, or a list.
 pub(super) fn faults(answer: &Value) -> Vec<String> {
     match answer["faults"].as_array() {

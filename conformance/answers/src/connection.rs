@@ -3,6 +3,7 @@
 use std::io;
 use std::time::Duration;
 
+use bellwether_client::ClientSecurity;
 use bellwether_client::raw::{RawConnection, is_closed};
 
 use crate::host::{self, Call};
@@ -36,10 +37,10 @@ impl Drop for Connection {
 
 impl Connection {
     /// Connects to `host:port`. `timeout` also applies to each response.
-    pub fn open(address: &str, timeout: Duration) -> io::Result<Connection> {
+    pub fn open(address: &str, security: &ClientSecurity, timeout: Duration) -> io::Result<Connection> {
         let transport = match host::call(|| Call::Connect(address.to_owned())) {
             Some(outcome) => Transport::Simulated(outcome?.connection, timeout),
-            None => Transport::Real(RawConnection::connect(address, timeout)?),
+            None => Transport::Real(RawConnection::secured(address, security, timeout)?),
         };
         Ok(Connection { transport, sent: 0 })
     }

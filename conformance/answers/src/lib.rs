@@ -33,7 +33,9 @@ pub use value::Value;
 
 /// Sends one request on a new connection, and returns the response.
 pub(crate) fn ask(address: &str, api: &str, version: i16, body: &Value) -> Result<Value, String> {
-    connection::Connection::open(address, connection::PATIENCE).map_err(|e| e.to_string())?.ask(api, version, body)
+    connection::Connection::open(address, &Default::default(), connection::PATIENCE)
+        .map_err(|e| e.to_string())?
+        .ask(api, version, body)
 }
 
 /// The client software in an ApiVersions request.

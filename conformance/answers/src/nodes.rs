@@ -79,16 +79,20 @@ replica.lag.time.max.ms=2000
 replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector
 ";
 
-/// A node's configuration file, given its own address and that of the controller.
+/// In a script, the number of a single node's listener SECOND. It is open if the script's properties give it a protocol.
+pub(crate) const SECOND: i32 = 0;
+
+/// A node's configuration file, given its own address, that of the controller, and that of [`SECOND`].
 pub(crate) fn configuration(
     shape: Shape,
     node: i32,
-    (own, controller): (&str, &str),
+    (own, controller, second): (&str, &str, &str),
     logs: &str,
     more: &str,
 ) -> String {
+    let second = if more.contains("SECOND:") { format!(",SECOND://{second}") } else { String::new() };
     let (roles, listeners) = match (shape, node) {
-        (Shape::One, _) => ("broker,controller", format!("PLAINTEXT://{own},CONTROLLER://{controller}")),
+        (Shape::One, _) => ("broker,controller", format!("PLAINTEXT://{own},CONTROLLER://{controller}{second}")),
         (_, 100) => ("controller", format!("CONTROLLER://{controller}")),
         _ => ("broker", format!("PLAINTEXT://{own}")),
     };
@@ -152,14 +156,14 @@ impl Cluster {
     /// Like [`Cluster::start`], with more lines at the end of each node's configuration file.
     pub(crate) fn start_with(system: &System, shape: Shape, properties: &str) -> anyhow::Result<Cluster> {
         let nodes = shape.nodes();
-        let reserved = Ports::reserve(2 * nodes.len())?;
+        let reserved = Ports::reserve(2 * nodes.len() + 1)?;
         let ports: Vec<u16> = reserved.numbers().collect();
         let controller = format!("127.0.0.1:{}", ports[0]);
         let mut cluster = Cluster {
             system: system.clone(),
             shape,
             folder: tempfile::tempdir()?,
-            ports: nodes.iter().copied().zip(ports[nodes.len()..].iter().copied()).collect(),
+            ports: nodes.iter().copied().chain([SECOND]).zip(ports[nodes.len()..].iter().copied()).collect(),
             _reserved: reserved,
             processes: BTreeMap::new(),
             paused: BTreeSet::new(),
@@ -168,7 +172,13 @@ impl Cluster {
         let mut formats = Vec::new();
         for node in nodes {
             let (own, logs) = (cluster.address(*node), cluster.folder.path().join(format!("logs-{node}")));
-            let text = configuration(shape, *node, (&own, &controller), &logs.display().to_string(), properties);
+            let text = configuration(
+                shape,
+                *node,
+                (&own, &controller, &cluster.address(SECOND)),
+                &logs.display().to_string(),
+                properties,
+            );
             fs::write(cluster.properties(*node), text)?;
             if let System::Kafka(kafka) = system {
                 formats.push(kafka.format(JVM, &cluster.properties(*node))?);

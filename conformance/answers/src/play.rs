@@ -30,6 +30,11 @@ const CHANGES: &[&str] = &[
     "UpdateFeatures",
     "AlterUserScramCredentials",
     "UnregisterBroker",
+    "CreateAcls",
+    "DeleteAcls",
+    "CreateDelegationToken",
+    "RenewDelegationToken",
+    "ExpireDelegationToken",
 ];
 
 /// The answer to a step, in one version.
@@ -86,7 +91,8 @@ pub fn play(script: &Script, cluster: &mut Cluster) -> anyhow::Result<Vec<Answer
 }
 
 pub(crate) fn play_on(script: &Script, cluster: &mut dyn Stage) -> anyhow::Result<Vec<Answer>> {
-    let mut player = Player { session: Session::new(cluster.given()?, PATIENCE), cluster, answers: Vec::new() };
+    let mut player =
+        Player { session: Session::new(cluster.given()?, Default::default(), PATIENCE), cluster, answers: Vec::new() };
     let played = player.play(script);
     let answers: Vec<_> = player.answers.into_iter().flatten().collect();
     played.with_context(|| {

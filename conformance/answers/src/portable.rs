@@ -14,6 +14,7 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
+use bellwether_client::ClientSecurity;
 pub use table::{Portable, SCRIPTS};
 
 /// A cluster that scripts can be played to.
@@ -34,6 +35,8 @@ pub struct Site {
     pub assigns_replicas: bool,
     /// How long to wait for an answer, or for a state.
     pub patience: Duration,
+    /// TLS and SASL of its listener.
+    pub security: ClientSecurity,
     /// Set to make all scripts end after their current request.
     pub stop: Arc<AtomicBool>,
 }

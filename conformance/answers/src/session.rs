@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, anyhow, bail};
+use bellwether_client::ClientSecurity;
 
 use crate::codec::{bytes_of, decode, encode, text_of};
 use crate::connection::Connection;
@@ -59,11 +60,12 @@ pub struct Session<'a> {
     pub kept: Kept,
     /// How long to wait for an answer.
     timeout: Duration,
+    security: ClientSecurity,
 }
 
 impl<'a> Session<'a> {
-    pub fn new(kept: Kept, timeout: Duration) -> Session<'a> {
-        Session { connections: BTreeMap::new(), kept, timeout }
+    pub fn new(kept: Kept, security: ClientSecurity, timeout: Duration) -> Session<'a> {
+        Session { connections: BTreeMap::new(), kept, timeout, security }
     }
 
     /// The open connections with this name, to any node; without a name, all of them.
@@ -87,7 +89,8 @@ impl<'a> Session<'a> {
         };
         let bytes = bytes.map_err(|why| anyhow!("{why}"))?;
         if !self.connections.contains_key(link) {
-            self.connections.insert(link.clone(), (Connection::open(address, self.timeout)?, VecDeque::new()));
+            self.connections
+                .insert(link.clone(), (Connection::open(address, &self.security, self.timeout)?, VecDeque::new()));
         }
         let (connection, waiting) = self.connections.get_mut(link).context("the connection was just opened")?;
         let asked = host::now();

@@ -24,6 +24,7 @@ const PORT: u16 = 9092;
 const CONTROLLER_PORT: u16 = 9093;
 /// On each node's host, this port must accept connections and never answer.
 pub const SILENT_PORT: u16 = 9094;
+const SECOND_PORT: u16 = 9095;
 const LOGS: &str = "/logs";
 const SNAPSHOT_BYTES: &str = "metadata.log.max.record.bytes.between.snapshots";
 
@@ -156,9 +157,10 @@ pub async fn check(name: &'static str, storage: Storage, nodes: &mut impl Nodes)
     let (ids, port) = shape.map_or((&[1][..], CONTROLLER_PORT), |shape| (shape.nodes(), PORT));
     let addresses: Vec<_> = ids.iter().map(|node| (*node, format!("{}:{port}", nodes.host(*node)))).collect();
     let controller = format!("{}:{CONTROLLER_PORT}", nodes.host(ids[0]));
+    let second = format!("{}:{SECOND_PORT}", nodes.host(ids[0]));
     let configuration = |node, address: &str| {
         let text = match shape {
-            Some(shape) => nodes::configuration(shape, node, (address, &controller), LOGS, &properties),
+            Some(shape) => nodes::configuration(shape, node, (address, &controller, &second), LOGS, &properties),
             None => nodes::controller_configuration((CONTROLLER_PORT, SILENT_PORT), LOGS, &properties),
         };
         if storage == Storage::Memory { text.replace(&format!("log.dirs={LOGS}\n"), "") } else { text }
@@ -170,7 +172,11 @@ pub async fn check(name: &'static str, storage: Storage, nodes: &mut impl Nodes)
     let clocks = || (time::now().into_std(), time::wall());
     let ((calls, called), (answer, outcomes)) = (mpsc::channel(), mpsc::channel());
     let line = Line { calls, outcomes, clocks: clocks() };
-    let mut stage = Simulated { shape, addresses: addresses.clone(), running: ids.iter().copied().collect() };
+    let mut stage = Simulated {
+        shape,
+        addresses: [addresses.clone(), vec![(nodes::SECOND, second.clone())]].concat(),
+        running: ids.iter().copied().collect(),
+    };
     let player = std::thread::spawn(move || {
         host::enter(line);
         stage.play(name, storage)

@@ -1,14 +1,17 @@
 //! One connection: requests are sent in call order, and responses are matched by correlation id.
 
 use std::collections::BTreeMap;
+use std::io;
 use std::ops::RangeInclusive;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use bellwether_env::chance::HashMap;
-use bellwether_env::net::{OwnedReadHalf, OwnedWriteHalf, TcpStream};
 use bellwether_env::task::{self, JoinHandle};
 use bellwether_env::time::{self, Instant};
+use bellwether_security::Connected;
+use bellwether_security::tls::is_about_certificates;
+use bellwether_security::transport::{Reader, Writer};
 use bellwether_wire::messages::ApiVersionsRequest;
 use bellwether_wire::{ApiKey, RequestKind, ResponseError, ResponseKind, decode_response, encode_request, frame_len};
 use bytes::Bytes;
@@ -16,10 +19,12 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::sync::{mpsc, oneshot};
 
 use super::interference::{Fault, Interference, LINGER};
-use super::{ANY_VERSION, ClientError, negotiated};
+use super::{ANY_VERSION, ClientConfig, ClientError, negotiated};
 
 /// Maximum size of a response in bytes. Fetches request far less.
 const MAX_RESPONSE: usize = 256 << 20;
+/// How the cause begins if a certificate or a credential was refused.
+pub(super) const REFUSED: &str = "authentication has failed: ";
 
 /// An open connection. Dropping it closes it.
 pub(super) struct Connection {
@@ -30,6 +35,8 @@ pub(super) struct Connection {
     frames: mpsc::UnboundedSender<Bytes>,
     waiting: Arc<Mutex<Waiting>>,
     tasks: [JoinHandle<()>; 2],
+    /// From then on its session is about to expire.
+    renew: Option<Instant>,
 }
 
 /// A pending response.
@@ -80,14 +87,12 @@ impl Connection {
     /// Connects and negotiates API versions.
     pub(super) async fn open(
         address: &str,
-        client_id: &str,
-        timeout: Duration,
+        config: &ClientConfig,
         interference: Option<Arc<Interference>>,
     ) -> Result<Connection, ClientError> {
-        let failed = |e: std::io::Error| ClientError::Connection { address: address.to_owned(), why: e.to_string() };
-        let stream = TcpStream::connect(host_and_port(address)?).await.map_err(failed)?;
-        stream.set_nodelay(true).map_err(failed)?;
-        let (read, write) = stream.into_split();
+        let failed = |error| ClientError::Connection { address: address.to_owned(), why: cause(error) };
+        let connected = config.security.connect(host_and_port(address)?, &config.client_id).await;
+        let Connected { halves: (read, write), renew } = connected.map_err(failed)?;
         let waiting = Arc::new(Mutex::new(Waiting::default()));
         let (frames, queue) = mpsc::unbounded_channel();
         let tasks = [
@@ -95,10 +100,11 @@ impl Connection {
             task::spawn(read_frames(read, waiting.clone(), address.to_owned())),
         ];
         let versions = BTreeMap::from([(ApiKey::ApiVersions as i16, (0, 0))]);
-        let client_id = client_id.to_owned();
-        let mut connection = Connection { address: address.to_owned(), client_id, versions, frames, waiting, tasks };
+        let client_id = config.client_id.clone();
+        let mut connection =
+            Connection { address: address.to_owned(), client_id, versions, frames, waiting, tasks, renew };
         // Every broker supports version 0, which has all that is needed here.
-        let answer = connection.call(ApiVersionsRequest::default().into(), timeout).await?;
+        let answer = connection.call(ApiVersionsRequest::default().into(), config.request_timeout).await?;
         let ResponseKind::ApiVersions(answer) = answer else {
             return Err(ClientError::Incomplete("ApiVersions".into()));
         };
@@ -120,9 +126,9 @@ impl Connection {
         &self.versions
     }
 
-    /// Whether the connection was closed, by the broker or by an error.
+    /// Whether the connection was closed, by the broker or by an error, or must be replaced for a new session.
     pub(super) fn is_closed(&self) -> bool {
-        lock(&self.waiting).closed.is_some()
+        lock(&self.waiting).closed.is_some() || self.renew.is_some_and(|renew| time::now() >= renew)
     }
 
     /// Queues a request and returns immediately. Requests arrive in the order of these calls.
@@ -199,8 +205,19 @@ pub fn host_and_port(address: &str) -> Result<(&str, u16), ClientError> {
     Ok((host.strip_prefix('[').and_then(|host| host.strip_suffix(']')).unwrap_or(host), port))
 }
 
+/// With TLS 1.3, a client learns only from its first response that its certificate was refused.
+fn cause(error: io::Error) -> String {
+    let is_refusal = error.kind() == io::ErrorKind::PermissionDenied && error.raw_os_error().is_none();
+    if is_refusal || is_about_certificates(&error) { format!("{REFUSED}{error}") } else { error.to_string() }
+}
+
+async fn send(write: &mut Writer, bytes: &[u8]) -> io::Result<()> {
+    write.write_all(bytes).await?;
+    write.flush().await
+}
+
 async fn write_frames(
-    mut write: OwnedWriteHalf,
+    mut write: Writer,
     mut queue: mpsc::UnboundedReceiver<Bytes>,
     waiting: Arc<Mutex<Waiting>>,
     address: String,
@@ -211,27 +228,27 @@ async fn write_frames(
             None => {}
             Some(Fault::Delayed(delay)) => time::sleep(delay).await,
             Some(Fault::Cut) => {
-                let _ = write.write_all(&frame[..frame.len() / 2]).await;
+                let _ = send(&mut write, &frame[..frame.len() / 2]).await;
                 return lock(&waiting).close(&address, "cut on purpose");
             }
             Some(Fault::Orphaned(delay)) => {
                 // This task ends with the connection, so another one delivers the request.
                 task::spawn(async move {
                     time::sleep(delay).await;
-                    let _ = write.write_all(&frame).await;
+                    let _ = send(&mut write, &frame).await;
                     time::sleep(LINGER).await;
                 });
                 return lock(&waiting).close(&address, "cut on purpose");
             }
         }
-        if let Err(e) = write.write_all(&frame).await {
-            lock(&waiting).close(&address, &e.to_string());
+        if let Err(error) = send(&mut write, &frame).await {
+            lock(&waiting).close(&address, &cause(error));
             return;
         }
     }
 }
 
-async fn read_frames(mut read: OwnedReadHalf, waiting: Arc<Mutex<Waiting>>, address: String) {
+async fn read_frames(mut read: Reader, waiting: Arc<Mutex<Waiting>>, address: String) {
     let why = loop {
         match read_frame(&mut read).await {
             Ok(frame) => {
@@ -245,9 +262,12 @@ async fn read_frames(mut read: OwnedReadHalf, waiting: Arc<Mutex<Waiting>>, addr
     lock(&waiting).close(&address, &why);
 }
 
-async fn read_frame(read: &mut OwnedReadHalf) -> Result<Bytes, String> {
+async fn read_frame(read: &mut Reader) -> Result<Bytes, String> {
     let mut prefix = [0; 4];
-    read.read_exact(&mut prefix).await.map_err(|e| e.to_string())?;
+    read.read_exact(&mut prefix).await.map_err(cause)?;
+    if let [21 | 22, 3, ..] = prefix {
+        return Err(format!("{REFUSED}the listener uses TLS, so security.protocol must be SSL or SASL_SSL"));
+    }
     let size = frame_len(prefix, MAX_RESPONSE).map_err(|e| e.to_string())?;
     // Allocate for the bytes that arrive, not for the size that the prefix claims.
     let mut frame = Vec::with_capacity(size.min(1 << 20));

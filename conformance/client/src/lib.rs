@@ -37,9 +37,10 @@ use bellwether_wire::messages::metadata_request::MetadataRequestTopic;
 use bellwether_wire::messages::{InitProducerIdRequest, ListOffsetsRequest, MetadataRequest, ProducerId, TopicName};
 use bellwether_wire::{ApiKey, BatchError, RequestKind, ResponseKind, StrBytes, Uuid, WireError};
 
-use connection::Connection;
+pub use bellwether_security::{ClientSecurity, SecurityError, Settings as SecuritySettings};
 #[doc(hidden)]
 pub use connection::host_and_port;
+use connection::{Connection, REFUSED};
 pub use consumer::{Consumer, Fetched};
 #[doc(hidden)]
 pub use interference::Interference;
@@ -63,7 +64,8 @@ const ANY_VERSION: RangeInclusive<i16> = 0..=i16::MAX;
 /// Client errors, split by what the caller does next.
 #[derive(Clone, PartialEq, Debug, thiserror::Error)]
 pub enum ClientError {
-    /// Connecting failed or the connection broke: whether a request arrived is unknown. Retriable.
+    /// Connecting failed or the connection broke: whether a request arrived is unknown. Retriable, unless it
+    /// [is a refusal](ClientError::is_refusal).
     #[error("connection to {address}: {why}")]
     Connection {
         /// The broker.
@@ -135,10 +137,16 @@ impl ClientError {
     /// Whether to retry after a metadata refresh.
     pub fn is_retriable(&self) -> bool {
         match self {
-            ClientError::Connection { .. } | ClientError::Timeout { .. } | ClientError::NoLeader { .. } => true,
+            ClientError::Connection { .. } => !self.is_refusal(),
+            ClientError::Timeout { .. } | ClientError::NoLeader { .. } => true,
             ClientError::Broker { error, .. } => error.is_retriable(),
             _ => false,
         }
+    }
+
+    /// Whether one side has refused the other's certificate or credential.
+    pub fn is_refusal(&self) -> bool {
+        matches!(self, ClientError::Connection { why, .. } if why.starts_with(REFUSED))
     }
 
     /// The error code returned by the broker, if any.
@@ -175,6 +183,8 @@ pub struct ClientConfig {
     pub patience: Duration,
     /// Pause between two attempts.
     pub backoff: Duration,
+    /// TLS and SASL. A refused certificate or credential is a [`ClientError::Connection`] that is not retriable.
+    pub security: ClientSecurity,
 }
 
 impl Default for ClientConfig {
@@ -185,6 +195,7 @@ impl Default for ClientConfig {
             connect_timeout: Duration::from_secs(2),
             patience: Duration::from_secs(30),
             backoff: Duration::from_millis(20),
+            security: ClientSecurity::default(),
         }
     }
 }
@@ -429,8 +440,7 @@ impl Client {
             return Ok(connection.clone());
         }
         let config = &self.0.config;
-        let connecting =
-            Connection::open(address, &config.client_id, config.request_timeout, self.0.interference.clone());
+        let connecting = Connection::open(address, config, self.0.interference.clone());
         let connection = time::timeout(config.connect_timeout, connecting).await.unwrap_or_else(|_| {
             Err(ClientError::Connection { address: address.to_owned(), why: "timed out".into() })
         })?;
@@ -499,6 +509,7 @@ fn spoken(api: ApiKey) -> Option<(i16, i16)> {
         ApiKey::ConsumerGroupDescribe | ApiKey::ListTransactions | ApiKey::DescribeProducers => (0, 0),
         ApiKey::OffsetForLeaderEpoch => (3, 4),
         ApiKey::DeleteGroups => (0, 2),
+        ApiKey::CreateAcls | ApiKey::DeleteAcls => (1, 3),
         // The first version with static members (KIP-345).
         ApiKey::JoinGroup => (5, 9),
         ApiKey::SyncGroup => (3, 5),

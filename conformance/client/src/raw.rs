@@ -3,11 +3,16 @@
 
 use std::collections::VecDeque;
 use std::io::{self, ErrorKind, Read, Write};
-use std::net::{Shutdown, TcpStream, ToSocketAddrs};
+use std::net::{Shutdown, TcpListener, TcpStream, ToSocketAddrs};
+use std::sync::mpsc;
 use std::time::{Duration, Instant};
 
+use bellwether_security::{ClientSecurity, Protocol};
 use bellwether_wire::{ApiKey, RequestKind, ResponseKind, decode_response, encode_request};
 use bytes::Bytes;
+use tokio::io::AsyncWriteExt as _;
+
+use crate::host_and_port;
 
 /// One end of a TCP connection. [`Read`] and [`Write`] give its bytes.
 #[derive(Debug)]
@@ -34,6 +39,26 @@ impl RawConnection {
         connection.stream.set_nodelay(true)?;
         connection.set_timeout(timeout)?;
         Ok(connection)
+    }
+
+    /// The same with TLS or a login. A thread relays the bytes, so a reset shows as a plain close.
+    pub fn secured(address: &str, security: &ClientSecurity, timeout: Duration) -> io::Result<RawConnection> {
+        if security.protocol() == Protocol::default() {
+            return RawConnection::connect(address, timeout);
+        }
+        let listener = TcpListener::bind("127.0.0.1:0")?;
+        let connection = RawConnection::connect(listener.local_addr()?, timeout)?;
+        let (inner, peer) = listener.accept()?;
+        if peer != connection.stream.local_addr()? {
+            return Err(io::Error::other("another program has connected to the relay"));
+        }
+        let (address, security, (connected, outcome)) = (address.to_owned(), security.clone(), mpsc::channel());
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        std::thread::Builder::new().spawn(move || {
+            let relayed = runtime.block_on(relay(inner, &address, &security, &connected));
+            let _ = connected.send(relayed);
+        })?;
+        outcome.recv_timeout(timeout).map_err(|_| ErrorKind::TimedOut)?.map(|()| connection)
     }
 
     /// Changes the time limit of each read and write. It must not be zero.
@@ -130,6 +155,26 @@ impl RawConnection {
     }
 }
 
+/// Connects to `address`, reports that, and copies bytes until the broker closes.
+async fn relay(
+    inner: TcpStream,
+    address: &str,
+    security: &ClientSecurity,
+    connected: &mpsc::Sender<io::Result<()>>,
+) -> io::Result<()> {
+    inner.set_nonblocking(true)?;
+    inner.set_nodelay(true)?;
+    let (mut requests, mut responses) = tokio::net::TcpStream::from_std(inner)?.into_split();
+    let (mut read, mut write) =
+        security.connect(host_and_port(address).map_err(io::Error::other)?, "test").await?.halves;
+    let _ = connected.send(Ok(()));
+    tokio::spawn(async move {
+        let _ = tokio::io::copy(&mut requests, &mut write).await;
+        write.shutdown().await
+    });
+    tokio::io::copy(&mut read, &mut responses).await.map(drop)
+}
+
 /// Whether this error of a read or a write means that the peer has closed the connection.
 pub fn is_closed(error: &io::Error) -> bool {
     matches!(error.kind(), ErrorKind::BrokenPipe | ErrorKind::ConnectionReset | ErrorKind::UnexpectedEof)
@@ -160,8 +205,6 @@ impl Write for RawConnection {
 
 #[cfg(test)]
 mod tests {
-    use std::net::TcpListener;
-
     use bellwether_wire::encode_response;
     use bellwether_wire::messages::{ApiVersionsRequest, ApiVersionsResponse};
 

@@ -100,6 +100,7 @@ fn site(target: &Target) -> Site {
     (site.brokers, site.versions, site.prefix) =
         (target.brokers.clone(), target.versions.clone(), target.prefix.clone());
     (site.assigns_replicas, site.patience) = (target.assigns_replicas, target.patience());
+    site.security = target.options.client.security.clone();
     site.controller = target.controller();
     // The scripts' topics have one replica, and records from 1970.
     site.topic_configs = target.topic_configs.iter().filter(|(name, _)| name != MIN_ISR).cloned().collect();

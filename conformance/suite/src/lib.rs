@@ -11,6 +11,7 @@ mod cleanup;
 mod histories;
 mod promises;
 mod report;
+mod security;
 mod survey;
 mod target;
 
@@ -93,7 +94,15 @@ pub fn covers(part: &str, id: &str) -> bool {
 
 /// Every check, as it is reported if it does not run.
 pub fn checks() -> Vec<Check> {
-    [survey::checks(), answers::checks(), promises::checks(), histories::checks(), vec![cleanup::check()]].concat()
+    [
+        survey::checks(),
+        answers::checks(),
+        promises::checks(),
+        security::checks(),
+        histories::checks(),
+        vec![cleanup::check()],
+    ]
+    .concat()
 }
 
 /// A run that has looked at its cluster.
@@ -105,8 +114,8 @@ pub struct Suite {
 }
 
 impl Suite {
-    /// Finds out what the cluster offers. Returns an error only if nothing listens at its addresses: any other trouble
-    /// is a result.
+    /// Finds out what the cluster offers. Returns an error only if nothing listens at its addresses, or if a certificate
+    /// or a credential is refused: any other trouble is a result.
     pub async fn connect(options: Options) -> Result<Suite, ClientError> {
         let (target, checks) = survey::survey(&options).await?;
         Ok(Suite { options, target: target.map(Arc::new), checks })
@@ -132,6 +141,8 @@ impl Suite {
                 // Odd requests may bring a fragile system down, so they come late.
                 progress("answers");
                 report.checks.extend(answers::run(target).await);
+                progress("security");
+                report.checks.extend(security::run(target).await);
                 progress("promises that wait");
                 report.checks.extend(promises.await.unwrap_or_default());
                 progress("histories while nodes fail");
@@ -151,6 +162,7 @@ impl Suite {
             match reported.iter().position(|other| other.id == check.id) {
                 Some(index) => report.checks.push(reported.swap_remove(index)),
                 None if histories::is_of_upgrade(&check.id) && !may_upgrade => {}
+                None if !security::applies(&check.id, &self.options) => {}
                 None if check.id == cleanup::check().id && self.target.is_none() => {}
                 None if self.options.selects(&check.id) => report.checks.push(check.with(Err(why.clone()))),
                 None => {}

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use bellwether_client::{Client, ClientError, TransactionProtocol, host_and_port};
+use bellwether_client::{Client, ClientConfig, ClientError, TransactionProtocol, host_and_port};
 use bellwether_env::net::TcpStream;
 use bellwether_env::{chance, time};
 use bellwether_wire::messages::create_topics_request::{CreatableReplicaAssignment, CreatableTopic};
@@ -55,6 +55,10 @@ pub(crate) fn checks() -> Vec<Check> {
 /// Returns the cluster if it gave its metadata, and the results of [`checks`] as far as they ran.
 pub(crate) async fn survey(options: &Options) -> Result<(Option<Target>, Vec<Check>), ClientError> {
     wait_for_listener(options).await?;
+    if options.client.security.protocol() != Default::default() {
+        let once = ClientConfig { patience: Duration::ZERO, ..options.client.clone() };
+        Client::connect(&options.bootstrap, once).await.err().filter(ClientError::is_refusal).map_or(Ok(()), Err)?;
+    }
     let (limit, mut checks) = (4 * options.client.patience, checks());
     let mut target = match options.within(limit, meet(options)).await {
         Ok(target) => target,

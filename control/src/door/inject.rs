@@ -4,12 +4,14 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use bellwether_core::{Operation, ResourceKind};
 use bellwether_trace::NodeId;
 use serde_json::Value;
 
 use super::Door;
 use crate::admin::{Key, Members, Until};
-use crate::fields::{Kind, OnCluster, OnNode, OnRequest, Values};
+use crate::fields::{Kind, OnAccess, OnCluster, OnNode, OnRequest, Values};
+use crate::permissions::{Withdrawal, Withdrawn};
 use crate::requests::{Action, RequestFault, Selector, When, parse_api, parse_error};
 use crate::{Error, NodeFault, Party, Target as _};
 
@@ -28,10 +30,13 @@ impl Door {
             self.check_node(node)?;
         }
         match kind {
-            Kind::Request(_) if self.admin.controllers().iter().map(|node| node.id).eq(self.node_ids()) => {
+            Kind::Request(_) | Kind::Access(_)
+                if self.admin.controllers().iter().map(|node| node.id).eq(self.node_ids()) =>
+            {
                 return Err(Error::Refused("this process is only a controller: it gets no requests of clients".into()));
             }
             Kind::Request(kind) => return self.faults.add_on_requests(request_fault(kind, &values)?, values),
+            Kind::Access(kind) => return self.faults.add_withdrawal(withdrawal(kind, &values)?, values),
             Kind::Node(kind) => {
                 let node = self.choose_node(&mut values).await?;
                 return self.faults.add_on_node(node, self.parts(kind, node, &values)?, values).await;
@@ -208,6 +213,22 @@ fn request_fault(kind: OnRequest, values: &Values) -> Result<RequestFault, Error
         probability: values.get("probability").unwrap_or(1.0),
         seed: values.get("seed").unwrap_or(0),
     })
+}
+
+fn withdrawal(kind: OnAccess, values: &Values) -> Result<Withdrawal, Error> {
+    let resources = [
+        ("topic", ResourceKind::Topic),
+        ("group", ResourceKind::Group),
+        ("transactional_id", ResourceKind::TransactionalId),
+    ];
+    values.at_most_one_of(&resources.map(|(field, _)| field))?;
+    let resource = resources.into_iter().find_map(|(field, kind)| Some((kind, values.get(field)?)));
+    let what = match kind {
+        OnAccess::Credential => Withdrawn::Credential,
+        OnAccess::Permission => Withdrawn::Permission(resource, values.get::<Operation>("operation")),
+    };
+    let user = values.text("user").map(|user| user.strip_prefix("User:").unwrap_or(user).to_owned());
+    Ok(Withdrawal { user, what })
 }
 
 fn key(values: &Values) -> Option<Key> {

@@ -4,7 +4,8 @@ use crate::fields::{Values, nearest, quote};
 use crate::requests::{Armed, LoggedRequest, Requests};
 
 /// The fields that a warning repeats, so that the user recognises the fault.
-const SHOWN: [&str; 8] = ["error", "api", "client_id", "topic", "partition", "group", "transactional_id", "node"];
+const SHOWN: [&str; 10] =
+    ["error", "user", "operation", "api", "client_id", "topic", "partition", "group", "transactional_id", "node"];
 
 /// A sentence for each of these faults that has not struck.
 pub(super) fn warnings<'a>(

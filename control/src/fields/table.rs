@@ -10,7 +10,14 @@ pub(crate) enum Kind {
     Restart,
     Resume,
     Request(OnRequest),
+    Access(OnAccess),
     Cluster(OnCluster),
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum OnAccess {
+    Credential,
+    Permission,
 }
 
 #[derive(Clone, Copy)]
@@ -145,6 +152,24 @@ pub(crate) static KINDS: &[(Kind, Form)] = &[
     (
         Kind::Request(OnRequest::Count),
         form("count", "Count requests without changing them", "--api Produce --topic orders", &[WHICH_REQUESTS, FOR]),
+    ),
+    (
+        Kind::Access(OnAccess::Credential),
+        form(
+            "expire-credential",
+            "End a user's SASL sessions, and refuse new logins",
+            "--user app --for 5s",
+            &[&[USER], FOR],
+        ),
+    ),
+    (
+        Kind::Access(OnAccess::Permission),
+        form(
+            "withdraw-permission",
+            "Deny requests, as a missing ACL does",
+            "--user app --topic orders --operation Write",
+            &[PERMISSION, FOR],
+        ),
     ),
     (
         Kind::Cluster(OnCluster::Elect),
@@ -320,6 +345,17 @@ const ERROR: &[Field] = &[required("error", ErrorCode, "Kafka's name or code of 
 const DELAY: &[Field] = &[required("ms", Millis(1, HOUR), "For how long, each time")];
 const WHEN: &[Field] =
     &[optional("when", Choice(&["before", "after"]), "Before or after the request takes effect [default: before]")];
+
+const USER: Field = optional("user", Text, "Only this user [default: all clients]");
+const OPERATIONS: &[&str] =
+    &["Read", "Write", "Create", "Delete", "Alter", "Describe", "DescribeConfigs", "AlterConfigs"];
+const PERMISSION: &[Field] = &[
+    USER,
+    optional("topic", Text, "Only on this topic"),
+    optional("group", Text, "Only on this group"),
+    optional("transactional_id", Text, "Only on this transactional id"),
+    optional("operation", Choice(OPERATIONS), "Only this operation [default: all]"),
+];
 
 const ELECT: &[Field] = &[
     THE_TOPIC,

@@ -1,13 +1,17 @@
-//! Keeps web pages of other origins out. The control address has no login, and a browser can reach loopback.
+//! Keeps out callers without the token, if there is one, and web pages of other origins: a browser can reach loopback.
 
 use std::net::{Ipv4Addr, Ipv6Addr};
 
 use axum::http::{HeaderMap, HeaderValue, Method, Request};
+use base64::prelude::{BASE64_STANDARD, Engine as _};
+use bellwether_security::Secret;
 
 use crate::fields::quote;
 
 /// Lists more host names to answer to, separated by commas. `*` allows all.
 const HOSTS_VARIABLE: &str = "BELLWETHER_CONTROL_HOSTS";
+/// If it is set, every request but those for `/health` must have it.
+pub(super) const TOKEN_VARIABLE: &str = "BELLWETHER_CONTROL_TOKEN";
 /// Domains in which the public DNS has no names.
 const PRIVATE_DOMAINS: [&str; 4] = [".localhost", ".internal", ".svc", ".cluster.local"];
 
@@ -25,12 +29,29 @@ const HEADERS: [(&str, &str); 7] = [
 /// Decides which requests are answered.
 pub(super) struct Guards {
     hosts: Vec<String>,
+    pub(super) token: Option<Secret>,
 }
 
 impl Guards {
     pub(super) fn from_environment() -> Guards {
         let hosts = std::env::var(HOSTS_VARIABLE).unwrap_or_default();
-        Guards { hosts: hosts.split(',').map(|host| name_of(host.trim())).collect() }
+        let token = std::env::var_os(TOKEN_VARIABLE).map(|token| token.as_encoded_bytes().trim_ascii().to_vec());
+        let token = token.filter(|token| !token.is_empty()).map(Secret::new);
+        Guards { hosts: hosts.split(',').map(|host| name_of(host.trim())).collect(), token }
+    }
+
+    /// Whether the request has the token or needs none. Browsers send it as the password of any user.
+    pub(super) fn is_authenticated<B>(&self, request: &Request<B>) -> bool {
+        let Some(token) = self.token.as_ref().filter(|_| request.uri().path() != "/health") else { return true };
+        let header = request.headers().get("authorization").map(|value| String::from_utf8_lossy(value.as_bytes()));
+        match header.as_ref().and_then(|header| header.split_once(' ')) {
+            Some((scheme, given)) if scheme.eq_ignore_ascii_case("bearer") => token.matches(given.trim().as_bytes()),
+            Some((scheme, given)) if scheme.eq_ignore_ascii_case("basic") => {
+                let pair = BASE64_STANDARD.decode(given.trim()).unwrap_or_default();
+                pair.splitn(2, |byte| *byte == b':').nth(1).is_some_and(|password| token.matches(password))
+            }
+            _ => false,
+        }
     }
 
     /// Fails with the reason if a page of another origin may have sent the request.

@@ -22,7 +22,7 @@ use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::failure;
-use super::guards::{Guards, protect};
+use super::guards::{Guards, TOKEN_VARIABLE, protect};
 
 const MAX_CONNECTIONS: usize = 256;
 /// Bytes of a request's first line and headers. Browsers send the cookies of every server on localhost.
@@ -58,6 +58,11 @@ struct Server {
 /// Serves until the future is dropped.
 pub(crate) async fn serve(listener: TcpListener, routes: Router) {
     let server = Arc::new(Server { routes: TowerToHyperService::new(routes), guards: Guards::from_environment() });
+    if server.guards.token.is_none() && listener.local_addr().is_ok_and(|own| !own.ip().to_canonical().is_loopback()) {
+        tracing::warn!(
+            "anybody who reaches the control address can read and delete all data, whatever the ACLs say: set {TOKEN_VARIABLE}"
+        );
+    }
     let mut open: Vec<Connection> = Vec::new();
     loop {
         let stream = match poll_fn(|context| poll_accept(&listener, context)).await {
@@ -108,6 +113,10 @@ impl Server {
             Err((status, reason)) => {
                 let mut refusal = failure(status, &reason);
                 refusal.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
+                if status == StatusCode::UNAUTHORIZED {
+                    let challenge = HeaderValue::from_static("Basic realm=\"Bellwether\"");
+                    refusal.headers_mut().insert(header::WWW_AUTHENTICATE, challenge);
+                }
                 refusal
             }
         };
@@ -119,6 +128,12 @@ impl Server {
     /// Reads the body of a request that passes the guards.
     async fn receive(&self, request: Request<Incoming>) -> Result<Request<Body>, (StatusCode, String)> {
         self.guards.admit(&request).map_err(|reason| (StatusCode::FORBIDDEN, reason))?;
+        if !self.guards.is_authenticated(&request) {
+            return Err((
+                StatusCode::UNAUTHORIZED,
+                format!("this control address needs its token, the value of {TOKEN_VARIABLE}"),
+            ));
+        }
         let (head, mut body) = request.into_parts();
         let mut read = Vec::new();
         while body.size_hint().lower().saturating_add(read.len() as u64) <= MAX_BODY as u64 {

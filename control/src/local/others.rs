@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use bellwether_broker::{ControlledCluster, HostPort};
+use bellwether_security::ClientSecurity;
 use bellwether_trace::NodeId;
 use futures_util::future::select_ok;
 use parking_lot::Mutex;
@@ -17,6 +18,8 @@ use crate::{Error, NodeState, NodeView};
 
 pub(super) struct Others {
     known: Mutex<BTreeMap<NodeId, Other>>,
+    /// How the nodes of this process log in to other brokers.
+    security: ClientSecurity,
     /// One round of questions at a time.
     asking: Arc<Semaphore>,
 }
@@ -28,8 +31,8 @@ struct Other {
 }
 
 impl Others {
-    pub(super) fn new() -> Arc<Others> {
-        Arc::new(Others { known: Mutex::default(), asking: Arc::new(Semaphore::new(1)) })
+    pub(super) fn new(security: ClientSecurity) -> Arc<Others> {
+        Arc::new(Others { known: Mutex::default(), security, asking: Arc::new(Semaphore::new(1)) })
     }
 
     /// Catches up with the nodes of this process, or else begins to ask the others.
@@ -92,7 +95,7 @@ impl Others {
     fn note(&self, id: NodeId, for_nodes: HostPort, for_clients: Option<HostPort>, fenced: bool) {
         let mut known = self.known.lock();
         let other = known.entry(id).or_insert_with(|| {
-            let upstream = Arc::new(Upstream::new(for_nodes.clone(), CONTROL_CLIENT));
+            let upstream = Arc::new(Upstream::new(for_nodes.clone(), CONTROL_CLIENT, self.security.clone()));
             Other { for_clients: for_nodes.clone(), fenced, upstream }
         });
         *other.upstream.address.lock() = for_nodes;

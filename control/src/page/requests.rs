@@ -2,13 +2,17 @@
 
 use maud::{Markup, html};
 
-use super::parts::{Table, Tone, badge, link, name, time};
+use super::parts::{Table, Tone, badge, link, name, time, visible};
 use super::place::Place;
 use super::topics::topic_link;
+use crate::permissions::NeededAcl;
 use crate::requests::{LoggedRequest, Outcome};
 
-pub fn view(place: &Place, mut log: Vec<LoggedRequest>) -> Markup {
+pub fn view(place: &Place, mut log: Vec<LoggedRequest>, mut acls: Vec<NeededAcl>) -> Markup {
     log.reverse();
+    acls.retain(|acl| acl.denied > 0);
+    let denied =
+        Table { title: "Denied", columns: &["Principal", "API", "#Times", "Allow it with kafka-acls.sh"], empty: "" };
     let table = Table {
         title: "Requests",
         columns: &["Time", "#Broker", "Client id", "API", "About", "#ms", "Result"],
@@ -17,7 +21,19 @@ pub fn view(place: &Place, mut log: Vec<LoggedRequest>) -> Markup {
     html! {
         h1 { "Recent requests" }
         p.muted { "Filter by API, client id, topic, group or result. A minus excludes a word, as in “-fetch”." }
+        @if !acls.is_empty() { (denied.filter(place, &acls, |acl| format!("{} {}", acl.api, acl.options), denial)) }
         (table.filter(place, &log, searchable, row))
+    }
+}
+
+fn denial(acl: &NeededAcl) -> Markup {
+    html! {
+        tr {
+            td.text { (name(&acl.principal)) }
+            td { (acl.api) }
+            td.number { (acl.denied) }
+            td.text { code { (visible(&acl.options)) } }
+        }
     }
 }
 

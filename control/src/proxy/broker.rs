@@ -12,7 +12,6 @@ use parking_lot::Mutex;
 use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio::sync::watch;
 
-use super::CLIENT_ID;
 use crate::upstream::Upstream;
 use crate::{Error, NodeFault, NodeState};
 
@@ -39,14 +38,14 @@ enum Port {
 }
 
 impl Broker {
-    /// Listens at `local`, which clients know as `host`, for the broker at `real`.
-    pub(super) fn open(id: NodeId, real: HostPort, local: SocketAddr, host: &str) -> Result<Broker, Error> {
+    /// Listens at `local`, which clients know as `host`, for the broker behind `upstream`.
+    pub(super) fn open(id: NodeId, upstream: Upstream, local: SocketAddr, host: &str) -> Result<Broker, Error> {
         let listener = bind(local).and_then(|socket| socket.listen(BACKLOG)).map_err(|e| cannot_listen(local, &e))?;
         let local = listener.local_addr().map_err(|e| cannot_listen(local, &e))?;
         Ok(Broker {
             id,
             advertised: HostPort { host: host.to_owned(), port: local.port() },
-            upstream: Upstream::new(real, CLIENT_ID),
+            upstream,
             alive: AtomicBool::new(true),
             local,
             port: Mutex::new(Port::Open(listener)),

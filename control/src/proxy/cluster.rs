@@ -13,9 +13,9 @@ use tokio::sync::{Semaphore, watch};
 use tokio::task::JoinSet;
 use tokio::time::sleep;
 
-use super::CLIENT_ID;
 use super::broker::Broker;
 use super::relay::relay;
+use super::{CLIENT_ID, ProxySecurity};
 use crate::upstream::Upstream;
 use crate::{Error, Requests};
 
@@ -28,6 +28,7 @@ const REFRESH: Duration = Duration::from_secs(1);
 
 pub(super) struct Cluster {
     pub(super) requests: Arc<Requests>,
+    pub(super) security: ProxySecurity,
     bootstrap: Vec<Upstream>,
     listen: SocketAddr,
     advertise: String,
@@ -42,6 +43,7 @@ impl Cluster {
         listen: &HostPort,
         advertise: Option<&str>,
         requests: Arc<Requests>,
+        security: ProxySecurity,
     ) -> Result<Arc<Cluster>, Error> {
         let host = if listen.host.is_empty() { "127.0.0.1" } else { &listen.host };
         let found = tokio::net::lookup_host((host, listen.port)).await.ok();
@@ -58,7 +60,11 @@ impl Cluster {
         }
         Ok(Arc::new(Cluster {
             requests,
-            bootstrap: bootstrap.iter().map(|server| Upstream::new(server.clone(), CLIENT_ID)).collect(),
+            bootstrap: bootstrap
+                .iter()
+                .map(|server| Upstream::new(server.clone(), CLIENT_ID, security.to_brokers.clone()))
+                .collect(),
+            security,
             listen: local,
             advertise,
             brokers: Mutex::default(),
@@ -69,11 +75,12 @@ impl Cluster {
 
     /// Opens a port for each live broker, and keeps looking for more.
     pub(super) async fn start(self: &Arc<Self>) -> Result<(), Error> {
-        let live = first_answer(self.bootstrap.iter().map(|server| server.address.lock().clone()).collect()).await?;
+        let live =
+            self.first_answer(self.bootstrap.iter().map(|server| server.address.lock().clone()).collect()).await?;
         // Before any port is open, so that a cluster that advertises the proxy's own address cannot make it call itself.
-        first_answer(live.iter().take(MAX_BROKERS).map(|(_, real)| real.clone()).collect()).await.map_err(|error| {
-            Error::Unavailable(format!("the cluster answers, but not at its advertised.listeners: {error}"))
-        })?;
+        self.first_answer(live.iter().take(MAX_BROKERS).map(|(_, real)| real.clone()).collect()).await.map_err(
+            |error| Error::Unavailable(format!("the cluster answers, but not at its advertised.listeners: {error}")),
+        )?;
         for (id, real) in live {
             self.open(id, real, false)?;
         }
@@ -108,7 +115,9 @@ impl Cluster {
         if brokers.len() >= MAX_BROKERS {
             return Err(Error::Refused(format!("the proxy supports at most {MAX_BROKERS} brokers")));
         }
-        let at = |port| Broker::open(id, real.clone(), SocketAddr::new(self.listen.ip(), port), &self.advertise);
+        let at = |port| {
+            Broker::open(id, self.upstream(real.clone()), SocketAddr::new(self.listen.ip(), port), &self.advertise)
+        };
         let next = if self.listen.port() == 0 { 0 } else { self.listen.port().saturating_add(brokers.len() as u16) };
         let broker = Arc::new(match at(next) {
             Err(error) if or_any => {
@@ -184,17 +193,24 @@ impl Cluster {
             }
         });
     }
-}
 
-/// Asks all these servers for the live brokers at once.
-async fn first_answer(servers: Vec<HostPort>) -> Result<Vec<(NodeId, HostPort)>, Error> {
-    let mut asked: JoinSet<_> =
-        servers.into_iter().map(|server| async { Upstream::new(server, CLIENT_ID).brokers().await }).collect();
-    let mut outcome = Err(Error::Invalid("the proxy needs a bootstrap server".into()));
-    while outcome.is_err()
-        && let Some(Ok(answer)) = asked.join_next().await
-    {
-        outcome = answer;
+    fn upstream(&self, address: HostPort) -> Upstream {
+        Upstream::new(address, CLIENT_ID, self.security.to_brokers.clone())
     }
-    outcome
+
+    /// Asks all these servers for the live brokers at once.
+    async fn first_answer(&self, servers: Vec<HostPort>) -> Result<Vec<(NodeId, HostPort)>, Error> {
+        let mut asked: JoinSet<_> = servers
+            .into_iter()
+            .map(|server| self.upstream(server))
+            .map(|server| async move { server.brokers().await })
+            .collect();
+        let mut outcome = Err(Error::Invalid("the proxy needs a bootstrap server".into()));
+        while outcome.is_err()
+            && let Some(Ok(answer)) = asked.join_next().await
+        {
+            outcome = answer;
+        }
+        outcome
+    }
 }

@@ -6,12 +6,12 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_broker::tap::{Forward, Next, Reply, Step, Tapped};
+use bellwether_security::transport::{self, Reader, Writer};
 use bellwether_wire::tree::{Exchange, RequestTree};
 use bellwether_wire::{ApiKey, MAX_FRAME, WireError};
 use bytes::Bytes;
 use tokio::io::{AsyncBufReadExt, BufReader};
 use tokio::net::TcpStream;
-use tokio::net::tcp::{ReadHalf, WriteHalf};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
 use tokio::time::timeout;
 
@@ -26,23 +26,40 @@ const PIPELINE: usize = 256;
 const WINDOW: usize = 16 << 20;
 /// Time for a client that sends no more requests to get the remaining responses.
 const LINGER: Duration = Duration::from_secs(1);
+/// Time for a client's TLS handshake.
+const HANDSHAKE: Duration = Duration::from_secs(30);
+
+/// What the broker sends for a frame.
+enum Due {
+    Nothing,
+    Response(Exchange),
+    /// A SASL token without a response around it.
+    Token,
+}
 
 /// A request whose reply is due.
 struct Awaited {
-    /// `None` if the broker sends no response.
-    exchange: Option<Exchange>,
+    due: Due,
     finish: Box<dyn FnOnce(Reply) -> Step<'static, Reply> + Send>,
     _room: OwnedSemaphorePermit,
 }
 
 /// Relays until either side closes the connection.
-pub(super) async fn relay(cluster: &Arc<Cluster>, broker: &Broker, mut client: TcpStream) {
-    let mut real = match broker.upstream.connect().await {
+pub(super) async fn relay(cluster: &Arc<Cluster>, broker: &Broker, client: TcpStream) {
+    let _ = client.set_nodelay(true);
+    let (from_client, to_client) = match &cluster.security.for_clients {
+        None => transport::plain(client.into()),
+        Some(tls) => {
+            match timeout(HANDSHAKE, tls.accept(client.into())).await.unwrap_or_else(|late| Err(late.into())) {
+                Ok(accepted) => accepted.halves,
+                Err(error) => return tracing::warn!(node = broker.id, %error, "a client's TLS handshake has failed"),
+            }
+        }
+    };
+    let (from_broker, to_broker) = match broker.upstream.connect().await {
         Ok(real) => real,
         Err(error) => return tracing::warn!(node = broker.id, %error, "closing a client's connection"),
     };
-    let _ = client.set_nodelay(true);
-    let ((from_client, to_client), (from_broker, to_broker)) = (client.split(), real.split());
     let (queue, awaited) = mpsc::channel(PIPELINE);
     let mut answering = pin!(pass_responses(cluster, broker, from_broker, to_client, awaited));
     let (side, outcome) = tokio::select! {
@@ -64,23 +81,33 @@ pub(super) async fn relay(cluster: &Arc<Cluster>, broker: &Broker, mut client: T
 async fn pass_requests(
     cluster: &Cluster,
     broker: &Broker,
-    from: ReadHalf<'_>,
-    mut to: WriteHalf<'_>,
+    from: Reader,
+    mut to: Writer,
     queue: mpsc::Sender<Awaited>,
 ) -> io::Result<()> {
     let (mut from, mut tap) = (BufReader::new(from), cluster.requests.tap(broker.id).connect());
     let window = Arc::new(Semaphore::new(WINDOW));
     let room = |bytes: usize| window.clone().acquire_many_owned(bytes.min(WINDOW) as u32);
+    // After version 0 of SaslHandshake, frames are tokens until one is a request.
+    let mut expects_tokens = false;
     loop {
         let whole = frames::read(&mut from, MAX_FRAME).await?;
         let (Ok(_room), Ok(place)) = (room(whole.len()).await, queue.reserve().await) else { return Ok(()) };
         let frame = whole.slice(4..);
         broker.passable(NodeFault::CutFrom(Party::Clients)).await;
         let exchange = match RequestTree::read(&frame) {
-            Ok(request) => request.expects_response().then_some(request.exchange),
+            Ok(request) => {
+                expects_tokens = (request.exchange.api, request.exchange.version) == (ApiKey::SaslHandshake, 0);
+                request.expects_response().then_some(request.exchange)
+            }
             Err(WireError::UnsupportedVersion { api_key: ApiKey::ApiVersions, correlation_id, .. }) => {
                 let reply = Reply::Frame(rewrite::unsupported_version(correlation_id).map_err(invalid)?);
-                place.send(Awaited { exchange: None, finish: Box::new(|_| Box::pin(async { reply })), _room });
+                place.send(Awaited { due: Due::Nothing, finish: Box::new(|_| Box::pin(async { reply })), _room });
+                continue;
+            }
+            Err(_) if expects_tokens => {
+                frames::write(&mut to, &[whole]).await?;
+                place.send(Awaited { due: Due::Token, finish: Box::new(|reply| Box::pin(async { reply })), _room });
                 continue;
             }
             Err(error) => return Err(invalid(error)),
@@ -94,7 +121,11 @@ async fn pass_requests(
         // A pause may have begun during a delay.
         broker.passable(NodeFault::Pause).await;
         frames::write(&mut to, &pieces).await?;
-        place.send(Awaited { exchange: exchange.filter(|_| !pieces.is_empty()), finish, _room });
+        place.send(Awaited {
+            due: exchange.filter(|_| !pieces.is_empty()).map_or(Due::Nothing, Due::Response),
+            finish,
+            _room,
+        });
         match next {
             Next::AsUsual => {}
             Next::AfterReply => {
@@ -111,8 +142,8 @@ async fn pass_requests(
 async fn pass_responses(
     cluster: &Arc<Cluster>,
     broker: &Broker,
-    from: ReadHalf<'_>,
-    mut to: WriteHalf<'_>,
+    from: Reader,
+    mut to: Writer,
     mut queue: mpsc::Receiver<Awaited>,
 ) -> io::Result<()> {
     let mut from = BufReader::new(from);
@@ -123,12 +154,13 @@ async fn pass_responses(
             // The broker may close the connection while no response is due.
             input = from.fill_buf() => if input?.is_empty() { None } else { queue.recv().await },
         };
-        let Some(Awaited { exchange, finish, _room }) = next else { return Ok(()) };
-        let reply = match exchange {
-            Some(exchange) => {
+        let Some(Awaited { due, finish, _room }) = next else { return Ok(()) };
+        let reply = match due {
+            Due::Response(exchange) => {
                 Reply::Frame(rewrite::response(cluster, exchange, frames::read(&mut from, MAX_RESPONSE).await?)?)
             }
-            None => Reply::Nothing,
+            Due::Token => Reply::Frame(vec![frames::read(&mut from, MAX_RESPONSE).await?]),
+            Due::Nothing => Reply::Nothing,
         };
         match finish(reply).await {
             Reply::Frame(pieces) => {

@@ -7,7 +7,7 @@ use parking_lot::Mutex;
 use tokio::sync::watch;
 use tokio::time::{Instant, timeout_at};
 
-use super::fault::RequestFault;
+use super::fault::{Action, RequestFault, Selector};
 
 /// A request fault that was added. It keeps its count after it is removed.
 #[derive(Debug)]
@@ -34,6 +34,16 @@ pub(super) struct Claim {
 impl Armed {
     pub(super) fn new(id: u64, fault: RequestFault) -> Armed {
         Armed { id, fault, tally: Mutex::default(), struck: watch::Sender::new(0), ended: watch::Sender::new(false) }
+    }
+
+    /// For a fault that finds its own requests, and reports each with [`Armed::count`].
+    pub(crate) fn counter(id: u64) -> Armed {
+        let (action, selector) = (Action::Count, Selector::default());
+        Armed::new(id, RequestFault { action, selector, times: None, from_request: 1, probability: 1.0, seed: 0 })
+    }
+
+    pub(crate) fn count(&self) {
+        self.struck.send_modify(|struck| *struck += 1);
     }
 
     /// The number of requests that it has struck. With `after`, a request counts once it has taken effect.
@@ -78,7 +88,7 @@ impl Armed {
         })
     }
 
-    pub(super) fn end(&self) {
+    pub(crate) fn end(&self) {
         self.ended.send_replace(true);
     }
 

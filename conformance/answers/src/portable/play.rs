@@ -52,7 +52,7 @@ impl Portable {
         let mut player = Player {
             site,
             recordings: &recordings,
-            session: Session::new(Kept::new(), site.patience.max(LONGEST_WAIT + BEHIND)),
+            session: Session::new(Kept::new(), site.security.clone(), site.patience.max(LONGEST_WAIT + BEHIND)),
             routes: Routes::new(site, *home),
             names: Names::new(format!("{}a{number}-", site.prefix)),
             sent: Vec::new(),

@@ -200,7 +200,8 @@ impl<'a> Routes<'a> {
         let broken = |why: String| Halt::Broken(format!("{api} to broker {node}: {why}"));
         let mut connection = match self.connections.remove(&node) {
             Some(connection) => connection,
-            None => Connection::open(self.address(node)?, self.site.patience).map_err(|e| broken(e.to_string()))?,
+            None => Connection::open(self.address(node)?, &self.site.security, self.site.patience)
+                .map_err(|e| broken(e.to_string()))?,
         };
         let answer =
             connection.ask(api, latest.min(*version.end()), &Value::parse(body).map_err(broken)?).map_err(broken)?;
