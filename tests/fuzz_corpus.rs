@@ -9,13 +9,14 @@ use std::path::Path;
 
 type Target = fn(&[u8]);
 
-const TARGETS: [(&str, Target); 7] = [
+const TARGETS: [(&str, Target); 8] = [
     ("batch", targets::batch),
     ("compression", targets::compression),
     ("config", targets::config),
     ("log", targets::log),
     ("request", targets::request),
     ("response", targets::response),
+    ("security", targets::security),
     ("trace", targets::trace),
 ];
 

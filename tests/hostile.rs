@@ -1,7 +1,7 @@
 //! Hostile clients connect to a real broker process. It stays up, uses little memory, never panics, and keeps serving a
 //! good client.
 //!
-//! One test sends random input, for six seconds or BELLWETHER_HOSTILE_SECONDS (`cargo xtask deep hostile`: a minute).
+//! Two tests send random input, for six seconds or BELLWETHER_HOSTILE_SECONDS (`cargo xtask deep hostile`: a minute).
 //! The others repeat attacks that once crashed or stalled a broker.
 
 #[path = "hostile/memory.rs"]
@@ -15,7 +15,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use bellwether_client::raw::{RawConnection, framed, is_closed};
-use bellwether_client::{Acks, Client, ClientConfig, Consumer, Producer, ProducerConfig};
+use bellwether_client::{Acks, Client, ClientConfig, ClientSecurity, Consumer, Producer, ProducerConfig};
 use bellwether_env::sim::Chance;
 use bellwether_wire::batch::{self, Admission};
 use bellwether_wire::compression::Codec;
@@ -83,6 +83,8 @@ impl Broker {
 /// State shared by the attackers.
 struct Attack {
     address: String,
+    /// The ways in which attackers connect, in turn.
+    securities: Vec<ClientSecurity>,
     over: AtomicBool,
     connections: AtomicU64,
     requests: AtomicU64,
@@ -95,6 +97,7 @@ impl Attack {
     fn on(broker: &Broker) -> Attack {
         Attack {
             address: broker.process.bootstrap().to_owned(),
+            securities: vec![ClientSecurity::default()],
             over: AtomicBool::new(false),
             connections: AtomicU64::new(0),
             requests: AtomicU64::new(0),
@@ -109,7 +112,8 @@ impl Attack {
 
     fn connect(&self) -> Option<RawConnection> {
         // Responses may remain unread, so give up when the socket does not accept more.
-        let stream = RawConnection::connect(&self.address, Duration::from_millis(500)).ok()?;
+        let security = &self.securities[self.connections.load(Ordering::Relaxed) as usize % self.securities.len()];
+        let stream = RawConnection::secured(&self.address, security, Duration::from_millis(500)).ok()?;
         self.connections.fetch_add(1, Ordering::Relaxed);
         Some(stream)
     }
@@ -296,8 +300,37 @@ async fn good(client: Client, attack: Arc<Attack>) -> Good {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn random_hostile_input_does_no_harm() {
-    let broker = Broker::start(1024, &["bellwether.connection.stall.ms=2000"]);
-    let config = ClientConfig { request_timeout: PATIENCE, patience: Duration::ZERO, ..ClientConfig::default() };
+    withstands(Broker::start(1024, &["bellwether.connection.stall.ms=2000"]), ClientSecurity::default()).await;
+}
+
+/// A third of the attackers' connections have no TLS, a third only TLS, and a third have logged in.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn random_hostile_input_does_no_harm_on_a_listener_with_tls_and_sasl() {
+    let dir = tempfile::tempdir().unwrap();
+    let path = dir.path().display();
+    let flags = format!(
+        "--test-certificates {path} --sasl PLAIN,SCRAM-SHA-256,OAUTHBEARER --user app:secret --data-dir {path}/data -c bellwether.connection.stall.ms=2000"
+    );
+    let broker = Broker::launch("-n 1024", &flags.split(' ').collect::<Vec<_>>());
+    let login = [
+        ("security.protocol", "SASL_SSL"),
+        ("sasl.mechanism", "PLAIN"),
+        ("sasl.username", "app"),
+        ("sasl.password", "secret"),
+        ("ssl.ca.location", &format!("{path}/ca.pem")),
+    ];
+    withstands(broker, ClientSecurity::new(&login.into_iter().collect()).unwrap()).await;
+}
+
+async fn withstands(broker: Broker, security: ClientSecurity) {
+    let securities = vec![ClientSecurity::default(), security.without_login(), security.clone()];
+    let config = ClientConfig {
+        request_timeout: PATIENCE,
+        connect_timeout: PATIENCE,
+        patience: Duration::ZERO,
+        security,
+        ..ClientConfig::default()
+    };
     let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     for topic in ["good", "big"] {
         client.create_topic(topic, 1, 1, &[]).await.unwrap();
@@ -307,7 +340,7 @@ async fn random_hostile_input_does_no_harm() {
         let sent = producer.send("big", 0, vec![Bytes::from(vec![b'b'; 1_000_000])]).await;
         sent.outcome().await.unwrap();
     }
-    let attack = Arc::new(Attack::on(&broker));
+    let attack = Arc::new(Attack { securities, ..Attack::on(&broker) });
     let good = tokio::spawn(good(client.clone(), attack.clone()));
     let ending = Ending(&attack);
     let attackers = [noise, frames, bodies, slow_clients].map(|attacker| {

@@ -18,6 +18,7 @@ mod proxy;
 mod raw;
 mod records;
 mod requests;
+mod security;
 mod sweep;
 mod verdict;
 mod warnings;

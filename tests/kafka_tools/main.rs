@@ -2,6 +2,7 @@
 //! and Maven.
 
 mod nodes;
+mod security;
 #[path = "../support/mod.rs"]
 mod support;
 mod tools;

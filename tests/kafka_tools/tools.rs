@@ -10,6 +10,9 @@ pub const QUORUM: &str = "org.apache.kafka.tools.MetadataQuorumCommand";
 pub const FEATURES: &str = "org.apache.kafka.tools.FeatureCommand";
 pub const CLUSTER: &str = "org.apache.kafka.tools.ClusterTool";
 pub const TOPICS: &str = "org.apache.kafka.tools.TopicCommand";
+pub const ACLS: &str = "org.apache.kafka.tools.AclCommand";
+pub const CONFIGS: &str = "kafka.admin.ConfigCommand";
+pub const TOKENS: &str = "org.apache.kafka.tools.DelegationTokenCommand";
 pub const SHELL: &str = "org.apache.kafka.shell.MetadataShell";
 
 static CLASS_PATH: LazyLock<String> = LazyLock::new(|| {

@@ -10,10 +10,11 @@ use std::process::Command;
 /// The targets, and their shares of all inputs in per mille. Slower targets get less: a log is opened from files, a
 /// trace is judged, and a configuration is a table of hundreds of keys.
 const TARGETS: &[(&str, u64)] = &[
-    ("request", 390),
+    ("request", 360),
     ("response", 270),
     ("batch", 250),
     ("compression", 50),
+    ("security", 30),
     ("trace", 20),
     ("config", 5),
     ("log", 15),

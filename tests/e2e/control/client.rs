@@ -2,6 +2,7 @@
 
 use std::io::Write;
 
+use bellwether_client::ClientSecurity;
 use bellwether_client::raw::{RawConnection, framed};
 use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
 use bellwether_wire::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
@@ -21,8 +22,12 @@ pub struct Client {
 impl Client {
     /// Connects to the first of these addresses, with the client id "app".
     pub fn connect(bootstrap: &str) -> Client {
-        let stream = RawConnection::connect(bootstrap.split(',').next().unwrap(), PATIENCE).unwrap();
-        Client { stream, sent: 0 }
+        Client::secured(bootstrap, &ClientSecurity::default()).unwrap()
+    }
+
+    pub fn secured(bootstrap: &str, security: &ClientSecurity) -> std::io::Result<Client> {
+        let stream = RawConnection::secured(bootstrap.split(',').next().unwrap(), security, PATIENCE)?;
+        Ok(Client { stream, sent: 0 })
     }
 
     pub fn send(&mut self, version: i16, request: impl Into<RequestKind>) -> Exchange {

@@ -1,0 +1,61 @@
+//! TLS, SASL, ACLs and quotas, and what their tests share. The recorded answers cover what each API says.
+
+mod acls;
+mod logins;
+mod quotas;
+mod tls;
+mod tools;
+
+use std::io;
+
+use bellwether_client::ClientSecurity;
+use bellwether_wire::messages::ApiVersionsRequest;
+
+use super::client::{Client, by_partition, produce};
+use super::{Controlled, PATIENCE};
+
+const STORES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/impl/security/tests/stores");
+
+/// Starts a broker with flags that spaces separate. In them, `~` stands for a space.
+fn broker(flags: &str) -> Controlled {
+    let flags: Vec<_> = flags.split_whitespace().map(|flag| flag.replace('~', " ")).collect();
+    Controlled::broker(&flags.iter().map(String::as_str).collect::<Vec<_>>())
+}
+
+/// A client's settings, written in the same way.
+fn security(settings: &str) -> ClientSecurity {
+    let pairs = settings.split_whitespace().map(|pair| pair.split_once('=').unwrap());
+    ClientSecurity::new(&pairs.map(|(name, value)| (name, value.replace('~', " "))).collect()).unwrap()
+}
+
+/// The settings for a login without TLS.
+fn login(mechanism: &str, user: &str, password: &str) -> String {
+    format!("security.protocol=SASL_PLAINTEXT sasl.mechanism={mechanism} sasl.username={user} sasl.password={password}")
+}
+
+/// A connection on which the broker has answered a request.
+fn connect(bootstrap: &str, settings: &str) -> io::Result<Client> {
+    let mut client = Client::secured(bootstrap, &security(settings))?;
+    let answer = client.stream.call(0, ApiVersionsRequest::default())?;
+    answer.map(|_| client).ok_or(io::ErrorKind::ConnectionAborted.into())
+}
+
+#[track_caller]
+fn refusal(bootstrap: &str, settings: &str) -> String {
+    connect(bootstrap, settings).err().expect("it was accepted").to_string()
+}
+
+/// The error code for a record to the topic "t".
+fn write(client: &mut Client) -> i64 {
+    by_partition(&client.call(9, produce(&[0])), "error_code")[0].1
+}
+
+/// A change reaches a broker's metadata a moment after the controller has answered.
+#[track_caller]
+fn eventually(mut holds: impl FnMut() -> bool) {
+    let began = std::time::Instant::now();
+    while !holds() {
+        assert!(began.elapsed() < PATIENCE, "it never held");
+        std::thread::sleep(std::time::Duration::from_millis(10));
+    }
+}

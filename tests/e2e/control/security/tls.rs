@@ -1,0 +1,137 @@
+//! Stores, certificates and their replacement.
+
+use bellwether_security::authority::Authority;
+use bellwether_wire::messages::IncrementalAlterConfigsRequest;
+use bellwether_wire::messages::incremental_alter_configs_request::{AlterConfigsResource, AlterableConfig};
+use serde_json::json;
+
+use super::{STORES, broker, connect, eventually, refusal, write};
+use crate::support::bellwether;
+
+const SSL: &str = "-c listener.security.protocol.map=PLAINTEXT:SSL --listen localhost:0 --topic t";
+
+#[test]
+fn every_format_of_store_serves_both_ends_with_a_version_1_certificate() {
+    let keys = [
+        "ssl.keystore.location=@/keys.jks ssl.keystore.password=store-secret ssl.key.password=key-secret",
+        "ssl.keystore.location=@/keys.p12 ssl.keystore.password=store-secret ssl.keystore.type=JKS",
+        "ssl.keystore.location=@/keys-legacy.p12 ssl.keystore.password=store-secret",
+    ];
+    let pem = ["key.pem", "key-pkcs1.pem", "key-aes.pem", "key-3des.pem"].map(|key| {
+        format!("ssl.key.location=@/{key} ssl.certificate.location=@/certificate.pem ssl.key.password=key-secret")
+    });
+    let trust = ["trust.jks", "trust.p12", "trust-openssl.p12", "ca.pem"]
+        .map(|file| format!("ssl.truststore.location=@/{file} ssl.truststore.password=store-secret"));
+    for (own, trusted) in keys.iter().zip(&trust) {
+        let stores = format!(" {own} {trusted}").replace(' ', " -c ").replace('@', STORES);
+        let broker = broker(&format!(
+            "{SSL} {stores} -c ssl.client.auth=required -c ssl.principal.mapping.rules=RULE:CN=(.*?),OU=(.*?),.*/$2.$1/L"
+        ));
+        for (key, trusted) in keys.into_iter().chain(pem.iter().map(String::as_str)).zip(trust.iter().cycle()) {
+            let settings = format!("security.protocol=SSL {key} {trusted}").replace('@', STORES);
+            assert_eq!(write(&mut connect(&broker.bootstrap, &settings).expect(&settings)), 0);
+        }
+        assert_eq!(broker.get("/acls")["acls"][0]["principal"], "User:tests.localhost");
+        refusal(&broker.bootstrap, &format!("security.protocol=SSL ssl.ca.location={STORES}/ca.pem"));
+    }
+}
+
+#[test]
+fn a_client_checks_the_authority_and_the_host_name() {
+    let broker =
+        broker(&format!("{SSL} -c ssl.keystore.location={STORES}/keys.p12 -c ssl.keystore.password=store-secret"));
+    let (by_address, trusting) = (
+        broker.bootstrap.replace("localhost", "127.0.0.1"),
+        format!("security.protocol=SSL ssl.ca.location={STORES}/ca.pem"),
+    );
+    assert!(refusal(&broker.bootstrap, "security.protocol=SSL").contains("UnknownIssuer"));
+    assert!(refusal(&by_address, &trusting).contains("NotValidForName"));
+    connect(&by_address, &format!("{trusting} ssl.endpoint.identification.algorithm=")).unwrap();
+    connect(&broker.bootstrap, &format!("{trusting} ssl.enabled.protocols=TLSv1.2")).unwrap();
+    refusal(&broker.bootstrap, "");
+}
+
+#[test]
+fn a_client_certificate_must_be_current_and_of_the_trusted_authority() {
+    let dir = tempfile::tempdir().unwrap();
+    let path = dir.path().display();
+    let broker = broker(&format!(
+        "--test-certificates {path} --nodes 3 --test-cluster --topic t -c authorizer.class.name=StandardAuthorizer"
+    ));
+    broker.post("/records", json!({"topic": "t", "records": [{"value": "replicated over TLS"}]}));
+    let (certificate, key) = Authority::open(dir.path()).unwrap().issue("late", Vec::new(), true).unwrap();
+    std::fs::write(dir.path().join("late.pem"), key + &certificate).unwrap();
+    let with = |store: &str| {
+        format!(
+            "security.protocol=SSL ssl.ca.location={path}/ca.pem ssl.keystore.password=store-secret ssl.keystore.location={store}"
+        )
+    };
+    assert_eq!(write(&mut connect(&broker.bootstrap, &with(&format!("{path}/client-store.pem"))).unwrap()), 29);
+    assert_eq!(broker.get("/acls")["acls"][0]["principal"], "User:CN=client");
+    refusal(&broker.bootstrap, &with(&format!("{path}/late.pem")));
+    refusal(&broker.bootstrap, &with(&format!("{STORES}/keys.p12")));
+}
+
+#[test]
+fn a_store_is_replaced_while_the_broker_runs_unless_it_is_unusable() {
+    let dir = tempfile::tempdir().unwrap();
+    let (path, store) = (dir.path().display(), dir.path().join("store.pem"));
+    let renew = |authority: &str| {
+        let (certificate, key) = Authority::open(&dir.path().join(authority)).unwrap().for_nodes([]).unwrap();
+        std::fs::write(&store, key + &certificate).unwrap();
+    };
+    let trusting = |authority: &str| format!("security.protocol=SSL ssl.ca.location={path}/{authority}/ca.pem");
+    renew("old");
+    let broker = broker(&format!("{SSL} -c ssl.keystore.location={path}/store.pem"));
+    let mut client = connect(&broker.bootstrap, &trusting("old")).unwrap();
+    let mut reload = || {
+        let config = AlterableConfig::default().with_name("listener.name.plaintext.ssl.keystore.location".into());
+        let resource = AlterConfigsResource::default().with_resource_type(4).with_resource_name("1".into());
+        let resource = resource.with_configs(vec![config.with_value(Some(store.display().to_string().into()))]);
+        let response = client.call(1, IncrementalAlterConfigsRequest::default().with_resources(vec![resource]));
+        response.structs("responses").next().unwrap().int("error_code").unwrap()
+    };
+    std::fs::write(&store, "nothing").unwrap();
+    assert_ne!(reload(), 0);
+    connect(&broker.bootstrap, &trusting("old")).unwrap();
+    renew("new");
+    assert_eq!(reload(), 0);
+    eventually(|| connect(&broker.bootstrap, &trusting("new")).is_ok());
+    refusal(&broker.bootstrap, &trusting("old"));
+    assert_eq!(write(&mut client), 0);
+}
+
+#[test]
+fn security_that_cannot_work_is_refused_without_showing_a_secret() {
+    let jks = format!("-c listener.security.protocol.map=PLAINTEXT:SSL -c ssl.keystore.location={STORES}/keys.jks");
+    let sasl = "-c listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT";
+    for (flags, why) in [
+        (format!("{jks} -c ssl.keystore.password=hunter2"), "the password is wrong"),
+        (format!("{jks} -c ssl.keystore.password=store-secret -c ssl.key.password=hunter2"), "password"),
+        (sasl.to_owned(), "GSSAPI"),
+        (
+            format!(
+                "{sasl} -c sasl.enabled.mechanisms=PLAIN -c listener.name.plaintext.plain.sasl.jaas.config=a=hunter2"
+            ),
+            "sasl.jaas.config",
+        ),
+        ("--sasl PLAIN --user hunter2".to_owned(), "NAME:PASSWORD"),
+        ("--user app:hunter2".to_owned(), "--user needs --sasl"),
+        ("-c authorizer.class.name=com.example.Authorizer".to_owned(), "cannot be loaded"),
+    ] {
+        let output = bellwether(format!("broker --listen 127.0.0.1:0 --until-stdin-closes {flags}").split(' '));
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.code() == Some(2) && said.contains(why) && !said.contains("hunter2"), "{flags}: {said}");
+    }
+}
+
+#[test]
+fn a_key_that_is_pasted_without_backslashes_is_not_logged() {
+    let (dir, key) = (tempfile::tempdir().unwrap(), std::fs::read_to_string(format!("{STORES}/key.pem")).unwrap());
+    std::fs::write(dir.path().join("server.properties"), format!("ssl.keystore.key={key}")).unwrap();
+    let log = broker(&format!("--config {}/server.properties", dir.path().display())).finish();
+    assert!(
+        log.contains("line 2") && key.lines().filter(|line| line.len() == 64).all(|line| !log.contains(line)),
+        "{log}"
+    );
+}
