@@ -1,6 +1,6 @@
 // Shared code of the JavaScript client programs: arguments, records and output (see README.md).
 
-import { openSync, readSync, writeSync } from 'node:fs'
+import { openSync, readFileSync, readSync, writeSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { crc32 } from 'node:zlib'
@@ -27,7 +27,12 @@ export function readArguments() {
       output: text,
       'transactional-id': text,
       timeout: { ...text, default: '5000' },
-      inputs: text
+      inputs: text,
+      ca: text,
+      certificate: text,
+      mechanism: text,
+      user: text,
+      password: text
     }
   })
   for (const number of ['partitions', 'records', 'size', 'gate', 'seconds', 'session', 'timeout']) {
@@ -35,6 +40,13 @@ export function readArguments() {
   }
   values.bootstrap = values.bootstrap.split(',')
   return values
+}
+
+// The options of Node.js for TLS, if the program uses it.
+export function tls(args) {
+  if (args.ca === undefined) return undefined
+  const own = args.certificate && readFileSync(args.certificate)
+  return { ca: readFileSync(args.ca), ...(own && { cert: own, key: own }) }
 }
 
 // Lines are written in blocks: a system call for each line would take most of the time.

@@ -3,6 +3,7 @@
 import argparse
 import json
 import os
+import ssl
 import sys
 import threading
 import time
@@ -22,7 +23,8 @@ def tell(*what):
 
 def arguments():
     parser = argparse.ArgumentParser()
-    parser.add_argument("--mode", choices=["produce", "consume", "member", "transform", "follow"], required=True)
+    modes = ["produce", "consume", "member", "transform", "follow", "attempt"]
+    parser.add_argument("--mode", choices=modes, required=True)
     parser.add_argument("--bootstrap", required=True)
     parser.add_argument("--topic", required=True)
     parser.add_argument("--partitions", type=int, required=True)
@@ -42,7 +44,46 @@ def arguments():
     parser.add_argument("--timeout", type=int, default=5000)
     parser.add_argument("--inputs", type=lambda listed: [int(partition) for partition in listed.split(",")])
     parser.add_argument("--isolation", choices=["read_committed", "read_uncommitted"])
+    for name in ("--ca", "--certificate", "--mechanism", "--user", "--password"):
+        parser.add_argument(name)
     return parser.parse_args()
+
+
+def protocol(args: argparse.Namespace) -> str:
+    return "SASL_SSL" if args.mechanism else "SSL"
+
+
+def librdkafka_login(args: argparse.Namespace) -> dict[str, str]:
+    """librdkafka's settings for TLS and SASL, except for a token."""
+    if not args.ca:
+        return {}
+    settings = {"security.protocol": protocol(args), "ssl.ca.location": args.ca}
+    if args.certificate:
+        settings |= {"ssl.certificate.location": args.certificate, "ssl.key.location": args.certificate}
+    if args.mechanism:
+        settings |= {"sasl.mechanism": args.mechanism}
+    if args.mechanism not in (None, "OAUTHBEARER"):
+        settings |= {"sasl.username": args.user, "sasl.password": args.password}
+    return settings
+
+
+def python_login(args: argparse.Namespace, token_provider: object) -> dict[str, object]:
+    """The settings for TLS and SASL that kafka-python and aiokafka share."""
+    if not args.ca:
+        return {}
+    context = ssl.create_default_context(cafile=args.ca)
+    if args.certificate:
+        context.load_cert_chain(args.certificate)
+    settings = {"security_protocol": protocol(args), "ssl_context": context}
+    if args.mechanism:
+        settings |= {"sasl_mechanism": args.mechanism, "sasl_plain_username": args.user,
+                     "sasl_plain_password": args.password, "sasl_oauth_token_provider": token_provider}
+    return settings
+
+
+def refused(kind: str, message: object) -> None:
+    """Prints the error of an attempt."""
+    tell("refused", kind, str(message))
 
 
 class Record:

@@ -88,6 +88,8 @@ pub(crate) struct Client {
     pub(crate) tells_commits: bool,
     /// How it is tested with transactions, if it is.
     pub(crate) transactions: Option<Processing>,
+    /// Whether it repeats its own nonce in SCRAM's last message, as old versions of librdkafka do. Kafka refuses that.
+    pub(crate) repeats_nonce: bool,
 }
 
 /// The client that writes the records for all groups, and reads the output of all transactions.
@@ -110,6 +112,9 @@ pub(crate) const GATE: &[(&str, Protocol)] = &[
 /// The client whose transactions CI tests. It starts quickly, and uses the protocol of KIP-890.
 pub(crate) const TRANSACTIONS_GATE: &str = "franz-go";
 
+/// The client whose logins CI tests. It starts quickly, which counts: it is started 18 times.
+pub(crate) const SECURITY_GATE: &str = "franz-go";
+
 /// All compression types, in column order.
 pub(crate) const COMPRESSIONS: &[&str] = &["none", "gzip", "snappy", "lz4", "zstd"];
 
@@ -130,6 +135,7 @@ const fn client(name: &'static str, kind: Kind) -> Client {
         groups: CLASSIC,
         tells_commits: true,
         transactions: None,
+        repeats_nonce: false,
     }
 }
 
@@ -144,7 +150,7 @@ pub(crate) const CLIENTS: &[Client] = &[
         transactions: PER_MEMBER,
         ..client("confluent-kafka", python("confluent", "requirements.txt"))
     },
-    client("confluent-kafka-2.0.2", python("confluent", "requirements-2.0.2.txt")),
+    Client { repeats_nonce: true, ..client("confluent-kafka-2.0.2", python("confluent", "requirements-2.0.2.txt")) },
     Client { transactions: PER_MEMBER, ..client("kafka-python", python("kafka_python", "requirements.txt")) },
     // It has no idempotent producer.
     Client {
@@ -174,7 +180,7 @@ pub(crate) const CLIENTS: &[Client] = &[
         transactions: PER_PARTITION,
         ..client("platformatic", Kind::Node { folder: "platformatic" })
     },
-    Client { headers: false, groups: &[], ..client("kcat", Kind::Kcat) },
+    Client { headers: false, groups: &[], repeats_nonce: true, ..client("kcat", Kind::Kcat) },
 ];
 
 /// The client with this name.

@@ -10,10 +10,13 @@ use anyhow::Context as _;
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 
 use crate::judge_traces_if_small;
+use crate::security::{Listener, Node, PASSWORD, USER};
 use crate::table::Summary;
 
 /// The tests to run. Each copies records through a chain of groups whose members join and leave.
 pub(crate) const TESTS: [&str; 2] = ["TestTxnEtl", "TestGroupETL"];
+/// The tests of SASL. None has subtests.
+const LOGINS: [&str; 3] = ["TestOAuthAuth", "TestSCRAMAuth", "TestSCRAMAuthBadCredentials"];
 const RECORDS: &str = "20000";
 
 /// The compiled tests of the package `kgo`.
@@ -44,7 +47,8 @@ impl Suite {
             spec.config.push((name.into(), value.into()));
         }
         let mut cluster = Cluster::start(spec).await?;
-        let outcome = self.run(test, &cluster.bootstrap().join(","), &log)?;
+        let (success, output) = self.run(test, &[("KGO_SEEDS", cluster.bootstrap().join(","))], &log)?;
+        let outcome = judge(test, success, &output);
         let trace = match cluster.stop().await {
             Ok(()) => judge_traces_if_small(test, cluster.traces()),
             Err(error) => Some(Err(error.to_string())),
@@ -59,27 +63,60 @@ impl Suite {
         Ok(Row { test, passed: outcome.unwrap_or_default(), summary })
     }
 
-    fn run(&self, test: &str, bootstrap: &str, log: &Path) -> anyhow::Result<Result<Vec<String>, String>> {
+    /// Runs the tests of SASL against a node.
+    pub(crate) fn logins(&self, node: &Node) -> anyhow::Result<Vec<Row>> {
+        let variables = [
+            ("KGO_SEEDS", node.address(Listener::Plaintext)),
+            ("KGO_TEST_SCRAM_SEEDS", node.address(Listener::Clear)),
+            ("KGO_TEST_OAUTH_SEEDS", node.address(Listener::Clear)),
+            ("KGO_TEST_SCRAM", format!("{USER}:{PASSWORD}")),
+        ];
+        let row = |test| {
+            let begun = Instant::now();
+            let (success, output) = self.run(test, &variables, &node.dir.join(format!("{test}.log")))?;
+            let summary = Summary {
+                name: format!("franz-go, {test}"),
+                versions: format!("franz-go {}", self.version),
+                failure: check(test, success, &output).err(),
+                trace: None,
+                seconds: begun.elapsed().as_secs_f64(),
+            };
+            Ok(Row { test, passed: vec!["none".into()], summary })
+        };
+        LOGINS.into_iter().map(row).collect()
+    }
+
+    /// Returns whether the test's program succeeded, and its output.
+    fn run(&self, test: &str, variables: &[(&str, String)], log: &Path) -> anyhow::Result<(bool, String)> {
         let file = File::create(log).with_context(|| log.display().to_string())?;
         let status = Command::new(&self.program)
             .args(["-test.v", "-test.timeout=10m", &format!("-test.run=^{test}$")])
-            .envs([("KGO_SEEDS", bootstrap), ("KGO_TEST_RECORDS", RECORDS), ("KGO_TEST_RF", "3")])
+            .envs(variables.iter().cloned())
+            .envs([("KGO_TEST_RECORDS", RECORDS), ("KGO_TEST_RF", "3")])
             .stdout(file.try_clone()?)
             .stderr(file)
             .status()
             .with_context(|| self.program.display().to_string())?;
-        Ok(judge(test, status.success(), &String::from_utf8_lossy(&std::fs::read(log)?)))
+        Ok((status.success(), String::from_utf8_lossy(&std::fs::read(log)?).into_owned()))
     }
 }
 
-/// Returns the subtests that passed. Go also reports success if tests are skipped or do not exist; that fails here.
-fn judge(test: &str, success: bool, output: &str) -> Result<Vec<String>, String> {
+/// Go also reports success if tests are skipped or do not exist; that fails here.
+fn check(test: &str, success: bool, output: &str) -> Result<(), String> {
     let lines = || output.lines().map(str::trim);
     let is_bad = |line: &&str| ["--- FAIL", "--- SKIP", "panic:"].iter().any(|start| line.starts_with(start));
     let bad: Vec<&str> = lines().filter(is_bad).collect();
     if !success || !bad.is_empty() {
         return Err(format!("it did not pass (--keep saves its log): {}", bad.join("; ")));
     }
+    let passed = format!("--- PASS: {test} ");
+    if lines().any(|line| line.starts_with(&passed)) { Ok(()) } else { Err("it did not run".into()) }
+}
+
+/// Returns the subtests that passed. There must be some.
+fn judge(test: &str, success: bool, output: &str) -> Result<Vec<String>, String> {
+    check(test, success, output)?;
+    let lines = || output.lines().map(str::trim);
     let prefix = format!("--- PASS: {test}/");
     let mut passed: Vec<String> =
         lines().filter_map(|line| line.strip_prefix(&prefix)?.split(' ').next()).map(String::from).collect();
@@ -113,6 +150,7 @@ mod tests {
         assert!(judge("T", false, passed).is_err());
         assert!(judge("T", true, &format!("{passed}    --- SKIP: T/static (0s)")).unwrap_err().contains("T/static"));
         assert!(judge("T", false, "panic: test timed out").unwrap_err().contains("timed out"));
-        assert_eq!(judge("T", true, "testing: warning: no tests to run\nPASS").unwrap_err(), "no subtest ran");
+        assert_eq!(judge("T", true, "testing: warning: no tests to run\nPASS").unwrap_err(), "it did not run");
+        assert_eq!(judge("T", true, "--- PASS: T (2s)").unwrap_err(), "no subtest ran");
     }
 }

@@ -32,6 +32,12 @@ impl Installed {
         self
     }
 
+    /// The same program with more arguments.
+    pub(crate) fn with_arguments(mut self, arguments: Vec<String>) -> Installed {
+        self.arguments.extend(arguments);
+        self
+    }
+
     /// A program that needs no installation.
     #[cfg(test)]
     pub(crate) fn plain(program: &str, arguments: &[&str]) -> Installed {

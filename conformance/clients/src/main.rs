@@ -1,5 +1,5 @@
 //! `cargo xtask clients`: tests all known Kafka clients against a cluster of real processes: alone, in consumer
-//! groups and with transactions.
+//! groups, with transactions, and with TLS and SASL.
 
 mod catalog;
 mod franz_tests;
@@ -10,6 +10,7 @@ mod judge;
 mod plan;
 mod program;
 mod scenario;
+mod security;
 mod story;
 mod table;
 mod transactions;
@@ -23,6 +24,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail};
 use bellwether_env::sim::Chance;
+use bellwether_kafka::Kafka;
 use bellwether_oracle::validate_files;
 use bellwether_trace::NodeId;
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
@@ -33,6 +35,7 @@ use groups::{Group, Shown};
 use install::{Installed, Places, install};
 use plan::{Args, Plan};
 use scenario::{Bench, Scenario};
+use security::{Certificates, Node};
 use story::Records;
 use table::{GroupRow, Row, Summary, markdown, markdown_of_groups, versions_and_faults};
 
@@ -72,8 +75,12 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     if clients.is_empty() && !plan.franz_tests {
         bail!("nothing to run: these clients have no such tests");
     }
+    if args.kafka && plan.security.is_empty() {
+        bail!("--kafka is for the tests of TLS, SASL and ACLs, and none is selected");
+    }
     let installed = install_all(&clients, &places)?;
-    let suite = plan.franz_tests.then(|| install::franz_tests(&places)).transpose()?;
+    let suite = (plan.franz_tests || plan.franz_logins).then(|| install::franz_tests(&places)).transpose()?;
+    let kafka = args.kafka.then(|| Kafka::get(security::KAFKA, &target.join("kafka"))).transpose()?;
     eprintln!("{} clients are ready after {:.0} s", clients.len(), begun.elapsed().as_secs_f64());
 
     let scratch = tempfile::tempdir_in(&places.build)?;
@@ -87,15 +94,21 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     let rows = if plan.alone.is_empty() { Vec::new() } else { setting.rows(&plan.alone, count)? };
     let groups = if plan.groups.is_empty() { Vec::new() } else { setting.group_rows(plan.groups)? };
     let transactions = setting.transaction_rows(plan.transactions)?;
-    let franz = suite.map_or(Ok(Vec::new()), |suite| setting.franz_rows(&suite))?;
+    let copies = suite.as_ref().filter(|_| plan.franz_tests);
+    let mut franz = copies.map_or(Ok(Vec::new()), |suite| setting.franz_rows(suite))?;
+    let logins = suite.as_ref().filter(|_| plan.franz_logins);
+    let (secured, logins) = setting.security_rows(&plan.security, kafka.as_ref(), logins)?;
+    franz.extend(logins);
     let others: Vec<Summary> = transactions
         .iter()
         .map(transactions::Row::summary)
+        .chain(secured.iter().map(security::Row::summary))
         .chain(franz.iter().map(|row| row.summary.clone()))
         .collect();
     let table = markdown(&rows)
         + &markdown_of_groups(&groups)
         + &transactions::markdown(&transactions)
+        + &security::markdown(&secured)
         + &franz_tests::markdown(&franz)
         + &versions_and_faults(&rows, &groups, &others);
     println!("{table}");
@@ -218,6 +231,30 @@ impl Setting<'_> {
             Ok(row)
         });
         rows.into_iter().collect()
+    }
+
+    /// Tests TLS, SASL and ACLs on one node, which all clients and franz-go's own tests share.
+    fn security_rows(
+        &self,
+        clients: &[&'static Client],
+        kafka: Option<&Kafka>,
+        suite: Option<&franz_tests::Suite>,
+    ) -> anyhow::Result<(Vec<security::Row>, Vec<franz_tests::Row>)> {
+        if clients.is_empty() {
+            return Ok((Vec::new(), Vec::new()));
+        }
+        let dir = std::path::absolute(self.dir.join("security"))?;
+        let certificates = Certificates::issue(&dir.join("certificates"))?;
+        let ours = Node::ours(self.program, &self.args.broker_arguments, &certificates, &dir.join("bellwether"))?;
+        let kafka = kafka.map(|kafka| Node::kafka(kafka, &certificates, &dir.join("kafka"))).transpose()?;
+        let run = security::Run {
+            ours: &ours,
+            kafka: kafka.as_ref(),
+            certificates: &certificates,
+            installed: self.installed,
+            dir: &dir,
+        };
+        Ok((run.rows(clients)?, suite.map_or(Ok(Vec::new()), |suite| suite.logins(&ours))?))
     }
 
     /// Runs franz-go's own tests, one after the other.

@@ -2,7 +2,9 @@
 
 use std::path::PathBuf;
 
-use crate::catalog::{CLIENTS, CLIENTS_GATE, COMPRESSIONS, Client, GATE, Processing, Protocol, TRANSACTIONS_GATE};
+use crate::catalog::{
+    CLIENTS, CLIENTS_GATE, COMPRESSIONS, Client, GATE, Processing, Protocol, SECURITY_GATE, TRANSACTIONS_GATE,
+};
 use crate::scenario::Scenario;
 
 /// Test every client with records of 1 KiB: acks=all, 6 partitions, replication factor 3, min.insync.replicas 2.
@@ -11,7 +13,8 @@ use crate::scenario::Scenario;
 /// killed with SIGKILL. The records read must be those written: complete, equal and in order. Then it runs as the
 /// members of a group, in every protocol that it supports, while a member and the coordinator are killed: every record
 /// must be processed, and no committed offset may go back. Finally it reads, transforms and writes in transactions,
-/// while members, leaders and coordinators are killed: the output must hold each input exactly once.
+/// while members, leaders and coordinators are killed: the output must hold each input exactly once. It also logs
+/// in over TLS with each mechanism, and must be refused with wrong credentials or without permission.
 ///
 /// Exit codes: 0 all tests pass; 1 a test fails; 2 something is missing.
 #[derive(clap::Parser)]
@@ -24,7 +27,7 @@ pub(crate) struct Args {
     #[arg(long, default_value_t = 100_000)]
     pub(crate) records: usize,
     /// Run what CI runs: 5,000 records, 4,500 for groups, 2 kills in transactions and, unless clients are named, only
-    /// five clients, some of their groups and one client's transactions
+    /// five clients, some of their groups, and one client's transactions and logins
     #[arg(long, conflicts_with_all = ["records", "kills"])]
     pub(crate) ci: bool,
     /// Test only these clients
@@ -39,6 +42,12 @@ pub(crate) struct Args {
     /// Run only franz-go's own tests TestTxnEtl and TestGroupETL. Can be combined with --groups and --transactions
     #[arg(long, conflicts_with_all = ["scenarios", "compressions", "records"])]
     franz_tests: bool,
+    /// Test only TLS, SASL and ACLs, with franz-go's own tests of SASL
+    #[arg(long, conflicts_with_all = ["scenarios", "compressions", "records"])]
+    security: bool,
+    /// Run the tests of TLS, SASL and ACLs against Apache Kafka too: each client must get the same errors from both
+    #[arg(long, conflicts_with_all = ["ci", "scenarios", "compressions"])]
+    pub(crate) kafka: bool,
     /// Number of processes killed in each test of transactions
     #[arg(long, default_value_t = 20)]
     pub(crate) kills: usize,
@@ -70,11 +79,15 @@ pub(crate) struct Plan {
     pub(crate) groups: Vec<(&'static Client, Protocol)>,
     pub(crate) transactions: Vec<(&'static Client, Processing)>,
     pub(crate) franz_tests: bool,
+    /// The clients that log in.
+    pub(crate) security: Vec<&'static Client>,
+    /// Whether franz-go's own tests of SASL are run.
+    pub(crate) franz_logins: bool,
 }
 
 impl Plan {
     pub(crate) fn new(args: &Args) -> Plan {
-        let tables_named = args.groups || args.transactions || args.franz_tests;
+        let tables_named = args.groups || args.transactions || args.franz_tests || args.security;
         let all_tables = !tables_named && args.scenarios.is_empty() && args.compressions.is_empty();
         let gate = args.ci && args.clients.is_empty();
         let wanted = |name: &str| args.clients.is_empty() || args.clients.iter().any(|named| named == name);
@@ -93,7 +106,12 @@ impl Plan {
             if (all_tables || args.transactions) && (!gate || client.name == TRANSACTIONS_GATE) {
                 plan.transactions.extend(client.transactions.map(|processing| (client, processing)));
             }
+            let logs_in = !client.compressions.is_empty() && (!gate || client.name == SECURITY_GATE);
+            if (all_tables || args.security) && logs_in {
+                plan.security.push(client);
+            }
         }
+        plan.franz_logins = !args.ci && plan.security.iter().any(|client| client.name == "franz-go");
         plan
     }
 
@@ -102,6 +120,7 @@ impl Plan {
         let mut used = self.alone.clone();
         used.extend(self.groups.iter().map(|(client, _)| client));
         used.extend(self.transactions.iter().map(|(client, _)| client));
+        used.extend(&self.security);
         CLIENTS.iter().filter(|client| used.iter().any(|other| other.name == client.name)).collect()
     }
 }
@@ -134,6 +153,21 @@ mod tests {
                 "{flags}"
             );
         }
+    }
+
+    #[test]
+    fn flags_select_the_clients_that_log_in() {
+        for (flags, rows) in [
+            ("", (11, true)),
+            ("--ci", (1, false)),
+            ("--groups", (0, false)),
+            ("--security --kafka --client kcat", (1, false)),
+        ] {
+            let plan = plan(flags);
+            assert_eq!((plan.security.len(), plan.franz_logins), rows, "{flags}");
+        }
+        assert!(plan("--security").alone.is_empty());
+        assert!(Args::try_parse_from(["clients", "--ci", "--kafka"]).is_err());
     }
 
     #[test]

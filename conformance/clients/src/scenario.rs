@@ -125,6 +125,13 @@ impl Bench<'_> {
         Ok((cells, told.join("; read by ")))
     }
 
+    /// Writes an existing topic without compression, and then reads it.
+    pub(crate) async fn write_and_read(&self, bootstrap: &str, topic: String) -> Cell {
+        let mut pairs = [Pair { compression: "none", topic, writer: None, reader: None, wrong: None }];
+        self.steady(bootstrap, &mut pairs).await;
+        self.cell(&pairs[0], Scenario::Steady)
+    }
+
     fn cell(&self, pair: &Pair, scenario: Scenario) -> Cell {
         let (Some(writer), Some(reader), None) = (&pair.writer, &pair.reader, &pair.wrong) else {
             return Cell::Bad(pair.wrong.clone().unwrap_or_else(|| "it did not start".into()));

@@ -109,6 +109,14 @@ impl fmt::Display for Output {
     }
 }
 
+/// The error that a client gave its application.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Refusal {
+    /// Its type or code.
+    pub(crate) kind: String,
+    pub(crate) message: String,
+}
+
 /// Everything that a program has reported so far.
 #[derive(Debug, Default)]
 pub(crate) struct Story {
@@ -135,6 +143,8 @@ pub(crate) struct Story {
     /// When a processor last reported an open transaction.
     pub(crate) opened: Option<Instant>,
     pub(crate) outputs: Vec<Output>,
+    /// Why an attempt to write has failed.
+    pub(crate) refusal: Option<Refusal>,
     /// Whether the program has reported that it is done.
     pub(crate) done: bool,
     /// The first line that violates the contract.
@@ -204,6 +214,10 @@ impl Story {
             }
             "end" => {
                 self.read_to.insert(line.partition(1)?, line.int(2)?);
+            }
+            "refused" => {
+                let (kind, message) = line.text(1).zip(line.text(2)).ok_or("no type and message")?;
+                self.refusal = Some(Refusal { kind: kind.into(), message: message.into() });
             }
             "done" => self.done = true,
             word => return Err(format!("the word '{word}'")),

@@ -1,6 +1,7 @@
 //! Runs Apache Kafka for comparison: downloads its jars from Maven Central, formats its storage and starts its nodes.
 //!
-//! This needs a JDK and Maven, and is only used for benchmarks and recordings; no ordinary test depends on it.
+//! This needs a JDK and Maven, and is only used for benchmarks, recordings and comparisons; no ordinary test
+//! depends on it.
 
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
@@ -52,8 +53,14 @@ impl Kafka {
 
     /// Formats the storage configured in a `server.properties` file. Finished when the returned process exits.
     pub fn format(&self, flags: &[&str], properties: &Path) -> anyhow::Result<Child> {
+        self.format_with_users(flags, properties, &[])
+    }
+
+    /// Like [`Kafka::format`], with SCRAM users such as `SCRAM-SHA-256=[name=app,password=secret]`.
+    pub fn format_with_users(&self, flags: &[&str], properties: &Path, users: &[String]) -> anyhow::Result<Child> {
         let mut command = self.java(flags);
         command.args(["kafka.tools.StorageTool", "format", "-t", CLUSTER, "-c"]).arg(properties);
+        command.args(users.iter().flat_map(|user| ["--add-scram", user.as_str()]));
         command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().context("java")
     }
 

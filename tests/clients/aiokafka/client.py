@@ -8,6 +8,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).parent.parent))
 
+from aiokafka.abc import AbstractTokenProvider
 from aiokafka.errors import KafkaError
 from aiokafka.protocol.commit import OffsetFetchRequest
 
@@ -20,8 +21,32 @@ from aiokafka import AIOKafkaConsumer, AIOKafkaProducer, ConsumerRebalanceListen
 OffsetFetchRequest._CLASSES = OffsetFetchRequest._CLASSES[:1]
 
 
+class Token(AbstractTokenProvider):
+    def __init__(self, value: str) -> None:
+        self.value = value
+
+    async def token(self) -> str:
+        return self.value
+
+
+def login(args: Namespace) -> dict[str, object]:
+    return contract.python_login(args, Token(args.password))
+
+
+async def attempt(args: Namespace) -> None:
+    producer = AIOKafkaProducer(**login(args), bootstrap_servers=args.bootstrap, request_timeout_ms=10000)
+    try:
+        await producer.start()
+        await producer.send_and_wait(args.topic, b"attempt")
+    except KafkaError as error:
+        contract.refused(type(error).__name__, error)
+    finally:
+        await producer.stop()
+
+
 async def produce(args):
     producer = AIOKafkaProducer(
+        **login(args),
         bootstrap_servers=args.bootstrap,
         acks="all",
         enable_idempotence=args.idempotence == "on",
@@ -53,6 +78,7 @@ async def produce(args):
 async def consume(args):
     told = contract.until_told()
     consumer = AIOKafkaConsumer(
+        **login(args),
         bootstrap_servers=args.bootstrap,
         group_id=None,
         enable_auto_commit=False,
@@ -171,7 +197,7 @@ async def transform_partition(args: Namespace, partition: TopicPartition, told: 
 def main():
     args = contract.arguments()
     contract.tell("versions", f"aiokafka {aiokafka.__version__}")
-    asyncio.run({"produce": produce, "consume": consume, "member": member, "transform": transform}[args.mode](args))
+    asyncio.run({mode.__name__: mode for mode in [produce, consume, member, transform, attempt]}[args.mode](args))
     contract.finish()
 
 

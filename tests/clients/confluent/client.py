@@ -17,9 +17,28 @@ import contract
 PATIENT = {"reconnect.backoff.ms": 10, "reconnect.backoff.max.ms": 200, "retry.backoff.ms": 20}
 
 
+def login(args: Namespace) -> dict[str, object]:
+    settings: dict[str, object] = {**contract.librdkafka_login(args)}
+    if args.mechanism == "OAUTHBEARER":
+        settings["oauth_cb"] = lambda _: (args.password, time.time() + 3600)
+    return settings
+
+
+def attempt(args: Namespace) -> None:
+    # The library retries a refused login for ever, and tells only this callback.
+    errors: list[KafkaError | None] = []
+    producer = Producer({**login(args), "bootstrap.servers": args.bootstrap, "error_cb": errors.append})
+    producer.produce(args.topic, b"attempt", on_delivery=lambda error, _: errors.append(error))
+    while not errors:
+        producer.poll(0.05)
+    if errors[0] is not None:
+        contract.refused(errors[0].name(), errors[0].str())
+
+
 def produce(args):
     producer = Producer({
         **PATIENT,
+        **login(args),
         "bootstrap.servers": args.bootstrap,
         "acks": "all",
         "enable.idempotence": args.idempotence == "on",
@@ -58,6 +77,7 @@ def consume(args):
     told = contract.until_told()
     consumer = Consumer({
         **PATIENT,
+        **login(args),
         "bootstrap.servers": args.bootstrap,
         # The library requires a group id, but this consumer neither joins nor commits.
         "group.id": "unused",
@@ -65,6 +85,9 @@ def consume(args):
         "auto.offset.reset": "error",
         "fetch.wait.max.ms": 50,
     })
+    if args.mechanism == "OAUTHBEARER":
+        # Version 2.0.2 asks for the token only during a poll.
+        consumer.poll(0)
     starts = []
     for partition in range(args.partitions):
         beginning, end = ends_of(consumer, TopicPartition(args.topic, partition))
@@ -237,7 +260,8 @@ def main():
     args = contract.arguments()
     contract.tell("versions", f"confluent-kafka {confluent_kafka.__version__}, "
                               f"librdkafka {confluent_kafka.libversion()[0]}")
-    {"produce": produce, "consume": consume, "member": member, "transform": transform, "follow": follow}[args.mode](args)
+    modes = [produce, consume, member, transform, follow, attempt]
+    {mode.__name__: mode for mode in modes}[args.mode](args)
     contract.finish()
 
 

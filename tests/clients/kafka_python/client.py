@@ -19,6 +19,32 @@ import contract
 NEW = int(kafka.__version__.split(".")[0]) >= 3
 PATIENT = {"reconnect_backoff_ms": 10, "reconnect_backoff_max_ms": 200, "retry_backoff_ms": 50}
 
+if NEW:
+    from kafka.net.sasl.oauth import AbstractTokenProvider
+else:
+    from kafka.oauth import AbstractTokenProvider
+
+
+class Token(AbstractTokenProvider):
+    def __init__(self, value: str) -> None:
+        self.value = value
+
+    def token(self) -> str:
+        return self.value
+
+
+def login(args: Namespace) -> dict[str, object]:
+    return contract.python_login(args, Token(args.password))
+
+
+def attempt(args: Namespace) -> None:
+    limits = {"bootstrap_timeout_ms": 5000} if NEW else {"api_version_auto_timeout_ms": 5000}
+    try:
+        producer = KafkaProducer(**login(args), **limits, bootstrap_servers=args.bootstrap, max_block_ms=5000)
+        producer.send(args.topic, b"attempt").get(timeout=30)
+    except (KafkaError, OSError) as error:
+        contract.refused(type(error).__name__, error)
+
 
 def produce(args):
     idempotent = args.idempotence == "on"
@@ -30,6 +56,7 @@ def produce(args):
     )
     producer = KafkaProducer(
         **PATIENT,
+        **login(args),
         **settings,
         bootstrap_servers=args.bootstrap.split(","),
         acks="all",
@@ -64,6 +91,7 @@ def consume(args):
     told = contract.until_told()
     consumer = KafkaConsumer(
         **PATIENT,
+        **login(args),
         bootstrap_servers=args.bootstrap.split(","),
         group_id=None,
         enable_auto_commit=False,
@@ -204,7 +232,7 @@ def main():
     if os.environ.get("CLIENT_LOG"):
         logging.basicConfig(level=logging.DEBUG, format="%(asctime)s %(threadName)s %(name)s %(message)s")
     contract.tell("versions", f"kafka-python {kafka.__version__}")
-    {"produce": produce, "consume": consume, "member": member, "transform": transform}[args.mode](args)
+    {mode.__name__: mode for mode in [produce, consume, member, transform, attempt]}[args.mode](args)
     contract.finish()
 
 

@@ -5,18 +5,31 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import kafkajs from 'kafkajs'
 import SnappyCodec from 'kafkajs-snappy'
 
-import { acknowledged, assigned, committed, groups, lag, main, tell, untilTold, work } from '../contract.mjs'
+import {
+  acknowledged, assigned, committed, flush, groups, lag, main, read, tell, tls, untilTold, work
+} from '../contract.mjs'
 
 const { CompressionCodecs, CompressionTypes, Kafka, Partitioners, logLevel } = kafkajs
 CompressionCodecs[CompressionTypes.Snappy] = SnappyCodec
 
 const COMPRESSION = { none: CompressionTypes.None, gzip: CompressionTypes.GZIP, snappy: CompressionTypes.Snappy }
 
-const connect = args => new Kafka({
+const sasl = ({ mechanism, user, password }) => mechanism && {
+  mechanism: mechanism.toLowerCase(),
+  username: user,
+  password,
+  oauthBearerProvider: async () => ({ value: password })
+}
+
+const connect = (args, retries = 100) => new Kafka({
   clientId: 'check',
   brokers: args.bootstrap,
+  ssl: tls(args),
+  sasl: sasl(args),
+  // The default is one second, and includes the TLS handshake.
+  ...(args.ca && { connectionTimeout: 10000 }),
   logLevel: logLevel[process.env.KAFKAJS_LOG ?? 'NOTHING'],
-  retry: { initialRetryTime: 50, maxRetryTime: 500, retries: 100 },
+  retry: { initialRetryTime: 50, maxRetryTime: 500, retries },
   requestTimeout: 10000
 })
 
@@ -53,6 +66,43 @@ async function produce(args) {
   await producer.disconnect()
 }
 
+async function attempt(args) {
+  const producer = connect(args, 0).producer({ createPartitioner: Partitioners.DefaultPartitioner })
+  try {
+    await producer.connect()
+    await producer.send({ topic: args.topic, messages: [{ value: 'attempt' }] })
+  } catch (error) {
+    let cause = error
+    while (cause.cause) cause = cause.cause
+    tell('refused', [cause.name, cause.type ?? cause.code].filter(Boolean).join(' '), error.message)
+  }
+}
+
+const pairs = headers => Object.entries(headers).flatMap(([name, data]) => [data].flat().map(one => [name, one]))
+
+// Reads as the only member of a group. Only the tests of security use this.
+async function consume(args) {
+  const state = untilTold()
+  const kafka = connect(args)
+  const admin = kafka.admin()
+  await admin.connect()
+  for (const { partition, low, high } of await admin.fetchTopicOffsets(args.topic)) {
+    tell('range', partition, Number(low), Number(high))
+  }
+  await admin.disconnect()
+  const consumer = kafka.consumer({ groupId: args.topic, maxWaitTimeInMs: 50 })
+  await consumer.connect()
+  await consumer.subscribe({ topics: [args.topic], fromBeginning: true })
+  await consumer.run({
+    eachMessage: async ({ partition, message: { offset, key, value, headers } }) => {
+      read(partition, offset, key, value, pairs(headers))
+      flush()
+    }
+  })
+  while (!state.told) await sleep(20)
+  await consumer.disconnect()
+}
+
 async function member(args) {
   const state = untilTold()
   const kafka = connect(args)
@@ -73,8 +123,7 @@ async function member(args) {
   await consumer.run({
     // The library commits after each batch.
     eachMessage: async ({ partition, message: { offset, key, value, headers } }) => {
-      const pairs = Object.entries(headers).flatMap(([name, data]) => [data].flat().map(one => [name, one]))
-      await work(partition, offset, key, value, pairs)
+      await work(partition, offset, key, value, pairs(headers))
     }
   })
   while (!state.told) await sleep(20)
@@ -88,4 +137,4 @@ async function member(args) {
 }
 
 const version = createRequire(import.meta.url)('kafkajs/package.json').version
-await main(`kafkajs ${version}, Node.js ${process.version}`, { produce, member })
+await main(`kafkajs ${version}, Node.js ${process.version}`, { produce, consume, member, attempt })

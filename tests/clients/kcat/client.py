@@ -3,6 +3,7 @@
 KCAT is the command. It reads one record per line: the key, a tab, the value.
 """
 
+import base64
 import json
 import os
 import re
@@ -10,6 +11,7 @@ import subprocess
 import sys
 import threading
 import time
+from argparse import Namespace
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).parent.parent))
@@ -17,11 +19,35 @@ sys.path.append(str(Path(__file__).parent.parent))
 import contract
 
 KCAT = os.environ["KCAT"]
+# kcat prints librdkafka's description of the error code, and then the details, if any.
+ERROR = re.compile(r"% (?:ERROR|Delivery failed for message): ((?:Local|Broker): [^:\n]+):? ?(.*)")
 DELIVERED = re.compile(rb"Message delivered to partition (\d+) \(offset (-?\d+)\)")
 
 
+def command(args: Namespace) -> list[str]:
+    settings = contract.librdkafka_login(args)
+    if args.mechanism == "OAUTHBEARER":
+        # kcat takes no token, but librdkafka can make an unsigned one with the same claims.
+        claims = json.loads(base64.urlsafe_b64decode(args.password.split(".")[1] + "=="))
+        settings["enable.sasl.oauthbearer.unsecure.jwt"] = "true"
+        settings["sasl.oauthbearer.config"] = f"principal={claims['sub']} scope={claims['scope']}"
+    return [KCAT, "-b", args.bootstrap, *(f"-X{name}={value}" for name, value in settings.items())]
+
+
 def kcat(args, *more, **streams):
-    return subprocess.Popen([KCAT, "-b", args.bootstrap, "-X", "reconnect.backoff.max.ms=200", *more], **streams)
+    return subprocess.Popen([*command(args), "-X", "reconnect.backoff.max.ms=200", *more], **streams)
+
+
+def attempt(args: Namespace) -> None:
+    writer = kcat(args, "-P", "-t", args.topic, stdin=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+    writer.stdin.write("attempt\n")
+    writer.stdin.close()
+    for line in writer.stderr:
+        if error := ERROR.match(line):
+            contract.refused(error[1], error[2])
+            writer.kill()
+            break
+    writer.wait()
 
 
 def produce(args):
@@ -79,13 +105,13 @@ def produce(args):
 def consume(args):
     told = contract.until_told()
     # List the partitions, and query where each starts and ends.
-    listed = json.loads(subprocess.check_output([KCAT, "-b", args.bootstrap, "-L", "-J", "-t", args.topic]))
+    listed = json.loads(subprocess.check_output([*command(args), "-L", "-J", "-t", args.topic]))
     partitions = [p["partition"] for topic in listed["topics"] if topic["topic"] == args.topic
                   for p in topic["partitions"]]
     for partition in sorted(partitions):
         ends = []
         for at in (-2, -1):
-            said = subprocess.check_output([KCAT, "-b", args.bootstrap, "-Q", "-t", f"{args.topic}:{partition}:{at}"])
+            said = subprocess.check_output([*command(args), "-Q", "-t", f"{args.topic}:{partition}:{at}"])
             ends.append(int(re.search(rb"offset (-?\d+)", said)[1]))
         contract.in_range(partition, *ends)
     reader = kcat(args, "-C", "-t", args.topic, "-o", "beginning", "-J", "-u", "-q", "-X", "fetch.wait.max.ms=50",
@@ -108,7 +134,7 @@ def main():
     said = subprocess.run([KCAT, "-V"], capture_output=True, text=True, check=False).stdout
     found = re.search(r"Version (\S+).*librdkafka (\S+)", said)
     contract.tell("versions", f"kcat {found[1]}, librdkafka {found[2]}")
-    produce(args) if args.mode == "produce" else consume(args)
+    {"produce": produce, "consume": consume, "attempt": attempt}[args.mode](args)
     contract.finish()
 
 

@@ -4,10 +4,22 @@ import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Consumer, ListOffsetTimestamps, Producer } from '@platformatic/kafka'
 
-import { acknowledged, assigned, committed, flush, groups, lag, main, read, tell, untilTold, work } from '../contract.mjs'
+import {
+  acknowledged, assigned, committed, flush, groups, lag, main, read, tell, tls, untilTold, work
+} from '../contract.mjs'
 import { transform } from './transform.ts'
 
-const base = args => ({ clientId: 'check', bootstrapBrokers: args.bootstrap, retries: 100, retryDelay: 50 })
+const sasl = ({ mechanism, user, password }) =>
+  mechanism === 'OAUTHBEARER' ? { mechanism, token: password } : { mechanism, username: user, password }
+
+const base = args => ({
+  clientId: 'check',
+  bootstrapBrokers: args.bootstrap,
+  retries: 100,
+  retryDelay: 50,
+  ...(args.ca && { tls: tls(args) }),
+  ...(args.mechanism && { sasl: sasl(args) })
+})
 
 async function produce(args) {
   const producer = new Producer({ ...base(args), idempotent: args.idempotence === 'on', autocreateTopics: false })
@@ -34,6 +46,17 @@ async function produce(args) {
 function describe(error) {
   const inner = [error.cause, ...(error.errors ?? [])].filter(Boolean).map(describe)
   return [`${error.code ?? error.name}: ${error.message}`, ...inner].join('; ')
+}
+
+async function attempt(args) {
+  const producer = new Producer({ ...base(args), retries: 0, autocreateTopics: false })
+  try {
+    await producer.send({ messages: [{ topic: args.topic, value: Buffer.from('attempt') }] })
+  } catch (error) {
+    let cause = error
+    while (cause.cause ?? cause.errors?.[0]) cause = cause.cause ?? cause.errors[0]
+    tell('refused', cause.apiId ?? cause.code ?? cause.name, describe(error))
+  }
 }
 
 async function consume(args) {
@@ -150,4 +173,6 @@ async function readStream(args, consumer, owned, done, state) {
 }
 
 const { version } = JSON.parse(readFileSync(new URL('node_modules/@platformatic/kafka/package.json', import.meta.url)))
-await main(`@platformatic/kafka ${version}, Node.js ${process.version}`, { produce, consume, member, transform })
+await main(`@platformatic/kafka ${version}, Node.js ${process.version}`, {
+  produce, consume, member, transform, attempt
+})

@@ -143,8 +143,9 @@ pub(super) fn deep() -> Vec<Step> {
         step("growth", "cargo test --release --test e2e control::growth -- --nocapture")
             .with(&[("BELLWETHER_GROWTH", "full")]),
         step("tools", "cargo test --release --test kafka_tools"),
-        step("clients", "cargo xtask clients"),
+        step("clients", "cargo xtask clients --kafka"),
         step("kafka-go", "sh tests/clients/kafka_go/run.sh"),
+        step("kafka-python", "sh tests/clients/kafka_python/own_tests/run.sh"),
         step("recipes", "cargo xtask recipes"),
         step("recipes-without", "cargo xtask recipes --without-faults"),
         step("recipes-kafka", "cargo xtask recipes --kafka"),

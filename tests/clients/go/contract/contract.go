@@ -26,12 +26,13 @@ type Arguments struct {
 	Seconds                          float64
 	Output, TransactionalID          string
 	Session, Timeout                 time.Duration
+	Login                            Login
 }
 
 // Read parses the command line.
 func Read() Arguments {
 	var a Arguments
-	flag.StringVar(&a.Mode, "mode", "", "produce, consume, member or transform")
+	flag.StringVar(&a.Mode, "mode", "", "produce, consume, member, transform or attempt")
 	bootstrap := flag.String("bootstrap", "", "host:port,host:port")
 	flag.StringVar(&a.Topic, "topic", "", "the topic")
 	flag.IntVar(&a.Partitions, "partitions", 0, "number of partitions")
@@ -48,6 +49,7 @@ func Read() Arguments {
 	flag.StringVar(&a.Output, "output", "", "the topic to which a processor writes")
 	flag.StringVar(&a.TransactionalID, "transactional-id", "", "transactional id of a processor")
 	timeout := flag.Int("timeout", 5000, "transaction timeout in ms")
+	a.Login.defineFlags()
 	flag.Parse()
 	a.Timeout = time.Duration(*timeout) * time.Millisecond
 	a.Session = time.Duration(*session) * time.Millisecond
@@ -222,11 +224,11 @@ func UntilTold() <-chan struct{} {
 }
 
 // Run runs the requested mode, and exits with 1 if it fails.
-func Run(versions string, produce, consume, member, transform func(Arguments) error) {
+func Run(versions string, produce, consume, member, transform, attempt func(Arguments) error) {
 	a := Read()
 	Tell("versions", versions)
 	modes := map[string]func(Arguments) error{
-		"produce": produce, "consume": consume, "member": member, "transform": transform,
+		"produce": produce, "consume": consume, "member": member, "transform": transform, "attempt": attempt,
 	}
 	err := modes[a.Mode](a)
 	if err == nil {

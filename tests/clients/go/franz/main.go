@@ -35,7 +35,7 @@ func options(a contract.Arguments, more ...kgo.Opt) []kgo.Opt {
 	if os.Getenv("CLIENT_LOG") != "" {
 		opts = append(opts, kgo.WithLogger(kgo.BasicLogger(os.Stderr, kgo.LogLevelDebug, nil)))
 	}
-	return append(opts, more...)
+	return slices.Concat(opts, loginOptions(a.Login), more)
 }
 
 func produce(a contract.Arguments) error {
@@ -230,7 +230,7 @@ func committed(_ *kgo.Client, asked *kmsg.OffsetCommitRequest, answer *kmsg.Offs
 }
 
 func main() {
-	contract.Run("franz-go "+contract.Version("github.com/twmb/franz-go"), produce, consume, member, transform)
+	contract.Run("franz-go "+contract.Version("github.com/twmb/franz-go"), produce, consume, member, transform, attempt)
 }
 
 // bounds returns where the partitions start and end. The library asks only once, and a leader may just have changed.

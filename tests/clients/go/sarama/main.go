@@ -21,7 +21,7 @@ var codecs = map[string]sarama.CompressionCodec{
 	"zstd":   sarama.CompressionZSTD,
 }
 
-func settings() *sarama.Config {
+func settings(a contract.Arguments) *sarama.Config {
 	if os.Getenv("CLIENT_LOG") != "" {
 		sarama.Logger = log.New(os.Stderr, "", log.Lmicroseconds)
 		sarama.DebugLogger = sarama.Logger
@@ -32,11 +32,12 @@ func settings() *sarama.Config {
 	config.Metadata.Retry.Backoff = 50 * time.Millisecond
 	// sarama asks a broker for its versions once, and otherwise relies on the configured one.
 	config.ApiVersionsRequest = true
+	logIn(config, a.Login)
 	return config
 }
 
 func producerSettings(a contract.Arguments) *sarama.Config {
-	config := settings()
+	config := settings(a)
 	config.Producer.RequiredAcks = sarama.WaitForAll
 	config.Producer.Compression = codecs[a.Compression]
 	config.Producer.Partitioner = sarama.NewManualPartitioner
@@ -88,7 +89,7 @@ func produce(a contract.Arguments) error {
 
 func consume(a contract.Arguments) error {
 	told := contract.UntilTold()
-	config := settings()
+	config := settings(a)
 	config.Consumer.MaxWaitTime = 50 * time.Millisecond
 	config.Consumer.Retry.Backoff = 50 * time.Millisecond
 	config.Consumer.Return.Errors = true
@@ -187,7 +188,7 @@ func (h handler) ConsumeClaim(session sarama.ConsumerGroupSession, claim sarama.
 }
 
 func memberSettings(a contract.Arguments) *sarama.Config {
-	config := settings()
+	config := settings(a)
 	config.Consumer.Group.Session.Timeout = a.Session
 	config.Consumer.Group.Heartbeat.Interval = a.Session / 10
 	config.Consumer.Offsets.Initial = sarama.OffsetOldest
@@ -267,5 +268,5 @@ func lag(a contract.Arguments, client sarama.Client) error {
 }
 
 func main() {
-	contract.Run("sarama "+contract.Version("github.com/IBM/sarama"), produce, consume, member, transform)
+	contract.Run("sarama "+contract.Version("github.com/IBM/sarama"), produce, consume, member, transform, attempt)
 }

@@ -39,6 +39,7 @@ public final class Client {
             case "consume" -> consume(contract);
             case "member" -> member(contract);
             case "transform" -> Transform.run(contract);
+            case "attempt" -> Login.attempt(contract);
             default -> throw new IllegalArgumentException("--mode " + contract.text("mode"));
         }
         contract.done();
@@ -59,6 +60,7 @@ public final class Client {
         settings.put("reconnect.backoff.max.ms", 200);
         settings.put("retry.backoff.ms", 20);
         settings.put("retry.backoff.max.ms", 200);
+        Login.configure(contract, settings);
         return settings;
     }
 

@@ -35,6 +35,10 @@ final class Contract {
         return value;
     }
 
+    boolean has(String name) {
+        return arguments.containsKey("--" + name);
+    }
+
     int number(String name) {
         return Integer.parseInt(text(name));
     }
@@ -96,6 +100,10 @@ final class Contract {
     synchronized void failed(int number, Exception error) {
         out.println("[\"failed\"," + number + "," + quoted(error.toString()) + "]");
         out.flush();
+    }
+
+    synchronized void refused(String kind, String message) {
+        out.println("[\"refused\"," + quoted(kind) + "," + quoted(message) + "]");
     }
 
     synchronized void inRange(int partition, long beginning, long end) {
