@@ -2,11 +2,14 @@
 
 use std::io::{Read, Write};
 use std::net::TcpStream;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 use bellwether_wire::{ApiKey, RequestKind, ResponseKind, decode_response, encode_request};
 use bytes::Bytes;
+
+use crate::tls;
 
 /// Timeout for a response.
 const PATIENCE: Duration = Duration::from_secs(20);
@@ -15,11 +18,20 @@ const CHUNK: usize = 256 << 10;
 
 /// A connection to one broker.
 pub(crate) struct Connection {
-    stream: TcpStream,
+    read: Box<dyn Read + Send>,
+    write: Writer,
     buffer: Vec<u8>,
     /// The part of the buffer that was received but not yet returned.
     filled: std::ops::Range<usize>,
     next_id: i32,
+}
+
+/// The writing end of a connection.
+pub(crate) type Writer = Arc<Mutex<dyn Write + Send>>;
+
+/// Writes a whole frame.
+pub(crate) fn send(writer: &Writer, frame: &[u8]) -> std::io::Result<()> {
+    writer.lock().unwrap_or_else(PoisonError::into_inner).write_all(frame)
 }
 
 /// A request whose response has not been read yet.
@@ -32,21 +44,25 @@ pub(crate) struct Pending {
 impl Connection {
     /// Connects.
     pub(crate) fn open(address: &str) -> anyhow::Result<Connection> {
+        let with = |read, write| Connection { read, write, buffer: vec![0; CHUNK], filled: 0..0, next_id: 0 };
+        if let Some(stream) = tls::Stream::open(address, PATIENCE).with_context(|| address.to_string())? {
+            return Ok(with(Box::new(stream.clone()), Arc::new(Mutex::new(stream))));
+        }
         let stream = TcpStream::connect(address).with_context(|| address.to_string())?;
         stream.set_nodelay(true)?;
         stream.set_read_timeout(Some(PATIENCE))?;
         stream.set_write_timeout(Some(PATIENCE))?;
-        Ok(Connection { stream, buffer: vec![0; CHUNK], filled: 0..0, next_id: 0 })
+        Ok(with(Box::new(stream.try_clone()?), Arc::new(Mutex::new(stream))))
     }
 
     /// Another handle of the same connection, for a thread that only writes.
-    pub(crate) fn writer(&self) -> anyhow::Result<TcpStream> {
-        Ok(self.stream.try_clone()?)
+    pub(crate) fn writer(&self) -> Writer {
+        self.write.clone()
     }
 
     /// Writes a whole frame.
     pub(crate) fn send(&mut self, frame: &[u8]) -> anyhow::Result<()> {
-        Ok(self.stream.write_all(frame)?)
+        Ok(send(&self.write, frame)?)
     }
 
     /// The next frame, without its length.
@@ -78,7 +94,7 @@ impl Connection {
             self.buffer.resize(wanted.next_power_of_two(), 0);
         }
         let free = self.buffer.get_mut(self.filled.end..).unwrap_or_default();
-        match self.stream.read(free)? {
+        match self.read.read(free)? {
             0 => bail!("the connection was closed"),
             n => self.filled.end += n,
         }

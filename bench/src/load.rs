@@ -252,7 +252,7 @@ fn send_at_rate(
         let mut acknowledged = Vec::new();
         for (address, partitions) in leaders {
             let mut connection = Connection::open(address)?;
-            let writer = std::sync::Arc::new(connection.writer()?);
+            let writer = connection.writer();
             let mut due = 0;
             for partition in partitions {
                 frames.push((*partition, frames::produce(&[*partition], acks, size, 1)?, writer.clone()));
@@ -271,7 +271,7 @@ fn send_at_rate(
             let (partition, frame, writer) = frames.get_mut(i % PARTITIONS as usize).context("?")?;
             frames::number(frame, i as i32);
             sending(*partition, i / PARTITIONS as usize);
-            std::io::Write::write_all(&mut &**writer, frame)?;
+            crate::connection::send(writer, frame)?;
         }
         acknowledged.into_iter().try_for_each(|t| t.join().unwrap_or_else(|_| Err(anyhow!("a thread died"))))
     })

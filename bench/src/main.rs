@@ -20,6 +20,7 @@ mod report;
 mod scenario;
 mod summary;
 mod system;
+mod tls;
 mod topic;
 mod transactions;
 
@@ -64,6 +65,9 @@ struct Args {
     /// If it has the marks of a summary, that is rewritten too, with its chart in the folder images.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
+    /// Use TLS between all clients and brokers. The mock has none, and is left out.
+    #[arg(long, conflicts_with_all = ["baseline", "out"])]
+    tls: bool,
     /// Measure nothing: only rewrite the summary and the chart from the tables in the file of --out.
     #[arg(long, requires = "out")]
     redraw: bool,
@@ -127,7 +131,12 @@ fn compare(args: &Args, old: &Path) -> anyhow::Result<bool> {
 /// Measures all systems, and prints the tables.
 fn measure(args: &Args) -> anyhow::Result<()> {
     let places = places(args)?;
-    let plan = Plan::new(args.quick, args.repetitions, &args.only, &args.nodes, &args.without)?;
+    let mut without = args.without.clone();
+    if args.tls {
+        tls::enable(&places.target.join("certificates"))?;
+        without.push("mock".to_owned());
+    }
+    let plan = Plan::new(args.quick, args.repetitions, &args.only, &args.nodes, &without)?;
     machine::prepare(&places, &plan)?;
     let root = places.sources.parent().context("no workspace")?;
     // Before anything is written, which would count as a change.

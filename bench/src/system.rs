@@ -11,7 +11,7 @@ use anyhow::{Context as _, bail, ensure};
 
 use crate::kafka;
 use crate::process::Processes;
-use crate::topic;
+use crate::{tls, topic};
 
 /// What is measured.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -81,6 +81,7 @@ impl System {
     pub(crate) fn start(self, places: &Places, nodes: usize, settings: &[String]) -> anyhow::Result<Cluster> {
         let data = places.target.join(format!("data-{}", self.name()));
         let _ = fs::remove_dir_all(&data);
+        let settings = &[settings, tls::settings()].concat();
         let mut processes = Processes::default();
         let mut nodes_of_kafka = Vec::new();
         let mut bootstrap = String::new();

@@ -159,7 +159,7 @@ fn bad_input_is_refused_with_its_place() {
         ("f.yml", b"a: b\nc: [", "--consumer f.yml", "f.yml: line "),
         ("f", &large, "--config f", "at most 1 MiB"),
         ("f", b"", "--config missing", "missing: No such file"),
-        ("f", b"security.protocol=SSL", "--bootstrap 127.0.0.1:1 --command-config f", "must be PLAINTEXT"),
+        ("f", b"security.protocol=TLS", "--bootstrap 127.0.0.1:1 --command-config f", "is not PLAINTEXT, SSL"),
         ("f", b"", "groups --config f", "cannot be used with"),
     ] {
         let output = run(&[(name, bytes)], options);

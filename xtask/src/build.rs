@@ -37,6 +37,23 @@ pub(crate) fn become_rustc_if_asked() -> Result<(), String> {
     Err(format!("{}: {}", program.display(), Command::new(&program).args(line).exec()))
 }
 
+/// Starts this program again without the variables in which `cargo run` describes it. The build script of ring watches
+/// them, so each switch between our Cargo commands and the user's would rebuild everything above that crate.
+pub(crate) fn forget_own_package() -> Result<(), String> {
+    let is_own = |name: &OsString| {
+        ["CARGO_MANIFEST_", "CARGO_PKG_"].iter().any(|start| name.to_string_lossy().starts_with(start))
+    };
+    let own: Vec<OsString> = env::vars_os().map(|(name, _)| name).filter(is_own).collect();
+    if own.is_empty() {
+        return Ok(());
+    }
+    let mut again = Command::new(crate::this_program()?);
+    for name in own {
+        again.env_remove(name);
+    }
+    Err(format!("cannot start this program again: {}", again.args(env::args_os().skip(1)).exec()))
+}
+
 /// The compiler's command line, without optimisation if it builds a test program at the usual level. A package with a
 /// higher level keeps it: the model's tests compile the generic search themselves.
 fn lowered(line: impl Iterator<Item = OsString>) -> Vec<OsString> {

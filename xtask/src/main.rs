@@ -46,7 +46,7 @@ cargo xtask schemas      regenerate the code for Kafka's messages and records fr
                          compares it. Needs a JDK, and Maven for the first run";
 
 fn main() -> ExitCode {
-    match build::become_rustc_if_asked().and_then(|()| dispatch()) {
+    match build::become_rustc_if_asked().and_then(|()| build::forget_own_package()).and_then(|()| dispatch()) {
         Ok(true) => ExitCode::SUCCESS,
         Ok(false) => ExitCode::from(1),
         Err(why) => {

@@ -99,8 +99,7 @@ fn unsupported_values_are_rejected() {
         "create.topic.policy.class.name: only the default is supported"
     );
     assert_eq!(error("log.roll.hours=0"), "log.roll.hours: '0': the value must be at least 1");
-    assert!(error("authorizer.class.name=A").contains("only the default is supported"));
-    // Only listeners with TLS use this, and those are rejected themselves.
+    assert!(error("authorizer.class.name=A").contains("only Kafka's StandardAuthorizer is supported"));
     config.set_pair("ssl.keystore.location=k.jks").unwrap();
     config.set_pair("security.inter.broker.protocol=PLAINTEXT").unwrap();
     config.set_pair("num.network.threads=5").unwrap();
