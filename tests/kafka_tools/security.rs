@@ -26,7 +26,7 @@ fn a_user_is_created_given_rights_and_logs_in_with_a_delegation_token() {
         )
     };
     let (admin, app) = ("username=admin password=root", "username=app password=secret");
-    assert_has(&tool(app, TOPICS, "--list").unwrap_err(), &["SaslAuthenticationException"]);
+    assert_has(&tool(app, TOPICS, "--list").unwrap_err(), &["Authentication failed"]);
     for setting in ["SCRAM-SHA-512=[password=secret]", "producer_byte_rate=1024"] {
         tool(admin, CONFIGS, &format!("--alter --entity-type users --entity-name app --add-config {setting}")).unwrap();
     }
@@ -42,10 +42,10 @@ fn a_user_is_created_given_rights_and_logs_in_with_a_delegation_token() {
     let row: Vec<_> = created.lines().find(|line| line.contains("User:app User:app")).unwrap().split(' ').collect();
     let token = format!("tokenauth=true username=\"{}\" password=\"{}\"", row[0], row[1]);
     assert_eq!(tool(&token, TOPICS, "--list").unwrap().trim(), "orders");
-    assert_has(&tool(app, TOKENS, "--describe").unwrap(), &[row[0]]);
+    assert_has(&tool(app, TOKENS, "--describe --owner-principal User:app").unwrap(), &[row[0]]);
     tool(app, TOKENS, &format!("--renew --renew-time-period -1 --hmac {}", row[1])).unwrap();
     tool(app, TOKENS, &format!("--expire --expiry-time-period -1 --hmac {}", row[1])).unwrap();
-    assert_has(&tool(&token, TOPICS, "--list").unwrap_err(), &["SaslAuthenticationException"]);
+    assert_has(&tool(&token, TOPICS, "--list").unwrap_err(), &["Authentication failed"]);
     tool(admin, ACLS, "--remove --force --topic orders").unwrap();
     assert_eq!(tool(app, TOPICS, "--list").unwrap().trim(), "");
 }
