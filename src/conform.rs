@@ -33,8 +33,8 @@ use crate::report::{check_writable, print, save};
 ///
 /// With --bootstrap, any cluster is judged from outside, in three parts. Its answers are compared with those of Apache
 /// Kafka; Kafka's promises are checked one by one; and the histories of concurrent clients are searched for anomalies,
-/// without faults and with them. Only topics, groups and transactional ids with the run's prefix are touched, and they
-/// are removed afterwards. No node fails unless you give commands for that.
+/// without faults and with them. With TLS or SASL, a fourth part checks logins and ACLs. Only topics, groups and
+/// transactional ids with the run's prefix are touched, and they are removed afterwards. No node fails unless you give commands for that.
 ///
 /// Exit codes: 0 no failures; 1 a day or a check failed, or an expected situation never occurred; 2 wrong usage, no
 /// cluster at the address, or a command for a node failed; 3 stopped early, or too few operations succeeded.
@@ -49,8 +49,8 @@ pub struct Args {
     /// Where our own cluster runs [default: sim]
     #[arg(long, value_enum)]
     level: Option<Level>,
-    /// Run only these parts: answers, promises, drills, audits, focused or days in simulated time; answers, promises, histories or
-    /// single checks on a real cluster. Numbers keep only those clients and faults of a day
+    /// Run only these parts: answers, promises, drills, audits, focused or days in simulated time; answers, promises, security,
+    /// histories or single checks on a real cluster. Numbers keep only those clients and faults of a day
     #[arg(long, value_name = "PART,…", value_delimiter = ',')]
     only: Vec<String>,
     /// Write one trace file per seed to this directory; with --mutant, RULE.ndjson for the day that detects each rule;

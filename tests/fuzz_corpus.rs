@@ -1,5 +1,7 @@
 //! Replays the corpus of each fuzz target in the ordinary build. `cargo xtask fuzz` looks for new inputs.
 
+#[path = "../fuzz/fuzz_targets/security.rs"]
+mod security;
 #[path = "../fuzz/src/lib.rs"]
 mod targets;
 
@@ -16,7 +18,7 @@ const TARGETS: [(&str, Target); 8] = [
     ("log", targets::log),
     ("request", targets::request),
     ("response", targets::response),
-    ("security", targets::security),
+    ("security", security::security),
     ("trace", targets::trace),
 ];
 

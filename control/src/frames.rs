@@ -21,7 +21,9 @@ pub(crate) async fn read(from: &mut (impl AsyncRead + Unpin), max: usize) -> io:
     from.read_exact(&mut prefix).await?;
     let length = frame_len(prefix, max).map_err(|error| match prefix {
         // An alert or a handshake.
-        [21 | 22, 3, ..] => invalid("it uses TLS, but this side was not set up for that"),
+        [21 | 22, 3, ..] => {
+            invalid("it uses TLS. For that, a cluster needs --command-config, and clients need --test-certificates")
+        }
         _ => invalid(format!("it does not seem to speak Kafka's protocol: {error} (the limit is {max})")),
     })?;
     let mut frame = Vec::with_capacity(4 + length.min(RESERVED));

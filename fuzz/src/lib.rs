@@ -2,7 +2,6 @@
 
 mod log;
 mod metadata;
-mod security;
 
 use std::path::PathBuf;
 
@@ -17,7 +16,6 @@ use bellwether_wire::{
 use bytes::Bytes;
 
 pub use log::log;
-pub use security::security;
 
 /// Decodes a request frame with the header and body of any API. If that can be encoded, decoding and encoding it once
 /// more must give the same bytes. The bodies themselves are not compared: quotas are floats, and NaN is not equal to

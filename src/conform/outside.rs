@@ -26,7 +26,7 @@ pub(super) struct BootstrapArgs {
     /// Judge this running cluster from outside
     #[arg(long, value_name = "HOST:PORT,…", value_delimiter = ',', conflicts_with_all = ["level", "SimArgs", "out", "mutant"])]
     pub bootstrap: Vec<HostPort>,
-    /// Kafka's usual file for the client
+    /// Kafka's usual file for the client, with its TLS and SASL
     #[arg(long, value_name = "FILE", requires = "bootstrap")]
     command_config: Option<PathBuf>,
     /// The beginning of the names of all topics, groups and transactional ids; a random part follows [default: bellwether-]

@@ -23,7 +23,7 @@ pub(super) struct OwnArgs {
     /// Read the settings of every topic from this running cluster. Nothing is changed
     #[arg(long, value_name = "HOST:PORT,…", value_delimiter = ',')]
     bootstrap: Vec<HostPort>,
-    /// Kafka's usual file for the client that reads the cluster
+    /// Kafka's usual file for the client that reads the cluster, with its TLS and SASL
     #[arg(long, value_name = "FILE", requires = "bootstrap")]
     command_config: Option<PathBuf>,
     /// A setting of the topic; with --bootstrap, pretend that your topics have it

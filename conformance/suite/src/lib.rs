@@ -1,7 +1,8 @@
-//! Judges any Kafka cluster from outside, in three parts.
+//! Judges any Kafka cluster from outside, in these parts.
 //!
 //! - *Answers* compares it with Apache Kafka, request by request.
 //! - *Promises* are short stories with one possible ending, each about an invariant or a KIP.
+//! - *Security* checks logins and ACLs, if the client has TLS or SASL.
 //! - *Histories* run many clients at once, without faults and with them, and look for anomalies in what they saw.
 //!
 //! Everything that a run creates has a name with its prefix, and is removed at the end.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use bellwether_client::{Client, ClientConfig, ClientError, TransactionProtocol, host_and_port};
+use bellwether_client::{Client, ClientError, TransactionProtocol, host_and_port};
 use bellwether_env::net::TcpStream;
 use bellwether_env::{chance, time};
 use bellwether_wire::messages::create_topics_request::{CreatableReplicaAssignment, CreatableTopic};
@@ -55,13 +55,16 @@ pub(crate) fn checks() -> Vec<Check> {
 /// Returns the cluster if it gave its metadata, and the results of [`checks`] as far as they ran.
 pub(crate) async fn survey(options: &Options) -> Result<(Option<Target>, Vec<Check>), ClientError> {
     wait_for_listener(options).await?;
-    if options.client.security.protocol() != Default::default() {
-        let once = ClientConfig { patience: Duration::ZERO, ..options.client.clone() };
-        Client::connect(&options.bootstrap, once).await.err().filter(ClientError::is_refusal).map_or(Ok(()), Err)?;
-    }
     let (limit, mut checks) = (4 * options.client.patience, checks());
-    let mut target = match options.within(limit, meet(options)).await {
-        Ok(target) => target,
+    let met = async {
+        match Client::connect(&options.bootstrap, options.client.clone()).await {
+            // Like a wrong address, this is the user's mistake.
+            Err(error) if error.is_refusal() => Ok(Err(error)),
+            client => meet(options, client?).await.map(Ok),
+        }
+    };
+    let mut target = match options.within(limit, met).await {
+        Ok(target) => target?,
         Err(unmet) => return Ok((None, vec![checks.remove(0).with(Err(unmet))])),
     };
     let outcomes = [Ok(None), options.within(limit, try_topics(&mut target)).await.map(|()| None)];
@@ -104,8 +107,7 @@ async fn wait_for_listener(options: &Options) -> Result<(), ClientError> {
     }
 }
 
-async fn meet(options: &Options) -> Result<Target, Unmet> {
-    let client = Client::connect(&options.bootstrap, options.client.clone()).await?;
+async fn meet(options: &Options, client: Client) -> Result<Target, Unmet> {
     client.wait_for_brokers(1).await?;
     let unknown = Unmet::incomplete("the cluster has no topics");
     let mut target = Target {

@@ -83,6 +83,10 @@ fn conform_and_guarantees_log_in_and_a_wrong_password_is_the_users_mistake() {
     };
     assert!(run("guarantees", "java").status.success());
     for command in ["guarantees", "conform", "proxy --listen 127.0.0.1:0"] {
+        let without_tls = bellwether(format!("{command} --bootstrap {}", broker.bootstrap).split(' '));
+        assert!(
+            without_tls.status.code() == Some(2) && String::from_utf8_lossy(&without_tls.stderr).contains("uses TLS")
+        );
         let output = run(command, "wrong");
         let said = String::from_utf8_lossy(&output.stderr);
         assert!(
