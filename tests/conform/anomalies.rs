@@ -83,9 +83,11 @@ fn a_broker_that_forgets_its_producers_writes_duplicates() {
 fn a_write_that_is_acknowledged_and_not_stored_is_lost() {
     let is_due = every(10);
     caught(&[RECORDS], &["lost-write"], move |mut request, forward| {
+        // A write with acks=1 may be lost, and producers that take turns could leave every tenth write to such a one.
+        let is_promised = matches!(&request, RequestKind::Produce(produce) if produce.acks == -1);
         // Another value takes its place, so that the answer is a real one.
-        if let Some(bytes) =
-            produced(&mut request).filter(|bytes| !batch::parse_header(bytes).unwrap().is_idempotent() && is_due())
+        if let Some(bytes) = produced(&mut request)
+            .filter(|bytes| is_promised && !batch::parse_header(bytes).unwrap().is_idempotent() && is_due())
         {
             *bytes = batch::build(&[(None, Some("other".into()), -1)], batch::NO_PRODUCER_ID, -1, -1);
         }
