@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use anyhow::{Context as _, bail};
+use anyhow::{Context as _, bail, ensure};
 use bellwether_broker::Config;
 use bellwether_security::authority::{Authority, NODE};
 use bellwether_security::sasl::Mechanism;
@@ -49,7 +49,15 @@ impl Options {
         if !users.is_empty() && !protocol.sasl && !configured.iter().any(|own| own.sasl) {
             bail!("--user needs --sasl, or a listener with SASL");
         }
-        if protocol == Protocol::default() || configured.iter().any(|own| *own != Protocol::default()) {
+        if protocol == Protocol::default() {
+            return Ok(());
+        }
+        if configured.iter().any(|own| *own != Protocol::default()) {
+            let unused = |option, layer| {
+                format!("{option} would have no effect: {PROTOCOLS} secures listeners, but none of them with {layer}")
+            };
+            ensure!(!protocol.sasl || configured.iter().any(|own| own.sasl), unused("--sasl", "SASL"));
+            ensure!(!protocol.tls || configured.iter().any(|own| own.tls), unused("--test-certificates", "TLS"));
             return Ok(());
         }
         rename_listener(config, protocol.name())?;

@@ -105,6 +105,7 @@ fn a_store_is_replaced_while_the_broker_runs_unless_it_is_unusable() {
 fn security_that_cannot_work_is_refused_without_showing_a_secret() {
     let jks = format!("-c listener.security.protocol.map=PLAINTEXT:SSL -c ssl.keystore.location={STORES}/keys.jks");
     let sasl = "-c listener.security.protocol.map=PLAINTEXT:SASL_PLAINTEXT";
+    let dir = tempfile::tempdir().unwrap();
     for (flags, why) in [
         (format!("{jks} -c ssl.keystore.password=hunter2"), "the password is wrong"),
         (format!("{jks} -c ssl.keystore.password=store-secret -c ssl.key.password=hunter2"), "password"),
@@ -117,6 +118,11 @@ fn security_that_cannot_work_is_refused_without_showing_a_secret() {
         ),
         ("--sasl PLAIN --user hunter2".to_owned(), "NAME:PASSWORD"),
         ("--user app:hunter2".to_owned(), "--user needs --sasl"),
+        (format!("{jks} -c ssl.keystore.password=store-secret --sasl OAUTHBEARER"), "--sasl would have no effect"),
+        (
+            format!("{sasl} --sasl OAUTHBEARER --test-certificates {}", dir.path().display()),
+            "--test-certificates would have no effect",
+        ),
         ("-c authorizer.class.name=com.example.Authorizer".to_owned(), "cannot be loaded"),
     ] {
         let output = bellwether(format!("broker --listen 127.0.0.1:0 --until-stdin-closes {flags}").split(' '));
