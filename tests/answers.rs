@@ -5,6 +5,7 @@ mod support;
 use std::path::Path;
 
 use bellwether_answers::{check, scripts, summary};
+use bellwether_wire::{INTERNAL, SUPPORTED};
 
 use crate::support::BELLWETHER;
 
@@ -19,6 +20,21 @@ fn every_response_matches_apache_kafka_or_is_declared_and_the_readme_has_the_fig
     let (summary, readme) = (summary(&verdict, &scripts).unwrap(), include_str!("../README.md"));
     let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(words(readme).contains(&summary), "README.md should say: {summary}");
+}
+
+#[test]
+fn every_api_is_recorded_without_rights_and_with_the_least() {
+    let scripts = scripts(&[]).unwrap();
+    let has = |name: &str, api: &str| {
+        // A token's rights depend on its owner, so one script has both cases.
+        let chosen =
+            scripts.iter().filter(|script| [name, "secured_tokens"].iter().any(|end| script.name.ends_with(end)));
+        chosen.flat_map(|script| script.asks()).any(|ask| ask.api == api && ask.connection != "main")
+    };
+    for api in SUPPORTED.iter().chain(INTERNAL).map(|range| format!("{:?}", range.key)) {
+        let needs_none = ["ApiVersions", "GetTelemetrySubscriptions", "PushTelemetry"].contains(&api.as_str());
+        assert!(has("secured_no_rights", &api) && (needs_none || has("secured_least_rights", &api)), "{api}");
+    }
 }
 
 #[test]

@@ -43,6 +43,8 @@ pub(crate) struct ControllerNode {
     pub(crate) quorum: Arc<QuorumNode>,
     /// The committed metadata.
     pub(crate) image: RwLock<MetadataImage>,
+    /// The offset up to which the image has the log.
+    replayed: watch::Sender<i64>,
     active: watch::Sender<Option<Active>>,
     /// The brokers that fetch from this node.
     observers: Mutex<Observers>,
@@ -64,6 +66,7 @@ impl ControllerNode {
             node: runtime.node(),
             quorum: QuorumNode::start(runtime.clone(), store.clone(), recovered),
             image: RwLock::new(MetadataImage::new(runtime.config.topic_defaults())),
+            replayed: watch::Sender::new(0),
             active: watch::Sender::new(None),
             observers: Mutex::default(),
             quick_restart,
@@ -107,6 +110,16 @@ impl ControllerNode {
             biased;
             active = activated => active,
             _ = self.quorum.until(|quorum| (quorum.leading() != Some(epoch)).then_some(())) => None,
+        }
+    }
+
+    /// Waits until the image has all that is committed now, or this node has left the quorum.
+    async fn caught_up(&self) {
+        let (goal, mut replayed) = (self.quorum.look(Quorum::replayable).unwrap_or(0), self.replayed.subscribe());
+        tokio::select! {
+            biased;
+            _ = replayed.wait_for(|offset| *offset >= goal) => {}
+            _ = self.quorum.until(|_| None::<()>) => {}
         }
     }
 

@@ -282,6 +282,20 @@
   DescribeCluster 0-2: {includeClusterAuthorizedOperations: true}
   at: 0
   on: app
+- step: The versions need no rights
+  ApiVersions 0: {}
+  at: 0
+  on: app
+  deviation: broker.apis
+- step: Nor does a subscription to metrics
+  GetTelemetrySubscriptions 0: {clientInstanceId: AAAAAAAAAAAAAAAAAAAABQ}
+  at: 0
+  on: app
+  keep: {subscription: subscriptionId}
+- step: Nor do metrics
+  PushTelemetry 0: {clientInstanceId: AAAAAAAAAAAAAAAAAAAABQ, subscriptionId: $subscription, metrics: ""}
+  at: 0
+  on: app
 - step: A write without an answer
   Produce 9: {acks: 0, topicData: [{name: t, partitionData: [{index: 0, records: {records: [a]}}]}]}
   at: 0

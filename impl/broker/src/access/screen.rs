@@ -25,6 +25,7 @@ const WITH_MESSAGE: &[ApiKey] = &[
     ApiKey::AlterConfigs,
     ApiKey::IncrementalAlterConfigs,
     ApiKey::AlterClientQuotas,
+    ApiKey::DescribeCluster,
     ApiKey::DescribeQuorum,
     ApiKey::AlterUserScramCredentials,
     ApiKey::ListPartitionReassignments,
@@ -69,6 +70,10 @@ impl Access {
         let mut parts: Vec<_> = request.parts().into_iter().map(|part| (part, None)).collect();
         if let Some(Err(error)) = self.0.as_ref().map(|judge| self.apply(judge, row, &request, &mut parts, image)) {
             let mut response = request.refusal(error.code());
+            // `FetchRequest.getErrorResponse`
+            if request.exchange.api == ApiKey::Fetch && request.exchange.version < 13 {
+                response.fail(&parts.into_iter().map(|(part, _)| (part, error.code())).collect::<Vec<_>>());
+            }
             explain(request.exchange.api, request.exchange.version, &mut response);
             return Screened::Denied(Some(response));
         }

@@ -107,6 +107,9 @@ impl ControllerNode {
         use messages::assign_replicas_to_dirs_response::{DirectoryData, PartitionData, TopicData};
         let mut response = messages::AssignReplicasToDirsResponse::default();
         let (broker, epoch) = (request.broker_id.0, request.broker_epoch);
+        if decisions.image().broker(broker).is_none_or(|known| known.broker_epoch != epoch) {
+            return response.with_error_code(ResponseError::StaleBrokerEpoch.code());
+        }
         for directory in &request.directories {
             let mut answers = DirectoryData::default();
             answers.id = directory.id;
@@ -123,9 +126,7 @@ impl ControllerNode {
                         false => Some(ResponseError::UnsupportedVersion),
                     };
                     match failed {
-                        Some(error @ (ResponseError::StaleBrokerEpoch | ResponseError::NotController)) => {
-                            response.error_code = error.code();
-                        }
+                        Some(error @ ResponseError::NotController) => response.error_code = error.code(),
                         error => outcome.error_code = error.map_or(0, |e| e.code()),
                     }
                     answer.partitions.push(outcome);

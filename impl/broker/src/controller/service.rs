@@ -118,11 +118,17 @@ impl ControllerNode {
         let (this, again) = (self.clone(), asked.clone());
         let request = move |decisions: &mut Decisions<'_>| this.respond(decisions, &again.0, &again.1);
         let reply = active.ask(&(), Box::new(request));
+        let this = self.clone();
         // Meanwhile the connection accepts other requests.
         Answer::later(async move {
             let (context, body) = &*asked;
+            let reply = reply.get().await.flatten();
+            if matches!(context.api_key, ApiKey::CreateAcls | ApiKey::DeleteAcls) && !context.is_from_node() {
+                // The image judges this client's next request.
+                this.caught_up().await;
+            }
             // Encoded last, so that its Lamport time is later than the commit.
-            reply.get().await.flatten().map_or_else(|| inactive(context, body), |response| context.encode(response?))
+            reply.map_or_else(|| inactive(context, body), |response| context.encode(response?))
         })
     }
 

@@ -72,6 +72,7 @@ impl Standby {
                 break;
             }
         }
+        controller.replayed.send_replace(self.replayed.offset);
         let cluster = controller.image.read().cluster_id().to_owned();
         if !cluster.is_empty() {
             match controller.store.join(&cluster) {

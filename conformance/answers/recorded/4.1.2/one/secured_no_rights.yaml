@@ -286,6 +286,32 @@
   0: {errorCode: CLUSTER_AUTHORIZATION_FAILED, errorMessage: <text>}
 - step: The cluster
   0-2: {clusterId: <cluster>, controllerId: <broker>, brokers: [{brokerId: 1, host: <host>, port: <port>}], clusterAuthorizedOperations: 0}
+- step: The versions need no rights
+  0: {apiKeys: [
+    {apiKey: 1, minVersion: 4, maxVersion: 18}, {apiKey: 10, maxVersion: 6}, {apiKey: 11, maxVersion: 9}, {apiKey: 12, maxVersion: 4},
+    {apiKey: 13, maxVersion: 5}, {apiKey: 14, maxVersion: 5}, {apiKey: 15, maxVersion: 6}, {apiKey: 16, maxVersion: 5}, {apiKey: 17, maxVersion: 1},
+    {apiKey: 18, maxVersion: 4}, {apiKey: 19, minVersion: 2, maxVersion: 7}, {apiKey: 2, minVersion: 1, maxVersion: 10},
+    {apiKey: 20, minVersion: 1, maxVersion: 6}, {apiKey: 21, maxVersion: 2}, {apiKey: 22, maxVersion: 5}, {apiKey: 23, minVersion: 2, maxVersion: 4},
+    {apiKey: 24, maxVersion: 5}, {apiKey: 25, maxVersion: 4}, {apiKey: 26, maxVersion: 5}, {apiKey: 27, minVersion: 1, maxVersion: 1},
+    {apiKey: 28, maxVersion: 5}, {apiKey: 29, minVersion: 1, maxVersion: 3}, {apiKey: 3, maxVersion: 13}, {apiKey: 30, minVersion: 1, maxVersion: 3},
+    {apiKey: 31, minVersion: 1, maxVersion: 3}, {apiKey: 32, minVersion: 1, maxVersion: 4}, {apiKey: 33, maxVersion: 2},
+    {apiKey: 34, minVersion: 1, maxVersion: 2}, {apiKey: 35, minVersion: 1, maxVersion: 4}, {apiKey: 36, maxVersion: 2}, {apiKey: 37, maxVersion: 3},
+    {apiKey: 38, minVersion: 1, maxVersion: 3}, {apiKey: 39, minVersion: 1, maxVersion: 2}, {apiKey: 40, minVersion: 1, maxVersion: 2},
+    {apiKey: 41, minVersion: 1, maxVersion: 3}, {apiKey: 42, maxVersion: 2}, {apiKey: 43, maxVersion: 2}, {apiKey: 44, maxVersion: 1},
+    {apiKey: 45, maxVersion: 1}, {apiKey: 46}, {apiKey: 47}, {apiKey: 48, maxVersion: 1}, {apiKey: 49, maxVersion: 1}, {apiKey: 50}, {apiKey: 51},
+    {apiKey: 55, maxVersion: 2}, {apiKey: 57, maxVersion: 2}, {apiKey: 60, maxVersion: 2}, {apiKey: 61}, {apiKey: 64}, {apiKey: 65},
+    {apiKey: 66, maxVersion: 2}, {apiKey: 68, maxVersion: 1}, {apiKey: 69, maxVersion: 1}, {apiKey: 74, maxVersion: 1}, {apiKey: 75},
+    {apiKey: 76, minVersion: 1, maxVersion: 1}, {apiKey: 77, minVersion: 1, maxVersion: 1}, {apiKey: 78, minVersion: 1, maxVersion: 1},
+    {apiKey: 79, minVersion: 1, maxVersion: 1}, {apiKey: 8, minVersion: 2, maxVersion: 9}, {apiKey: 80}, {apiKey: 81}, {apiKey: 83}, {apiKey: 84},
+    {apiKey: 85}, {apiKey: 86}, {apiKey: 87}, {apiKey: 9, minVersion: 1, maxVersion: 9}, {apiKey: 90}, {apiKey: 91}, {apiKey: 92}, {maxVersion: 13},
+  ]}
+- step: Nor does a subscription to metrics
+  0: {
+    clientInstanceId: <id>, subscriptionId: $subscription, acceptedCompressionTypes: [4, 3, 1, 2], pushIntervalMs: 300000, telemetryMaxBytes: 1048576,
+    deltaTemporality: true,
+  }
+- step: Nor do metrics
+  0: {}
 - step: A write without an answer
   9: closed
 - step: It has closed the connection
