@@ -2,6 +2,7 @@
 
 mod acls;
 mod logins;
+mod provider;
 mod quotas;
 mod tls;
 mod tools;

@@ -3,7 +3,7 @@
 use std::process::Command;
 use std::time::Duration;
 
-use base64::prelude::{BASE64_STANDARD, BASE64_URL_SAFE_NO_PAD, Engine as _};
+use base64::prelude::{BASE64_STANDARD, Engine as _};
 use bellwether_security::sasl::scram::Hash;
 use bellwether_wire::ResponseKind;
 use bellwether_wire::messages::alter_user_scram_credentials_request::ScramCredentialUpsertion;
@@ -12,8 +12,6 @@ use bellwether_wire::messages::{
     AlterUserScramCredentialsRequest, CreateDelegationTokenRequest, DescribeConfigsRequest,
     DescribeUserScramCredentialsRequest, ExpireDelegationTokenRequest, SaslAuthenticateRequest, SaslHandshakeRequest,
 };
-use ring::rand::SystemRandom;
-use ring::signature::{Ed25519KeyPair, KeyPair as _};
 use serde_json::{Value, json};
 
 use super::super::Controlled;
@@ -125,44 +123,6 @@ fn a_delegation_token_logs_in_as_its_owner_across_a_restart_until_it_is_ended() 
     assert_eq!(broker.get("/acls")["acls"][0]["principal"], "User:app");
     owner().call(2, ExpireDelegationTokenRequest::default().with_hmac(token.hmac).with_expiry_time_period_ms(-1));
     eventually(|| connect(&broker.bootstrap, &settings).is_err());
-}
-
-#[test]
-fn a_signed_token_needs_the_providers_key_and_the_right_claims() {
-    let dir = tempfile::tempdir().unwrap();
-    let path = dir.path().display();
-    let [provider, forger] = [(); 2].map(|()| {
-        Ed25519KeyPair::from_pkcs8(Ed25519KeyPair::generate_pkcs8(&SystemRandom::new()).unwrap().as_ref()).unwrap()
-    });
-    let keys = json!({"keys": [{"kty": "OKP", "kid": "k", "x": BASE64_URL_SAFE_NO_PAD.encode(provider.public_key())}]});
-    std::fs::write(dir.path().join("keys.json"), keys.to_string()).unwrap();
-    let broker = broker(&format!(
-        "--sasl OAUTHBEARER -c sasl.oauthbearer.jwks.endpoint.url=file:{path}/keys.json -c sasl.oauthbearer.expected.audience=kafka \
-         -c sasl.oauthbearer.expected.issuer=us -c listener.name.sasl_plaintext.oauthbearer.sasl.server.callback.handler.class=\
-         org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler"
-    ));
-    let accepts = |key: Option<&Ed25519KeyPair>, (claim, value): (&str, Value)| {
-        let mut claims = json!({"sub": "app", "aud": "kafka", "iss": "us", "iat": 1, "exp": 4_102_444_800u64});
-        claims[claim] = value;
-        let header = json!({"alg": key.map_or("none", |_| "EdDSA"), "kid": "k"});
-        let signed = [header, claims].map(|part| BASE64_URL_SAFE_NO_PAD.encode(part.to_string())).join(".");
-        let signature = key.map(|key| BASE64_URL_SAFE_NO_PAD.encode(key.sign(signed.as_bytes()))).unwrap_or_default();
-        std::fs::write(dir.path().join("token"), format!("{signed}.{signature}\n")).unwrap();
-        connect(&broker.bootstrap, &format!("security.protocol=SASL_PLAINTEXT sasl.mechanism=OAUTHBEARER sasl.oauthbearer.token.endpoint.url=file:{path}/token")).is_ok()
-    };
-    assert_eq!(
-        [Some(&provider), Some(&forger), None].map(|key| accepts(key, ("sub", json!("app")))),
-        [true, false, false]
-    );
-    for wrong in [
-        ("aud", json!("other")),
-        ("iss", json!("them")),
-        ("exp", json!(1000)),
-        ("nbf", json!(4_000_000_000u64)),
-        ("sub", Value::Null),
-    ] {
-        assert!(!accepts(Some(&provider), wrong.clone()), "{wrong:?}");
-    }
 }
 
 /// The release 28c3ce1 wrote the archive, with a SCRAM user "old" whose password was "secret".
