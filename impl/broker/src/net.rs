@@ -2,6 +2,7 @@
 //! through [`Service`].
 
 mod admission;
+mod ahead;
 mod fetch_response;
 mod frames;
 mod limits;

@@ -1,18 +1,19 @@
 //! The two halves of a connection, with or without TLS. A writer must be flushed.
 
+mod buffered;
+
 use std::io::{self, IoSlice};
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
 use bellwether_env::net::{OwnedReadHalf, OwnedWriteHalf, TcpStream};
-use tokio::io::{AsyncRead, AsyncWrite, BufReader, Join, ReadBuf, ReadHalf, WriteHalf};
+use tokio::io::{AsyncRead, AsyncWrite, Join, ReadBuf, ReadHalf, WriteHalf};
 use tokio_rustls::TlsStream;
 
-/// rustls asks for 4 KiB at a time. This saves most of those system calls.
-const READ_AHEAD: usize = 32 << 10;
+use buffered::Buffered;
 
 /// A connection below TLS.
-pub(crate) type Socket = Join<BufReader<OwnedReadHalf>, OwnedWriteHalf>;
+pub(crate) type Socket = Join<Buffered<OwnedReadHalf>, OwnedWriteHalf>;
 
 /// The reading half.
 pub struct Reader(Half<OwnedReadHalf, ReadHalf<TlsStream<Socket>>>);
@@ -33,7 +34,7 @@ pub fn plain(stream: TcpStream) -> (Reader, Writer) {
 
 pub(crate) fn socket(stream: TcpStream) -> Socket {
     let (read, write) = stream.into_split();
-    tokio::io::join(BufReader::with_capacity(READ_AHEAD, read), write)
+    tokio::io::join(Buffered::new(read), write)
 }
 
 pub(crate) fn encrypted(stream: impl Into<TlsStream<Socket>>) -> (Reader, Writer) {

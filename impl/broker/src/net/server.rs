@@ -27,6 +27,7 @@ use parking_lot::RwLock;
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use super::admission::Admission;
+use super::ahead::ReadAhead;
 use super::frames::{Active, FrameReader, Pace, write_all};
 use super::limits::{Connections, Limits};
 use super::login::{self, Handled, Login};
@@ -90,6 +91,9 @@ pub(crate) trait Service: Send + Sync + 'static {
 
 /// Ready responses are written together, up to about this many bytes.
 const GATHER: usize = 256 << 10;
+/// While a helper decrypts, the response to a request of this size is not gathered. The client and the helper would
+/// have nothing to do until all requests in flight are handled.
+const LARGE_REQUEST: usize = 32 << 10;
 /// A client's next request waits while this many bytes of responses are unread.
 const UNTAKEN: usize = 1 << 20;
 /// Time for a client that has closed its side to read the remaining responses. Kafka closes immediately.
@@ -212,6 +216,7 @@ async fn connection<S: Service>(
             }
         }
     };
+    let read = ReadAhead::new(read, security.as_ref().filter(|own| own.protocol.tls).map(|_| limits.helpers.clone()));
     let login = security.filter(|security| security.protocol.sasl).map(|security| Box::new(Login::new(security)));
     if let Err(error) = serve_connection(read, write, (Arc::new(session), login), service, limits, tap).await {
         tracing::debug!(%peer, %error, "connection closed");
@@ -220,7 +225,7 @@ async fn connection<S: Service>(
 
 /// Reads requests and writes responses until the client closes its side, or an error occurs.
 async fn serve_connection<S: Service>(
-    read: impl AsyncRead + Unpin,
+    read: ReadAhead<impl AsyncRead + Unpin + Send + 'static>,
     mut write: impl AsyncWrite + Unpin,
     client: (Arc<Session>, Option<Box<Login>>),
     service: Arc<S>,
@@ -246,7 +251,7 @@ async fn serve_connection<S: Service>(
 }
 
 async fn read_requests<S: Service>(
-    read: impl AsyncRead + Unpin,
+    read: ReadAhead<impl AsyncRead + Unpin + Send + 'static>,
     (mut session, mut login): (Arc<Session>, Option<Box<Login>>),
     service: &Arc<S>,
     answers: &Answers,
@@ -335,6 +340,9 @@ async fn read_requests<S: Service>(
         if closes {
             // The writing half first sends the pending responses, and then ends the connection.
             return std::future::pending().await;
+        }
+        if taken >= LARGE_REQUEST && frames.source().has_helper() {
+            answers.make_way().await;
         }
         if next == Next::Never {
             // Keep reading, to notice when the client gives up.
