@@ -176,71 +176,75 @@ fn leader_changes(topic: &client::Topic) -> i32 {
     topic.partitions.values().map(|p| p.leader_epoch).sum()
 }
 
-#[test]
-fn two_hundred_leader_changes_lose_nothing_and_the_oracle_accepts_them() {
-    let dir = tempfile::tempdir().unwrap();
-    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
-    let mut cluster = runtime.block_on(Cluster::start(ClusterSpec::new(BELLWETHER, dir.path()))).unwrap();
-    let bootstrap = cluster.bootstrap();
-    // Not idempotent: librdkafka takes NOT_LEADER_OR_FOLLOWER to mean "not written", and starts a new epoch.
-    let mut client = Client::start(&bootstrap.join(","), 2 * records(), false, 20);
-    client.wait_for("versions");
-    let begun = Instant::now();
-    let changes = runtime.block_on(async {
-        let operator = Operator(client::Client::connect(&bootstrap, ClientConfig::default()).await.unwrap());
-        operator.0.wait_for_topic(TOPIC, WITHIN, |t| t.partitions.len() == PARTITIONS as usize).await.unwrap();
-        // Another producer, which is idempotent, sends every second batch twice, as if the first response had been
-        // lost.
-        operator.0.create_topic(TWICE, 1, 3, &[("min.insync.replicas", "2")]).await.unwrap();
-        let config = ProducerConfig { repeat_every: 2, ..ProducerConfig::idempotent() };
-        let mut producer = Producer::new(&operator.0.sibling(), config);
-        let mut round = 0;
-        let mut changes = 0;
-        while changes < LEADER_CHANGES {
-            round += 1;
-            operator.rotate(round).await;
-            for _ in 0..2 {
-                let delivery = producer.send(TWICE, 0, vec![round.to_string().into()]).await;
-                delivery.outcome().await.unwrap();
-            }
-            let node = 1 + (round % 3) as i32;
-            match round % 4 {
-                // The node is killed while min.insync.replicas is 2, or 3, when writes have to wait.
-                1 => {
-                    operator.min_isr(if round % 8 == 1 { "3" } else { "2" }).await;
-                    cluster.kill(node).unwrap();
-                    tokio::time::sleep(Duration::from_millis(700)).await;
-                    cluster.restart(node).await.unwrap();
-                    operator.min_isr("2").await;
-                }
-                3 => {
-                    cluster.terminate(node).await.unwrap();
-                    cluster.restart(node).await.unwrap();
-                }
-                _ => {}
-            }
-            changes = leader_changes(&operator.settle().await);
-        }
-        let kept = operator.0.read_all(TWICE, 0).await.unwrap().len();
-        assert_eq!(kept, 2 * round, "each record is there once");
-        // A producer that skips a batch is rejected.
-        let (id, epoch) = operator.0.init_producer_id().await.unwrap();
-        let batch = |sequence| batch::build(&[(None, Some("once".into()), -1)], id, epoch, sequence);
-        let client = operator.0.sibling();
-        client.produce_batch(TWICE, 0, Acks::All, batch(0)).await.unwrap();
-        let refused = client.produce_batch(TWICE, 0, Acks::All, batch(2)).await.unwrap_err();
-        assert_eq!(refused.broker_error(), Some(ResponseError::OutOfOrderSequenceNumber));
-        changes
-    });
-    println!("{changes} leader changes after {:?}", begun.elapsed());
-    let (judgement, failed) = client.finish();
-    runtime.block_on(cluster.stop()).unwrap();
-    assert_eq!((judgement.anomalies, failed), (vec![], 0));
-    assert_eq!(judgement.acknowledged, judgement.found);
+mod deep {
+    use super::*;
 
-    let verdicts = validate_files(cluster.traces()).unwrap();
-    let [verdict] = &verdicts[..] else { panic!("one run") };
-    assert!(verdict.accepted, "{:#?}", verdict.rejected_at);
-    println!("{} events, missing outcomes: {:?}", verdict.events(), verdict.coverage.missing_outcomes());
-    assert_eq!(verdict.coverage.missing_actions(), Vec::<&str>::new());
+    #[test]
+    fn two_hundred_leader_changes_lose_nothing_and_the_oracle_accepts_them() {
+        let dir = tempfile::tempdir().unwrap();
+        let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
+        let mut cluster = runtime.block_on(Cluster::start(ClusterSpec::new(BELLWETHER, dir.path()))).unwrap();
+        let bootstrap = cluster.bootstrap();
+        // Not idempotent: librdkafka takes NOT_LEADER_OR_FOLLOWER to mean "not written", and starts a new epoch.
+        let mut client = Client::start(&bootstrap.join(","), 2 * records(), false, 20);
+        client.wait_for("versions");
+        let begun = Instant::now();
+        let changes = runtime.block_on(async {
+            let operator = Operator(client::Client::connect(&bootstrap, ClientConfig::default()).await.unwrap());
+            operator.0.wait_for_topic(TOPIC, WITHIN, |t| t.partitions.len() == PARTITIONS as usize).await.unwrap();
+            // Another producer, which is idempotent, sends every second batch twice, as if the first response had been
+            // lost.
+            operator.0.create_topic(TWICE, 1, 3, &[("min.insync.replicas", "2")]).await.unwrap();
+            let config = ProducerConfig { repeat_every: 2, ..ProducerConfig::idempotent() };
+            let mut producer = Producer::new(&operator.0.sibling(), config);
+            let mut round = 0;
+            let mut changes = 0;
+            while changes < LEADER_CHANGES {
+                round += 1;
+                operator.rotate(round).await;
+                for _ in 0..2 {
+                    let delivery = producer.send(TWICE, 0, vec![round.to_string().into()]).await;
+                    delivery.outcome().await.unwrap();
+                }
+                let node = 1 + (round % 3) as i32;
+                match round % 4 {
+                    // The node is killed while min.insync.replicas is 2, or 3, when writes have to wait.
+                    1 => {
+                        operator.min_isr(if round % 8 == 1 { "3" } else { "2" }).await;
+                        cluster.kill(node).unwrap();
+                        tokio::time::sleep(Duration::from_millis(700)).await;
+                        cluster.restart(node).await.unwrap();
+                        operator.min_isr("2").await;
+                    }
+                    3 => {
+                        cluster.terminate(node).await.unwrap();
+                        cluster.restart(node).await.unwrap();
+                    }
+                    _ => {}
+                }
+                changes = leader_changes(&operator.settle().await);
+            }
+            let kept = operator.0.read_all(TWICE, 0).await.unwrap().len();
+            assert_eq!(kept, 2 * round, "each record is there once");
+            // A producer that skips a batch is rejected.
+            let (id, epoch) = operator.0.init_producer_id().await.unwrap();
+            let batch = |sequence| batch::build(&[(None, Some("once".into()), -1)], id, epoch, sequence);
+            let client = operator.0.sibling();
+            client.produce_batch(TWICE, 0, Acks::All, batch(0)).await.unwrap();
+            let refused = client.produce_batch(TWICE, 0, Acks::All, batch(2)).await.unwrap_err();
+            assert_eq!(refused.broker_error(), Some(ResponseError::OutOfOrderSequenceNumber));
+            changes
+        });
+        println!("{changes} leader changes after {:?}", begun.elapsed());
+        let (judgement, failed) = client.finish();
+        runtime.block_on(cluster.stop()).unwrap();
+        assert_eq!((judgement.anomalies, failed), (vec![], 0));
+        assert_eq!(judgement.acknowledged, judgement.found);
+
+        let verdicts = validate_files(cluster.traces()).unwrap();
+        let [verdict] = &verdicts[..] else { panic!("one run") };
+        assert!(verdict.accepted, "{:#?}", verdict.rejected_at);
+        println!("{} events, missing outcomes: {:?}", verdict.events(), verdict.coverage.missing_outcomes());
+        assert_eq!(verdict.coverage.missing_actions(), Vec::<&str>::new());
+    }
 }

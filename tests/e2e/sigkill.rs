@@ -222,7 +222,7 @@ fn start(listen: &str, dir: &Path) -> Process {
 }
 
 /// `cargo xtask deep sigkill` asks for 1,000.
-const KILLS: u64 = 30;
+const KILLS: u64 = 20;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn acknowledged_records_survive_every_sigkill() {

@@ -25,46 +25,46 @@ fn processes_of(dir: &Path) -> Vec<String> {
     commands.filter(|line| line.contains(&name)).collect()
 }
 
-#[test]
-fn verify_passes_and_reports_states_events_kills_and_records() {
-    let dir = tempfile::tempdir().unwrap();
-    let run = dir.path().join("run");
-    let path = run.to_string_lossy().into_owned();
-    let output = verify(&["--format", "json", "--keep", &path]);
-    let report = json(&output);
-    assert_eq!(output.status.code(), Some(0), "{report:#}");
-    assert!(output.stderr.is_empty(), "{}", String::from_utf8_lossy(&output.stderr));
-    let number = |name: &str| report[name].as_u64().unwrap_or_else(|| panic!("{name} in {report:#}"));
-    assert_eq!((report["command"].as_str(), report["ok"].as_bool()), (Some("verify"), Some(true)));
-    assert_eq!((report["accepted"].as_bool(), number("kills")), (Some(true), 2));
-    assert!(number("controller_kills") == 1 && report["controller_failovers_ms"][0].is_u64(), "{report:#}");
-    assert!(number("acknowledged") > 2_000 && number("acknowledged") == number("found"), "{report:#}");
-    assert!(number("events") > 5_000, "{report:#}");
-    for count in ["committed", "aborted", "exactly_once"] {
-        assert!(report["transactions"][count].as_u64() > Some(0), "{report:#}");
-    }
-    let states: u64 =
-        report["check"]["models"].as_array().unwrap().iter().map(|m| m["distinct"].as_u64().unwrap()).sum();
-    assert!(states > 1_000_000, "{states}");
-    let traces = report["traces"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|path| std::fs::read_to_string(path.as_str().unwrap()).unwrap());
-    assert!(traces.filter(|trace| trace.contains("quorum-activate")).count() >= 2, "no other controller took over");
-    assert_eq!(processes_of(dir.path()), Vec::<String>::new());
-
-    // The directory holds evidence, so a second run must not write to it.
-    let again = verify(&["--keep", &path]);
-    assert_eq!(again.status.code(), Some(2));
-    assert!(String::from_utf8_lossy(&again.stderr).contains("contains the data of an earlier run"));
-}
-
-/// Each run of `verify` explores the models again.
-#[cfg(feature = "mutants")]
+/// Each run of `verify` explores the models again. The gate has one as a step of its own.
 mod deep {
     use super::*;
 
+    #[test]
+    fn verify_passes_and_reports_states_events_kills_and_records() {
+        let dir = tempfile::tempdir().unwrap();
+        let run = dir.path().join("run");
+        let path = run.to_string_lossy().into_owned();
+        let output = verify(&["--format", "json", "--keep", &path]);
+        let report = json(&output);
+        assert_eq!(output.status.code(), Some(0), "{report:#}");
+        assert!(output.stderr.is_empty(), "{}", String::from_utf8_lossy(&output.stderr));
+        let number = |name: &str| report[name].as_u64().unwrap_or_else(|| panic!("{name} in {report:#}"));
+        assert_eq!((report["command"].as_str(), report["ok"].as_bool()), (Some("verify"), Some(true)));
+        assert_eq!((report["accepted"].as_bool(), number("kills")), (Some(true), 2));
+        assert!(number("controller_kills") == 1 && report["controller_failovers_ms"][0].is_u64(), "{report:#}");
+        assert!(number("acknowledged") > 2_000 && number("acknowledged") == number("found"), "{report:#}");
+        assert!(number("events") > 5_000, "{report:#}");
+        for count in ["committed", "aborted", "exactly_once"] {
+            assert!(report["transactions"][count].as_u64() > Some(0), "{report:#}");
+        }
+        let states: u64 =
+            report["check"]["models"].as_array().unwrap().iter().map(|m| m["distinct"].as_u64().unwrap()).sum();
+        assert!(states > 1_000_000, "{states}");
+        let traces = report["traces"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|path| std::fs::read_to_string(path.as_str().unwrap()).unwrap());
+        assert!(traces.filter(|trace| trace.contains("quorum-activate")).count() >= 2, "no other controller took over");
+        assert_eq!(processes_of(dir.path()), Vec::<String>::new());
+
+        // The directory holds evidence, so a second run must not write to it.
+        let again = verify(&["--keep", &path]);
+        assert_eq!(again.status.code(), Some(2));
+        assert!(String::from_utf8_lossy(&again.stderr).contains("contains the data of an earlier run"));
+    }
+
+    #[cfg(feature = "mutants")]
     #[test]
     fn verify_finds_a_broken_rule_and_keeps_the_evidence() {
         let output = verify(&["--format", "json", "--mutant", "read.high-watermark"]);

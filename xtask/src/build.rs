@@ -54,14 +54,18 @@ pub(crate) fn forget_own_package() -> Result<(), String> {
     Err(format!("cannot start this program again: {}", again.args(env::args_os().skip(1)).exec()))
 }
 
-/// The compiler's command line, without optimisation if it builds a test program at the usual level. A package with a
-/// higher level keeps it: the model's tests compile the generic search themselves.
+/// The compiler's command line, with one level of optimisation less if it builds a test program. That leaves some to the
+/// model's tests, which compile the generic search themselves.
 fn lowered(line: impl Iterator<Item = OsString>) -> Vec<OsString> {
     let mut line: Vec<OsString> = line.collect();
-    if line.iter().any(|word| word == "--test")
-        && let Some(level) = line.iter_mut().find(|word| *word == "opt-level=1")
-    {
-        *level = "opt-level=0".into();
+    if line.iter().any(|word| word == "--test") {
+        for word in &mut line {
+            match word.to_str() {
+                Some("opt-level=1") => *word = "opt-level=0".into(),
+                Some("opt-level=2") => *word = "opt-level=1".into(),
+                _ => {}
+            }
+        }
     }
     line
 }
@@ -71,10 +75,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_test_programs_at_the_usual_level_lose_their_optimisation() {
+    fn only_test_programs_lose_a_level_of_optimisation() {
         for (line, expected) in [
             ("rustc a.rs -C opt-level=1 --test", "rustc a.rs -C opt-level=0 --test"),
-            ("rustc a.rs -C opt-level=2 --test", "rustc a.rs -C opt-level=2 --test"),
+            ("rustc a.rs -C opt-level=2 --test", "rustc a.rs -C opt-level=1 --test"),
             ("rustc a.rs -C opt-level=1", "rustc a.rs -C opt-level=1"),
         ] {
             assert_eq!(lowered(line.split(' ').map(OsString::from)).join(" ".as_ref()), expected);

@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
+use std::sync::LazyLock;
 
 /// The tool, if it can run here.
 pub struct Dump {
@@ -11,26 +12,9 @@ pub struct Dump {
 impl Dump {
     /// Gets the tool and its dependencies with Maven. Without a JDK or Maven it is skipped, and a message says so.
     pub fn find() -> Dump {
-        let pom = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/kafka-dump/pom.xml");
-        let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join("kafka-dump.classpath");
-        let mut maven = Command::new("mvn");
-        maven.args(["-q", "-B", "-f"]).arg(pom).arg("dependency:build-classpath");
-        maven.arg(format!("-Dmdep.outputFile={}", out.display()));
-        let class_path = match (Command::new("java").arg("-version").output(), maven.output()) {
-            (Ok(java), Ok(maven)) if java.status.success() && maven.status.success() => {
-                Some(std::fs::read_to_string(out).expect("the class path"))
-            }
-            (java, maven) => {
-                let why = |output: std::io::Result<Output>| match output {
-                    Ok(output) => format!("{} {}", output.status, String::from_utf8_lossy(&output.stdout).trim()),
-                    Err(e) => e.to_string(),
-                };
-                println!("NOT CHECKED: Kafka's dump tool cannot run here, so it does not read the files.");
-                println!("  java: {}\n  mvn: {}", why(java), why(maven));
-                None
-            }
-        };
-        Dump { class_path }
+        // Only once: tests that run side by side would write the same file.
+        static CLASS_PATH: LazyLock<Option<String>> = LazyLock::new(class_path);
+        Dump { class_path: CLASS_PATH.clone() }
     }
 
     /// Has the tool read every segment, index and snapshot in these directories.
@@ -64,6 +48,29 @@ impl Dump {
         let good = said.matches("passed sanity check.").count() + said.matches(" is empty.").count();
         assert_eq!(good, indexes.len(), "not every index has passed");
         println!("Kafka's tool has read {} files, {} of them indexes", all.len(), indexes.len());
+    }
+}
+
+fn class_path() -> Option<String> {
+    let pom = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/kafka-dump/pom.xml");
+    let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join("kafka-dump.classpath");
+    let mut maven = Command::new("mvn");
+    maven.args(["-q", "-B", "-f"]).arg(pom).arg("dependency:build-classpath");
+    maven.env("MAVEN_OPTS", format!("-XX:TieredStopAtLevel=1 {}", std::env::var("MAVEN_OPTS").unwrap_or_default()));
+    maven.arg(format!("-Dmdep.outputFile={}", out.display()));
+    match (Command::new("java").arg("-version").output(), maven.output()) {
+        (Ok(java), Ok(maven)) if java.status.success() && maven.status.success() => {
+            Some(std::fs::read_to_string(out).expect("the class path"))
+        }
+        (java, maven) => {
+            let why = |output: std::io::Result<Output>| match output {
+                Ok(output) => format!("{} {}", output.status, String::from_utf8_lossy(&output.stdout).trim()),
+                Err(e) => e.to_string(),
+            };
+            println!("NOT CHECKED: Kafka's dump tool cannot run here, so it does not read the files.");
+            println!("  java: {}\n  mvn: {}", why(java), why(maven));
+            None
+        }
     }
 }
 

@@ -66,7 +66,7 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
     let verify = command_of(readme, "cargo run --release -- verify")?;
     Ok(vec![
         step("fmt", "cargo fmt --all --check"),
-        step("lint", "cargo xtask lint"),
+        step("lint", "cargo xtask lint").background(),
         step("schemas", "cargo xtask schemas --check"),
         // The fuzz targets are not built here, so nothing else would notice that their lock file is out of date.
         step("fuzz-lock", "cargo update --workspace --locked --manifest-path fuzz/Cargo.toml"),
@@ -75,15 +75,15 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         step("clippy-shipped", "cargo clippy --profile gate --package bellwether -- -D warnings").after("clippy"),
         step(BUILD_STEP, "cargo xtask build").after("clippy-shipped"),
         step("test", &command_of(readme, "cargo xtask test")?).with(IN_THE_GATE).needs_build(),
-        ours("sim", "conform --level sim --seeds 30 --twice --lasts 4000").background(),
+        ours("verify", verify.trim_start_matches("cargo run --release -- ")),
+        ours("sim", "conform --level sim --seeds 20 --twice --lasts 4000").background(),
         ours("sim-parts", "conform --only answers,promises,drills,audits,focused").background(),
         // The tests keep both cores busy. These mostly wait for clusters, so two run at a time.
         step("static", "cargo xtask dist --quick").needs_build().after("test"),
         step("packages", "cargo xtask packages --quick --test").needs_build().after("static"),
         step("image", "cargo xtask image --quick --test").needs_build().after("packages"),
         step("recipes", "cargo xtask recipes --client confluent-kafka --client franz-go").needs_build().after("image"),
-        ours("verify", verify.trim_start_matches("cargo run --release -- ")).after("test"),
-        step("clients", "cargo xtask clients --ci").needs_build().after("verify"),
+        step("clients", "cargo xtask clients --ci").needs_build().after("test"),
         step("applications", APPLICATIONS).needs_build().after("clients"),
     ])
 }

@@ -447,38 +447,42 @@ fn random_inputs_reach_every_outcome() {
 }
 
 #[cfg(feature = "mutants")]
-#[test]
-fn each_mutant_of_the_controller_breaks_an_invariant() {
-    use proptest::strategy::ValueTree;
-    for (rule, complaint) in [
-        (Rule::AlterPartitionEpoch, "accepted from other epochs"),
-        (Rule::AlterPartitionLeaderEpoch, "accepted from other epochs"),
-        (Rule::AlterPartitionBrokerEpoch, "accepted an earlier incarnation"),
-        (Rule::AlterPartitionUnfenced, "a fenced broker in"),
-        (Rule::ElectionInSync, "unclean"),
-        (Rule::ElectionNewEpoch, "in one epoch"),
-        (Rule::RegistrationLeavesIsr, "a fenced broker in"),
-        (Rule::FencingLeavesIsr, "a fenced broker in"),
-        (Rule::RegistrationCleanProof, "registers clean"),
-        (Rule::ElrFromIsr, "strangers in the ELR"),
-        (Rule::ElrBelowMinIsr, "beside ISR"),
-        (Rule::ElrUncleanLeaves, "after an unclean stop"),
-        (Rule::ElectionElrWhenIsrEmpty, "unclean"),
-        (Rule::ElectionLastKnownLeader, "unclean"),
-        (Rule::ShutdownLeavesIsr, "a fenced broker in"),
-        (Rule::ReassignmentInSync, "completed too early"),
-        (Rule::ReassignmentNewEpoch, "removed"),
-        (Rule::ElrAssigned, "ELR"),
-        (Rule::ConfigNewPartitionEpoch, "of the old value"),
-        (Rule::ConfigKeepsElr, "cleared"),
-    ] {
-        let mut runner = proptest::test_runner::TestRunner::deterministic();
-        let caught = (0..1000).any(|i| {
-            let inputs = prop::collection::vec(input(), 80).new_tree(&mut runner).unwrap().current();
-            let mut run = Run::new(Rules::without(rule), i % 2 == 0);
-            let verdict = inputs.into_iter().try_for_each(|input| run.step(input));
-            verdict.is_err_and(|why| why.contains(complaint))
-        });
-        assert!(caught, "{rule} was not caught");
+mod deep {
+    use super::*;
+
+    #[test]
+    fn each_mutant_of_the_controller_breaks_an_invariant() {
+        use proptest::strategy::ValueTree;
+        for (rule, complaint) in [
+            (Rule::AlterPartitionEpoch, "accepted from other epochs"),
+            (Rule::AlterPartitionLeaderEpoch, "accepted from other epochs"),
+            (Rule::AlterPartitionBrokerEpoch, "accepted an earlier incarnation"),
+            (Rule::AlterPartitionUnfenced, "a fenced broker in"),
+            (Rule::ElectionInSync, "unclean"),
+            (Rule::ElectionNewEpoch, "in one epoch"),
+            (Rule::RegistrationLeavesIsr, "a fenced broker in"),
+            (Rule::FencingLeavesIsr, "a fenced broker in"),
+            (Rule::RegistrationCleanProof, "registers clean"),
+            (Rule::ElrFromIsr, "strangers in the ELR"),
+            (Rule::ElrBelowMinIsr, "beside ISR"),
+            (Rule::ElrUncleanLeaves, "after an unclean stop"),
+            (Rule::ElectionElrWhenIsrEmpty, "unclean"),
+            (Rule::ElectionLastKnownLeader, "unclean"),
+            (Rule::ShutdownLeavesIsr, "a fenced broker in"),
+            (Rule::ReassignmentInSync, "completed too early"),
+            (Rule::ReassignmentNewEpoch, "removed"),
+            (Rule::ElrAssigned, "ELR"),
+            (Rule::ConfigNewPartitionEpoch, "of the old value"),
+            (Rule::ConfigKeepsElr, "cleared"),
+        ] {
+            let mut runner = proptest::test_runner::TestRunner::deterministic();
+            let caught = (0..1000).any(|i| {
+                let inputs = prop::collection::vec(input(), 80).new_tree(&mut runner).unwrap().current();
+                let mut run = Run::new(Rules::without(rule), i % 2 == 0);
+                let verdict = inputs.into_iter().try_for_each(|input| run.step(input));
+                verdict.is_err_and(|why| why.contains(complaint))
+            });
+            assert!(caught, "{rule} was not caught");
+        }
     }
 }

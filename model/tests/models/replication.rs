@@ -1,7 +1,5 @@
 //! The replication model: promises hold, possible events are witnessed, and every mutant is caught or explained.
 
-mod recorded;
-
 use std::collections::BTreeMap;
 
 use bellwether_model::bound::Scope;
@@ -16,8 +14,9 @@ use bellwether_model::replication::{
 use bellwether_model::rules::Fate;
 use bellwether_trace::{Invariant, Judge, Kind, Rule};
 use proptest::prelude::*;
-use recorded::assert_as_recorded;
 use stateright::Model;
+
+use crate::recorded::assert_as_recorded;
 
 fn request(bound: &[(&str, &str)], mutants: Mutants) -> Request {
     Request {
@@ -37,7 +36,7 @@ fn request(bound: &[(&str, &str)], mutants: Mutants) -> Request {
 fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
     let report = run(&request(&[], Mutants::All), None).unwrap();
     let all = &report.models[0].mutants;
-    assert_as_recorded(include_str!("../runs/replication_mutants.json"), all);
+    assert_as_recorded(include_str!("../../runs/replication_mutants.json"), all);
     let judged = Rule::ALL.iter().filter(|r| r.model() == "replication" && r.judge() == Judge::Model).count();
     assert_eq!(all.len(), judged);
     for m in all {

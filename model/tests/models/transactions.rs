@@ -1,7 +1,5 @@
 //! The model of transactions: promises hold, possible events are witnessed, and every mutant is caught or explained.
 
-mod recorded;
-
 use std::collections::{BTreeMap, HashSet};
 
 use bellwether_model::bound::Scope;
@@ -13,8 +11,9 @@ use bellwether_model::transactions::scopes::{BASE, bounds};
 use bellwether_model::transactions::{Action, Bound, State, Transactions};
 use bellwether_trace::{Invariant, Kind, Rule};
 use proptest::prelude::*;
-use recorded::assert_as_recorded;
 use stateright::{Checker, Model};
+
+use crate::recorded::assert_as_recorded;
 
 fn request(mutants: Mutants) -> Request {
     Request {
@@ -62,7 +61,7 @@ fn the_quick_scope_holds_and_witnesses_every_property() {
 fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
     let report = run(&request(Mutants::All), None).unwrap();
     let all = &report.models[0].mutants;
-    assert_as_recorded(include_str!("../runs/transactions_mutants.json"), all);
+    assert_as_recorded(include_str!("../../runs/transactions_mutants.json"), all);
     assert_eq!(all.len(), Rule::ALL.iter().filter(|r| r.model() == "transactions").count());
     for m in all {
         let fate = planned(m.rule.parse().unwrap()).unwrap().fate;

@@ -10,8 +10,8 @@ use bellwether_model::guarantees::{
 use bellwether_model::replication::bounds::NOTHING;
 use bellwether_model::replication::{Acks, Bound, Noted};
 
-const TABLES: &str = include_str!("../../specs/guarantees.md");
-const WITNESSES: &str = include_str!("../../specs/witnesses.md");
+const TABLES: &str = include_str!("../../../specs/guarantees.md");
+const WITNESSES: &str = include_str!("../../../specs/witnesses.md");
 
 const LIMITS: Limits = Limits { threads: 2, max_memory: u64::MAX, max_time: Duration::MAX };
 
@@ -147,31 +147,6 @@ fn a_table_that_promises_less_than_kafkas_documentation_is_broken() {
     assert!(table.broken(), "one in flight keeps the order");
 }
 
-/// Covers the answers that have a witness here. The rest takes a minute with an optimised build:
-/// `bellwether guarantees --check`.
-#[test]
-fn the_page_matches_the_witnesses_and_words_of_the_model() {
-    let table = table(&failing());
-    assert!(table.rows.len() > 24 && table.ok);
-    for row in &table.rows {
-        let witness = row.witness.as_ref().unwrap();
-        let resent = [&witness.duplicate, &witness.reorder].into_iter().filter(|w| w.is_some());
-        assert_eq!(resent.clone().count(), if row.config.acks == Acks::None { 0 } else { 2 });
-        for w in [&witness.lose, &witness.reread].into_iter().chain(resent) {
-            let w = w.as_ref().unwrap_or_else(|| panic!("a witness of {:?}", row.config));
-            let exchange = w.numbered();
-            assert!(WITNESSES.contains(&exchange), "specs/witnesses.md is stale: {:?}\n{exchange}", row.config);
-        }
-    }
-    // The prose around the table is part of the page.
-    let (now, _) = split(&page(&table));
-    let prose = |page: &str| {
-        let lines = page.lines().filter(|l| !l.starts_with('|'));
-        lines.take_while(|l| *l != "## Consumers of a group").map(str::to_owned).collect::<Vec<_>>()
-    };
-    assert_eq!(prose(TABLES), prose(&format!("{now}\n")), "specs/guarantees.md is stale");
-}
-
 #[test]
 fn exactly_once_needs_kip_890_offsets_in_the_transaction_and_read_committed() {
     let mut rows = transactions::derive(&LIMITS, None);
@@ -194,4 +169,33 @@ fn exactly_once_needs_kip_890_offsets_in_the_transaction_and_read_committed() {
     late.config.transaction_version = 2;
     let report = Report::new(table(&[]), rows);
     assert!(report.broken() && !report.table.ok);
+}
+
+mod deep {
+    use super::*;
+
+    /// Covers the answers that have a witness here. The rest takes a minute with an optimised build:
+    /// `bellwether guarantees --check`.
+    #[test]
+    fn the_page_matches_the_witnesses_and_words_of_the_model() {
+        let table = table(&failing());
+        assert!(table.rows.len() > 24 && table.ok);
+        for row in &table.rows {
+            let witness = row.witness.as_ref().unwrap();
+            let resent = [&witness.duplicate, &witness.reorder].into_iter().filter(|w| w.is_some());
+            assert_eq!(resent.clone().count(), if row.config.acks == Acks::None { 0 } else { 2 });
+            for w in [&witness.lose, &witness.reread].into_iter().chain(resent) {
+                let w = w.as_ref().unwrap_or_else(|| panic!("a witness of {:?}", row.config));
+                let exchange = w.numbered();
+                assert!(WITNESSES.contains(&exchange), "specs/witnesses.md is stale: {:?}\n{exchange}", row.config);
+            }
+        }
+        // The prose around the table is part of the page.
+        let (now, _) = split(&page(&table));
+        let prose = |page: &str| {
+            let lines = page.lines().filter(|l| !l.starts_with('|'));
+            lines.take_while(|l| *l != "## Consumers of a group").map(str::to_owned).collect::<Vec<_>>()
+        };
+        assert_eq!(prose(TABLES), prose(&format!("{now}\n")), "specs/guarantees.md is stale");
+    }
 }

@@ -1,8 +1,6 @@
 //! The model of the controller quorum: promises hold, possible events are witnessed, and every mutant is caught or
 //! explained.
 
-mod recorded;
-
 use std::collections::HashSet;
 
 use bellwether_model::bound::Scope;
@@ -15,8 +13,9 @@ use bellwether_model::quorum::{Action, Bound, Call, Delivery, NAME, Quorum, Stat
 use bellwether_model::rules::Fate;
 use bellwether_trace::{Invariant, Kind, Rule};
 use proptest::prelude::*;
-use recorded::assert_as_recorded;
 use stateright::{Expectation, Model};
+
+use crate::recorded::assert_as_recorded;
 
 /// A bound with all faults that do not end a behaviour, far too large to exhaust.
 const ROUGH: Bound = Bound {
@@ -83,7 +82,7 @@ fn the_quick_scope_holds_takes_every_action_and_witnesses_every_property() {
 fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
     let report = run(&request(Mutants::All), None).unwrap();
     let all = &report.models[0].mutants;
-    assert_as_recorded(include_str!("../runs/quorum_mutants.json"), all);
+    assert_as_recorded(include_str!("../../runs/quorum_mutants.json"), all);
     assert_eq!(all.len(), Rule::ALL.iter().filter(|r| r.model() == NAME).count());
     for m in all {
         match mutant(m.rule.parse().unwrap()).unwrap().fate {

@@ -52,7 +52,7 @@ fn an_outdated_offset_that_is_recorded_late_is_corrected() {
 
 #[test]
 fn the_page_lists_the_rules_that_kafka_lacks() {
-    let page = include_str!("../../specs/kafka.md");
+    let page = include_str!("../../../specs/kafka.md");
     let listed: Vec<&str> = page.lines().filter_map(|line| line.strip_prefix("| [")?.split(']').next()).collect();
     assert_eq!(listed, LACKING.map(Rule::id));
 }

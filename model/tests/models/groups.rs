@@ -1,7 +1,5 @@
 //! The group model: promises hold, possible events are witnessed, and every mutant is caught or explained.
 
-mod recorded;
-
 use std::collections::{BTreeMap, HashSet};
 
 use bellwether_model::bound::Scope;
@@ -15,8 +13,9 @@ use bellwether_model::guarantees::{Fault, Limits, Reading, derive_readings};
 use bellwether_model::rules::Fate;
 use bellwether_trace::{Invariant, Kind, Rule};
 use proptest::prelude::*;
-use recorded::assert_as_recorded;
 use stateright::{Checker, Model};
+
+use crate::recorded::assert_as_recorded;
 
 fn request(mutants: Mutants) -> Request {
     Request {
@@ -37,37 +36,10 @@ fn quick() -> Report {
 }
 
 #[test]
-fn the_quick_scope_holds_and_witnesses_every_property() {
-    let report = quick();
-    let mut seen: BTreeMap<&str, u64> = BTreeMap::new();
-    let mut witnessed = HashSet::new();
-    for m in &report.models {
-        assert!(m.complete && m.deadlock.is_none() && m.model == "groups", "{:?}", m.bound);
-        for p in &m.properties {
-            match p.kind {
-                "sometimes" => {
-                    assert_eq!(p.result, Verdict::Witnessed, "{} in {:?}", p.id, m.bound);
-                    witnessed.insert(p.id);
-                }
-                _ => assert_eq!(p.result, Verdict::Holds, "{} in {:?}: {:#?}", p.id, m.bound, p.steps),
-            }
-        }
-        m.actions.iter().for_each(|(name, n)| *seen.entry(name).or_default() += n);
-    }
-    assert!(report.ok);
-    for name in Action::NAMES {
-        assert!(seen.get(name).is_some_and(|n| *n > 0), "no {name} in the whole scope");
-    }
-    for invariant in Invariant::ALL.iter().filter(|i| i.model() == "groups" && i.kind() == Kind::Sometimes) {
-        assert!(witnessed.contains(invariant.id()), "no bound of the scope is about {invariant}");
-    }
-}
-
-#[test]
 fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
     let report = run(&request(Mutants::All), None).unwrap();
     let all = &report.models[0].mutants;
-    assert_as_recorded(include_str!("../runs/groups_mutants.json"), all);
+    assert_as_recorded(include_str!("../../runs/groups_mutants.json"), all);
     assert_eq!(all.len(), Rule::ALL.iter().filter(|r| r.model() == "groups").count());
     for m in all {
         let fate = planned(m.rule.parse().unwrap()).unwrap().fate;
@@ -225,5 +197,37 @@ proptest! {
                 assert!((p.condition)(&model, state), "{} in {state:?}", p.name);
             }
         });
+    }
+}
+
+/// The gate explores this scope with `verify`.
+mod deep {
+    use super::*;
+
+    #[test]
+    fn the_quick_scope_holds_and_witnesses_every_property() {
+        let report = quick();
+        let mut seen: BTreeMap<&str, u64> = BTreeMap::new();
+        let mut witnessed = HashSet::new();
+        for m in &report.models {
+            assert!(m.complete && m.deadlock.is_none() && m.model == "groups", "{:?}", m.bound);
+            for p in &m.properties {
+                match p.kind {
+                    "sometimes" => {
+                        assert_eq!(p.result, Verdict::Witnessed, "{} in {:?}", p.id, m.bound);
+                        witnessed.insert(p.id);
+                    }
+                    _ => assert_eq!(p.result, Verdict::Holds, "{} in {:?}: {:#?}", p.id, m.bound, p.steps),
+                }
+            }
+            m.actions.iter().for_each(|(name, n)| *seen.entry(name).or_default() += n);
+        }
+        assert!(report.ok);
+        for name in Action::NAMES {
+            assert!(seen.get(name).is_some_and(|n| *n > 0), "no {name} in the whole scope");
+        }
+        for invariant in Invariant::ALL.iter().filter(|i| i.model() == "groups" && i.kind() == Kind::Sometimes) {
+            assert!(witnessed.contains(invariant.id()), "no bound of the scope is about {invariant}");
+        }
     }
 }
