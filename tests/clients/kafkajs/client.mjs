@@ -52,8 +52,11 @@ async function produce(args) {
       // reports success (tulios/kafkajs#1303). Its result does not include them, so they can be sent again.
       let left = messages
       while (left.length > 0) {
+        // If one broker fails while another has not responded yet, `send` also repeats the request to that other one,
+        // with new sequence numbers. So it is idempotent only for one partition at a time.
+        const next = args.idempotence === 'on' ? left.filter(({ partition }) => partition === left[0].partition) : left
         const results = await producer.send({
-          topic: args.topic, acks: -1, compression: COMPRESSION[args.compression], messages: left
+          topic: args.topic, acks: -1, compression: COMPRESSION[args.compression], messages: next
         })
         for (const { partition, baseOffset } of results) told.set(partition, BigInt(baseOffset))
         left = left.filter(({ partition }) => !told.has(partition))
