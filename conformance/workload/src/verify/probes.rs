@@ -18,12 +18,19 @@ pub(super) struct Probes {
     producer: ProducerIndex,
     number: AtomicU64,
     value_bytes: usize,
+    patience: Duration,
 }
 
 impl Probes {
     pub(super) fn new(plan: &Plan, history: &SharedHistory) -> Probes {
         let producer = lock(history).producer(Promise::NONE);
-        Probes { history: history.clone(), producer, number: AtomicU64::new(0), value_bytes: plan.value_bytes }
+        Probes {
+            history: history.clone(),
+            producer,
+            number: AtomicU64::new(0),
+            value_bytes: plan.value_bytes,
+            patience: plan.patience,
+        }
     }
 
     /// Adds records to the history before they are sent.
@@ -50,8 +57,7 @@ impl Probes {
         }
     }
 
-    /// Writes once with acks=all to partition 0, whose leader is alone: it must reject the batch before appending it,
-    /// or never answer.
+    /// Writes once with acks=all to partition 0, whose leader is alone: it must reject the batch before appending it.
     pub(super) async fn check_acks_all_rejected(&self, client: &Client) -> Result<(), String> {
         let config = ProducerConfig { delivery_timeout: Duration::ZERO, ..ProducerConfig::plain(Acks::All) };
         let mut producer = Producer::new(&client.sibling(), config);
@@ -59,7 +65,7 @@ impl Probes {
         let values = vec![padded(format!("knock-{n:06}"), self.value_bytes)];
         self.announce(&values);
         let delivery = producer.send(TOPIC, 0, values).await;
-        match time::timeout(Duration::from_millis(500), delivery.outcome()).await {
+        match time::timeout(self.patience, delivery.outcome()).await {
             Ok(Ok(_)) => Err(format!("acks=all was acknowledged by one replica, with min.insync.replicas={MIN_ISR}")),
             Ok(Err(error)) if error.broker_error() == Some(ResponseError::NotEnoughReplicas) => Ok(()),
             Ok(Err(error)) => {
