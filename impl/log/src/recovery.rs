@@ -104,6 +104,11 @@ pub(crate) fn open(dir: &Path, config: &LogConfig, checkpoints: Checkpoints) -> 
         last.activate().map_err(LogError::io(&last.path))?;
     }
     let recovery_point = if clean { end } else { checkpoints.recovery_point.min(end) };
+    // The next start trusts the segments below the recovery point, so indexes that were rebuilt there must be on disk.
+    let trusted = bases.iter().skip(1).take_while(|next| **next <= recovery_point).count();
+    for segment in scan.segments.iter_mut().take(trusted).filter(|segment| segment.dirty) {
+        segment.flush().map_err(LogError::io(&segment.path))?;
+    }
     let mut files = Files::new(dir, std::mem::take(&mut scan.segments), recovery_point);
     let start = files.start_offset().max(checkpoints.log_start);
     if end < start {
@@ -159,8 +164,12 @@ fn read(
             break;
         }
         let known = if trusted { Segment::trusting(dir, *base).map_err(LogError::io(dir))? } else { None };
-        // If its end cannot be found, read the whole segment.
-        let known = known.and_then(|segment| segment.end().ok().map(|end| (segment, end)));
+        // If its end cannot be found, read the whole segment. Likewise if its time index lacks the last entry: that is
+        // written when the segment is rolled, which may be after the recovery point has reached its end.
+        let known = known.and_then(|segment| {
+            let (end, latest) = segment.tail().ok()?;
+            (latest <= segment.max.timestamp).then_some((segment, end))
+        });
         let (segment, end) = match known.filter(|(segment, end)| segment.aborted_fits(*end)) {
             Some(known) => {
                 scan.transactions = None;
@@ -266,7 +275,7 @@ fn cut_tail(dir: &Path, bases: &[i64], scan: &mut Scan) -> Result<u64, LogError>
         if length > last.size {
             bytes += length - last.size;
             let path = last.path.clone();
-            last.cut(last.size).map_err(LogError::io(&path))?;
+            last.cut(last.size).and_then(|()| last.file().sync_data()).map_err(LogError::io(&path))?;
         }
     }
     // The name of an empty segment would claim that the log ends there.

@@ -12,7 +12,7 @@ use bellwether_wire::BatchHeader;
 use bellwether_wire::batch::HEADER_LEN;
 
 use crate::aborted;
-use crate::index::{Index, OffsetEntry, TimeEntry};
+use crate::index::{Index, OffsetEntry, TimeEntry, time_of};
 use crate::walk::{self, Walk};
 
 /// The file's extension.
@@ -199,21 +199,26 @@ impl Segment {
     /// The offset after the last batch, or the base offset if there is none. An error if the segment does not end with
     /// a whole batch, or the last index entry points to the wrong batch.
     pub fn end(&self) -> io::Result<i64> {
+        self.tail().map(|(end, _)| end)
+    }
+
+    /// [`Self::end`], and the largest timestamp from the last entry of the offset index on.
+    pub fn tail(&self) -> io::Result<(i64, i64)> {
         let last = self.offsets.last();
         let mut walk = Walk::new(self, last.map_or(0, |e| u64::from(e.position)), walk::HEADERS);
         let mut end = self.base_offset;
-        let mut first = true;
+        let (mut first, mut latest) = (true, -1);
         while let Some(batch) = walk.next(false)? {
             let (_, header) = batch.map_err(io::Error::other)?;
             if first && last.is_some_and(|e| e.offset != header.last_offset()) {
                 return Err(io::Error::other("the index points to the wrong batch"));
             }
-            (end, first) = (header.next_offset(), false);
+            (end, first, latest) = (header.next_offset(), false, latest.max(time_of(&header)));
         }
         if first && last.is_some() {
             return Err(io::Error::other("the index points past the end of the log"));
         }
-        Ok(end)
+        Ok((end, latest))
     }
 
     /// The position of the batch that holds `offset`, or of the next one; the end of the segment if there is none.

@@ -49,6 +49,16 @@ fn only_segments_above_the_recovery_point_are_read_in_full() {
 }
 
 #[test]
+fn a_flushed_segment_keeps_its_latest_time_if_power_fails_while_it_is_rolled() {
+    let dir = dir();
+    drop(nine(&dir));
+    // The roll wrote the only entry.
+    fs::write(file(&dir, 6, "timeindex"), []).expect("writes");
+    let (log, _) = open_at(&dir, 8, 0);
+    assert_eq!(log.offset_for_timestamp(1_007).expect("reads").map(|found| found.offset), Some(7));
+}
+
+#[test]
 fn missing_or_damaged_indexes_are_rebuilt() {
     let dir = dir();
     nine(&dir).close().expect("closes");
