@@ -233,7 +233,9 @@ impl Starts {
             return Ok(());
         }
         let first = log.and_then(|log| log.epochs.first()).and_then(|e| Offset::try_from(e.start).ok());
-        let from = first.unwrap_or(start).clamp(start, before);
+        // A replica that began in a gap of a compacted log has never had the epoch at its start.
+        let latest_from = if self.anew.contains(&start) { Offset::MAX } else { before };
+        let from = first.unwrap_or(start).clamp(start, latest_from);
         let latest = state.controller().leader_epoch;
         if let Some(b) = state.brokers.get_mut(usize::from(broker)) {
             b.log = std::mem::take(&mut b.log).recovered_at(from);
@@ -247,12 +249,15 @@ impl Starts {
         Ok(())
     }
 
-    /// A follower takes over its leader's high watermark, but never one below its own log start.
-    pub fn fetched(&self, state: &mut State<EpochRuns>, follower: BrokerId) {
-        let start = self.of(follower);
-        if let Some(b) = state.brokers.get_mut(usize::from(follower)) {
-            b.high_watermark = b.high_watermark.max(start);
+    /// A follower takes over its leader's high watermark, but never one below its own log start. A log that is
+    /// truncated below its start, after an unclean election, begins anew at its end.
+    pub fn fetched(&mut self, state: &mut State<EpochRuns>, follower: BrokerId) {
+        let Some(b) = state.brokers.get_mut(usize::from(follower)) else { return };
+        if b.log.end() < self.of(follower) {
+            self.anew.insert(b.log.end());
+            self.set(follower, b.log.end());
         }
+        b.high_watermark = b.high_watermark.max(self.of(follower));
     }
 
     /// Adds the log starts to an event from the model, which does not know them.
