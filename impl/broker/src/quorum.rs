@@ -103,8 +103,12 @@ impl QuorumNode {
         let outcome = self.settle(state, fx).map(|done| (done, self.announce(state)));
         match outcome {
             Ok((done, calls)) => {
-                self.runtime
-                    .assert_invariants(|| state.machine.broken_invariant().or(state.folder.log.broken_invariant()));
+                self.runtime.assert_invariants(|| {
+                    let (machine, log) = (&state.machine, &state.folder.log);
+                    let agree = machine.log().end().offset == log.end_offset();
+                    let differ = (!agree).then_some("the quorum and its log end at the same offset");
+                    machine.broken_invariant().or(log.broken_invariant(None)).or(differ)
+                });
                 drop(locked);
                 calls.into_iter().for_each(|call| self.runtime.spawn(self.clone().send(call)));
                 done.then_some(result)

@@ -7,6 +7,7 @@ mod effects;
 mod flush;
 mod followers;
 mod following;
+mod invariants;
 mod logs;
 mod memory;
 mod outbox;
@@ -43,7 +44,7 @@ use effects::Offline;
 use flush::Flush;
 use followers::WaitingFetches;
 pub(crate) use followers::{Due, FollowerFetch, Watch};
-use memory::Claim;
+use memory::{Claim, Claims};
 pub(crate) use outbox::{Inboxes, IsrRequest, Outbox, Outgoing};
 pub(crate) use replicas::Replicas;
 pub(crate) use settings::TopicSettings;
@@ -63,6 +64,7 @@ pub(crate) struct Replica {
     pub(crate) topic: Arc<str>,
     runtime: Arc<Runtime>,
     outbox: Arc<Outbox>,
+    claims: Arc<Claims>,
     settings: Mutex<Arc<TopicSettings>>,
     /// The log is being cleaned.
     cleaning: AtomicBool,
@@ -164,7 +166,8 @@ impl Replica {
         };
         let (settings, cleaning, cuts, inner) =
             (Mutex::new(settings), AtomicBool::new(false), AtomicU64::new(0), Mutex::new(inner));
-        Arc::new(Replica { tp, topic, runtime, outbox, settings, cleaning, cuts, inner })
+        let claims = bellwether_env::memory::shared();
+        Arc::new(Replica { tp, topic, runtime, outbox, claims, settings, cleaning, cuts, inner })
     }
 
     /// The recovered state, for the `start` event.

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use bellwether_wire::{FetchPartition, FetchReply, ResponseError};
 
 use crate::Millis;
+use crate::invariants::{CHECKED, first_broken};
 
 /// A session that has been idle for this long makes room for any other. One that was created this long ago makes room
 /// for a larger one (`FetchSessionCacheShard.MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS`).
@@ -285,6 +286,23 @@ impl FetchSessions {
             });
         }
         reply.topics.retain(|topic| !topic.partitions.is_empty());
+    }
+
+    /// An invariant that does not hold, if there is one. It is checked only while there are few sessions.
+    #[doc(hidden)]
+    pub fn broken_invariant(&self) -> Option<&'static str> {
+        let sessions = || Some(self.sessions.values()).filter(|all| all.len() <= CHECKED);
+        first_broken([
+            (self.sessions.len() <= self.slots, "each fetch session has a slot"),
+            (
+                sessions().is_none_or(|all| all.map(|session| session.queue.len()).sum::<usize>() == self.partitions),
+                "the partitions of all fetch sessions are counted",
+            ),
+            (
+                sessions().is_none_or(|mut all| all.all(|session| session.queue.len() == session.places.len())),
+                "each partition of a fetch session has one place",
+            ),
+        ])
     }
 
     /// Ends the session with this id, if there is one.

@@ -5,5 +5,5 @@ pub(crate) fn first_broken<const N: usize>(invariants: [(bool, &'static str); N]
     invariants.into_iter().find(|(holds, _)| !holds).map(|(_, sentence)| sentence)
 }
 
-/// A coordinator checks only this many groups or ids, so that a step takes no longer when it has many.
+/// A machine checks only this many groups, ids or requests, so that a step takes no longer when it has many.
 pub(crate) const CHECKED: usize = 16;

@@ -1,13 +1,15 @@
 //! How much memory this process may use, and how much of it logs hold.
 //!
-//! There is one count for the whole process, because all of its nodes share its memory. A simulation counts nothing and
-//! has no limits, so that its runs depend neither on the machine nor on each other.
+//! There is one count for the whole process, because all of its nodes share its memory. A simulation has a count of its
+//! own and no capacity, so that its runs depend neither on the machine nor on each other.
 
 mod cgroup;
 
-use std::sync::OnceLock;
+use std::any::Any;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, OnceLock};
 
+use parking_lot::Mutex;
 use rustix::process::{Resource, getrlimit};
 
 use crate::hosted::with_life;
@@ -52,23 +54,63 @@ pub fn holds_files() -> bool {
 
 /// The bytes that all logs and disks in this process's memory hold.
 pub fn held() -> u64 {
-    HELD.load(Ordering::Relaxed)
+    World::with(|world| world.held.load(Ordering::Relaxed)).unwrap_or_else(|| HELD.load(Ordering::Relaxed))
+}
+
+/// At most one value of each type.
+#[derive(Default, Debug)]
+pub(crate) struct Shared(Mutex<Vec<Arc<dyn Any + Send + Sync>>>);
+
+impl Shared {
+    fn get<T: Any + Default + Send + Sync>(&self) -> Arc<T> {
+        let mut values = self.0.lock();
+        values.iter().find_map(|value| value.clone().downcast().ok()).unwrap_or_else(|| {
+            let value = Arc::<T>::default();
+            values.push(value.clone());
+            value
+        })
+    }
+}
+
+/// The value of this type that all nodes of this process share, or all nodes of this simulation.
+#[doc(hidden)]
+pub fn shared<T: Any + Default + Send + Sync>() -> Arc<T> {
+    static SHARED: Shared = Shared(Mutex::new(Vec::new()));
+    World::with(|world| world.shared.get()).unwrap_or_else(|| SHARED.get())
 }
 
 /// Bytes that count towards [`held`], until this is dropped.
 #[derive(Debug)]
 pub struct Held {
     bytes: u64,
-    is_counted: bool,
+    count: Count,
+}
+
+#[derive(Debug)]
+enum Count {
+    Process,
+    Simulation(Arc<AtomicU64>),
+    None,
 }
 
 impl Default for Held {
     fn default() -> Held {
-        Held { bytes: 0, is_counted: !World::is_here() }
+        Held { bytes: 0, count: World::with(|world| Count::Simulation(world.held.clone())).unwrap_or(Count::Process) }
     }
 }
 
 impl Held {
+    /// For the bytes of a disk. A simulated one stands for a real one, so its bytes do not count.
+    pub(crate) fn of_disk() -> Held {
+        Held { bytes: 0, count: if World::is_here() { Count::None } else { Count::Process } }
+    }
+
+    /// The bytes that it counts.
+    #[doc(hidden)]
+    pub fn bytes(&self) -> u64 {
+        self.bytes
+    }
+
     /// Counts this many more bytes.
     pub fn add(&mut self, bytes: u64) {
         self.set(self.bytes + bytes);
@@ -76,9 +118,14 @@ impl Held {
 
     /// Counts this many bytes instead.
     pub fn set(&mut self, bytes: u64) {
-        if self.is_counted && bytes != self.bytes {
+        let count = match &self.count {
+            Count::Process => Some(&HELD),
+            Count::Simulation(count) => Some(&**count),
+            Count::None => None,
+        };
+        if let Some(count) = count.filter(|_| bytes != self.bytes) {
             // Atomic addition wraps around, so this also subtracts.
-            HELD.fetch_add(bytes.wrapping_sub(self.bytes), Ordering::Relaxed);
+            count.fetch_add(bytes.wrapping_sub(self.bytes), Ordering::Relaxed);
         }
         self.bytes = bytes;
     }

@@ -36,7 +36,7 @@ pub(crate) struct Files {
     segments: Vec<Segment>,
     /// Producer state at the end of the log. The core has it too, but is ahead of the log within a step, and a snapshot
     /// must match its offset.
-    producers: ProducerStates,
+    pub producers: ProducerStates,
     /// Everything below this offset is on disk.
     recovery_point: i64,
     /// How many files were created or deleted, and how many when the directory was last flushed.

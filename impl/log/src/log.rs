@@ -1,5 +1,7 @@
 //! The log of one partition: whole batches in offset order, in memory or in files.
 
+mod invariants;
+
 use std::cell::Cell;
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -202,26 +204,6 @@ impl Log {
         };
         segments.reverse();
         segments
-    }
-
-    /// An invariant that does not hold, if there is one. It looks only at the newest segments.
-    #[doc(hidden)]
-    pub fn broken_invariant(&self) -> Option<&'static str> {
-        let newest: Vec<Extent> = match &self.storage {
-            Storage::Memory(memory) => memory.extents().rev().take(4).collect(),
-            Storage::Files(files) => files.extents().rev().take(4).collect(),
-        };
-        let invariants = [
-            (0 <= self.start && self.start <= self.end, "a log starts at or before its end"),
-            (self.recovery_point() <= self.end, "no more is flushed than was written"),
-            (newest.first().is_none_or(|active| active.base_offset <= self.end), "no segment begins beyond the log"),
-            (newest.is_sorted_by(|later, earlier| later.base_offset > earlier.base_offset), "segments are in order"),
-            (
-                newest.first().is_none_or(|active| active.max.offset <= self.end),
-                "the latest time belongs to a record of the log",
-            ),
-        ];
-        invariants.into_iter().find(|(holds, _)| !holds).map(|(_, sentence)| sentence)
     }
 
     fn active(&self) -> Option<Extent> {

@@ -1,5 +1,7 @@
 //! A log in memory: each batch as the stamp that the log gave it, and the rest as a slice of the frame that it came in.
 
+mod invariants;
+
 use std::io::Read;
 use std::ops::Range;
 

@@ -96,6 +96,7 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
         let session = sessions.open(now, request, fresh)?;
         let name = |id| api.metadata.image.read().topic(TopicId(id)).map(|topic| topic.name.as_str().into());
         sessions.learn_names(session.id, name);
+        api.runtime.assert_invariants(|| sessions.broken_invariant());
         Ok(session)
     });
     let mut session = match opened {

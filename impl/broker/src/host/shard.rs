@@ -350,7 +350,9 @@ where
                 }
             }
         }
-        self.runtime.assert_invariants(|| machine.broken_invariant());
+        if done != Err(ResponseError::KafkaStorageError) {
+            self.runtime.assert_invariants(|| machine.broken_invariant(waiting.len()));
+        }
         let after = machine.next_timer();
         if after.is_some_and(|after| before.is_none_or(|before| after < before)) {
             self.sooner.notify_one();

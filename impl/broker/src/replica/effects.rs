@@ -155,10 +155,7 @@ impl Replica {
         if outcome.is_err() {
             self.go_offline(inner);
         } else if inner.closed.is_none() && !inner.partition.is_removed() {
-            let Inner { partition, log, .. } = inner;
-            let agree = (partition.log_start(), partition.log_end()) == (log.start_offset(), log.end_offset());
-            let differ = (!agree).then_some("a replica and its log start and end at the same offsets");
-            self.runtime.assert_invariants(|| partition.broken_invariant().or(log.broken_invariant()).or(differ));
+            self.runtime.assert_invariants(|| inner.broken_invariant(input));
         }
         outcome
     }

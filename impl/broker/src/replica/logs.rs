@@ -37,8 +37,8 @@ impl Replica {
             return;
         }
         inner.partition.expire_producers(before, &mut inner.fx);
-        let _ = self.carry_out(inner, &[]);
         inner.log.expire_producers(before);
+        let _ = self.carry_out(inner, &[]);
     }
 
     /// Deletes segments that exceed the retention time at `now` (ms since 1970) or the retention size.
@@ -63,7 +63,7 @@ impl Replica {
     /// Moves the start of the log forward. In memory, records that are deleted from the active segment must not stay
     /// until it is full.
     pub(super) fn advance_start(&self, log: &mut Log, to: i64) -> Result<bool, LogError> {
-        if self.settings().memory.is_some_and(|limit| limit.ends_segment(log, to))
+        if self.settings().memory.is_some_and(|limit| limit.ends_segment(&self.claims, log, to))
             && let Err(error) = log.roll()
         {
             tracing::warn!(tp = %self.tp, %error, "cannot roll the active segment, so deleted records stay in memory");

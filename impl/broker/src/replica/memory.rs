@@ -5,6 +5,7 @@
 //! partition, and the limit applies both to these claims and to what the logs really hold.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
 use bellwether_core::Partition;
@@ -26,29 +27,33 @@ const LARGE_SEGMENT: u64 = 1 << 20;
 /// A growing claim is published in steps of this size, because all nodes share the lock.
 const STEP: u64 = 64 << 10;
 
-/// The claim of each partition, and the node that made it. A deposed leader that has not noticed yet must not count twice.
-static CLAIMS: Mutex<BTreeMap<TopicPartition, (NodeId, u64)>> = Mutex::new(BTreeMap::new());
-/// The sum of the claims.
-static CLAIMED: AtomicU64 = AtomicU64::new(0);
-/// The log has said that the limit is reached.
-static WARNED: AtomicBool = AtomicBool::new(false);
+/// The claims of all nodes that share a memory.
+#[derive(Default)]
+pub(super) struct Claims {
+    /// Each with the node that made it. A deposed leader that has not noticed yet must not count twice.
+    by_partition: Mutex<BTreeMap<TopicPartition, (NodeId, u64)>>,
+    sum: AtomicU64,
+    /// The log has said that the limit is reached.
+    warned: AtomicBool,
+}
 
 /// How many bytes the logs in this process's memory may take.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct MemoryLimit(u64);
 
-fn used() -> u64 {
-    memory::held().max(CLAIMED.load(Ordering::Relaxed))
+impl Claims {
+    fn used(&self) -> u64 {
+        memory::held().max(self.sum.load(Ordering::Relaxed))
+    }
 }
 
 impl MemoryLimit {
-    /// `None` if this node's logs are on a real disk or in a simulation.
+    /// `None` if this node's logs are on a real disk, or in a simulation that sets no limit.
     pub(super) fn of(config: &Config) -> Option<MemoryLimit> {
         if config.log_dir.is_some() && !memory::holds_files() {
             return None;
         }
-        let capacity = memory::capacity()?;
-        Some(config.text(CONFIG).parse().map_or_else(|_| MemoryLimit::within(capacity), MemoryLimit))
+        config.text(CONFIG).parse().ok().map(MemoryLimit).or_else(|| memory::capacity().map(MemoryLimit::within))
     }
 
     /// Leaves room for requests, answers and the cleaner. Threads and the allocator reserve much more address space than
@@ -64,17 +69,17 @@ impl MemoryLimit {
     }
 
     /// Whether to end the active segment before the log start moves to `start`, so that deleted records can be freed.
-    pub(super) fn ends_segment(self, log: &Log, start: i64) -> bool {
+    pub(super) fn ends_segment(self, claims: &Claims, log: &Log, start: i64) -> bool {
         // What is in use says little to the last replica of a partition: the others have just freed their copies.
-        let is_worth_it = |size| size >= LARGE_SEGMENT.min(self.0 / 64) || used() >= self.0 / 2;
+        let is_worth_it = |size| size >= LARGE_SEGMENT.min(self.0 / 64) || claims.used() >= self.0 / 2;
         log.segments().last().is_some_and(|active| active.base_offset < start && is_worth_it(active.size))
     }
 
-    fn is_reached(self) -> bool {
-        let used = used();
+    fn is_reached(self, claims: &Claims) -> bool {
+        let used = claims.used();
         // Memory that hovers at the limit must not fill the log.
-        if used < self.0 / 2 && WARNED.load(Ordering::Relaxed) {
-            WARNED.store(false, Ordering::Relaxed);
+        if used < self.0 / 2 && claims.warned.load(Ordering::Relaxed) {
+            claims.warned.store(false, Ordering::Relaxed);
         }
         used >= self.0
     }
@@ -84,7 +89,7 @@ impl Replica {
     /// Refuses a producer's batch while the limit is reached. Clients retry KAFKA_STORAGE_ERROR until their delivery
     /// timeout, but report POLICY_VIOLATION immediately.
     pub(crate) fn check_memory(&self, limit: Option<MemoryLimit>, batch: Batch) -> Result<Batch, NotAdmitted> {
-        let Some(MemoryLimit(bytes)) = limit.filter(|limit| limit.is_reached()) else { return Ok(batch) };
+        let Some(MemoryLimit(bytes)) = limit.filter(|limit| limit.is_reached(&self.claims)) else { return Ok(batch) };
         // A retry of a batch that is in the log must not be told that it has failed.
         if matches!(self.lock().partition.producers().check(&batch.header), ProducerCheck::Duplicate { .. }) {
             return Ok(batch);
@@ -93,7 +98,7 @@ impl Replica {
             "the broker keeps records in memory, and has reached its limit of {bytes} bytes: delete topics or records, \
              raise {CONFIG}, or use a data directory (--data-dir)"
         );
-        if !WARNED.swap(true, Ordering::Relaxed) {
+        if !self.claims.warned.swap(true, Ordering::Relaxed) {
             tracing::warn!("producers get POLICY_VIOLATION: {message}");
         }
         Err(NotAdmitted { message, ..plain(ResponseError::PolicyViolation) })
@@ -102,6 +107,7 @@ impl Replica {
 
 /// The memory that a replica claims for its partition while it leads.
 pub(super) struct Claim {
+    claims: Arc<Claims>,
     tp: TopicPartition,
     node: NodeId,
     /// The number of replicas if this one leads, or else 0.
@@ -115,7 +121,7 @@ pub(super) struct Claim {
 
 impl Claim {
     pub(super) fn new(tp: TopicPartition, node: NodeId) -> Claim {
-        Claim { tp, node, copies: 0, start: 0, end: 0, size: 0, published: 0 }
+        Claim { claims: memory::shared(), tp, node, copies: 0, start: 0, end: 0, size: 0, published: 0 }
     }
 
     /// Follows a step of the partition, whose input had these batches.
@@ -133,6 +139,13 @@ impl Claim {
         }
     }
 
+    /// Whether it has followed all changes of this replica.
+    pub(super) fn keeps_invariant(&self, partition: &Partition, log: &Log) -> bool {
+        let bytes = if partition.is_leader() { log.size() * partition.replicas().len() as u64 } else { 0 };
+        (self.start, self.end) == (log.start_offset(), log.end_offset())
+            && (self.published..self.published + STEP).contains(&bytes)
+    }
+
     /// Measures the log anew, after another change than an append.
     pub(super) fn recount(&mut self, log: &Log) {
         (self.start, self.end, self.size) = (log.start_offset(), log.end_offset(), log.size());
@@ -143,14 +156,14 @@ impl Claim {
         if std::mem::replace(&mut self.published, bytes) == bytes {
             return;
         }
-        let claims = &mut *CLAIMS.lock();
+        let claims = &mut *self.claims.by_partition.lock();
         let before = match claims.get(&self.tp) {
             _ if bytes > 0 => claims.insert(self.tp, (self.node, bytes)),
             Some((node, _)) if *node == self.node => claims.remove(&self.tp),
             _ => None,
         };
         // Atomic addition wraps around, so this also subtracts.
-        CLAIMED.fetch_add(bytes.wrapping_sub(before.map_or(0, |(_, bytes)| bytes)), Ordering::Relaxed);
+        self.claims.sum.fetch_add(bytes.wrapping_sub(before.map_or(0, |(_, bytes)| bytes)), Ordering::Relaxed);
     }
 }
 
@@ -191,7 +204,7 @@ mod tests {
     #[test]
     fn two_leaders_of_a_partition_have_one_claim() {
         let tp = TopicPartition { topic: TopicId(u128::MAX - 7), partition: 0 };
-        let claimed = || CLAIMS.lock().get(&tp).copied();
+        let claimed = || memory::shared::<Claims>().by_partition.lock().get(&tp).copied();
         let [mut old, mut new] = [1, 2].map(|node| Claim::new(tp, node));
         old.publish(300);
         new.publish(330);

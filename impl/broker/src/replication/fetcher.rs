@@ -79,6 +79,7 @@ impl Fetchers {
             fetcher
         });
         fetcher.schedule.lock().insert(tp, replica);
+        self.metadata.runtime.assert_invariants(|| fetcher.schedule.lock().broken_invariant());
         self.changed.insert(leader);
     }
 

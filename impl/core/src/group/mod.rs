@@ -506,8 +506,8 @@ impl Machine for GroupCoordinator {
         self.high_watermark(at, high_watermark, fx);
     }
 
-    fn broken_invariant(&self) -> Option<&'static str> {
-        self.groups.values().take(crate::invariants::CHECKED).filter(|_| self.loaded).find_map(Group::broken_invariant)
+    fn broken_invariant(&self, unanswered: usize) -> Option<&'static str> {
+        invariants::first(self, unanswered).filter(|_| self.loaded)
     }
 
     fn next_timer(&self) -> Option<Millis> {

@@ -20,6 +20,7 @@ use super::messages::{Caller, GroupEffect, GroupResponse, Moment};
 use super::timers::Timer;
 use super::trace::{refusal, topic_partition};
 use super::{Group, GroupCoordinator, Then, millis};
+use crate::invariants::CHECKED;
 use crate::{Rules, Token};
 
 /// The first version of OffsetCommit and OffsetFetch for members of the newer protocol (KIP-848).
@@ -46,6 +47,15 @@ impl Offsets {
             Some(value) => _ = self.0.entry(group).or_default().entry(topic).or_default().insert(partition, value),
             None => self.remove(&group, &topic, partition),
         }
+    }
+
+    /// Whether the first offsets belong to groups that exist, and nothing is kept for a group or topic without any.
+    pub(super) fn keeps_invariant(&self, exists: impl Fn(&String) -> bool) -> bool {
+        self.0.iter().take(CHECKED).all(|(group, topics)| {
+            exists(group)
+                && !topics.is_empty()
+                && topics.values().take(CHECKED).all(|partitions| !partitions.is_empty())
+        })
     }
 
     /// A copy of one group's offsets.

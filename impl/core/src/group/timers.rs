@@ -77,6 +77,14 @@ impl Timers {
         }
     }
 
+    pub(super) fn has(&self, timer: &Timer) -> bool {
+        self.set.contains_key(timer)
+    }
+
+    pub(super) fn keeps_invariant(&self) -> bool {
+        self.set.len() == self.order.len()
+    }
+
     pub(super) fn next(&self) -> Option<Millis> {
         self.order.first().map(|(when, _)| *when)
     }

@@ -10,6 +10,7 @@ use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
 
 use super::{Caller, GroupCoordinator, GroupEffect, GroupRequest, Moment, Then};
 use crate::Token;
+use crate::invariants::CHECKED;
 
 /// Group, topic and partition.
 type Key = (String, String, i32);
@@ -45,6 +46,15 @@ impl PendingOffsets {
     pub(super) fn of<'a>(&'a self, group: &'a str) -> impl Iterator<Item = (&'a str, i32)> {
         let from = self.key(group, "", i32::MIN).into_iter().flat_map(|first| self.by_key.range(first..));
         from.take_while(move |(key, _)| key.0 == group).map(|(key, _)| (key.1.as_str(), key.2))
+    }
+
+    /// Whether the marker of its producer will find each of the first offsets.
+    pub(super) fn keeps_invariant(&self) -> bool {
+        self.by_key.iter().take(CHECKED).all(|(key, all)| {
+            let is_listed = |one: &Pending| self.by_producer.get(&one.producer).is_some_and(|keys| keys.contains(key));
+            let is_only = |one: &Pending| all.iter().filter(|other| other.producer == one.producer).count() == 1;
+            !all.is_empty() && all.iter().take(CHECKED).all(|one| is_listed(one) && is_only(one))
+        })
     }
 
     fn put(&mut self, producer: i64, key: Key, value: OffsetValue) {

@@ -42,6 +42,12 @@ struct Replaced {
 }
 
 impl Uncommitted {
+    /// Whether it has forgotten what the records below this offset have replaced.
+    pub(super) fn keeps_invariant(&self, committed: i64) -> bool {
+        let ends = [self.replaced.front().map(|first| first.end), self.members.front().map(|first| first.end)];
+        ends.into_iter().flatten().all(|end| end > committed)
+    }
+
     /// Everything below `high_watermark` is committed.
     pub(super) fn commit(&mut self, high_watermark: i64) {
         let committed = self.replaced.partition_point(|replaced| replaced.end <= high_watermark);

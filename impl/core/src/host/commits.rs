@@ -117,6 +117,11 @@ impl<R, T> Commits<R, T> {
         self.waiting.front().is_some_and(is_due).then(|| self.waiting.pop_front()).flatten()
     }
 
+    /// The continuations that wait for their commit.
+    pub(crate) fn waiting(&self) -> impl ExactSizeIterator<Item = &T> {
+        self.waiting.iter().map(|waiting| &waiting.then)
+    }
+
     /// All waiting continuations.
     pub fn give_up(self) -> impl Iterator<Item = T> {
         let appending = self.appending.into_iter().flat_map(|(_, then)| then);

@@ -88,7 +88,9 @@ pub trait Machine: Sized {
     fn high_watermark(&mut self, at: &Moment<'_>, high_watermark: i64, fx: &mut Vec<HostEffect<Self::Response>>);
 
     /// An invariant of its state that does not hold, if there is one. Tests and simulations ask after each step.
-    fn broken_invariant(&self) -> Option<&'static str> {
+    /// `unanswered` is the number of requests that it has not answered.
+    #[doc(hidden)]
+    fn broken_invariant(&self, _unanswered: usize) -> Option<&'static str> {
         None
     }
 

@@ -1,7 +1,7 @@
 //! What is true of a replica between any two steps.
 
-use super::Partition;
-use crate::invariants::first_broken;
+use super::{FetchIn, Partition};
+use crate::invariants::{CHECKED, first_broken};
 
 impl Partition {
     /// An invariant that does not hold, if there is one.
@@ -10,6 +10,7 @@ impl Partition {
         let Partition { log_start, high_watermark, log_end, .. } = *self;
         let (epochs, leading) = (self.epochs.entries(), self.leading.as_ref());
         let followers = self.replicas.iter().filter(|id| **id != self.node);
+        let is_only = |one: &FetchIn| self.parked.iter().filter(|other| other.follower == one.follower).count() == 1;
         first_broken([
             (0 <= log_start && log_start <= high_watermark, "the log starts at or below the high watermark"),
             (high_watermark <= log_end, "the high watermark is within the log"),
@@ -22,6 +23,15 @@ impl Partition {
                 self.producers.first_open_offset().is_none_or(|first| first < log_end),
                 "an open transaction has a record",
             ),
+            (epochs.first().is_none_or(|(_, start)| *start >= log_start), "no leader epoch starts before the log"),
+            (leading.is_none() || self.epochs.latest() == Some(self.leader_epoch), "a leader's epoch has begun"),
+            (self.ending.back().is_none_or(|last| last.marker_offset < log_end), "a transaction ends within the log"),
+            (self.leader != Some(self.node) || leading.is_some(), "a replica that is elected leads"),
+            (leading.is_some() || self.pending.is_none(), "only a leader proposes an ISR"),
+            (leading.is_some() || self.guards.is_empty(), "only a leader asks about transactions"),
+            (self.parked.iter().all(is_only), "a follower has one fetch"),
+            (self.waiting.front().is_none_or(|first| first.end > high_watermark), "no producer waits needlessly"),
+            (self.waiting.iter().take(CHECKED).is_sorted_by_key(|waiting| waiting.end), "producers wait in order"),
             (self.isr.is_sorted_by(|one, next| one < next), "the ISR is ascending"),
             (leading.is_none() || self.leader == Some(self.node), "only the leader has a leader's state"),
             (leading.is_none_or(|leading| leading.epoch_start <= log_end), "a leader's log does not shrink"),

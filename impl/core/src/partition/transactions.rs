@@ -87,6 +87,10 @@ impl Guards {
         self.open.get(&batch.producer_id).is_some_and(|guard| batch.base_sequence > guard.first.1)
     }
 
+    pub(super) fn is_empty(&self) -> bool {
+        self.open.is_empty()
+    }
+
     /// Drops the questions of requests that were refused and never repeated.
     pub(super) fn expire(&mut self, before: i64) {
         self.open.retain(|_, guard| guard.asked_ms > before);

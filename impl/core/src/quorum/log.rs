@@ -103,6 +103,14 @@ impl QuorumLog {
         self.ends.iter().rfind(|end| end.epoch <= epoch).copied()
     }
 
+    /// Whether the latest epochs and changes of the voters rise, and lie within the log.
+    pub(super) fn keeps_invariant(&self) -> bool {
+        let (ends, changes) = (self.ends.iter().rev().take(4), self.changes.iter().rev().take(4));
+        ends.is_sorted_by(|later, earlier| later.epoch > earlier.epoch && later.offset > earlier.offset)
+            && changes.is_sorted_by(|later, earlier| later.0 > earlier.0)
+            && self.last_change() <= self.end().offset
+    }
+
     pub(super) fn extend(&mut self, end: LogEnd, voters: Option<Voters>) {
         self.ends.pop_if(|last| last.epoch == end.epoch);
         self.ends.push(end);

@@ -244,8 +244,8 @@ impl Machine for TransactionCoordinator {
         }
     }
 
-    fn broken_invariant(&self) -> Option<&'static str> {
-        invariants::first(self)
+    fn broken_invariant(&self, unanswered: usize) -> Option<&'static str> {
+        invariants::first(self, unanswered).filter(|_| self.stage == Stage::Active)
     }
 
     fn next_timer(&self) -> Option<Millis> {

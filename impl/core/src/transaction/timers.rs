@@ -34,6 +34,14 @@ impl Timers {
         self.queue.insert((at, id));
     }
 
+    pub fn has(&self, id: &str) -> bool {
+        self.queued.contains_key(id)
+    }
+
+    pub fn keeps_invariant(&self) -> bool {
+        self.queue.len() == self.queued.len()
+    }
+
     pub fn next(&self) -> Millis {
         self.queue.first().map_or(Millis::MAX, |(at, _)| *at).min(self.timeouts).min(self.expirations)
     }

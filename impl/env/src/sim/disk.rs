@@ -90,6 +90,12 @@ impl World {
         self.disks.lock().entry(host).or_default().clone()
     }
 
+    /// Whether a file has writes that a power cut could lose.
+    #[doc(hidden)]
+    pub fn is_unsynced(&self, host: HostId, path: &Path) -> bool {
+        matches!(self.disk(host).0.lock().find(path), Ok(Node::File(file)) if file.lock().last_change() > 0)
+    }
+
     /// Closes the open files of a process that has ended.
     pub(super) fn close_files(&self, process: Process) {
         self.disk(process.host).0.lock().ended = process.life;

@@ -14,6 +14,7 @@ use std::collections::BTreeMap;
 use std::future::{Future, poll_fn};
 use std::pin::pin;
 use std::sync::Arc;
+use std::sync::atomic::AtomicU64;
 use std::task::Poll;
 use std::time::Duration;
 
@@ -48,6 +49,8 @@ pub struct World {
     network: Mutex<Network>,
     disks: Mutex<BTreeMap<HostId, Arc<disk::Disk>>>,
     tasks: Tasks,
+    pub(crate) held: Arc<AtomicU64>,
+    pub(crate) shared: crate::memory::Shared,
 }
 
 /// What happened in a world, for reports.
@@ -78,6 +81,8 @@ impl World {
                 network: Mutex::new(Network::new(latency)),
                 disks: Mutex::default(),
                 tasks,
+                held: Arc::default(),
+                shared: Default::default(),
             });
             WORLD.set(Some(world.clone()));
             let ended = {

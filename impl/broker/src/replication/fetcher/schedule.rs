@@ -119,6 +119,14 @@ impl<R: Clone> Schedule<R> {
         self.queue.insert((entry.state, tp));
     }
 
+    /// An invariant that does not hold, if there is one. It is checked only while there are few partitions.
+    pub(super) fn broken_invariant(&self) -> Option<&'static str> {
+        let unsent = || self.partitions.iter().filter(|(_, entry)| entry.state != State::Sent);
+        let is_queued = || unsent().map(|(tp, entry)| (entry.state, *tp)).collect::<BTreeSet<_>>() == self.queue;
+        (self.partitions.len() <= 16 && !is_queued())
+            .then_some("a fetcher queues exactly the partitions that it has not sent")
+    }
+
     fn due(&mut self, served: bool) -> State {
         self.turn += 1;
         State::Due { served, turn: self.turn }

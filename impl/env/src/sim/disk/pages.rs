@@ -8,11 +8,17 @@ use crate::memory::Held;
 const PAGE: usize = 64 << 10;
 
 /// Every page but the last is full. The first one grows by doubling, because most files are tiny.
-#[derive(Default, Debug)]
+#[derive(Debug)]
 pub(super) struct Pages {
     pages: Vec<Vec<u8>>,
     len: usize,
     held: Held,
+}
+
+impl Default for Pages {
+    fn default() -> Pages {
+        Pages { pages: Vec::new(), len: 0, held: Held::of_disk() }
+    }
 }
 
 /// Splits a range of a file into page numbers and ranges within those pages.
