@@ -509,6 +509,10 @@ fn spoken(api: ApiKey) -> Option<(i16, i16)> {
         ApiKey::ConsumerGroupDescribe | ApiKey::ListTransactions | ApiKey::DescribeProducers => (0, 0),
         ApiKey::OffsetForLeaderEpoch => (3, 4),
         ApiKey::DeleteGroups => (0, 2),
+        ApiKey::AlterClientQuotas => (0, 1),
+        ApiKey::CreatePartitions => (0, 3),
+        ApiKey::DescribeLogDirs => (1, 4),
+        ApiKey::AlterUserScramCredentials | ApiKey::UnregisterBroker => (0, 0),
         ApiKey::CreateAcls | ApiKey::DeleteAcls => (1, 3),
         // The first version with static members (KIP-345).
         ApiKey::JoinGroup => (5, 9),

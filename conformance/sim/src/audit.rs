@@ -4,6 +4,7 @@
 //! at rest between two steps, and each lookup and fetch has one right answer. The steps include restarts, power cuts,
 //! retention, compaction and expiry, so that what was stored is read back, and no client may wait for a timeout.
 
+mod damage;
 mod faults;
 mod ledger;
 mod lookups;
@@ -25,13 +26,16 @@ use crate::weather::any;
 use ledger::Ledger;
 
 const TOPIC: &str = "audited";
+/// The folder of its only partition.
+const FOLDER: &str = "audited-0";
 const GROUP: &str = "auditors";
 const STEPS: usize = 60;
 /// Each periodic task of the brokers has run after this time.
 const TIMERS_RUN: Duration = Duration::from_millis(2_500);
 
 /// Followers and consumers would wait for seconds, so an answer that comes by a timeout is noticed.
-const SETTINGS: [(&str, &str); 12] = [
+const SETTINGS: [(&str, &str); 13] = [
+    ("log.segment.delete.delay.ms", "100"),
     ("replica.high.watermark.checkpoint.interval.ms", "1000"),
     ("replica.fetch.wait.max.ms", "2000"),
     ("replica.lag.time.max.ms", "10000"),

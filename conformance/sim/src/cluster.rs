@@ -1,6 +1,7 @@
 //! A simulated cluster: brokers and controllers, each node a process on its own host.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -16,6 +17,8 @@ use bellwether_workload::processes::Processes;
 use tokio::sync::oneshot;
 
 use crate::day::name;
+use crate::expect::Wrong;
+use crate::inspect::Disk;
 use crate::quorum::Quorum;
 use crate::trace::{Trace, last_leader};
 
@@ -27,6 +30,8 @@ pub(crate) const CONTROLLER: NodeId = 100;
 pub(crate) const CLIENTS: NodeId = 1_000;
 const PORT: u16 = 9092;
 const CONTROLLER_PORT: u16 = 9093;
+/// Brokers with SASL mechanisms among their settings also listen here.
+pub(crate) const SASL_PORT: u16 = 9094;
 /// How long a controlled shutdown may take.
 const STOPS_WITHIN: Duration = Duration::from_secs(30);
 
@@ -121,6 +126,12 @@ impl Cluster {
         (1..=BROKERS).map(|node| format!("{}:{PORT}", host(node).name())).collect()
     }
 
+    /// A node's data directory.
+    pub(crate) fn disk(&self, node: NodeId) -> Disk<'_> {
+        let dir = Path::new(if self.new_disks.contains(&node) { "/new" } else { "/data" });
+        Disk { world: &self.world, host: host(node), dir }
+    }
+
     fn config(&self, id: NodeId) -> Config {
         let (broker, address) = (id <= BROKERS, HostPort { host: host(id).name(), port: PORT });
         let mut config = Config {
@@ -132,11 +143,14 @@ impl Cluster {
             rack: Some(format!("rack-{id}")),
             rack_aware_reads: true,
             min_isr: 2,
-            log_dir: (!self.shape.in_memory || !broker)
-                .then(|| if self.new_disks.contains(&id) { "/new" } else { "/data" }.into()),
+            log_dir: (!self.shape.in_memory || !broker).then(|| self.disk(id).dir.into()),
             rules: self.shape.rules,
             ..Config::default()
         };
+        if broker && self.shape.settings.iter().any(|(name, _)| *name == "sasl.enabled.mechanisms") {
+            let address = HostPort { host: host(id).name(), port: SASL_PORT };
+            config.listeners.push(Listener { name: "SASL_PLAINTEXT".into(), address });
+        }
         config.test_timeouts();
         let bytes = self.shape.quorum.snapshot_bytes.map(|bytes| bytes.to_string());
         let limits = bytes.iter().flat_map(|bytes| SNAPSHOT_LIMITS.map(|name| (name, bytes.as_str())));
@@ -243,11 +257,14 @@ impl Cluster {
         Ok(())
     }
 
-    /// Stops all nodes, the brokers first, and ends the trace.
+    /// Stops all nodes, the brokers first, inspects their disks, and ends the trace.
     pub(crate) async fn shut_down_all(&mut self) -> Vec<String> {
         let mut wrong = Vec::new();
         for node in self.nodes().collect::<Vec<_>>() {
-            wrong.extend(self.shut_down(node).await.err());
+            let (has_files, stopped) =
+                (node <= BROKERS && !self.shape.in_memory && self.serves(node), self.shut_down(node).await);
+            let inspect = || self.disk(node).inspect_stopped().map_err(|Wrong(why)| why);
+            wrong.extend(stopped.and_then(|()| if has_files { inspect() } else { Ok(()) }).err());
         }
         self.trace.sink.end(self.nodes().last().unwrap_or(BROKERS));
         wrong

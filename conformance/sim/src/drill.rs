@@ -5,20 +5,35 @@
 //! although it could act.
 
 mod brokers;
+mod cleaner;
 mod controllers;
+mod directory;
+mod disks;
+mod groups;
 mod limits;
+mod logins;
+mod memory;
+mod observers;
+mod quotas;
+mod shortened;
+mod voters;
 
+use std::path::Path;
 use std::time::Duration;
 
 use bellwether_broker::Rules;
 use bellwether_client::{Acks, Client, ClientConfig, Partition};
+use bellwether_env::sim::Chance;
 use bellwether_env::time;
 use bellwether_trace::NodeId;
 use bellwether_wire::batch;
+use bellwether_wire::messages::FetchRequest;
+use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
+use bellwether_wire::messages::fetch_response::PartitionData;
 use bytes::Bytes;
 
 use crate::cluster::{BROKERS, Cluster, Shape, host};
-use crate::expect::{Checked, Wrong, promptly};
+use crate::expect::{Checked, Wrong, ask, now_ms, promptly, require};
 use crate::quorum::Quorum;
 use crate::run::{Outcome, Seen, simulate};
 
@@ -29,7 +44,7 @@ const CONTROLLERS: [NodeId; 3] = [101, 102, 103];
 const PATIENCE: Duration = Duration::from_secs(60);
 /// With more polls of their tasks a second than this, nodes retry without a pause. They need about 100, and 350 during
 /// elections.
-const BUSY: u64 = 700;
+const BUSY: u64 = 450;
 
 /// Kafka's defaults, and limits that a drill can reach.
 const SETTINGS: [(&str, &str); 12] = [
@@ -48,9 +63,17 @@ const SETTINGS: [(&str, &str); 12] = [
 ];
 
 macro_rules! drills {
-    ($($name:literal: $method:ident,)*) => {
+    ($($name:literal: $method:ident $(with $settings:expr)?,)*) => {
         /// The names of all drills. The list grows.
         pub const DRILLS: &[&str] = &[$($name),*];
+
+        /// The settings that only this drill has.
+        fn own_settings(name: &str) -> &'static [(&'static str, &'static str)] {
+            match name {
+                $($($name => &$settings,)?)*
+                _ => &[],
+            }
+        }
 
         impl Drill<'_> {
             async fn run(&mut self, name: &str) -> Checked {
@@ -71,6 +94,10 @@ drills! {
     "voter-cut-off": cut_off_voter,
     "majority-lost": lose_majority,
     "controller-disks-full": fill_controller_disks,
+    "voter-killed": kill_voter,
+    "controllers-restart": restart_controllers,
+    "controller-disk-fails": fail_controller_disk,
+    "voters-change": change_voters,
     "broker-stops": stop_broker,
     "broker-falls-silent": silence_broker,
     "broker-killed": kill_broker,
@@ -79,19 +106,38 @@ drills! {
     "preferred-leader": await_preferred_leader,
     "throttles": throttle_replicas,
     "fetch-sessions": evict_sessions,
+    "observers": describe_observers,
+    "steady-load": keep_up_under_load with [("replica.lag.time.max.ms", "3000"), ("replica.fetch.max.bytes", "100000")],
+    "catching-up": catch_up with [("replica.fetch.response.max.bytes", "2000")],
+    "brokers-join": grow_internal_topics,
+    "assignors": assign_partitions with groups::SETTINGS,
+    "quotas": enforce_quotas,
+    "passwords": change_passwords with logins::SETTINGS,
+    "memory-limit": fill_memory with memory::SETTINGS,
+    "flushes": flush_as_set,
+    "deletions": delete_files,
+    "disk-fails-in-upkeep": fail_disk_in_upkeep with cleaner::SETTINGS,
+    "large-batches": restart_with_large_batches,
+    "many-keys": compact_many_keys with cleaner::SETTINGS,
+    "unclean-election": truncate_shortened_log with cleaner::SETTINGS,
+    "long-transaction": outlive_segments with cleaner::SETTINGS,
+    "damaged-directory": damage_directory,
+    "topic-created-again": create_topic_again with [("replica.high.watermark.checkpoint.interval.ms", "600000")],
 }
 
 struct Drill<'a> {
     cluster: &'a mut Cluster,
     client: Client,
+    chance: Chance,
 }
 
 /// Runs one of [`DRILLS`], with the timing of a seed.
 pub fn drill(name: &str, seed: u64, rules: Rules) -> Outcome {
     let quorum = Quorum { controllers: CONTROLLERS.into(), ..Quorum::default() };
-    let shape = Shape { settings: SETTINGS.into(), ..Shape::new(quorum, rules) };
+    let settings = [&SETTINGS[..], own_settings(name)].concat();
+    let shape = Shape { settings, in_memory: name == "memory-limit", ..Shape::new(quorum, rules) };
     let (outcome, _) = simulate(seed, shape, false, async |cluster| {
-        let drilled = async { Drill::start(cluster).await?.run(name).await };
+        let drilled = async { Drill::start(cluster, seed).await?.run(name).await };
         let mut findings = Vec::from_iter(drilled.await.err().map(|Wrong(why)| why));
         findings.extend(cluster.shut_down_all().await);
         Seen::of(findings)
@@ -100,13 +146,14 @@ pub fn drill(name: &str, seed: u64, rules: Rules) -> Outcome {
 }
 
 impl<'a> Drill<'a> {
-    async fn start(cluster: &'a mut Cluster) -> Checked<Drill<'a>> {
+    async fn start(cluster: &'a mut Cluster, seed: u64) -> Checked<Drill<'a>> {
         let config = ClientConfig { backoff: Duration::from_millis(20), patience: PATIENCE, ..ClientConfig::default() };
         let connect = async {
             let client = Client::connect(&cluster.bootstrap(), config).await?;
             client.wait_for_brokers(BROKERS as usize).await.map(|()| client)
         };
-        let drill = Drill { client: promptly("the cluster's start", connect).await?, cluster };
+        let drill =
+            Drill { client: promptly("the cluster's start", connect).await?, cluster, chance: Chance::new(seed) };
         drill.create(TOPIC).await?;
         Ok(drill)
     }
@@ -115,17 +162,50 @@ impl<'a> Drill<'a> {
     async fn create(&self, topic: &str) -> Checked {
         promptly("a new topic", self.client.create_topic(topic, 1, 3, &[])).await?;
         self.client.reassign(topic, 0, Some(&[1, 2, 3])).await?;
+        self.restore_leader(topic).await?;
+        promptly("a write", self.write(topic, Acks::All, 1)).await
+    }
+
+    async fn write(&self, topic: &str, acks: Acks, bytes: usize) -> Checked {
+        let record = (Some(Bytes::new()), Some(Bytes::from(vec![0; bytes])), now_ms());
+        self.client.produce_batch(topic, 0, acks, batch::build(&[record], batch::NO_PRODUCER_ID, -1, -1)).await?;
+        Ok(())
+    }
+
+    /// Fetches from node 1 without retries. None if the answer says nothing about the partition.
+    async fn fetch(&self, client: &Client, topic: &str, offset: i64, wait_ms: i32) -> Checked<Option<PartitionData>> {
+        let id = self.client.metadata().topics.get(topic).map(|topic| topic.id).unwrap_or_default();
+        let asked = FetchPartition::default().with_fetch_offset(offset).with_partition_max_bytes(30_000);
+        let topics = vec![FetchTopic::default().with_topic_id(id).with_partitions(vec![asked])];
+        let request = FetchRequest::default().with_max_wait_ms(wait_ms).with_min_bytes(1).with_topics(topics);
+        Ok(ask!(client, 1, Fetch, request).responses.into_iter().flat_map(|topic| topic.partitions).next())
+    }
+
+    /// Changes a topic's setting, and waits until its replicas have it.
+    async fn set(&self, topic: &str, name: &str, value: Option<&str>) -> Checked {
+        self.client.alter_config(topic, name, value).await?;
+        time::sleep(Duration::from_millis(100)).await;
+        Ok(())
+    }
+
+    /// Makes node 1 the leader of a topic again.
+    async fn restore_leader(&self, topic: &str) -> Checked {
+        self.until(topic, |partition| partition.isr.len() == 3).await?;
         if self.client.metadata().topics.get(topic).is_some_and(|topic| topic.partitions[&0].leader != Some(1)) {
             self.client.elect_leader(topic, 0, false).await?;
         }
         self.until(topic, |partition| partition.leader == Some(1)).await?;
         time::sleep(Duration::from_secs(2)).await;
-        promptly("a write", self.write(topic, Acks::All, 1)).await
+        Ok(())
     }
 
-    async fn write(&self, topic: &str, acks: Acks, bytes: usize) -> Checked {
-        let record = (None, Some(Bytes::from(vec![0; bytes])), time::wall().as_millis() as i64);
-        self.client.produce_batch(topic, 0, acks, batch::build(&[record], batch::NO_PRODUCER_ID, -1, -1)).await?;
+    /// Waits until something is so on the disk of node 1.
+    async fn until_on_disk(&self, what: &str, is_so: impl Fn(&Path) -> bool) -> Checked {
+        let (began, disk) = (time::now(), self.cluster.disk(1));
+        while !disk.world.inside(disk.host, || is_so(disk.dir)) {
+            require(began.elapsed() < 2 * PATIENCE, what)?;
+            time::sleep(Duration::from_millis(50)).await;
+        }
         Ok(())
     }
 

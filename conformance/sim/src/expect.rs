@@ -10,6 +10,11 @@ use bellwether_env::time;
 /// A healthy cluster answers within this time. Its own timeouts are longer.
 pub(crate) const PROMPT: Duration = Duration::from_millis(400);
 
+/// The time in ms since 1970.
+pub(crate) fn now_ms() -> i64 {
+    time::wall().as_millis() as i64
+}
+
 /// Why a run ended early.
 pub(crate) struct Wrong(pub String);
 pub(crate) type Checked<T = ()> = Result<T, Wrong>;
@@ -23,6 +28,37 @@ impl From<ClientError> for Wrong {
 impl From<String> for Wrong {
     fn from(why: String) -> Wrong {
         Wrong(why)
+    }
+}
+
+impl From<std::io::Error> for Wrong {
+    fn from(error: std::io::Error) -> Wrong {
+        Wrong(error.to_string())
+    }
+}
+
+/// Sends a request to a broker, and evaluates to its answer, which must be of this kind.
+macro_rules! ask {
+    ($client:expr, $node:expr, $kind:ident, $request:expr) => {
+        match $client.call_broker($node, $request).await? {
+            bellwether_wire::ResponseKind::$kind(answer) => answer,
+            other => return Err(crate::expect::Wrong(format!("{} got {other:?}", stringify!($kind)))),
+        }
+    };
+}
+pub(crate) use ask;
+
+/// Fails with a sentence unless it is true.
+pub(crate) fn require(holds: bool, sentence: impl Display) -> Checked {
+    if holds { Ok(()) } else { Err(Wrong(format!("it is not true that {sentence}"))) }
+}
+
+/// Fails unless a number is within a range.
+pub(crate) fn within<T: PartialOrd + Display>(what: impl Display, number: T, range: RangeInclusive<T>) -> Checked {
+    if range.contains(&number) {
+        Ok(())
+    } else {
+        Err(Wrong(format!("{what} is {number}, not {} to {}", range.start(), range.end())))
     }
 }
 

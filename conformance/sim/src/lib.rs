@@ -9,6 +9,7 @@ mod diagram;
 mod drill;
 mod expect;
 mod faults;
+mod inspect;
 mod mutants;
 mod promises;
 mod quorum;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::io;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use bellwether_answers::simulated::{self, Nodes, SILENT_PORT, Storage};
@@ -15,12 +16,18 @@ use tokio::sync::oneshot;
 pub use bellwether_answers::simulated::scripts;
 
 use crate::cluster::host;
+use crate::expect::Wrong;
+use crate::inspect::Disk;
 use crate::run::describe_panic;
 
 /// Scripts also send what only a broker would, so the model does not explain their traces, and none are written.
 struct Hosts {
     world: Arc<World>,
     running: BTreeMap<i32, Running>,
+    /// The data directory of each broker that has one.
+    dirs: BTreeMap<i32, PathBuf>,
+    /// What was wrong on a disk after a stop.
+    wrong: Vec<String>,
 }
 
 /// What stops a node, and its task.
@@ -34,6 +41,7 @@ impl Nodes for Hosts {
     fn start(&mut self, node: i32, configuration: &str) -> io::Result<()> {
         let (mut config, (stop, stopped)) = (Config::default(), oneshot::channel());
         config.read_text(configuration).map_err(io::Error::other)?;
+        self.dirs.extend(config.log_dir.clone().filter(|_| config.broker).map(|dir| (node, dir)));
         let ended = self.world.start(host(node), async move {
             let _silent = TcpListener::bind_all(SILENT_PORT).await;
             let node = Node::start(config, Arc::new(TraceSink::off())).await?;
@@ -54,6 +62,8 @@ impl Nodes for Hosts {
                 if let Some((stop, ended)) = self.running.remove(&node).filter(|_| what == "stop") {
                     let _ = stop.send(());
                     let _ = ended.await;
+                    let disk = self.dirs.get(&node).map(|dir| Disk { world: &self.world, host: host(node), dir });
+                    self.wrong.extend(disk.and_then(|disk| disk.inspect_stopped().err()).map(|Wrong(why)| why));
                 }
                 self.world.kill(host(node));
             }
@@ -74,7 +84,10 @@ pub fn play_script(name: &'static str) -> Result<usize, String> {
 fn play_with(name: &'static str, storage: Storage) -> Result<usize, String> {
     let play = || {
         World::run(1, Latency { at_once: 1_000, most_ms: 1 }, async |world| {
-            simulated::check(name, storage, &mut Hosts { world, running: BTreeMap::new() }).await
+            let mut hosts = Hosts { world, running: BTreeMap::new(), dirs: BTreeMap::new(), wrong: Vec::new() };
+            let mut verdict = simulated::check(name, storage, &mut hosts).await?;
+            verdict.wrong.append(&mut hosts.wrong);
+            Ok(verdict)
         })
     };
     let verdict = catch_unwind(AssertUnwindSafe(play)).unwrap_or_else(|panic| Err(describe_panic(&*panic)))?;

@@ -10,7 +10,7 @@ use crate::run::Outcome;
 use crate::scenario::Scenario;
 
 /// The work after which the search ends, in polls of simulated tasks. Unlike time, it is the same on each machine.
-const BUDGET: u64 = 9_000_000;
+const BUDGET: u64 = 6_000_000;
 /// What a day costs besides its polls.
 const START: u64 = 2_000;
 /// No more timings are tried for a day with so few faults.

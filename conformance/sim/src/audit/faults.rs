@@ -7,10 +7,9 @@ use bellwether_env::time;
 use bellwether_trace::NodeId;
 use bellwether_wire::batch;
 
-use super::steps::now_ms;
-use super::{Auditor, Storage, TIMERS_RUN, TOPIC};
+use super::{Auditor, FOLDER, Storage, TIMERS_RUN, TOPIC};
 use crate::cluster::{BROKERS, CONTROLLER, host};
-use crate::expect::{Checked, PROMPT, expect};
+use crate::expect::{Checked, PROMPT, expect, now_ms};
 use crate::scenario::brokers_from;
 
 /// A leader that is cut off for this long is replaced, and the next one has time to write.
@@ -90,11 +89,55 @@ impl Auditor<'_> {
         Ok(())
     }
 
+    /// A follower loses its replica, and copies the log again with its gaps and from its start.
+    pub(super) async fn replace_replica(&mut self) -> Checked {
+        let replicas = brokers_from(self.leader());
+        self.client.reassign(TOPIC, 0, Some(&replicas[..2])).await?;
+        time::sleep(TIMERS_RUN).await;
+        self.client.reassign(TOPIC, 0, Some(&replicas)).await?;
+        self.come_to_rest().await?;
+        self.lead(replicas[2]).await
+    }
+
+    /// While a follower is away, the leader deletes or compacts records that it has, or that it lacks.
+    pub(super) async fn leave_follower_behind(&mut self) -> Checked {
+        self.close_segment().await?;
+        let (follower, its_end) = (self.leader() % BROKERS + 1, self.ledger.end());
+        self.cluster.shut_down(follower).await?;
+        time::sleep(PROMPT).await;
+        for _ in 0..3 {
+            self.write(true).await?;
+        }
+        match self.chance.below(3) {
+            0 => self.compact().await?,
+            1 => self.delete_below(its_end).await?,
+            _ => self.delete_below(its_end + 1).await?,
+        }
+        self.cluster.start(follower);
+        self.come_to_rest().await?;
+        self.lead(follower).await
+    }
+
+    /// The files of each replica must fit each other and the ledger, and be flushed as the settings say.
+    async fn inspect(&self) -> Checked {
+        if self.storage == Storage::FlushedByTime {
+            time::sleep(TIMERS_RUN).await;
+        }
+        for node in (1..=BROKERS).filter(|_| self.storage != Storage::Memory) {
+            let (end, flushed) = self.cluster.disk(node).inspect_at_rest(FOLDER)?;
+            expect(format_args!("the end of node {node}'s files"), end, self.ledger.end())?;
+            if self.storage == Storage::FlushedByTime {
+                expect(format_args!("the recovery point of node {node}"), flushed, end)?;
+            }
+        }
+        Ok(())
+    }
+
     pub(super) async fn move_leader(&mut self) -> Checked {
         self.lead(self.leader() % BROKERS + 1).await
     }
 
-    async fn lead(&mut self, leader: NodeId) -> Checked {
+    pub(super) async fn lead(&mut self, leader: NodeId) -> Checked {
         if leader == self.leader() {
             return Ok(());
         }
@@ -145,6 +188,6 @@ impl Auditor<'_> {
         }
         self.client.list_offset(TOPIC, 0, LATEST).await?;
         self.ledger.leader_epoch = self.client.metadata().leader(TOPIC, 0).map_or(-1, |(_, epoch)| epoch);
-        Ok(())
+        self.inspect().await
     }
 }

@@ -13,19 +13,15 @@ use super::ledger::Role;
 use super::lookups::topic;
 use super::{Auditor, GROUP, Storage, TIMERS_RUN, TOPIC};
 use crate::cluster::{BROKERS, CONTROLLER, host};
-use crate::expect::{Checked, PROMPT, Wrong, expect, promptly};
+use crate::expect::{Checked, PROMPT, Wrong, expect, now_ms, promptly};
 
 const HOUR_MS: i64 = 3_600_000;
-
-pub(super) fn now_ms() -> i64 {
-    time::wall().as_millis() as i64
-}
 
 impl Auditor<'_> {
     /// Takes a random step, and returns its name.
     pub(super) async fn step(&mut self) -> (&'static str, Checked) {
         let nth = self.chance.below(2) as usize;
-        match self.chance.below(35) {
+        match self.chance.below(41) {
             0..5 => ("a batch", self.write(false).await),
             5..11 => ("an idempotent batch", self.write(true).await),
             11..16 => ("a record in a transaction", self.write_in_transaction(nth).await),
@@ -36,8 +32,11 @@ impl Auditor<'_> {
             24 => ("compaction", self.compact().await),
             25..27 => ("a new leader", self.move_leader().await),
             27..29 => ("a leader that is cut off", self.cut_off_leader().await),
+            29 => ("a new replica", self.replace_replica().await),
             _ if self.storage == Storage::Memory => ("a batch", self.write(false).await),
-            29..32 => ("a crash during compaction or retention", self.crash_in_upkeep().await),
+            30..33 => ("a crash during compaction or retention", self.crash_in_upkeep().await),
+            33..37 => ("damaged files", self.damage().await),
+            37 => ("a follower that falls behind", self.leave_follower_behind().await),
             _ => ("a restart", self.restart().await),
         }
     }
@@ -47,7 +46,9 @@ impl Auditor<'_> {
     }
 
     fn value(&mut self) -> Bytes {
-        format!("{:.<1$}", self.ledger.end(), self.chance.below(150) as usize).into()
+        // Some are longer than the interval of an index, and than one read of headers.
+        let longest = if self.chance.below(25) == 0 { 6_000 } else { 150 };
+        format!("{:.<1$}", self.ledger.end(), self.chance.below(longest) as usize).into()
     }
 
     /// Writes a batch, for which a consumer is waiting.
@@ -129,8 +130,12 @@ impl Auditor<'_> {
     }
 
     async fn delete_records(&mut self) -> Checked {
-        let below =
-            self.ledger.start + self.chance.below(self.ledger.last_stable().abs_diff(self.ledger.start) / 2 + 1) as i64;
+        let half = self.ledger.last_stable().abs_diff(self.ledger.start) / 2;
+        let below = self.ledger.start + self.chance.below(half + 1) as i64;
+        self.delete_below(below).await
+    }
+
+    pub(super) async fn delete_below(&mut self, below: i64) -> Checked {
         expect("the low watermark", self.client.delete_records(TOPIC, 0, below).await?, below)?;
         self.ledger.start = below;
         // As in Kafka, the new start survives a crash of all replicas only after their next checkpoint.
@@ -176,7 +181,7 @@ impl Auditor<'_> {
         self.await_checkpoint().await
     }
 
-    async fn compact(&mut self) -> Checked {
+    pub(super) async fn compact(&mut self) -> Checked {
         self.ledger.allow_compaction();
         let obsolete: Vec<i64> =
             self.ledger.entries().filter(|(_, entry)| entry.is_obsolete).map(|(offset, _)| offset).collect();

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use bellwether_client::{Acks, Partition};
 use bellwether_env::time;
-use bellwether_trace::Event;
+use bellwether_trace::{Event, Line};
 
 use super::{Drill, TOPIC};
 use crate::cluster::host;
@@ -63,6 +63,8 @@ impl Drill<'_> {
 
     /// A follower leaves the ISR after replica.lag.time.max.ms, which the leader checks twice in that time.
     pub(super) async fn delay_follower(&mut self) -> Checked {
+        // Its fetch has waited all this time, which counts as being caught up.
+        self.rest(40).await?;
         let began = time::now();
         self.cut(3, &[1], 50);
         self.write(TOPIC, Acks::One, 1).await?;
@@ -70,6 +72,45 @@ impl Drill<'_> {
         promptly("a write", self.write(TOPIC, Acks::All, 1)).await?;
         time::sleep_until(began + Duration::from_secs(50)).await;
         takes("its return to the ISR", REJOINS, self.until(TOPIC, is_whole)).await
+    }
+
+    /// A follower on a slow link is never at the end of a busy log. It stays in the ISR, and returns to it.
+    pub(super) async fn keep_up_under_load(&mut self) -> Checked {
+        for node in [2, 3] {
+            self.cluster.world.slow_down(host(1), host(node), Duration::from_millis(150), Duration::from_secs(30));
+        }
+        for (cut_for, seconds, in_sync) in [(0, 8, 3), (6, 6, 2), (0, 3, 3)] {
+            let (began, events) = (time::now(), self.cluster.trace.lines().len());
+            self.cut(3, &[1], cut_for);
+            while began.elapsed().as_secs() < seconds {
+                self.write(TOPIC, Acks::One, 1).await?;
+                time::sleep(Duration::from_millis(50)).await;
+            }
+            let is_proposal = |line: &&Line| matches!(line.event, Event::ProposeIsr { .. });
+            let proposals = self.cluster.trace.lines()[events..].iter().filter(is_proposal).count();
+            expect("the number of changes of the ISR", proposals, usize::from(seconds < 8))?;
+            promptly("the change of the ISR", self.until(TOPIC, |partition| partition.isr.len() == in_sync)).await?;
+        }
+        Ok(())
+    }
+
+    /// A coordinators' topic that was created on one broker gets a replica on each broker that joins.
+    pub(super) async fn grow_internal_topics(&mut self) -> Checked {
+        for node in [2, 3] {
+            self.cluster.shut_down(node).await?;
+        }
+        self.client.coordinator("group").await?;
+        self.client.transaction_coordinator("id").await?;
+        for replicas in [&[1][..], &[1, 2], &[1, 2, 3]] {
+            if let [_, .., joining] = replicas {
+                self.cluster.start(*joining);
+            }
+            for topic in ["__consumer_offsets", "__transaction_state"] {
+                takes("a new replica", REJOINS, self.until(topic, |p| p.replicas == replicas && is_whole(p))).await?;
+            }
+            self.rest(3).await?;
+        }
+        Ok(())
     }
 
     /// One log fails. Another broker leads it, and the broker keeps its other partitions.

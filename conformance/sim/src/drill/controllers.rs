@@ -10,16 +10,16 @@ use super::{CONTROLLERS, Drill, PATIENCE, TOPIC};
 use crate::cluster::host;
 use crate::expect::{Checked, Wrong, expect, promptly, takes};
 
-fn is_election(event: &Event) -> bool {
+pub(super) fn is_election(event: &Event) -> bool {
     matches!(event, Event::QuorumLead(_))
 }
 
-fn other_than(leader: NodeId) -> impl Iterator<Item = NodeId> {
+pub(super) fn other_than(leader: NodeId) -> impl Iterator<Item = NodeId> {
     CONTROLLERS.into_iter().filter(move |node| *node != leader)
 }
 
 impl Drill<'_> {
-    async fn quorum(&self) -> Checked<Quorum> {
+    pub(super) async fn quorum(&self) -> Checked<Quorum> {
         Ok(self.client.wait_for_quorum(|quorum| quorum.is_in_sync(CONTROLLERS.len())).await?)
     }
 
@@ -37,12 +37,13 @@ impl Drill<'_> {
     }
 
     /// Checks how many elections there have been since this state.
-    async fn expect_elections(&self, before: &Quorum, count: i32) -> Checked {
+    pub(super) async fn expect_elections(&self, before: &Quorum, count: i32) -> Checked {
         expect("the number of new epochs of the quorum", self.quorum().await?.epoch - before.epoch, count)
     }
 
     pub(super) async fn stay_idle(&mut self) -> Checked {
         let (before, events) = (self.quorum().await?, self.cluster.trace.lines().len());
+        expect("the first leader, and its epoch", (before.leader, before.epoch), (CONTROLLERS[0], 1))?;
         self.rest(40).await?;
         let is_change = |event: &Event| matches!(event, Event::QuorumProspect(_) | Event::QuorumAppend(_));
         let change =
@@ -123,7 +124,7 @@ impl Drill<'_> {
         deleted
     }
 
-    fn expect_no_fencing(&self) -> Checked {
+    pub(super) fn expect_no_fencing(&self) -> Checked {
         let fenced = self.cluster.trace.lines().iter().filter(|line| matches!(line.event, Event::Fence { .. })).count();
         expect("the number of fenced brokers", fenced, 0)
     }

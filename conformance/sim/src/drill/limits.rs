@@ -1,4 +1,4 @@
-//! Drills of a broker's limits: the throttles of replication (KIP-73), and the cache of fetch sessions (KIP-227).
+//! Drills of a broker's limits: the throttles of replication (KIP-73), the size of its responses (KIP-74), and the cache of fetch sessions (KIP-227).
 
 use std::time::Duration;
 
@@ -9,6 +9,7 @@ use bellwether_wire::messages::FetchRequest;
 use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
 
 use super::{Drill, TOPIC};
+use crate::cluster::host;
 use crate::expect::{Checked, Wrong, expect, promptly, takes};
 
 /// A session's id and its next epoch.
@@ -43,6 +44,31 @@ impl Drill<'_> {
             self.client.alter_brokers_config(&rate, None).await?;
         }
         Ok(())
+    }
+
+    /// Each response to a follower has room for two of the 30 batches that it lacks, and each takes 100 ms. The topics take
+    /// turns, so the short one is not left to the end.
+    pub(super) async fn catch_up(&mut self) -> Checked {
+        let topics = [(TOPIC, 9), ("second", 9), ("third", 9), ("short", 3)];
+        for (topic, _) in &topics[1..] {
+            self.create(topic).await?;
+        }
+        self.cluster.shut_down(3).await?;
+        for (topic, batches) in topics {
+            for _ in 0..batches {
+                self.write(topic, Acks::All, 900).await?;
+            }
+        }
+        self.cluster.world.slow_down(host(1), host(3), Duration::from_millis(100), Duration::from_secs(10));
+        self.cluster.start(3);
+        takes("copying the short topic", 600..=1_000, self.until("short", |p| p.isr.contains(&3))).await?;
+        let others = async {
+            for (topic, _) in topics {
+                self.until(topic, |p| p.isr.contains(&3)).await?;
+            }
+            Checked::Ok(())
+        };
+        takes("copying the others", 800..=1_200, others).await
     }
 
     /// Continues a session, or asks for one with this many partitions. None if the broker has forgotten it.

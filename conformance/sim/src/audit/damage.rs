@@ -1,0 +1,101 @@
+//! Damage to the files of a broker that is down, as by a failing disk or a careless operator. The broker must repair
+//! what it can derive, and copy the rest from the leader.
+
+use std::path::{Path, PathBuf};
+
+use bellwether_env::fs;
+use bellwether_env::sim::Chance;
+
+use super::{Auditor, FOLDER};
+use crate::cluster::{BROKERS, host};
+use crate::expect::Checked;
+use crate::inspect::{bases, names, write};
+
+struct Vandal<'a> {
+    dir: &'a Path,
+    chance: &'a mut Chance,
+}
+
+impl Auditor<'_> {
+    pub(super) async fn damage(&mut self) -> Checked {
+        let node = 1 + self.chance.below(BROKERS as u64) as i32;
+        if self.chance.below(2) == 0 {
+            self.cluster.shut_down(node).await?;
+        }
+        self.cluster.kill(node);
+        let has_all_records = self.ledger.start == 0 && self.ledger.end() > 0;
+        let mut vandal = Vandal { dir: self.cluster.disk(node).dir, chance: &mut self.chance };
+        self.cluster.world.inside(host(node), || vandal.strike(has_all_records))?;
+        self.cluster.start(node);
+        self.come_to_rest().await?;
+        self.lead(node).await
+    }
+}
+
+impl Vandal<'_> {
+    fn strike(&mut self, has_all_records: bool) -> Checked {
+        let folder = self.dir.join(FOLDER);
+        match self.chance.below(7) {
+            0 => {
+                for extension in ["index", "timeindex", "txnindex"] {
+                    for path in self.files(extension)? {
+                        self.spoil_index(&path, extension)?;
+                    }
+                }
+            }
+            // Only this checkpoint and the snapshots know the epochs and producers of deleted records.
+            1 if has_all_records => match self.chance.below(3) {
+                0 => fs::remove_file(folder.join("leader-epoch-checkpoint"))?,
+                1 => write(folder.join("leader-epoch-checkpoint"), "0\n2\n0 0\n")?,
+                _ => write(folder.join("leader-epoch-checkpoint"), "0\n1\n999 0\n")?,
+            },
+            2 if has_all_records => self.files("snapshot")?.iter().try_for_each(|path| self.spoil(path))?,
+            1..=3 => {
+                let path = self.files("log")?.pop().unwrap_or_default();
+                write(&path, [fs::read(&path)?, vec![self.chance.below(2) as u8; 1 + self.chance.index(99)]].concat())?;
+            }
+            4 | 5 => {
+                // Without these, a start reads every batch.
+                write(self.dir.join("recovery-point-offset-checkpoint"), "")?;
+                write(folder.join(".clean-shutdown"), "")?;
+                let mut segments = self.files("log")?;
+                let spoiled = segments.swap_remove(self.chance.index(segments.len()));
+                self.spoil(&spoiled)?;
+            }
+            _ => {
+                let left = ["index", "timeindex", "txnindex", "index.tmp", "snapshot", "log.7.cleaned", "log.deleted"];
+                left.iter().try_for_each(|left| write(folder.join(format!("{:020}.{left}", 1 << 20)), "left"))?;
+            }
+        }
+        Ok(())
+    }
+
+    fn files(&self, extension: &str) -> Checked<Vec<PathBuf>> {
+        let folder = self.dir.join(FOLDER);
+        let path = |base| folder.join(format!("{base:020}.{extension}"));
+        Ok(bases(&names(&folder)?, extension).into_iter().map(path).collect())
+    }
+
+    /// Cuts a file short, or changes its last byte, which a checksum covers.
+    fn spoil(&mut self, path: &Path) -> Checked {
+        let mut bytes = fs::read(path)?;
+        match bytes.last_mut() {
+            Some(last) if self.chance.below(2) == 0 => *last ^= 1,
+            _ => bytes.truncate(bytes.len().saturating_sub(1 + self.chance.index(60))),
+        }
+        write(path, bytes)
+    }
+
+    /// An index has no checksum, so only damage that its shape shows is fair.
+    fn spoil_index(&mut self, path: &Path, extension: &str) -> Checked {
+        let bytes = fs::read(path)?;
+        match self.chance.below(5) {
+            0 if extension != "txnindex" => fs::remove_file(path)?,
+            1 => write(path, [&bytes[..], &[0]].concat())?,
+            // Whole entries of zeros, as in a preallocated file.
+            2 => write(path, [&bytes[..], &[0; 24 * 17]].concat())?,
+            _ => {}
+        }
+        Ok(())
+    }
+}
