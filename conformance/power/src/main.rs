@@ -1,6 +1,7 @@
 //! `cargo xtask power`: puts mistakes into a copy of the broker, and counts those that the default `conform` catches.
 
 mod copy;
+mod fates;
 mod mistakes;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,6 +15,7 @@ use clap::Parser;
 use serde_json::Value;
 
 use copy::Copy;
+use fates::{Fate, Fates};
 use mistakes::Mistake;
 
 /// The beginnings of the paths that get mistakes.
@@ -42,14 +44,6 @@ struct Args {
     /// Only print the sample, before any of it is found not to compile
     #[arg(long)]
     list: bool,
-}
-
-enum Fate {
-    /// With the first failure.
-    Caught(String),
-    /// The run passed, although the code with the mistake ran.
-    Survived,
-    Unreached,
 }
 
 fn main() -> ExitCode {
@@ -84,13 +78,14 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     let (reached, duration) = without_mistakes(&program, &folder)?;
     println!("without a mistake, the run passes in {:.0} s", duration.as_secs_f64());
 
+    let mut fates = Fates::of(&program, &folder)?;
     let (mut all, mut caught, mut excluded) = (0, 0, 0);
     let is_wanted =
         |mistake: &Mistake| args.only.is_empty() || args.only.iter().any(|text| mistake.name.contains(text));
     for (number, mistake) in tried.into_iter().filter(|(_, mistake)| is_wanted(mistake)) {
         // The run is the same each time, so a mistake in code that it never reaches cannot change it.
         let fate = if reached.contains(&number) {
-            with_mistake(&program, &folder, number, duration)?
+            fates.find(number, || with_mistake(&program, &folder, number, duration))?
         } else {
             Fate::Unreached
         };
