@@ -27,20 +27,21 @@ pub fn take_u32(input: &mut &[u8]) -> Option<u32> {
 
 /// Takes a zigzag 32-bit varint off the front of `input`. `None` if it is truncated or has more than 5 bytes. Kafka
 /// drops the bits beyond 32 (`ByteUtils.readVarint`), so records that have some must be accepted.
-#[inline]
+#[inline(always)]
 pub fn take_i32(input: &mut &[u8]) -> Option<i32> {
     take_bits(input, 32, true).map(|v| ((v as u32) >> 1) as i32 ^ -((v & 1) as i32))
 }
 
 /// Takes a zigzag 64-bit varint off the front of `input` in the same way, with at most 10 bytes.
-#[inline]
+#[inline(always)]
 pub fn take_i64(input: &mut &[u8]) -> Option<i64> {
     take_bits(input, 64, true).map(|v| (v >> 1) as i64 ^ -((v & 1) as i64))
 }
 
-#[inline]
+#[inline(always)]
 fn take_bits(input: &mut &[u8], bits: u32, drop_rest: bool) -> Option<u64> {
-    // Most varints have one byte, and a leader reads seven varints from each record.
+    // Most varints have one byte, and a leader reads seven varints from each record. `dist` optimises for size, and
+    // would not inline this by itself.
     match **input {
         [low, ref rest @ ..] if low < 0x80 => {
             *input = rest;

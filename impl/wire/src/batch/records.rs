@@ -274,6 +274,7 @@ impl<'a> RecordView<'a> {
 }
 
 /// Skips nullable bytes. Any negative length means null.
+#[inline(always)]
 fn skip<'a>(body: &mut &'a [u8]) -> Option<Option<&'a [u8]>> {
     let Ok(size) = usize::try_from(take_i32(body)?) else { return Some(None) };
     let (bytes, rest) = body.split_at_checked(size)?;
