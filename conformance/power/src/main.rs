@@ -32,8 +32,8 @@ const MEMORY: u64 = 8 << 20;
 #[derive(Parser)]
 #[command(max_term_width = 120, after_help = "Example: cargo xtask power --seed 7")]
 struct Args {
-    /// The seed of the sample
-    #[arg(long, value_name = "S", default_value_t = 1)]
+    /// The seed of the sample. The suite has been tuned to the samples before the default one
+    #[arg(long, value_name = "S", default_value_t = 6)]
     seed: u32,
     /// The number of mistakes
     #[arg(long, value_name = "N", default_value_t = 100, value_parser = clap::value_parser!(u16).range(1..=3_000))]

@@ -201,6 +201,11 @@ impl Cluster {
         self.running.remove(&node);
     }
 
+    /// Changes a setting for each node that starts from now on.
+    pub(crate) fn set(&mut self, name: &'static str, value: &'static str) {
+        self.shape.settings.push((name, value));
+    }
+
     /// Gives a node an empty data directory at its next start.
     pub(crate) fn replace_disk(&mut self, node: NodeId) {
         self.new_disks.insert(node);

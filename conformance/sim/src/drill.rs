@@ -6,6 +6,7 @@
 
 mod brokers;
 mod cleaner;
+mod consumers;
 mod controllers;
 mod directory;
 mod disks;
@@ -15,6 +16,7 @@ mod logins;
 mod memory;
 mod observers;
 mod quotas;
+mod reloads;
 mod shortened;
 mod voters;
 
@@ -110,6 +112,9 @@ drills! {
     "steady-load": keep_up_under_load with [("replica.lag.time.max.ms", "3000"), ("replica.fetch.max.bytes", "100000")],
     "catching-up": catch_up with [("replica.fetch.response.max.bytes", "2000")],
     "brokers-join": grow_internal_topics,
+    "waiting-consumers": serve_waiting_consumers,
+    "new-leader": withhold_latest_offset,
+    "groups-reload": reload_groups with reloads::SETTINGS,
     "assignors": assign_partitions with groups::SETTINGS,
     "quotas": enforce_quotas,
     "passwords": change_passwords with logins::SETTINGS,

@@ -460,6 +460,10 @@ impl Files {
         (end > self.recovery_point).then_some(job)
     }
 
+    pub fn broken_invariant(&self) -> Option<&'static str> {
+        (self.dir_synced > self.dir_changes).then_some("no change of a folder counts as flushed before it is made")
+    }
+
     fn changed_dir(&self) -> Option<PathBuf> {
         (self.dir_changes > self.dir_synced).then(|| self.dir.clone())
     }

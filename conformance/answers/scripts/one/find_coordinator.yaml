@@ -13,6 +13,12 @@
   FindCoordinator 4-6: {coordinatorKeys: []}
 - step: A share group's state has no coordinator before version 6, nor has a key without topic and partition
   FindCoordinator 1-6: {key: g, keyType: 2, coordinatorKeys: [g]}
+- step: A share group's partition has none while there are too few brokers for the topic of its state
+  FindCoordinator 5-6: {keyType: 2, coordinatorKeys: ["g:AAAAAAAAAAAAAAAAAA-_Yw:0"]}
+- step: Its key needs a group, a topic id and a number
+  FindCoordinator 6: {keyType: 2, coordinatorKeys: [" :AAAAAAAAAAAAAAAAAAAAYw:0", "g:t:0", "g:AAAAAAAAAAAAAAAAAAAA!w:0", "g:AAAAAAAAAAAAAAAAAAAAYw:x"]}
+- step: Such a key does not make another type valid
+  FindCoordinator 6: {keyType: 3, coordinatorKeys: ["g:AAAAAAAAAAAAAAAAAAAAYw:0"]}
 - step: An unknown type of key is refused
   FindCoordinator 1-6: {key: g, keyType: 3, coordinatorKeys: [g]}
 - step: A negative one is refused as well

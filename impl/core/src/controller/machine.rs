@@ -13,6 +13,7 @@ use bytes::Bytes;
 
 use super::{Controller, Decision};
 use crate::image::no_op;
+use crate::invariants::first_broken;
 use crate::{Commits, HostEffect, Machine, MetadataImage, MetadataRecord, Millis, Moment, Token};
 
 /// How long to wait before timed decisions are tried again, if one cannot be written.
@@ -275,6 +276,13 @@ impl<R> Machine for ControllerMachine<R> {
     fn high_watermark(&mut self, _at: &Moment<'_>, high_watermark: i64, fx: &mut Effects<R>) {
         self.commits.commit(high_watermark);
         self.answer_committed(fx);
+    }
+
+    fn broken_invariant(&self, _unanswered: usize) -> Option<&'static str> {
+        first_broken([
+            (self.unwritten.is_empty() && self.asked.is_none(), "a step writes all its decisions"),
+            (self.written.offset() == self.image().offset(), "the controller knows what it has written"),
+        ])
     }
 
     fn next_timer(&self) -> Option<Millis> {

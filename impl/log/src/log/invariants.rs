@@ -16,7 +16,9 @@ impl Log {
             Storage::Memory(memory) => {
                 (memory.extents().rev().take(4).collect(), None, memory.broken_invariant(self.end, producers))
             }
-            Storage::Files(files) => (files.extents().rev().take(4).collect(), Some(&files.producers), None),
+            Storage::Files(files) => {
+                (files.extents().rev().take(4).collect(), Some(&files.producers), files.broken_invariant())
+            }
         };
         let agree = |(own, known): (&ProducerStates, &ProducerStates)| {
             own.len() == known.len() && (own.len() > PRODUCERS || own == known)

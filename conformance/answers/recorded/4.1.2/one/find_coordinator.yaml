@@ -25,6 +25,18 @@
 - step: "A share group's state has no coordinator before version 6, nor has a key without topic and partition"
   1-3: {errorCode: INVALID_REQUEST, errorMessage: <text>, nodeId: -1, port: <port>}
   4-6: {coordinators: [{key: g, nodeId: -1, port: <port>, errorCode: INVALID_REQUEST}]}
+- step: A share group's partition has none while there are too few brokers for the topic of its state
+  5: {coordinators: [{key: "g:AAAAAAAAAAAAAAAAAA-_Yw:0", nodeId: -1, port: <port>, errorCode: INVALID_REQUEST}]}
+  6: {coordinators: [{key: "g:AAAAAAAAAAAAAAAAAA-_Yw:0", nodeId: -1, port: <port>, errorCode: COORDINATOR_NOT_AVAILABLE}]}
+- step: "Its key needs a group, a topic id and a number"
+  6: {coordinators: [
+    {key: " :AAAAAAAAAAAAAAAAAAAAYw:0", nodeId: -1, port: <port>, errorCode: INVALID_REQUEST},
+    {key: "g:AAAAAAAAAAAAAAAAAAAA!w:0", nodeId: -1, port: <port>, errorCode: INVALID_REQUEST},
+    {key: "g:AAAAAAAAAAAAAAAAAAAAYw:x", nodeId: -1, port: <port>, errorCode: INVALID_REQUEST},
+    {key: "g:t:0", nodeId: -1, port: <port>, errorCode: INVALID_REQUEST},
+  ]}
+- step: Such a key does not make another type valid
+  6: {coordinators: [{key: "g:AAAAAAAAAAAAAAAAAAAAYw:0", nodeId: -1, port: <port>, errorCode: INVALID_REQUEST, errorMessage: <text>}]}
 - step: An unknown type of key is refused
   1-3: {errorCode: INVALID_REQUEST, errorMessage: <text>, nodeId: -1, port: <port>}
   4-6: {coordinators: [{key: g, nodeId: -1, port: <port>, errorCode: INVALID_REQUEST, errorMessage: <text>}]}
