@@ -21,14 +21,14 @@ pub(crate) struct CleanMarker {
 }
 
 /// Writes the epochs in Kafka's format: version 0, the number of entries, one `epoch start` per line. Replaces the old
-/// file atomically.
-pub(crate) fn write_epochs(dir: &Path, entries: &[(i32, i64)]) -> io::Result<()> {
+/// file atomically, with `flushes` even if power fails.
+pub(crate) fn write_epochs(dir: &Path, entries: &[(i32, i64)], flushes: bool) -> io::Result<()> {
     let mut text = format!("0\n{}\n", entries.len());
     for (epoch, start) in entries {
         // Writing to a string cannot fail.
         let _ = writeln!(text, "{epoch} {start}");
     }
-    replace(dir, EPOCHS, &text)
+    replace(dir, EPOCHS, &text, flushes)
 }
 
 /// The epochs in the checkpoint. None if the file is missing or invalid: the batches have them all.
@@ -61,7 +61,7 @@ pub(crate) fn sync_epochs(dir: &Path) -> io::Result<()> {
 
 /// Writes the marker.
 pub(crate) fn write_clean(dir: &Path, marker: CleanMarker) -> io::Result<()> {
-    replace(dir, CLEAN, &format!("0\n{} {} {}\n", marker.segments, marker.bytes, marker.end_offset))
+    replace(dir, CLEAN, &format!("0\n{} {} {}\n", marker.segments, marker.bytes, marker.end_offset), false)
 }
 
 /// Removes the marker, and returns it if it was valid.
@@ -92,9 +92,12 @@ fn read(dir: &Path, name: &str) -> io::Result<Option<String>> {
     }
 }
 
-fn replace(dir: &Path, name: &str, text: &str) -> io::Result<()> {
+fn replace(dir: &Path, name: &str, text: &str, flushes: bool) -> io::Result<()> {
     let temporary = dir.join(format!("{name}.tmp"));
     with_spare_fd(|| fs::write(&temporary, text))?;
+    if flushes {
+        with_spare_fd(|| fs::File::open(&temporary)?.sync_data())?;
+    }
     fs::rename(&temporary, dir.join(name))
 }
 
@@ -105,7 +108,7 @@ mod tests {
     #[test]
     fn the_epoch_checkpoint_has_kafkas_format() {
         let dir = tempfile::tempdir().expect("a folder");
-        write_epochs(dir.path(), &[(0, 0), (3, 17)]).expect("written");
+        write_epochs(dir.path(), &[(0, 0), (3, 17)], false).expect("written");
         assert_eq!(fs::read_to_string(dir.path().join(EPOCHS)).expect("text"), "0\n2\n0 0\n3 17\n");
         assert_eq!(read_epochs(dir.path()).expect("read"), [(0, 0), (3, 17)]);
     }

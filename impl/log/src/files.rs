@@ -372,6 +372,10 @@ impl Files {
         {
             return Ok(None);
         }
+        // Afterwards the batches may no longer tell where the oldest epoch begins.
+        if self.epochs_dirty {
+            checkpoint::sync_epochs(&self.dir).map_err(LogError::io(&self.dir.join(checkpoint::EPOCHS)))?;
+        }
         let bases: Vec<_> = replaces.iter().map(|(base, _)| *base).collect();
         match compact::swap(&self.dir, &bases, cleaned.run, cleaned.removes_markers) {
             Ok((segment, leftovers)) => {
@@ -401,9 +405,16 @@ impl Files {
         self.segments.iter().take(grown).skip(begin).map(first).collect()
     }
 
-    pub fn write_epochs(&mut self, entries: &[(i32, i64)]) -> Result<(), LogError> {
+    /// `start` is the start of the log.
+    pub fn write_epochs(&mut self, entries: &[(i32, i64)], start: i64) -> Result<(), LogError> {
         self.epochs_dirty = true;
-        checkpoint::write_epochs(&self.dir, entries).map_err(LogError::io(&self.dir.join(checkpoint::EPOCHS)))
+        // If compaction has left a gap at the start, the batches cannot tell to which epoch it belongs.
+        let flushes = start > 0 && self.begins_in_gap(start)?;
+        checkpoint::write_epochs(&self.dir, entries, flushes).map_err(LogError::io(&self.dir.join(checkpoint::EPOCHS)))
+    }
+
+    fn begins_in_gap(&self, start: i64) -> Result<bool, LogError> {
+        Ok(self.headers(start).next().transpose()?.is_some_and(|first| first.base_offset > start))
     }
 
     /// Flushes everything up to `end`, the end of the log.

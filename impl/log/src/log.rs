@@ -598,7 +598,7 @@ impl Log {
     pub fn set_epochs(&mut self, entries: &[(i32, i64)]) -> Result<(), LogError> {
         match &mut self.storage {
             Storage::Memory(_) => Ok(()),
-            Storage::Files(files) => files.write_epochs(entries),
+            Storage::Files(files) => files.write_epochs(entries, self.start),
         }
     }
 

@@ -123,7 +123,7 @@ pub(crate) fn open(dir: &Path, config: &LogConfig, checkpoints: Checkpoints) -> 
     let epochs = epochs(&files, &scan, said, start, end)?;
     if epochs != before {
         // The next start may read fewer batches, and would then trust the wrong checkpoint.
-        checkpoint::write_epochs(dir, &epochs).map_err(io())?;
+        files.write_epochs(&epochs, start)?;
     }
     let producers = files.producers().clone();
     let recovery = Recovery { clean, scanned: scan.scanned, truncated_bytes, reason: scan.reason, epochs, producers };
@@ -164,11 +164,12 @@ fn read(
             break;
         }
         let known = if trusted { Segment::trusting(dir, *base).map_err(LogError::io(dir))? } else { None };
-        // If its end cannot be found, read the whole segment. Likewise if its time index lacks the last entry: that is
-        // written when the segment is rolled, which may be after the recovery point has reached its end.
+        // If its end cannot be found, read the whole segment. Likewise if its time index lacks the last entry, or still
+        // has that of a truncated batch: the recovery point may have reached the segment's end before it was rolled.
         let known = known.and_then(|segment| {
             let (end, latest) = segment.tail().ok()?;
-            (latest <= segment.max.timestamp).then_some((segment, end))
+            let is_inside = segment.max.timestamp < 0 || segment.max.offset < end;
+            (is_inside && latest <= segment.max.timestamp).then_some((segment, end))
         });
         let (segment, end) = match known.filter(|(segment, end)| segment.aborted_fits(*end)) {
             Some(known) => {

@@ -59,6 +59,21 @@ fn a_flushed_segment_keeps_its_latest_time_if_power_fails_while_it_is_rolled() {
 }
 
 #[test]
+fn a_truncated_batch_leaves_no_time_behind_if_power_fails_after_the_next_roll() {
+    let dir = dir();
+    let mut log = nine(&dir);
+    log.flush().expect("flushes");
+    let uncut = fs::read(file(&dir, 6, "timeindex")).expect("reads");
+    log.truncate(7).expect("truncates");
+    log.append(&batch(1, 150, 900), 7, 0).expect("appends");
+    drop(log);
+    assert_eq!(named(&dir, "log"), [0, 2, 4, 6, 7]);
+    fs::write(file(&dir, 6, "timeindex"), uncut).expect("writes");
+    let (log, _) = open_at(&dir, 7, 0);
+    assert_eq!(log.segments().into_iter().map(|segment| segment.max_timestamp).max(), Some(1_006));
+}
+
+#[test]
 fn missing_or_damaged_indexes_are_rebuilt() {
     let dir = dir();
     nine(&dir).close().expect("closes");
