@@ -287,10 +287,16 @@ impl GroupCoordinator {
         }
     }
 
-    pub(super) fn static_rejoined(&mut self, rejoin: &StaticRejoin, fx: &mut Vec<GroupEffect>) {
+    pub(super) fn static_rejoined(&mut self, at: &Moment<'_>, rejoin: &StaticRejoin, fx: &mut Vec<GroupEffect>) {
         let Some(Group::Classic(group)) = self.groups.get_mut(&rejoin.group) else { return };
         let is_leader = group.is_leader(&rejoin.new_id);
-        let Some(waiter) = group.members.get_mut(&rejoin.new_id).and_then(|m| m.joining.take()) else { return };
+        let Some(member) = group.members.get_mut(&rejoin.new_id) else { return };
+        let Some(waiter) = member.joining.take() else { return };
+        // Its session may have ended while it waited. deviation[broker.static-rejoin-session]
+        let session = Timer::session(&rejoin.group, &rejoin.new_id);
+        if !self.timers.has(&session) {
+            self.timers.set(session, at.now + millis(member.session_timeout));
+        }
         // From version 9 on the leader can be told to skip the assignment (KIP-814). Older clients get the old leader's
         // id, so that they consider themselves followers and do not assign.
         let skips = waiter.version >= 9;

@@ -349,7 +349,7 @@ impl GroupCoordinator {
                 self.trace(Event::GroupStable(assignment), fx);
                 fx.push(GroupEffect::Reply { token, response });
             }
-            Then::StaticRejoin(rejoin) => self.static_rejoined(&rejoin, fx),
+            Then::StaticRejoin(rejoin) => self.static_rejoined(at, &rejoin, fx),
         }
     }
 

@@ -308,6 +308,26 @@ fn a_static_member_keeps_its_old_id_if_the_new_one_cannot_be_stored() {
 }
 
 #[test]
+fn a_static_member_still_times_out_if_storing_its_new_id_took_longer_than_its_session() {
+    let patient =
+        GroupConfig { initial_rebalance_delay_ms: 0, offsets_commit_timeout_ms: 20_000, ..Default::default() };
+    let mut w = world_with(patient);
+    let first = w.ask(GroupRequest::Join(join("", Some("i"))));
+    let old = w.joined(first).member_id.to_string();
+    w.sync(&old, 1, &[(&old, b"mine")]);
+    w.held = true;
+    let again = w.ask(GroupRequest::Join(join("", Some("i"))));
+    w.pass(11_000);
+    w.held = false;
+    w.replicate();
+    assert_eq!(error(w.joined(again).error_code), None);
+    w.pass(9_999);
+    assert_eq!(w.state(), "Stable");
+    w.pass(1);
+    assert_eq!(w.state(), "Empty");
+}
+
+#[test]
 fn a_new_coordinator_continues_from_the_log() {
     let mut w = world();
     let (a, b, generation) = w.pair();
