@@ -170,7 +170,7 @@ impl Days<'_> {
                 scenario.day.lasts_ms = if keeps_numbers(&scenario) { scenario.day.lasts_ms } else { lasts_ms };
                 run_scenario(&scenario, rules).0
             };
-            (scenario, outcome) = shrink_freely(&scenario, outcome, run_day, stop);
+            (scenario, outcome) = shrink_freely(&scenario, outcome, run_day, self.args.threads(), stop);
             scenario.day.lasts_ms = if keeps_numbers(&scenario) { scenario.day.lasts_ms } else { lasts_ms };
         }
         Failure { seed, again: self.command(seed, &scenario), scenario, outcome }

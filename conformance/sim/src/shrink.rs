@@ -3,6 +3,7 @@
 //! Leaving out a part also changes the timing of everything after it, so a failure often disappears although the part
 //! had nothing to do with it. [`shrink_freely`] therefore tries such a day again with other timings.
 
+use std::panic::resume_unwind;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use crate::day::Day;
@@ -10,11 +11,15 @@ use crate::run::Outcome;
 use crate::scenario::Scenario;
 
 /// The work after which the search ends, in polls of simulated tasks. Unlike time, it is the same on each machine.
-const BUDGET: u64 = 6_000_000;
+const BUDGET: u64 = 8_000_000;
 /// What a day costs besides its polls.
 const START: u64 = 2_000;
+/// What an event of the trace costs, on a day that has few polls for each, or that has panicked and reports none.
+const EVENT: u64 = 8;
 /// No more timings are tried for a day with so few faults.
 const FEW: usize = 2;
+/// The tries for each size of a cut in the first round. Each further round has twice as many.
+const FIRST_TRIES: usize = 4;
 
 /// The smallest day found that fails in the same way, and its outcome.
 pub fn shrink(day: &Day, outcome: Outcome, run_day: impl Fn(&Day) -> Outcome) -> (Day, Outcome) {
@@ -28,51 +33,62 @@ pub fn shrink_scenario(
     outcome: Outcome,
     run_day: impl Fn(&Scenario) -> Outcome,
 ) -> (Scenario, Outcome) {
-    search(scenario, outcome, run_day, false, &AtomicBool::new(false))
+    search(scenario, outcome, |days| days.iter().map(&run_day).collect(), 1, false, &AtomicBool::new(false))
 }
 
-/// Like [`shrink_scenario`], but the result may have another seed, which then decides only the timing. Once
-/// `stop` is true, it returns the smallest day so far.
+/// Like [`shrink_scenario`], but the result may have another seed, which then decides only the timing. It does not
+/// depend on `threads`. Once `stop` is true, this returns the smallest day so far.
 pub fn shrink_freely(
     scenario: &Scenario,
     outcome: Outcome,
-    run_day: impl Fn(&Scenario) -> Outcome,
+    run_day: impl Fn(&Scenario) -> Outcome + Sync,
+    threads: usize,
     stop: &AtomicBool,
 ) -> (Scenario, Outcome) {
-    search(scenario, outcome, run_day, true, stop)
+    let side_by_side = |days: &[Scenario]| {
+        std::thread::scope(|scope| {
+            let running: Vec<_> = days.iter().map(|day| scope.spawn(|| run_day(day))).collect();
+            running.into_iter().map(|day| day.join().unwrap_or_else(|panic| resume_unwind(panic))).collect()
+        })
+    };
+    search(scenario, outcome, side_by_side, threads.max(1), true, stop)
 }
 
 struct Search<'a, F> {
-    run_day: F,
+    run_days: F,
+    /// The number of days that are run at once.
+    threads: usize,
     stop: &'a AtomicBool,
     kind: String,
     scenario: Scenario,
     outcome: Outcome,
     spent: u64,
-    /// The last seed that was tried for its timing.
-    seed: u64,
+    /// The number of candidates so far. It is also the seed for a new timing.
+    tries: u64,
 }
 
 fn search(
     scenario: &Scenario,
     outcome: Outcome,
-    run_day: impl Fn(&Scenario) -> Outcome,
+    run_days: impl Fn(&[Scenario]) -> Vec<Outcome>,
+    threads: usize,
     may_reseed: bool,
     stop: &AtomicBool,
 ) -> (Scenario, Outcome) {
     let Some(kind) = kind(&outcome) else { return (scenario.clone(), outcome) };
-    let mut search = Search { run_day, stop, kind, scenario: scenario.clone(), outcome, spent: 0, seed: 0 };
-    let mut timings = 1;
+    let mut search = Search { run_days, threads, stop, kind, scenario: scenario.clone(), outcome, spent: 0, tries: 0 };
+    let mut tries = may_reseed.then_some(FIRST_TRIES);
     while !search.is_over() {
         let before = search.scenario.parts().len();
         search.shorten();
         // Clients come first: without them, every later try is cheaper.
-        search.leave_out(clients, timings);
-        search.leave_out(faults, timings);
-        if search.scenario.parts().len() == before && (!may_reseed || faults(&search.scenario).len() <= FEW) {
+        search.leave_out(clients, tries);
+        search.leave_out(faults, tries);
+        let is_small = |tries| faults(&search.scenario).len() <= FEW && clients(&search.scenario).len() <= tries;
+        if search.scenario.parts().len() == before && tries.is_none_or(is_small) {
             break;
         }
-        timings *= if may_reseed { 2 } else { 1 };
+        tries = tries.map(|tries| 2 * tries);
     }
     search.shorten();
     (search.scenario, search.outcome)
@@ -95,48 +111,72 @@ fn faults(scenario: &Scenario) -> Vec<usize> {
     all.into_iter().map(|(_, n)| n).collect()
 }
 
-impl<F: Fn(&Scenario) -> Outcome> Search<'_, F> {
+impl<F: Fn(&[Scenario]) -> Vec<Outcome>> Search<'_, F> {
     fn is_over(&self) -> bool {
         self.spent >= BUDGET || self.stop.load(Ordering::Relaxed)
     }
 
-    /// Takes over a candidate if it fails in the same way with one of this many timings.
-    fn take(&mut self, mut candidate: Scenario, timings: usize) -> bool {
-        for _ in 0..timings {
-            let outcome = (self.run_day)(&candidate);
-            self.spent += START + outcome.counts.polls;
-            if kind(&outcome).as_ref() == Some(&self.kind) {
-                (self.scenario, self.outcome) = (candidate, outcome);
-                return true;
+    /// Takes over the first candidate that fails in the same way, and returns its label. Those that were run beside it
+    /// and come after it do not count, so the result is the same for any number of threads.
+    fn take_first<T>(&mut self, mut candidates: impl Iterator<Item = (T, Scenario)>) -> Option<T> {
+        loop {
+            let (labels, scenarios): (Vec<T>, Vec<Scenario>) = candidates.by_ref().take(self.threads).unzip();
+            if scenarios.is_empty() {
+                return None;
             }
-            if self.is_over() {
-                break;
+            let outcomes = (self.run_days)(&scenarios);
+            for ((label, scenario), outcome) in labels.into_iter().zip(scenarios).zip(outcomes) {
+                self.tries += 1;
+                self.spent += START + outcome.counts.polls.max(EVENT * outcome.trace.lines.len() as u64);
+                if kind(&outcome).as_ref() == Some(&self.kind) {
+                    (self.scenario, self.outcome) = (scenario, outcome);
+                    return Some(label);
+                }
+                if self.is_over() {
+                    return None;
+                }
             }
-            self.seed += 1;
-            candidate.day.seed = self.seed;
         }
-        false
     }
 
     /// Leaves out all of these parts, then halves of them, then quarters, and finally single ones.
-    fn leave_out(&mut self, parts: fn(&Scenario) -> Vec<usize>, timings: usize) {
+    ///
+    /// With `tries`, each size gets about that many, spread over its cuts as different timings, and sizes with more cuts
+    /// are left to a later round. A rare race survives a small cut hardly more often than a large one.
+    fn leave_out(&mut self, parts: fn(&Scenario) -> Vec<usize>, tries: Option<usize>) {
         let mut size = parts(&self.scenario).len();
-        while size > 0 {
-            let mut at = 0;
-            while let Some(dropped) = parts(&self.scenario).get(at..).and_then(|rest| rest.chunks(size).next()) {
-                if self.is_over() {
-                    return;
-                }
-                let kept: Vec<usize> =
-                    self.scenario.parts().into_iter().filter(|part| !dropped.contains(part)).collect();
-                if self.take(self.scenario.only(&kept), timings) {
-                    self.cut_at_rejection();
-                } else {
-                    at += size;
-                }
+        while size > 0 && !self.is_over() {
+            let cuts = parts(&self.scenario).len().div_ceil(size).max(1);
+            let timings = tries.map_or(1, |tries| tries / cuts);
+            let mut from = 0;
+            while let Some(at) = self.leave_out_some(&parts(&self.scenario), from, size, timings) {
+                from = at;
+                self.cut_at_rejection();
             }
             size = if size == 1 { 0 } else { size.div_ceil(2).min(parts(&self.scenario).len()) };
         }
+    }
+
+    /// Leaves out the first run of `size` parts, from an index on, that is not needed with one of this many timings.
+    /// Returns its index.
+    fn leave_out_some(&mut self, parts: &[usize], from: usize, size: usize, timings: usize) -> Option<usize> {
+        if self.is_over() {
+            return None;
+        }
+        let whole = self.scenario.clone();
+        let tries = parts.get(from..)?.chunks(size).enumerate().flat_map(|run| (0..timings).map(move |nth| (run, nth)));
+        let candidates = tries.zip(self.tries..).map(|(((run, dropped), nth), new_seed)| {
+            let mut smaller = whole.only(&Vec::from_iter(whole.parts().into_iter().filter(|p| !dropped.contains(p))));
+            if nth > 0 {
+                smaller.day.seed = new_seed;
+            }
+            (from + run * size, smaller)
+        });
+        self.take_first(candidates)
+    }
+
+    fn end_at(&mut self, ms: u64) {
+        self.take_first(std::iter::once(((), self.scenario.clone().until(ms))));
     }
 
     /// Nothing after a rejected event can have caused it.
@@ -147,7 +187,7 @@ impl<F: Fn(&Scenario) -> Outcome> Search<'_, F> {
             return false;
         };
         if ms < self.scenario.day.lasts_ms {
-            self.take(self.scenario.clone().until(ms), 1);
+            self.end_at(ms);
         }
         true
     }
@@ -156,8 +196,7 @@ impl<F: Fn(&Scenario) -> Outcome> Search<'_, F> {
     fn shorten(&mut self) {
         let mut step = if self.cut_at_rejection() { 0 } else { self.scenario.day.lasts_ms / 2 };
         while step >= 250 && !self.stop.load(Ordering::Relaxed) {
-            let lasts_ms = self.scenario.day.lasts_ms.saturating_sub(step).max(1);
-            self.take(self.scenario.clone().until(lasts_ms), 1);
+            self.end_at(self.scenario.day.lasts_ms.saturating_sub(step).max(1));
             step /= 2;
         }
     }

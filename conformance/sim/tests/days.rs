@@ -1,9 +1,10 @@
 //! Tests simulated days: they are repeatable, enough happens in them, and they detect a broker that lacks a rule.
 
 use std::collections::BTreeSet;
+use std::sync::atomic::AtomicBool;
 
 use bellwether_broker::Rules;
-use bellwether_sim::{Day, ENOUGH_WITH_TRANSACTIONS, Scenario, Size, run, run_scenario, verify};
+use bellwether_sim::{Day, ENOUGH_WITH_TRANSACTIONS, Scenario, Size, run, run_scenario, shrink_freely, verify};
 use bellwether_workload::verify::Plan;
 
 const FULL: Size = Size { lasts_ms: 5_000, full: true };
@@ -167,4 +168,26 @@ fn days_of_restarts_detect_the_rules_that_ordinary_days_miss() {
         let seed = (1..50).find(names_it).unwrap_or_else(|| panic!("no day detects {rule}"));
         assert_eq!(complaint(seed, Rules::all()), None, "seed {seed}");
     }
+}
+
+#[test]
+fn a_failure_that_depends_on_timing_shrinks_to_the_same_day_with_any_number_of_threads() {
+    let whole = Scenario::of(1, Size { lasts_ms: 1_000, full: false });
+    let needed = [whole.parts()[0], whole.parts()[2]];
+    // It fails with the first seed only while it is whole.
+    let run_day = |day: &Scenario| {
+        let mut outcome = run(&Day::of(1, Size { lasts_ms: 1, full: false }).only(&[]), Rules::all());
+        let is_timed = *day == whole || day.day.seed.is_multiple_of(2);
+        outcome.findings.extend((is_timed && needed.iter().all(|part| day.parts().contains(part))).then(String::new));
+        outcome
+    };
+    let shrunk = |threads| shrink_freely(&whole, run_day(&whole), run_day, threads, &AtomicBool::new(false)).0;
+    let alone = shrunk(1);
+    assert_eq!(alone.parts(), needed, "of {:?}", whole.parts());
+    assert_eq!(shrunk(3), alone);
+}
+
+#[test]
+fn a_log_that_begins_in_a_gap_keeps_its_epochs_over_the_power_cut_of_this_audit() {
+    assert_eq!(bellwether_sim::audit(209, Rules::all()).complaint(), None);
 }
