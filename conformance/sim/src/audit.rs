@@ -34,7 +34,9 @@ const STEPS: usize = 60;
 const TIMERS_RUN: Duration = Duration::from_millis(2_500);
 
 /// Followers and consumers would wait for seconds, so an answer that comes by a timeout is noticed.
-const SETTINGS: [(&str, &str); 13] = [
+const SETTINGS: [(&str, &str); 14] = [
+    // Leaders move only when the auditor expects it.
+    ("auto.leader.rebalance.enable", "false"),
     ("log.segment.delete.delay.ms", "100"),
     ("replica.high.watermark.checkpoint.interval.ms", "1000"),
     ("replica.fetch.wait.max.ms", "2000"),

@@ -163,8 +163,13 @@ fn stray<'a>(names: &'a BTreeSet<String>, segments: &[i64], end: i64) -> Option<
 
 /// The checkpoint of epochs must give each record the epoch of its batch.
 fn check_epochs(folder: &Path, segments: &[Segment], start: i64, end: i64) -> Checked {
+    let path = folder.join(EPOCHS);
+    // A start does not replace a file that a power cut has torn if it has nothing to put in it.
+    if start == end && (entries(&path).is_err() || fs::read(&path).is_ok_and(|text| !text.ends_with(b"\n"))) {
+        return Ok(());
+    }
     let entry = |words: &Vec<String>| Ok((number(words.first())?, number(words.last())?));
-    let epochs: Vec<(i64, i64)> = entries(&folder.join(EPOCHS))?.iter().map(entry).collect::<Checked<_>>()?;
+    let epochs: Vec<(i64, i64)> = entries(&path)?.iter().map(entry).collect::<Checked<_>>()?;
     let is_in_order = epochs.is_sorted_by(|one, next| one.0 < next.0 && one.1 < next.1)
         && epochs.iter().all(|(_, begins)| (start..=end).contains(begins));
     require(is_in_order, format_args!("the epochs {epochs:?} of {} rise from {start} to {end}", folder.display()))?;

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use bellwether_client::{Acks, EARLIEST, LATEST, Topic};
 use bellwether_env::time;
-use bellwether_trace::NodeId;
+use bellwether_trace::{Event, NodeId};
 use bellwether_wire::batch;
 
 use super::{Auditor, FOLDER, Storage, TIMERS_RUN, TOPIC};
@@ -120,7 +120,7 @@ impl Auditor<'_> {
 
     /// The files of each replica must fit each other and the ledger, and be flushed as the settings say.
     async fn inspect(&self) -> Checked {
-        if self.storage == Storage::FlushedByTime {
+        if self.storage == Storage::FlushedByTime || self.awaits_checkpoint() {
             time::sleep(TIMERS_RUN).await;
         }
         for node in (1..=BROKERS).filter(|_| self.storage != Storage::Memory) {
@@ -131,6 +131,13 @@ impl Auditor<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Whether a log's start has moved so recently that no checkpoint need have it yet.
+    fn awaits_checkpoint(&self) -> bool {
+        let (lines, since) = (self.cluster.trace.lines(), time::wall().saturating_sub(TIMERS_RUN).as_micros());
+        let mut recent = lines.iter().rev().take_while(|line| u128::from(line.l) >= since);
+        recent.any(|line| matches!(line.event, Event::LogStart { .. }))
     }
 
     pub(super) async fn move_leader(&mut self) -> Checked {

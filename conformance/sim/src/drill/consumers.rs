@@ -19,8 +19,11 @@ const WAIT_MS: i32 = 20_000;
 /// A follower learns the high watermark when its own fetch has waited, at the latest.
 const NEWS: Duration = Duration::from_millis(700);
 
-/// Consumers that wait. Each ends with whether it got records, or an error.
-struct Waiting(Vec<(NodeId, JoinHandle<Checked<Result<bool, ResponseError>>>)>);
+/// Whether a consumer got records, or its error.
+type Answer = Result<bool, ResponseError>;
+
+/// Consumers that wait, with their nodes.
+struct Waiting(Vec<(NodeId, JoinHandle<Checked<Answer>>)>);
 
 impl Waiting {
     async fn expect_none_served(&self, after: &str) -> Checked {
