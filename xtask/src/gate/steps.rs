@@ -122,6 +122,7 @@ pub(super) fn deep() -> Vec<Step> {
         loom,
         seeded,
         step("conform", "cargo run --release -- conform"),
+        step("power", "cargo xtask power"),
         step("days", "cargo run --release -- conform --level sim --seeds 1000 --twice"),
         step("restarts", "cargo run --release -- conform --level sim --restarts --seeds 1000"),
         step("audits", "cargo run --release -- conform --only audits --seeds 1000"),
