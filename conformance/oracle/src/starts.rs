@@ -233,8 +233,8 @@ impl Starts {
             return Ok(());
         }
         let first = log.and_then(|log| log.epochs.first()).and_then(|e| Offset::try_from(e.start).ok());
-        // A replica that began in a gap of a compacted log has never had the epoch at its start.
-        let latest_from = if self.anew.contains(&start) { Offset::MAX } else { before };
+        // A replica that began in a gap of a compacted log has never had the epoch of that gap, in which it may still start.
+        let latest_from = if self.anew.first().is_some_and(|began| *began <= start) { Offset::MAX } else { before };
         let from = first.unwrap_or(start).clamp(start, latest_from);
         let latest = state.controller().leader_epoch;
         if let Some(b) = state.brokers.get_mut(usize::from(broker)) {
@@ -279,6 +279,7 @@ impl Starts {
 mod tests {
     use super::*;
     use bellwether_scenes::walk::{Plan, Walk};
+    use bellwether_trace::EpochStart;
 
     fn plan() -> Plan {
         Plan {
@@ -314,6 +315,22 @@ mod tests {
         let refused = starts.begun_anew(&mut state, &Config::oracle(), 1, 0, 0, 0).unwrap_err();
         assert_eq!(refused.why, "the log reaches the leader's log start");
         assert_eq!(state, before);
+    }
+
+    #[test]
+    fn only_a_log_that_may_have_begun_in_a_gap_can_lack_the_epoch_at_its_start() {
+        for (began, expected) in [(None, vec![(1, 6), (2, 8)]), (Some(6), vec![(2, 8)]), (Some(5), vec![(2, 8)])] {
+            let mut state = Walk::scripted("starts", plan()).state().clone();
+            state.brokers[1].log.append(1, 0, 8);
+            state.brokers[1].log.append(2, 8, 2);
+            let mut starts = Starts::new(2);
+            starts.set(1, 6);
+            starts.anew.extend(began);
+            let (tp, epochs) = (bellwether_trace::TopicPartition::METADATA, vec![EpochStart { epoch: 2, start: 8 }]);
+            let log = RecoveredLog { tp, log_start: 6, log_end: 10, high_watermark: 10, epochs };
+            starts.recovered(&mut state, 1, Some(&log)).unwrap();
+            assert_eq!(state.brokers[1].log.epochs(), expected, "{began:?}");
+        }
     }
 
     #[test]
