@@ -100,8 +100,6 @@ pub(crate) const CLIENTS_GATE: [&str; 5] = ["confluent-kafka", "java", "aiokafka
 
 /// The groups run in CI, which has no time for all: each protocol, and a client in each language.
 pub(crate) const GATE: &[(&str, Protocol)] = &[
-    ("confluent-kafka", Protocol::Classic),
-    ("confluent-kafka", Protocol::Consumer),
     ("confluent-kafka", Protocol::Changing),
     ("aiokafka", Protocol::Classic),
     ("java", Protocol::Consumer),

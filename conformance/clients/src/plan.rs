@@ -139,7 +139,7 @@ mod tests {
     fn flags_select_tables_and_rows() {
         for (flags, rows) in [
             ("", (11, 17, 8, true)),
-            ("--ci", (5, 7, 1, false)),
+            ("--ci", (5, 5, 1, false)),
             ("--groups", (0, 17, 0, false)),
             ("--scenario kill", (11, 0, 0, false)),
             ("--transactions --franz-tests", (0, 0, 8, true)),

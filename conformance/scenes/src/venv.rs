@@ -48,9 +48,15 @@ pub fn python(folder: &Path, requirements: &Path) -> Result<PathBuf, VenvError> 
             // Remove a partly built or outdated environment.
             fs::remove_dir_all(folder).map_err(io(folder))?;
         }
-        run(Command::new("python3").args(["-m", "venv"]).arg(folder))?;
-        let pip = ["-m", "pip", "install", "--quiet", "--only-binary", ":all:", "--requirement"];
-        run(Command::new(&python).args(pip).arg(requirements))?;
+        let install = |pip: &mut Command| {
+            run(pip.args(["install", "--quiet", "--only-binary", ":all:", "--requirement"]).arg(requirements))
+        };
+        run(Command::new("python3").args(["-m", "venv", "--without-pip"]).arg(folder))?;
+        // Installing pip takes seconds, so the system's is tried first. It may be missing, or too old for `--python`.
+        install(Command::new("python3").args(["-m", "pip", "--python"]).arg(&python)).or_else(|_| {
+            run(Command::new("python3").args(["-m", "venv"]).arg(folder))?;
+            install(Command::new(&python).args(["-m", "pip"]))
+        })?;
         fs::write(&made, wanted).map_err(io(&made))?;
     }
     Ok(python)

@@ -226,14 +226,26 @@ fn symmetry_changes_neither_verdicts_nor_depths() {
     }
 }
 
-#[test]
-fn one_and_two_threads_find_the_same() {
+fn compare_one_and_two_threads(max_states: u64) {
     let bound = Bound { records: 2, elections: 2, ..BASE };
     let model = Replication::mutant(bound, Rule::FetchDivergingNoUpdate);
-    let run = |threads| explore(&model, &Options { threads, convergence: true, ..Options::default() }, None);
+    let run =
+        |threads| explore(&model, &Options { threads, max_states, convergence: true, ..Options::default() }, None);
     let (one, two) = (run(1), run(2));
     assert!(one.discoveries.iter().any(Option::is_some));
     assert_eq!(one.discoveries, two.discoveries);
     assert_eq!((one.distinct, one.generated, one.depth), (two.distinct, two.generated, two.depth));
     assert_eq!((one.levels, one.actions, one.unhealed), (two.levels, two.actions, two.unhealed));
+}
+
+#[test]
+fn one_and_two_threads_find_the_same_up_to_a_limit() {
+    compare_one_and_two_threads(30_000);
+}
+
+mod deep {
+    #[test]
+    fn one_and_two_threads_find_the_same() {
+        super::compare_one_and_two_threads(u64::MAX);
+    }
 }

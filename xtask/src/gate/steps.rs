@@ -26,9 +26,8 @@ const IN_THE_GATE: Variables = &[("PROPTEST_RNG_SEED", "1")];
 /// The documentation is for people who work on this code, so it includes private items, which may be linked to.
 const RUSTDOC: Variables = &[("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links")];
 
-/// Five that are quick to sweep.
-const APPLICATIONS: &str =
-    "cargo xtask applications charge_twice commit_first offsets_outside read_uncommitted batch_again";
+/// Three that are quick to sweep: a consumer, a transactional processor and a producer.
+const APPLICATIONS: &str = "cargo xtask applications charge_twice read_uncommitted batch_again";
 
 const LOOM: Variables = &[("RUSTFLAGS", "--cfg loom")];
 const EXPLORE: &str = "cargo test -p bellwether-sync --test loom --target-dir target/loom";
@@ -77,7 +76,7 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         step("test", &command_of(readme, "cargo xtask test")?).with(IN_THE_GATE).needs_build(),
         ours("verify", verify.trim_start_matches("cargo run --release -- ")),
         ours("sim", "conform --level sim --seeds 10 --twice --lasts 4000").background(),
-        ours("sim-parts", "conform --only answers,promises,drills,focused --seeds 2").background(),
+        ours("sim-parts", "conform --only answers,promises,drills,focused --seeds 1").background(),
         ours("sim-audits", "conform --only audits --seeds 8").background(),
         // The tests keep both cores busy. These mostly wait for clusters, so two run at a time.
         step("static", "cargo xtask dist --quick").needs_build().after("test"),

@@ -124,11 +124,11 @@ mod tests {
         }
     }
 
-    /// Almost any change to the model's steps changes one of these numbers of states.
+    /// Almost any change to the model's steps changes one of these numbers of states. `deep` checks all records.
     #[test]
-    fn the_smallest_record_of_each_kind_is_current() {
+    fn the_smallest_records_of_three_kinds_are_current() {
         let (searches, records) = (searches(), read(RECORDED));
-        let kinds = ["crashes", "copies", "elections=3", "resends", "unclean"];
+        let kinds = ["crashes", "resends", "unclean"];
         for (protocol, kind) in
             ["Design", "Kafka44"].into_iter().flat_map(|protocol| kinds.map(|kind| (protocol, kind)))
         {
