@@ -18,6 +18,7 @@ use crate::keys;
 use crate::quorum::{self, Quorum};
 use crate::replication::{self, Replication};
 use crate::rules::Fate;
+use crate::shares::{self, Shares};
 use crate::transactions::{self, Transactions};
 
 #[doc(hidden)]
@@ -25,7 +26,7 @@ pub use harms::PROMISES;
 pub(crate) use harms::{Harms, Watch, watched};
 
 /// All models.
-pub const MODELS: &[&str] = &[replication::NAME, groups::NAME, transactions::NAME, quorum::NAME];
+pub const MODELS: &[&str] = &[replication::NAME, groups::NAME, transactions::NAME, quorum::NAME, shares::NAME];
 
 /// The expected result of a mutant.
 #[derive(Clone, PartialEq, Debug)]
@@ -52,6 +53,7 @@ pub fn planned(rule: Rule) -> Option<Planned> {
         .or_else(|| of::<Groups>(rule))
         .or_else(|| of::<Transactions>(rule))
         .or_else(|| of::<Quorum>(rule))
+        .or_else(|| of::<Shares>(rule))
 }
 
 /// Which rules to disable.
@@ -285,7 +287,12 @@ fn asked(request: &Request) -> Vec<&'static str> {
         return MODELS.to_vec();
     }
     let has = |keys: &[&str]| request.bound.iter().all(|(key, _)| keys.contains(&key.as_str()));
-    let others = [(Groups::NAME, Groups::KEYS), (Transactions::NAME, Transactions::KEYS), (Quorum::NAME, Quorum::KEYS)];
+    let others = [
+        (Groups::NAME, Groups::KEYS),
+        (Transactions::NAME, Transactions::KEYS),
+        (Quorum::NAME, Quorum::KEYS),
+        (Shares::NAME, Shares::KEYS),
+    ];
     let other = others.iter().find(|(_, keys)| !has(Replication::KEYS) && has(keys));
     vec![other.map_or(Replication::NAME, |(name, _)| *name)]
 }

@@ -13,6 +13,7 @@ use crate::quorum::{self, Quorum};
 use crate::replication::kafka::KafkaReplication;
 use crate::replication::{self, Replication};
 use crate::rules::{Fate, Rules};
+use crate::shares::{self, Shares};
 use crate::transactions::{self, Transactions};
 
 /// What a model must provide to be checked.
@@ -98,6 +99,7 @@ checked!(KafkaReplication, Invariant::Convergence, replication, shared.config.ru
 checked!(Groups, Invariant::GroupsConvergence, groups, config.rules);
 checked!(Transactions, Invariant::TxnConvergence, transactions, config.rules);
 checked!(Quorum, Invariant::QuorumConvergence, quorum, rules);
+checked!(Shares, Invariant::ShareConvergence, shares, config.rules);
 
 /// Calls a generic function with the model of this name and protocol. The name must be a known one.
 macro_rules! for_model {
@@ -106,6 +108,7 @@ macro_rules! for_model {
             (crate::groups::NAME, _) => $function::<crate::groups::Groups>($($argument),*),
             (crate::transactions::NAME, _) => $function::<crate::transactions::Transactions>($($argument),*),
             (crate::quorum::NAME, _) => $function::<crate::quorum::Quorum>($($argument),*),
+            (crate::shares::NAME, _) => $function::<crate::shares::Shares>($($argument),*),
             (_, crate::kafka::Protocol::Design) => $function::<crate::replication::Replication>($($argument),*),
             (_, crate::kafka::Protocol::Kafka44) => {
                 $function::<crate::replication::kafka::KafkaReplication>($($argument),*)

@@ -4,6 +4,7 @@
 mod groups;
 mod quorum;
 mod replication;
+mod shares;
 mod transactions;
 
 use std::collections::BTreeMap;

@@ -18,7 +18,7 @@ pub enum Protocol {
 }
 
 /// The rules that Apache Kafka 4.4 lacks.
-pub const LACKING: [Rule; 10] = [
+pub const LACKING: [Rule; 16] = [
     Rule::LeaderForgetsFollowers,
     Rule::AlterPartitionRefusedEpoch,
     Rule::ConfigNewPartitionEpoch,
@@ -29,6 +29,12 @@ pub const LACKING: [Rule; 10] = [
     Rule::ConsumerCommonEpoch,
     Rule::IdempotenceFirstSequence,
     Rule::GroupSyncCommitted,
+    Rule::ShareArchiveAdvances,
+    Rule::ShareSessionReloads,
+    Rule::ShareStartStored,
+    Rule::SharePassedStored,
+    Rule::ShareFinalStays,
+    Rule::ShareInitializeOnce,
 ];
 
 impl Protocol {

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use crate::bound::Value;
 use crate::check::MODELS;
-use crate::{groups, quorum, replication, transactions};
+use crate::{groups, quorum, replication, shares, transactions};
 
 /// A key of a bound.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -118,6 +118,31 @@ const QUORUM: &[Row] = &[
     ("cuts", "cut links", "links that fail for good in one direction"),
 ];
 
+const SHARES: &[Row] = &[
+    ("members", "", "members: 1 or 2"),
+    ("records", "", "records in the partition: 1 to 4"),
+    ("batch", "", "records in a batch of the log"),
+    ("limit", "", "most deliveries of a record"),
+    ("window", "", "most records in flight, from the start offset on: 1 to 4"),
+    ("writes", "", "most writes in flight to the share coordinator: 1 to 4"),
+    ("latest", "", "the group starts at the end of a log that is still growing"),
+    ("transactional", "", "one record is in a transaction, and the group uses read_committed"),
+    ("releases", "released records", "records that members release"),
+    ("rejects", "rejected records", "records that members reject"),
+    ("renews", "", "locks that members renew"),
+    ("expiries", "expired locks", "locks that expire while their member still works on the record"),
+    ("closes", "share sessions that end", "members that leave or crash, and come back"),
+    ("elections", "leader changes", "times that the other broker becomes the leader"),
+    ("reloads", "dropped states", "times that a leader without share sessions drops its state"),
+    ("failures", "failed writes", "writes that fail, before or after they are stored"),
+    ("late", "repeated writes", "writes of which a second copy arrives late"),
+    ("resets", "offset resets", "resets of the start offset"),
+    ("deletions", "deleted records", "times that the start of the log moves"),
+    ("late-timers", "cancelled timers that run", "a lock's timer may run after it was cancelled"),
+    ("late-releases", "repeated releases", "a copy of each release may arrive late"),
+    ("late-initialize", "repeated initialisations", "a copy of InitializeShareGroupState may arrive late"),
+];
+
 /// Kafka's settings, the key of each, and the values that mean true and false if these are not Kafka's own.
 const SETTINGS: &[(&str, &str, &[&str], &[&str])] = &[
     ("replication.factor", "brokers", &[], &[]),
@@ -132,6 +157,9 @@ const SETTINGS: &[(&str, &str, &[&str], &[&str])] = &[
     ("eligible.leader.replicas.version", "elr", &["1"], &["0"]),
     ("group.protocol", "consumer", &["consumer"], &["classic"]),
     ("transaction.version", "older", &["0", "1"], &["2"]),
+    ("share.delivery.count.limit", "limit", &[], &[]),
+    ("share.partition.max.record.locks", "window", &[], &[]),
+    ("share.auto.offset.reset", "latest", &["latest"], &["earliest"]),
 ];
 
 fn table(model: &str) -> Option<(&'static [Row], BTreeMap<&'static str, Value>)> {
@@ -140,6 +168,7 @@ fn table(model: &str) -> Option<(&'static [Row], BTreeMap<&'static str, Value>)>
         groups::NAME => Some((GROUPS, groups::scopes::BASE.values())),
         transactions::NAME => Some((TRANSACTIONS, transactions::scopes::BASE.values())),
         quorum::NAME => Some((QUORUM, quorum::scopes::BASE.values())),
+        shares::NAME => Some((SHARES, shares::scopes::BASE.values())),
         _ => None,
     }
 }

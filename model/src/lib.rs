@@ -17,6 +17,7 @@ pub mod quorum;
 pub mod replication;
 pub mod rules;
 pub mod set;
+mod shares;
 #[doc(hidden)]
 pub mod stepper;
 pub mod transactions;

@@ -16,6 +16,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "groups.md",
     "transactions.md",
     "quorum.md",
+    "shares.md",
     "access.md",
     "guarantees.md",
     "witnesses.md",
@@ -44,6 +45,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "decisions/0014-recorded-searches.md",
     "kafka.md",
     "findings/split-fetch.md",
+    "findings/share-groups.md",
 ];
 
 /// The first paragraph of a page below `specs/`.

@@ -37,11 +37,16 @@ fn every_rule_with_a_caught_mutant_has_a_bad_trace_or_is_listed_as_untold() {
         assert!(!why.is_empty() && !have.contains(rule.id()), "{rule}: a bad trace exists");
         assert!(planned(*rule).is_some_and(|m| caught(&m)), "{rule}: no trace is expected for it");
     }
-    for rule in Rule::ALL {
+    for rule in Rule::ALL.iter().filter(|rule| is_traced(**rule)) {
         if planned(*rule).is_some_and(|m| caught(&m)) && untold(*rule).is_none() {
             assert!(have.contains(rule.id()), "no bad trace for {rule}");
         }
     }
+}
+
+/// Whether traces cover the rule's protocol. The broker has no share groups.
+pub fn is_traced(rule: Rule) -> bool {
+    rule.judge() != bellwether_trace::Judge::Test && rule.model() != "shares"
 }
 
 fn caught(mutant: &Planned) -> bool {

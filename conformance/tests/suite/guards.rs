@@ -6,15 +6,15 @@ use std::path::PathBuf;
 use bellwether_model::rules::Rules;
 use bellwether_oracle::reader::runs_of;
 use bellwether_oracle::{UNTOLD, judge_with, untold};
-use bellwether_trace::{Judge, Rule};
+use bellwether_trace::Rule;
 
-use crate::bad::corpus;
+use crate::bad::{corpus, is_traced};
 
 #[test]
 fn a_bad_trace_is_rejected_for_its_rule_only_while_the_model_has_that_rule() {
     let mut corpus: BTreeMap<String, Vec<u8>> = corpus().into_iter().collect();
     let mut wrong = Vec::new();
-    for rule in Rule::ALL.iter().copied().filter(|rule| rule.judge() != Judge::Test && untold(*rule).is_none()) {
+    for rule in Rule::ALL.iter().copied().filter(|rule| is_traced(*rule) && untold(*rule).is_none()) {
         let Some(text) = corpus.remove(rule.id()) else {
             wrong.push(format!("{rule}: it has no bad trace"));
             continue;

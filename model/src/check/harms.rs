@@ -9,10 +9,11 @@ use crate::groups::{self, Groups};
 use crate::quorum::{self, Quorum};
 use crate::replication::kafka::KafkaReplication;
 use crate::replication::{self, Replication};
+use crate::shares::{self, Shares};
 use crate::transactions::{self, Transactions};
 
 /// The harms that clients notice, the worst first, each with the promise that it rules out.
-pub const PROMISES: [(Invariant, &str); 12] = [
+pub const PROMISES: [(Invariant, &str); 13] = [
     (Invariant::AckedAllIsDurable, "that a record acknowledged with acks=all survives"),
     (Invariant::AckedOneIsLost, "that a record acknowledged with acks=1 survives"),
     (Invariant::ConsistentRead, "that what a consumer has read stays the same"),
@@ -25,6 +26,7 @@ pub const PROMISES: [(Invariant, &str); 12] = [
     (Invariant::ProducerReorders, "that records keep their order"),
     (Invariant::ProcessedTwice, "that a record is processed only once"),
     (Invariant::AtMostOnce, "that a record is processed at most once"),
+    (Invariant::ShareFormerLeaderRepeats, "that a former leader never delivers an accepted record again"),
 ];
 
 /// What can go wrong in a model without breaking a promise.
@@ -117,6 +119,21 @@ impl Harms for Quorum {
 
     fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
         quorum::properties::holds(invariant, state, self)
+    }
+}
+
+impl Harms for Shares {
+    fn harmful(&self) -> Vec<Invariant> {
+        chosen([(Invariant::ShareFormerLeaderRepeats, self.config.bound.elections > 0)])
+    }
+
+    /// No setting of a share group gives up a promise.
+    fn gives_up(&self, _: Invariant, _: &Self::State) -> bool {
+        false
+    }
+
+    fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
+        shares::properties::holds(invariant, state, &self.config.bound)
     }
 }
 

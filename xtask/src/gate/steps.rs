@@ -163,6 +163,10 @@ pub(super) fn deep() -> Vec<Step> {
             "split-fetch",
             "mvn -q -f specs/findings/programs/pom.xml compile exec:java -Dexec.mainClass=bellwether.reelected.SplitFetch",
         ),
+        step(
+            "share-groups",
+            "mvn -q -f specs/findings/programs/pom.xml compile exec:java -Dexec.mainClass=bellwether.reelected.ShareGroups",
+        ),
     ]
 }
 

@@ -296,7 +296,7 @@ public final class RealNodes {
         lines.forEach(line -> System.out.println("  " + node + ": " + line.replaceAll(", dir=[^\\]]*|with topic id \\S+ ", "")));
     }
 
-    private static int[] freePorts(int count) throws IOException {
+    static int[] freePorts(int count) throws IOException {
         int[] ports = new int[count];
         List<ServerSocket> open = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -311,7 +311,7 @@ public final class RealNodes {
     }
 
     /** The class path of this program, also when Maven runs it with a class loader of its own. */
-    private static String classPath() {
+    static String classPath() {
         if (RealNodes.class.getClassLoader() instanceof URLClassLoader loader) {
             return Stream.of(loader.getURLs()).map(url -> new File(url.getPath()).getPath())
                 .collect(Collectors.joining(File.pathSeparator));

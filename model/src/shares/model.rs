@@ -1,0 +1,200 @@
+//! The explored model: the actions to try in a state, within a bound. The step function decides whether they are
+//! possible.
+
+use bellwether_trace::{Invariant, Kind};
+use stateright::{Expectation, Model, Property};
+
+use super::action::{Acknowledgement, Action};
+use super::bounds::Bound;
+use super::describe::describe;
+use super::state::{BROKERS, Pending, Progress, Role, State, Transaction};
+use super::step::{Config, step};
+use super::{pack, properties};
+use crate::engine::Explore;
+use crate::rules::Rules;
+
+/// The model's name.
+pub const NAME: &str = "shares";
+
+/// A share group within a bound.
+#[derive(Clone, Debug)]
+pub struct Shares {
+    pub config: Config,
+}
+
+fn left(used: u8, of: u32) -> bool {
+    u32::from(used) < of
+}
+
+impl Shares {
+    /// The full protocol within a bound.
+    pub fn new(bound: Bound) -> Self {
+        Shares { config: Config { bound, rules: Rules::ALL } }
+    }
+
+    /// The steps that need no budget, in the order in which recovery takes them: first what is in flight, then the
+    /// current leader and its members, and a fetch last, so that a member acknowledges what it has.
+    fn recovery(&self, state: &State, out: &mut Vec<Action>) {
+        let bound = &self.config.bound;
+        for (nth, write) in (0..).zip(&state.writes).filter(|(_, write)| write.progress != Progress::Free) {
+            out.push(if write.progress == Progress::Sent { Action::Store { nth } } else { Action::Answer { nth } });
+        }
+        let (leader, former) = (state.leader(), state.leader() ^ 1);
+        if state.broker(former).role != Role::Follower {
+            out.push(Action::Resign { broker: former });
+        }
+        if left(state.log.end, bound.records) {
+            out.push(Action::Produce);
+        }
+        if state.log.transaction == Transaction::Open {
+            out.push(Action::EndTransaction { commit: true });
+        }
+        for (member, known) in (0..bound.members as u8).zip(&state.members) {
+            match known.session {
+                None => out.extend([leader, former].map(|broker| Action::Open { member, broker })),
+                Some(broker) if state.broker(broker).role == Role::Follower => out.push(Action::Close { member }),
+                Some(_) => {}
+            }
+            let accept = |offset| Action::Acknowledge { member, offset, kind: Acknowledgement::Accept };
+            out.extend(known.given.iter().map(accept));
+        }
+        for (broker, known) in (0..).zip(&state.brokers) {
+            match known.role {
+                Role::Unloaded => out.push(Action::Load { broker }),
+                Role::Loaded if state.log.start > known.start => out.push(Action::Skip { broker }),
+                _ => {}
+            }
+            let abandoned = (0..known.end).filter(|offset| state.is_abandoned(broker, *offset));
+            out.extend(abandoned.map(|offset| Action::Expire { broker, offset }));
+        }
+        let (records, batch) = (bound.records as u8, bound.batch as u8);
+        for member in (0..bound.members as u8).filter(|member| state.member(*member).session.is_some()) {
+            let ends = (1..=records).filter(|end| end % batch == 0 || *end == records);
+            out.extend(ends.map(|until| Action::Fetch { member, until }));
+        }
+    }
+
+    /// The steps of members that the bound has a budget for.
+    fn choices(&self, state: &State, out: &mut Vec<Action>) {
+        let (bound, used) = (&self.config.bound, &state.used);
+        let kinds = [
+            (Acknowledgement::Release, left(used.releases, bound.releases)),
+            (Acknowledgement::Reject, left(used.rejects, bound.rejects)),
+            (Acknowledgement::Renew, left(used.renews, bound.renews)),
+        ];
+        for (member, known) in (0..).zip(&state.members) {
+            let Some(broker) = known.session else { continue };
+            for (kind, _) in kinds.into_iter().filter(|(_, affordable)| *affordable) {
+                out.extend(known.given.iter().map(|offset| Action::Acknowledge { member, offset, kind }));
+            }
+            out.extend(known.released.iter().map(|offset| Action::ReleaseAgain { member, offset }));
+            if left(used.closes, bound.closes) && state.broker(broker).role != Role::Follower {
+                out.push(Action::Close { member });
+            }
+        }
+    }
+
+    /// The other steps that the bound has a budget for.
+    fn faults(&self, state: &State, out: &mut Vec<Action>) {
+        let (bound, used) = (&self.config.bound, &state.used);
+        for broker in 0..BROKERS as u8 {
+            let known = state.broker(broker);
+            if left(used.expiries, bound.expiries) {
+                let is_timed =
+                    |offset: u8| known.holder(offset).is_some() || known.record(offset).pending == Pending::Timed;
+                let timed = (0..known.end).filter(|offset| is_timed(*offset) && !state.is_abandoned(broker, *offset));
+                out.extend(timed.map(|offset| Action::Expire { broker, offset }));
+            }
+            out.extend(known.cancelled.iter().map(|offset| Action::Misfire { broker, offset }));
+            out.extend(left(used.reloads, bound.reloads).then_some(Action::Unload { broker }));
+        }
+        for (nth, _) in (0..).zip(&state.writes).filter(|(_, write)| write.progress != Progress::Free) {
+            out.extend(left(used.failures, bound.failures).then_some(Action::Fail { nth }));
+            out.extend(left(used.late, bound.late).then_some(Action::Repeat { nth }));
+        }
+        out.extend(left(used.elections, bound.elections).then_some(Action::Elect));
+        out.extend((state.log.transaction == Transaction::Open).then_some(Action::EndTransaction { commit: false }));
+        out.extend((bound.late_initialize && !used.initialized_again).then_some(Action::InitializeAgain));
+        if left(used.resets, bound.resets) {
+            out.extend((0..=state.log.end).map(|to| Action::Reset { to }));
+        }
+        if left(used.deletions, bound.deletions) {
+            out.extend((1..=state.log.end).map(|below| Action::Delete { below }));
+        }
+    }
+}
+
+impl Model for Shares {
+    type State = State;
+    type Action = Action;
+
+    fn init_states(&self) -> Vec<State> {
+        vec![State::new(&self.config.bound)]
+    }
+
+    fn actions(&self, state: &State, out: &mut Vec<Action>) {
+        self.recovery(state, out);
+        self.choices(state, out);
+        self.faults(state, out);
+    }
+
+    fn next_state(&self, state: &State, action: Action) -> Option<State> {
+        step(state, action, &self.config)
+    }
+
+    fn format_action(&self, action: &Action) -> String {
+        Action::NAMES[action.kind()].to_owned()
+    }
+
+    fn properties(&self) -> Vec<Property<Self>> {
+        let with = |i: &Invariant| Property {
+            expectation: if i.kind() == Kind::Always { Expectation::Always } else { Expectation::Sometimes },
+            name: i.id(),
+            condition: CONDITIONS[*i as usize],
+        };
+        self.config.bound.properties().iter().map(with).collect()
+    }
+}
+
+fn condition<const I: usize>(model: &Shares, state: &State) -> bool {
+    properties::holds(Invariant::ALL[I], state, &model.config.bound)
+}
+
+/// Stateright needs a plain function for each property.
+const CONDITIONS: [fn(&Shares, &State) -> bool; Invariant::ALL.len()] = crate::engine::conditions!(condition);
+
+impl Explore for Shares {
+    fn action_names(&self) -> &'static [&'static str] {
+        &Action::NAMES
+    }
+
+    fn action_kind(&self, action: &Action) -> usize {
+        action.kind()
+    }
+
+    fn pack(&self, state: &State, out: &mut Vec<u8>) {
+        pack::pack(state, out);
+    }
+
+    fn unpack(&self, bytes: &[u8]) -> State {
+        pack::unpack(bytes)
+    }
+
+    fn symmetric(&self, state: &State, out: &mut Vec<u8>) {
+        pack::symmetric(state, out);
+    }
+
+    fn heal(&self, state: &State) -> Option<Action> {
+        let mut actions = Vec::new();
+        self.recovery(state, &mut actions);
+        actions.into_iter().find(|action| self.next_state(state, *action).is_some())
+    }
+
+    fn settled(&self, state: &State) -> bool {
+        properties::settled(state, &self.config.bound)
+    }
+
+    fn describe(&self, before: &State, action: &Action, after: &State) -> String {
+        describe(before, *action, after)
+    }
+}

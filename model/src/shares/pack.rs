@@ -1,0 +1,139 @@
+//! Packs states into bytes.
+
+use super::state::{
+    Broker, Entry, History, Log, Member, Pending, Progress, Record, Role, Sequel, Stage, State, Stored, Transaction,
+    Used, Write,
+};
+use super::step::tidy;
+use crate::half::{self, Visit, code};
+
+fn optional(v: &mut impl Visit, value: &mut Option<u8>) {
+    let mut n = value.map_or(0, |n| n + 1);
+    v.number(&mut n);
+    *value = n.checked_sub(1);
+}
+
+fn entry(v: &mut impl Visit, entry: &mut Entry) {
+    code!(v, entry.stage, Stage);
+    if entry.stage != Stage::Unknown {
+        v.number(&mut entry.count);
+    }
+}
+
+fn broker(v: &mut impl Visit, broker: &mut Broker) {
+    let Broker { role, leader_epoch, state_epoch, resets, start, end, records, locks, cancelled, overlooked } = broker;
+    code!(v, *role, Role);
+    v.number(leader_epoch);
+    if *role != Role::Loaded {
+        return;
+    }
+    for n in [state_epoch, resets, start, end] {
+        v.number(n);
+    }
+    for Record { entry: known, pending, delivered } in records {
+        entry(v, known);
+        if known.stage != Stage::Unknown {
+            code!(v, *pending, Pending);
+            v.number(delivered);
+        }
+    }
+    locks.iter_mut().chain([cancelled, overlooked]).for_each(|set| v.set(set));
+}
+
+fn write(v: &mut impl Visit, write: &mut Write) {
+    let Write { progress, leader_epoch, state_epoch, resets, start, entries, sequel, awaited, member, confirms } =
+        write;
+    code!(v, *progress, Progress);
+    if *progress == Progress::Free {
+        return;
+    }
+    for n in [leader_epoch, state_epoch, resets, start, member] {
+        v.number(n);
+    }
+    entries.iter_mut().for_each(|sent| entry(v, sent));
+    code!(v, *sequel, Sequel);
+    v.flag(awaited);
+    v.set(confirms);
+}
+
+fn visit(v: &mut impl Visit, state: &mut State) {
+    let State { log, members, brokers, writes, stored, history, used } = state;
+    let Log { start, end, transaction } = log;
+    v.number(start);
+    v.number(end);
+    code!(v, *transaction, Transaction);
+    for Member { session, given, released } in members {
+        optional(v, session);
+        v.set(given);
+        v.set(released);
+    }
+    brokers.iter_mut().for_each(|each| broker(v, each));
+    writes.iter_mut().for_each(|each| write(v, each));
+
+    let Stored { leader_epoch, state_epoch, start, entries } = stored;
+    v.number(leader_epoch);
+    v.number(state_epoch);
+    optional(v, start);
+    entries.iter_mut().for_each(|each| entry(v, each));
+
+    let History { owed, finished, confirmed, repeated, repeated_by_former, regressed, dirty } = history;
+    v.number(owed);
+    v.set(finished);
+    v.set(confirmed);
+    let Used {
+        releases,
+        rejects,
+        renews,
+        expiries,
+        closes,
+        elections,
+        reloads,
+        failures,
+        late,
+        resets,
+        deletions,
+        initialized_again,
+    } = used;
+    for flag in [repeated, repeated_by_former, regressed, dirty, initialized_again] {
+        v.flag(flag);
+    }
+    for n in [releases, rejects, renews, expiries, closes, elections, reloads, failures, late, resets, deletions] {
+        v.number(n);
+    }
+}
+
+/// Packs a state.
+pub fn pack(state: &State, out: &mut Vec<u8>) {
+    let mut write = half::Write::new(out);
+    visit(&mut write, &mut { *state });
+    write.end();
+}
+
+/// Unpacks a state.
+pub fn unpack(bytes: &[u8]) -> State {
+    let mut state = State::default();
+    visit(&mut half::Read::new(bytes), &mut state);
+    state
+}
+
+/// Packs the same bytes for a state and for the one in which the two members have changed places.
+pub fn symmetric(state: &State, out: &mut Vec<u8>) {
+    let key = |member: usize| {
+        let Member { session, given, released } = state.members[member];
+        (session, given, released, state.brokers.each_ref().map(|broker| broker.locks[member]))
+    };
+    let swapped = || {
+        let mut swapped = *state;
+        swapped.members.reverse();
+        swapped.brokers.iter_mut().for_each(|broker| broker.locks.reverse());
+        let sent = swapped.writes.iter_mut().filter(|write| write.progress != Progress::Free);
+        sent.for_each(|write| write.member ^= 1);
+        tidy(&mut swapped);
+        swapped
+    };
+    match key(0).cmp(&key(1)) {
+        std::cmp::Ordering::Greater => pack(state, out),
+        std::cmp::Ordering::Less => pack(&swapped(), out),
+        std::cmp::Ordering::Equal => pack(std::cmp::max_by_key(state, &swapped(), |either| either.writes), out),
+    }
+}

@@ -1,0 +1,89 @@
+//! The step function: the effect of each action, or that it is impossible. The rules are in [`super::guards`], and the
+//! budgets in [`super::model`].
+
+mod acknowledge;
+mod coordinator;
+mod fetch;
+mod leader;
+
+use super::action::Action;
+use super::bounds::Bound;
+use super::state::{Pending, Progress, Record, Sequel, Stage, State, Transaction, Write};
+use crate::rules::Rules;
+
+/// Parameters of the steps.
+#[derive(Clone, Copy, Debug)]
+pub struct Config {
+    pub bound: Bound,
+    pub rules: Rules,
+}
+
+impl Config {
+    /// The offset of the record whose transaction is in this state, if it is.
+    fn transaction(&self, state: &State, wanted: Transaction) -> Option<u8> {
+        (state.log.transaction == wanted).then_some((self.bound.records as u8 - 1) / 2)
+    }
+}
+
+/// Takes a step. None if the action is impossible or changes nothing.
+pub fn step(state: &State, action: Action, config: &Config) -> Option<State> {
+    let mut next = *state;
+    apply(&mut next, action, config)?;
+    tidy(&mut next);
+    (next != *state).then_some(next)
+}
+
+fn apply(state: &mut State, action: Action, config: &Config) -> Option<()> {
+    match action {
+        Action::Produce => state.log.end = (state.log.end + config.bound.batch as u8).min(config.bound.records as u8),
+        Action::EndTransaction { commit } => {
+            config.transaction(state, Transaction::Open).filter(|offset| *offset < state.log.end)?;
+            state.log.transaction = if commit { Transaction::Committed } else { Transaction::Aborted };
+        }
+        Action::Delete { below } => {
+            (state.log.start < below && below <= state.log.end).then_some(())?;
+            state.log.start = below;
+            state.used.deletions += 1;
+        }
+        Action::Open { member, broker } => leader::open(state, member, broker, config)?,
+        Action::Fetch { member, until } => fetch::fetch(state, member, until, config)?,
+        Action::Acknowledge { member, offset, kind } => acknowledge::acknowledge(state, member, offset, kind, config)?,
+        Action::ReleaseAgain { member, offset } => acknowledge::release_again(state, member, offset, config)?,
+        Action::Close { member } => acknowledge::close(state, member, config)?,
+        Action::Load { broker } => leader::load(state, broker, config)?,
+        Action::Unload { broker } => leader::unload(state, broker)?,
+        Action::Skip { broker } => fetch::skip(state, broker, config)?,
+        Action::Expire { broker, offset } => acknowledge::expire(state, broker, offset, config)?,
+        Action::Misfire { broker, offset } => acknowledge::misfire(state, broker, offset, config)?,
+        Action::Elect => leader::elect(state)?,
+        Action::Resign { broker } => leader::resign(state, broker)?,
+        Action::Store { nth } => coordinator::store(state, nth, config)?,
+        Action::Answer { nth } => leader::answer(state, nth, false, config)?,
+        Action::Fail { nth } => leader::answer(state, nth, true, config)?,
+        Action::Repeat { nth } => leader::repeat(state, nth, config)?,
+        Action::Reset { to } => coordinator::reset(state, to, config)?,
+        Action::InitializeAgain => coordinator::initialize_again(state, config),
+    }
+    Some(())
+}
+
+/// Brings equivalent states into one form: forgets what no later step reads, and sorts the writes.
+pub(super) fn tidy(state: &mut State) {
+    for broker in &mut state.brokers {
+        for record in &mut broker.records[..usize::from(broker.start)] {
+            if record.entry.stage != Stage::Acquired && record.pending == Pending::No {
+                *record = Record::default();
+            }
+        }
+    }
+    for write in state.writes.iter_mut().filter(|write| write.progress != Progress::Free && !write.awaited) {
+        write.confirms = Default::default();
+        if write.sequel != Sequel::Complete {
+            write.member = 0;
+        }
+        if write.sequel == Sequel::Nothing && write.progress != Progress::Sent {
+            *write = Write::default();
+        }
+    }
+    state.writes.sort_unstable_by(|a, b| b.cmp(a));
+}

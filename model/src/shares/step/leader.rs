@@ -1,0 +1,172 @@
+//! A leader's life: it is elected, loads the group's state, writes its changes, and moves its start offset.
+
+use super::{Config, coordinator};
+use crate::set::Set;
+use crate::shares::guards;
+use crate::shares::state::{Broker, Entry, Pending, Progress, Record, Role, Sequel, Stage, State, Write};
+
+pub(super) fn elect(state: &mut State) -> Option<()> {
+    state.used.elections += 1;
+    let (id, epoch) = (state.leader(), state.used.elections);
+    (state.broker(id).role == Role::Follower).then(|| *state.broker_mut(id) = Broker::unloaded(epoch))
+}
+
+pub(super) fn resign(state: &mut State, id: u8) -> Option<()> {
+    (id != state.leader()).then_some(())?;
+    drop_state(state, id);
+    *state.broker_mut(id) = Broker::default();
+    Some(())
+}
+
+pub(super) fn open(state: &mut State, member: u8, id: u8, config: &Config) -> Option<()> {
+    let broker = state.broker(id);
+    (state.member(member).session.is_none() && broker.role != Role::Follower).then_some(())?;
+    if broker.role == Role::Loaded && guards::reloads(config.rules, broker.state_epoch, state.stored.state_epoch) {
+        drop_state(state, id);
+    }
+    state.member_mut(member).session = Some(id);
+    Some(())
+}
+
+/// A late answer to the read is the same as a leader that does nothing for a while, so this is one step.
+pub(super) fn load(state: &mut State, id: u8, config: &Config) -> Option<()> {
+    let Broker { role, leader_epoch, .. } = *state.broker(id);
+    (role == Role::Unloaded && state.serves(id)).then_some(())?;
+    let stored = coordinator::read(state, leader_epoch, config)?;
+    let start = stored.start.unwrap_or(state.log.end);
+    if guards::stores_first_start(config.rules) {
+        state.stored.start = Some(start);
+    }
+    let known = stored.entries.iter().rposition(|entry| entry.stage != Stage::Unknown);
+    let end = known.map_or(start, |last| last as u8 + 1);
+    let (state_epoch, resets) = (stored.state_epoch, state.used.resets);
+    let mut broker = Broker { role: Role::Loaded, leader_epoch, state_epoch, resets, start, end, ..Broker::default() };
+    for offset in start..end {
+        let entry = match stored.entries[usize::from(offset)] {
+            Entry { stage: Stage::Unknown, count } => Entry { stage: guards::gap(config.rules), count },
+            entry => entry,
+        };
+        *broker.record_mut(offset) = Record { entry, pending: Pending::No, delivered: entry.count };
+    }
+    *state.broker_mut(id) = broker;
+    advance(state, id, Set::default(), config);
+    Some(())
+}
+
+pub(super) fn unload(state: &mut State, id: u8) -> Option<()> {
+    (state.broker(id).role == Role::Loaded && !state.serves(id)).then_some(())?;
+    state.used.reloads += 1;
+    drop_state(state, id);
+    Some(())
+}
+
+/// Its writes stay in flight, and a member that waits for one still gets the answer.
+fn drop_state(state: &mut State, id: u8) {
+    *state.broker_mut(id) = Broker::unloaded(state.broker(id).leader_epoch);
+    state.writes.iter_mut().filter(|write| write.broker() == id).for_each(|write| write.sequel = Sequel::Nothing);
+}
+
+/// Sends a write of these offsets. None if the bound has no room for it.
+pub(super) fn send(state: &mut State, id: u8, offsets: Set, write: Write, config: &Config) -> Option<()> {
+    let Broker { leader_epoch, state_epoch, resets, start, records, .. } = *state.broker(id);
+    let entry = |nth: usize| if offsets.contains(nth as u8) { records[nth].entry } else { Entry::default() };
+    let entries = std::array::from_fn(entry);
+    *free_place(state, config)? =
+        Write { progress: Progress::Sent, leader_epoch, state_epoch, resets, start, entries, ..write };
+    Some(())
+}
+
+fn free_place<'a>(state: &'a mut State, config: &Config) -> Option<&'a mut Write> {
+    state.writes[..config.bound.writes as usize].iter_mut().find(|place| place.progress == Progress::Free)
+}
+
+pub(super) fn repeat(state: &mut State, nth: u8, config: &Config) -> Option<()> {
+    let write = state.writes[usize::from(nth)];
+    (write.progress == Progress::Sent).then_some(())?;
+    *free_place(state, config)? = Write { sequel: Sequel::Nothing, awaited: false, ..write };
+    state.used.late += 1;
+    Some(())
+}
+
+/// A write ends for its leader: with the share coordinator's answer, or with an error if it `fails`.
+pub(super) fn answer(state: &mut State, nth: u8, fails: bool, config: &Config) -> Option<()> {
+    let write = std::mem::take(&mut state.writes[usize::from(nth)]);
+    (write.progress != Progress::Free && (fails || write.progress != Progress::Sent)).then_some(())?;
+    state.used.failures += u8::from(fails);
+    let (id, is_stored) = (write.broker(), !fails && write.progress == Progress::Stored);
+    if is_stored {
+        note_confirmed(state, write.resets, write.confirms);
+    }
+    match write.sequel {
+        Sequel::Nothing => {}
+        Sequel::Advance => advance(state, id, write.offsets(), config),
+        Sequel::Complete if !fails && !is_stored => drop_state(state, id),
+        Sequel::Complete if is_stored || !guards::undoes(config.rules) => commit(state, &write, config),
+        Sequel::Complete => undo(state, &write, config),
+    }
+    Some(())
+}
+
+fn commit(state: &mut State, write: &Write, config: &Config) {
+    let broker = state.broker_mut(write.broker());
+    for offset in write.offsets().iter() {
+        if std::mem::take(&mut broker.record_mut(offset).pending) == Pending::Timed {
+            cancel_timer(broker, offset, config);
+        }
+    }
+    advance(state, write.broker(), write.offsets(), config);
+}
+
+fn undo(state: &mut State, write: &Write, config: &Config) {
+    let id = write.broker();
+    for offset in write.offsets().iter() {
+        let broker = state.broker_mut(id);
+        let record = broker.record_mut(offset);
+        let expired = std::mem::take(&mut record.pending) == Pending::Expired;
+        record.entry.stage = guards::undone(config.rules, record.entry.count, config.bound.limit, expired);
+        if record.entry.stage == Stage::Archived {
+            note_finished(state, id, offset);
+        } else if !expired {
+            let locks = &mut broker.locks[usize::from(write.member)];
+            *locks = locks.with(offset);
+        }
+    }
+    if guards::advances_unwritten(config.rules) {
+        advance(state, id, Set::default(), config);
+    }
+}
+
+pub(super) fn cancel_timer(broker: &mut Broker, offset: u8, config: &Config) {
+    if config.bound.late_timers {
+        broker.cancelled = broker.cancelled.with(offset);
+    }
+}
+
+/// Moves the start offset past the finished records, after these have `changed`.
+pub(super) fn advance(state: &mut State, id: u8, changed: Set, config: &Config) {
+    let broker = state.broker_mut(id);
+    let from = guards::advance_from(config.rules, broker.start, changed.iter().next().unwrap_or(broker.start));
+    let stays = |offset: &u8| {
+        let record = broker.record(*offset);
+        !guards::passes(config.rules, record.entry.stage, record.pending)
+    };
+    let start = (from..broker.end).find(stays).unwrap_or(broker.end);
+    if start > from {
+        let before = std::mem::replace(&mut broker.start, start);
+        state.history.regressed |= start < before;
+    }
+}
+
+/// Notes that a leader has archived a record that no member can finish.
+pub(super) fn note_finished(state: &mut State, id: u8, offset: u8) {
+    if state.broker(id).resets == state.used.resets {
+        state.history.finished = state.history.finished.with(offset);
+    }
+}
+
+/// Notes what a member is told by a leader that loaded after this many resets.
+pub(super) fn note_confirmed(state: &mut State, resets: u8, offsets: Set) {
+    if resets == state.used.resets {
+        state.history.confirmed = state.history.confirmed.union(offsets);
+    }
+}
