@@ -20,7 +20,9 @@ fn mentions(text: &str, bug: &str) -> bool {
 /// that the page does not mention.
 fn wrong_about_bugs(page: &str, runs: &str) -> Vec<String> {
     let mut wrong = Vec::new();
-    let rows = page.lines().filter(|line| line.starts_with("| KAFKA-") || line.contains("| `quorum."));
+    let rows = page
+        .lines()
+        .filter(|line| line.starts_with("| KAFKA-") || line.contains("| `quorum.") || line.contains("| `share."));
     for row in rows {
         let cells: Vec<&str> = row.trim_matches('|').split('|').map(str::trim).collect();
         let [bug, _, rule, steps, seconds] = cells[..] else {

@@ -7,4 +7,5 @@ mod kafka;
 mod quorum;
 mod recorded;
 mod replication;
+mod shares;
 mod transactions;
