@@ -213,6 +213,9 @@ TWINS = {
     ),
 }  # fmt: skip
 
+# The ids of models that have no twin at all begin like this.
+WITHOUT_TWIN = ("share.",)
+
 # Rules that the model judges and invariants that no twin has, and why. The README has them too.
 NOT_IN_TWIN = {
     "shutdown.leaves-isr": "about controlled shutdowns",
@@ -392,7 +395,7 @@ class Registry:
             if (f"No{i['name']}" if i["kind"] == "sometimes" else i["name"]) in names
         } | {twin.convergence[1] for twin in TWINS.values()} - {None}  # fmt: skip
         there, all_ids = rules.keys() | invariants, self.rules.keys() | self.invariants.keys()
-        if missing := all_ids - there - NOT_IN_TWIN.keys():
+        if missing := {i for i in all_ids - there - NOT_IN_TWIN.keys() if not i.startswith(WITHOUT_TWIN)}:
             raise Trouble(f"in no twin, and not in NOT_IN_TWIN: {', '.join(sorted(missing))}")
         if wrong := (there | {i for i in NOT_IN_TWIN if i not in all_ids}) & NOT_IN_TWIN.keys():
             raise Trouble(f"in NOT_IN_TWIN although a twin or no registry has it: {', '.join(sorted(wrong))}")

@@ -99,21 +99,22 @@ public final class ShareGroups {
     private boolean afterReset(boolean closes) throws Exception {
         String name = create(closes ? "reset-closed" : "reset-open", EARLIEST);
         produce(name, "first");
-        try (var former = member(name, "implicit")) {
-            require(pollFor(former, "first").contains("first"), "the first delivery");
-            require(former.commitSync().values().stream().allMatch(error -> error.isEmpty()), "the accept");
-            if (closes) {
-                former.close();
-            } else {
-                former.unsubscribe();
-            }
-            Node.until("the group is empty, and reset", () -> reset(name));
-            try (var member = member(name, "implicit")) {
-                List<String> got = pollFor(member, "first");
-                System.out.println("a member accepts \"first\" and " + (closes ? "closes" : "unsubscribes")
-                    + "; the group is reset to 0: a new member gets " + got);
-                return got.contains("first");
-            }
+        var former = member(name, "implicit");
+        require(pollFor(former, "first").contains("first"), "the first delivery");
+        require(former.commitSync().values().stream().allMatch(error -> error.isEmpty()), "the accept");
+        if (closes) {
+            former.close();
+        } else {
+            former.unsubscribe();
+        }
+        Node.until("the group is empty, and reset", () -> reset(name));
+        try (var member = member(name, "implicit")) {
+            List<String> got = pollFor(member, "first");
+            System.out.println("a member accepts \"first\" and " + (closes ? "closes" : "unsubscribes")
+                + "; the group is reset to 0: a new member gets " + got);
+            return got.contains("first");
+        } finally {
+            former.close();
         }
     }
 
