@@ -61,8 +61,8 @@ fn lowered(line: impl Iterator<Item = OsString>) -> Vec<OsString> {
     if line.iter().any(|word| word == "--test") {
         for word in &mut line {
             match word.to_str() {
-                Some("opt-level=1") => *word = "opt-level=0".into(),
-                Some("opt-level=2") => *word = "opt-level=1".into(),
+                Some("opt-level=s") => *word = "opt-level=0".into(),
+                Some("opt-level=2") => *word = "opt-level=s".into(),
                 _ => {}
             }
         }
@@ -77,9 +77,9 @@ mod tests {
     #[test]
     fn only_test_programs_lose_a_level_of_optimisation() {
         for (line, expected) in [
-            ("rustc a.rs -C opt-level=1 --test", "rustc a.rs -C opt-level=0 --test"),
-            ("rustc a.rs -C opt-level=2 --test", "rustc a.rs -C opt-level=1 --test"),
-            ("rustc a.rs -C opt-level=1", "rustc a.rs -C opt-level=1"),
+            ("rustc a.rs -C opt-level=s --test", "rustc a.rs -C opt-level=0 --test"),
+            ("rustc a.rs -C opt-level=2 --test", "rustc a.rs -C opt-level=s --test"),
+            ("rustc a.rs -C opt-level=s", "rustc a.rs -C opt-level=s"),
         ] {
             assert_eq!(lowered(line.split(' ').map(OsString::from)).join(" ".as_ref()), expected);
         }

@@ -9,6 +9,11 @@ use std::task::{Context, Poll};
 use crate::hosted::with_life;
 use crate::sim::{self, World};
 
+// Futures and closures are boxed before they reach a runtime. Otherwise each place that starts a task would compile its
+// own copy of tokio's machinery and of the simulator's.
+type Task<T> = Pin<Box<dyn Future<Output = T> + Send>>;
+type Work<T> = Box<dyn FnOnce() -> T + Send>;
+
 /// A task ended without a result: it was aborted, it panicked, or its process is gone.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Ended;
@@ -79,10 +84,11 @@ impl<T> Future for JoinHandle<T> {
 
 /// Starts a task.
 pub fn spawn<F: Future<Output: Send + 'static> + Send + 'static>(future: F) -> JoinHandle<F::Output> {
+    let future: Task<F::Output> = Box::pin(future);
     JoinHandle(match World::here() {
         Some(world) => Handle::Sim(world.spawn(future)),
         None => Handle::Real(match with_life(Arc::clone) {
-            Some(life) => tokio::spawn(life.until_killed(Box::pin(future))),
+            Some(life) => tokio::spawn(life.until_killed(future)),
             None => tokio::spawn(future),
         }),
     })
@@ -90,6 +96,7 @@ pub fn spawn<F: Future<Output: Send + 'static> + Send + 'static>(future: F) -> J
 
 /// Runs blocking work on its own thread.
 pub fn spawn_blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> JoinHandle<T> {
+    let work: Work<T> = Box::new(work);
     JoinHandle(match World::here() {
         Some(world) => Handle::Sim(world.spawn(sim::block(work))),
         None => Handle::Real(tokio::task::spawn_blocking(work)),
@@ -196,10 +203,11 @@ impl<T: Send + 'static> JoinSet<T> {
 
     /// Starts a task in this set.
     pub fn spawn(&mut self, future: impl Future<Output = T> + Send + 'static) {
+        let future: Task<T> = Box::pin(future);
         match &mut self.0 {
             Set::Real(tasks) => {
                 match with_life(Arc::clone) {
-                    Some(life) => tasks.spawn(life.until_killed(Box::pin(future))),
+                    Some(life) => tasks.spawn(life.until_killed(future)),
                     None => tasks.spawn(future),
                 };
             }
@@ -209,6 +217,7 @@ impl<T: Send + 'static> JoinSet<T> {
 
     /// Runs blocking work on its own thread, as a task in this set.
     pub fn spawn_blocking(&mut self, work: impl FnOnce() -> T + Send + 'static) {
+        let work: Work<T> = Box::new(work);
         match &mut self.0 {
             Set::Real(tasks) => {
                 tasks.spawn_blocking(work);
