@@ -2,6 +2,9 @@
 //!
 //! Tests repay optimised libraries, but optimising the test programs too would take a third of the build. A Cargo
 //! profile cannot tell them apart, so this program stands between Cargo and rustc and lowers their level.
+//!
+//! Nor can a profile tell our assertions from those that guard the standard library's unsafe functions. These cost much,
+//! and we have no unsafe code. So the profile switches all off, and this program switches ours on again.
 
 use std::env;
 use std::ffi::OsString;
@@ -16,6 +19,9 @@ const SELECTION: &str = "--workspace --features mutants --profile gate --target-
 
 /// Set while this program wraps rustc. Its value is the user's own wrapper, or empty.
 const WRAPPING: &str = "XTASK_WRAPS_RUSTC";
+
+/// Enables `debug_assert!`, and nothing in the standard library.
+const OUR_ASSERTIONS: [&str; 3] = ["--cfg", "debug_assertions", "--allow=explicit_builtin_cfgs_in_flags"];
 
 /// A Cargo command on this build, such as `test --no-run`.
 pub(crate) fn cargo(subcommand: &str) -> Result<Command, String> {
@@ -34,7 +40,8 @@ pub(crate) fn become_rustc_if_asked() -> Result<(), String> {
     let Some(wrapper) = env::var_os(WRAPPING) else { return Ok(()) };
     let mut line = [wrapper].into_iter().filter(|wrapper| !wrapper.is_empty()).chain(lowered(env::args_os().skip(1)));
     let program = line.next().ok_or("no compiler was named")?;
-    Err(format!("{}: {}", program.display(), Command::new(&program).args(line).exec()))
+    let ours = env::var_os("CARGO_PRIMARY_PACKAGE").map(|_| OUR_ASSERTIONS).into_iter().flatten();
+    Err(format!("{}: {}", program.display(), Command::new(&program).args(line).args(ours).exec()))
 }
 
 /// Starts this program again without the variables in which `cargo run` describes it. The build script of ring watches
@@ -73,6 +80,12 @@ fn lowered(line: impl Iterator<Item = OsString>) -> Vec<OsString> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    #[should_panic(expected = "it is checked")]
+    fn our_assertions_are_on() {
+        debug_assert!(env::args().next().is_none(), "it is checked");
+    }
 
     #[test]
     fn only_test_programs_lose_a_level_of_optimisation() {

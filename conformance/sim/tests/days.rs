@@ -87,12 +87,20 @@ fn a_shorter_scenario_is_the_beginning_of_a_longer_one() {
 /// Uses the same plan, load and history as with real processes. Leaders are killed, and two of three brokers at once.
 #[test]
 fn the_verify_plan_passes_in_simulated_time() {
-    let plan = Plan { starve: true, ..Plan::default() };
-    for seed in 1..4 {
-        let outcome = verify(seed, &plan, Rules::all());
-        assert_eq!(outcome.complaint(), None, "seed {seed}");
-        let elections = ["fence elects", "register elects"].map(|name| outcome.verdict.coverage.outcomes.get(name));
-        assert!(elections.iter().any(Option::is_some), "seed {seed}");
+    pass_the_verify_plan(1);
+}
+
+fn pass_the_verify_plan(seed: u64) {
+    let outcome = verify(seed, &Plan { starve: true, ..Plan::default() }, Rules::all());
+    assert_eq!(outcome.complaint(), None, "seed {seed}");
+    let elections = ["fence elects", "register elects"].map(|name| outcome.verdict.coverage.outcomes.get(name));
+    assert!(elections.iter().any(Option::is_some), "seed {seed}");
+}
+
+mod deep {
+    #[test]
+    fn the_verify_plan_passes_with_more_seeds() {
+        (2..4).for_each(super::pass_the_verify_plan);
     }
 }
 

@@ -107,7 +107,7 @@ fn without_clients(mut line: serde_json::Value) -> serde_json::Value {
 
 #[test]
 fn extreme_numbers_are_rejected_without_a_panic() {
-    reject_extremes(29);
+    reject_extremes(59);
 }
 
 mod deep {

@@ -183,7 +183,7 @@ fn mutate_every(nth: usize) -> Tally {
 
 #[test]
 fn a_sample_of_mutations_is_missed_only_as_declared() {
-    assert!(mutate_every(7).len() > 100);
+    assert!(mutate_every(13).len() > 100);
 }
 
 mod deep {

@@ -207,7 +207,11 @@ fn depths(out: &Outcome) -> Vec<Option<u32>> {
 
 #[test]
 fn symmetry_changes_neither_verdicts_nor_depths() {
-    for bound in small() {
+    compare_with_and_without_symmetry(&small()[..2]);
+}
+
+fn compare_with_and_without_symmetry(bounds: &[Bound]) {
+    for &bound in bounds {
         for model in [
             Replication::new(bound),
             Replication::mutant(bound, Rule::TruncateByEpoch),
@@ -244,6 +248,11 @@ fn one_and_two_threads_find_the_same_up_to_a_limit() {
 }
 
 mod deep {
+    #[test]
+    fn symmetry_changes_neither_verdicts_nor_depths_with_a_crash() {
+        super::compare_with_and_without_symmetry(&super::small()[2..]);
+    }
+
     #[test]
     fn one_and_two_threads_find_the_same() {
         super::compare_one_and_two_threads(u64::MAX);
