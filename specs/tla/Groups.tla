@@ -25,7 +25,7 @@ VARIABLE state
 Last(seq) == seq[Len(seq)]
 
 -----------------------------------------------------------------------------
-(* The rules: registry.rs.                                                 *)
+(* The rules: registry/rules.rs.                                           *)
 
 Holds(rule) == rule \notin RulesOff
 

@@ -37,7 +37,7 @@ Greatest(set) == CHOOSE most \in set : \A n \in set : most >= n
 Last(seq) == seq[Len(seq)]
 
 -----------------------------------------------------------------------------
-(* The rules: registry.rs.                                                 *)
+(* The rules: registry/rules.rs.                                           *)
 
 Holds(rule) == rule \notin RulesOff
 

@@ -28,7 +28,7 @@ Max(a, b) == IF a > b THEN a ELSE b
 Min(a, b) == IF a < b THEN a ELSE b
 
 -----------------------------------------------------------------------------
-(* The rules: registry.rs.                                                 *)
+(* The rules: registry/rules.rs.                                           *)
 
 Holds(rule) == rule \notin RulesOff
 

@@ -158,7 +158,7 @@ fn brokers_moved_across(seed: u64) -> usize {
 /// The model has places for eight brokers.
 #[test]
 fn a_partition_can_move_across_any_number_of_brokers() {
-    assert!((0..12).any(|seed| dbg!(brokers_moved_across(seed)) > 8));
+    assert!((2..12).any(|seed| brokers_moved_across(seed) > 8));
 }
 
 mod deep {

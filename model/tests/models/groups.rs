@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 
 use bellwether_model::bound::Scope;
-use bellwether_model::check::{Mutants, Report, Request, Verdict, planned, run};
+use bellwether_model::check::{Mutants, Report, Verdict, planned, run};
 use bellwether_model::engine::{Asked, Explore, Options, Unjudged, explore};
 use bellwether_model::groups::bounds::NOTHING;
 use bellwether_model::groups::mutants::mutant;
@@ -15,29 +15,16 @@ use bellwether_trace::{Invariant, Kind, Rule};
 use proptest::prelude::*;
 use stateright::{Checker, Model};
 
+use crate::quick_check;
 use crate::recorded::assert_as_recorded;
 
-fn request(mutants: Mutants) -> Request {
-    Request {
-        models: vec!["groups".into()],
-        scope: Scope::Quick,
-        bound: vec![],
-        mutants,
-        breaks: None,
-        threads: 2,
-        max_memory: u64::MAX,
-        max_time: std::time::Duration::MAX,
-        symmetry: true,
-    }
-}
-
 fn quick() -> Report {
-    run(&request(Mutants::None), None).unwrap()
+    run(&quick_check("groups", Mutants::None), None).unwrap()
 }
 
 #[test]
 fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
-    let report = run(&request(Mutants::All), None).unwrap();
+    let report = run(&quick_check("groups", Mutants::All), None).unwrap();
     let all = &report.models[0].mutants;
     assert_as_recorded(include_str!("../../runs/groups_mutants.json"), all);
     assert_eq!(all.len(), Rule::ALL.iter().filter(|r| r.model() == "groups").count());

@@ -9,3 +9,23 @@ mod recorded;
 mod replication;
 mod shares;
 mod transactions;
+
+use std::time::Duration;
+
+use bellwether_model::bound::Scope;
+use bellwether_model::check::{Mutants, Request};
+
+/// A request to check one model in the quick scope, without limits.
+fn quick_check(model: &str, mutants: Mutants) -> Request {
+    Request {
+        models: vec![model.into()],
+        scope: Scope::Quick,
+        bound: vec![],
+        mutants,
+        breaks: None,
+        threads: 2,
+        max_memory: u64::MAX,
+        max_time: Duration::MAX,
+        symmetry: true,
+    }
+}

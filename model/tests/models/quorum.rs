@@ -4,7 +4,7 @@
 use std::collections::HashSet;
 
 use bellwether_model::bound::Scope;
-use bellwether_model::check::{Mutants, Request, Verdict, run};
+use bellwether_model::check::{Mutants, Verdict, run};
 use bellwether_model::engine::{Explore, Options, explore};
 use bellwether_model::quorum::mutants::mutant;
 use bellwether_model::quorum::properties::{holds, promised};
@@ -15,6 +15,7 @@ use bellwether_trace::{Invariant, Kind, Rule};
 use proptest::prelude::*;
 use stateright::{Expectation, Model};
 
+use crate::quick_check;
 use crate::recorded::assert_as_recorded;
 
 /// A bound with all faults that do not end a behaviour, far too large to exhaust.
@@ -31,20 +32,6 @@ const ROUGH: Bound = Bound {
     late: 2,
     ..BASE
 };
-
-fn request(mutants: Mutants) -> Request {
-    Request {
-        models: vec![NAME.into()],
-        scope: Scope::Quick,
-        bound: vec![],
-        mutants,
-        breaks: None,
-        threads: 2,
-        max_memory: u64::MAX,
-        max_time: std::time::Duration::MAX,
-        symmetry: true,
-    }
-}
 
 fn successors(model: &Quorum, state: &State) -> Vec<(Action, State)> {
     model.next_steps(state).into_iter().filter(|(_, next)| model.within_boundary(next)).collect()
@@ -64,7 +51,7 @@ fn fetch(from: u8, to: u8, withheld: u8) -> Action {
 
 #[test]
 fn the_quick_scope_holds_takes_every_action_and_witnesses_every_property() {
-    let report = run(&request(Mutants::None), None).unwrap();
+    let report = run(&quick_check(NAME, Mutants::None), None).unwrap();
     let properties = || report.models.iter().flat_map(|m| &m.properties);
     for p in properties() {
         assert!(matches!(p.result, Verdict::Holds | Verdict::Witnessed), "{p:#?}");
@@ -80,7 +67,7 @@ fn the_quick_scope_holds_takes_every_action_and_witnesses_every_property() {
 
 #[test]
 fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
-    let report = run(&request(Mutants::All), None).unwrap();
+    let report = run(&quick_check(NAME, Mutants::All), None).unwrap();
     let all = &report.models[0].mutants;
     assert_as_recorded(include_str!("../../runs/quorum_mutants.json"), all);
     assert_eq!(all.len(), Rule::ALL.iter().filter(|r| r.model() == NAME).count());

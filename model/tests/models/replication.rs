@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_model::bound::Scope;
 use bellwether_model::check::{Mutants, Request, Verdict, run};
 use bellwether_model::engine::{Explore, Options, explore};
 use bellwether_model::replication::bounds::{Bound, NOTHING};
@@ -16,20 +15,12 @@ use bellwether_trace::{Invariant, Judge, Kind, Rule};
 use proptest::prelude::*;
 use stateright::Model;
 
+use crate::quick_check;
 use crate::recorded::assert_as_recorded;
 
 fn request(bound: &[(&str, &str)], mutants: Mutants) -> Request {
-    Request {
-        models: vec!["replication".into()],
-        scope: Scope::Quick,
-        bound: bound.iter().map(|(k, v)| (k.to_string(), v.to_string())).collect(),
-        mutants,
-        breaks: None,
-        threads: 2,
-        max_memory: u64::MAX,
-        max_time: std::time::Duration::MAX,
-        symmetry: true,
-    }
+    let bound = bound.iter().map(|(k, v)| (k.to_string(), v.to_string())).collect();
+    Request { bound, ..quick_check("replication", mutants) }
 }
 
 #[test]

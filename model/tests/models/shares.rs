@@ -1,33 +1,18 @@
 //! The model of share groups: promises hold, every mutant is caught, and Kafka's model breaks what the findings say.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 
-use bellwether_model::bound::Scope;
 use bellwether_model::check::{Mutants, Request, Verdict, examine, planned, run};
 use bellwether_model::kafka::{LACKING, Protocol};
 use bellwether_model::rules::Fate;
 use bellwether_trace::{Invariant, Kind};
 
+use crate::quick_check;
 use crate::recorded::assert_as_recorded;
-
-fn request(mutants: Mutants) -> Request {
-    Request {
-        models: vec!["shares".into()],
-        scope: Scope::Quick,
-        bound: vec![],
-        mutants,
-        breaks: None,
-        threads: 2,
-        max_memory: u64::MAX,
-        max_time: Duration::MAX,
-        symmetry: true,
-    }
-}
 
 #[test]
 fn the_quick_scope_holds_takes_every_action_and_witnesses_every_property() {
-    let report = run(&request(Mutants::None), None).unwrap();
+    let report = run(&quick_check("shares", Mutants::None), None).unwrap();
     assert!(report.ok);
     let mut taken: BTreeMap<&str, u64> = BTreeMap::new();
     for (name, count) in report.models.iter().flat_map(|explored| &explored.actions) {
@@ -43,7 +28,7 @@ fn the_quick_scope_holds_takes_every_action_and_witnesses_every_property() {
 
 #[test]
 fn every_mutant_breaks_the_expected_invariant() {
-    let report = run(&request(Mutants::All), None).unwrap();
+    let report = run(&quick_check("shares", Mutants::All), None).unwrap();
     let all = &report.models[0].mutants;
     assert_as_recorded(include_str!("../../runs/shares_mutants.json"), all);
     for mutant in all {
@@ -62,7 +47,7 @@ fn kafkas_model_breaks_what_the_findings_say_and_our_design_does_not() {
     for (id, bound) in commands.map(|rest| rest.split_once(" --bound ").unwrap()) {
         let pair =
             |word: &str| word.split_once('=').map_or((word.into(), String::new()), |(k, v)| (k.into(), v.into()));
-        let design = Request { bound: bound.split(' ').map(pair).collect(), ..request(Mutants::None) };
+        let design = Request { bound: bound.split(' ').map(pair).collect(), ..quick_check("shares", Mutants::None) };
         assert!(examine(&design, Protocol::Design, None).unwrap().report.ok, "{bound}");
         let kafka = examine(&Request { breaks: id.parse().ok(), ..design }, Protocol::Kafka44, None).unwrap();
         assert!(kafka.counterexamples.iter().any(|found| found.promised && found.invariant == Some(id)), "{bound}");

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 
 use bellwether_model::bound::Scope;
-use bellwether_model::check::{Mutants, Request, Verdict, planned, run};
+use bellwether_model::check::{Mutants, Verdict, planned, run};
 use bellwether_model::engine::{Asked, Explore, Options, Unjudged, explore};
 use bellwether_model::rules::Fate;
 use bellwether_model::transactions::mutants::mutant;
@@ -13,25 +13,12 @@ use bellwether_trace::{Invariant, Kind, Rule};
 use proptest::prelude::*;
 use stateright::{Checker, Model};
 
+use crate::quick_check;
 use crate::recorded::assert_as_recorded;
-
-fn request(mutants: Mutants) -> Request {
-    Request {
-        models: vec!["transactions".into()],
-        scope: Scope::Quick,
-        bound: vec![],
-        mutants,
-        breaks: None,
-        threads: 2,
-        max_memory: u64::MAX,
-        max_time: std::time::Duration::MAX,
-        symmetry: true,
-    }
-}
 
 #[test]
 fn the_quick_scope_holds_and_witnesses_every_property() {
-    let report = run(&request(Mutants::None), None).unwrap();
+    let report = run(&quick_check("transactions", Mutants::None), None).unwrap();
     let mut seen: BTreeMap<&str, u64> = BTreeMap::new();
     let mut witnessed = HashSet::new();
     for m in &report.models {
@@ -59,7 +46,7 @@ fn the_quick_scope_holds_and_witnesses_every_property() {
 
 #[test]
 fn every_mutant_breaks_the_expected_invariant_or_is_explained() {
-    let report = run(&request(Mutants::All), None).unwrap();
+    let report = run(&quick_check("transactions", Mutants::All), None).unwrap();
     let all = &report.models[0].mutants;
     assert_as_recorded(include_str!("../../runs/transactions_mutants.json"), all);
     assert_eq!(all.len(), Rule::ALL.iter().filter(|r| r.model() == "transactions").count());
