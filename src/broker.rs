@@ -68,6 +68,9 @@ pub(crate) struct Args {
     /// protocol every 100 ms. Any configuration overrides them.
     #[arg(long)]
     quick_coordinators: bool,
+    /// Offer only the APIs, versions and features of this release of Kafka: 3.9, 4.0, 4.1, 4.2, 4.3 or 4.4.
+    #[arg(long, value_name = "X.Y")]
+    kafka_version: Option<String>,
     /// Run one node of a multi-process cluster, with this id.
     #[arg(long, value_name = "I", conflicts_with = "nodes")]
     node_id: Option<NodeId>,
@@ -146,6 +149,9 @@ impl Args {
         }
         for pair in &self.set {
             config.set_pair(pair)?;
+        }
+        if let Some(version) = &self.kafka_version {
+            config.set("bellwether.kafka.version", version)?;
         }
         if let Some(id) = self.node_id {
             config.set("node.id", &id.to_string())?;

@@ -2,6 +2,8 @@
 
 #[path = "configuration/containers.rs"]
 mod containers;
+#[path = "configuration/releases.rs"]
+mod releases;
 mod support;
 
 use std::fs;

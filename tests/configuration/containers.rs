@@ -172,6 +172,13 @@ fn the_only_voter_stays_in_memory_unless_it_expects_brokers() {
 }
 
 #[test]
+fn a_variable_chooses_the_release_of_kafka() {
+    let root = tempdir().unwrap();
+    let broker = start(&root, &format!("{LISTENER} KAFKA_BELLWETHER_KAFKA_VERSION=3.9"));
+    assert_eq!(broker.offer()["finalized metadata.version"], (21, 21));
+}
+
+#[test]
 fn controllers_that_name_each_other_form_one_cluster_without_an_id() {
     let ports = Ports::reserve(1).unwrap();
     let addresses = [3, 4, 5].map(|host| address(&ports, host));

@@ -36,6 +36,7 @@ use bellwether_wire::{RequestKind, ResponseKind, SUPPORTED, Uuid};
 use parking_lot::{Mutex, RwLock};
 
 use crate::access::acls;
+use crate::config::release::Release;
 use crate::host::{Groups, Transactions};
 use crate::metadata::{Metadata, api_versions_response, changes_security, tokens};
 use crate::net::{Answer, RequestContext, Service, no_login};
@@ -61,6 +62,7 @@ pub(crate) struct Api {
     /// Topics whose auto-creation is in progress.
     creating: Mutex<BTreeSet<TopicName>>,
     usage: throttle::Usage,
+    release: Release,
 }
 
 /// The outcome of a request that needs no waiting.
@@ -103,6 +105,7 @@ impl Api {
             telemetry: Mutex::default(),
             creating: Mutex::default(),
             usage: throttle::Usage::new(&runtime.config),
+            release: runtime.config.release(),
             runtime,
             replicas,
             metadata,
@@ -131,8 +134,13 @@ impl Service for Api {
         let (api, version) = (self, context.version);
         if let RequestKind::ApiVersions(request) = &body {
             let applied = *api.metadata.image_offset.borrow();
-            let body = api_versions_response(version, request, SUPPORTED.iter(), &api.metadata.image.read(), applied);
+            let image = api.metadata.image.read();
+            let body = api_versions_response(version, request, SUPPORTED.iter(), api.release, &image, applied);
             return context.answer(body);
+        }
+        if context.is_from_client() && api.release.lacks_version(context.api_key, version) {
+            tracing::debug!(api = ?context.api_key, version, "too new for bellwether.kafka.version");
+            return Answer::Close;
         }
         if !api.metadata.registration.is_serving() {
             api.metadata.registration.serving().await;
@@ -258,6 +266,7 @@ impl Api {
 
     fn has_consumer_protocol(&self) -> bool {
         self.runtime.config.list("group.coordinator.rebalance.protocols").any(|protocol| protocol == "consumer")
+            && !self.release.lacks_feature("group.version")
             && self.metadata.image.read().has_consumer_protocol()
     }
 

@@ -17,6 +17,7 @@ mod listeners;
 mod manual;
 mod neighbours;
 pub mod properties;
+pub(crate) mod release;
 mod security;
 mod table;
 #[cfg(test)]

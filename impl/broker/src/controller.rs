@@ -61,6 +61,7 @@ impl ControllerNode {
         quick_restart: bool,
     ) -> Result<Arc<ControllerNode>, StartError> {
         let mut bootstrap = recovered.bootstrap.take().unwrap_or_default();
+        bootstrap.extend(runtime.config.release().initial_records());
         bootstrap.extend(runtime.security.logins.initial_records());
         let controller = Arc::new(ControllerNode {
             node: runtime.node(),

@@ -23,6 +23,7 @@ impl Config {
         self.check_initial_controllers()?;
         self.check_controllers()?;
         self.check_values()?;
+        self.check_release()?;
         let cluster = self.text(super::CLUSTER_ID);
         if cluster.len() > 255 || cluster.contains(|c: char| c.is_control() || c == '\\') {
             return self.refuse(super::CLUSTER_ID, "at most 255 bytes, without backslashes and control characters");

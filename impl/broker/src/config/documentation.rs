@@ -27,6 +27,7 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
         "bellwether.connection.stall.ms",
         "How long a client may take to finish sending a request or to read a response, in milliseconds.",
     ),
+    ("bellwether.kafka.version", "Offer only the APIs, versions and features of this release of Kafka, such as 3.9."),
     (
         "bellwether.memory.max.bytes",
         "Memory for the records of all nodes in this process that have no data directory, in bytes.",

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use super::{Config, HostPort, Voter, listeners};
+use super::{Config, HostPort, Voter, listeners, release};
 
 type Set = fn(&mut Config, &str) -> Result<(), String>;
 type Get = fn(&Config) -> Option<String>;
@@ -214,6 +214,7 @@ pub(super) const KEYS: &[Key] = &[
         |c, v| number(v, 0).map(|n| c.answers_max_bytes = n),
         |c| Some(c.answers_max_bytes.to_string()),
     ),
+    key(release::SETTING, release::set, |c| c.given.get(release::SETTING).cloned()),
     key(
         "bellwether.run.id",
         |c, v| {

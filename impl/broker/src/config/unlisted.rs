@@ -14,6 +14,7 @@ pub(super) const UNLISTED: &[BrokerConfig] = &[
     row("bellwether.initial.controllers", List, ""),
     null("bellwether.initial.scram", Password),
     null("bellwether.jaas.file", Text),
+    null("bellwether.kafka.version", Text),
     null("bellwether.users", Password),
     row("config.providers", List, ""),
     row("controller.performance.always.log.threshold.ms", Long(0, i64::MAX), "2000"),

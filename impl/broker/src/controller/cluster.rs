@@ -1,6 +1,6 @@
 //! Administrative requests about the cluster: its features and members.
 
-use bellwether_core::{Controller, Decisions, FeatureUpdate, UpgradeType};
+use bellwether_core::{Controller, Decisions, FEATURES, FeatureUpdate, UpgradeType};
 use bellwether_wire::messages::update_features_response::UpdatableFeatureResult;
 use bellwether_wire::messages::{
     UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse,
@@ -9,6 +9,7 @@ use bellwether_wire::{ResponseError, StrBytes};
 
 use super::admin::{decide_or_reject, error_fields};
 use super::{Active, ControllerNode};
+use crate::config::release::METADATA_VERSION;
 
 impl ControllerNode {
     /// Carries out the upgrade of `kraft.version`, if a valid UpdateFeatures asks for it. The quorum keeps that level, so
@@ -18,7 +19,7 @@ impl ControllerNode {
         active: &Active,
         request: &UpdateFeaturesRequest,
     ) -> Option<UpdateFeaturesResponse> {
-        let (updates, config) = (updates(request), &self.runtime.config);
+        let (updates, config) = (self.within_release(request).ok()?, &self.runtime.config);
         updates.iter().find(|update| update.name == "kraft.version" && update.level == 1)?;
         let mut trial = Controller::new(self.node, config.rules, Default::default());
         trial.go_back_to(active.look(|machine| Some(machine?.image().clone()))?);
@@ -34,7 +35,10 @@ impl ControllerNode {
         version: i16,
         request: &UpdateFeaturesRequest,
     ) -> UpdateFeaturesResponse {
-        let updates = updates(request);
+        let updates = match self.within_release(request) {
+            Ok(updates) => updates,
+            Err(why) => return not_updated(ResponseError::InvalidUpdateVersion, Some(why)),
+        };
         if let Err((error, why)) = decide_or_reject(decisions, |c| c.update_features(&updates, request.validate_only)) {
             return not_updated(error, why);
         }
@@ -45,6 +49,29 @@ impl ControllerNode {
         };
         let results = if version < 2 { updates.into_iter().map(result).collect() } else { Vec::new() };
         UpdateFeaturesResponse::default().with_error_message(None).with_results(results)
+    }
+
+    /// The updates of a request, unless one asks for a level that we have and bellwether.kafka.version hides.
+    fn within_release(&self, request: &UpdateFeaturesRequest) -> Result<Vec<FeatureUpdate>, String> {
+        let (release, node, mut updates) = (self.runtime.config.release(), self.node, updates(request));
+        for FeatureUpdate { name, level, .. } in &mut updates {
+            let Some(feature) = FEATURES.iter().find(|feature| feature.name == name) else { continue };
+            let ((least, ours), most) = (feature.levels, release.highest_level(feature));
+            if most < ours && most < *level {
+                let why = match most {
+                    0 => "does not support this feature.".to_owned(),
+                    _ => format!("only supports versions {least}-{most}"),
+                };
+                return Err(format!(
+                    "Invalid update version {level} for feature {name}. Local controller {node} {why}"
+                ));
+            }
+            // Clients were told that the cluster has this level, so asking for it changes nothing.
+            if name == METADATA_VERSION && *level == most {
+                *level = ours;
+            }
+        }
+        Ok(updates)
     }
 
     /// UnregisterBroker (KIP-631). BROKER_ID_NOT_REGISTERED for an unknown broker.

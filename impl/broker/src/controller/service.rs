@@ -81,8 +81,8 @@ impl Service for ControllerNode {
         match &body {
             RequestKind::ApiVersions(request) => {
                 let served = SUPPORTED.iter().chain(INTERNAL).filter(|range| APIS.contains(&range.key));
-                let image = self.image.read();
-                context.answer(api_versions_response(context.version, request, served, &image, image.offset()))
+                let (release, image) = (self.runtime.config.release(), self.image.read());
+                context.answer(api_versions_response(context.version, request, served, release, &image, image.offset()))
             }
             RequestKind::DescribeCluster(request) => context.answer(self.describe_cluster(&context, request)),
             RequestKind::DescribeQuorum(request) => context.answer(self.describe_quorum(context.version, request)),

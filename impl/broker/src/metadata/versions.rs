@@ -5,6 +5,7 @@ use bellwether_wire::messages::api_versions_response::{FinalizedFeatureKey, Supp
 use bellwether_wire::messages::{ApiVersionsRequest, ApiVersionsResponse};
 use bellwether_wire::{ResponseError, ResponseKind, StrBytes, VersionRange};
 
+use crate::config::release::Release;
 use crate::net::api_versions;
 
 /// Whether this is a valid client software name in Kafka: letters and digits, with dots and hyphens between them.
@@ -22,6 +23,7 @@ pub(crate) fn api_versions_response<'a>(
     version: i16,
     request: &ApiVersionsRequest,
     served: impl Iterator<Item = &'a VersionRange>,
+    release: Release,
     image: &MetadataImage,
     applied: i64,
 ) -> ResponseKind {
@@ -29,13 +31,13 @@ pub(crate) fn api_versions_response<'a>(
     if version >= 3 && !(is_software(&request.client_software_name) && is_software(&request.client_software_version)) {
         return body.with_error_code(ResponseError::InvalidRequest.code()).into();
     }
-    body.api_keys = api_versions(served);
+    body.api_keys = api_versions(served.map(|ours| release.versions(ours)));
     if version < 3 {
         return body.into();
     }
-    for feature in FEATURES {
-        let (name, (least, most), level) =
-            (StrBytes::from_static_str(feature.name), feature.levels, image.level_of(feature));
+    for feature in FEATURES.iter().filter(|feature| !release.lacks_feature(feature.name)) {
+        let (least, most) = (feature.levels.0, release.highest_level(feature));
+        let (name, level) = (StrBytes::from_static_str(feature.name), image.level_of(feature).min(most));
         if least > 0 || version >= 4 {
             let mut supported = SupportedFeatureKey::default();
             (supported.name, supported.min_version, supported.max_version) = (name.clone(), least, most);

@@ -94,6 +94,11 @@ impl RequestContext {
         (RequestContext { correlation_id, client_id: client_id.unwrap_or_default(), lamport, frame, ..context }, body)
     }
 
+    /// Whether the request came over a connection, and not from a node. Ask before it is screened.
+    pub(crate) fn is_from_client(&self) -> bool {
+        self.frame.is_some() && self.lamport.is_none()
+    }
+
     fn on(session: Arc<Session>, api_key: ApiKey, version: i16) -> RequestContext {
         let (client_id, lamport, access, frame, refusals) = Default::default();
         RequestContext {
