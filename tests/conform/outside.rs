@@ -13,7 +13,7 @@ use bellwether_wire::messages::{ListGroupsRequest, ListTransactionsRequest};
 use bellwether_workload::launcher::Process;
 use bellwether_workload::ports::Ports;
 
-use crate::support::{BELLWETHER, PROCESS_TIMEOUT, launch_broker, spawn};
+use crate::support::{BELLWETHER, PROCESS_TIMEOUT, launch_broker, spawn, stop};
 use crate::{check, conform, ids, judged};
 
 const LATE_END: &str = "promises.transactions.late-end";
@@ -43,7 +43,8 @@ async fn contents(client: &Client) -> Vec<String> {
 async fn our_cluster_passes_and_keeps_exactly_what_it_had() {
     let timers = ["log.retention.check.interval.ms=100", "log.initial.task.delay.ms=0", "log.cleaner.backoff.ms=100"];
     let broker = launch_broker(
-        &[&["--nodes", "3", "--listen", "127.0.0.1:0"][..], &timers.map(|timer| ["-c", timer]).concat()].concat(),
+        &[&["--nodes", "3", "--listen", "127.0.0.1:0", "--verify"][..], &timers.map(|timer| ["-c", timer]).concat()]
+            .concat(),
     );
     let client = connect(&broker).await;
     // These names are those of the scripts, and one has the default prefix.
@@ -67,6 +68,8 @@ async fn our_cluster_passes_and_keeps_exactly_what_it_had() {
     assert_eq!(contents(&client).await, before);
     producer.end(true).await.unwrap();
     assert_eq!(client.read_all("t", 0).await.unwrap().len(), 1);
+    // The scripts send what no client would. The exit code says whether the oracle accepts how they were handled.
+    stop(broker);
 }
 
 #[tokio::test]

@@ -65,7 +65,8 @@ pub fn check<L: Log>(
                 false => "the leader's log has this batch from an earlier leader epoch",
             };
             guard(guards::may_append(rules, recognised, view.leader_epoch), why)?;
-            let Some((_, last)) = known(batch.id).next().filter(|_| recognised.is_none()) else { return Ok(()) };
+            let last = known(batch.id).next().map(|(_, last)| last).filter(|last| guards::binds_the_next(last.epoch));
+            let Some(last) = last.filter(|_| recognised.is_none()) else { return Ok(()) };
             let follows = guards::may_continue(rules, last_sequence(&last, batch), first);
             guard(follows, "the batch does not follow the last one of its producer")
         }

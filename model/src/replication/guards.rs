@@ -53,6 +53,12 @@ pub fn is_next(last: Option<i32>, first: i32) -> bool {
     first == last.and_then(|last| last.checked_add(1)).unwrap_or(0)
 }
 
+/// Whether a producer's last batch, with this producer epoch, decides which one may follow. One without an epoch does not
+/// (`ProducerAppendInfo.checkSequence`).
+pub fn binds_the_next(producer_epoch: i16) -> bool {
+    producer_epoch != -1
+}
+
 /// Whether a leader may append a batch of a producer that it knows. The arguments are those of [`is_next`].
 pub fn may_continue(rules: Rules, last: Option<i32>, first: i32) -> Verdict {
     require(rules, Rule::IdempotenceSequence, is_next(last, first))
