@@ -31,7 +31,7 @@ pub(crate) fn write_epochs(dir: &Path, entries: &[(i32, i64)], flushes: bool) ->
     replace(dir, EPOCHS, &text, flushes)
 }
 
-/// The epochs in the checkpoint. None if the file is missing or invalid: the batches have them all.
+/// The epochs in the checkpoint. Empty if the file is missing or invalid.
 pub(crate) fn read_epochs(dir: &Path) -> io::Result<Vec<(i32, i64)>> {
     let text = read(dir, EPOCHS)?;
     Ok(text.as_deref().and_then(parse_epochs).unwrap_or_default())
