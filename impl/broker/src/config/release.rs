@@ -53,7 +53,7 @@ const ADDED_FEATURES: &[(&str, Release)] =
     &[(ELR, V4_0), ("group.version", V4_0), ("share.version", V4_1), ("transaction.version", V4_0)];
 
 impl Release {
-    /// Reads `3.9` or `3.9.1`. A patch release adds no version and no feature.
+    /// Reads `3.9` or `3.9.1`. The number of the patch release is ignored.
     fn named(text: &str) -> Option<Release> {
         let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
         let is_patch = |rest: &str| rest.is_empty() || rest.strip_prefix('.').is_some_and(is_number);
