@@ -1,6 +1,6 @@
 //! The records that a group coordinator writes to `__consumer_offsets`: Kafka's own keys and values
 //! (`group-coordinator/src/main/resources/common/message`), each as a [`GroupRecord`]. Likewise, a [`TransactionRecord`]
-//! is what a transaction coordinator writes to `__transaction_state`.
+//! is what a transaction coordinator writes to `__transaction_state`, and `share` has those of `__share_group_state`.
 //!
 //! A key begins with the record's type, a value with its version. Like Kafka, we skip unknown types
 //! ([`GroupRecord::Other`]); the records of share and streams groups are among them.
@@ -10,6 +10,7 @@ mod consumer_protocol;
 mod embedded;
 mod reader;
 mod records;
+mod share;
 #[cfg(test)]
 mod tests;
 mod transaction;
@@ -21,6 +22,8 @@ use bytes::Bytes;
 use uuid::Uuid;
 
 pub use embedded::{ConsumerAssignment, Partitions, Subscription};
+#[doc(hidden)]
+pub use share::{ShareKey, ShareRecord, ShareSnapshot, ShareUpdate, StateBatch};
 pub use transaction::{TransactionRecord, TransactionTopic, TransactionValue};
 
 pub(crate) use reader::Reader;
@@ -31,7 +34,7 @@ pub(crate) type Result<T> = std::result::Result<T, GroupRecordError>;
 /// Partitions by topic id.
 pub type Assignment = BTreeMap<Uuid, BTreeSet<i32>>;
 
-/// Why a record of `__consumer_offsets` or `__transaction_state` cannot be read or written.
+/// Why a coordinator's record cannot be read or written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
 pub enum GroupRecordError {
     /// Truncated, or with a length that does not match the bytes.
