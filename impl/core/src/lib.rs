@@ -33,6 +33,8 @@ mod quorum;
 mod quotas;
 mod retention;
 mod rules;
+#[doc(hidden)]
+pub mod share;
 mod telemetry;
 mod throttle;
 mod topic_pattern;

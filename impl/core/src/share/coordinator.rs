@@ -1,0 +1,225 @@
+//! The share coordinator of one partition of `__share_group_state`.
+//!
+//! A request appends at most one record, which takes effect once it is in the log. Every answer waits until the log is
+//! committed up to there, so that nothing is confirmed or read that the next coordinator could lack.
+
+use std::collections::BTreeMap;
+
+use bellwether_trace::Rule;
+use bellwether_wire::ResponseError;
+use bellwether_wire::coordinator::{ShareKey, ShareRecord, ShareUpdate};
+use bytes::Bytes;
+
+use super::stored::Stored;
+use super::{ShareRequest, ShareResponse, ShareState, ShareWrite};
+use crate::host::coordinator_error;
+use crate::{Commits, HostEffect, Machine, Millis, Moment, Rules, Token};
+
+type Effects = Vec<HostEffect<ShareResponse>>;
+
+/// The record that a request appends, and the state that it is answered with.
+type Decision = Result<(Option<ShareRecord>, Option<ShareState>), ResponseError>;
+
+/// The settings of a share coordinator.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct ShareCoordinatorConfig {
+    /// `share.coordinator.snapshot.update.records.per.snapshot`.
+    pub updates_per_snapshot: u32,
+    /// `share.coordinator.write.timeout.ms`.
+    pub write_timeout: Millis,
+}
+
+/// Stores the state of the share partitions that belong to one partition of `__share_group_state`.
+#[derive(Debug)]
+pub struct ShareCoordinator {
+    config: ShareCoordinatorConfig,
+    rules: Rules,
+    is_loaded: bool,
+    states: BTreeMap<ShareKey, Stored>,
+    commits: Commits<ShareRecord, (Token, ShareResponse)>,
+}
+
+impl ShareCoordinator {
+    /// A coordinator that has not read its log.
+    pub fn new(config: ShareCoordinatorConfig, rules: Rules) -> ShareCoordinator {
+        ShareCoordinator { config, rules, is_loaded: false, states: BTreeMap::new(), commits: Commits::default() }
+    }
+
+    fn decide(&self, at: &Moment<'_>, key: ShareKey, request: ShareRequest) -> Decision {
+        let lowest_epoch = match &request {
+            ShareRequest::Initialize { state_epoch: epoch, .. } | ShareRequest::Read { leader_epoch: epoch } => *epoch,
+            ShareRequest::Write(write) => write.leader_epoch.min(write.state_epoch),
+            ShareRequest::Delete | ShareRequest::Summary => 0,
+        };
+        require(key.partition >= 0 && lowest_epoch >= 0, ResponseError::InvalidRequest)?;
+        let partitions = at.topics.name(key.topic).and_then(|name| at.topics.topic(&name));
+        let exists = partitions.is_some_and(|(_, count)| key.partition < count);
+        let stored = self.states.get(&key);
+        let initialized = stored.ok_or(ResponseError::InvalidRequest);
+        let decision = match request {
+            ShareRequest::Initialize { state_epoch, start } => (self.initialize(at, key, state_epoch, start)?, None),
+            ShareRequest::Read { leader_epoch } => self.read(at, key, initialized?, leader_epoch)?,
+            ShareRequest::Write(write) => (Some(self.write(at, key, initialized?, &write)?), None),
+            ShareRequest::Delete => (stored.map(|_| ShareRecord::Snapshot(key, None)), None),
+            ShareRequest::Summary => (None, stored.map(Stored::state)),
+        };
+        // Kafka checks this last.
+        require(exists, ResponseError::UnknownTopicOrPartition).map(|()| decision)
+    }
+
+    fn initialize(
+        &self,
+        at: &Moment<'_>,
+        key: ShareKey,
+        state_epoch: i32,
+        start: Option<i64>,
+    ) -> Result<Option<ShareRecord>, ResponseError> {
+        let none = Stored::default();
+        let stored = self.states.get(&key).unwrap_or(&none);
+        require(state_epoch >= stored.state_epoch, ResponseError::FencedStateEpoch)?;
+        let is_new = self.rules.holds(Rule::ShareInitializeOnce, state_epoch > stored.state_epoch);
+        Ok(is_new.then(|| ShareRecord::Snapshot(key, Some(stored.initialized(state_epoch, start).snapshot(at.wall)))))
+    }
+
+    /// A read appends even if its leader epoch is stored already. Only a commit shows that this coordinator has not
+    /// been replaced by one that has stored more.
+    fn read(&self, at: &Moment<'_>, key: ShareKey, stored: &Stored, leader_epoch: i32) -> Decision {
+        self.check_leader(stored, leader_epoch)?;
+        let leader_epoch = if self.rules.on(Rule::ShareReadStoresEpoch) { leader_epoch } else { stored.leader_epoch };
+        let record = self.record(at, key, stored, ShareUpdate { leader_epoch, ..stored.unchanged() })?;
+        Ok((Some(record), Some(ShareState { leader_epoch, ..stored.state() })))
+    }
+
+    fn write(
+        &self,
+        at: &Moment<'_>,
+        key: ShareKey,
+        stored: &Stored,
+        write: &ShareWrite,
+    ) -> Result<ShareRecord, ResponseError> {
+        self.check_leader(stored, write.leader_epoch)?;
+        let is_current = self.rules.holds(Rule::ShareStateEpoch, write.state_epoch >= stored.state_epoch);
+        require(is_current, ResponseError::FencedStateEpoch)?;
+        self.record(at, key, stored, stored.update_for(self.rules, write).ok_or(ResponseError::InvalidRequest)?)
+    }
+
+    fn check_leader(&self, stored: &Stored, leader_epoch: i32) -> Result<(), ResponseError> {
+        let is_current = self.rules.holds(Rule::ShareLeaderEpoch, leader_epoch >= stored.leader_epoch);
+        require(is_current, ResponseError::FencedLeaderEpoch)
+    }
+
+    /// The update itself or, after enough of them, a snapshot that includes it.
+    fn record(
+        &self,
+        at: &Moment<'_>,
+        key: ShareKey,
+        stored: &Stored,
+        update: ShareUpdate,
+    ) -> Result<ShareRecord, ResponseError> {
+        if stored.updates < self.config.updates_per_snapshot {
+            return Ok(ShareRecord::Update(key, update));
+        }
+        let mut next = stored.clone();
+        next.apply(self.rules, &update).map_err(|_| ResponseError::InvalidRequest)?;
+        Ok(ShareRecord::Snapshot(key, Some(next.snapshot(at.wall))))
+    }
+
+    fn apply(&mut self, record: ShareRecord) -> Result<(), String> {
+        match record {
+            ShareRecord::Snapshot(key, Some(snapshot)) => {
+                self.states.insert(key, Stored::from_snapshot(self.rules, &snapshot)?);
+            }
+            ShareRecord::Snapshot(key, None) => {
+                self.states.remove(&key);
+            }
+            // If the start of the log was deleted, an update can lack its snapshot. A later snapshot replaces it.
+            ShareRecord::Update(key, update) => self.states.entry(key).or_default().apply(self.rules, &update)?,
+            ShareRecord::Other(_) => {}
+        }
+        Ok(())
+    }
+
+    fn answer_when_committed(&mut self, at: &Moment<'_>, answer: (Token, ShareResponse), fx: &mut Effects) {
+        self.commits.wait(at.now + self.config.write_timeout, answer);
+        self.answer_committed(fx);
+    }
+
+    fn answer_committed(&mut self, fx: &mut Effects) {
+        while let Some(((token, response), _)) = self.commits.next_committed() {
+            fx.push(HostEffect::Reply { token, response });
+        }
+    }
+}
+
+impl Machine for ShareCoordinator {
+    type Caller = ();
+    type Request = (ShareKey, ShareRequest);
+    type Response = ShareResponse;
+
+    fn refuse(_: &Self::Request, error: ResponseError) -> ShareResponse {
+        Err(error)
+    }
+
+    fn replay(&mut self, key: &Bytes, value: Option<&Bytes>) -> Result<(), String> {
+        self.apply(ShareRecord::decode(key, value).map_err(|e| e.to_string())?)
+    }
+
+    fn loaded(&mut self, _: &Moment<'_>, log_end: i64, high_watermark: i64, _: &mut Effects) {
+        self.commits.loaded(log_end, high_watermark);
+        self.is_loaded = true;
+    }
+
+    fn request(&mut self, at: &Moment<'_>, token: Token, (): &(), (key, request): Self::Request, fx: &mut Effects) {
+        if !self.is_loaded {
+            return fail(token, ResponseError::CoordinatorLoadInProgress, fx);
+        }
+        match self.decide(at, key, request) {
+            Ok((Some(record), state)) => {
+                let Ok(encoded) = record.encode() else { return fail(token, ResponseError::InvalidRequest, fx) };
+                fx.push(HostEffect::Append { records: vec![encoded] });
+                self.commits.append(vec![record], (token, Ok(state)));
+            }
+            unchanged => self.answer_when_committed(at, (token, unchanged.map(|(_, state)| state)), fx),
+        }
+    }
+
+    fn appended(&mut self, at: &Moment<'_>, outcome: Result<i64, ResponseError>, fx: &mut Effects) {
+        let Some((records, answers)) = self.commits.appended(outcome.ok()) else { return };
+        let applied = outcome.map_err(coordinator_error).and_then(|_| {
+            records.into_iter().try_for_each(|record| self.apply(record)).map_err(|_| ResponseError::UnknownServerError)
+        });
+        for answer in answers {
+            match applied {
+                Ok(()) => self.answer_when_committed(at, answer, fx),
+                Err(error) => fail(answer.0, error, fx),
+            }
+        }
+    }
+
+    fn high_watermark(&mut self, _: &Moment<'_>, high_watermark: i64, fx: &mut Effects) {
+        self.commits.commit(high_watermark);
+        self.answer_committed(fx);
+    }
+
+    fn next_timer(&self) -> Option<Millis> {
+        self.commits.deadline()
+    }
+
+    fn tick(&mut self, at: &Moment<'_>, fx: &mut Effects) {
+        if let Some((token, _)) = self.commits.next_late(at.now) {
+            fail(token, coordinator_error(ResponseError::RequestTimedOut), fx);
+        }
+    }
+
+    fn resign(self, fx: &mut Effects) {
+        self.commits.give_up().for_each(|(token, _)| fail(token, ResponseError::NotCoordinator, fx));
+    }
+}
+
+fn require(condition: bool, error: ResponseError) -> Result<(), ResponseError> {
+    if condition { Ok(()) } else { Err(error) }
+}
+
+fn fail(token: Token, error: ResponseError, fx: &mut Effects) {
+    fx.push(HostEffect::Reply { token, response: Err(error) });
+}

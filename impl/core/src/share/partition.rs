@@ -1,0 +1,163 @@
+//! A group's state in one partition at its leader: how it is loaded and written, and how its start offset moves.
+
+use std::ops::Range;
+
+use bellwether_trace::Rule;
+
+use super::records::{Record, Records};
+use super::spans::ALL;
+use super::{CallId, RecordState, ShareSettings, ShareState, ShareWrite, StateRange};
+use crate::Rules;
+
+/// A group's state in one partition (Kafka's `SharePartition`).
+///
+/// Every offset in `start..end` has a record. Below `start`, only records that are locked or being written are kept.
+#[derive(Debug)]
+pub struct SharePartition {
+    pub(super) rules: Rules,
+    leader_epoch: i32,
+    state_epoch: i32,
+    /// The call that loaded it. Earlier writes belong to a state that was dropped.
+    pub(super) loaded_by: CallId,
+    pub(super) start: i64,
+    pub(super) end: i64,
+    pub(super) records: Records,
+    /// No record below this offset can be acquired. It spares a fetch the search through the whole window.
+    pub(super) search_from: i64,
+}
+
+impl SharePartition {
+    /// The state epoch that it was loaded in.
+    pub fn state_epoch(&self) -> i32 {
+        self.state_epoch
+    }
+
+    /// From the start offset to the first offset that was never acquired.
+    pub fn in_flight(&self) -> Range<i64> {
+        self.start..self.end
+    }
+
+    /// All records that it knows, in runs.
+    pub fn records(&self) -> impl Iterator<Item = (Range<i64>, Record)> {
+        self.records.within(ALL)
+    }
+
+    pub(super) fn load(rules: Rules, call: CallId, leader_epoch: i32, start: i64, stored: &ShareState) -> Self {
+        let end = stored.ranges.last().map_or(start, |last| last.offsets.end.max(start));
+        let mut records = Records::default();
+        // An acquisition is not stored, so a record that was only acquired has no state.
+        let gap = if rules.on(Rule::ShareGapAvailable) { RecordState::Available } else { RecordState::Archived };
+        records.set(start..end, Record::unlocked(gap, 0));
+        for range in &stored.ranges {
+            records.set(range.offsets.clone(), Record::unlocked(range.state, range.deliveries));
+        }
+        let state_epoch = stored.state_epoch;
+        let mut loaded = SharePartition {
+            rules,
+            leader_epoch,
+            state_epoch,
+            loaded_by: call,
+            start,
+            end,
+            records,
+            search_from: start,
+        };
+        loaded.advance(start);
+        loaded
+    }
+
+    /// The write that reports these changes.
+    pub(super) fn write(&self, ranges: Vec<StateRange>) -> ShareWrite {
+        let finished = i32::try_from(self.records.finished_from(self.start)).unwrap_or(i32::MAX);
+        ShareWrite {
+            leader_epoch: self.leader_epoch,
+            state_epoch: self.state_epoch,
+            start: self.start,
+            finished,
+            ranges,
+        }
+    }
+
+    /// The write of a change within these offsets is stored.
+    pub(super) fn commit(&mut self, call: CallId, changed: Range<i64>) {
+        for (offsets, record) in self.records.select(changed.clone(), |record| record.write == Some(call)) {
+            // A fetch may have passed a released record while its write was unanswered.
+            if record.state == RecordState::Available && self.rules.on(Rule::ShareFetchReleased) {
+                self.search_again(offsets.start);
+            }
+            self.records.set(offsets, Record::unlocked(record.state, record.deliveries));
+        }
+        self.advance(changed.start);
+    }
+
+    /// That write has failed. It may be stored all the same, which does no harm: the member did acknowledge.
+    pub(super) fn undo(&mut self, settings: &ShareSettings, call: CallId, changed: Range<i64>) {
+        if !self.rules.on(Rule::ShareUndoFailed) {
+            return self.commit(call, changed);
+        }
+        for (offsets, record) in self.records.select(changed, |record| record.write == Some(call)) {
+            let state = if record.lock.is_none() && self.rules.on(Rule::ShareUndoExpired) {
+                self.search_again(offsets.start);
+                self.released(settings, record.deliveries)
+            } else {
+                RecordState::Acquired
+            };
+            self.records.set(offsets, Record { state, write: None, ..record });
+        }
+        self.advance_unwritten();
+    }
+
+    /// The log has lost its records below this offset. Those that are locked keep their locks.
+    pub(super) fn skip(&mut self, log_start: i64) {
+        if self.rules.on(Rule::ShareFollowsLogStart) {
+            self.start = self.start.max(log_start);
+            self.end = self.end.max(self.start);
+        }
+        self.advance_unwritten();
+    }
+
+    /// The state of a record that its holder has not finished.
+    pub(super) fn released(&self, settings: &ShareSettings, deliveries: i16) -> RecordState {
+        match self.rules.holds(Rule::ShareDeliveryLimit, deliveries < settings.delivery_limit) {
+            true => RecordState::Available,
+            false => RecordState::Archived,
+        }
+    }
+
+    pub(super) fn search_again(&mut self, from: i64) {
+        self.search_from = self.search_from.min(from);
+    }
+
+    /// Moves the start offset past the finished records, after a change at the offset `changed`.
+    pub(super) fn advance(&mut self, changed: i64) {
+        let from = if self.rules.on(Rule::ShareStartAdvances) { self.start } else { self.start.min(changed) };
+        let mut next = from;
+        for (offsets, record) in self.records.within(from..self.end) {
+            let passes = record.state.is_final() && self.rules.holds(Rule::ShareStartWaits, record.write.is_none());
+            if offsets.start != next || !passes {
+                break;
+            }
+            next = offsets.end;
+        }
+        if next > from {
+            self.start = next;
+        }
+        self.forget_passed();
+    }
+
+    /// The same after a change that no write reports, so that no answer will move the start offset either.
+    pub(super) fn advance_unwritten(&mut self) {
+        if self.rules.on(Rule::ShareArchiveAdvances) {
+            self.advance(self.start);
+        } else {
+            self.forget_passed();
+        }
+    }
+
+    pub(super) fn forget_passed(&mut self) {
+        let is_over = |record: &Record| record.state != RecordState::Acquired && record.write.is_none();
+        for (offsets, _) in self.records.select(0..self.start, is_over) {
+            self.records.forget(offsets);
+        }
+    }
+}
