@@ -17,7 +17,8 @@ pub mod quorum;
 pub mod replication;
 pub mod rules;
 pub mod set;
-mod shares;
+#[doc(hidden)]
+pub mod shares;
 #[doc(hidden)]
 pub mod stepper;
 pub mod transactions;

@@ -5,13 +5,16 @@ pub(crate) mod bounds;
 pub(crate) mod describe;
 mod guards;
 mod model;
-pub(crate) mod mutants;
+pub mod mutants;
 mod pack;
 pub(crate) mod properties;
 pub(crate) mod scopes;
-pub(crate) mod state;
+pub mod state;
 mod step;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use model::{NAME, Shares};
+pub use action::{Acknowledgement, Action};
+pub use bounds::Bound;
+pub(crate) use model::NAME;
+pub use model::Shares;

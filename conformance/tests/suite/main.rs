@@ -11,6 +11,7 @@ mod load;
 mod mutations;
 mod paths_groups;
 mod paths_quorum;
+mod paths_shares;
 mod paths_transactions;
 mod quorum;
 mod starts;
