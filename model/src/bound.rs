@@ -59,7 +59,9 @@ impl Field for u32 {
         match text.parse() {
             Ok(n) if n <= MOST => Ok(n),
             // Digits that do not fit a u32 are also too large.
-            _ if digits => Err(format!("'{text}' is too large, at most {MOST}")),
+            _ if digits => {
+                Err(format!("'{text}' is too large: no count may exceed {MOST}, and some have lower limits"))
+            }
             _ => Err(format!("'{text}' is not a number")),
         }
     }

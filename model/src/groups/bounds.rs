@@ -189,7 +189,8 @@ mod tests {
     fn counts_that_could_overflow_a_sum_are_rejected() {
         let mut bound = NOTHING;
         for large in ["256", "2147483648", "99999999999"] {
-            assert_eq!(bound.set("expiries", large), Err(format!("expiries: '{large}' is too large, at most 255")));
+            let refusal = bound.set("expiries", large).unwrap_err();
+            assert!(refusal.starts_with(&format!("expiries: '{large}' is too large: no count may exceed 255")));
         }
         assert_eq!(bound, NOTHING);
         for key in Bound::KEYS {

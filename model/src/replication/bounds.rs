@@ -305,7 +305,8 @@ mod tests {
     fn counts_that_could_overflow_a_sum_are_rejected() {
         let mut bound = NOTHING;
         for large in ["256", "1073741824", "99999999999"] {
-            assert_eq!(bound.set("shutdowns", large), Err(format!("shutdowns: '{large}' is too large, at most 255")));
+            let refusal = bound.set("shutdowns", large).unwrap_err();
+            assert!(refusal.starts_with(&format!("shutdowns: '{large}' is too large: no count may exceed 255")));
         }
         assert_eq!(bound, NOTHING);
         for key in Bound::KEYS {
