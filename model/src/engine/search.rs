@@ -77,6 +77,8 @@ struct Search<'a, M: Explore> {
 }
 
 /// Explores a model until all states are known, or a limit is reached.
+// Other crates then call this crate's optimised copy for each model, and do not compile their own.
+#[inline(never)]
 pub fn explore<M>(model: &M, options: &Options, progress: Option<Progress<'_>>) -> Outcome
 where
     M: Explore + Sync,
