@@ -61,21 +61,10 @@ macro_rules! caught {
 }
 
 caught! {
-    a_broker_that_serves_records_above_the_high_watermark_is_caught ReadHighWatermark;
-    a_broker_that_advances_the_high_watermark_alone_is_caught HighWatermarkReplicated;
     a_broker_that_acknowledges_before_the_high_watermark_is_caught AckHighWatermark;
-    a_broker_that_accepts_acks_all_with_too_few_replicas_is_caught AckMinIsr;
     a_broker_that_truncates_to_its_high_watermark_is_caught TruncateByEpoch;
-    a_broker_that_adds_a_lagging_replica_to_the_isr_is_caught IsrExpandHighWatermark;
     a_controller_that_keeps_a_fenced_broker_in_the_isr_is_caught FencingLeavesIsr;
-    a_follower_that_accepts_records_from_a_producer_is_caught ProduceLeader;
     a_broker_that_appends_duplicate_batches_is_caught IdempotenceWindow;
-    a_broker_that_accepts_a_sequence_gap_is_caught IdempotenceSequence;
-    a_controller_that_keeps_a_leader_that_shuts_down_is_caught ShutdownLeavesIsr;
-    a_controller_that_removes_replicas_too_early_is_caught ReassignmentInSync;
-    a_controller_that_removes_a_replica_without_a_new_epoch_is_caught ReassignmentNewEpoch;
-    a_controller_that_accepts_an_isr_proposed_under_another_min_isr_is_caught ConfigNewPartitionEpoch;
-    a_controller_that_clears_the_elr_is_caught ConfigKeepsElr;
 }
 
 /// Prints which rules are noticed if BELLWETHER_MUTANTS=all is set. This is only for people, since a run cannot catch
@@ -93,4 +82,22 @@ fn the_score_for_all_rules_is_printed_on_request() {
     }
     println!("{caught} of {} disabled rules are noticed", Rule::ALL.len());
     assert!(caught >= 10, "only {caught}");
+}
+
+mod deep {
+    use super::*;
+
+    caught! {
+        a_broker_that_serves_records_above_the_high_watermark_is_caught ReadHighWatermark;
+        a_broker_that_advances_the_high_watermark_alone_is_caught HighWatermarkReplicated;
+        a_broker_that_accepts_acks_all_with_too_few_replicas_is_caught AckMinIsr;
+        a_broker_that_adds_a_lagging_replica_to_the_isr_is_caught IsrExpandHighWatermark;
+        a_follower_that_accepts_records_from_a_producer_is_caught ProduceLeader;
+        a_broker_that_accepts_a_sequence_gap_is_caught IdempotenceSequence;
+        a_controller_that_keeps_a_leader_that_shuts_down_is_caught ShutdownLeavesIsr;
+        a_controller_that_removes_replicas_too_early_is_caught ReassignmentInSync;
+        a_controller_that_removes_a_replica_without_a_new_epoch_is_caught ReassignmentNewEpoch;
+        a_controller_that_accepts_an_isr_proposed_under_another_min_isr_is_caught ConfigNewPartitionEpoch;
+        a_controller_that_clears_the_elr_is_caught ConfigKeepsElr;
+    }
 }

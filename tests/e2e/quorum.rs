@@ -52,10 +52,15 @@ async fn settled(client: &Client, topic: &str, dead: &[NodeId]) -> BTreeMap<i32,
 }
 
 #[tokio::test]
-async fn nothing_acknowledged_is_lost_in_20_kills_of_the_active_controller() {
+async fn nothing_acknowledged_is_lost_in_6_kills_of_the_active_controller() {
+    nothing_is_lost_in(6).await;
+}
+
+/// Kills the active controller this many times, under load.
+async fn nothing_is_lost_in(kills: u32) {
     let dir = tempfile::tempdir().unwrap();
     let plan = Plan { kills: 0, pace: Duration::from_millis(80), batches_between: 2, ..Plan::default() };
-    let mut quorum = QuorumPlan::new(&[1, 2, 3], 20);
+    let mut quorum = QuorumPlan::new(&[1, 2, 3], kills);
     quorum.groups = true;
     let report = run_with_quorum(ClusterSpec::new(BELLWETHER, dir.path()), &plan, &quorum, |_| {}).await.unwrap();
     let (cluster, transactions) = (&report.cluster, &report.transactions);
@@ -63,7 +68,7 @@ async fn nothing_acknowledged_is_lost_in_20_kills_of_the_active_controller() {
     println!("from each kill to a created topic, in ms: {failovers:?}");
     println!("{} records acknowledged, {} found", cluster.judgement.acknowledged, cluster.judgement.found);
     println!("{}", transactions.counts);
-    assert!(cluster.ok() && cluster.complete && failovers.len() == 20, "{cluster:#?}");
+    assert!(cluster.ok() && cluster.complete && failovers.len() == kills as usize, "{cluster:#?}");
     assert!(transactions.anomalies.is_empty() && transactions.counts.are_evidence(), "{transactions:#?}");
     println!("{} events of {} processes accepted", assert_valid(&cluster.traces), cluster.traces.len());
     if let Ok(limit) = std::env::var("BELLWETHER_FAILOVER_MS") {
@@ -181,4 +186,11 @@ async fn full_stops_of_three_processes_keep_everything() {
 #[tokio::test]
 async fn full_stops_of_five_processes_keep_everything() {
     full_stops_keep_everything(5).await;
+}
+
+mod deep {
+    #[tokio::test]
+    async fn nothing_acknowledged_is_lost_in_20_kills_of_the_active_controller() {
+        super::nothing_is_lost_in(20).await;
+    }
 }

@@ -46,26 +46,19 @@ fn no_loss_holds_only_with_safe_settings_in_our_design() {
     assert_eq!(lost["brokers_down"], json!({"writes": 1, "reads": 1, "exact": true}));
     assert!(lost["faults"].as_array().unwrap().contains(&json!("lost disk writes")), "{lost}");
 
-    for (server, producer, options, change) in [
-        ("", "acks=1", "", json!(["acks=all"])),
-        ("min.insync.replicas=1", "acks=all", "", json!(["min.insync.replicas=2"])),
-        ("unclean.leader.election.enable=true", "acks=all", "", json!(["unclean.leader.election.enable=false"])),
-        ("eligible.leader.replicas.version=0", "", "", json!(["eligible.leader.replicas.version=1"])),
-        ("", "", "--lossy-stops 2", json!(["min.insync.replicas=3"])),
-        (
-            "",
-            "acks=0",
-            "--replicas 1 --topic-config min.insync.replicas=1",
-            json!(["acks=all", "3 replicas", "min.insync.replicas=2"]),
-        ),
-        ("", "acks=all", "--as kafka-4.4", Value::Null),
-    ] {
-        let (code, json) = ask(&format!("{SAFE}{server}"), producer, &format!("--require no-loss {options}"));
-        let lost = of(&json, "lost");
-        assert_eq!((code, &json["ok"], &lost["answer"], &lost["change"]), (1, &json!(false), &json!("may"), &change));
-        assert!(lost["example"]["wrong"].as_str().unwrap().contains("lacks record 0"), "{lost}");
-        assert_eq!(lost["finding"].is_null(), !change.is_null(), "{lost}");
-    }
+    may_lose("", "acks=1", "", &json!(["acks=all"]));
+    may_lose("min.insync.replicas=1", "acks=all", "", &json!(["min.insync.replicas=2"]));
+    may_lose("", "acks=all", "--as kafka-4.4", &Value::Null);
+}
+
+/// Asserts that these departures from the safe settings can lose a record, and that the advice is `change`.
+#[track_caller]
+fn may_lose(server: &str, producer: &str, options: &str, change: &Value) {
+    let (code, json) = ask(&format!("{SAFE}{server}"), producer, &format!("--require no-loss {options}"));
+    let lost = of(&json, "lost");
+    assert_eq!((code, &json["ok"], &lost["answer"], &lost["change"]), (1, &json!(false), &json!("may"), change));
+    assert!(lost["example"]["wrong"].as_str().unwrap().contains("lacks record 0"), "{lost}");
+    assert_eq!(lost["finding"].is_null(), !change.is_null(), "{lost}");
 }
 
 #[test]
@@ -218,6 +211,16 @@ fn the_topics_of_a_cluster_are_grouped_by_answer() {
 
 mod deep {
     use super::*;
+
+    #[test]
+    fn each_further_way_to_lose_a_record_gets_its_own_advice() {
+        let unclean = json!(["unclean.leader.election.enable=false"]);
+        may_lose("unclean.leader.election.enable=true", "acks=all", "", &unclean);
+        may_lose("eligible.leader.replicas.version=0", "", "", &json!(["eligible.leader.replicas.version=1"]));
+        may_lose("", "", "--lossy-stops 2", &json!(["min.insync.replicas=3"]));
+        let all_three = json!(["acks=all", "3 replicas", "min.insync.replicas=2"]);
+        may_lose("", "acks=0", "--replicas 1 --topic-config min.insync.replicas=1", &all_three);
+    }
 
     #[test]
     fn each_client_has_its_own_defaults() {

@@ -34,7 +34,7 @@ use catalog::{Client, Processing, Protocol};
 use groups::{Group, Shown};
 use install::{Installed, Places, install};
 use plan::{Args, Plan};
-use scenario::{Bench, Scenario};
+use scenario::Bench;
 use security::{Certificates, Node};
 use story::Records;
 use table::{GroupRow, Row, Summary, markdown, markdown_of_groups, versions_and_faults};
@@ -314,10 +314,7 @@ async fn row(args: &Args, spec: ClusterSpec, bench: &Bench<'_>, client: &'static
     let mut row = Row { client, versions: String::new(), cells: BTreeMap::new(), trace: None, seconds: 0.0 };
     let mut cluster = Cluster::start(spec).await?;
     let mut broken = None;
-    for scenario in [Scenario::Steady, Scenario::Kill] {
-        if !args.scenarios.is_empty() && !args.scenarios.contains(&scenario) {
-            continue;
-        }
+    for scenario in args.scenarios() {
         match bench.run(&mut cluster, scenario).await {
             Ok((cells, versions)) => {
                 row.cells.extend(cells.into_iter().map(|(compression, cell)| ((scenario, compression), cell)));

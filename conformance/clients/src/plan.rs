@@ -27,7 +27,7 @@ pub(crate) struct Args {
     #[arg(long, default_value_t = 100_000)]
     pub(crate) records: usize,
     /// Run what CI runs: 5,000 records, 4,500 for groups, 2 kills in transactions and, unless clients are named, only
-    /// five clients, some of their groups, and one client's transactions and logins
+    /// five clients, only while a leader is killed, some of their groups, and one client's transactions and logins
     #[arg(long, conflicts_with_all = ["records", "kills"])]
     pub(crate) ci: bool,
     /// Test only these clients
@@ -53,7 +53,7 @@ pub(crate) struct Args {
     pub(crate) kills: usize,
     /// Run only these scenarios, and no groups or transactions
     #[arg(long = "scenario", value_name = "NAME", value_enum)]
-    pub(crate) scenarios: Vec<Scenario>,
+    scenarios: Vec<Scenario>,
     /// Use only these compression types, and no groups or transactions
     #[arg(long = "compression", value_name = "NAME", value_parser = COMPRESSIONS.to_vec())]
     pub(crate) compressions: Vec<String>,
@@ -69,6 +69,21 @@ pub(crate) struct Args {
     /// Keep data, logs and traces in this directory
     #[arg(long, value_name = "DIR")]
     pub(crate) keep: Option<PathBuf>,
+}
+
+impl Args {
+    /// Whether this is the gate's selection.
+    fn is_gate(&self) -> bool {
+        self.ci && self.clients.is_empty()
+    }
+
+    /// The scenarios of the clients that write and read without a group, in the order in which they run.
+    pub(crate) fn scenarios(&self) -> impl Iterator<Item = Scenario> {
+        [Scenario::Steady, Scenario::Kill].into_iter().filter(|scenario| match self.scenarios.is_empty() {
+            true => !self.is_gate() || *scenario == Scenario::Kill,
+            false => self.scenarios.contains(scenario),
+        })
+    }
 }
 
 /// The rows of each table.
@@ -89,7 +104,7 @@ impl Plan {
     pub(crate) fn new(args: &Args) -> Plan {
         let tables_named = args.groups || args.transactions || args.franz_tests || args.security;
         let all_tables = !tables_named && args.scenarios.is_empty() && args.compressions.is_empty();
-        let gate = args.ci && args.clients.is_empty();
+        let gate = args.is_gate();
         let wanted = |name: &str| args.clients.is_empty() || args.clients.iter().any(|named| named == name);
         let franz_tests = args.franz_tests || (all_tables && !args.ci && wanted("franz-go"));
         let mut plan = Plan { franz_tests, ..Plan::default() };
@@ -131,8 +146,24 @@ mod tests {
 
     use super::*;
 
+    fn args(flags: &str) -> Args {
+        Args::parse_from(std::iter::once("clients").chain(flags.split_whitespace()))
+    }
+
     fn plan(flags: &str) -> Plan {
-        Plan::new(&Args::parse_from(std::iter::once("clients").chain(flags.split_whitespace())))
+        Plan::new(&args(flags))
+    }
+
+    #[test]
+    fn only_the_gate_leaves_out_the_undisturbed_run() {
+        for (flags, scenarios) in [
+            ("", &[Scenario::Steady, Scenario::Kill][..]),
+            ("--ci --client java", &[Scenario::Steady, Scenario::Kill]),
+            ("--ci", &[Scenario::Kill]),
+            ("--ci --scenario steady", &[Scenario::Steady]),
+        ] {
+            assert_eq!(Vec::from_iter(args(flags).scenarios()), scenarios, "{flags}");
+        }
     }
 
     #[test]
