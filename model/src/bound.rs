@@ -82,7 +82,7 @@ macro_rules! fields {
 
             /// All fields, by name.
             pub fn values(&self) -> std::collections::BTreeMap<&'static str, crate::bound::Value> {
-                std::collections::BTreeMap::from([$(($key, crate::bound::Value::$variant(self.$field))),*])
+                bellwether_trace::IntoMap::into_map([$(($key, crate::bound::Value::$variant(self.$field))),*])
             }
 
             /// Sets a field. The error says what is wrong.

@@ -5,7 +5,7 @@ mod harms;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use bellwether_trace::{Invariant, Kind, Rule};
+use bellwether_trace::{IntoMap as _, Invariant, Kind, Rule};
 use serde::Serialize;
 
 use crate::bound::{Scope, Value};
@@ -236,7 +236,7 @@ pub fn examine(request: &Request, protocol: Protocol, progress: Option<Progress<
     for explored in report.models.iter().filter(|model| model.distinct.is_some()) {
         bounds.entry(explored.model).or_default().push(&explored.bound);
     }
-    let unexplored = bounds.into_iter().map(|(model, bounds)| (model, keys::unexplored(model, &bounds))).collect();
+    let unexplored = bounds.into_iter().map(|(model, bounds)| (model, keys::unexplored(model, &bounds))).into_map();
     Ok(Examination { report, protocol, counterexamples: run.counterexamples, unexplored })
 }
 
@@ -401,7 +401,7 @@ fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
         peak_bytes: Some(outcome.peak_bytes),
         symmetry: request.symmetry,
         collision_probability: Some(outcome.collision_probability()),
-        actions: counts.collect(),
+        actions: counts.into_map(),
         levels: outcome.levels.iter().map(|Level { states, generated }| (*states, *generated).into()).collect(),
         properties: verdicts::<M>(&bound, &outcome),
         deadlock: outcome.deadlock.map(|t| t.steps),

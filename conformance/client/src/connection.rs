@@ -12,6 +12,7 @@ use bellwether_env::time::{self, Instant};
 use bellwether_security::Connected;
 use bellwether_security::tls::is_about_certificates;
 use bellwether_security::transport::{Reader, Writer};
+use bellwether_trace::IntoMap as _;
 use bellwether_wire::messages::ApiVersionsRequest;
 use bellwether_wire::{ApiKey, RequestKind, ResponseError, ResponseKind, decode_response, encode_request, frame_len};
 use bytes::Bytes;
@@ -99,7 +100,7 @@ impl Connection {
             task::spawn(write_frames(write, queue, waiting.clone(), address.to_owned(), interference)),
             task::spawn(read_frames(read, waiting.clone(), address.to_owned())),
         ];
-        let versions = BTreeMap::from([(ApiKey::ApiVersions as i16, (0, 0))]);
+        let versions = [(ApiKey::ApiVersions as i16, (0, 0))].into_map();
         let client_id = config.client_id.clone();
         let mut connection =
             Connection { address: address.to_owned(), client_id, versions, frames, waiting, tasks, renew };
@@ -112,7 +113,7 @@ impl Connection {
             return Err(ClientError::Broker { what: "ApiVersions".into(), error });
         }
         connection.versions =
-            answer.api_keys.iter().map(|api| (api.api_key, (api.min_version, api.max_version))).collect();
+            answer.api_keys.iter().map(|api| (api.api_key, (api.min_version, api.max_version))).into_map();
         Ok(connection)
     }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use bellwether_trace::IntoMap as _;
 use bellwether_wire::messages::describe_configs_request::DescribeConfigsResource;
 use bellwether_wire::messages::describe_configs_response::DescribeConfigsResult;
 use bellwether_wire::messages::{ApiVersionsRequest, DescribeConfigsRequest, MetadataRequest};
@@ -74,7 +75,7 @@ impl Client {
             .finalized_features
             .iter()
             .map(|feature| (feature.name.to_string(), feature.max_version_level))
-            .collect())
+            .into_map())
     }
 }
 
@@ -101,5 +102,5 @@ fn configs(result: &DescribeConfigsResult) -> Result<Configs, ClientError> {
     outcome("DescribeConfigs", Some(result.error_code))?;
     let set =
         result.configs.iter().filter_map(|config| Some((config.name.to_string(), config.value.as_ref()?.to_string())));
-    Ok(set.collect())
+    Ok(set.into_map())
 }

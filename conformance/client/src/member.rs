@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use bellwether_env::time::{self, Instant};
-use bellwether_trace::NodeId;
+use bellwether_trace::{IntoMap as _, NodeId};
 use bellwether_wire::messages::OffsetCommitRequest;
 use bellwether_wire::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
@@ -164,7 +164,7 @@ impl Member {
         };
         let rows = answer.topics.iter().flat_map(|topic| &topic.partitions);
         let errors: BTreeMap<_, _> =
-            rows.map(|row| (row.partition_index, ResponseError::try_from_code(row.error_code))).collect();
+            rows.map(|row| (row.partition_index, ResponseError::try_from_code(row.error_code))).into_map();
         for error in errors.values().flatten() {
             self.handle_coordinator_error(*error);
             if !error.is_retriable() {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_trace::NodeId;
+use bellwether_trace::{IntoMap as _, NodeId};
 use bellwether_wire::messages::MetadataResponse;
 use bellwether_wire::messages::metadata_response::MetadataResponseTopic;
 use bellwether_wire::{ResponseError, Uuid};
@@ -54,7 +54,7 @@ impl Metadata {
             false => format!("{host}:{port}"),
         };
         let brokers: BTreeMap<_, _> =
-            response.brokers.iter().map(|broker| (broker.node_id.0, address(&broker.host, broker.port))).collect();
+            response.brokers.iter().map(|broker| (broker.node_id.0, address(&broker.host, broker.port))).into_map();
         let mut topics = self.topics.clone();
         for topic in response.topics {
             let Some(name) = topic.name.as_ref().map(|name| name.to_string()) else { continue };

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use bellwether_env::time;
-use bellwether_trace::{NodeId, ReplicaKey};
+use bellwether_trace::{IntoMap as _, NodeId, ReplicaKey};
 use bellwether_wire::messages::add_raft_voter_request::Listener;
 use bellwether_wire::messages::describe_quorum_request::{PartitionData, TopicData};
 use bellwether_wire::messages::{AddRaftVoterRequest, DescribeQuorumRequest, RemoveRaftVoterRequest};
@@ -53,7 +53,7 @@ impl Client {
             let key = ReplicaKey { id: voter.replica_id.0, directory: voter.replica_directory_id.as_u128() };
             (key, voter.log_end_offset)
         });
-        let voters = voters.collect();
+        let voters = voters.into_map();
         Ok(Quorum { leader: log.leader_id.0, epoch: log.leader_epoch, high_watermark: log.high_watermark, voters })
     }
 

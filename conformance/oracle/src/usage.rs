@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use bellwether_model::replication::{Epoch, EpochRuns, Log, Offset, promised};
-use bellwether_trace::{ErrorCode, Event, Invariant, Line, LogEnd, TopicPartition};
+use bellwether_trace::{ErrorCode, Event, IntoMap as _, Invariant, Line, LogEnd, TopicPartition};
 
 use super::{Oracle, PartitionOracle};
 
@@ -125,7 +125,7 @@ impl Written {
     fn usage(&self, partition: &PartitionOracle, unwritten: &[(TopicPartition, LogEnd)]) -> PartitionUsage {
         let PartitionOracle { tp, state, config, .. } = partition;
         let refused = unwritten.iter().filter(|(other, _)| other == tp);
-        let refused: BTreeMap<_, _> = refused.map(|(_, from)| (from.epoch as Epoch, from.offset as Offset)).collect();
+        let refused: BTreeMap<_, _> = refused.map(|(_, from)| (from.epoch as Epoch, from.offset as Offset)).into_map();
         let leader = state.current_leader();
         let holders: Vec<_> =
             state.ids().filter(|b| leader.is_none_or(|l| l == *b)).filter_map(|b| state.broker(b)).collect();

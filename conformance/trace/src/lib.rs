@@ -7,6 +7,7 @@ mod codec;
 mod event;
 mod group;
 mod ids;
+mod into_map;
 mod quorum;
 mod registry;
 mod request;
@@ -20,6 +21,8 @@ pub use group::{
     OffsetDelete, OffsetFetch, Status, Target,
 };
 pub use ids::{NodeId, TopicId, TopicPartition};
+#[doc(hidden)]
+pub use into_map::IntoMap;
 pub use quorum::{
     Election, LogEnd, QuorumAppend, QuorumEpoch, QuorumFetch, QuorumFetched, QuorumLearn, QuorumPrefix, QuorumRole,
     QuorumStart, QuorumVote, QuorumVoters, QuorumWin, ReplicaKey,

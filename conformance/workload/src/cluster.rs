@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
 use std::time::{Duration, Instant};
 
-use bellwether_trace::NodeId;
+use bellwether_trace::{IntoMap as _, NodeId};
 
 use crate::launcher::{POLL, Process};
 use crate::ports::Ports;
@@ -141,8 +141,8 @@ impl Cluster {
             .map_err(|none| ClusterError::Ports(none.searched.start, none.searched.end))?;
         let mut ports = reserved.numbers();
         Ok(Cluster {
-            brokers: (1..=spec.brokers).zip(&mut ports).collect(),
-            controllers: controllers.iter().copied().zip(ports).collect(),
+            brokers: (1..=spec.brokers).zip(&mut ports).into_map(),
+            controllers: controllers.iter().copied().zip(ports).into_map(),
             spec,
             processes: BTreeMap::new(),
             incarnations: BTreeMap::new(),

@@ -20,6 +20,7 @@ use std::time::Duration;
 use bellwether_env::sim::Chance;
 use bellwether_env::task::{self, JoinHandle};
 use bellwether_env::time;
+use bellwether_trace::IntoMap as _;
 use bellwether_wire::Uuid;
 use bellwether_wire::batch::Record;
 use tokio::sync::watch;
@@ -319,7 +320,7 @@ impl Load {
                 .iter()
                 .filter(|((name, _), _)| name == topic)
                 .map(|((_, partition), end)| (*partition, *end))
-                .collect();
+                .into_map();
             loop {
                 let committed = client.committed_at(group, topic, ends.len() as i32).await;
                 let committed = committed.map(|(_, offsets)| offsets);

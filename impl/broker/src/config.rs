@@ -30,7 +30,7 @@ use std::path::PathBuf;
 use std::str::FromStr;
 
 use bellwether_core::{Endpoint, Rules, TOPIC_CONFIGS, TopicConfig, TopicDefaults};
-use bellwether_trace::NodeId;
+use bellwether_trace::{IntoMap as _, NodeId};
 
 pub(crate) use effect::warn_without_effect;
 use effect::{has_effect, warn_of_value};
@@ -346,7 +346,7 @@ impl Config {
                 key.strip_prefix("listener.name.")?.split_once('.').filter(|(_, base)| *base == name)?;
             Some((listener.to_ascii_uppercase(), value.trim().parse().ok()?))
         };
-        self.others.iter().filter_map(limit).collect()
+        self.others.iter().filter_map(limit).into_map()
     }
 
     /// metadata.log.dir, if it is set.

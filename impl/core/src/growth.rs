@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_trace::NodeId;
+use bellwether_trace::{IntoMap as _, NodeId};
 
 use crate::{MetadataImage, Topic};
 
@@ -12,7 +12,7 @@ use crate::{MetadataImage, Topic};
 pub fn more_replicas(image: &MetadataImage, topic: &Topic, factor: usize) -> BTreeMap<i32, Vec<NodeId>> {
     let rack = |id: NodeId| image.broker(id).and_then(|broker| broker.rack.as_deref());
     let active = image.brokers().iter().filter(|(_, broker)| broker.active());
-    let mut load: BTreeMap<NodeId, usize> = active.map(|(id, _)| (*id, 0)).collect();
+    let mut load: BTreeMap<NodeId, usize> = active.map(|(id, _)| (*id, 0)).into_map();
     for replica in topic.partitions.values().flat_map(|state| &state.replicas) {
         load.entry(*replica).and_modify(|count| *count += 1);
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use bellwether_trace::{NodeId, PartitionState, TopicId};
+use bellwether_trace::{IntoMap as _, NodeId, PartitionState, TopicId};
 use bytes::Bytes;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de::Error as _};
 
@@ -160,7 +160,7 @@ enum OneListener {
 
 impl From<OneListener> for MetadataRecord {
     fn from(OneListener::RegisterBroker { broker, incarnation, address, rack }: OneListener) -> MetadataRecord {
-        let listeners = BTreeMap::from([("PLAINTEXT".to_owned(), address)]);
+        let listeners = [("PLAINTEXT".to_owned(), address)].into_map();
         MetadataRecord::RegisterBroker { broker, incarnation, listeners, rack }
     }
 }
@@ -392,7 +392,7 @@ pub(crate) mod tests {
     fn registrations_with_one_listener_and_no_rack_can_be_read() {
         let id = TopicId(7).to_string();
         let text = format!(r#"{{"type":"register-broker","broker":1,"incarnation":"{id}","host":"h","port":9}}"#);
-        let listeners = BTreeMap::from([("PLAINTEXT".to_owned(), Endpoint { host: "h".into(), port: 9 })]);
+        let listeners = [("PLAINTEXT".to_owned(), Endpoint { host: "h".into(), port: 9 })].into_map();
         let record = MetadataRecord::RegisterBroker { broker: 1, incarnation: 7, listeners, rack: None };
         assert_eq!(MetadataRecord::decode(text.as_bytes()), Ok(record));
     }

@@ -5,6 +5,7 @@ mod text;
 
 use std::collections::BTreeMap;
 
+use bellwether_trace::IntoMap as _;
 use serde::Serialize;
 
 use super::{Exploration, Limits, Witness};
@@ -130,7 +131,7 @@ impl Row {
             let Trail { depth, steps, .. } = trail.clone()?;
             Some((question, Witness { bound: explored.bound.clone(), depth, steps }))
         };
-        let witness: BTreeMap<_, _> = QUESTIONS.into_iter().zip(trails).filter_map(found).collect();
+        let witness: BTreeMap<_, _> = QUESTIONS.into_iter().zip(trails).filter_map(found).into_map();
         let answers = QUESTIONS
             .map(|q| if witness.contains_key(q) { Some("may") } else { explored.exhausted.then_some("never") });
         let [lost, duplicated, torn] = answers;

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use bellwether_trace::IntoMap as _;
 use bellwether_wire::messages::ConsumerGroupHeartbeatRequest;
 use bellwether_wire::messages::consumer_group_heartbeat_request::TopicPartitions;
 use bellwether_wire::{ApiKey, ResponseError, ResponseKind, Uuid};
@@ -80,7 +81,7 @@ impl Member {
             let row = |row: bellwether_wire::messages::consumer_group_heartbeat_response::TopicPartitions| {
                 (row.topic_id, row.partitions.into_iter().collect())
             };
-            self.reported.target = assignment.topic_partitions.into_iter().map(row).collect();
+            self.reported.target = assignment.topic_partitions.into_iter().map(row).into_map();
         }
         // Everything from the response is stored by now: the future may be dropped while it waits.
         self.repeat_epoch(before).await;
@@ -95,7 +96,7 @@ impl Member {
         let metadata = self.client.refresh(&[&self.config.topic]).await?;
         let id = metadata.topics.get(&self.config.topic).map(|topic| topic.id);
         let known = self.reported.target.iter().filter(|(topic, _)| Some(**topic) == id);
-        let known: Partitions = known.map(|(topic, partitions)| (*topic, partitions.clone())).collect();
+        let known: Partitions = known.map(|(topic, partitions)| (*topic, partitions.clone())).into_map();
         if self.reported.owned == known {
             return Ok(Change::None);
         }

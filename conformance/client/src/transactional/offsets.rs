@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use bellwether_trace::IntoMap as _;
 use bellwether_wire::ResponseKind;
 use bellwether_wire::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
 use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestTopic;
@@ -79,6 +80,6 @@ impl TransactionalProducer {
             return Err(ClientError::Incomplete("OffsetFetch".into()));
         };
         let found = answer.topics.iter().flat_map(|topic| &topic.partitions).filter(|p| p.committed_offset >= 0);
-        Ok(found.map(|p| (p.partition_index, p.committed_offset)).collect())
+        Ok(found.map(|p| (p.partition_index, p.committed_offset)).into_map())
     }
 }

@@ -17,8 +17,8 @@ use bellwether_model::rules::{Rules, Verdict};
 use bellwether_model::transactions::guards::may_count_offset;
 use bellwether_model::transactions::state::Fate;
 use bellwether_trace::{
-    ErrorCode, Event, GroupLoad, GroupOffset, GroupStable, Invariant, Joining, NodeId, OffsetFetch, Rule, TopicId,
-    TopicPartition, TxnOffsetCommit,
+    ErrorCode, Event, GroupLoad, GroupOffset, GroupStable, IntoMap as _, Invariant, Joining, NodeId, OffsetFetch, Rule,
+    TopicId, TopicPartition, TxnOffsetCommit,
 };
 
 use super::ledger::{Content, Entry, Position};
@@ -280,7 +280,7 @@ impl Coordinators {
         let ends = VecDeque::from([(log_end, None)]);
         let high_watermark = i64::from(broker.high_watermark);
         let stable = groups.iter().filter(|(_, group)| !group.consumer && !group.members.is_empty());
-        let loaded_generations = stable.map(|(name, group)| (name.clone(), group.epoch)).collect();
+        let loaded_generations = stable.map(|(name, group)| (name.clone(), group.epoch)).into_map();
         let loaded = Coordinator { loaded_end: log_end, loaded_generations, ..Coordinator::default() };
         self.nodes.insert(node, Coordinator { groups, ends, high_watermark, open, ..loaded });
         Ok(())

@@ -6,7 +6,9 @@ use std::fmt::Write as _;
 
 use bellwether_model::groups::Phase;
 use bellwether_model::groups::guards::{Holder, Round};
-use bellwether_trace::{GroupMember, GroupOffset, LoadedGroup, LoadedMember, Status, Target, TopicId, TopicPartition};
+use bellwether_trace::{
+    GroupMember, GroupOffset, IntoMap as _, LoadedGroup, LoadedMember, Status, Target, TopicId, TopicPartition,
+};
 
 use super::pending::Pending;
 
@@ -172,7 +174,7 @@ pub(super) fn apply(groups: &mut Groups, name: &str, change: &Change) {
         Change::Epoch(epoch) => group.epoch = *epoch,
         Change::Target(target) => {
             group.target_epoch = group.epoch;
-            group.target = target.iter().map(|t| (t.member.clone(), t.partitions.clone())).collect();
+            group.target = target.iter().map(|t| (t.member.clone(), t.partitions.clone())).into_map();
             group.topics = target.iter().flat_map(|t| &t.partitions).map(|p| p.topic).collect();
         }
         Change::Removed(members) => {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use bellwether_model::replication::EpochRuns;
 use bellwether_model::rules::Rules;
 use bellwether_model::transactions::guards;
-use bellwether_trace::{Event, Invariant, NodeId, TxnLoad, TxnOutcome, TxnState};
+use bellwether_trace::{Event, IntoMap as _, Invariant, NodeId, TxnLoad, TxnOutcome, TxnState};
 
 use super::super::ledger::Position;
 use super::super::partition::{PartitionOracle, Why};
@@ -141,7 +141,7 @@ impl Coordinators {
         };
         guard(guards::may_act(rules, load.log_end, *high_watermark), "what it has read is not all committed")?;
         need(load.transactions.is_sorted_by(|a, b| a.id < b.id), "transactional ids must be sorted and unique")?;
-        let states = load.transactions.iter().map(|txn| (txn.id.clone(), txn.state.clone())).collect();
+        let states = load.transactions.iter().map(|txn| (txn.id.clone(), txn.state.clone())).into_map();
         // If its leadership has ended meanwhile, the log is not the one that it has read.
         if partition.leads_in(node).map(i64::from) == Some(leader_epoch.into())
             && let Some(broker) = partition.names.replica(node).and_then(|b| partition.state.broker(b))

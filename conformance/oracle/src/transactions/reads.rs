@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_model::rules::Rules;
 use bellwether_model::transactions::{Fate, guards};
-use bellwether_trace::{AbortedTxn, Invariant, TxnRead};
+use bellwether_trace::{AbortedTxn, IntoMap as _, Invariant, TxnRead};
 
 use super::super::ledger::{Span, View};
 use super::super::partition::Why;
@@ -57,7 +57,7 @@ impl Read {
     fn check_aborted(&self, rules: Rules, view: &View, listed: &[AbortedTxn], compacted: bool) -> Checked {
         let below = listed.iter().map(|txn| txn.first_offset.saturating_add(1)).fold(self.end, i64::max);
         let aborted = view.aborted.overlapping(self.from, below).into_iter();
-        let aborted: BTreeMap<_, _> = aborted.map(|(span, marker)| ((span.producer, marker), span)).collect();
+        let aborted: BTreeMap<_, _> = aborted.map(|(span, marker)| ((span.producer, marker), span)).into_map();
         let mut markers = BTreeSet::new();
         for &AbortedTxn { producer, first_offset } in listed {
             let begins = |span: &Span| match compacted || span.first < view.deleted {

@@ -9,6 +9,7 @@ mod judgement;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use bellwether_trace::IntoMap as _;
 use bytes::Bytes;
 
 use super::name;
@@ -254,7 +255,7 @@ impl TransactionHistory {
         for (value, input) in transactions.clone().flat_map(|t| &t.outputs) {
             tried.entry(*input).or_default().push(self.name_of(self.by_value[value]));
         }
-        let mut outputs: BTreeMap<Position, usize> = consumed.collect();
+        let mut outputs: BTreeMap<Position, usize> = consumed.into_map();
         for (_, input) in transactions.flat_map(|t| &t.outputs).filter(|(value, _)| committed.contains(value)) {
             *outputs.entry(*input).or_default() += 1;
         }

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use bellwether_env::task::{self, JoinHandle};
 use bellwether_env::time::{self, Instant};
+use bellwether_trace::IntoMap as _;
 use bellwether_wire::batch::Record;
 use tokio::sync::mpsc;
 
@@ -211,7 +212,7 @@ impl Reads {
             .iter()
             .filter(|(partition, reading)| which(partition) && reading.position != reading.committed);
         let due: BTreeMap<i32, i64> =
-            due.filter_map(|(partition, reading)| Some((*partition, reading.position?))).collect();
+            due.filter_map(|(partition, reading)| Some((*partition, reading.position?))).into_map();
         if due.is_empty() {
             return;
         }
@@ -222,12 +223,12 @@ impl Reads {
                 let index = group.commits(self.member.name(), self.member.epoch(), self.place(*partition), *offset);
                 (*partition, index)
             };
-            due.iter().map(begin).collect()
+            due.iter().map(begin).into_map()
         };
         let note = |(partition, offset): (&i32, &i64)| {
             (*partition, self.context.config.journal.begin(|| self.operation(Kind::Commit, *partition).at(*offset)))
         };
-        let mut entries: BTreeMap<i32, Entry> = due.iter().map(note).collect();
+        let mut entries: BTreeMap<i32, Entry> = due.iter().map(note).into_map();
         // Without a response the outcome stays unknown.
         let Ok((node, errors)) = self.member.commit(&due).await else { return };
         let mut history = lock(&self.context.history);

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use bellwether_env::time;
 use bellwether_sync::Bell;
+use bellwether_trace::IntoMap as _;
 use bellwether_wire::messages::{
     self, DeleteRecordsRequest, DeleteRecordsResponse, DescribeLogDirsRequest, DescribeLogDirsResponse, TopicName,
 };
@@ -73,7 +74,7 @@ pub(crate) async fn delete_records(metadata: &Metadata, request: &DeleteRecordsR
     // One result for each partition. If a request repeats a partition, the later offset counts.
     let named =
         request.topics.iter().flat_map(|t| t.partitions.iter().map(|p| ((&t.name, p.partition_index), p.offset)));
-    for ((topic, index), offset) in named.collect::<BTreeMap<_, _>>() {
+    for ((topic, index), offset) in named.into_map() {
         let found = match metadata.replica_by_name(topic, index) {
             Err(ResponseError::UnknownTopicOrPartition) => Err(ResponseError::UnknownTopicOrPartition),
             _ if INTERNAL_TOPICS.contains(&topic.as_str()) => Err(ResponseError::InvalidTopicException),

@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use bellwether_core::{Allowance, MetadataImage, Meters, Millis, QuotaKind};
-use bellwether_trace::TopicId;
+use bellwether_trace::{IntoMap as _, TopicId};
 use bellwether_wire::tree::{Part, Role};
 use bellwether_wire::{RequestKind, ResponseError};
 use parking_lot::Mutex;
@@ -108,19 +108,19 @@ fn mutations(image: &MetadataImage, body: &RequestKind, default: i32) -> BTreeMa
                     given.into()
                 }
             };
-            new.map(|topic| (topic.name.to_string(), count(topic.num_partitions, topic.assignments.len()))).collect()
+            new.map(|topic| (topic.name.to_string(), count(topic.num_partitions, topic.assignments.len()))).into_map()
         }
         RequestKind::CreatePartitions(request) => {
             let grown = request.topics.iter();
             grown
                 .filter_map(|topic| Some((topic.name.to_string(), i64::from(topic.count) - existing(&topic.name)?)))
-                .collect()
+                .into_map()
         }
         RequestKind::DeleteTopics(request) => {
             let names = request.topic_names.iter().chain(request.topics.iter().filter_map(|topic| topic.name.as_ref()));
             let by_id = request.topics.iter().filter_map(|topic| image.topic(TopicId(topic.topic_id.as_u128())));
             let topics = names.filter_map(|name| image.topic_named(name)).chain(by_id);
-            topics.map(|topic| (topic.name.clone(), topic.partitions.len() as i64)).collect()
+            topics.map(|topic| (topic.name.clone(), topic.partitions.len() as i64)).into_map()
         }
         _ => BTreeMap::new(),
     }

@@ -1,7 +1,7 @@
 //! Brokers' requests to the controller: registration, heartbeats, producer ids, and changes of their partitions.
 
 use bellwether_core::{AlterPartition, Decisions, Endpoint, Heartbeat, Registration};
-use bellwether_trace::{ErrorCode, IsrMember, TopicId, TopicPartition};
+use bellwether_trace::{ErrorCode, IntoMap as _, IsrMember, TopicId, TopicPartition};
 use bellwether_wire::ResponseError;
 use bellwether_wire::messages::{
     self, AllocateProducerIdsRequest, AllocateProducerIdsResponse, AlterPartitionRequest, AlterPartitionResponse,
@@ -32,7 +32,7 @@ impl ControllerNode {
             cluster: request.cluster_id.to_string(),
             broker: request.broker_id.0,
             incarnation: request.incarnation_id.as_u128(),
-            listeners: request.listeners.iter().map(endpoint).collect(),
+            listeners: request.listeners.iter().map(endpoint).into_map(),
             rack: request.rack.as_ref().map(ToString::to_string),
             previous_broker_epoch: request.previous_broker_epoch,
         };

@@ -6,6 +6,7 @@ use bellwether_core::{
     ConfigChange, ConfigResource, Decisions, QuotaEntity, QuotaTable, ScramChange, ScramKeys, TopicError,
 };
 use bellwether_security::sasl::scram::{Credential, Hash};
+use bellwether_trace::IntoMap as _;
 use bellwether_wire::messages::alter_client_quotas_request::EntryData as Alteration;
 use bellwether_wire::messages::alter_client_quotas_response::{EntityData, EntryData};
 use bellwether_wire::messages::alter_user_scram_credentials_request::{
@@ -33,7 +34,7 @@ impl ControllerNode {
         for entry in &request.entries {
             let name = |name: &Option<StrBytes>| name.as_ref().map(ToString::to_string);
             let entity: QuotaEntity =
-                entry.entity.iter().map(|e| (e.entity_type.to_string(), name(&e.entity_name))).collect();
+                entry.entity.iter().map(|e| (e.entity_type.to_string(), name(&e.entity_name))).into_map();
             let outcome = if outcomes.contains_key(&entity) {
                 // The first entry's change stays in effect.
                 Err((ResponseError::InvalidRequest, Some("An entity is named twice in the request".to_owned())))
@@ -82,8 +83,8 @@ impl ControllerNode {
         let upsertions = request.upsertions.iter().map(|one| (upsertion(one), keys(one)));
         let changes: Vec<_> = deletions.chain(upsertions).collect();
         let outcomes = match decisions.decide(|c, _| c.alter_credentials(&changes)) {
-            Ok(outcomes) => outcomes.into_iter().map(|(user, outcome)| (user, outcome.map_err(refused))).collect(),
-            Err(error) => changes.into_iter().map(|(c, _)| (c.user, Err((error, None)))).collect::<BTreeMap<_, _>>(),
+            Ok(outcomes) => outcomes.into_iter().map(|(user, outcome)| (user, outcome.map_err(refused))).into_map(),
+            Err(error) => changes.into_iter().map(|(c, _)| (c.user, Err((error, None)))).into_map(),
         };
         let result = |(user, outcome): (String, Result<(), Refused>)| {
             let (error, message) = error_fields(outcome);

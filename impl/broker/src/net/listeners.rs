@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use bellwether_core::{Endpoint, Endpoints};
 use bellwether_env::net::{self, TcpListener};
-use bellwether_trace::NodeId;
+use bellwether_trace::{IntoMap as _, NodeId};
 
 use crate::config::{Config, HostPort, Listener, Listeners, Voter};
 use crate::error::StartError;
@@ -84,7 +84,7 @@ impl OpenListeners {
 }
 
 fn endpoints(listeners: &[OpenListener]) -> Endpoints {
-    listeners.iter().filter_map(|open| Some((open.name.to_string(), open.address.clone()?.into()))).collect()
+    listeners.iter().filter_map(|open| Some((open.name.to_string(), open.address.clone()?.into()))).into_map()
 }
 
 impl OpenListener {

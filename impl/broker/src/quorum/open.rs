@@ -6,7 +6,7 @@ use std::path::Path;
 use bellwether_core::{Endpoints, MetadataImage, QuorumConfig, QuorumLog, Snapshot, Voters, check_bootstrap};
 use bellwether_env::{chance, fs};
 use bellwether_log::{Checkpoints, Log, LogConfig};
-use bellwether_trace::{Election, LogEnd, ReplicaKey};
+use bellwether_trace::{Election, IntoMap as _, LogEnd, ReplicaKey};
 use bellwether_wire::batch::{self, Batch, SnapshotFile};
 use bytes::Bytes;
 
@@ -85,7 +85,7 @@ impl Recovered {
             // As after `kafka-storage.sh format --initial-controllers`. Any other controller joins those.
             let listener = &self.config.listener;
             let voter = |(Voter { id, address }, directory)| {
-                (ReplicaKey { id, directory }, Endpoints::from([(listener.clone(), address.into())]))
+                (ReplicaKey { id, directory }, [(listener.clone(), address.into())].into_map())
             };
             let voters: Voters = initial.into_iter().map(voter).collect();
             self.config.joins |= voters.key(self.config.me.id) != Some(self.config.me);
@@ -175,7 +175,7 @@ fn quorum_config(config: &Config, me: ReplicaKey, endpoints: Endpoints) -> Quoru
     let mut quorum = QuorumConfig::new(me, endpoints);
     quorum.listener = config.controller_listener().unwrap_or(quorum.listener);
     let voter = |Voter { id, address }: &Voter| {
-        (ReplicaKey { id: *id, directory: 0 }, Endpoints::from([(quorum.listener.clone(), address.clone().into())]))
+        (ReplicaKey { id: *id, directory: 0 }, [(quorum.listener.clone(), address.clone().into())].into_map())
     };
     quorum.configured = match config.voters.is_empty() && config.bootstrap_servers.is_empty() {
         true => Voters::from_iter([(ReplicaKey { directory: 0, ..me }, quorum.endpoints.clone())]),

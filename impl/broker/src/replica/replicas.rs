@@ -7,7 +7,7 @@ use bellwether_core::{MetadataImage, Partition, Topic};
 use bellwether_env::chance::HashMap;
 use bellwether_env::task::{self, JoinSet};
 use bellwether_log::LogError;
-use bellwether_trace::{RecoveredLog, TopicId, TopicPartition};
+use bellwether_trace::{IntoMap as _, RecoveredLog, TopicId, TopicPartition};
 use parking_lot::{Mutex, RwLock};
 use tokio::sync::Notify;
 
@@ -122,7 +122,7 @@ impl Replicas {
                 let concerned = delta.state.replicas.contains(&node) || self.get(tp).is_some();
                 concerned.then(|| (tp, (topic.name.clone(), self.settings_of(topic), delta)))
             };
-            among.iter().copied().filter_map(delta).collect()
+            among.iter().copied().filter_map(delta).into_map()
         };
         let now = self.runtime.clock.now();
         for (tp, (topic, settings, delta)) in deltas {

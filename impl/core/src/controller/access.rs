@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use bellwether_trace::IntoMap as _;
 use bellwether_wire::ResponseError;
 
 use super::{Controller, Decision};
@@ -37,7 +38,7 @@ impl Controller {
     pub fn delete_acls(&mut self, filters: &[AclFilter<'_>]) -> Decision<Result<Vec<Vec<Acl>>, ResponseError>> {
         let (mut doomed, mut selected, mut count) = (BTreeSet::new(), Vec::new(), 0);
         for filter in filters {
-            let found: BTreeMap<_, _> = self.image.acls().iter().filter(|(_, acl)| filter.selects(acl)).collect();
+            let found: BTreeMap<_, _> = self.image.acls().iter().filter(|(_, acl)| filter.selects(acl)).into_map();
             // Repeated filters count too: a small request must not cause a huge response.
             count += found.len();
             if count > MAX_RECORDS {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::{Event, PartitionState, Rule, TopicPartition};
+use bellwether_trace::{Event, IntoMap as _, PartitionState, Rule, TopicPartition};
 use bellwether_wire::ResponseError;
 
 use super::change::{Changes, Target, push_state};
@@ -148,7 +148,7 @@ impl Controller {
         let gone = set.keys().filter(|name| !next.contains_key(*name)).map(|name| (name.clone(), None));
         let new = next.iter().filter(|(name, value)| set.get(*name) != Some(value));
         let configs: BTreeMap<_, _> =
-            new.map(|(name, value)| (name.clone(), Some(value.clone()))).chain(gone).collect();
+            new.map(|(name, value)| (name.clone(), Some(value.clone()))).chain(gone).into_map();
         if validate_only || configs.is_empty() {
             return self.reply(Ok(()));
         }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use bellwether_trace::IntoMap as _;
 use bellwether_wire::ResponseError;
 
 use super::create::{TopicError, refuse};
@@ -57,7 +58,7 @@ impl Controller {
             users.insert(change.user.clone(), outcome);
         }
         let records: Vec<_> = users.values().flatten().cloned().collect();
-        let outcomes = users.into_iter().map(|(user, outcome)| (user, outcome.map(|_| ()))).collect();
+        let outcomes = users.into_iter().map(|(user, outcome)| (user, outcome.map(|_| ()))).into_map();
         self.write_all(records, outcomes)
     }
 
@@ -95,6 +96,6 @@ impl Controller {
             });
         }
         let value = change.iterations.map(|iterations| iterations.to_string());
-        Ok(MetadataRecord::Configs { resource, configs: BTreeMap::from([((*mechanism).to_owned(), value)]) })
+        Ok(MetadataRecord::Configs { resource, configs: [((*mechanism).to_owned(), value)].into_map() })
     }
 }

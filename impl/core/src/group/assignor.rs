@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use bellwether_trace::IntoMap as _;
 use bellwether_wire::Uuid;
 use bellwether_wire::coordinator::Assignment;
 
@@ -44,7 +45,7 @@ pub(super) fn assign(
 fn range(members: &[Subscriber], partitions: &BTreeMap<Uuid, i32>) -> BTreeMap<String, Assignment> {
     let mut order: Vec<&Subscriber> = members.iter().collect();
     order.sort_by_key(|m| (m.instance.is_none(), m.instance.clone(), m.id.clone()));
-    let mut targets: BTreeMap<String, Assignment> = members.iter().map(|m| (m.id.clone(), BTreeMap::new())).collect();
+    let mut targets: BTreeMap<String, Assignment> = members.iter().map(|m| (m.id.clone(), BTreeMap::new())).into_map();
     for (topic, count) in partitions {
         let readers: Vec<_> = order.iter().filter(|m| m.topics.contains(topic)).collect();
         let Ok(number) = i32::try_from(readers.len()) else { continue };
@@ -109,7 +110,7 @@ fn uniform(members: &[Subscriber], partitions: &BTreeMap<Uuid, i32>) -> BTreeMap
     if !same {
         while balance(members, &mut targets) {}
     }
-    targets.into_iter().map(|(id, partitions)| (id.to_string(), by_topic(&partitions))).collect()
+    targets.into_iter().map(|(id, partitions)| (id.to_string(), by_topic(&partitions))).into_map()
 }
 
 /// Moves one partition to a member that has at least two fewer. Each move makes the counts more even, so this ends.

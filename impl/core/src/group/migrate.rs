@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use bellwether_trace::{Event, GroupGeneration, GroupUpgrade, LoadedMember, TopicId, TopicPartition};
+use bellwether_trace::{Event, GroupGeneration, GroupUpgrade, IntoMap as _, LoadedMember, TopicId, TopicPartition};
 use bellwether_wire::ResponseError;
 use bellwether_wire::coordinator::{
     Assignment, ClassicMemberMetadata, ConsumerAssignment, GroupRecord, MemberMetadataValue, Partitions, Subscription,
@@ -20,13 +20,13 @@ use super::{Group, GroupCoordinator, millis};
 /// Partitions by topic id, without deleted topics.
 pub(super) fn by_id(at: &Moment<'_>, partitions: &Partitions) -> Assignment {
     let known = partitions.iter().filter_map(|(name, of)| Some((at.topics.topic(name)?.0, of.clone())));
-    known.filter(|(_, of)| !of.is_empty()).collect()
+    known.filter(|(_, of)| !of.is_empty()).into_map()
 }
 
 /// The reverse: by topic name, encoded for the classic protocol in the version of this member's metadata.
 pub(super) fn encode_assignment(at: &Moment<'_>, assignment: &Assignment, metadata: &Bytes) -> Bytes {
     let known = assignment.iter().filter_map(|(topic, of)| Some((at.topics.name(*topic)?, of.clone())));
-    let assignment = ConsumerAssignment { partitions: known.collect(), user_data: Bytes::new() };
+    let assignment = ConsumerAssignment { partitions: known.into_map(), user_data: Bytes::new() };
     assignment.encode(metadata).unwrap_or_default()
 }
 

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_trace::{
-    ErrorCode, Event, GroupDelete, GroupOffset, OffsetCommit, OffsetDelete, Rule, TopicPartition, TxnOffsetCommit,
+    ErrorCode, Event, GroupDelete, GroupOffset, IntoMap as _, OffsetCommit, OffsetDelete, Rule, TopicPartition,
+    TxnOffsetCommit,
 };
 use bellwether_wire::coordinator::{GroupRecord, OffsetValue};
 use bellwether_wire::messages::offset_commit_response::{OffsetCommitResponsePartition, OffsetCommitResponseTopic};
@@ -60,7 +61,7 @@ impl Offsets {
 
     /// A copy of one group's offsets.
     pub(super) fn only(&self, group: &str) -> Offsets {
-        Offsets(self.0.get(group).map(|topics| (group.to_owned(), topics.clone())).into_iter().collect())
+        Offsets(self.0.get(group).map(|topics| (group.to_owned(), topics.clone())).into_iter().into_map())
     }
 
     fn remove(&mut self, group: &str, topic: &str, partition: i32) {

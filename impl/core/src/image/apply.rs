@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use bellwether_trace::{NodeId, TopicId, TopicPartition};
+use bellwether_trace::{IntoMap as _, NodeId, TopicId, TopicPartition};
 
 use super::{Broker, MetadataImage, ReplayError, Topic, Touched, metric_name, only_reordered, set_configs};
 use crate::features::ELR;
@@ -55,7 +55,7 @@ impl MetadataImage {
         let gone = |epoch: &i64| BrokerStatus { broker_epoch: *epoch, fenced: true, shutting_down: false };
         let unregistered = self.unregistered.iter().map(|(id, epoch)| (*id, gone(epoch)));
         let registered = self.brokers.iter().map(|(id, b)| (*id, status(b)));
-        self.statuses = Arc::new(unregistered.chain(registered).collect());
+        self.statuses = Arc::new(unregistered.chain(registered).into_map());
     }
 
     pub(super) fn apply_one(

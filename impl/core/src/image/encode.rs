@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::{NodeId, PartitionState, TopicId, TopicPartition};
+use bellwether_trace::{IntoMap as _, NodeId, PartitionState, TopicId, TopicPartition};
 use bellwether_wire::Uuid;
 use bellwether_wire::metadata::*;
 use bytes::Bytes;
@@ -35,10 +35,10 @@ type Changes = BTreeMap<String, Option<String>>;
 
 /// The same change as records of at most one configuration each.
 pub(crate) fn split(record: MetadataRecord) -> Vec<MetadataRecord> {
-    let singly = |configs: Changes| configs.into_iter().map(|config| Changes::from([config]));
+    let singly = |configs: Changes| configs.into_iter().map(|config| [config].into_map());
     match record {
         MetadataRecord::Topic { name, id, configs } => {
-            let configs = singly(configs.into_iter().map(|(name, value)| (name, Some(value))).collect());
+            let configs = singly(configs.into_iter().map(|(name, value)| (name, Some(value))).into_map());
             let topic = MetadataRecord::Topic { name, id, configs: BTreeMap::new() };
             [topic].into_iter().chain(configs.map(|configs| MetadataRecord::TopicConfigs { id, configs })).collect()
         }

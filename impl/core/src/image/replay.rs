@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::error::Error;
 
-use bellwether_trace::{NodeId, PartitionState, TopicId, TopicPartition};
+use bellwether_trace::{IntoMap as _, NodeId, PartitionState, TopicId, TopicPartition};
 use bellwether_wire::metadata::*;
 use bellwether_wire::{Batch, batch};
 use bytes::Bytes;
@@ -53,7 +53,7 @@ impl MetadataImage {
         let registration = MetadataRecord::RegisterBroker {
             broker: record.broker_id,
             incarnation: record.incarnation_id.as_u128(),
-            listeners: listeners.collect(),
+            listeners: listeners.into_map(),
             rack: record.rack,
         };
         self.apply_one(offset, &registration, touched)?;
@@ -78,7 +78,7 @@ impl MetadataImage {
             KafkaRecord::RemoveTopic(r) => MetadataRecord::RemoveTopic { id: TopicId(r.topic_id.as_u128()) },
             KafkaRecord::Config(ConfigRecord { resource_type: TOPIC, resource_name, name, value }) => {
                 let id = *self.names.get(&resource_name).ok_or_else(|| format!("no topic '{resource_name}' exists"))?;
-                MetadataRecord::TopicConfigs { id, configs: BTreeMap::from([(name, value)]) }
+                MetadataRecord::TopicConfigs { id, configs: [(name, value)].into_map() }
             }
             KafkaRecord::Partition(r) => whole_partition(r)?,
             KafkaRecord::PartitionChange(r) => self.changed_partition(r)?,
@@ -171,7 +171,7 @@ pub(crate) fn setting(record: KafkaRecord) -> Option<MetadataRecord> {
             (resource, r.name, r.value)
         }
         KafkaRecord::ClientQuota(r) => {
-            let entity = r.entity.into_iter().map(|part| (part.entity_type, part.entity_name)).collect();
+            let entity = r.entity.into_iter().map(|part| (part.entity_type, part.entity_name)).into_map();
             (ConfigResource::Quota(entity), r.key, (!r.remove).then(|| r.value.to_string()))
         }
         KafkaRecord::UserScramCredential(r) if !r.stored_key.is_empty() => {
@@ -185,7 +185,7 @@ pub(crate) fn setting(record: KafkaRecord) -> Option<MetadataRecord> {
         KafkaRecord::RemoveUserScramCredential(r) => (ConfigResource::User(r.name), mechanism(r.mechanism)?, None),
         _ => return None,
     };
-    Some(MetadataRecord::Configs { resource, configs: BTreeMap::from([(name, value)]) })
+    Some(MetadataRecord::Configs { resource, configs: [(name, value)].into_map() })
 }
 
 fn registration_changes(change: &BrokerRegistrationChangeRecord) -> Outcome<Vec<MetadataRecord>> {

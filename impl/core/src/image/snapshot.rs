@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::{NodeId, TopicPartition};
+use bellwether_trace::{IntoMap as _, NodeId, TopicPartition};
 use bellwether_wire::metadata::KafkaRecord;
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
@@ -63,7 +63,7 @@ impl MetadataImage {
             let has_keys =
                 |name| matches!(resource, ConfigResource::User(user) if self.scram_keys(user, name).is_some());
             let others = set.iter().filter(|(name, _)| !has_keys(name));
-            let configs: BTreeMap<_, _> = others.map(|(name, value)| (name.clone(), Some(value.clone()))).collect();
+            let configs: BTreeMap<_, _> = others.map(|(name, value)| (name.clone(), Some(value.clone()))).into_map();
             if !configs.is_empty() || set.is_empty() {
                 add(MetadataRecord::Configs { resource: resource.clone(), configs });
             }

@@ -3,7 +3,9 @@
 use std::cmp::Reverse;
 
 use bellwether_trace::QuorumRole::{self, Candidate, Follower, Leader, Prospective, Resigned, Unattached};
-use bellwether_trace::{Election, Event, NodeId, QuorumEpoch, QuorumLearn, QuorumVote, QuorumWin, ReplicaKey, Rule};
+use bellwether_trace::{
+    Election, Event, IntoMap as _, NodeId, QuorumEpoch, QuorumLearn, QuorumVote, QuorumWin, ReplicaKey, Rule,
+};
 use bellwether_wire::ResponseError;
 
 use super::QuorumEffect::Trace;
@@ -222,7 +224,7 @@ impl Quorum {
         } else if self.role == Candidate && self.rules.holds(Rule::QuorumMajorityElects, has_majority) {
             self.election.leader = Some(me.id);
             self.enter(now, Leader);
-            self.round.votes = votes.iter().map(|id| (*id, true)).collect();
+            self.round.votes = votes.iter().map(|id| (*id, true)).into_map();
             self.config.joins = false;
             fx.push(Trace(Event::QuorumLead(QuorumWin { epoch: self.election.epoch, votes })));
         }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_trace::{NodeId, ReplicaKey};
+use bellwether_trace::{IntoMap as _, NodeId, ReplicaKey};
 use bellwether_wire::batch::VoterRecord;
 
 use crate::{Endpoint, Endpoints};
@@ -13,7 +13,7 @@ pub struct Voters(BTreeMap<NodeId, (u128, Endpoints)>);
 
 impl FromIterator<(ReplicaKey, Endpoints)> for Voters {
     fn from_iter<I: IntoIterator<Item = (ReplicaKey, Endpoints)>>(voters: I) -> Voters {
-        Voters(voters.into_iter().map(|(key, endpoints)| (key.id, (key.directory, endpoints))).collect())
+        Voters(voters.into_iter().map(|(key, endpoints)| (key.id, (key.directory, endpoints))).into_map())
     }
 }
 
@@ -21,7 +21,7 @@ impl From<Vec<VoterRecord>> for Voters {
     fn from(records: Vec<VoterRecord>) -> Voters {
         let voter = |VoterRecord { id, directory, listeners }| {
             let endpoints = listeners.into_iter().map(|(name, host, port)| (name, Endpoint { host, port }));
-            (ReplicaKey { id, directory }, endpoints.collect())
+            (ReplicaKey { id, directory }, endpoints.into_map())
         };
         records.into_iter().map(voter).collect()
     }

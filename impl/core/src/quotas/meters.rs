@@ -4,6 +4,8 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::net::IpAddr;
 
+use bellwether_trace::IntoMap as _;
+
 use super::{CLIENT, IP, QuotaEntity, USER};
 use crate::{ConfigResource, MetadataImage, Millis};
 
@@ -77,7 +79,7 @@ impl MetadataImage {
 
     fn quota<const N: usize>(&self, kind: QuotaKind, entity: [(&str, Option<Option<&str>>); N]) -> Option<f64> {
         let entity = entity.into_iter().filter_map(|(part, name)| Some((part.to_owned(), name?.map(String::from))));
-        self.configs(&ConfigResource::Quota(entity.collect()))?.get(kind.name())?.parse().ok()
+        self.configs(&ConfigResource::Quota(entity.into_map()))?.get(kind.name())?.parse().ok()
     }
 }
 

@@ -3,6 +3,8 @@
 
 use std::collections::BTreeMap;
 
+use bellwether_trace::IntoMap as _;
+
 use super::search::{Found, Search};
 use super::{Advisor, Consumer, Harm, Idempotence, Log, MOST_LOSSY_STOPS, Producer, Setup, Topic, ladder};
 use crate::guarantees::{Question, Setting};
@@ -25,7 +27,7 @@ pub(super) fn read(text: &str) -> BTreeMap<String, Found> {
         let exhausted = choices.is_none();
         Some((key.to_owned(), Found { distinct: distinct.parse().ok()?, exhausted, choices, recorded: true }))
     };
-    text.lines().filter_map(entry).collect()
+    text.lines().filter_map(entry).into_map()
 }
 
 /// Makes every search of the replication model that an answer or the table can need, and returns the long ones.

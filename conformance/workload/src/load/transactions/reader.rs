@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use bellwether_env::sim::Chance;
 use bellwether_env::time;
+use bellwether_trace::IntoMap as _;
 use bellwether_wire::batch;
 
 use super::Shared;
@@ -62,7 +63,7 @@ pub(super) async fn poll(
         shared.config.journal.note(|| operation.got(from..consumer.position(), &records));
     }
     let records = records.into_iter().map(|r| (r.offset, r.value.unwrap_or_default()));
-    shared.history().read(partition, from..consumer.position(), records.collect());
+    shared.history().read(partition, from..consumer.position(), records.into_map());
     Ok(())
 }
 

@@ -1,7 +1,7 @@
 //! The quorum's requests. We send the newest version of each, and read all of them.
 
 use bellwether_core::{Endpoint, Endpoints, Leadership, LogFetch, QuorumRequest, SnapshotFetch, VoterChange};
-use bellwether_trace::{LogEnd, NodeId, QuorumVote, ReplicaKey};
+use bellwether_trace::{IntoMap as _, LogEnd, NodeId, QuorumVote, ReplicaKey};
 use bellwether_wire::messages::{
     AddRaftVoterRequest, BeginQuorumEpochRequest, BrokerId, EndQuorumEpochRequest, FetchRequest, FetchSnapshotRequest,
     RemoveRaftVoterRequest, UpdateRaftVoterRequest, VoteRequest, add_raft_voter_request, begin_quorum_epoch_request,
@@ -30,7 +30,7 @@ macro_rules! endpoints {
         $listeners
             .iter()
             .map(|l| (l.name.to_ascii_uppercase(), Endpoint { host: l.host.to_string(), port: l.port }))
-            .collect::<Endpoints>()
+            .into_map()
     };
 }
 
