@@ -241,6 +241,7 @@ pub(crate) fn as_test_cluster(config: &mut Config, nodes: u16) -> anyhow::Result
 /// Applies the defaults of --quick-coordinators. Each run of a sweep waits for new coordinators, and for rebalances.
 pub(crate) fn quicken_coordinators(config: &mut Config) -> anyhow::Result<()> {
     config.set("offsets.topic.num.partitions", "1")?;
+    config.set("share.coordinator.state.topic.num.partitions", "1")?;
     config.set("transaction.state.log.num.partitions", "1")?;
     Ok(config.set("group.consumer.heartbeat.interval.ms", "100")?)
 }

@@ -29,7 +29,7 @@ use crate::report::{check_writable, print, save};
 /// jump. The model must explain every step, and no client may see an anomaly. The same seed always produces the same
 /// day. Some days have transactions too. Without options that choose days, the run has five more parts in simulated
 /// time: Apache Kafka's recorded answers, Kafka's promises, drills with deadlines, audits that check every field of
-/// lookups and fetches, and days that focus on restarts, the quorum or transactions.
+/// lookups and fetches, and days that focus on restarts, the quorum, transactions or share groups.
 ///
 /// With --bootstrap, any cluster is judged from outside, in three parts. Its answers are compared with those of Apache
 /// Kafka; Kafka's promises are checked one by one; and the histories of concurrent clients are searched for anomalies,

@@ -11,7 +11,7 @@ use bellwether_model::bound::Scope;
 use bellwether_model::check::{self, Mutants};
 use bellwether_oracle::{Coverage, RejectedAt, Verdict, validate_files};
 use bellwether_workload::cluster::ClusterSpec;
-use bellwether_workload::history::TransactionJudgement;
+use bellwether_workload::history::{QueueJudgement, TransactionJudgement};
 use bellwether_workload::verify::{ClusterReport, Plan, QuorumPlan, QuorumReport, run_with_quorum};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use serde_json::{Value, json};
@@ -28,8 +28,9 @@ const SHOWN: usize = 5;
 /// Check the model, drive a cluster through faults, and validate its traces.
 ///
 /// Explores the quick bounds of the model. Then starts three controllers and three brokers, one process each. Writes
-/// with acks=all, runs transactions and reads while nodes are killed with SIGKILL and restarted: the active controller
-/// once, a partition's leader twice. Reads everything back, and validates the traces of all processes against the model.
+/// with acks=all, reads, and runs transactions and a share group while nodes are killed with SIGKILL and restarted: the
+/// active controller once, a partition's leader twice. Reads everything back, and validates the traces of all processes
+/// against the model.
 ///
 /// Exit codes: 0 everything holds; 1 a violation was found; 2 unsuitable environment; 3 stopped early.
 #[derive(clap::Args, Debug)]
@@ -71,6 +72,7 @@ struct Report {
     /// None if the cluster run was stopped.
     cluster: Option<ClusterReport>,
     transactions: TransactionJudgement,
+    shares: QueueJudgement,
     controller_kills: u32,
     /// Time from each of these kills until a topic was created.
     controller_failovers: Vec<Duration>,
@@ -101,8 +103,8 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     let program = std::env::current_exe().context("cannot find the path of this program")?;
     let spec = ClusterSpec { arguments: args.broker_arguments(), ..ClusterSpec::new(program, place.path()) };
     let begun_cluster = Instant::now();
-    let (cluster, transactions, controller_kills, controller_failovers) = match drive(spec, &bar)? {
-        Some(run) => (Some(run.cluster), run.transactions, run.kills, run.failovers),
+    let (cluster, transactions, shares, controller_kills, controller_failovers) = match drive(spec, &bar)? {
+        Some(run) => (Some(run.cluster), run.transactions, run.shares, run.kills, run.failovers),
         None => Default::default(),
     };
     let cluster_seconds = begun_cluster.elapsed().as_secs_f64();
@@ -118,6 +120,7 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
         check_seconds,
         cluster,
         transactions,
+        shares,
         controller_kills,
         controller_failovers,
         cluster_seconds,
@@ -164,7 +167,8 @@ fn drive(spec: ClusterSpec, bar: &ProgressBar) -> anyhow::Result<Option<QuorumRe
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
     runtime.block_on(async {
         let mut terminate = signal(SignalKind::terminate())?;
-        let (plan, quorum) = (Plan::default(), QuorumPlan::default());
+        let (plan, mut quorum) = (Plan::default(), QuorumPlan::default());
+        quorum.shares = true;
         let work = run_with_quorum(spec, &plan, &quorum, |what| {
             bar.set_message(what.to_owned());
             bar.tick();
@@ -226,12 +230,14 @@ fn progress_bar(format: Format) -> ProgressBar {
 
 impl Report {
     fn outcome(&self) -> Outcome {
-        let seen_wrong =
-            self.cluster.as_ref().is_some_and(|cluster| !cluster.ok()) || !self.transactions.anomalies.is_empty();
+        let seen_wrong = self.cluster.as_ref().is_some_and(|cluster| !cluster.ok())
+            || !self.transactions.anomalies.is_empty()
+            || !self.shares.anomalies.is_empty();
+        let is_evidence = self.transactions.counts.are_evidence() && self.shares.counts.finished > 0;
         let complete = self.cluster.as_ref().is_some_and(|cluster| cluster.complete);
         if self.check.violated() || seen_wrong || self.rejected().is_some() {
             Outcome::Violated
-        } else if self.check.ok && complete && self.transactions.counts.are_evidence() && self.accepted() {
+        } else if self.check.ok && complete && is_evidence && self.accepted() {
             Outcome::Holds
         } else {
             Outcome::Incomplete
@@ -266,6 +272,7 @@ impl Report {
         let judgement = cluster.map(|cluster| &cluster.judgement);
         let mut anomalies = serde_json::Map::new();
         let kinds = judgement.iter().flat_map(|judgement| &judgement.anomalies).map(|anomaly| anomaly.kind());
+        let kinds = kinds.chain(self.shares.anomalies.iter().map(|(kind, _)| *kind));
         for kind in kinds.chain(self.transactions.anomalies.iter().map(|anomaly| anomaly.kind.key())) {
             let count = anomalies.get(kind).and_then(Value::as_u64).unwrap_or(0);
             anomalies.insert(kind.into(), (count + 1).into());
@@ -287,6 +294,7 @@ impl Report {
             "found_acks_1": judgement.map(|judgement| judgement.found_weakly),
             "read": judgement.map(|judgement| judgement.read),
             "transactions": cluster.map(|_| self.transactions.counts),
+            "shares": cluster.map(|_| self.shares.counts),
             "anomalies": anomalies,
             "findings": cluster.map(|cluster| &cluster.findings),
             "events": self.events(),
@@ -357,6 +365,8 @@ impl Report {
             writeln!(out, "         {} by acks=1, {lost} of them lost, as Kafka allows", thousands(weak))?;
             let counts = self.transactions.counts;
             writeln!(out, "         {counts}{}", if counts.are_evidence() { "" } else { ": TOO FEW to judge" })?;
+            let counts = self.shares.counts;
+            writeln!(out, "         {counts}{}", if counts.finished > 0 { "" } else { ": TOO FEW to judge" })?;
         } else {
             writeln!(out, "clients  the log was not read back")?;
         }
@@ -364,6 +374,9 @@ impl Report {
             writeln!(out, "         {anomaly}")?;
         }
         for anomaly in self.transactions.anomalies.iter().take(SHOWN) {
+            writeln!(out, "         {anomaly}")?;
+        }
+        for (_, anomaly) in self.shares.anomalies.iter().take(SHOWN) {
             writeln!(out, "         {anomaly}")?;
         }
         let coverage = self.coverage();
@@ -427,11 +440,14 @@ mod tests {
         let mut transactions = TransactionJudgement::default();
         let counts = &mut transactions.counts;
         (counts.committed, counts.aborted, counts.exactly_once, counts.read) = (12, 3, 24, 48);
+        let mut shares = QueueJudgement::default();
+        shares.counts.finished = 7;
         Report {
             check,
             check_seconds: 1.0,
             cluster,
             transactions,
+            shares,
             controller_kills: 1,
             controller_failovers: vec![Duration::from_millis(640)],
             cluster_seconds: 2.0,
@@ -492,7 +508,8 @@ mod tests {
 
     #[test]
     fn an_unfinished_run_never_holds() {
-        let cases: [fn(&mut Report); 6] = [
+        let cases: [fn(&mut Report); 7] = [
+            |report| report.shares.counts.finished = 0,
             |report| report.transactions.counts.committed = 0,
             |report| report.transactions.counts.aborted = 0,
             |report| report.check.ok = false,

@@ -264,12 +264,7 @@ fn unread_rules(steps: &BTreeMap<&str, String>, broker: &str) -> Vec<String> {
 
 #[test]
 fn every_rule_is_read_by_a_model_step_and_by_a_guard_of_the_broker() {
-    let mut core = source(&["impl/core/src"]);
-    // A machine that the shell does not run guards nothing in the broker. `paths_shares` tests its rules.
-    if !names(&source(&["impl/broker/src"]), "ShareLeader") {
-        core = core.replace(&source(&["impl/core/src/share"]), "");
-    }
-    fail_with(unread_rules(&steps(), &core));
+    fail_with(unread_rules(&steps(), &source(&["impl/core/src"])));
 }
 
 #[test]

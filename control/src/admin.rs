@@ -6,6 +6,7 @@ mod groups;
 mod joining;
 mod records;
 mod sessions;
+mod shares;
 mod state;
 mod survey;
 mod topic_contents;
@@ -124,6 +125,7 @@ macro_rules! questions {
 
 questions! {
     AlterPartitionReassignments AlterPartitionReassignmentsRequest AlterPartitionReassignmentsResponse 0..=0, SLOW;
+    AlterShareGroupOffsets AlterShareGroupOffsetsRequest AlterShareGroupOffsetsResponse 0..=0, SLOW;
     ConsumerGroupDescribe ConsumerGroupDescribeRequest ConsumerGroupDescribeResponse 0..=1, QUICK;
     CreateTopics CreateTopicsRequest CreateTopicsResponse 2..=7, SLOW;
     DeleteTopics DeleteTopicsRequest DeleteTopicsResponse 1..=5, SLOW;
@@ -131,6 +133,7 @@ questions! {
     DescribeGroups DescribeGroupsRequest DescribeGroupsResponse 0..=5, QUICK;
     DescribeLogDirs DescribeLogDirsRequest DescribeLogDirsResponse 1..=4, QUICK;
     DescribeQuorum DescribeQuorumRequest DescribeQuorumResponse 0..=1, QUICK;
+    DescribeShareGroupOffsets DescribeShareGroupOffsetsRequest DescribeShareGroupOffsetsResponse 0..=1, QUICK;
     DescribeTransactions DescribeTransactionsRequest DescribeTransactionsResponse 0..=0, QUICK;
     ElectLeaders ElectLeadersRequest ElectLeadersResponse 1..=2, SLOW;
     Fetch FetchRequest FetchResponse 4..=12, SLOW;
@@ -145,6 +148,8 @@ questions! {
     OffsetCommit OffsetCommitRequest OffsetCommitResponse 2..=8, SLOW;
     OffsetFetch OffsetFetchRequest OffsetFetchResponse 8..=8, QUICK;
     Produce ProduceRequest ProduceResponse 3..=12, SLOW;
+    ShareGroupDescribe ShareGroupDescribeRequest ShareGroupDescribeResponse 1..=1, QUICK;
+    ShareGroupHeartbeat ShareGroupHeartbeatRequest ShareGroupHeartbeatResponse 1..=1, SLOW;
 }
 
 /// Repeats an attempt while it fails with [`Error::Unavailable`]. The first is completed even if `limit` is zero.

@@ -3,7 +3,7 @@
 mod action;
 pub(crate) mod bounds;
 pub(crate) mod describe;
-mod guards;
+pub mod guards;
 mod model;
 pub mod mutants;
 mod pack;

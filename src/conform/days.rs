@@ -40,6 +40,9 @@ pub(super) struct SimArgs {
     /// Use few clients and one controller, and kill brokers again and again: with late requests, or unclean elections
     #[arg(long, conflicts_with_all = ["light", "transactions", "quorum"])]
     restarts: bool,
+    /// Use only a share group, its writers and its operator, on every day
+    #[arg(long, conflicts_with_all = ["light", "transactions", "quorum", "restarts"])]
+    shares: bool,
     /// Run each seed twice, and fail if the two traces differ
     #[arg(long)]
     twice: bool,
@@ -64,6 +67,8 @@ pub(super) enum Clients {
     Quorum,
     /// Few clients, on days that are about restarts.
     Restarts,
+    /// A share group.
+    Shares,
 }
 
 impl Clients {
@@ -72,6 +77,7 @@ impl Clients {
             Clients::Transactional => Scenario::of_transactions(seed, lasts_ms),
             Clients::Quorum => Scenario::of_quorum(seed, lasts_ms),
             Clients::Restarts => Scenario::of_restarts(seed, lasts_ms),
+            Clients::Shares => Scenario::of_shares(seed, lasts_ms),
             _ => Scenario::of(seed, Size { lasts_ms, full: self == Clients::Full }),
         }
     }
@@ -84,6 +90,7 @@ impl Clients {
             Clients::Transactional => " --transactions",
             Clients::Quorum => " --quorum",
             Clients::Restarts => " --restarts",
+            Clients::Shares => " --shares",
         }
     }
 }
@@ -107,6 +114,7 @@ impl SimArgs {
             (_, true, ..) => Clients::Transactional,
             (.., true, _) => Clients::Quorum,
             (.., true) => Clients::Restarts,
+            _ if self.shares => Clients::Shares,
             _ => Clients::Full,
         }
     }

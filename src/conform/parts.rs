@@ -39,8 +39,8 @@ impl Task {
     pub fn all(parts: &[&str], seeds: impl Fn(u64) -> Vec<u64>) -> Vec<Task> {
         let scripts = bellwether_sim::scripts().into_iter().map(Task::Script);
         let drills = |seed| bellwether_sim::DRILLS.iter().map(move |name| Task::Drill(name, seed));
-        let focused =
-            |seed| [Clients::Restarts, Clients::Quorum, Clients::Transactional].map(|own| Task::Focused(own, seed));
+        let subjects = [Clients::Restarts, Clients::Quorum, Clients::Transactional, Clients::Shares];
+        let focused = |seed| subjects.map(|own| Task::Focused(own, seed));
         let all = scripts
             .chain(seeds(PROMISES).into_iter().map(Task::Promises))
             .chain(seeds(DRILLS).into_iter().flat_map(drills))

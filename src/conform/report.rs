@@ -8,9 +8,9 @@ use std::time::Duration;
 use bellwether_oracle::Coverage;
 use bellwether_sim::{
     Activity, ENOUGH, ENOUGH_WITH_TRANSACTIONS, Outcome, Scenario, diagram, missing, missing_in_quorum,
-    missing_in_transactions,
+    missing_in_shares, missing_in_transactions,
 };
-use bellwether_workload::history::TransactionCounts;
+use bellwether_workload::history::{QueueCounts, TransactionCounts};
 use serde_json::{Value, json};
 
 use super::days::Clients;
@@ -46,6 +46,7 @@ pub(super) struct Report {
     simulated: f64,
     anomalies: BTreeMap<&'static str, u64>,
     transactions: TransactionCounts,
+    queue: QueueCounts,
     coverage: Coverage,
     faults: BTreeMap<&'static str, u64>,
     pub duration: Duration,
@@ -67,6 +68,7 @@ impl Report {
             simulated: 0.0,
             anomalies: BTreeMap::new(),
             transactions: TransactionCounts::default(),
+            queue: QueueCounts::default(),
             coverage: Coverage::default(),
             faults: BTreeMap::new(),
             duration: Duration::ZERO,
@@ -75,6 +77,7 @@ impl Report {
 
     pub fn add(&mut self, seed: u64, scenario: &Scenario, outcome: &Outcome, activity: &Activity) {
         self.transactions += activity.transactions;
+        self.queue += activity.queue;
         for (fault, count) in &activity.faults {
             *self.faults.entry(fault).or_default() += count;
         }
@@ -94,6 +97,9 @@ impl Report {
     fn missing(&self) -> Vec<&'static str> {
         if matches!(self.clients, Clients::Light | Clients::Restarts) || self.runs < ENOUGH {
             return Vec::new();
+        }
+        if self.clients == Clients::Shares {
+            return missing_in_shares(&self.coverage);
         }
         let mut situations = if self.clients == Clients::Full { missing(&self.coverage) } else { Vec::new() };
         if self.clients != Clients::Transactional {
@@ -158,6 +164,7 @@ impl Report {
             "anomalies": self.anomalies,
             "faults": self.faults,
             "transactions": self.transactions,
+            "shares": self.queue,
             "coverage": {"actions": self.coverage.actions, "missing": self.missing()},
             "checks": Vec::from_iter(self.tasks.iter().map(check)),
             "mutants": [],
@@ -233,6 +240,9 @@ impl Report {
         if self.transactions != TransactionCounts::default() {
             let _ = writeln!(out, "{}", self.transactions);
         }
+        if self.queue != QueueCounts::default() {
+            let _ = writeln!(out, "{}", self.queue);
+        }
         let seen = self.coverage.actions.len();
         let _ =
             writeln!(out, "{seen} of the model's {} actions occurred", seen + self.coverage.missing_actions().len());
@@ -256,6 +266,7 @@ pub(super) fn parts(scenario: &Scenario) -> Vec<String> {
     let of_quorum = scenario.quorum.acts.iter().map(|(n, act)| format!("{n:>3}  {act}"));
     clients
         .chain(transactional)
+        .chain(scenario.queue.iter().map(|(n, client)| format!("{n:>3}  {client:?}")))
         .chain(acts)
         .chain([String::new(), scenario.quorum.to_string()])
         .chain(of_quorum)

@@ -74,8 +74,11 @@ fn a_release_offers_what_both_we_and_that_kafka_have() {
         let expected: Offer = recorded(text).into_iter().filter_map(shared).collect();
         assert_eq!(start(&["--kafka-version", release]).offer(), expected, "{release}");
     }
-    for release in ["4.2", "4.3", "4.4.0"] {
-        assert_eq!(start(&["--kafka-version", release]).offer(), ours, "{release}");
+    for (release, level) in [("4.2", 1), ("4.3", 1), ("4.4.0", 2)] {
+        let mut expected = ours.clone();
+        expected.insert("supported share.version".into(), (0, level));
+        expected.insert("finalized share.version".into(), (level, level));
+        assert_eq!(start(&["--kafka-version", release]).offer(), expected, "{release}");
     }
 }
 

@@ -19,6 +19,7 @@ mod raw;
 mod records;
 mod requests;
 mod security;
+mod shares;
 mod sweep;
 mod verdict;
 mod warnings;

@@ -91,6 +91,16 @@ pub const EVENTS: &[(&str, &str)] = &[
     ("QuorumInstall", "quorum-install"),
     ("QuorumSnapshot", "quorum-snapshot"),
     ("QuorumActivate", "quorum-activate"),
+    ("ShareOpen", "share-open"),
+    ("ShareClose", "share-close"),
+    ("ShareLoad", "share-load"),
+    ("ShareUnload", "share-unload"),
+    ("ShareStep", "share-step"),
+    ("ShareCoordinate", "share-coordinate"),
+    ("ShareStore", "share-store"),
+    ("ShareRefused", "share-refused"),
+    ("SharePrune", "share-prune"),
+    ("ShareGroup", "share-group"),
 ];
 
 /// The index of an event in [`EVENTS`].
@@ -179,6 +189,16 @@ fn listed(event: &Event) -> usize {
         Event::QuorumInstall(_) => 80,
         Event::QuorumSnapshot(_) => 81,
         Event::QuorumActivate(_) => 82,
+        Event::ShareOpen(_) => 83,
+        Event::ShareClose(_) => 84,
+        Event::ShareLoad(_) => 85,
+        Event::ShareUnload { .. } => 86,
+        Event::ShareStep(_) => 87,
+        Event::ShareCoordinate { .. } => 88,
+        Event::ShareStore(_) => 89,
+        Event::ShareRefused { .. } => 90,
+        Event::SharePrune { .. } => 91,
+        Event::ShareGroup(_) => 92,
     }
 }
 

@@ -1,8 +1,9 @@
-//! `cargo xtask schemas`: generates code from the message definitions in Kafka's own jars: the tables of message bodies,
-//! the functions for the records of a group coordinator, and the records of the metadata log.
+//! `cargo xtask schemas`: generates code from the message definitions in Kafka's own jars: the tables and types of message
+//! bodies, the functions for the records of a group coordinator, and the records of the metadata log.
 //!
 //! The jars come from Maven Central. `--check` only compares the code with them.
 
+mod bodies;
 mod definition;
 mod metadata;
 mod records;
@@ -14,13 +15,22 @@ use std::process::{Command, Stdio};
 
 use serde_json::Value;
 
-/// The release whose messages we generate code for.
-const KAFKA: &str = "4.1.2";
-/// The artifacts that have definitions, and the folders that hold them.
-const ARTIFACTS: [&str; 3] = ["kafka-clients", "kafka-group-coordinator", "kafka-metadata"];
+/// A release, and those of its artifacts whose definitions we use.
+type Release = (&'static str, &'static [&'static str]);
+
+/// The release whose requests and responses we know.
+const NEWEST: Release = ("4.4.0", &["kafka-clients"]);
+/// The release whose records we store, and whose messages `kafka-protocol` has.
+const STORED: Release = ("4.1.2", &["kafka-clients", "kafka-group-coordinator", "kafka-metadata"]);
+/// The APIs of the newest release that `kafka-protocol` has no key for.
+const WITHOUT_KEY: [&str; 2] = ["StreamsGroup", "UnregisterController"];
+/// Fields that Kafka has renamed: the message, the name, and the former name, which our types keep.
+const RENAMED: [(&str, &str, &str); 1] = [("TxnOffsetCommitRequest", "GenerationIdOrMemberEpoch", "GenerationId")];
+/// The folders of an artifact that hold definitions.
 const FOLDERS: [&str; 2] = ["common/message", "common/metadata"];
-/// The folder of the tables, which has no other files.
+/// The folders of the tables and of the types, which have no other files.
 const TABLES: &str = "impl/wire/src/schema/tables";
+const BODIES: &str = "impl/wire/src/messages";
 /// The functions for the records of a group coordinator, and for the consumer protocol inside them.
 const RECORDS: &str = "impl/wire/src/coordinator/records.rs";
 const CONSUMER_PROTOCOL: &str = "impl/wire/src/coordinator/consumer_protocol.rs";
@@ -37,12 +47,12 @@ fn run(command: &mut Command) -> Result<(), String> {
 }
 
 /// Kafka's definitions, by the names of their messages.
-fn definitions(root: &Path) -> Result<BTreeMap<String, Value>, String> {
-    let folder = root.join("target/schemas").join(KAFKA);
-    for artifact in ARTIFACTS {
-        let jar = format!("{artifact}-{KAFKA}.jar");
+fn definitions(root: &Path, (version, artifacts): Release) -> Result<BTreeMap<String, Value>, String> {
+    let folder = root.join("target/schemas").join(version);
+    for artifact in artifacts {
+        let jar = format!("{artifact}-{version}.jar");
         if !folder.join(&jar).exists() {
-            let what = format!("-Dartifact=org.apache.kafka:{artifact}:{KAFKA}");
+            let what = format!("-Dartifact=org.apache.kafka:{artifact}:{version}");
             let output = format!("-DoutputDirectory={}", folder.display());
             let maven = ["-q", "-B", "dependency:copy", &what, &output];
             run(Command::new("mvn").args(maven)).map_err(|why| {
@@ -56,15 +66,22 @@ fn definitions(root: &Path) -> Result<BTreeMap<String, Value>, String> {
     let failed = |e: std::io::Error| format!("{}: {e}", folder.display());
     let mut definitions = BTreeMap::new();
     let [messages, metadata] = FOLDERS.map(|inner| std::fs::read_dir(folder.join(inner)).map_err(failed));
-    for file in messages?.chain(metadata?) {
+    for file in messages?.chain(metadata.into_iter().flatten()) {
         let path = file.map_err(failed)?.path();
         if path.extension().is_none_or(|extension| extension != "json") {
             continue;
         }
         let text = std::fs::read_to_string(&path).map_err(failed)?;
-        let definition = definition::parse(&text).map_err(|why| format!("{}: {why}", path.display()))?;
+        let mut definition = definition::parse(&text).map_err(|why| format!("{}: {why}", path.display()))?;
         let name = definition["name"].as_str().unwrap_or_default().to_owned();
-        definitions.insert(name, definition);
+        for field in definition.get_mut("fields").and_then(Value::as_array_mut).into_iter().flatten() {
+            if let Some((.., former)) = RENAMED.iter().find(|(of, now, _)| *of == name && field["name"] == *now) {
+                field["name"] = (*former).into();
+            }
+        }
+        if !WITHOUT_KEY.iter().any(|api| name.starts_with(api)) {
+            definitions.insert(name, definition);
+        }
     }
     Ok(definitions)
 }
@@ -91,15 +108,17 @@ fn formatted(root: &Path, text: &str) -> Result<String, String> {
 
 /// Generates all code again, or with `check` only reports which files differ.
 pub fn schemas(root: &Path, check: bool) -> Result<bool, String> {
-    let definitions = definitions(root)?;
-    let tables = root.join(TABLES);
+    let (newest, stored) = (definitions(root, NEWEST)?, definitions(root, STORED)?);
+    let (tables, bodies) = (root.join(TABLES), root.join(BODIES));
     let mut files = BTreeMap::from([
-        (root.join(RECORDS), records::records(&definitions)?),
-        (root.join(CONSUMER_PROTOCOL), records::consumer_protocol(&definitions)?),
-        (root.join(METADATA), metadata::records(&definitions)?),
+        (root.join(RECORDS), records::records(&stored)?),
+        (root.join(CONSUMER_PROTOCOL), records::consumer_protocol(&stored)?),
+        (root.join(METADATA), metadata::records(&stored)?),
     ]);
-    files.extend(tables::tables(&definitions)?.into_iter().map(|(name, text)| (tables.join(name), text)));
-    let there = std::fs::read_dir(&tables).into_iter().flatten().filter_map(|file| Some(file.ok()?.path()));
+    files.extend(tables::tables(&newest)?.into_iter().map(|(name, text)| (tables.join(name), text)));
+    files.extend(bodies::bodies(&newest, &stored)?.into_iter().map(|(name, text)| (bodies.join(name), text)));
+    let there = [&tables, &bodies].into_iter().flat_map(std::fs::read_dir).flatten();
+    let there = there.filter_map(|file| Some(file.ok()?.path()));
     let stale: BTreeSet<_> = there.filter(|path| !files.contains_key(path)).collect();
 
     let mut differ = Vec::new();
@@ -109,7 +128,8 @@ pub fn schemas(root: &Path, check: bool) -> Result<bool, String> {
             continue;
         }
         if !check {
-            let written = std::fs::create_dir_all(&tables).and_then(|()| std::fs::write(&path, text));
+            let written =
+                path.parent().map_or(Ok(()), std::fs::create_dir_all).and_then(|()| std::fs::write(&path, text));
             written.map_err(|e| format!("{}: {e}", path.display()))?;
         }
         differ.push(path);

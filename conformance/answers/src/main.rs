@@ -5,8 +5,8 @@ use std::process::ExitCode;
 
 use anyhow::{Context as _, bail};
 use bellwether_answers::{
-    Answer, DECIDES, NEWEST, OURS, Recording, Script, System, check, folder, generate, play_fresh, recording, scripts,
-    store, summary, write,
+    Answer, DECIDES, NEWEST, OURS, Recording, Script, System, check, folder, generate, play_fresh, recording,
+    reference, scripts, store, summary, write,
 };
 use bellwether_kafka::Kafka;
 use clap::Parser;
@@ -37,8 +37,8 @@ fn main() -> anyhow::Result<ExitCode> {
     let built = own.parent().context("no target directory")?;
     let target = built.parent().context("no target directory")?.join("kafka");
     if args.schemas {
-        let text = generate(&Kafka::get(DECIDES, &target)?.jar("kafka-clients"))?;
-        std::fs::write(folder().join("schemas.txt"), text)?;
+        let of = |version| generate(&Kafka::get(version, &target)?.jar("kafka-clients"));
+        std::fs::write(folder().join("schemas.txt"), with_newer_share_groups(&of(DECIDES)?, &of(NEWEST)?))?;
         return Ok(ExitCode::SUCCESS);
     }
     let scripts = scripts(&args.scripts)?;
@@ -59,11 +59,21 @@ fn main() -> anyhow::Result<ExitCode> {
     Ok(if verdict.wrong.is_empty() { ExitCode::SUCCESS } else { ExitCode::from(1) })
 }
 
+/// The schemas of the reference, with the newest messages of share groups.
+fn with_newer_share_groups(decides: &str, newest: &str) -> String {
+    let name = |message: &str| message.split(' ').next().filter(|name| name.contains("Share")).map(str::to_owned);
+    let newer =
+        |message| name(message).and_then(|own| newest.split("\n\n").find(|other| name(other) == Some(own.clone())));
+    let messages = Vec::from_iter(decides.split("\n\n").map(|message| newer(message).unwrap_or(message).trim_end()));
+    (messages.join("\n\n") + "\n").replacen(", made by", &format!(" ({NEWEST} for share groups), made by"), 1)
+}
+
 /// Records each script twice, because answers that differ between runs cannot be compared.
 fn record_all([decides, newest]: &[Kafka; 2], scripts: &[Script]) -> anyhow::Result<ExitCode> {
     let mut shaky = 0;
     for script in scripts {
-        let system = System::Kafka(decides.clone());
+        let version = reference(&script.name);
+        let system = System::Kafka(if version == NEWEST { newest } else { decides }.clone());
         let answers = play_fresh(&system, script)?;
         let again = play_fresh(&system, script)?;
         for (first, second) in answers.iter().zip(&again).filter(|(first, second)| first != second) {
@@ -72,8 +82,12 @@ fn record_all([decides, newest]: &[Kafka; 2], scripts: &[Script]) -> anyhow::Res
             shaky += 1;
         }
         let head = |version| format!("Answers of Apache Kafka {version}, recorded by `cargo xtask answers --record`.");
-        let text = write(&head(DECIDES), &answers);
-        store(DECIDES, &script.name, Some(&text))?;
+        let text = write(&head(version), &answers);
+        store(version, &script.name, Some(&text))?;
+        if version == NEWEST {
+            println!("{}: {} steps", script.name, answers.len());
+            continue;
+        }
         let recorded = Recording::parse(&text).map_err(anyhow::Error::msg)?;
         let later = play_fresh(&System::Kafka(newest.clone()), script)?;
         let differ: Vec<_> = later.into_iter().filter(|answer| recorded.get(answer) != Some(&answer.said)).collect();
@@ -93,7 +107,7 @@ fn declare(program: &std::path::Path, scripts: &[Script]) -> anyhow::Result<Exit
             store(OURS, &script.name, None)?;
             continue;
         }
-        let kafka = recording(DECIDES, &script.name)?;
+        let kafka = recording(reference(&script.name), &script.name)?;
         let differs = |answer: &Answer| declared(answer) && kafka.get(answer) != Some(&answer.said);
         let answers: Vec<_> = play_fresh(&system, script)?.into_iter().filter(differs).collect();
         let text =

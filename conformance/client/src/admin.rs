@@ -17,6 +17,8 @@ use super::{Client, ClientError, topic_name};
 /// `ConfigResource.Type.TOPIC` and `.BROKER`.
 pub(super) const TOPIC: i8 = 2;
 pub(super) const BROKER: i8 = 4;
+/// `ConfigResource.Type.GROUP`.
+const GROUP: i8 = 32;
 /// `FeatureUpdate.UpgradeType.UPGRADE` and `.SAFE_DOWNGRADE`.
 const UPGRADE: i8 = 1;
 const SAFE_DOWNGRADE: i8 = 2;
@@ -105,6 +107,12 @@ impl Client {
     /// Sets a configuration for all brokers, or resets it to the value that each was started with.
     pub async fn alter_brokers_config(&self, name: &str, value: Option<&str>) -> Result<(), ClientError> {
         self.alter_configs_of((BROKER, ""), name, value).await
+    }
+
+    /// Sets a configuration of a group, or resets it to the default.
+    #[doc(hidden)]
+    pub async fn alter_group_config(&self, group: &str, name: &str, value: Option<&str>) -> Result<(), ClientError> {
+        self.alter_configs_of((GROUP, group), name, value).await
     }
 
     async fn alter_configs_of(&self, of: (i8, &str), name: &str, value: Option<&str>) -> Result<(), ClientError> {

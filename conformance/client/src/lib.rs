@@ -18,6 +18,8 @@ mod producer;
 mod quorum;
 #[doc(hidden)]
 pub mod raw;
+#[doc(hidden)]
+pub mod share;
 #[cfg(test)]
 mod tests;
 mod topics;
@@ -521,6 +523,9 @@ fn spoken(api: ApiKey) -> Option<(i16, i16)> {
         ApiKey::LeaveGroup => (3, 5),
         ApiKey::OffsetCommit => (7, 9),
         ApiKey::ConsumerGroupHeartbeat => (0, 1),
+        ApiKey::ShareGroupHeartbeat | ApiKey::ShareGroupDescribe => (1, 1),
+        ApiKey::ShareFetch | ApiKey::ShareAcknowledge => (1, 2),
+        ApiKey::DescribeShareGroupOffsets | ApiKey::AlterShareGroupOffsets => (0, 0),
         // Later versions are for brokers.
         ApiKey::AddPartitionsToTxn => (0, 3),
         ApiKey::AddOffsetsToTxn => (0, 4),

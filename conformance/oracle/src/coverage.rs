@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 
 use bellwether_model::replication::Action;
-use bellwether_trace::{ErrorCode, Event, FetchAnswer, FetchEffect, MarkerOutcome, NodeId, TxnOutcome};
+use bellwether_trace::{
+    ErrorCode, Event, FetchAnswer, FetchEffect, MarkerOutcome, NodeId, ShareAction, ShareCall, ShareGroupChange,
+    TxnOutcome,
+};
 
 /// All outcomes that are distinguished, as "action outcome". Outcomes that the full model cannot reach are left out,
 /// such as AlterPartition with INVALID_REQUEST (a leader's epoch is never the older one).
@@ -214,6 +217,34 @@ pub const OF_QUORUM: &[&str] = &[
     "decision lost",
 ];
 
+/// Outcomes of the events of share groups.
+pub const OF_SHARES: &[&str] = &[
+    "share-open",
+    "share-close",
+    "share-load empty",
+    "share-load found",
+    "share-unload",
+    "share-step fetch",
+    "share-step acknowledge",
+    "share-step close",
+    "share-step expire",
+    "share-step stored",
+    "share-step failed",
+    "share-step skip",
+    "share-coordinate",
+    "share-store initialize",
+    "share-store read",
+    "share-store write",
+    "share-store delete",
+    "share-refused",
+    "share-prune",
+    "share-group member",
+    "share-group leave",
+    "share-group reset",
+    "share-group settled",
+    "share-group delete",
+];
+
 /// Events that are not actions of the model.
 const NO_ACTIONS: &[&str] = &["create", "delete-topic", "log-start", "forget-producers"];
 
@@ -222,7 +253,7 @@ const NO_ACTIONS: &[&str] = &["create", "delete-topic", "log-start", "forget-pro
 pub struct Coverage {
     /// By the model's action names. A `start` of a node that ran before counts as a `crash` and a `restart`.
     pub actions: BTreeMap<&'static str, u64>,
-    /// By the names in [`OUTCOMES`], [`BESIDE`], [`OF_GROUPS`], [`OF_TRANSACTIONS`] and [`OF_QUORUM`].
+    /// By the names in [`OUTCOMES`], [`BESIDE`], [`OF_GROUPS`], [`OF_TRANSACTIONS`], [`OF_QUORUM`] and [`OF_SHARES`].
     pub outcomes: BTreeMap<&'static str, u64>,
 }
 
@@ -249,7 +280,7 @@ impl Coverage {
         }
     }
 
-    /// Counts an accepted event of a group coordinator, or of transactions.
+    /// Counts an accepted event of a group coordinator, of transactions or of share groups.
     pub(super) fn coordinated(&mut self, event: &Event) {
         let what = match event {
             Event::GroupLoad(e) => if e.groups.is_empty() { "empty" } else { "found" }.to_owned(),
@@ -263,15 +294,20 @@ impl Coverage {
             Event::GroupGeneration(e) => if e.members.is_empty() { "empty" } else { "members" }.to_owned(),
             Event::GroupSync(e) => code(e.error),
             Event::OffsetCommit(e) => code(e.error),
-            _ => of_transaction(event),
+            _ => of_share_group(event).map_or_else(|| of_transaction(event), str::to_owned),
         };
         self.outcome(event.name(), &what);
     }
 
-    /// Counts an outcome of groups, transactions or the quorum.
+    /// Counts an outcome of groups, transactions, the quorum or share groups.
     pub(super) fn outcome(&mut self, step: &str, what: &str) {
         let outcome = format!("{step} {what}");
-        let known = OF_GROUPS.iter().chain(OF_TRANSACTIONS).chain(OF_QUORUM).find(|name| **name == outcome.trim_end());
+        let known = OF_GROUPS
+            .iter()
+            .chain(OF_TRANSACTIONS)
+            .chain(OF_QUORUM)
+            .chain(OF_SHARES)
+            .find(|name| **name == outcome.trim_end());
         debug_assert!(known.is_some(), "the outcome {outcome} is not listed");
         if let Some(name) = known {
             *self.outcomes.entry(name).or_default() += 1;
@@ -418,6 +454,37 @@ pub(super) struct Seen {
     pub follows: bool,
     /// The size of the leader's ISR.
     pub isr: usize,
+}
+
+/// The outcome of an event of share groups, if it can have several.
+fn of_share_group(event: &Event) -> Option<&'static str> {
+    Some(match event {
+        Event::ShareLoad(e) if e.state.ranges.is_empty() => "empty",
+        Event::ShareLoad(_) => "found",
+        Event::ShareStep(e) => match e.step {
+            ShareAction::Fetch { .. } => "fetch",
+            ShareAction::Acknowledge { .. } => "acknowledge",
+            ShareAction::Close { .. } => "close",
+            ShareAction::Expire { .. } => "expire",
+            ShareAction::Answer { stored: true, .. } => "stored",
+            ShareAction::Answer { stored: false, .. } => "failed",
+            ShareAction::Skip { .. } => "skip",
+        },
+        Event::ShareStore(e) => match e.request {
+            ShareCall::Initialize { .. } => "initialize",
+            ShareCall::Read { .. } => "read",
+            ShareCall::Write(_) => "write",
+            ShareCall::Delete => "delete",
+        },
+        Event::ShareGroup(e) => match e.change {
+            ShareGroupChange::Member(_) => "member",
+            ShareGroupChange::Leave(_) => "leave",
+            ShareGroupChange::Reset => "reset",
+            ShareGroupChange::Settled => "settled",
+            ShareGroupChange::Delete => "delete",
+        },
+        _ => return None,
+    })
 }
 
 /// The outcome of an event of transactions; empty if it has only one.

@@ -21,6 +21,7 @@ mod projection;
 mod quorum;
 pub mod reader;
 mod registration;
+mod shares;
 mod starts;
 mod transactions;
 mod untold;
@@ -38,7 +39,7 @@ use crate::reader::{BadRun, ReadError, Run, read_runs};
 pub use batches::Batches;
 #[doc(hidden)]
 pub use clients::records;
-pub use coverage::{BESIDE, Coverage, OF_GROUPS, OF_QUORUM, OF_TRANSACTIONS, OUTCOMES};
+pub use coverage::{BESIDE, Coverage, OF_GROUPS, OF_QUORUM, OF_SHARES, OF_TRANSACTIONS, OUTCOMES};
 #[doc(hidden)]
 pub use events::decided;
 pub use events::{action_of, event_of};
@@ -57,6 +58,7 @@ use coverage::Seen;
 use groups::{Coordinators, OFFSETS_TOPIC};
 use projection::Projections;
 use quorum::Quorum;
+use shares::Shares;
 use transactions::Transactions;
 
 /// The result for a run.
@@ -215,6 +217,7 @@ pub struct Oracle {
     /// The group coordinators of each partition of the offsets topic.
     groups: BTreeMap<TopicPartition, Coordinators>,
     transactions: Transactions,
+    shares: Shares,
     quorum: Quorum,
     /// The last events of the quorum.
     recent: VecDeque<Shown>,
@@ -230,6 +233,7 @@ impl Default for Oracle {
             replicas: BTreeMap::new(),
             groups: BTreeMap::new(),
             transactions: Transactions::default(),
+            shares: Shares::default(),
             quorum: Quorum::default(),
             recent: VecDeque::new(),
             coverage: Coverage::default(),
@@ -252,6 +256,9 @@ impl Oracle {
         }
         if let Some(tp) = event.partition().filter(|_| transactions::judges(event)) {
             return self.transact(file, line, tp);
+        }
+        if shares::judges(event) {
+            return self.share(file, line);
         }
         let whole = |why: String| Rejection { partition: None, id: None, why };
         let mut seen = Seen { mutant: self.rules != Rules::ALL, ..Seen::default() };
@@ -276,6 +283,7 @@ impl Oracle {
                 seen.first = self.nodes.incarnation(node) == 0;
                 self.nodes.started(node, *clean);
                 self.groups.values_mut().for_each(|coordinators| coordinators.started(node));
+                self.shares.started(node);
                 replicas
             }
             Event::Register { broker, changes, .. }
@@ -328,6 +336,7 @@ impl Oracle {
                 self.partitions.retain(|tp, _| tp.topic != *topic);
                 self.groups.retain(|tp, _| tp.topic != *topic);
                 self.transactions.delete(*topic);
+                self.shares.delete(*topic);
                 self.replicas.values_mut().for_each(|tps| tps.retain(|tp| tp.topic != *topic));
                 self.coverage.count(node, event, seen);
                 return Ok(());
@@ -362,6 +371,7 @@ impl Oracle {
                 }
                 self.partitions.insert(*tp, created);
                 self.transactions.create(*tp, topic);
+                self.shares.create(*tp, topic);
                 if topic == OFFSETS_TOPIC {
                     self.groups.insert(*tp, Coordinators::new(self.rules));
                 }
@@ -393,6 +403,7 @@ impl Oracle {
             let rejection = |why: partition::Why| Rejection { partition: Some(*tp), id: why.id, why: why.why };
             partition.step(&self.nodes, node, event).map_err(rejection)?;
             let entry = self.transactions.replicated(partition, node, event).map_err(rejection)?;
+            self.shares.replicated(*tp, partition, node, event);
             seen.shorter |= ends(partition) < before;
             if matches!(event, Event::Reassign { .. }) {
                 // Nodes whose place was given to another broker are no longer involved.
@@ -450,8 +461,10 @@ impl Oracle {
         };
         let nodes = &self.nodes;
         let judged = coordinators.step(partition, line.n, &line.event, |topic| nodes.is_deleted(topic));
+        let judged = judged.map_err(rejection)?;
+        self.shares.coordinated(self.rules, partition, line.n, &line.event).map_err(rejection)?;
         // A mutant has outcomes that the protocol does not.
-        if judged.map_err(rejection)? && self.rules == Rules::ALL {
+        if judged && self.rules == Rules::ALL {
             self.coverage.coordinated(&line.event);
         }
         self.remember(file, line, &[tp]);
@@ -470,6 +483,21 @@ impl Oracle {
             self.coverage.coordinated(&line.event);
         }
         self.remember(file, line, &[tp]);
+        Ok(())
+    }
+
+    /// Checks the next event of a share group's leader, or of a share coordinator.
+    fn share(&mut self, file: usize, line: &Line) -> Result<(), Rejection> {
+        let (node, event, tp) = (line.n, &line.event, line.event.partition());
+        let is_deleted = |tp: &TopicPartition| self.nodes.is_deleted(tp.topic);
+        if tp.as_ref().is_some_and(is_deleted) || matches!(event, Event::ShareStore(e) if is_deleted(&e.of)) {
+            return Ok(());
+        }
+        let partition = tp.and_then(|tp| self.partitions.get(&tp));
+        let checked = self.shares.step(self.rules, partition, node, event);
+        checked.map_err(|why| Rejection { partition: tp, id: why.id, why: why.why })?;
+        self.coverage.coordinated(event);
+        self.remember(file, line, tp.as_slice());
         Ok(())
     }
 
@@ -493,12 +521,14 @@ impl Oracle {
         let oracle = partition.and_then(|tp| self.partitions.get(&tp));
         let shown = Shown { file, line: line.s + 2, node: line.n, event: line.event.clone() };
         let coordinators = line.event.coordinator().and_then(|tp| self.groups.get(&tp));
-        let replication = oracle.filter(|_| coordinators.is_none() && !transactions::judges(&line.event));
+        let is_others = coordinators.is_some() || transactions::judges(&line.event) || shares::judges(&line.event);
+        let replication = oracle.filter(|_| !is_others);
         // If the event is explained with all rules, another oracle has rejected it.
         let refused = replication.filter(|o| !o.explains(&self.nodes, line.n, &line.event));
         let id = id.or_else(|| refused?.broken_rule(&self.nodes, line.n, &line.event));
         let transaction = oracle.and_then(|o| self.transactions.describe(o, line.n, &line.event)).unwrap_or_default();
-        let group = coordinators.map(|c| c.describe(line.n, &line.event)).unwrap_or_default();
+        let share = self.shares.describe(line.n, &line.event);
+        let group = share.or_else(|| coordinators.map(|c| c.describe(line.n, &line.event))).unwrap_or_default();
         let (nearest, last_state, recent) = match oracle {
             None if partition == Some(TopicPartition::METADATA) => {
                 (self.quorum.nearest(self.rules, line.n), self.quorum.describe(), Some(&self.recent))
@@ -527,14 +557,14 @@ impl Oracle {
     pub fn explains_the_same(&self, other: &Oracle) -> bool {
         (&self.partitions, &self.nodes, &self.replicas, &self.groups)
             == (&other.partitions, &other.nodes, &other.replicas, &other.groups)
-            && (&self.transactions, &self.quorum) == (&other.transactions, &other.quorum)
+            && (&self.transactions, &self.shares, &self.quorum) == (&other.transactions, &other.shares, &other.quorum)
     }
 
     /// Like [`Oracle::explains_the_same`], but ignores which of two records from different leaders was written first.
     pub fn explains_the_same_renumbered(&self, other: &Oracle) -> bool {
         let renumbered = |o: &Oracle| o.partitions.values().map(PartitionOracle::renumbered).collect::<Vec<_>>();
         (&self.nodes, &self.replicas, &self.groups) == (&other.nodes, &other.replicas, &other.groups)
-            && (&self.transactions, &self.quorum) == (&other.transactions, &other.quorum)
+            && (&self.transactions, &self.shares, &self.quorum) == (&other.transactions, &other.shares, &other.quorum)
             && renumbered(self) == renumbered(other)
     }
 

@@ -21,8 +21,6 @@ use mistakes::Mistake;
 /// The beginnings of the paths that get mistakes.
 const SOURCES: [&str; 5] =
     ["impl/core/src/", "impl/log/src/", "impl/state/src/", "impl/broker/src/replica", "impl/broker/src/api"];
-/// The broker does not run the machines of share groups, so no client could observe a mistake there.
-const NOT_RUN: &str = "impl/core/src/share/";
 /// The share of observable mistakes that must be caught, in percent.
 const GOAL: usize = 85;
 /// A run with a mistake may take this much memory, in KiB.
@@ -113,7 +111,7 @@ fn run(args: &Args) -> anyhow::Result<bool> {
 
 fn proposed(root: &Path, files: &[String]) -> anyhow::Result<Vec<Mistake>> {
     let is_test = |file: &str| file.contains("tests") || file.ends_with("invariants.rs");
-    let is_run = |file: &str| SOURCES.iter().any(|start| file.starts_with(start)) && !file.starts_with(NOT_RUN);
+    let is_run = |file: &str| SOURCES.iter().any(|start| file.starts_with(start));
     let mut all = Vec::new();
     for file in files.iter().filter(|file| is_run(file) && file.ends_with(".rs") && !is_test(file)) {
         all.extend(mistakes::propose(file, &fs::read_to_string(root.join(file))?).with_context(|| file.clone())?);
@@ -205,13 +203,5 @@ mod tests {
         let possible = proposed(root, &Vec::from_iter(files)).unwrap();
         unobservable(text, &possible).unwrap();
         assert!(unobservable("impl/log/src/log.rs, nothing: return () at once\n  why", &possible).is_err());
-    }
-
-    #[test]
-    fn share_groups_get_mistakes_exactly_if_the_broker_serves_them() {
-        let root = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."));
-        let is_served = fs::read_to_string(root.join("impl/broker/src/api.rs")).unwrap().contains("ShareFetch");
-        let possible = proposed(root, &["impl/core/src/share/leader.rs".to_owned()]).unwrap();
-        assert_eq!(!possible.is_empty(), is_served, "NOT_RUN is out of date");
     }
 }

@@ -7,6 +7,7 @@
 pub mod quorum;
 pub(crate) mod replicas;
 pub mod scenes;
+pub mod shares;
 pub mod transactions;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -208,16 +209,15 @@ impl World {
 
     /// Sends a request to the coordinator, in a version that supports member epochs.
     pub fn ask(&mut self, version: i16, request: GroupRequest) -> Option<GroupResponse> {
-        self.token += 1;
-        let token = self.token;
-        let caller = Caller {
-            client_id: "client".into(),
-            client_host: "/127.0.0.1".into(),
-            version,
-            fresh: Uuid::from_u128(u128::from(token)),
-        };
+        let (token, caller) = self.next_caller(version);
         self.step(|c, at, fx| c.request(at, token, &caller, request, fx));
         self.answers.get(&token).cloned()
+    }
+
+    fn next_caller(&mut self, version: i16) -> (Token, Caller) {
+        self.token += 1;
+        let fresh = Uuid::from_u128(u128::from(self.token));
+        (self.token, Caller { client_id: "client".into(), client_host: "/127.0.0.1".into(), version, fresh })
     }
 
     /// Advances the clock, and fires all timers that are due.

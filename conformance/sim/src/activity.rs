@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use bellwether_trace::{Event, Line};
-use bellwether_workload::history::TransactionCounts;
+use bellwether_workload::history::{QueueCounts, TransactionCounts};
 use bellwether_workload::journal::{Kind, Operation};
 
 /// The faults and operations of a day.
@@ -13,6 +13,8 @@ use bellwether_workload::journal::{Kind, Operation};
 pub struct Activity {
     /// How much the transactional clients did.
     pub transactions: TransactionCounts,
+    /// How much the members of the share group did.
+    pub queue: QueueCounts,
     /// How often each fault struck. One that is aimed at a node that is down does not count.
     pub faults: BTreeMap<&'static str, u64>,
     /// The operations of clients, the faults and the changes of leaders, if they were asked for.

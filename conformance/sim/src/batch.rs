@@ -64,6 +64,18 @@ const OF_QUORUM: &[(&str, &[&str])] = &[
     ("a voter that was removed", &["quorum-append removes"]),
     ("a voter that was added", &["quorum-append adds"]),
 ];
+/// The same for share groups.
+const OF_SHARES: &[(&str, &[&str])] = &[
+    ("an acknowledgement that was stored", &["share-step stored"]),
+    ("a lock that expired", &["share-step expire"]),
+    ("a share session that ended with records", &["share-step close"]),
+    ("a write of share state that failed", &["share-step failed"]),
+    ("a write of share state that was fenced", &["share-refused"]),
+    ("a leader that took over records in flight", &["share-load found"]),
+    ("a log start that passed a share group", &["share-step skip"]),
+    ("a reset of a start offset", &["share-group reset"]),
+    ("share state that was pruned", &["share-prune"]),
+];
 /// With fewer days than this, some situations may be missing.
 pub const ENOUGH: usize = 100;
 /// The same for the situations of transactions, in days that have transactional clients.
@@ -77,6 +89,11 @@ pub fn missing(coverage: &Coverage) -> Vec<&'static str> {
 /// The expected situations of the controller quorum that never occurred.
 pub fn missing_in_quorum(coverage: &Coverage) -> Vec<&'static str> {
     missing_of(OF_QUORUM, coverage)
+}
+
+/// The situations of share groups that never occurred.
+pub fn missing_in_shares(coverage: &Coverage) -> Vec<&'static str> {
+    missing_of(OF_SHARES, coverage)
 }
 
 fn missing_of(situations: &[(&'static str, &[&str])], coverage: &Coverage) -> Vec<&'static str> {

@@ -24,8 +24,8 @@ mod weather;
 pub use activity::Activity;
 pub use audit::audit;
 pub use batch::{
-    ENOUGH, ENOUGH_WITH_TRANSACTIONS, SITUATIONS, missing, missing_in_quorum, missing_in_transactions, run_all,
-    run_days, run_scenarios,
+    ENOUGH, ENOUGH_WITH_TRANSACTIONS, SITUATIONS, missing, missing_in_quorum, missing_in_shares,
+    missing_in_transactions, run_all, run_days, run_scenarios,
 };
 pub use day::{Act, Day, Size, What};
 pub use diagram::diagram;

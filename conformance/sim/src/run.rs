@@ -12,9 +12,11 @@ use bellwether_env::time;
 use bellwether_oracle::reader::{BadRun, Ending, Run, TraceFile};
 use bellwether_oracle::{Verdict, judge};
 use bellwether_trace::{FORMAT, Header, NodeId, write_header, write_line};
-use bellwether_workload::history::{ClusterHistory, TransactionCounts, TransactionJudgement};
+use bellwether_workload::history::{
+    ClusterHistory, QueueCounts, QueueJudgement, TransactionCounts, TransactionJudgement,
+};
 use bellwether_workload::journal::Journal;
-use bellwether_workload::load::{self, Load, LoadConfig, SharedHistory, TransactionLoad};
+use bellwether_workload::load::{self, Load, LoadConfig, QueueLoad, SharedHistory, TransactionLoad};
 use bellwether_workload::verify::{Plan, QuorumPlan, QuorumReport, carry_out_with_quorum};
 
 use crate::activity::{self, Activity};
@@ -81,6 +83,7 @@ pub(crate) struct Seen {
     findings: Vec<String>,
     anomalies: BTreeMap<&'static str, u64>,
     transactions: TransactionCounts,
+    queue: QueueCounts,
 }
 
 impl Seen {
@@ -94,6 +97,14 @@ impl Seen {
             *self.anomalies.entry(anomaly.kind.key()).or_default() += 1;
         }
         Seen { transactions: transactions.counts, ..self }
+    }
+
+    fn with_queue(mut self, queue: QueueJudgement) -> Seen {
+        for (kind, anomaly) in queue.anomalies {
+            self.findings.push(anomaly);
+            *self.anomalies.entry(kind).or_default() += 1;
+        }
+        Seen { queue: queue.counts, ..self }
     }
 }
 
@@ -117,7 +128,11 @@ pub fn replay(scenario: &Scenario, rules: Rules) -> (Outcome, Activity) {
 }
 
 pub(crate) fn run_day(scenario: &Scenario, rules: Rules, keeps_journal: bool) -> (Outcome, Activity) {
-    simulate(scenario.day.seed, Shape::new(scenario.quorum.clone(), rules), keeps_journal, async |cluster| {
+    let mut shape = Shape::new(scenario.quorum.clone(), rules);
+    if !scenario.queue.is_empty() {
+        shape.settings.extend(QueueLoad::BROKER_CONFIG);
+    }
+    simulate(scenario.day.seed, shape, keeps_journal, async |cluster| {
         let mut seen = live(scenario, cluster).await.unwrap_or_else(|stuck| Seen::of(vec![stuck]));
         seen.findings.extend(cluster.shut_down_all().await);
         seen
@@ -126,16 +141,18 @@ pub(crate) fn run_day(scenario: &Scenario, rules: Rules, keeps_journal: bool) ->
 
 /// Runs the cluster part of `bellwether verify` in simulated time.
 pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> Outcome {
-    let controllers = QuorumPlan::default();
+    let mut controllers = QuorumPlan::default();
+    controllers.shares = true;
     let quorum = Quorum { controllers: controllers.controllers.clone(), ..Quorum::default() };
-    let (outcome, _) = simulate(seed, Shape::new(quorum, rules), false, async |cluster| {
-        let QuorumReport { cluster: report, transactions, .. } =
+    let shape = Shape { settings: QueueLoad::BROKER_CONFIG.into(), ..Shape::new(quorum, rules) };
+    let (outcome, _) = simulate(seed, shape, false, async |cluster| {
+        let QuorumReport { cluster: report, transactions, shares, .. } =
             carry_out_with_quorum(cluster, plan, &controllers, |_| {}).await;
         let mut anomalies = BTreeMap::new();
         report.judgement.anomalies.iter().for_each(|anomaly| *anomalies.entry(anomaly.kind()).or_default() += 1);
         let wrong = report.judgement.anomalies.iter().map(ToString::to_string);
         let findings = report.findings.into_iter().chain(wrong).collect();
-        Seen { findings, anomalies, ..Seen::default() }.with(&transactions)
+        Seen { findings, anomalies, ..Seen::default() }.with(&transactions).with_queue(shares)
     });
     outcome
 }
@@ -185,7 +202,7 @@ pub(crate) fn simulate(
         findings: seen.findings,
         anomalies: seen.anomalies,
     };
-    (outcome, Activity { transactions: seen.transactions, faults, operations: journal.operations() })
+    (outcome, Activity { transactions: seen.transactions, queue: seen.queue, faults, operations: journal.operations() })
 }
 
 pub(crate) fn describe_panic(panic: &(dyn std::any::Any + Send)) -> String {
@@ -216,6 +233,8 @@ async fn live(scenario: &Scenario, cluster: &mut Cluster) -> Result<Seen, String
     client.create_topic(TOPIC, partitions, 3, &configs).await.map_err(|e| format!("cannot create {TOPIC}: {e}"))?;
     let transactions = start_transactions(scenario, cluster, &client).await;
     let transactions = transactions.map_err(|e| format!("cannot prepare transactions: {e}"))?;
+    let queue =
+        start_queue(scenario, cluster, &client).await.map_err(|e| format!("cannot prepare a share group: {e}"))?;
     operator::prepare(&scenario.quorum, &client).await.map_err(|e| format!("cannot upgrade the quorum: {e}"))?;
     let history = SharedHistory::default();
     let clients: Vec<_> = day.clients.iter().map(|(_, plan)| plan.clone()).collect();
@@ -248,9 +267,29 @@ async fn live(scenario: &Scenario, cluster: &mut Cluster) -> Result<Seen, String
     };
     let (of_load, (of_transactions, transactions)) = tokio::join!(load.finish(), transactions);
     findings.extend(of_load.into_iter().chain(of_transactions));
+    let (of_queue, queue) = match queue {
+        Some(load) => load.finish().await,
+        None => Default::default(),
+    };
     let judgement = lock(&history).check();
-    findings.extend(judgement.anomalies());
-    Ok(Seen { findings, anomalies: judgement.kinds(), ..Seen::default() }.with(&transactions))
+    findings.extend(of_queue.into_iter().chain(judgement.anomalies()));
+    Ok(Seen { findings, anomalies: judgement.kinds(), ..Seen::default() }.with(&transactions).with_queue(queue))
+}
+
+/// Starts the clients of the share group, if there are any, each on its own host.
+async fn start_queue(
+    scenario: &Scenario,
+    cluster: &Cluster,
+    client: &Client,
+) -> Result<Option<QueueLoad>, ClientError> {
+    if scenario.queue.is_empty() {
+        return Ok(None);
+    }
+    let mut load = QueueLoad::prepare(client, cluster.journal.clone()).await?;
+    for (number, plan) in &scenario.queue {
+        load.start(*plan, scenario.day.seed, |work| cluster.world.start(host(CLIENTS + *number as NodeId), work));
+    }
+    Ok(Some(load))
 }
 
 /// Starts the transactional clients, if there are any, each on its own host.

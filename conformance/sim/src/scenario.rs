@@ -1,9 +1,12 @@
-//! A day together with its transactional clients and its controllers, and the faults that are aimed at them.
+//! A day together with its transactional clients, its share group and its controllers, and the faults that are aimed at
+//! them.
+
+mod queue;
 
 use bellwether_client::TransactionProtocol;
 use bellwether_env::sim::Chance;
 use bellwether_trace::NodeId;
-use bellwether_workload::load::{Command, ProcessorPlan, TransactionLoad, TransactionalPlan};
+use bellwether_workload::load::{Command, ProcessorPlan, QueuePlan, TransactionLoad, TransactionalPlan};
 
 use crate::cluster::CLIENTS;
 use crate::day::{Act, Day, Size, What};
@@ -37,11 +40,14 @@ pub struct Scenario {
     pub transaction_version: i16,
     /// The controllers.
     pub quorum: Quorum,
+    /// The clients of a share group, numbered after the parts of [`Day::of`].
+    pub queue: Vec<(usize, QueuePlan)>,
 }
 
 impl From<Day> for Scenario {
     fn from(day: Day) -> Scenario {
-        Scenario { day, transactional: Vec::new(), transaction_version: KIP_890, quorum: Quorum::default() }
+        let (transactional, quorum, queue) = Default::default();
+        Scenario { day, transactional, transaction_version: KIP_890, quorum, queue }
     }
 }
 
@@ -56,10 +62,15 @@ impl Scenario {
 
     /// The faults of a seed's day, with busy transactional clients and no others.
     pub fn of_transactions(seed: u64, lasts_ms: u64) -> Scenario {
-        let mut day = whole_day(seed, Size { lasts_ms, full: true });
-        day.clients.clear();
-        day.acts.retain(|(_, act)| !matches!(act.what, What::Command(_)));
+        let day = only_faults(whole_day(seed, Size { lasts_ms, full: true }));
         with_quorum(with_transactions(day, 40), &VOTERS, QUORUM_FAULTS_MS).until(lasts_ms)
+    }
+
+    /// The faults of a seed's day, with the clients of a share group and no others, and one controller.
+    pub fn of_shares(seed: u64, lasts_ms: u64) -> Scenario {
+        let day = whole_day(seed, Size { lasts_ms, full: true });
+        let first = day.parts().len();
+        queue::with_queue(only_faults(day), first).until(lasts_ms)
     }
 
     /// A seed's day with the light load, three or five voters, and many more faults for them.
@@ -83,7 +94,7 @@ impl Scenario {
     /// The numbers of all parts.
     pub fn parts(&self) -> Vec<usize> {
         let added = self.transactional.iter().map(|(n, _)| *n).chain(self.quorum.acts.iter().map(|(n, _)| *n));
-        self.day.parts().into_iter().chain(added).collect()
+        self.day.parts().into_iter().chain(added).chain(self.queue.iter().map(|(n, _)| *n)).collect()
     }
 
     /// The same scenario with only these parts.
@@ -91,13 +102,20 @@ impl Scenario {
         let transactional = self.transactional.iter().filter(|(n, _)| parts.contains(n)).cloned().collect();
         let mut quorum = self.quorum.clone();
         quorum.acts.retain(|(n, _)| parts.contains(n));
-        Scenario { day: self.day.only(parts), transactional, quorum, ..*self }
+        let queue = self.queue.iter().filter(|(n, _)| parts.contains(n)).copied().collect();
+        Scenario { day: self.day.only(parts), transactional, quorum, queue, ..*self }
     }
 }
 
 /// A day of at least the usual length. A shorter scenario is cut from it, so that its parts keep their numbers.
 fn whole_day(seed: u64, size: Size) -> Day {
     Day::of(seed, Size { lasts_ms: size.lasts_ms.max(USUAL_MS), ..size })
+}
+
+fn only_faults(mut day: Day) -> Day {
+    day.clients.clear();
+    day.acts.retain(|(_, act)| !matches!(act.what, What::Command(_)));
+    day
 }
 
 /// Adds transactions. They have their own random numbers, so the day keeps its parts and their numbers.
@@ -111,7 +129,7 @@ fn with_transactions(mut day: Day, every_ms: u64) -> Scenario {
     let hosts: Vec<NodeId> = (first..after).map(|n| CLIENTS + n as NodeId).collect();
     let acts = (after..).zip(match chance.below(3) {
         0 => late_markers(whole.lasts_ms, &mut chance),
-        _ => faults(whole.lasts_ms, &hosts, &mut chance),
+        _ => faults(whole.lasts_ms, &hosts, &[STATE, STATE, OFFSETS, TransactionLoad::OUTPUT], &mut chance),
     });
     day.acts.extend(acts);
     day.acts.sort_by_key(|(_, act)| act.at_ms);
@@ -135,8 +153,8 @@ fn clients(transaction_version: i16, every_ms: u64, chance: &mut Chance) -> Vec<
         .collect()
 }
 
-/// Pauses these clients, delays their requests, and moves leaders and coordinators.
-fn faults(lasts_ms: u64, clients: &[NodeId], chance: &mut Chance) -> Vec<Act> {
+/// Pauses these clients, delays their requests, and moves the leaders of these topics, which have two partitions.
+fn faults(lasts_ms: u64, clients: &[NodeId], topics: &[&str], chance: &mut Chance) -> Vec<Act> {
     let mut acts = Vec::new();
     let mut at_ms = chance.below(1_000);
     while at_ms < lasts_ms {
@@ -150,7 +168,7 @@ fn faults(lasts_ms: u64, clients: &[NodeId], chance: &mut Chance) -> Vec<Act> {
                 acts.push(Act { at_ms, what });
             }
             _ => {
-                let topic = any(&[STATE, STATE, OFFSETS, TransactionLoad::OUTPUT], STATE, chance);
+                let topic = any(topics, STATE, chance);
                 let partition = chance.below(TransactionLoad::PARTITIONS as u64) as i32;
                 acts.extend(move_to(at_ms, topic, partition, &brokers_from(broker)));
             }

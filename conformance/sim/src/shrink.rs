@@ -100,7 +100,8 @@ fn kind(outcome: &Outcome) -> Option<String> {
 }
 
 fn clients(scenario: &Scenario) -> Vec<usize> {
-    scenario.day.clients.iter().map(|(n, _)| *n).chain(scenario.transactional.iter().map(|(n, _)| *n)).collect()
+    let added = scenario.transactional.iter().map(|(n, _)| *n).chain(scenario.queue.iter().map(|(n, _)| *n));
+    scenario.day.clients.iter().map(|(n, _)| *n).chain(added).collect()
 }
 
 /// Faults and commands, in the order of their times.

@@ -43,6 +43,15 @@ fn a_day_of_transactions_has_commits_and_aborts_and_is_repeatable() {
 }
 
 #[test]
+fn a_day_of_a_share_group_has_records_that_come_again_and_is_repeatable() {
+    let scenario = Scenario::of_shares(3, 4_000);
+    let (outcome, activity) = bellwether_sim::replay(&scenario, Rules::all());
+    assert_eq!(outcome.complaint(), None);
+    assert!(activity.queue.finished > 0 && activity.queue.again > 0, "{:?}", activity.queue);
+    assert!(outcome.text() == run_scenario(&scenario, Rules::all()).0.text());
+}
+
+#[test]
 fn transactions_add_parts_to_some_days_and_change_no_others() {
     let mut with_transactions = 0;
     for seed in 1..=100 {

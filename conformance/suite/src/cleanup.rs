@@ -11,7 +11,7 @@ use bellwether_wire::messages::leave_group_request::MemberIdentity;
 use bellwether_wire::messages::{
     ConsumerGroupDescribeRequest, ConsumerGroupHeartbeatRequest, DeleteGroupsRequest, DeleteTopicsRequest,
     DescribeGroupsRequest, GroupId, LeaveGroupRequest, ListGroupsRequest, ListTransactionsRequest, MetadataRequest,
-    TopicName,
+    ShareGroupDescribeRequest, ShareGroupHeartbeatRequest, TopicName,
 };
 use bellwether_wire::{ApiKey, ResponseKind};
 
@@ -152,6 +152,15 @@ async fn remove_members(target: &Target, node: NodeId, group: GroupId) -> Result
                 client
                     .call_broker(node, leave.with_member_id(member.member_id).with_instance_id(member.instance_id))
                     .await?;
+            }
+        }
+    }
+    if target.offers(&[ApiKey::ShareGroupDescribe]).is_ok() {
+        let request = ShareGroupDescribeRequest::default().with_group_ids(vec![group.clone()]);
+        if let ResponseKind::ShareGroupDescribe(answer) = client.call_broker(node, request).await? {
+            for member in answer.groups.into_iter().flat_map(|described| described.members) {
+                let leave = ShareGroupHeartbeatRequest::default().with_group_id(group.clone()).with_member_epoch(-1);
+                client.call_broker(node, leave.with_member_id(member.member_id)).await?;
             }
         }
     }

@@ -4,6 +4,7 @@ mod groups;
 mod logs;
 mod probe;
 mod records;
+mod shares;
 mod transactions;
 
 use std::pin::Pin;
@@ -140,6 +141,12 @@ const PROMISES: &[Promise] = &[
         groups::session,
         ["groups.convergence"],
         "The partitions of a silent member go to the others when its session ends."
+    ),
+    promise!(
+        "shares.acknowledgements",
+        shares::acknowledgements,
+        ["share.one-holder", "share.confirmed-final", "KIP-932"],
+        "In a share group, a record has one holder. It comes again after a release or a closed session, and not after an accept or a reject."
     ),
     promise!(
         "lookups.ends",

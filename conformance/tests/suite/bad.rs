@@ -44,9 +44,9 @@ fn every_rule_with_a_caught_mutant_has_a_bad_trace_or_is_listed_as_untold() {
     }
 }
 
-/// Whether traces cover the rule's protocol. The broker has no share groups.
+/// Whether traces cover the rule.
 pub fn is_traced(rule: Rule) -> bool {
-    rule.judge() != bellwether_trace::Judge::Test && rule.model() != "shares"
+    rule.judge() != bellwether_trace::Judge::Test
 }
 
 fn caught(mutant: &Planned) -> bool {
@@ -120,8 +120,9 @@ mod deep {
 /// Tries every `nth` extreme number in the bad traces.
 fn reject_extremes(nth: usize) {
     let mut judged = 0;
-    // Those of transactions and of the quorum repeat each other, and the next tests cover their events.
-    for (id, text) in corpus().into_iter().filter(|(id, _)| !id.starts_with("txn.") && !id.starts_with("quorum.")) {
+    // These repeat each other, and the next tests cover their events.
+    let is_covered = |id: &str| ["txn.", "quorum.", "share."].iter().any(|start| id.starts_with(start));
+    for (id, text) in corpus().into_iter().filter(|(id, _)| !is_covered(id)) {
         let lines: Vec<&str> = std::str::from_utf8(&text).unwrap().lines().collect();
         // A run that is accepted so far, followed by a line with an extreme number.
         for (at, line) in lines.iter().enumerate().skip(1) {
@@ -151,6 +152,11 @@ fn extreme_numbers_in_transactions_cause_no_panic() {
 #[test]
 fn extreme_numbers_in_the_quorum_cause_no_panic() {
     judge_with_extremes("quorum", "quorum-");
+}
+
+#[test]
+fn extreme_numbers_in_share_groups_cause_no_panic() {
+    ["shares", "share-group"].into_iter().for_each(|trace| judge_with_extremes(trace, "share-"));
 }
 
 /// Puts extreme numbers into the events of a good trace whose names have this prefix.

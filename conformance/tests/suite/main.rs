@@ -14,6 +14,7 @@ mod paths_quorum;
 mod paths_shares;
 mod paths_transactions;
 mod quorum;
+mod shares;
 mod starts;
 mod transactions;
 mod walks;

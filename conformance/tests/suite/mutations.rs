@@ -233,7 +233,9 @@ fn swapped_lines_are_rejected_or_lead_to_the_same_state() {
                 );
                 // The node could have sent a message in its previous role, but nobody has received one.
                 let unheard = matches!(involved, [Event::QuorumProspect(_), Event::QuorumStore(_)]);
-                if !either && !unheard && good.judged(&mutant).is_none() {
+                // The oracle numbers share sessions and stored requests in their order.
+                let renumbered = involved.iter().all(|e| matches!(e, Event::ShareOpen(_) | Event::ShareStore(_)));
+                if !either && !unheard && !renumbered && good.judged(&mutant).is_none() {
                     elsewhere.push(format!("{}:{}: {involved:?}", good.name, at + 2));
                 }
                 later += 1;

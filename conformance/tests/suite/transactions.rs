@@ -7,7 +7,7 @@ use bellwether_trace::{Event, Invariant, Line, MarkerOutcome, Rule, TxnChange, T
 use proptest::prelude::*;
 
 /// The id for which a trace is rejected, or the reason if it has none.
-fn rejected(lines: &[Line]) -> Option<String> {
+pub fn rejected(lines: &[Line]) -> Option<String> {
     let mut oracle = Oracle::default();
     let (at, rejection) = lines.iter().enumerate().find_map(|(at, line)| Some((at, oracle.step(0, line).err()?)))?;
     println!("line {at}, {:?}: {}", lines[at].event, rejection.why);

@@ -15,6 +15,7 @@ use crate::quorum::{
     Election, QuorumAppend, QuorumEpoch, QuorumFetch, QuorumFetched, QuorumLearn, QuorumPrefix, QuorumStart,
     QuorumVote, QuorumWin,
 };
+use crate::share::{ShareGroup, ShareLoad, ShareSession, ShareStep, ShareStore};
 use crate::transaction::{
     TxnAdd, TxnAppend, TxnAsk, TxnChange, TxnEnd, TxnForget, TxnInit, TxnLoad, TxnMarker, TxnName, TxnOffsetCommit,
     TxnRead, TxnVerify,
@@ -635,4 +636,41 @@ pub enum Event {
     QuorumSnapshot(QuorumPrefix),
     /// A leader starts making decisions, having replayed its log up to here.
     QuorumActivate(QuorumPrefix),
+
+    /// A member opens a share session, in place of any that it has.
+    ShareOpen(ShareSession),
+    /// A share session ends.
+    ShareClose(ShareSession),
+    /// A leader has loaded a share group's state.
+    ShareLoad(ShareLoad),
+    /// A leader drops a share group's state.
+    ShareUnload {
+        /// The partition.
+        tp: TopicPartition,
+        /// The group.
+        group: String,
+    },
+    /// A leader changes a share group's state.
+    ShareStep(ShareStep),
+    /// A share coordinator has read its log, and answers requests from now on.
+    ShareCoordinate {
+        /// Its partition of `__share_group_state`.
+        tp: TopicPartition,
+    },
+    /// A share coordinator handles a request that it must store.
+    ShareStore(ShareStore),
+    /// The record of a share coordinator's previous step is not in the log, so that step did not happen.
+    ShareRefused {
+        /// Its partition of `__share_group_state`.
+        tp: TopicPartition,
+    },
+    /// Each state of a share coordinator has a committed snapshot from this offset on, so the log may start there.
+    SharePrune {
+        /// Its partition of `__share_group_state`.
+        tp: TopicPartition,
+        /// The offset.
+        below: i64,
+    },
+    /// A group coordinator changes a share group.
+    ShareGroup(ShareGroup),
 }

@@ -11,6 +11,7 @@ mod into_map;
 mod quorum;
 mod registry;
 mod request;
+mod share;
 mod transaction;
 
 pub use codec::{FORMAT, Header, Line, ParseError, parse_header, parse_line, write_header, write_line};
@@ -29,6 +30,10 @@ pub use quorum::{
 };
 pub use registry::{Invariant, Judge, Kind, Rule};
 pub use request::{FetchAnswer, FetchEffect, FetchRequest, ProducerBatch};
+pub use share::{
+    Acknowledgement, RecordState, ShareAction, ShareCall, ShareGroup, ShareGroupChange, ShareLoad, ShareSession,
+    ShareStep, ShareStore, ShareView, StateRange,
+};
 pub use transaction::{
     AbortedTxn, LoadedTxn, MarkerOutcome, Producer, TxnAdd, TxnAppend, TxnAsk, TxnChange, TxnEnd, TxnError, TxnForget,
     TxnInit, TxnLoad, TxnMarker, TxnName, TxnOffsetCommit, TxnOutcome, TxnPartition, TxnPhase, TxnRead, TxnState,

@@ -10,6 +10,7 @@
 mod anomaly;
 mod cluster;
 mod groups;
+mod queue;
 #[cfg(test)]
 mod tests;
 mod transactions;
@@ -22,6 +23,8 @@ use bytes::Bytes;
 pub use anomaly::Anomaly;
 pub use cluster::{ClusterHistory, ClusterJudgement, Log, ReaderIndex};
 pub use groups::{CommitIndex, CommitOutcome, GroupAnomaly, GroupHistory, GroupJudgement, Moment, Place};
+pub use queue::{QueueCounts, QueueJudgement};
+pub(crate) use queue::{QueueHistory, Tick};
 pub(crate) use transactions::{Entry, TransactionHistory, TransactionIndex};
 pub use transactions::{TransactionAnomaly, TransactionAnomalyKind, TransactionCounts, TransactionJudgement};
 

@@ -9,6 +9,7 @@ mod command;
 mod member;
 mod plan;
 mod producer;
+mod queue;
 mod reader;
 mod transactions;
 
@@ -30,6 +31,7 @@ use crate::journal::{Journal, Kind, Operation};
 use bellwether_client::{Client, ClientError, EARLIEST, LATEST, ResponseError, Topic};
 pub use command::{Happened, carry_out};
 pub use plan::{ClientPlan, Command, MemberPlan};
+pub use queue::{QueueLoad, QueuePlan};
 pub use transactions::{ProcessorPlan, TransactionConfig, TransactionLoad, TransactionalPlan};
 
 /// A history shared by several tasks.

@@ -21,8 +21,10 @@ use bellwether_trace::NodeId;
 
 use crate::cluster::{Cluster, ClusterError, ClusterSpec};
 use crate::history::{Judgement, Place, TransactionJudgement};
+use crate::journal::Journal;
 use crate::load::{
-    ClientPlan, Load, LoadConfig, ProcessorPlan, SharedHistory, TransactionLoad, TransactionalPlan, lock,
+    ClientPlan, Load, LoadConfig, ProcessorPlan, QueueLoad, QueuePlan, SharedHistory, TransactionLoad,
+    TransactionalPlan, lock,
 };
 use crate::processes::Processes;
 use bellwether_client::{Client, ClientConfig, ClientError, Topic, TransactionProtocol};
@@ -119,6 +121,7 @@ pub async fn run_with_quorum(
     // The coordinators' topics must be as durable as the output.
     let config =
         TransactionLoad::BROKER_CONFIG.iter().chain(&[("min.insync.replicas", MIN_ISR)]).chain(quorum.config());
+    let config = config.chain(QueueLoad::BROKER_CONFIG.iter().filter(|_| quorum.shares));
     spec.config.splice(0..0, config.map(|(name, value)| (name.to_string(), value.to_string())));
     start_and_drive(spec, plan, quorum, &plan.transactional_clients(), progress).await
 }
@@ -245,6 +248,7 @@ impl<C: Processes> Run<'_, C> {
             let load = self.transactions.insert(prepared.map_err(|e| stuck("cannot prepare transactions", e))?);
             transactional.iter().for_each(|plan| load.start(plan, 0, task::spawn));
         }
+        let queue = self.start_queue(&client).await.map_err(|e| stuck("cannot prepare a share group", e))?;
         let load = Load::start(
             &client.with_patience(2 * self.plan.patience),
             LoadConfig { value_bytes: self.plan.value_bytes, ..LoadConfig::default() },
@@ -284,8 +288,26 @@ impl<C: Processes> Run<'_, C> {
             None => Default::default(),
         };
         self.report.cluster.findings.extend(findings);
+        if let Some(queue) = queue {
+            let (findings, judgement) = queue.finish().await;
+            self.report.cluster.findings.extend(findings);
+            self.report.shares = judgement;
+        }
         self.cluster.check_alive()?;
         Ok(judgement)
+    }
+
+    /// Starts a writer and two members of a share group, if the plan has one.
+    async fn start_queue(&self, client: &Client) -> Result<Option<QueueLoad>, ClientError> {
+        if !self.quorum.shares {
+            return Ok(None);
+        }
+        let mut load = QueueLoad::prepare(client, Journal::default()).await?;
+        let member = |number, strict| QueuePlan::Member { number, max_records: 50, strict };
+        for plan in [QueuePlan::Writer { every_ms: 50 }, member(1, false), member(2, true)] {
+            load.start(plan, 0, task::spawn);
+        }
+        Ok(Some(load))
     }
 
     /// Kills the leader of partition 0, waits until another broker leads and accepts writes, and restarts the old

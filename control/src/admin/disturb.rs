@@ -16,7 +16,13 @@ const TIMEOUT_MS: i32 = 10_000;
 impl Admin {
     /// Removes a member as the end of its session would, even one that only has an id so far.
     pub(crate) async fn expel(&self, group: &str, member: &str) -> Result<(), Error> {
-        retry(SLOW, || self.leave(group, MemberIdentity::default().with_member_id(text(member)))).await
+        retry(SLOW, || async {
+            match self.share_group(group).await? {
+                Some(group) => self.leave_share_group(&group, member).await,
+                None => self.leave(group, MemberIdentity::default().with_member_id(text(member))).await,
+            }
+        })
+        .await
     }
 
     async fn leave(&self, group: &str, member: MemberIdentity) -> Result<(), Error> {

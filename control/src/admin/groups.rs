@@ -1,6 +1,6 @@
 //! Finds coordinators, and describes groups of both protocols.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_core::partition_for;
 use bellwether_trace::NodeId;
@@ -11,7 +11,9 @@ use bellwether_wire::messages::{
     ListGroupsRequest, OffsetFetchRequest, consumer_group_describe_response, describe_groups_response,
 };
 use bellwether_wire::{LONGEST_STRING, ResponseError};
+use futures_util::future::join_all;
 
+use super::shares::SHARE;
 use super::state::Numbers;
 use super::{
     Admin, Assigned, GroupView, MemberView, OffsetView, PartitionView, SLOW, TopicView, not_yet, retry, succeeded, text,
@@ -126,7 +128,15 @@ impl Admin {
                 group.offsets = positions(&group.members, &committed.remove(&group.id).unwrap_or_default());
             }
         }
+        // A share coordinator that does not answer leaves the offsets out.
+        join_all(groups.iter_mut().filter(|group| group.protocol == SHARE).map(|group| self.add_starts(group))).await;
         Ok(groups)
+    }
+
+    /// A share group, or `None` if the group is of another kind or does not exist.
+    pub(super) async fn share_group(&self, id: &str) -> Result<Option<GroupView>, Error> {
+        let Some(node) = self.group_coordinator(id).await? else { return Ok(None) };
+        Ok(self.share_groups(node, vec![text(id)]).await?.pop())
     }
 
     /// Describes those of the groups that exist.
@@ -142,7 +152,8 @@ impl Admin {
         if others.is_empty() {
             return Ok(groups);
         }
-        let answer = match self.ask(node, ConsumerGroupDescribeRequest::default().with_group_ids(others)).await {
+        let answer = match self.ask(node, ConsumerGroupDescribeRequest::default().with_group_ids(others.clone())).await
+        {
             // The cluster has only the classic protocol.
             Err(Error::Refused(_)) => return Ok(groups),
             answer => answer?,
@@ -151,6 +162,11 @@ impl Admin {
         for group in answer.groups.iter().filter(|group| !absent.contains(&group.error_code)) {
             succeeded("describing the group", group.error_code, None)?;
             groups.push(consumer(node, group));
+        }
+        let found: BTreeSet<&str> = groups.iter().map(|group| group.id.as_str()).collect();
+        others.retain(|id| !found.contains(id.as_str()));
+        if !others.is_empty() {
+            groups.extend(self.share_groups(node, others).await?);
         }
         Ok(groups)
     }
@@ -177,7 +193,7 @@ fn home_in<'a>(topic: &'a TopicView, id: &str) -> Option<&'a PartitionView> {
     topic.partitions.get(partition_for(id, topic.partitions.len() as i32) as usize)
 }
 
-fn positions(members: &[MemberView], committed: &Numbers) -> Vec<OffsetView> {
+pub(super) fn positions(members: &[MemberView], committed: &Numbers) -> Vec<OffsetView> {
     let mut all = BTreeMap::new();
     for Assigned { topic, partitions } in members.iter().flat_map(|member| &member.assignment) {
         all.extend(partitions.iter().map(|partition| ((topic, *partition), None)));
@@ -211,21 +227,30 @@ fn consumer(node: NodeId, group: &consumer_group_describe_response::DescribedGro
     let members = group.members.iter().map(|member| {
         let topics = member.assignment.topic_partitions.iter();
         let topics = topics.map(|t| Assigned { topic: t.topic_name.to_string(), partitions: t.partitions.clone() });
-        let mut assignment: Vec<_> = topics.collect();
-        assignment.iter_mut().for_each(|topic| topic.partitions.sort_unstable());
-        assignment.sort();
         MemberView {
             id: member.member_id.to_string(),
             instance_id: member.instance_id.as_deref().map(String::from),
             client_id: member.client_id.to_string(),
             host: member.client_host.to_string(),
-            assignment,
+            assignment: sorted(topics.collect()),
         }
     });
     view(node, &group.group_id, "consumer", &group.group_state, members.collect())
 }
 
-fn view(coordinator: NodeId, id: &str, protocol: &'static str, state: &str, mut members: Vec<MemberView>) -> GroupView {
+pub(super) fn sorted(mut assignment: Vec<Assigned>) -> Vec<Assigned> {
+    assignment.iter_mut().for_each(|topic| topic.partitions.sort_unstable());
+    assignment.sort();
+    assignment
+}
+
+pub(super) fn view(
+    coordinator: NodeId,
+    id: &str,
+    protocol: &'static str,
+    state: &str,
+    mut members: Vec<MemberView>,
+) -> GroupView {
     members.sort_by(|a, b| a.id.cmp(&b.id));
     GroupView { id: id.into(), protocol, state: state.into(), coordinator, members, offsets: Vec::new(), lag: 0 }
 }

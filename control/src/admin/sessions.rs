@@ -4,7 +4,9 @@ use bellwether_trace::NodeId;
 use bellwether_wire::ResponseError;
 use bellwether_wire::messages::LeaveGroupRequest;
 use bellwether_wire::messages::leave_group_request::MemberIdentity;
+use futures_util::future::try_join_all;
 
+use super::shares::SHARE;
 use super::{Admin, MemberView, STEP, require, retry, succeeded, text};
 use crate::{Error, NodeFault};
 
@@ -31,7 +33,7 @@ impl Members {
 }
 
 impl Admin {
-    /// Removes members from a group of either protocol, as the end of their sessions would. Returns their ids.
+    /// Removes members from a group of any protocol, as the end of their sessions would. Returns their ids.
     pub async fn end_sessions(&self, group: &str, which: &Members) -> Result<Vec<String>, Error> {
         self.any_node().await?;
         let mut members = retry(STEP, || self.group(group)).await?.members;
@@ -47,7 +49,13 @@ impl Admin {
             .with_group_id(text(group))
             .with_members(members.iter().map(identity).collect());
         retry(STEP, || async {
-            let answer = self.ask(self.group(group).await?.coordinator, request.clone()).await?;
+            let group = self.group(group).await?;
+            if group.protocol == SHARE {
+                return try_join_all(members.iter().map(|member| self.leave_share_group(&group, &member.id)))
+                    .await
+                    .map(drop);
+            }
+            let answer = self.ask(group.coordinator, request.clone()).await?;
             let gone = [ResponseError::UnknownMemberId.code(), ResponseError::FencedInstanceId.code()];
             let codes = answer.members.iter().map(|member| member.error_code).chain([answer.error_code]);
             codes.filter(|code| !gone.contains(code)).try_for_each(|code| succeeded("removing a member", code, None))

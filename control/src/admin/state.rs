@@ -35,7 +35,7 @@ impl Admin {
         let measured = self.measure(&survey, &mut topics, &[Measure::LogStart, Measure::HighWatermark, Measure::Size]);
         let ((), mut groups) = tokio::join!(measured, self.groups(&survey));
         for group in &mut groups {
-            for offset in &mut group.offsets {
+            for offset in group.offsets.iter_mut().filter(|offset| offset.lag.is_none()) {
                 let topic = topics.binary_search_by(|t| t.name.cmp(&offset.topic)).ok().and_then(|at| topics.get(at));
                 offset.lag = topic.and_then(|t| t.partitions.get(offset.partition as usize)?.lag(offset.committed));
             }

@@ -79,7 +79,7 @@ pub struct PartitionView {
 pub struct GroupView {
     /// Its id.
     pub id: String,
-    /// `classic` or `consumer` (KIP-848).
+    /// `classic`, `consumer` (KIP-848) or `share` (KIP-932).
     pub protocol: &'static str,
     /// Kafka's name of its state, such as `Stable`.
     pub state: String,
@@ -127,9 +127,10 @@ pub struct OffsetView {
     pub topic: String,
     /// The partition.
     pub partition: i32,
-    /// The committed offset, if there is one.
+    /// The committed offset, if there is one. For a share group, the stored start offset.
     pub committed: Option<i64>,
-    /// The distance to the high watermark from the committed offset, or from the log's start if that is later.
+    /// The distance to the high watermark from the committed offset, or from the log's start if that is later. For a
+    /// share group, without the records that are finished.
     pub lag: Option<i64>,
 }
 

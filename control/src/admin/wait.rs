@@ -1,6 +1,6 @@
 //! Waits until a cluster is in a certain state.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use bellwether_trace::NodeId;
@@ -49,7 +49,7 @@ pub enum Until {
         /// The leader. By default any.
         node: Option<NodeId>,
     },
-    /// Only markers and aborted records follow a group's committed offsets.
+    /// Only markers and aborted records follow a group's committed offsets, or a share group has finished all records.
     Consumed {
         /// The group.
         group: String,
@@ -156,12 +156,12 @@ impl Admin {
 
     async fn consumed(&self, group: &str, topic: &str) -> Result<Value, Error> {
         topics::check_name(topic)?;
-        let committed = self.offsets(group).await?.remove(topic).unwrap_or_default();
+        let (committed, finished) = self.progress(group, topic).await?;
         let survey = self.survey(Some(&[topic])).await;
         let mut topics = [survey.topic(topic)?];
         self.measure(&survey, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
         let [TopicView { partitions, .. }] = topics;
-        for p in partitions {
+        for p in partitions.into_iter().filter(|p| !finished.contains(&p.partition)) {
             let mut log = self.log(topic, &p)?;
             let lag = p.lag(committed.get(&p.partition).copied()).unwrap_or_default();
             log.offsets.start = log.offsets.end - lag;
@@ -176,6 +176,22 @@ impl Admin {
             )
         });
         Ok(json!({ "group": group, "topic": topic, "committed": committed, "warnings": warning.as_slice() }))
+    }
+
+    /// A group's committed offsets or start offsets in a topic, and the partitions in which a share group has no lag.
+    async fn progress(&self, id: &str, topic: &str) -> Result<(BTreeMap<i32, i64>, BTreeSet<i32>), Error> {
+        let (mut committed, mut finished) =
+            (self.offsets(id).await?.remove(topic).unwrap_or_default(), BTreeSet::new());
+        if committed.is_empty()
+            && let Some(mut group) = self.share_group(id).await?
+        {
+            self.add_starts(&mut group).await?;
+            for offset in group.offsets.iter().filter(|offset| offset.topic == topic) {
+                committed.extend(offset.committed.map(|start| (offset.partition, start)));
+                finished.extend((offset.lag == Some(0)).then_some(offset.partition));
+            }
+        }
+        Ok((committed, finished))
     }
 
     /// Why a group without offsets in a topic does not count as its reader. `None` if a member has a partition of it.

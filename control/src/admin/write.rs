@@ -76,9 +76,10 @@ impl Admin {
     }
 
     /// Sets the committed offsets of a group without members, for one partition of a topic or for all. Returns them.
+    /// For a share group, these are its start offsets. With `is_share`, a group that does not exist becomes one.
     pub(crate) async fn reset_offsets(
         &self,
-        group: &str,
+        (group, is_share): (&str, bool),
         (topic, partition): (&str, Option<i32>),
         to: Position,
     ) -> Result<BTreeMap<i32, i64>, Error> {
@@ -98,6 +99,9 @@ impl Admin {
         };
         let chosen = partitions.iter().filter(|p| partition.is_none_or(|wanted| wanted == p.partition));
         let offsets = chosen.map(target).collect::<Result<BTreeMap<_, _>, Error>>()?;
+        if is_share || retry(SLOW, || self.share_group(group)).await?.is_some() {
+            return self.set_starts(group, topic, &offsets).await.map(|()| offsets);
+        }
         let row = |(index, offset): (&i32, &i64)| {
             OffsetCommitRequestPartition::default().with_partition_index(*index).with_committed_offset(*offset)
         };

@@ -46,7 +46,7 @@ impl Heard {
             presence: deed.presence.clone(),
             at: Instant::now(),
             is_static: deed.is_static,
-            is_classic: deed.api != ApiKey::ConsumerGroupHeartbeat,
+            is_classic: !matches!(deed.api, ApiKey::ConsumerGroupHeartbeat | ApiKey::ShareGroupHeartbeat),
         }
     }
 }
@@ -61,8 +61,9 @@ impl Members {
     }
 
     fn hear(&mut self, group: &str, deed: &Deed) {
-        // A producer commits in a member's name, but on its own connection.
-        for id in deed.members.iter().filter(|_| deed.api != ApiKey::TxnOffsetCommit) {
+        // These are sent in a member's name, but on other connections.
+        let is_own = !matches!(deed.api, ApiKey::TxnOffsetCommit | ApiKey::ShareFetch | ApiKey::ShareAcknowledge);
+        for id in deed.members.iter().filter(|_| is_own) {
             let (key, has_room) = ((group.to_owned(), id.clone()), self.members.len() < FOLLOWED);
             match self.members.get_mut(&key) {
                 Some(heard) => (heard.presence, heard.at) = (deed.presence.clone(), Instant::now()),

@@ -92,7 +92,9 @@ impl Door {
             (_, Ok(offset)) => Position::Offset(offset.try_into().unwrap_or(i64::MAX)),
             _ => return Err(Error::Invalid(format!("'to' is earliest, latest or an offset, not {}", quote(&to)))),
         };
-        let committed = self.admin.reset_offsets(&group, (&topic, values.get("partition")), position).await?;
+        let is_share = values.get("share").unwrap_or(false);
+        let committed =
+            self.admin.reset_offsets((&group, is_share), (&topic, values.get("partition")), position).await?;
         Ok(json!({"group": group, "topic": topic, "committed": committed}))
     }
 }

@@ -287,7 +287,13 @@ pub static OFFSETS: Form = form(
     "offsets",
     "Set the committed offsets of a group that has no members",
     "--group billing --topic orders --to earliest",
-    &[&[THE_GROUP, THE_TOPIC, ANY_PARTITION, required("to", Text, "Where it reads on: earliest, latest or an offset")]],
+    &[&[
+        THE_GROUP,
+        THE_TOPIC,
+        ANY_PARTITION,
+        required("to", Text, "Where it reads on: earliest, latest or an offset"),
+        optional("share", Flag, "If the group does not exist, make it a share group"),
+    ]],
 );
 
 /// `GET /requests`.

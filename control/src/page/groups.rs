@@ -55,7 +55,10 @@ pub fn view(place: &Place, state: &State, id: &str) -> Result<Markup, Error> {
     };
     let offsets = Table {
         title: "Offsets",
-        columns: &["Topic", "Partition", "#Committed", "#Lag"],
+        columns: match group.protocol {
+            "share" => &["Topic", "Partition", "#Start offset", "#Lag"],
+            _ => &["Topic", "Partition", "#Committed", "#Lag"],
+        },
         empty: "This group has no assigned partitions and no committed offsets.",
     };
     let topics: BTreeSet<&str> = group.offsets.iter().map(|offset| offset.topic.as_str()).collect();

@@ -24,6 +24,8 @@ pub(crate) struct Deed {
     pub is_static: bool,
     pub joins: bool,
     pub leaves: bool,
+    /// Whether a member of a share group says what became of records.
+    pub acknowledges: bool,
     /// For Produce.
     pub acks: Option<i64>,
     /// For EndTxn.
@@ -108,6 +110,10 @@ fn partitions(body: &Struct, [topics, partitions, index]: Layout) -> impl Iterat
     })
 }
 
+fn has_verdicts(partition: &Struct) -> bool {
+    partition.structs("acknowledgement_batches").next().is_some()
+}
+
 /// The names of the topics that a request gives by id.
 pub(super) fn names_by_id(parts: &[Part]) -> HashMap<Uuid, &str> {
     parts.iter().filter_map(|part| Some((part.topic_id()?, part.text(Role::Topic)?))).collect()
@@ -130,8 +136,11 @@ impl Deed {
             topics: topics.into_iter().map(str::to_owned).collect(),
             members: members.filter(|id| !id.is_empty()).map(str::to_owned).collect(),
             is_static: body.text("group_instance_id").or(body.text("instance_id")).is_some(),
-            joins: api == ApiKey::JoinGroup || (api == ApiKey::ConsumerGroupHeartbeat && epoch == Some(0)),
+            joins: api == ApiKey::JoinGroup
+                || (matches!(api, ApiKey::ConsumerGroupHeartbeat | ApiKey::ShareGroupHeartbeat) && epoch == Some(0)),
             leaves: api == ApiKey::LeaveGroup || epoch.is_some_and(|epoch| epoch < 0),
+            acknowledges: matches!(api, ApiKey::ShareFetch | ApiKey::ShareAcknowledge)
+                && body.structs("topics").flat_map(|topic| topic.structs("partitions")).any(has_verdicts),
             acks: body.int("acks"),
             commits: body.int("committed") == Some(1),
             timeout_ms: body.int("transaction_timeout_ms"),

@@ -81,7 +81,7 @@ const LEVELS: &[(ApiKey, i16, &[ResponseError], Level)] = &[
     (DescribeLogDirs, 0, OTHERS, Level::Directory),
     // `ScramImage`
     (DescribeUserScramCredentials, 0, &[ResourceNotFound, DuplicateResource], Level::User),
-    // Only the proxy meets share groups. `SharePartitionManager`, `GroupMetadataManager`
+    // `SharePartitionManager`, `GroupMetadataManager`
     (ShareFetch, 0, NO_SHARE_SESSION, Level::Request),
     (ShareFetch, 0, OTHERS, Level::Part),
     (ShareAcknowledge, 0, NO_SHARE_SESSION, Level::Request),

@@ -48,15 +48,16 @@ impl Timeline {
             Outcome::Answered | Outcome::OneWay if errors.is_empty() => None,
             Outcome::Answered | Outcome::OneWay => Some(errors.join(", ")),
             // Clients give up their waiting fetches when they close.
-            Outcome::Closed if !request.is_struck() && deed.api == ApiKey::Fetch => return,
+            Outcome::Closed if !request.is_struck() && matches!(deed.api, ApiKey::Fetch | ApiKey::ShareFetch) => return,
             Outcome::Closed | Outcome::Hung if deed.took_effect => Some("it took effect, but got no answer".to_owned()),
             Outcome::Closed | Outcome::Hung => Some("no answer".to_owned()),
         };
         let what = match deed.api {
-            ApiKey::ConsumerGroupHeartbeat if deed.joins => "joins",
+            ApiKey::ConsumerGroupHeartbeat | ApiKey::ShareGroupHeartbeat if deed.joins => "joins",
             _ if deed.leaves => "leaves",
             ApiKey::SyncGroup if result.is_none() => "gets its partitions in",
             ApiKey::OffsetCommit | ApiKey::TxnOffsetCommit if result.is_none() => "commits in",
+            _ if deed.acknowledges && result.is_none() => "acknowledges in",
             ApiKey::EndTxn if deed.commits => "commits",
             ApiKey::EndTxn => "aborts",
             _ if result.is_some() || request.is_struck() => "",

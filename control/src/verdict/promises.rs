@@ -27,7 +27,8 @@ pub(super) struct NotPromised<'a> {
 
 /// One entry for each topic and promise. The coordinators' topics appear only if they have lost records.
 pub(super) fn not_promised<'a>(partitions: &'a [PartitionUsage], flushed: &BTreeSet<String>) -> Vec<NotPromised<'a>> {
-    let internal = |p: &PartitionUsage| ["__consumer_offsets", "__transaction_state"].contains(&p.topic.as_str());
+    const INTERNAL: [&str; 3] = ["__consumer_offsets", "__share_group_state", "__transaction_state"];
+    let internal = |p: &PartitionUsage| INTERNAL.contains(&p.topic.as_str());
     let mut found: BTreeMap<_, BTreeSet<String>> = BTreeMap::new();
     for p in partitions.iter().filter(|p| !internal(p) || !p.lost.is_empty()) {
         let mut note = |promise: Invariant, risk: &'static str, cause: &str| {

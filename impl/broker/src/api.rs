@@ -16,6 +16,7 @@ mod producers;
 mod quotas;
 mod resources;
 mod scram;
+mod shares;
 mod telemetry;
 #[cfg(test)]
 mod tests;
@@ -37,8 +38,8 @@ use parking_lot::{Mutex, RwLock};
 
 use crate::access::acls;
 use crate::config::release::Release;
-use crate::host::{Groups, Transactions};
-use crate::metadata::{Metadata, api_versions_response, changes_security, tokens};
+use crate::host::{Groups, Shares, Transactions};
+use crate::metadata::{BrokerLinks, Metadata, api_versions_response, changes_security, tokens};
 use crate::net::{Answer, RequestContext, Service, no_login};
 use crate::replica::Replicas;
 use crate::replication::Replication;
@@ -54,6 +55,9 @@ pub(crate) struct Api {
     replication: Arc<Replication>,
     pub(crate) groups: Arc<Groups>,
     pub(crate) transactions: Arc<Transactions>,
+    pub(crate) shares: Arc<Shares>,
+    /// For the lag of share groups.
+    to_leaders: BrokerLinks,
     fetch_sessions: Mutex<FetchSessions>,
     /// Memory for records in responses that consumers have not read yet: bellwether.answers.max.bytes without the
     /// followers' share.
@@ -96,6 +100,7 @@ impl Api {
         replication: Arc<Replication>,
         groups: Arc<Groups>,
         transactions: Arc<Transactions>,
+        shares: Arc<Shares>,
     ) -> Arc<Api> {
         let (runtime, replicas) = (metadata.runtime.clone(), metadata.replicas.clone());
         let answers = runtime.config.answers_max_bytes;
@@ -112,6 +117,8 @@ impl Api {
             replication,
             groups,
             transactions,
+            shares,
+            to_leaders: BrokerLinks::default(),
         })
     }
 }
@@ -214,6 +221,7 @@ impl Api {
             RequestKind::TxnOffsetCommit(request) => {
                 later!(api, context, groups::commit_in_transaction(&api, &context, &request).await?)
             }
+            body if shares::has(context.api_key) => shares::answer(api, context, body),
             body => match self.answer_now(&context, &body) {
                 Some(Outcome::Answered(body)) => context.answer(body),
                 Some(Outcome::Malformed) => Answer::Close,

@@ -19,10 +19,11 @@ mod neighbours;
 pub mod properties;
 pub(crate) mod release;
 mod security;
+pub(crate) mod share;
 mod table;
 #[cfg(test)]
 mod tests;
-mod unlisted;
+pub(crate) mod unlisted;
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -249,6 +250,11 @@ impl Config {
             ("group.min.session.timeout.ms", "100"),
             ("group.consumer.min.heartbeat.interval.ms", "10"),
             ("group.consumer.min.session.timeout.ms", "100"),
+            // A member of a share group gets its first partitions with its second heartbeat.
+            ("group.share.heartbeat.interval.ms", "200"),
+            ("group.share.min.heartbeat.interval.ms", "10"),
+            ("group.share.min.record.lock.duration.ms", "1000"),
+            ("group.share.min.session.timeout.ms", "100"),
         ] {
             self.given.insert(name, value.to_string());
         }

@@ -6,6 +6,7 @@
 mod groups;
 mod log;
 mod shard;
+mod shares;
 #[cfg(test)]
 mod tests;
 mod topic;
@@ -26,6 +27,7 @@ pub(crate) use groups::Groups;
 use log::Led;
 pub(crate) use log::MachineLog;
 pub(crate) use shard::{Reply, Shard};
+pub(crate) use shares::{Queue, ShareFetch, Shares, Taken, Wanted};
 pub(crate) use topic::CoordinatorTopic;
 pub(crate) use transactions::{Dialect, Transactions, fenced_as};
 
@@ -33,6 +35,7 @@ pub(crate) use transactions::{Dialect, Transactions, fenced_as};
 pub(crate) fn run(
     groups: Arc<Groups>,
     transactions: Arc<Transactions>,
+    shares: Arc<Shares>,
     mut leadership: UnboundedReceiver<Arc<Replica>>,
 ) {
     let metadata = groups.host.metadata.clone();
@@ -40,13 +43,15 @@ pub(crate) fn run(
         while let Some(replica) = leadership.recv().await {
             groups.host.update_leadership(&replica);
             transactions.update_leadership(&replica);
+            shares.update_leadership(&replica);
         }
     });
     metadata.runtime.spawn(topic::grow(metadata.clone()));
 }
 
 /// Runs the coordinators' timers that a jump in time has made due.
-pub(crate) fn expire(groups: &Groups, transactions: &Transactions) {
+pub(crate) fn expire(groups: &Groups, transactions: &Transactions, shares: &Arc<Shares>) {
+    shares.expire();
     transactions.host.shards().iter().for_each(|shard| shard.expire());
     groups.host.shards().iter().for_each(|shard| shard.expire());
 }
@@ -111,7 +116,7 @@ where
         self.shards.read().get(&partition).cloned()
     }
 
-    /// The machine for a group or a transactional id, if it runs here.
+    /// The machine for a key of its topic, if it runs here.
     fn shard_for(&self, key: &str) -> Option<Arc<Shard<M, Led>>> {
         self.shard(self.topic.partition_for(&self.metadata, key))
     }

@@ -18,7 +18,7 @@ use crate::clock::Clock;
 use crate::config::{Config, ConfigError, HostPort, Voter};
 use crate::controller::ControllerNode;
 use crate::error::StartError;
-use crate::host::{self, Groups, Transactions};
+use crate::host::{self, Groups, Shares, Transactions};
 use crate::metadata::{ControllerLink, Metadata, Registration, Signals};
 use crate::net::tap::{Step, Tap};
 use crate::net::{
@@ -230,7 +230,7 @@ impl Node {
     /// Removes what has expired in a jump in time.
     pub(crate) async fn expire(&self) {
         let Some(api) = self.broker.clone() else { return };
-        host::expire(&api.groups, &api.transactions);
+        host::expire(&api.groups, &api.transactions, &api.shares);
         let _ = task::spawn_blocking(move || api.replicas.expire()).await;
     }
 
@@ -306,7 +306,8 @@ impl Broker {
         let replication = Arc::new(Replication::new(metadata.clone()));
         let groups = Groups::new(metadata.clone());
         let transactions = Transactions::new(metadata.clone(), groups.clone());
-        let api = Api::new(metadata, replication.clone(), groups.clone(), transactions.clone());
+        let shares = Shares::new(metadata.clone(), groups.clone());
+        let api = Api::new(metadata, replication.clone(), groups.clone(), transactions.clone(), shares);
         Ok(Broker { api, replication, groups, transactions, inboxes, signals })
     }
 
@@ -315,7 +316,7 @@ impl Broker {
         let Broker { api, replication, groups, transactions, inboxes, signals } = self;
         api.metadata.run(signals);
         replication.run(inboxes.replication);
-        host::run(groups, transactions, inboxes.leadership);
+        host::run(groups, transactions, api.shares.clone(), inboxes.leadership);
         api.replicas.run(inboxes.upkeep);
         api
     }

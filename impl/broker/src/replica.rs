@@ -46,6 +46,7 @@ use followers::WaitingFetches;
 pub(crate) use followers::{Due, FollowerFetch, Watch};
 use memory::{Claim, Claims};
 pub(crate) use outbox::{Inboxes, IsrRequest, Outbox, Outgoing};
+pub(crate) use reading::Shared;
 pub(crate) use replicas::Replicas;
 pub(crate) use settings::TopicSettings;
 pub(crate) use store::{METADATA_NAME, Store, new_cluster_id, owner, replace};
@@ -56,8 +57,10 @@ pub(crate) use throttle::{Throttle, Throttles};
 pub(crate) const OFFSETS_TOPIC: &str = "__consumer_offsets";
 /// The topic that stores transactions.
 pub(crate) const TRANSACTIONS_TOPIC: &str = "__transaction_state";
+/// The topic of the share coordinators.
+pub(crate) const SHARES_TOPIC: &str = "__share_group_state";
 /// Kafka's internal topics (`Topic.INTERNAL_TOPICS`): only coordinators write to them.
-pub(crate) const INTERNAL_TOPICS: [&str; 3] = [OFFSETS_TOPIC, "__share_group_state", TRANSACTIONS_TOPIC];
+pub(crate) const INTERNAL_TOPICS: [&str; 3] = [OFFSETS_TOPIC, SHARES_TOPIC, TRANSACTIONS_TOPIC];
 
 pub(crate) struct Replica {
     pub(crate) tp: TopicPartition,

@@ -27,17 +27,19 @@ pub(crate) const KRAFT: &str = "kraft.version";
 pub(crate) const METADATA: Feature = fixed("metadata.version", (7, 27));
 /// The level that allows groups of the consumer protocol (KIP-848).
 const GROUP: &str = "group.version";
+/// Level 1 allows share groups (KIP-932), and level 2 their dead-letter topics (KIP-1191).
+const SHARE: Feature = Feature { name: "share.version", levels: (0, 2), initial: 2, changeable: true };
 /// Level 1 adds tagged fields to the coordinators' records, and level 2 lets clients use KIP-890's protocol.
 pub(crate) const TRANSACTION: Feature =
     Feature { name: "transaction.version", levels: (0, 2), initial: 2, changeable: true };
 
-/// All features of Kafka 4.1. A feature of level 0 is off: there are no share groups, so clients may not use them.
+/// All features that we have. A feature of level 0 is off.
 pub const FEATURES: &[Feature] = &[
     fixed(ELR, (0, 1)),
     Feature { name: GROUP, levels: (0, 1), initial: 1, changeable: true },
     Feature { name: KRAFT, levels: (0, 1), initial: 0, changeable: false },
     METADATA,
-    fixed("share.version", (0, 0)),
+    SHARE,
     TRANSACTION,
 ];
 
@@ -74,5 +76,11 @@ impl MetadataImage {
     /// Whether groups may use the consumer protocol (KIP-848).
     pub fn has_consumer_protocol(&self) -> bool {
         Feature::named(GROUP).is_some_and(|feature| self.level_of(feature) > 0)
+    }
+
+    /// The level of `share.version`.
+    #[doc(hidden)]
+    pub fn share_version(&self) -> i16 {
+        self.level_of(&SHARE)
     }
 }

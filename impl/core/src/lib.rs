@@ -61,12 +61,12 @@ pub use credentials::{DelegationToken, ScramKeys};
 pub use effect::{Action, Cut, Effect, Effects, Millis, Shell, Token};
 pub use features::{FEATURES, Feature};
 pub use fetch_sessions::{FetchSessions, SessionFetch, SessionPartition, SessionRequest, SessionTopic};
-#[doc(hidden)]
-pub use group::Timer as GroupTimer;
 pub use group::{
     Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupResponse, MigrationPolicy, Moment, Topics,
     partition_for,
 };
+#[doc(hidden)]
+pub use group::{Errand, ShareGroupAnswer, ShareGroupRequest, ShareRefusal, Timer as GroupTimer};
 pub use growth::more_replicas;
 pub use host::{Commits, HostEffect, Machine};
 pub use image::{Broker, MetadataImage, ReplayError, Topic, TopicDefaults, Touched};

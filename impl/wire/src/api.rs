@@ -1,8 +1,10 @@
 //! The version table: the APIs and versions that a broker advertises and serves, and their bodies.
 
 use bytes::Bytes;
-use kafka_protocol::messages::{self, ApiKey};
+use kafka_protocol::messages::ApiKey;
 use kafka_protocol::protocol::{Decodable, Encodable};
+
+use crate::messages;
 
 /// The versions of one API.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -84,8 +86,20 @@ pub const SUPPORTED: &[VersionRange] = &[
     range(ApiKey::ConsumerGroupDescribe, 0, 1),
     range(ApiKey::ListConfigResources, 0, 1),
     range(ApiKey::DescribeTopicPartitions, 0, 0),
+    range(ApiKey::ShareGroupHeartbeat, 1, 1),
+    range(ApiKey::ShareGroupDescribe, 1, 1),
+    range(ApiKey::ShareFetch, 1, 2),
+    range(ApiKey::ShareAcknowledge, 1, 2),
     range(ApiKey::AddRaftVoter, 0, 0),
     range(ApiKey::RemoveRaftVoter, 0, 0),
+    range(ApiKey::InitializeShareGroupState, 0, 0),
+    range(ApiKey::ReadShareGroupState, 0, 0),
+    range(ApiKey::WriteShareGroupState, 0, 1),
+    range(ApiKey::DeleteShareGroupState, 0, 0),
+    range(ApiKey::ReadShareGroupStateSummary, 0, 1),
+    range(ApiKey::DescribeShareGroupOffsets, 0, 1),
+    range(ApiKey::AlterShareGroupOffsets, 0, 0),
+    range(ApiKey::DeleteShareGroupOffsets, 0, 0),
 ];
 
 /// What is served in addition to [`SUPPORTED`], but not advertised to clients: the APIs between the nodes of a cluster,
@@ -258,6 +272,18 @@ bodies! {
     EndQuorumEpoch EndQuorumEpochRequest EndQuorumEpochResponse,
     FetchSnapshot FetchSnapshotRequest FetchSnapshotResponse,
     UpdateRaftVoter UpdateRaftVoterRequest UpdateRaftVoterResponse,
+    ShareGroupHeartbeat ShareGroupHeartbeatRequest ShareGroupHeartbeatResponse,
+    ShareGroupDescribe ShareGroupDescribeRequest ShareGroupDescribeResponse,
+    ShareFetch ShareFetchRequest ShareFetchResponse,
+    ShareAcknowledge ShareAcknowledgeRequest ShareAcknowledgeResponse,
+    InitializeShareGroupState InitializeShareGroupStateRequest InitializeShareGroupStateResponse,
+    ReadShareGroupState ReadShareGroupStateRequest ReadShareGroupStateResponse,
+    WriteShareGroupState WriteShareGroupStateRequest WriteShareGroupStateResponse,
+    DeleteShareGroupState DeleteShareGroupStateRequest DeleteShareGroupStateResponse,
+    ReadShareGroupStateSummary ReadShareGroupStateSummaryRequest ReadShareGroupStateSummaryResponse,
+    DescribeShareGroupOffsets DescribeShareGroupOffsetsRequest DescribeShareGroupOffsetsResponse,
+    AlterShareGroupOffsets AlterShareGroupOffsetsRequest AlterShareGroupOffsetsResponse,
+    DeleteShareGroupOffsets DeleteShareGroupOffsetsRequest DeleteShareGroupOffsetsResponse,
 }
 
 fn encode(body: &impl Encodable, version: i16, out: &mut Vec<u8>) -> Result<(), String> {

@@ -9,6 +9,7 @@ mod control;
 mod filter;
 mod glance;
 mod marker;
+mod pieces;
 mod records;
 mod request;
 
@@ -18,6 +19,8 @@ pub use filter::{Filtered, Keyed, Opened, emptied};
 pub use marker::{Marker, build_marker, marker};
 pub use records::{Record, build, build_transactional, first_at_or_after, latest_from, records};
 pub use request::{check_request, check_transactional_request, only};
+#[doc(hidden)]
+pub use {pieces::in_pieces, records::build_with_headers};
 
 use bytes::Bytes;
 

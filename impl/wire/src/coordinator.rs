@@ -3,7 +3,7 @@
 //! is what a transaction coordinator writes to `__transaction_state`, and `share` has those of `__share_group_state`.
 //!
 //! A key begins with the record's type, a value with its version. Like Kafka, we skip unknown types
-//! ([`GroupRecord::Other`]); the records of share and streams groups are among them.
+//! ([`GroupRecord::Other`]); the records of streams groups are among them.
 
 mod codec;
 mod consumer_protocol;
@@ -150,7 +150,47 @@ pub struct CurrentAssignmentValue {
     pub pending_revocation: Assignment,
 }
 
+/// What a member of a share group reported about itself (`ShareGroupMemberMetadataValue`).
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct ShareMemberValue {
+    /// `client.rack`.
+    pub rack_id: Option<String>,
+    /// `client.id`.
+    pub client_id: String,
+    /// Where it connected from.
+    pub client_host: String,
+    /// Topics, ascending.
+    pub subscribed_topic_names: Vec<String>,
+}
+
+/// The state of a member of a share group (`ShareGroupCurrentMemberAssignmentValue`).
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct ShareAssignmentValue {
+    /// The member epoch.
+    pub member_epoch: i32,
+    /// The previous member epoch.
+    pub previous_member_epoch: i32,
+    /// Always 0, for stable: a member of a share group has nothing to revoke.
+    pub state: i8,
+    /// Its partitions.
+    pub assigned: Assignment,
+}
+
+/// The partitions for which a share group has a state at the share coordinators
+/// (`ShareGroupStatePartitionMetadataValue`). Each topic has its id and its name.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct SharePartitionsValue {
+    /// Those whose state is being initialised.
+    pub initializing_topics: Vec<(Uuid, String, BTreeSet<i32>)>,
+    /// Those that may be assigned.
+    pub initialized_topics: Vec<(Uuid, String, BTreeSet<i32>)>,
+    /// The topics whose states are being deleted.
+    pub deleting_topics: Vec<(Uuid, String)>,
+}
+
 /// One record. A value of `None` is a tombstone: it deletes what the key names.
+///
+/// The list of records grows with the protocol, so a `match` needs a wildcard.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the fields are the key's, as Kafka names them")]
 pub enum GroupRecord {
@@ -168,6 +208,18 @@ pub enum GroupRecord {
     TargetAssignment { group: String, member: String, value: Option<Assignment> },
     /// Type 8: a member's current assignment.
     CurrentAssignment { group: String, member: String, value: Option<CurrentAssignmentValue> },
+    /// Type 10: a member of a share group.
+    ShareMember { group: String, member: String, value: Option<ShareMemberValue> },
+    /// Type 11: a share group's epoch, and a hash of the metadata of its topics.
+    ShareGroupMetadata { group: String, value: Option<(i32, i64)> },
+    /// Type 12: the epoch of a share group's target assignment.
+    ShareTargetEpoch { group: String, value: Option<i32> },
+    /// Type 13: the target assignment of a share group's member.
+    ShareTarget { group: String, member: String, value: Option<Assignment> },
+    /// Type 14: its current assignment.
+    ShareAssignment { group: String, member: String, value: Option<ShareAssignmentValue> },
+    /// Type 15: the partitions for which a share group has a state.
+    SharePartitions { group: String, value: Option<SharePartitionsValue> },
     /// Type 16: the topics that match a pattern, with the metadata offset and the time (ms since 1970) of the match.
     RegularExpression { group: String, regex: String, value: Option<(BTreeSet<String>, i64, i64)> },
     /// Another type, by its number: skipped.

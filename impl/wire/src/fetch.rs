@@ -7,7 +7,9 @@ use bytes::Bytes;
 use kafka_protocol::messages::ApiKey;
 
 use crate::api::served;
+use crate::codec::{Output, Value as _};
 use crate::frame::{WireError, encode_error, response_header};
+use crate::messages::ShareFetchResponse;
 use crate::varint::put_u32;
 
 /// A fetch response. Each version leaves out what it cannot express: names from 13, ids before it, and divergence,
@@ -97,9 +99,39 @@ pub fn encode_fetch(
         return Err(encode_error(ApiKey::Fetch, version, "this version is not served".into()));
     }
     let out = response_header(ApiKey::Fetch, version, correlation_id, lamport);
-    let mut writer = Writer { version, flexible: version >= 12, out, cuts: Vec::new(), record_bytes: 0 };
+    let mut writer = Writer { version, flexible: version >= 12, out, cuts: Vec::new() };
     writer.reply(reply)?;
-    writer.finish()
+    rope(std::mem::take(&mut writer.out), &writer.cuts).ok_or_else(|| writer.too_long())
+}
+
+/// The same for ShareFetch. `records` has the records of each partition of the body, in their order.
+pub fn encode_share_fetch(
+    version: i16,
+    correlation_id: i32,
+    body: &ShareFetchResponse,
+    records: &[Vec<Bytes>],
+) -> Result<Vec<Bytes>, WireError> {
+    let failed = |why| encode_error(ApiKey::ShareFetch, version, why);
+    let mut out = Output::new(version, true, response_header(ApiKey::ShareFetch, version, correlation_id, None));
+    out.records = records.iter();
+    body.put(&mut out).map_err(failed)?;
+    rope(out.bytes, &out.cuts).ok_or_else(|| failed("too long for a frame".into()))
+}
+
+/// Puts records at their positions in the rest of a frame, and writes its length. `None` if it is too long.
+fn rope(mut out: Vec<u8>, cuts: &[(usize, &[Bytes])]) -> Option<Vec<Bytes>> {
+    let records: usize = cuts.iter().flat_map(|(_, records)| *records).map(Bytes::len).sum();
+    *out.first_chunk_mut()? = i32::try_from(out.len() - 4 + records).ok()?.to_be_bytes();
+    let head = Bytes::from(out);
+    let mut rope = Vec::with_capacity(1 + cuts.iter().map(|(_, r)| r.len() + 1).sum::<usize>());
+    let mut from = 0;
+    for (at, records) in cuts {
+        rope.push(head.slice(from..*at));
+        rope.extend(records.iter().filter(|r| !r.is_empty()).cloned());
+        from = *at;
+    }
+    rope.push(head.slice(from..));
+    Some(rope)
 }
 
 struct Writer<'a> {
@@ -109,7 +141,6 @@ struct Writer<'a> {
     out: Vec<u8>,
     /// Positions in `out`, and the records that belong there.
     cuts: Vec<(usize, &'a [Bytes])>,
-    record_bytes: usize,
 }
 
 impl<'a> Writer<'a> {
@@ -168,7 +199,6 @@ impl<'a> Writer<'a> {
         self.count(size)?;
         if size > 0 {
             self.cuts.push((self.out.len(), &partition.records));
-            self.record_bytes += size;
         }
         if self.flexible {
             self.partition_tags(partition);
@@ -214,22 +244,6 @@ impl<'a> Writer<'a> {
         put_u32(&mut self.out, inner.len() as u32);
         self.out.extend_from_slice(&inner);
         Ok(())
-    }
-
-    #[allow(clippy::indexing_slicing, reason = "it begins with four bytes for the length")]
-    fn finish(mut self) -> Result<Vec<Bytes>, WireError> {
-        let length = i32::try_from(self.out.len() - 4 + self.record_bytes).map_err(|_| self.too_long())?;
-        self.out[..4].copy_from_slice(&length.to_be_bytes());
-        let head = Bytes::from(self.out);
-        let mut rope = Vec::with_capacity(1 + self.cuts.iter().map(|(_, r)| r.len() + 1).sum::<usize>());
-        let mut from = 0;
-        for (at, records) in self.cuts {
-            rope.push(head.slice(from..at));
-            rope.extend(records.iter().filter(|r| !r.is_empty()).cloned());
-            from = at;
-        }
-        rope.push(head.slice(from..));
-        Ok(rope)
     }
 
     fn i16(&mut self, value: i16) {

@@ -1,5 +1,7 @@
 //! The guards of share groups, as functions of plain values.
 
+use std::ops::Add;
+
 use bellwether_trace::Rule;
 
 use super::state::{Entry, Pending, Stage};
@@ -22,7 +24,7 @@ pub fn extend(rules: Rules, in_flight: u32, window: u32, redelivers: bool) -> bo
 }
 
 /// The first offset that a fetch may acquire from a batch.
-pub fn first_of_batch(rules: Rules, base: u8, start: u8) -> u8 {
+pub fn first_of_batch<Offset: Ord>(rules: Rules, base: Offset, start: Offset) -> Offset {
     if rules.holds(Rule::ShareStartClipped) { base.max(start) } else { base }
 }
 
@@ -37,7 +39,7 @@ pub fn clips_gap(rules: Rules) -> bool {
 }
 
 /// The offset below which a fetch with `read_committed` stays.
-pub fn readable(rules: Rules, end: u8, first_open: Option<u8>) -> u8 {
+pub fn readable<Offset: Ord + Copy>(rules: Rules, end: Offset, first_open: Option<Offset>) -> Offset {
     first_open.filter(|_| rules.holds(Rule::ShareReadStable)).map_or(end, |open| open.min(end))
 }
 
@@ -72,7 +74,7 @@ pub fn undoes(rules: Rules) -> bool {
 }
 
 /// The state to which a failed write returns a record.
-pub fn undone(rules: Rules, count: u8, limit: u32, expired: bool) -> Stage {
+pub fn undone(rules: Rules, count: impl Into<u32>, limit: u32, expired: bool) -> Stage {
     if expired && rules.holds(Rule::ShareUndoExpired) { released(rules, count, limit) } else { Stage::Acquired }
 }
 
@@ -82,13 +84,18 @@ pub fn timer(rules: Rules, cancelled: bool) -> Verdict {
 }
 
 /// The state of a record after a release or the expiry of its lock.
-pub fn released(rules: Rules, count: u8, limit: u32) -> Stage {
-    if u32::from(count) >= limit && rules.holds(Rule::ShareDeliveryLimit) { Stage::Archived } else { Stage::Available }
+pub fn released(rules: Rules, count: impl Into<u32>, limit: u32) -> Stage {
+    if count.into() >= limit && rules.holds(Rule::ShareDeliveryLimit) { Stage::Archived } else { Stage::Available }
 }
 
-/// What becomes of a record when the share session of its holder ends.
+/// The delivery count of a record when the share session of its holder ends.
+pub fn count_after_close(rules: Rules, count: u16) -> u16 {
+    if rules.holds(Rule::ShareCloseKeepsCount) { count } else { count.saturating_sub(1) }
+}
+
+/// What becomes of that record.
 pub fn closed(rules: Rules, count: u8, limit: u32) -> Entry {
-    let count = if rules.holds(Rule::ShareCloseKeepsCount) { count } else { count.saturating_sub(1) };
+    let count = count_after_close(rules, count.into()) as u8;
     Entry { stage: released(rules, count, limit), count }
 }
 
@@ -98,7 +105,7 @@ pub fn passes(rules: Rules, stage: Stage, pending: Pending) -> bool {
 }
 
 /// The offset from which a leader looks for its new start offset after a record has changed.
-pub fn advance_from(rules: Rules, start: u8, changed: u8) -> u8 {
+pub fn advance_from<Offset: Ord>(rules: Rules, start: Offset, changed: Offset) -> Offset {
     if rules.holds(Rule::ShareStartAdvances) { start } else { start.min(changed) }
 }
 
@@ -108,7 +115,7 @@ pub fn advances_unwritten(rules: Rules) -> bool {
 }
 
 /// The start offset of a leader that has found its next fetch offset deleted.
-pub fn after_deletion(rules: Rules, start: u8, log_start: u8) -> u8 {
+pub fn after_deletion<Offset: Ord>(rules: Rules, start: Offset, log_start: Offset) -> Offset {
     if rules.holds(Rule::ShareFollowsLogStart) { start.max(log_start) } else { start }
 }
 
@@ -118,30 +125,34 @@ pub fn stores_first_start(rules: Rules) -> bool {
 }
 
 /// The leader epoch of a read or a write at the share coordinator.
-pub fn leader_epoch(rules: Rules, stored: u8, sent: u8) -> Verdict {
+pub fn leader_epoch<Epoch: Ord>(rules: Rules, stored: Epoch, sent: Epoch) -> Verdict {
     require(rules, Rule::ShareLeaderEpoch, sent >= stored)
 }
 
 /// The stored leader epoch after a read.
-pub fn epoch_after_read(rules: Rules, stored: u8, sent: u8) -> u8 {
+pub fn epoch_after_read<Epoch: Ord>(rules: Rules, stored: Epoch, sent: Epoch) -> Epoch {
     if rules.holds(Rule::ShareReadStoresEpoch) { stored.max(sent) } else { stored }
 }
 
 /// The state epoch of a write at the share coordinator.
-pub fn state_epoch(rules: Rules, stored: u8, sent: u8) -> Verdict {
+pub fn state_epoch<Epoch: Ord>(rules: Rules, stored: Epoch, sent: Epoch) -> Verdict {
     require(rules, Rule::ShareStateEpoch, sent >= stored)
 }
 
 /// The stored start offset after a write.
-pub fn stored_start(rules: Rules, stored: Option<u8>, sent: u8) -> u8 {
+pub fn stored_start<Offset: Ord + Copy>(rules: Rules, stored: Option<Offset>, sent: Offset) -> Offset {
     stored.filter(|_| rules.holds(Rule::ShareStoredStart)).map_or(sent, |stored| stored.max(sent))
 }
 
-/// The stored state of a record after a write. Writes arrive in any order, so the later delivery wins, and within one
-/// delivery the later state.
+/// Of two states of a record, the one with the higher rank is stored. Writes arrive in any order, so the later delivery
+/// wins, and within one delivery the later state.
+pub fn rank(rules: Rules, stage: Stage, count: u16) -> impl Ord {
+    (stage.is_final() && rules.holds(Rule::ShareFinalStays), count, stage)
+}
+
+/// The stored state of a record after a write.
 pub fn merged(rules: Rules, stored: Entry, sent: Entry) -> Entry {
-    let rank = |entry: &Entry| (entry.stage.is_final() && rules.holds(Rule::ShareFinalStays), entry.count, entry.stage);
-    std::cmp::max_by_key(stored, sent, rank)
+    std::cmp::max_by_key(stored, sent, |entry| rank(rules, entry.stage, entry.count.into()))
 }
 
 /// A reset of the start offset.
@@ -150,12 +161,12 @@ pub fn reset(rules: Rules, has_members: bool) -> Verdict {
 }
 
 /// The state epoch after a reset.
-pub fn epoch_after_reset(rules: Rules, epoch: u8) -> u8 {
-    epoch + u8::from(rules.holds(Rule::ShareResetNewEpoch))
+pub fn epoch_after_reset<Epoch: Add<Output = Epoch> + From<bool>>(rules: Rules, epoch: Epoch) -> Epoch {
+    epoch + Epoch::from(rules.holds(Rule::ShareResetNewEpoch))
 }
 
 /// Whether a leader drops its state when a share session opens.
-pub fn reloads(rules: Rules, loaded_epoch: u8, stored_epoch: u8) -> bool {
+pub fn reloads<Epoch: Ord>(rules: Rules, loaded_epoch: Epoch, stored_epoch: Epoch) -> bool {
     loaded_epoch < stored_epoch && rules.holds(Rule::ShareSessionReloads)
 }
 

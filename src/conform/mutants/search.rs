@@ -143,6 +143,7 @@ fn search(args: &Args, rule: Rule, shrinks: bool, stop: &AtomicBool) -> anyhow::
     let clients = match rule.id().split_once('.') {
         Some(("txn", _)) => Clients::Transactional,
         Some(("quorum", _)) => Clients::Quorum,
+        Some(("share", _)) => Clients::Shares,
         _ if ABOUT_RESTARTS.contains(&rule) => Clients::Restarts,
         _ => args.sim.clients(),
     };

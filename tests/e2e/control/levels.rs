@@ -6,7 +6,10 @@ use bellwether_wire::ResponseError::{self, *};
 use bellwether_wire::messages::add_partitions_to_txn_request::AddPartitionsToTxnTopic;
 use bellwether_wire::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
 use bellwether_wire::messages::offset_fetch_request::{OffsetFetchRequestGroup, OffsetFetchRequestTopics};
+use bellwether_wire::messages::share_acknowledge_request::AcknowledgeTopic;
+use bellwether_wire::messages::share_fetch_request::FetchTopic;
 use bellwether_wire::messages::{AddPartitionsToTxnRequest, GroupId, OffsetCommitRequest, OffsetFetchRequest};
+use bellwether_wire::messages::{ShareAcknowledgeRequest, ShareFetchRequest};
 use bellwether_wire::sample::{self, SampleRng};
 use bellwether_wire::tree::{self, RequestTree, Role};
 use bellwether_wire::{ApiKey, RequestKind, SUPPORTED, decode_request, decode_response, encode_request, served};
@@ -35,6 +38,7 @@ fn special(api: ApiKey) -> &'static [ResponseError] {
         ApiKey::AlterPartitionReassignments => {
             &[NoReassignmentInProgress, InvalidReplicaAssignment, InvalidReplicationFactor]
         }
+        ApiKey::ShareFetch | ApiKey::ShareAcknowledge => &[ShareSessionNotFound, InvalidShareSessionEpoch],
         ApiKey::DescribeQuorum => &[NotLeaderOrFollower],
         ApiKey::DescribeUserScramCredentials => &[ResourceNotFound, DuplicateResource],
         _ => &[],
@@ -54,7 +58,14 @@ fn in_kafka(api: ApiKey, version: i16, error: ResponseError) -> &'static [&'stat
         (Metadata, _) if !is_common && error != RebootstrapRequired => &[PARTITIONS],
         (Metadata | DescribeTopicPartitions | CreateTopics, _) => &["topics"],
         (OffsetFetch, 8..) if of_partition => &["groups.topics.partitions"],
-        (OffsetFetch, 8..) | (DescribeGroups | ConsumerGroupDescribe, _) => &["groups"],
+        (OffsetFetch, 8..) | (DescribeGroups | ConsumerGroupDescribe | ShareGroupDescribe, _) => &["groups"],
+        (ShareFetch | ShareAcknowledge, _) if is_common => &["responses.partitions"],
+        (DescribeShareGroupOffsets, _) if of_partition => &["groups.topics.partitions"],
+        (DescribeShareGroupOffsets, _) => &["groups"],
+        (AlterShareGroupOffsets, _) if of_partition => &["responses.partitions"],
+        (DeleteShareGroupOffsets, _) if of_partition => &["responses"],
+        (InitializeShareGroupState | ReadShareGroupState | WriteShareGroupState, _) => &["results.partitions"],
+        (DeleteShareGroupState | ReadShareGroupStateSummary, _) => &["results.partitions"],
         (OffsetFetch, 1) => &[PARTITIONS],
         (OffsetFetch | OffsetDelete | DescribeQuorum, _) if of_partition => &[PARTITIONS],
         (ListOffsets | OffsetCommit | TxnOffsetCommit | OffsetForLeaderEpoch, _) => &[PARTITIONS],
@@ -88,12 +99,29 @@ fn request(api: ApiKey, version: i16, client: &mut Client) -> Bytes {
     let written: RequestKind = match api {
         ApiKey::Fetch => fetch(client.topic_id("t"), &[0, 1]).into(),
         ApiKey::Metadata => metadata(&["t"]).into(),
+        ApiKey::ShareFetch => opening(client).into(),
+        ApiKey::ShareAcknowledge => {
+            let topic = AcknowledgeTopic::default().with_topic_id(client.topic_id("t"));
+            ShareAcknowledgeRequest::default()
+                .with_group_id(opening(client).group_id)
+                .with_member_id(Some("m".into()))
+                .with_share_session_epoch(1)
+                .with_topics(vec![topic.with_partitions(vec![Default::default()])])
+                .into()
+        }
         _ => {
             let frames = (0..100_000).map(|seed| sample::request(api, version, &mut SampleRng::new(seed)).unwrap());
             return frames.map(Bytes::from).find(is_full).unwrap_or_else(|| panic!("no sample of {api:?} {version}"));
         }
     };
     encode_request(api, version, 1, None, None, &written).unwrap().slice(4..)
+}
+
+/// A ShareFetch that opens a session.
+fn opening(client: &mut Client) -> ShareFetchRequest {
+    let topic = FetchTopic::default().with_topic_id(client.topic_id("t")).with_partitions(vec![Default::default()]);
+    let request = ShareFetchRequest::default().with_group_id(Some(GroupId("workers".into())));
+    request.with_member_id(Some("m".into())).with_topics(vec![topic])
 }
 
 fn is_full(frame: &Bytes) -> bool {
@@ -156,6 +184,10 @@ fn the_error_decides_its_level_in_every_api_and_version_whatever_chose_the_reque
             for (error, selector) in
                 COMMON.iter().chain(special(api)).flat_map(|e| selectors.iter().map(move |s| (e, s)))
             {
+                if api == ApiKey::ShareAcknowledge {
+                    let opening = opening(&mut client);
+                    client.call(1, opening);
+                }
                 let mut fault = json!({"kind": "error", "api": format!("{api:?}"), "error": error.code(), "times": 1});
                 selector.iter().for_each(|(field, name)| fault[*field] = json!(name));
                 let fault = kafka.fault(fault);

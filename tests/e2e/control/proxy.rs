@@ -119,7 +119,7 @@ fn clients_are_offered_only_versions_that_the_proxy_can_read() {
     let proxy = Controlled::proxy(&mock(future_kafka));
     let mut client = Client::connect(&proxy.bootstrap);
     client.stream.write_frame(&sample::frame(ApiKey::ApiVersions, 99, &[])).unwrap();
-    assert_eq!(client.stream.read_frame().unwrap().unwrap()[4..], [0, 35, 0, 0, 0, 1, 0, 18, 0, 0, 0, 4]);
+    assert_eq!(client.stream.read_frame().unwrap().unwrap()[4..], [0, 35, 0, 0, 0, 1, 0, 18, 0, 0, 0, 5]);
     let response = client.call(3, ApiVersionsRequest::default());
     let range = |one: &Struct| ["api_key", "min_version", "max_version"].map(|field| one.int(field).unwrap());
     assert_eq!(response.structs("api_keys").map(range).collect::<Vec<_>>(), [[0, 0, 13], [1, 4, 18], [3, 0, 13]]);

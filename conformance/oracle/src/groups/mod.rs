@@ -395,6 +395,8 @@ impl Coordinator {
         match event {
             Event::GroupRefused { .. } if self.due.is_empty() => Err(Why::new("no append was pending")),
             Event::GroupRefused { .. } => Ok(()),
+            Event::ShareGroup(_) if group.is_some() => Err(Why::new("a group of another kind has this name")),
+            Event::ShareGroup(_) => Ok(()),
             Event::GroupReply(e) => {
                 let due = self.ends.iter().skip(1).any(|(end, sync)| *end == e.end && sync.is_none());
                 if !due {
@@ -543,6 +545,7 @@ impl Coordinator {
                 self.due.push((name, Change::Offsets { by, epoch, offsets, producer }));
             }
             Event::OffsetFetch(e) => self.shown(e.end),
+            Event::ShareGroup(_) => self.due.push((name, Change::Share)),
             // The group has been stable since it was loaded, or has moved on.
             Event::GroupStable(e) if self.has_loaded(e) => {}
             Event::OffsetDelete(e) => self.due.push((name, Change::Forgotten(e.partitions.clone()))),

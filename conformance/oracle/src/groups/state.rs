@@ -103,6 +103,8 @@ pub(super) enum Change {
     Forgotten(Vec<TopicPartition>),
     /// The group and its offsets are deleted, with this many records.
     Deleted(i64),
+    /// Records of a share group, which has an oracle of its own.
+    Share,
 }
 
 impl Change {
@@ -124,9 +126,10 @@ impl Change {
 
 /// Applies a change.
 pub(super) fn apply(groups: &mut Groups, name: &str, change: &Change) {
-    if matches!(change, Change::Deleted(_)) {
-        groups.remove(name);
-        return;
+    match change {
+        Change::Deleted(_) => return drop(groups.remove(name)),
+        Change::Share => return,
+        _ => {}
     }
     if matches!(change, Change::Removed(_) | Change::Forgotten(_) | Change::About | Change::Ended { .. })
         && !groups.contains_key(name)
@@ -138,6 +141,7 @@ pub(super) fn apply(groups: &mut Groups, name: &str, change: &Change) {
     // They outlast a change of the protocol.
     let mut pending = std::mem::take(&mut group.pending);
     match change {
+        Change::Share => {}
         Change::New => *group = Group { offsets: std::mem::take(&mut group.offsets), ..Group::default() },
         Change::Classic { generation, members, topics, unsettled } => {
             let offsets = std::mem::take(&mut group.offsets);

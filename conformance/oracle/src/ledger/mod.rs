@@ -4,6 +4,7 @@
 mod spans;
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use bellwether_model::replication::{BrokerId, EpochRuns, Log, State};
 use bellwether_trace::{Event, Producer};
@@ -98,6 +99,21 @@ impl Ledger {
 
     pub fn view(&self, broker: BrokerId) -> &View {
         self.views.get(&broker).unwrap_or(&self.empty)
+    }
+
+    /// The batches of aborted transactions in a replica's log that have any of these offsets.
+    pub fn aborted(&self, state: &State<EpochRuns>, broker: BrokerId, offsets: Range<i64>) -> Vec<Range<i64>> {
+        let spans = self.view(broker).aborted.overlapping(offsets.start, offsets.end);
+        let Some(log) = state.broker(broker).map(|b| &b.log).filter(|_| !spans.is_empty()) else { return Vec::new() };
+        let later = self.entries.range(Position { end: offsets.start.saturating_add(1), leader_epoch: 0 }..);
+        let own = later.filter(|(position, _)| position.is_in(log)).take_while(|(_, (base, _))| *base < offsets.end);
+        let is_aborted = |base: &i64, entry: &Entry| {
+            let has = |span: &Span| span.producer == entry.producer.id && (span.first..=span.last).contains(base);
+            entry.content == Content::Transactional && spans.iter().any(|(span, _)| has(span))
+        };
+        own.filter(|(_, (base, entry))| is_aborted(base, entry))
+            .map(|(position, (base, _))| *base..position.end)
+            .collect()
     }
 
     /// A leader has appended a batch.

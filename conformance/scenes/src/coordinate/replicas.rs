@@ -47,6 +47,11 @@ fn node(at: usize) -> NodeId {
 impl<R: Clone> Replicas<R> {
     /// At least two brokers, of which the first leads, and the trace that leads to them.
     pub(crate) fn new(brokers: usize) -> (Self, Vec<Line>) {
+        Self::of_topic("__consumer_offsets", brokers)
+    }
+
+    /// The same for a topic of another name, with the same id.
+    pub(crate) fn of_topic(topic: &str, brokers: usize) -> (Self, Vec<Line>) {
         let (mut lines, mut metadata) = two_brokers();
         let mut epochs = BROKER_EPOCHS.to_vec();
         for broker in (epochs.len()..brokers).map(node) {
@@ -64,7 +69,7 @@ impl<R: Clone> Replicas<R> {
         let log = |broker_epoch| Log { broker_epoch, records: Vec::new(), epochs: Vec::new(), high_watermark: 0 };
         let logs = epochs.into_iter().map(log).collect();
         let mut replicas = Replicas { logs, leader: 0, state: state.clone(), metadata: metadata + 2 };
-        let (topic, metadata_offset) = ("__consumer_offsets".into(), replicas.metadata);
+        let (topic, metadata_offset) = (topic.into(), replicas.metadata);
         let created =
             Event::Create { tp: OFFSETS, topic, min_isr: 1, unclean: false, elr: false, metadata_offset, state };
         record(&mut lines, CONTROLLER, created);

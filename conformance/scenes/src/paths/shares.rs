@@ -3,6 +3,7 @@
 mod choices;
 mod coordinator;
 mod replay;
+mod traces;
 mod view;
 
 use bellwether_model::shares::state::State;
@@ -10,6 +11,9 @@ use bellwether_model::shares::{Action, Bound};
 
 pub use choices::forbidden;
 pub use replay::{Mismatch, replay};
+#[cfg(feature = "mutants")]
+pub use traces::bad_trace;
+pub use traces::{any_bound, file_of};
 
 /// A path from the initial state.
 #[derive(Clone, Debug)]

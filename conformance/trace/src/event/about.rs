@@ -89,6 +89,16 @@ impl Event {
             Event::QuorumInstall(_) => "quorum-install",
             Event::QuorumSnapshot(_) => "quorum-snapshot",
             Event::QuorumActivate(_) => "quorum-activate",
+            Event::ShareOpen(_) => "share-open",
+            Event::ShareClose(_) => "share-close",
+            Event::ShareLoad(_) => "share-load",
+            Event::ShareUnload { .. } => "share-unload",
+            Event::ShareStep(_) => "share-step",
+            Event::ShareCoordinate { .. } => "share-coordinate",
+            Event::ShareStore(_) => "share-store",
+            Event::ShareRefused { .. } => "share-refused",
+            Event::SharePrune { .. } => "share-prune",
+            Event::ShareGroup(_) => "share-group",
         }
     }
 
@@ -138,6 +148,13 @@ impl Event {
             Event::TxnMarker(e) => Some(e.tp),
             Event::TxnForget(e) => Some(e.tp),
             Event::TxnRead(e) => Some(e.tp),
+            Event::ShareLoad(e) => Some(e.tp),
+            Event::ShareStep(e) => Some(e.tp),
+            Event::ShareStore(e) => Some(e.tp),
+            Event::ShareUnload { tp, .. }
+            | Event::ShareCoordinate { tp }
+            | Event::ShareRefused { tp }
+            | Event::SharePrune { tp, .. } => Some(*tp),
             _ => self.coordinator(),
         }
     }
@@ -163,6 +180,7 @@ impl Event {
             Event::OffsetFetch(e) => Some(e.tp),
             Event::OffsetDelete(e) => Some(e.tp),
             Event::TxnOffsetCommit(e) => Some(e.commit.tp),
+            Event::ShareGroup(e) => Some(e.tp),
             _ => None,
         }
     }
@@ -185,6 +203,12 @@ impl Event {
             Event::OffsetFetch(e) => Some(&e.group),
             Event::OffsetDelete(e) => Some(&e.group),
             Event::TxnOffsetCommit(e) => Some(&e.commit.group),
+            Event::ShareOpen(e) | Event::ShareClose(e) => Some(&e.group),
+            Event::ShareLoad(e) => Some(&e.group),
+            Event::ShareUnload { group, .. } => Some(group),
+            Event::ShareStep(e) => Some(&e.group),
+            Event::ShareStore(e) => Some(&e.group),
+            Event::ShareGroup(e) => Some(&e.group),
             _ => None,
         }
     }

@@ -309,69 +309,69 @@ registry! {
         /// A connection whose session has expired is closed, unless its next request begins a new login.
         AccessSessionExpiry = "access.session-expiry", Judge::Test, "KIP-368";
         /// A fetch acquires only records that are Available.
-        ShareAcquireAvailable = "share.acquire-available", Judge::ModelAlone, "KIP-932, SharePartition.java";
+        ShareAcquireAvailable = "share.acquire-available", Judge::Model, "KIP-932, SharePartition.java";
         /// A released record is not acquired until the write of its release is answered.
-        ShareAcquireWaits = "share.acquire-waits", Judge::ModelAlone, "SharePartition.java";
+        ShareAcquireWaits = "share.acquire-waits", Judge::Model, "SharePartition.java";
         /// A released record is fetched again, even if a fetch passed it while its release was being written.
-        ShareFetchReleased = "share.fetch-released", Judge::ModelAlone, "KAFKA-19463";
+        ShareFetchReleased = "share.fetch-released", Judge::Model, "KAFKA-19463";
         /// A fetch acquires a new batch only while the window from the start offset has room.
-        ShareWindow = "share.window", Judge::ModelAlone, "KAFKA-19555";
+        ShareWindow = "share.window", Judge::Model, "KAFKA-19555";
         /// A fetch acquires nothing below the start offset, even in a batch that ends above it.
-        ShareStartClipped = "share.start-clipped", Judge::ModelAlone, "KAFKA-19954";
+        ShareStartClipped = "share.start-clipped", Judge::Model, "KAFKA-19954";
         /// After a load, offsets without a stored state are Available.
-        ShareGapAvailable = "share.gap-available", Judge::ModelAlone, "KAFKA-18494";
+        ShareGapAvailable = "share.gap-available", Judge::Model, "KAFKA-18494";
         /// A fetch that acquires such a gap stops at the next offset with a state, even within a batch.
-        ShareGapClipped = "share.gap-clipped", Judge::ModelAlone, "KAFKA-19632";
+        ShareGapClipped = "share.gap-clipped", Judge::Model, "KAFKA-19632";
         /// With read_committed, a fetch stops at the last stable offset.
-        ShareReadStable = "share.read-stable", Judge::ModelAlone, "KIP-932";
+        ShareReadStable = "share.read-stable", Judge::Model, "KIP-932";
         /// With read_committed, a fetch archives aborted records instead of delivering them.
-        ShareArchivesAborted = "share.archives-aborted", Judge::ModelAlone, "KIP-932, SharePartition.java";
+        ShareArchivesAborted = "share.archives-aborted", Judge::Model, "KIP-932, SharePartition.java";
         /// Only the member that holds a record's lock can acknowledge it.
-        ShareHolderAcknowledges = "share.holder-acknowledges", Judge::ModelAlone, "KIP-932, SharePartition.java";
+        ShareHolderAcknowledges = "share.holder-acknowledges", Judge::Model, "KIP-932, SharePartition.java";
         /// A leader refuses a request whose share session epoch is not the next one.
-        ShareSessionEpoch = "share.session-epoch", Judge::ModelAlone, "KIP-932, SharePartitionManager.java";
+        ShareSessionEpoch = "share.session-epoch", Judge::Model, "KIP-932, SharePartitionManager.java";
         /// An acknowledgement is confirmed only when the share coordinator has stored it.
-        ShareAnswerStored = "share.answer-stored", Judge::ModelAlone, "KIP-932, SharePartition.java";
+        ShareAnswerStored = "share.answer-stored", Judge::Model, "KIP-932, SharePartition.java";
         /// An acknowledgement below the start offset is confirmed only when that start offset is stored.
-        SharePassedStored = "share.passed-stored", Judge::ModelAlone, "SharePartition.acknowledge";
+        SharePassedStored = "share.passed-stored", Judge::Model, "SharePartition.acknowledge";
         /// If its write fails, an acknowledgement is undone.
-        ShareUndoFailed = "share.undo-failed", Judge::ModelAlone, "InFlightState.java";
+        ShareUndoFailed = "share.undo-failed", Judge::Model, "InFlightState.java";
         /// If the lock expired during a write that fails, the record is released.
-        ShareUndoExpired = "share.undo-expired", Judge::ModelAlone, "KAFKA-19476";
+        ShareUndoExpired = "share.undo-expired", Judge::Model, "KAFKA-19476";
         /// A lock's timer does nothing once it is cancelled.
-        ShareCancelledTimer = "share.cancelled-timer", Judge::ModelAlone, "KAFKA-19476";
+        ShareCancelledTimer = "share.cancelled-timer", Judge::Model, "KAFKA-19476";
         /// A record that is released at the delivery limit is archived.
-        ShareDeliveryLimit = "share.delivery-limit", Judge::ModelAlone, "KIP-932";
+        ShareDeliveryLimit = "share.delivery-limit", Judge::Model, "KIP-932";
         /// The end of a share session releases its records without lowering their delivery counts.
-        ShareCloseKeepsCount = "share.close-keeps-count", Judge::ModelAlone, "KAFKA-19972";
+        ShareCloseKeepsCount = "share.close-keeps-count", Judge::Model, "KAFKA-19972";
         /// The start offset does not pass a record whose write is unanswered.
-        ShareStartWaits = "share.start-waits", Judge::ModelAlone, "KAFKA-19436";
+        ShareStartWaits = "share.start-waits", Judge::Model, "KAFKA-19436";
         /// A record that is finished below the start offset does not move it back.
-        ShareStartAdvances = "share.start-advances", Judge::ModelAlone, "KAFKA-19859";
+        ShareStartAdvances = "share.start-advances", Judge::Model, "KAFKA-19859";
         /// A leader that archives a record without a write also moves its start offset.
-        ShareArchiveAdvances = "share.archive-advances", Judge::ModelAlone, "SharePartition.archiveRecords";
+        ShareArchiveAdvances = "share.archive-advances", Judge::Model, "SharePartition.archiveRecords";
         /// The start offset follows the start of the log.
-        ShareFollowsLogStart = "share.follows-log-start", Judge::ModelAlone, "KIP-932, SharePartition.java";
+        ShareFollowsLogStart = "share.follows-log-start", Judge::Model, "KIP-932, SharePartition.java";
         /// A leader that chooses the first start offset stores it before it delivers a record.
-        ShareStartStored = "share.start-stored", Judge::ModelAlone, "SharePartition.maybeInitialize";
+        ShareStartStored = "share.start-stored", Judge::Model, "SharePartition.maybeInitialize";
         /// The share coordinator refuses reads and writes of an older leader epoch.
-        ShareLeaderEpoch = "share.leader-epoch", Judge::ModelAlone, "KIP-932, ShareCoordinatorShard.java";
+        ShareLeaderEpoch = "share.leader-epoch", Judge::Model, "KIP-932, ShareCoordinatorShard.java";
         /// A read stores its leader epoch.
-        ShareReadStoresEpoch = "share.read-stores-epoch", Judge::ModelAlone, "KAFKA-17796";
+        ShareReadStoresEpoch = "share.read-stores-epoch", Judge::Model, "KAFKA-17796";
         /// A write never lowers the stored start offset.
-        ShareStoredStart = "share.stored-start", Judge::ModelAlone, "ShareCoordinatorShard.java";
+        ShareStoredStart = "share.stored-start", Judge::Model, "ShareCoordinatorShard.java";
         /// A write never replaces a final state with Available, whatever their delivery counts.
-        ShareFinalStays = "share.final-stays", Judge::ModelAlone, "PersisterStateBatchCombiner.java";
+        ShareFinalStays = "share.final-stays", Judge::Model, "PersisterStateBatchCombiner.java";
         /// The share coordinator refuses a write of an older state epoch.
-        ShareStateEpoch = "share.state-epoch", Judge::ModelAlone, "KIP-932, ShareCoordinatorShard.java";
+        ShareStateEpoch = "share.state-epoch", Judge::Model, "KIP-932, ShareCoordinatorShard.java";
         /// A reset of the start offset needs a group without members.
-        ShareResetEmpty = "share.reset-empty", Judge::ModelAlone, "KIP-932, GroupMetadataManager.java";
+        ShareResetEmpty = "share.reset-empty", Judge::Model, "KIP-932, GroupMetadataManager.java";
         /// A reset starts a new state epoch.
-        ShareResetNewEpoch = "share.reset-new-epoch", Judge::ModelAlone, "KAFKA-20910";
+        ShareResetNewEpoch = "share.reset-new-epoch", Judge::Model, "KAFKA-20910";
         /// When a member opens a share session, the leader drops a state that it loaded in an older state epoch.
-        ShareSessionReloads = "share.session-reloads", Judge::ModelAlone, "SharePartitionManager.java";
+        ShareSessionReloads = "share.session-reloads", Judge::Model, "SharePartitionManager.java";
         /// A second initialisation in the same state epoch changes nothing.
-        ShareInitializeOnce = "share.initialize-once", Judge::ModelAlone, "ShareCoordinatorShard.java";
+        ShareInitializeOnce = "share.initialize-once", Judge::Model, "ShareCoordinatorShard.java";
     }
     judge: Judge
 }

@@ -8,7 +8,7 @@ use bellwether_wire::ResponseError;
 
 use super::{ClusterReport, Run, Stopped, TOPIC};
 use crate::cluster::CONTROLLER;
-use crate::history::TransactionJudgement;
+use crate::history::{QueueJudgement, TransactionJudgement};
 use crate::load::{ClientPlan, MemberPlan};
 use crate::processes::Processes;
 use bellwether_client::{Client, Protocol};
@@ -23,12 +23,14 @@ pub struct QuorumPlan {
     pub kills: u32,
     /// Whether a consumer group of each protocol reads beside the other clients.
     pub groups: bool,
+    /// Whether a share group reads a topic of its own. The brokers need [`crate::load::QueueLoad::BROKER_CONFIG`].
+    pub shares: bool,
 }
 
 impl QuorumPlan {
     /// A plan without groups.
     pub fn new(controllers: &[NodeId], kills: u32) -> QuorumPlan {
-        QuorumPlan { controllers: controllers.to_vec(), kills, groups: false }
+        QuorumPlan { controllers: controllers.to_vec(), kills, groups: false, shares: false }
     }
 
     /// One controller that is never killed.
@@ -80,6 +82,8 @@ pub struct QuorumReport {
     pub cluster: ClusterReport,
     /// What transactional clients saw.
     pub transactions: TransactionJudgement,
+    /// What the members of the share group saw.
+    pub shares: QueueJudgement,
     /// How often the active controller was killed.
     pub kills: u32,
     /// Time from each of these kills until the cluster has acknowledged a new topic.

@@ -2,6 +2,7 @@
 
 use bellwether_core::{CLUSTER, Operation, ResourceKind};
 use bellwether_wire::messages::consumer_group_describe_response::DescribedGroup;
+use bellwether_wire::messages::share_group_describe_response::DescribedGroup as ShareGroup;
 use bellwether_wire::{ResponseError, ResponseKind, StrBytes};
 
 use super::Access;
@@ -9,6 +10,7 @@ use super::table::Check;
 
 /// Authorized operations were not requested.
 const NOT_REQUESTED: i32 = i32::MIN;
+const HIDDEN_TOPIC: &str = "The group has a topic that the client may not describe.";
 
 impl Access {
     pub(crate) fn censor(&self, response: &mut ResponseKind) {
@@ -54,6 +56,7 @@ impl Access {
                     .for_each(|group| self.mask(&mut group.authorized_operations, Group, &group.group_id));
             }
             ResponseKind::ConsumerGroupDescribe(r) => r.groups.iter_mut().for_each(|group| self.consumer_group(group)),
+            ResponseKind::ShareGroupDescribe(r) => r.groups.iter_mut().for_each(|group| self.share_group(group)),
             ResponseKind::ListGroups(r) => r.groups.retain(|group| self.lists(Group, &group.group_id)),
             ResponseKind::ListTransactions(r) => {
                 r.transaction_states.retain(|state| self.lists(TransactionalId, &state.transactional_id));
@@ -97,8 +100,18 @@ impl Access {
         *group = DescribedGroup::default()
             .with_group_id(group.group_id.clone())
             .with_error_code(ResponseError::TopicAuthorizationFailed.code())
-            .with_error_message(Some(StrBytes::from_static_str(
-                "The group has a topic that the client may not describe.",
-            )));
+            .with_error_message(Some(StrBytes::from_static_str(HIDDEN_TOPIC)));
+    }
+
+    /// The same for a share group.
+    fn share_group(&self, group: &mut ShareGroup) {
+        let mut topics = group.members.iter().flat_map(|member| &member.assignment.topic_partitions);
+        if topics.all(|topic| self.lists(ResourceKind::Topic, &topic.topic_name)) {
+            return self.mask(&mut group.authorized_operations, ResourceKind::Group, &group.group_id);
+        }
+        *group = ShareGroup::default()
+            .with_group_id(group.group_id.clone())
+            .with_error_code(ResponseError::TopicAuthorizationFailed.code())
+            .with_error_message(Some(StrBytes::from_static_str(HIDDEN_TOPIC)));
     }
 }

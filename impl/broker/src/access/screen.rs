@@ -35,6 +35,13 @@ const WITH_MESSAGE: &[ApiKey] = &[
     ApiKey::AddRaftVoter,
     ApiKey::RemoveRaftVoter,
     ApiKey::UnregisterBroker,
+    ApiKey::AlterShareGroupOffsets,
+    ApiKey::DeleteShareGroupOffsets,
+    ApiKey::InitializeShareGroupState,
+    ApiKey::ReadShareGroupState,
+    ApiKey::WriteShareGroupState,
+    ApiKey::DeleteShareGroupState,
+    ApiKey::ReadShareGroupStateSummary,
 ];
 
 /// Refuses parts that are allowed, as a quota does.
@@ -198,7 +205,10 @@ fn name_in(part: &Part, kind: ResourceKind) -> Option<&str> {
 
 fn explain(api: ApiKey, version: i16, response: &mut ResponseTree) {
     if api == ApiKey::FindCoordinator && version >= 4 {
-        response.explain(|code| (code != 0).then_some(""));
+        response.explain(|code| match ResponseError::try_from_code(code)? {
+            ResponseError::ClusterAuthorizationFailed => Some("Cluster authorization failed."),
+            _ => Some(""),
+        });
     } else if WITH_MESSAGE.contains(&api) {
         response.explain(|code| match ResponseError::try_from_code(code)? {
             ResponseError::TopicAuthorizationFailed => Some("Topic authorization failed."),

@@ -56,6 +56,13 @@ pub(super) fn row(api: ApiKey, version: i16, on_controller: bool) -> Option<&'st
         A::DeleteGroups => &[Each(Delete, Group)],
         A::ListGroups => &[Unless(Describe), Listed(Describe, Group)],
 
+        A::ShareGroupHeartbeat => &[Whole(Read, Group), Each(Describe, Topic)],
+        A::ShareGroupDescribe => &[Each(Describe, Group), Listed(Describe, Topic)],
+        A::ShareFetch | A::ShareAcknowledge => &[Within(Read, Group), Within(Read, Topic)],
+        A::DescribeShareGroupOffsets => &[Within(Describe, Group), Within(Describe, Topic)],
+        A::AlterShareGroupOffsets => &[Whole(Read, Group), Within(Read, Topic)],
+        A::DeleteShareGroupOffsets => &[Whole(Delete, Group), Within(Read, Topic)],
+
         A::InitProducerId => &[Whole(Write, TransactionalId), Idempotence],
         A::AddPartitionsToTxn if version < 4 => &[Whole(Write, TransactionalId), Within(Write, Topic)],
         A::AddOffsetsToTxn => &[Whole(Write, TransactionalId), Whole(Read, Group)],
@@ -87,6 +94,11 @@ pub(super) fn row(api: ApiKey, version: i16, on_controller: bool) -> Option<&'st
         | A::RemoveRaftVoter
         | A::UnregisterBroker => &[Whole(Alter, Cluster)],
         A::AddPartitionsToTxn
+        | A::InitializeShareGroupState
+        | A::ReadShareGroupState
+        | A::WriteShareGroupState
+        | A::DeleteShareGroupState
+        | A::ReadShareGroupStateSummary
         | A::Vote
         | A::BeginQuorumEpoch
         | A::EndQuorumEpoch
@@ -133,6 +145,6 @@ mod tests {
                 }
             }
         }
-        assert_eq!(row(ApiKey::ShareFetch, 1, false), None);
+        assert_eq!(row(ApiKey::Envelope, 0, false), None);
     }
 }

@@ -1,4 +1,4 @@
-//! FindCoordinator: the leader of the partition that stores a group or a transactional id.
+//! FindCoordinator: the leader of the partition that stores a group, a transactional id or a share partition.
 
 use bellwether_core::Endpoint;
 use bellwether_wire::messages::find_coordinator_response::Coordinator;
@@ -28,8 +28,7 @@ pub(super) async fn find_coordinator(
     let mut response = FindCoordinatorResponse::default();
     let one = [request.key.clone()];
     let keys = if version < BATCHED { &one[..] } else { &request.coordinator_keys };
-    if let Some(topic) = topic_for(request.key_type)
-        && !keys.is_empty()
+    if let Some(topic) = keys.iter().find_map(|key| topic_for(version, request.key_type, key))
         && api.metadata.topic_id(topic.name()).is_none()
     {
         topic.create(&api.metadata).await;
@@ -73,10 +72,11 @@ fn message(error: ResponseError, key_type: i8) -> Option<StrBytes> {
     }
 }
 
-fn topic_for(key_type: i8) -> Option<CoordinatorTopic> {
+fn topic_for(version: i16, key_type: i8, key: &str) -> Option<CoordinatorTopic> {
     match key_type {
         GROUP => Some(CoordinatorTopic::Offsets),
         TRANSACTION => Some(CoordinatorTopic::Transactions),
+        SHARE if version >= KNOWS_SHARE_GROUPS && is_share_partition(key) => Some(CoordinatorTopic::Shares),
         _ => None,
     }
 }
@@ -87,10 +87,7 @@ fn coordinator_of(
     key_type: i8,
     key: &str,
 ) -> Result<(i32, Endpoint), ResponseError> {
-    let Some(topic) = topic_for(key_type) else {
-        let valid = key_type == SHARE && context.version >= KNOWS_SHARE_GROUPS && is_share_partition(key);
-        return Err(if valid { ResponseError::CoordinatorNotAvailable } else { ResponseError::InvalidRequest });
-    };
+    let topic = topic_for(context.version, key_type, key).ok_or(ResponseError::InvalidRequest)?;
     let image = api.metadata.image.read();
     let leader = topic.leader_for(&image, key).ok_or(ResponseError::CoordinatorNotAvailable)?;
     let endpoint = image.endpoint(leader, context.listener()).ok_or(ResponseError::CoordinatorNotAvailable)?;
@@ -99,8 +96,9 @@ fn coordinator_of(
 
 /// Whether the key is a share group's partition: `group:topic id:partition` (`SharePartitionKey.validate`).
 fn is_share_partition(key: &str) -> bool {
-    let parts: Vec<&str> = key.split(':').collect();
-    let [group, topic, partition] = parts[..] else { return false };
+    // The group's id may have colons.
+    let parts: Vec<&str> = key.rsplitn(3, ':').collect();
+    let [partition, topic, group] = parts[..] else { return false };
     // A UUID in URL-safe base64, without padding.
     let id = topic.len() == 22 && topic.bytes().all(|b| b.is_ascii_alphanumeric() || b"-_".contains(&b));
     !group.trim().is_empty() && id && partition.parse::<i32>().is_ok()

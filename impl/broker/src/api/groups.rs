@@ -21,6 +21,7 @@ use bellwether_wire::messages::{
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
 
 use super::Api;
+use super::shares::delete_group;
 use crate::host::{Groups, Reply};
 use crate::net::RequestContext;
 pub(super) use transactional::commit_in_transaction;
@@ -30,7 +31,7 @@ pub(super) use unsupported::{no_description, no_heartbeat};
 const BATCHED_FETCH: i16 = 8;
 /// All operations on a group, for clients without restrictions: bits for READ, DELETE, DESCRIBE, DESCRIBE_CONFIGS and
 /// ALTER_CONFIGS (`AclEntry.supportedOperations`, `AclOperation.code`).
-const GROUP_OPERATIONS: i32 = 1 << 3 | 1 << 6 | 1 << 8 | 1 << 10 | 1 << 11;
+pub(super) const GROUP_OPERATIONS: i32 = 1 << 3 | 1 << 6 | 1 << 8 | 1 << 10 | 1 << 11;
 /// Before this version, OffsetFetch has errors for partitions only.
 const FETCH_ERROR: i16 = 2;
 
@@ -86,7 +87,8 @@ pub(super) fn answer(
             Kind::ConsumerDescribe { operations: r.include_authorized_operations }
         }
         RequestKind::DeleteGroups(r) => {
-            asking.each(&r.groups_names, GroupRequest::DeleteGroups);
+            asking.replies =
+                BTreeSet::from_iter(&r.groups_names).into_iter().map(|id| delete_group(api, context, id)).collect();
             Kind::Delete
         }
         RequestKind::ListGroups(r) => {
@@ -134,7 +136,7 @@ enum Kind {
     Delete,
 }
 
-fn caller_of(context: &RequestContext) -> Caller {
+pub(super) fn caller_of(context: &RequestContext) -> Caller {
     Caller {
         client_id: context.client_id.clone(),
         // Java's format for an address.

@@ -37,7 +37,25 @@ const CONSEQUENCES: &[(&str, &[&str])] = &[
     ),
     ("variables in values are not replaced", &["config.providers"]),
     ("quotas are those that Kafka's own callback finds", &["client.quota.callback.class"]),
-    ("share groups are not supported, so clients cannot join one", &["errors.", "group.share.", "share."]),
+    (
+        "a share group is assigned at once, by the assignor simple",
+        &[
+            "group.share.assignment.",
+            "group.share.assignor.",
+            "group.share.assignors",
+            "group.share.max.assignment.",
+            "group.share.min.assignment.",
+        ],
+    ),
+    ("share groups are on unless the feature share.version is 0", &["group.share.enable"]),
+    (
+        "there is no JVM, so share groups use the built-in coordinator and dead letters",
+        &["group.share.dlq.", "group.share.persister."],
+    ),
+    (
+        "a share coordinator appends each record at once and uncompressed, and takes its snapshots when it prunes",
+        &["share.coordinator.append.", "share.coordinator.cold.", "share.coordinator.state.topic.compression.codec"],
+    ),
     (
         "streams groups are not supported, so Kafka Streams must use the classic protocol",
         &["group.streams.", "streams."],
@@ -115,6 +133,9 @@ const CONSEQUENCES: &[(&str, &[&str])] = &[
             "producer.purgatory.",
             "queued.max.requests",
             "replica.socket.receive.buffer.bytes",
+            "share.coordinator.cached.",
+            "share.coordinator.threads",
+            "share.fetch.purgatory.",
             "socket.listen.backlog.size",
             "socket.receive.buffer.bytes",
             "socket.send.buffer.bytes",

@@ -33,6 +33,8 @@ const BY_NAME: &[&str] = &[
     "controller.quorum.fetch.timeout.ms",
     "controller.quorum.request.timeout.ms",
     "controller.quorum.retry.backoff.ms",
+    "errors.deadletterqueue.auto.create.topics.enable",
+    "errors.deadletterqueue.topic.name.prefix",
     "follower.replication.throttled.rate",
     "group.consumer.assignors",
     "group.consumer.heartbeat.interval.ms",
@@ -48,6 +50,24 @@ const BY_NAME: &[&str] = &[
     "group.max.session.timeout.ms",
     "group.max.size",
     "group.min.session.timeout.ms",
+    "group.share.delivery.count.limit",
+    "group.share.heartbeat.interval.ms",
+    "group.share.initialize.retry.interval.ms",
+    "group.share.max.delivery.count.limit",
+    "group.share.max.heartbeat.interval.ms",
+    "group.share.max.partition.max.record.locks",
+    "group.share.max.record.lock.duration.ms",
+    "group.share.max.session.timeout.ms",
+    "group.share.max.share.sessions",
+    "group.share.max.size",
+    "group.share.min.delivery.count.limit",
+    "group.share.min.heartbeat.interval.ms",
+    "group.share.min.partition.max.record.locks",
+    "group.share.min.record.lock.duration.ms",
+    "group.share.min.session.timeout.ms",
+    "group.share.partition.max.record.locks",
+    "group.share.record.lock.duration.ms",
+    "group.share.session.timeout.ms",
     "leader.replication.throttled.rate",
     "log.cleaner.backoff.ms",
     "log.cleaner.dedupe.buffer.size",
@@ -73,6 +93,14 @@ const BY_NAME: &[&str] = &[
     "replication.quota.window.num",
     "replication.quota.window.size.seconds",
     "request.timeout.ms",
+    "share.coordinator.load.buffer.size",
+    "share.coordinator.snapshot.update.records.per.snapshot",
+    "share.coordinator.state.topic.min.isr",
+    "share.coordinator.state.topic.num.partitions",
+    "share.coordinator.state.topic.prune.interval.ms",
+    "share.coordinator.state.topic.replication.factor",
+    "share.coordinator.state.topic.segment.bytes",
+    "share.coordinator.write.timeout.ms",
     "transaction.abort.timed.out.transaction.cleanup.interval.ms",
     "transaction.max.timeout.ms",
     "transaction.partition.verification.enable",
@@ -113,7 +141,7 @@ pub(super) fn warn_of_value(name: &str, value: &str) {
                 "{name}: {item} cannot be loaded: members that request it are refused, and the others get the next \
                  assignor in the list, or else uniform"
             ),
-            "group.coordinator.rebalance.protocols" if ["share", "streams"].contains(&item) => {
+            "group.coordinator.rebalance.protocols" if item == "streams" => {
                 tracing::warn!("{name}: {item} groups are not supported, so clients cannot join one");
             }
             _ => {}
@@ -132,5 +160,5 @@ pub(super) fn has_effect(name: &str) -> bool {
                 || security::is_per_listener(base.name)
         })
         || TopicConfig::named(name).or_else(|| topic_config_of(name)).is_some_and(|c| !WITHOUT_EFFECT.contains(&c.name))
-        || group::GROUP_CONFIGS.iter().any(|setting| setting.name == name && name.starts_with("consumer."))
+        || group::GROUP_CONFIGS.iter().any(|setting| setting.name == name && !name.starts_with("streams."))
 }

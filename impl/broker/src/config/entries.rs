@@ -21,7 +21,8 @@ pub(crate) fn topic_entries(
     described: &[Described],
     own: &BTreeMap<String, String>,
 ) -> Vec<DescribeConfigsResourceResult> {
-    TOPIC_CONFIGS.iter().map(|topic| topic_entry(config, topic, own, described)).collect()
+    let listed = TOPIC_CONFIGS.iter().filter(|topic| super::unlisted::is_listed(topic.name, own));
+    listed.map(|topic| topic_entry(config, topic, own, described)).collect()
 }
 
 /// A topic configuration: the topic's own value, or the broker's, or the default.

@@ -7,6 +7,7 @@ use bellwether_core::{ConfigTable, TopicError};
 use bellwether_wire::ResponseError;
 
 use super::Config;
+use super::share::Reset;
 
 /// A group configuration.
 pub(crate) struct GroupSetting {
@@ -31,8 +32,9 @@ const fn setting(
     GroupSetting { name, kind: Int(0, i32::MAX), synonym: Some(synonym), default, bounds, documentation }
 }
 
-/// All group configurations, with the defaults of Kafka 4.1. Only those of consumer groups have an effect, since share
-/// groups and streams groups are not supported.
+pub(super) const DEAD_LETTERS: &str = "errors.deadletterqueue.topic.name";
+
+/// All group configurations, with Kafka's defaults. Those of streams groups have no effect.
 pub(crate) const GROUP_CONFIGS: &[GroupSetting] = &[
     setting(
         "consumer.heartbeat.interval.ms",
@@ -49,6 +51,22 @@ pub(crate) const GROUP_CONFIGS: &[GroupSetting] = &[
         "How long a member of the group may be silent before it is removed, in milliseconds.",
     ),
     GroupSetting {
+        name: "errors.deadletterqueue.copy.record.enable",
+        kind: Bool,
+        synonym: None,
+        default: "false",
+        bounds: [None, None],
+        documentation: "Whether a share group's dead letters have the key and the value of their record.",
+    },
+    GroupSetting {
+        name: DEAD_LETTERS,
+        kind: Text,
+        synonym: None,
+        default: "",
+        bounds: [None, None],
+        documentation: "The topic in which a share group reports rejected records, and those at the delivery limit.",
+    },
+    GroupSetting {
         name: "share.auto.offset.reset",
         kind: Text,
         synonym: None,
@@ -56,6 +74,13 @@ pub(crate) const GROUP_CONFIGS: &[GroupSetting] = &[
         bounds: [None, None],
         documentation: "Where a share group starts to read.",
     },
+    setting(
+        "share.delivery.count.limit",
+        "group.share.delivery.count.limit",
+        "5",
+        [Some("group.share.min.delivery.count.limit"), Some("group.share.max.delivery.count.limit")],
+        "How often a share group delivers a record before it archives it.",
+    ),
     setting(
         "share.heartbeat.interval.ms",
         "group.share.heartbeat.interval.ms",
@@ -72,12 +97,27 @@ pub(crate) const GROUP_CONFIGS: &[GroupSetting] = &[
         documentation: "Whether a share group reads records of open and aborted transactions.",
     },
     setting(
+        "share.partition.max.record.locks",
+        "group.share.partition.max.record.locks",
+        "2000",
+        [Some("group.share.min.partition.max.record.locks"), Some("group.share.max.partition.max.record.locks")],
+        "How many records of a partition a share group has in flight.",
+    ),
+    setting(
         "share.record.lock.duration.ms",
         "group.share.record.lock.duration.ms",
         "30000",
         [Some("group.share.min.record.lock.duration.ms"), Some("group.share.max.record.lock.duration.ms")],
         "How long a record is locked for the member of a share group that fetched it, in milliseconds.",
     ),
+    GroupSetting {
+        name: "share.renew.acknowledge.enable",
+        kind: Bool,
+        synonym: None,
+        default: "true",
+        bounds: [None, None],
+        documentation: "Whether members of a share group may renew their locks.",
+    },
     setting(
         "share.session.timeout.ms",
         "group.share.session.timeout.ms",
@@ -109,7 +149,7 @@ pub(crate) const GROUP_CONFIGS: &[GroupSetting] = &[
 ];
 
 impl GroupSetting {
-    fn named(name: &str) -> Option<&'static GroupSetting> {
+    pub(super) fn named(name: &str) -> Option<&'static GroupSetting> {
         GROUP_CONFIGS.iter().find(|setting| setting.name == name)
     }
 
@@ -137,6 +177,14 @@ impl ConfigTable for GroupTable<'_> {
                 return Err(refused(format!("Unknown group config name: {name}")));
             };
             let value = setting.kind.take(&name, &value).map_err(refused)?;
+            if name == "share.auto.offset.reset" && Reset::named(&value).is_none() {
+                return Err(refused(format!(
+                    "{name} must be earliest, latest, or by_duration: with a time such as PT1H"
+                )));
+            }
+            if name == DEAD_LETTERS && value.starts_with("__") {
+                return Err(refused(format!("{name} must not begin with __")));
+            }
             let number = value.parse::<i64>().unwrap_or(0);
             let [least, most] = setting.bounds;
             if let Some(least) = least.filter(|least| number < self.0.number(least)) {

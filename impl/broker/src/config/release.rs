@@ -12,6 +12,7 @@ pub(super) const SETTING: &str = "bellwether.kafka.version";
 
 const ELR: &str = "eligible.leader.replicas.version";
 pub(crate) const METADATA_VERSION: &str = "metadata.version";
+pub(crate) const SHARE_VERSION: &str = "share.version";
 
 /// A release of Apache Kafka.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -46,11 +47,28 @@ const ADDED_VERSIONS: &[(ApiKey, i16, Release)] = &[
     (ApiKey::ConsumerGroupHeartbeat, 1, V4_0),
     (ApiKey::ConsumerGroupDescribe, 1, V4_0),
     (ApiKey::ListConfigResources, 1, V4_1),
+    (ApiKey::ShareGroupHeartbeat, 1, V4_1),
+    (ApiKey::ShareGroupDescribe, 1, V4_1),
+    (ApiKey::ShareFetch, 1, V4_1),
+    (ApiKey::ShareFetch, 2, V4_2),
+    (ApiKey::ShareAcknowledge, 1, V4_1),
+    (ApiKey::ShareAcknowledge, 2, V4_2),
+    (ApiKey::InitializeShareGroupState, 0, V4_1),
+    (ApiKey::ReadShareGroupState, 0, V4_1),
+    (ApiKey::WriteShareGroupState, 0, V4_1),
+    (ApiKey::WriteShareGroupState, 1, V4_2),
+    (ApiKey::DeleteShareGroupState, 0, V4_1),
+    (ApiKey::ReadShareGroupStateSummary, 0, V4_1),
+    (ApiKey::ReadShareGroupStateSummary, 1, V4_2),
+    (ApiKey::DescribeShareGroupOffsets, 0, V4_1),
+    (ApiKey::DescribeShareGroupOffsets, 1, V4_2),
+    (ApiKey::AlterShareGroupOffsets, 0, V4_1),
+    (ApiKey::DeleteShareGroupOffsets, 0, V4_1),
 ];
 
 /// The same for features.
 const ADDED_FEATURES: &[(&str, Release)] =
-    &[(ELR, V4_0), ("group.version", V4_0), ("share.version", V4_1), ("transaction.version", V4_0)];
+    &[(ELR, V4_0), ("group.version", V4_0), (SHARE_VERSION, V4_1), ("transaction.version", V4_0)];
 
 impl Release {
     /// Reads `3.9` or `3.9.1`. The number of the patch release is ignored.
@@ -71,9 +89,10 @@ impl Release {
         self.first_missing(key).is_some_and(|first| version >= first)
     }
 
-    /// The versions among ours that the release has.
-    pub(crate) fn versions(self, ours: &VersionRange) -> VersionRange {
-        VersionRange { max: self.first_missing(ours.key).map_or(ours.max, |first| first - 1), ..*ours }
+    /// The versions among ours that the release has, if any.
+    pub(crate) fn versions(self, ours: &VersionRange) -> Option<VersionRange> {
+        let max = self.first_missing(ours.key).map_or(ours.max, |first| first - 1);
+        (max >= ours.min).then_some(VersionRange { max, ..*ours })
     }
 
     /// Whether one of our features is too new for the release.
@@ -87,14 +106,20 @@ impl Release {
             (METADATA_VERSION, V3_9) => 21,
             (METADATA_VERSION, V4_0) => 25,
             _ if self.lacks_feature(feature.name) => 0,
+            (SHARE_VERSION, V4_1 | V4_2 | V4_3) => 1,
             _ => feature.levels.1,
         }
     }
 
-    /// The records that switch off in a new cluster what the release lacks.
+    /// The records that switch off in a new cluster what the release lacks, or has only as a preview.
     pub(crate) fn initial_records(self) -> impl Iterator<Item = Bytes> {
-        FEATURES.iter().filter(move |feature| self.lacks_feature(feature.name)).filter_map(|feature| {
-            KafkaRecord::FeatureLevel(FeatureLevelRecord { name: feature.name.into(), feature_level: 0 }).encode().ok()
+        FEATURES.iter().filter_map(move |feature| {
+            let feature_level = match (feature.name, self) {
+                (SHARE_VERSION, V4_1) => 0,
+                (SHARE_VERSION, V4_2 | V4_3) => 1,
+                (name, _) => self.lacks_feature(name).then_some(0)?,
+            };
+            KafkaRecord::FeatureLevel(FeatureLevelRecord { name: feature.name.into(), feature_level }).encode().ok()
         })
     }
 }

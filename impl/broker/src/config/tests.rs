@@ -115,7 +115,7 @@ fn configurations_without_an_effect_are_known() {
     for name in ["log.cleaner.io.buffer.size", "log.cleaner.io.buffer.load.factor", "preallocate", "log.preallocate"] {
         assert!(!has_effect(name), "{name}");
     }
-    assert!(!has_effect("num.io.threads") && !has_effect("share.session.timeout.ms"));
+    assert!(!has_effect("num.io.threads") && !has_effect("streams.session.timeout.ms"));
     assert!(effect::WITHOUT_EFFECT.iter().all(|name| TopicConfig::named(name).is_some()));
 }
 

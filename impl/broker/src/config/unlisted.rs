@@ -5,6 +5,8 @@
 //! replication throttle rates can be set only at run time (`QuotaConfig.brokerQuotaConfigs`). Two belong
 //! to the authorizer. Ours stand for options of `kafka-storage.sh`, of the JVM and of our command line.
 
+use std::collections::BTreeMap;
+
 use super::table::{BrokerConfig, null, row};
 use bellwether_core::ConfigKind::*;
 
@@ -86,3 +88,18 @@ pub(super) const UNLISTED: &[BrokerConfig] = &[
     row("unstable.api.versions.enable", Bool, "false"),
     row("unstable.feature.versions.enable", Bool, "false"),
 ];
+
+/// The same for topics and groups.
+const OF_TOPICS_AND_GROUPS: &[&str] = &[
+    "errors.deadletterqueue.copy.record.enable",
+    "errors.deadletterqueue.group.enable",
+    "errors.deadletterqueue.topic.name",
+    "share.delivery.count.limit",
+    "share.partition.max.record.locks",
+    "share.renew.acknowledge.enable",
+];
+
+/// Whether DescribeConfigs lists a configuration of a topic or a group that has set these.
+pub(crate) fn is_listed(name: &str, own: &BTreeMap<String, String>) -> bool {
+    own.contains_key(name) || !OF_TOPICS_AND_GROUPS.contains(&name)
+}

@@ -13,7 +13,7 @@ use bellwether_wire::{ResponseError, ResponseKind, StrBytes};
 
 use crate::config::Config;
 use crate::metadata::Metadata;
-use crate::replica::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
+use crate::replica::{OFFSETS_TOPIC, SHARES_TOPIC, TRANSACTIONS_TOPIC};
 
 /// Pause after a rejected request for more replicas.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -23,30 +23,36 @@ const PAUSE: Duration = Duration::from_secs(1);
 pub(crate) enum CoordinatorTopic {
     Offsets,
     Transactions,
+    Shares,
 }
 
 impl CoordinatorTopic {
-    const ALL: [CoordinatorTopic; 2] = [CoordinatorTopic::Offsets, CoordinatorTopic::Transactions];
+    const ALL: [CoordinatorTopic; 3] =
+        [CoordinatorTopic::Offsets, CoordinatorTopic::Transactions, CoordinatorTopic::Shares];
 
     pub(crate) fn named(name: &str) -> Option<CoordinatorTopic> {
         Self::ALL.into_iter().find(|topic| topic.name() == name)
     }
 
     pub(crate) fn name(self) -> &'static str {
-        self.either(OFFSETS_TOPIC, TRANSACTIONS_TOPIC)
+        self.pick([OFFSETS_TOPIC, TRANSACTIONS_TOPIC, SHARES_TOPIC])
     }
 
-    fn either<T>(self, offsets: T, transactions: T) -> T {
-        if self == CoordinatorTopic::Offsets { offsets } else { transactions }
+    fn pick<T>(self, [offsets, transactions, shares]: [T; 3]) -> T {
+        match self {
+            CoordinatorTopic::Offsets => offsets,
+            CoordinatorTopic::Transactions => transactions,
+            CoordinatorTopic::Shares => shares,
+        }
     }
 
-    /// The partition for a group or a transactional id, even if the topic does not exist yet.
+    /// The partition for a group, a transactional id or a share partition, even if the topic does not exist yet.
     pub(crate) fn partition_for(self, metadata: &Metadata, key: &str) -> i32 {
         let there = metadata.image.read().topic_named(self.name()).map(|topic| topic.partitions.len() as i32);
         partition_for(key, there.unwrap_or_else(|| self.partitions(&metadata.runtime.config)))
     }
 
-    /// The coordinator of a group or a transactional id.
+    /// The coordinator for such a key.
     pub(crate) fn leader_for(self, image: &MetadataImage, key: &str) -> Option<NodeId> {
         let partitions = &image.topic_named(self.name())?.partitions;
         partitions.get(&partition_for(key, partitions.len() as i32))?.leader
@@ -54,22 +60,35 @@ impl CoordinatorTopic {
 
     /// How many bytes a coordinator reads at a time while it loads.
     pub(super) fn load_bytes(self, config: &Config) -> usize {
-        let name = self.either("offsets.load.buffer.size", "transaction.state.log.load.buffer.size");
+        let name = self.pick([
+            "offsets.load.buffer.size",
+            "transaction.state.log.load.buffer.size",
+            "share.coordinator.load.buffer.size",
+        ]);
         usize::try_from(config.number(name)).unwrap_or(1)
     }
 
     fn partitions(self, config: &Config) -> i32 {
-        let name = self.either("offsets.topic.num.partitions", "transaction.state.log.num.partitions");
+        let name = self.pick([
+            "offsets.topic.num.partitions",
+            "transaction.state.log.num.partitions",
+            "share.coordinator.state.topic.num.partitions",
+        ]);
         i32::try_from(config.number(name)).unwrap_or(1)
     }
 
     /// The replication factor, and whether it is set. If it is not, smaller clusters have fewer replicas.
     fn replicas(self, config: &Config) -> (usize, bool) {
-        let name = self.either("offsets.topic.replication.factor", "transaction.state.log.replication.factor");
+        let name = self.pick([
+            "offsets.topic.replication.factor",
+            "transaction.state.log.replication.factor",
+            "share.coordinator.state.topic.replication.factor",
+        ]);
         (usize::try_from(config.number(name)).unwrap_or(1), config.given.contains_key(name))
     }
 
-    /// Kafka's configuration of the topic (`groupMetadataTopicConfigs`, `transactionTopicConfigs`).
+    /// Kafka's configuration of the topic (`groupMetadataTopicConfigs`, `transactionTopicConfigs`,
+    /// `shareGroupStateTopicConfigs`).
     fn configs(self, config: &Config) -> Vec<(&'static str, &str)> {
         match self {
             CoordinatorTopic::Offsets => vec![
@@ -83,6 +102,13 @@ impl CoordinatorTopic {
                 ("min.insync.replicas", config.text("transaction.state.log.min.isr")),
                 ("segment.bytes", config.text("transaction.state.log.segment.bytes")),
                 ("unclean.leader.election.enable", "false"),
+            ],
+            CoordinatorTopic::Shares => vec![
+                ("cleanup.policy", "delete"),
+                ("compression.type", "producer"),
+                ("min.insync.replicas", config.text("share.coordinator.state.topic.min.isr")),
+                ("retention.ms", "-1"),
+                ("segment.bytes", config.text("share.coordinator.state.topic.segment.bytes")),
             ],
         }
     }

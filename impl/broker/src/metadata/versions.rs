@@ -31,7 +31,7 @@ pub(crate) fn api_versions_response<'a>(
     if version >= 3 && !(is_software(&request.client_software_name) && is_software(&request.client_software_version)) {
         return body.with_error_code(ResponseError::InvalidRequest.code()).into();
     }
-    body.api_keys = api_versions(served.map(|ours| release.versions(ours)));
+    body.api_keys = api_versions(served.filter_map(|ours| release.versions(ours)));
     if version < 3 {
         return body.into();
     }

@@ -2,7 +2,8 @@
 
 use bellwether_core::SessionTopic;
 use bellwether_sync::Charge;
-use bellwether_wire::{FetchPartition, FetchReply, ResponseError, encode_fetch};
+use bellwether_wire::messages::ShareFetchResponse;
+use bellwether_wire::{FetchPartition, FetchReply, ResponseError, WireError, encode_fetch, encode_share_fetch};
 use bytes::Bytes;
 
 use super::server::Answer;
@@ -36,26 +37,34 @@ impl FetchResponse {
     pub(crate) fn encode(mut self) -> Option<Vec<Bytes>> {
         let (correlation_id, lamport) = self.context.stamp();
         self.reply.throttle_ms = self.context.mute();
-        match encode_fetch(self.context.version, correlation_id, lamport, &self.reply) {
-            Ok(mut rope) => {
-                if let Some(held) = self.held.take()
-                    && let Some(first) = rope.first_mut()
-                {
-                    // The charge travels with the response, and is released when that is written or dropped.
-                    *first = Bytes::from_owner(Held { bytes: std::mem::take(first), _charge: held });
-                }
-                Some(rope)
-            }
-            Err(error) => {
-                tracing::error!(%error, "a fetch response cannot be encoded");
-                None
-            }
-        }
+        holding(encode_fetch(self.context.version, correlation_id, lamport, &self.reply), self.held)
     }
 
     pub(crate) fn answer(self) -> Answer {
         self.encode().into()
     }
+}
+
+impl RequestContext {
+    /// Encodes the response to a share fetch, with the records of each of its partitions.
+    pub(crate) fn encode_share_fetch(
+        &self,
+        mut body: ShareFetchResponse,
+        records: &[Vec<Bytes>],
+        held: Option<Charge>,
+    ) -> Option<Vec<Bytes>> {
+        body.throttle_time_ms = self.mute();
+        holding(encode_share_fetch(self.version, self.stamp().0, &body, records), held)
+    }
+}
+
+/// The charge travels with the response, and is released when that is written or dropped.
+fn holding(rope: Result<Vec<Bytes>, WireError>, held: Option<Charge>) -> Option<Vec<Bytes>> {
+    let mut rope = rope.inspect_err(|error| tracing::error!(%error, "a fetch response cannot be encoded")).ok()?;
+    if let Some((held, first)) = held.zip(rope.first_mut()) {
+        *first = Bytes::from_owner(Held { bytes: std::mem::take(first), _charge: held });
+    }
+    Some(rope)
 }
 
 /// Marks a partition as failed.

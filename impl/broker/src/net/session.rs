@@ -11,6 +11,7 @@ use bellwether_wire::tree::{Exchange, ResponseTree};
 use bellwether_wire::{Request, RequestKind, ResponseKind, encode_response};
 use bytes::Bytes;
 use parking_lot::{Mutex, RwLock};
+use tokio::sync::watch;
 
 use super::server::Answer;
 use crate::access::{Access, Limit, Principal, Proof, Refusals, Screened, Watcher};
@@ -29,6 +30,8 @@ pub(crate) struct Session {
     watcher: Option<Arc<dyn Watcher>>,
     /// A quota holds back the connection's next request until then (KIP-219).
     muted: Mutex<Option<Instant>>,
+    /// Dropped with the connection.
+    open: watch::Sender<()>,
 }
 
 impl Session {
@@ -46,13 +49,21 @@ impl Session {
             sink,
             watcher,
             muted: Mutex::default(),
+            open: watch::Sender::new(()),
         }
     }
 
     /// The same connection after a login.
     pub(super) fn of(&self, principal: Principal) -> Session {
         let session = Session::new(self.listener.clone(), self.peer, self.sink.clone(), self.watcher.clone());
-        Session { principal: Arc::new(principal), muted: Mutex::new(*self.muted.lock()), ..session }
+        let (muted, open) = (Mutex::new(*self.muted.lock()), self.open.clone());
+        Session { principal: Arc::new(principal), muted, open, ..session }
+    }
+
+    /// Completes when the connection has ended.
+    pub(crate) fn closed(&self) -> impl Future<Output = ()> + Send + use<> {
+        let mut open = self.open.subscribe();
+        async move { drop(open.changed().await) }
     }
 
     /// Whether a test has made this user's credential expire.

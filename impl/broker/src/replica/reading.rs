@@ -5,7 +5,7 @@ use std::sync::Arc;
 use bellwether_core::{ConsumerAnswer, ConsumerFetch, ReadCommitted};
 use bellwether_sync::Bell;
 use bellwether_trace::NodeId;
-use bellwether_wire::{AbortedTransaction, FetchPartition, ResponseError};
+use bellwether_wire::{AbortedTransaction, BatchHeader, FetchPartition, ResponseError, batch};
 use bytes::Bytes;
 
 use super::{CONSUMER, Inner, Replica};
@@ -19,6 +19,14 @@ pub(crate) struct Consumed {
     pub(crate) aborted: Vec<AbortedTransaction>,
     pub(crate) records: Vec<Bytes>,
     pub(crate) bytes: usize,
+}
+
+/// What a share fetch has found.
+pub(crate) enum Shared {
+    /// Its offset is below this start of the log.
+    Deleted(i64),
+    /// Whole batches in their pieces, the aborted transactions among them, and the offset that it may not pass.
+    Batches(Vec<(BatchHeader, Vec<Bytes>)>, Vec<AbortedTransaction>, i64),
 }
 
 /// The offsets of a log that a fetch response reports.
@@ -122,6 +130,37 @@ impl Replica {
             }
         }
         consumed
+    }
+
+    /// Reads for a share group, up to the end of the batch that has the offset before `until`.
+    pub(crate) fn consume_until(
+        self: &Arc<Self>,
+        fetch: &ConsumerFetch,
+        read_committed: bool,
+        until: i64,
+        (max, at_least_one): (usize, bool),
+    ) -> Result<Shared, ResponseError> {
+        let inner = &mut *self.lock();
+        inner.check_leader(fetch.leader_epoch)?;
+        let committed = read_committed.then(|| inner.partition.look());
+        let (log_start, bound) = (inner.partition.log_start(), inner.read_bound(committed.as_ref()));
+        if fetch.offset < log_start {
+            return Ok(Shared::Deleted(log_start));
+        }
+        if fetch.offset >= bound.min(until) {
+            return Ok(Shared::Batches(Vec::new(), Vec::new(), bound));
+        }
+        let last = if until < bound { inner.log.headers(until - 1).next().transpose() } else { Ok(None) };
+        let slice = last
+            .map(|last| last.map_or(bound, |last| last.next_offset().min(bound)))
+            .and_then(|below| {
+                // From files, a read takes as many bytes as it may, and only then looks at their offsets.
+                let wanted = usize::try_from(inner.log.bytes_between(fetch.offset, below)?).unwrap_or(max);
+                inner.log.read_bytes(fetch.offset, below, max.min(wanted), at_least_one)
+            })
+            .map_err(|error| self.read_failed(inner, &error))?;
+        let aborted = self.serve(inner, fetch, committed.as_ref(), slice.end)?;
+        Ok(Shared::Batches(batch::in_pieces(slice.bytes), aborted, bound))
     }
 
     /// The step that gives a consumer the records up to `end`. Returns the aborted transactions among them.

@@ -173,7 +173,8 @@ fn errors(response: &ResponseKind) -> Vec<i16> {
     }
 }
 
-/// APIs with tests of their own (`groups.rs`, `logs.rs`, `tools.rs`, and the recorded answers for transactions).
+/// APIs with tests of their own (`groups.rs`, `logs.rs`, `tools.rs`, and the recorded answers for transactions and
+/// share groups).
 const ELSEWHERE: &[ApiKey] = &[
     ApiKey::FindCoordinator,
     ApiKey::JoinGroup,
@@ -188,6 +189,18 @@ const ELSEWHERE: &[ApiKey] = &[
     ApiKey::DeleteGroups,
     ApiKey::ConsumerGroupHeartbeat,
     ApiKey::ConsumerGroupDescribe,
+    ApiKey::ShareGroupHeartbeat,
+    ApiKey::ShareGroupDescribe,
+    ApiKey::ShareFetch,
+    ApiKey::ShareAcknowledge,
+    ApiKey::InitializeShareGroupState,
+    ApiKey::ReadShareGroupState,
+    ApiKey::WriteShareGroupState,
+    ApiKey::DeleteShareGroupState,
+    ApiKey::ReadShareGroupStateSummary,
+    ApiKey::DescribeShareGroupOffsets,
+    ApiKey::AlterShareGroupOffsets,
+    ApiKey::DeleteShareGroupOffsets,
     ApiKey::DeleteRecords,
     ApiKey::DescribeLogDirs,
     ApiKey::DescribeProducers,

@@ -35,7 +35,7 @@ const fn topic_config(
     TopicConfig { name, kind, default, synonyms, documentation }
 }
 
-/// All topic configurations, with the defaults of Kafka 4.1.
+/// The topic configurations of Kafka 4.1 with its defaults, and the one for dead letters.
 pub const TOPIC_CONFIGS: &[TopicConfig] = &[
     topic_config(
         "cleanup.policy",
@@ -78,6 +78,13 @@ pub const TOPIC_CONFIGS: &[TopicConfig] = &[
         "86400000",
         &[("log.cleaner.delete.retention.ms", 1)],
         "How long a compacted topic keeps the tombstones of deleted keys, in milliseconds.",
+    ),
+    topic_config(
+        "errors.deadletterqueue.group.enable",
+        Bool,
+        "false",
+        &[],
+        "Whether share groups may use the topic as their dead-letter topic.",
     ),
     topic_config(
         "file.delete.delay.ms",

@@ -26,11 +26,12 @@ impl GroupCoordinator {
     pub(super) fn list(&self, states: &[String], types: &[String]) -> GroupResponse {
         let (states, types) = (lower(states), lower(types));
         let mut groups = Vec::new();
-        for (id, group) in &self.groups {
-            let (kind, state, protocol_type) = match group {
-                Group::Classic(g) => ("classic", g.state.name(), g.protocol_type.clone().unwrap_or_default()),
-                Group::Consumer(g) => ("consumer", g.state(), CONSUMER.to_string()),
-            };
+        let others = self.groups.iter().map(|(id, group)| match group {
+            Group::Classic(g) => (id, "classic", g.state.name(), g.protocol_type.as_deref().unwrap_or_default()),
+            Group::Consumer(g) => (id, "consumer", g.state(), CONSUMER),
+        });
+        let shares = self.shares.iter().map(|(id, group)| (id, "share", group.state(), "share"));
+        for (id, kind, state, protocol_type) in others.chain(shares) {
             let wanted = (states.is_empty() || states.contains(&state.to_lowercase()))
                 && (types.is_empty() || types.contains(kind));
             if wanted {

@@ -177,15 +177,7 @@ impl ConsumerGroup {
     /// hash, and only compares it with its own).
     pub(super) fn hash_of_topics(&self, topics: &dyn Topics) -> i64 {
         let names: BTreeSet<String> = self.members.values().flat_map(|m| self.topics_of(m)).collect();
-        let mut hash = 0xcbf2_9ce4_8422_2325_u64;
-        let mut none = true;
-        for (id, partitions) in names.iter().filter_map(|name| topics.topic(name)) {
-            none = false;
-            for byte in id.as_bytes().iter().copied().chain(partitions.to_be_bytes()) {
-                hash = (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-            }
-        }
-        if none { 0 } else { hash as i64 }
+        hash_of(names.iter().filter_map(|name| topics.topic(name)))
     }
 
     /// The offered assignor that most members request; ties go to the first by name. The default is the first offered.
@@ -227,4 +219,13 @@ pub(super) fn member_tombstones(id: &str, member: &str) -> [GroupRecord; 3] {
         GroupRecord::TargetAssignment { group: group.clone(), member: member.clone(), value: None },
         GroupRecord::MemberMetadata { group, member, value: None },
     ]
+}
+
+/// A hash of topic ids with a number each, 0 for none.
+pub(super) fn hash_of(topics: impl Iterator<Item = (Uuid, i32)>) -> i64 {
+    let mut hash = None;
+    for byte in topics.flat_map(|(id, number)| id.into_bytes().into_iter().chain(number.to_be_bytes())) {
+        hash = Some((hash.unwrap_or(0xcbf2_9ce4_8422_2325_u64) ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3));
+    }
+    hash.unwrap_or(0) as i64
 }

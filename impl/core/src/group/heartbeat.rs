@@ -92,7 +92,7 @@ impl GroupCoordinator {
         let mut upgraded = None;
         let mut group = match self.groups.get(&id) {
             Some(Group::Consumer(group)) => group.clone(),
-            None if joins => ConsumerGroup::default(),
+            None if joins && !self.is_share_group(&id) => ConsumerGroup::default(),
             Some(before @ Group::Classic(classic)) if joins => {
                 records = before.tombstones_if_empty(&id);
                 match records.is_empty() {

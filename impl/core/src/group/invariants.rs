@@ -16,6 +16,7 @@ pub(super) fn first(coordinator: &GroupCoordinator, unanswered: usize) -> Option
     };
     groups.iter().take(CHECKED).find_map(of_group).or(first_broken([
         (timers.keeps_invariant(), "a timer has one time"),
+        (!coordinator.shares.keys().take(CHECKED).any(|id| groups.contains_key(id)), "a name has one group"),
         (timers.has(&Timer::Expiration), "offsets will expire"),
         (coordinator.offsets.keeps_invariant(|id| groups.contains_key(id)), "an offset belongs to a group"),
         (coordinator.pending.keeps_invariant(), "a pending offset belongs to a transaction"),

@@ -57,6 +57,9 @@ impl GroupCoordinator {
         if !session.contains(&request.session_timeout_ms) {
             return refuse(ResponseError::InvalidSessionTimeout, fx);
         }
+        if self.is_share_group(&id) {
+            return refuse(ResponseError::InconsistentGroupProtocol, fx);
+        }
         let mut records = Vec::new();
         let mut before = None;
         match self.groups.get(&id) {

@@ -1,4 +1,4 @@
-//! The group coordinator of one partition of `__consumer_offsets`: groups of both protocols, and committed offsets.
+//! The group coordinator of one partition of `__consumer_offsets`: groups of every kind, and committed offsets.
 //!
 //! [`GroupCoordinator`] is a value, like [`crate::Partition`]. Its durable state is in the records that it has appended
 //! to its partition; a new coordinator reads them ([`GroupCoordinator::load`]) and reaches the same state. The shell
@@ -30,6 +30,7 @@ mod offsets;
 mod patterns;
 mod reconcile;
 mod replay;
+mod share;
 mod sync;
 mod timers;
 mod trace;
@@ -37,6 +38,7 @@ mod transactions;
 mod uncommitted;
 
 pub use messages::{Caller, GroupConfig, GroupEffect, GroupRequest, GroupResponse, MigrationPolicy, Moment, Topics};
+pub use share::{Errand, ShareGroupAnswer, ShareGroupRequest, ShareRefusal};
 pub use timers::Timer;
 
 use std::collections::BTreeMap;
@@ -54,6 +56,7 @@ use consumer::ConsumerGroup;
 use heartbeat::{Refusal, Written};
 use join::StaticRejoin;
 use offsets::Offsets;
+use share::ShareGroup;
 use timers::Timers;
 use transactions::PendingOffsets;
 use uncommitted::Uncommitted;
@@ -107,6 +110,10 @@ pub struct GroupCoordinator {
     /// All of the log has been read.
     loaded: bool,
     groups: BTreeMap<String, Group>,
+    /// No name is in both maps.
+    shares: BTreeMap<String, ShareGroup>,
+    /// By share group: the errand that is under way, and when to stop waiting for it.
+    errands: BTreeMap<String, (Token, Millis)>,
     offsets: Offsets,
     pending: PendingOffsets,
     uncommitted: Uncommitted,
@@ -127,6 +134,8 @@ impl GroupCoordinator {
             leader_epoch,
             loaded: false,
             groups: BTreeMap::new(),
+            shares: BTreeMap::new(),
+            errands: BTreeMap::new(),
             offsets: Offsets::default(),
             pending: PendingOffsets::default(),
             uncommitted: Uncommitted::default(),
@@ -143,6 +152,7 @@ impl GroupCoordinator {
         self.offsets.name_topics(at);
         self.trace(self.load_event(), fx);
         self.timers.set(Timer::Expiration, at.now + self.config.offsets_retention_check_ms);
+        self.start_share_sessions(at);
         let mut rebalances = Vec::new();
         for (id, group) in &self.groups {
             match group {
@@ -419,7 +429,7 @@ impl GroupCoordinator {
                     self.write(at, records, true, Then::Nothing, fx);
                 }
             }
-            None => {}
+            None => self.share_session_is_over(at, group, member, fx),
         }
     }
 

@@ -208,6 +208,7 @@ impl GroupCoordinator {
         // Before KIP-447, a transaction does not say which member it commits for.
         let anonymous = transactional && member.is_empty() && instance.is_none();
         match self.groups.get(request.group_id.as_str()) {
+            None if self.is_share_group(&request.group_id) => Err(ResponseError::GroupIdNotFound),
             // A consumer that only stores offsets needs no group: the first commit creates it.
             None if epoch < 0 => Ok(()),
             None if !transactional && caller.version >= KNOWS_MEMBER_EPOCHS => Err(ResponseError::GroupIdNotFound),

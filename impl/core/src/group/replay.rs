@@ -85,6 +85,7 @@ impl GroupCoordinator {
                 }
             }
             GroupRecord::Other(_) => {}
+            record => self.load_share(record),
         }
     }
 

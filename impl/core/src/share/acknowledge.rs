@@ -26,11 +26,11 @@ impl SharePartition {
         let (mut changes, mut renewed, mut confirms_passed) = (Vec::new(), None, false);
         for (range, kind) in acknowledgements {
             confirms_passed |=
-                range.start < self.start && matches!(kind, Acknowledgement::Accept | Acknowledgement::Reject);
+                range.start < self.start && !matches!(kind, Acknowledgement::Release | Acknowledgement::Renew);
             for (offsets, record) in self.records.select(range.start.max(self.start)..range.end, |_| true) {
                 let state = match kind {
                     Acknowledgement::Accept => RecordState::Acknowledged,
-                    Acknowledgement::Reject => RecordState::Archived,
+                    Acknowledgement::Reject | Acknowledgement::Gap => RecordState::Archived,
                     Acknowledgement::Release => self.released(settings, record.deliveries),
                     Acknowledgement::Renew => {
                         renewed = renewed.or_else(|| Some(self.records.lock(member, now + settings.lock_duration)));
@@ -112,6 +112,6 @@ impl SharePartition {
             self.search_again(offsets.start);
         }
         self.records.set(offsets.clone(), record);
-        StateRange { offsets, state: record.state, deliveries: record.deliveries }
+        record.at(offsets)
     }
 }

@@ -4,8 +4,9 @@
 //! committed up to there, so that nothing is confirmed or read that the next coordinator could lack.
 
 use std::collections::BTreeMap;
+use std::ops::Bound;
 
-use bellwether_trace::Rule;
+use bellwether_trace::{Event, Rule, ShareCall, ShareStore, TopicId, TopicPartition};
 use bellwether_wire::ResponseError;
 use bellwether_wire::coordinator::{ShareKey, ShareRecord, ShareUpdate};
 use bytes::Bytes;
@@ -19,6 +20,9 @@ type Effects = Vec<HostEffect<ShareResponse>>;
 
 /// The record that a request appends, and the state that it is answered with.
 type Decision = Result<(Option<ShareRecord>, Option<ShareState>), ResponseError>;
+
+/// An append of snapshots ends once it has this many bytes.
+const SNAPSHOT_BYTES: usize = 256 << 10;
 
 /// The settings of a share coordinator.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -34,19 +38,89 @@ pub struct ShareCoordinatorConfig {
 pub struct ShareCoordinator {
     config: ShareCoordinatorConfig,
     rules: Rules,
+    tp: TopicPartition,
     is_loaded: bool,
     states: BTreeMap<ShareKey, Stored>,
     commits: Commits<ShareRecord, (Token, ShareResponse)>,
 }
 
 impl ShareCoordinator {
-    /// A coordinator that has not read its log.
-    pub fn new(config: ShareCoordinatorConfig, rules: Rules) -> ShareCoordinator {
-        ShareCoordinator { config, rules, is_loaded: false, states: BTreeMap::new(), commits: Commits::default() }
+    /// A coordinator that has not read its log, for a partition of `__share_group_state`.
+    pub fn new(config: ShareCoordinatorConfig, rules: Rules, tp: TopicPartition) -> ShareCoordinator {
+        let (states, commits) = Default::default();
+        ShareCoordinator { config, rules, tp, is_loaded: false, states, commits }
     }
 
-    fn decide(&self, at: &Moment<'_>, key: ShareKey, request: ShareRequest) -> Decision {
-        let lowest_epoch = match &request {
+    /// The end of its log. Once [`Self::snapshots`] has passed all states, no record below it is needed.
+    pub fn log_end(&self) -> i64 {
+        self.commits.end()
+    }
+
+    /// Appends snapshots of some of the states after this key, or tombstones if their topic is deleted. Returns their
+    /// keys, none if there are no more. The token is answered once they are committed.
+    pub fn snapshots(
+        &mut self,
+        at: &Moment<'_>,
+        token: Token,
+        after: Option<&ShareKey>,
+        fx: &mut Effects,
+    ) -> Vec<ShareKey> {
+        if !self.is_loaded {
+            fail(token, ResponseError::CoordinatorLoadInProgress, fx);
+            return Vec::new();
+        }
+        let (mut records, mut encoded, mut bytes, mut keys) = (Vec::new(), Vec::new(), 0, Vec::new());
+        for (key, stored) in self.states.range((after.map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded)) {
+            let record =
+                ShareRecord::Snapshot(key.clone(), at.topics.name(key.topic).map(|_| stored.snapshot(at.wall)));
+            let Ok(pair) = record.encode() else {
+                fail(token, ResponseError::UnknownServerError, fx);
+                return Vec::new();
+            };
+            bytes += pair.0.len() + pair.1.as_ref().map_or(0, Bytes::len);
+            records.push(record);
+            encoded.push(pair);
+            keys.push(key.clone());
+            if bytes >= SNAPSHOT_BYTES {
+                break;
+            }
+        }
+        if records.is_empty() {
+            self.answer_when_committed(at, (token, Ok(None)), fx);
+        } else {
+            fx.push(HostEffect::Append { records: encoded });
+            self.commits.append(records, (token, Ok(None)));
+        }
+        keys
+    }
+
+    /// The event of a request that appends this record.
+    fn event(&self, key: &ShareKey, request: &ShareRequest, record: &ShareRecord) -> Event {
+        let (request, named) = match request {
+            ShareRequest::Initialize { state_epoch, start } => {
+                (ShareCall::Initialize { state_epoch: *state_epoch, start: start.unwrap_or(-1) }, &[][..])
+            }
+            ShareRequest::Read { leader_epoch } => (ShareCall::Read { leader_epoch: *leader_epoch }, &[][..]),
+            ShareRequest::Write(write) => (ShareCall::Write(write.traced()), &write.ranges[..]),
+            ShareRequest::Delete | ShareRequest::Summary => (ShareCall::Delete, &[][..]),
+        };
+        let after = match record {
+            ShareRecord::Snapshot(_, Some(all)) => {
+                Stored::from_snapshot(self.rules, all).ok().map(|all| all.only(named))
+            }
+            ShareRecord::Update(_, update) => {
+                let stored = self.states.get(key).map(|stored| stored.only(named));
+                stored.and_then(|mut stored| stored.apply(self.rules, update).ok().map(|()| stored))
+            }
+            _ => None,
+        };
+        let of = TopicPartition { topic: TopicId(key.topic.as_u128()), partition: key.partition };
+        let state = after.map(|after| after.state().traced());
+        Event::ShareStore(ShareStore { tp: self.tp, group: key.group.clone(), of, request, state })
+    }
+
+    fn decide(&self, at: &Moment<'_>, key: ShareKey, request: &ShareRequest) -> Decision {
+        let lowest_epoch = match request {
             ShareRequest::Initialize { state_epoch: epoch, .. } | ShareRequest::Read { leader_epoch: epoch } => *epoch,
             ShareRequest::Write(write) => write.leader_epoch.min(write.state_epoch),
             ShareRequest::Delete | ShareRequest::Summary => 0,
@@ -56,10 +130,10 @@ impl ShareCoordinator {
         let exists = partitions.is_some_and(|(_, count)| key.partition < count);
         let stored = self.states.get(&key);
         let initialized = stored.ok_or(ResponseError::InvalidRequest);
-        let decision = match request {
+        let decision = match *request {
             ShareRequest::Initialize { state_epoch, start } => (self.initialize(at, key, state_epoch, start)?, None),
             ShareRequest::Read { leader_epoch } => self.read(at, key, initialized?, leader_epoch)?,
-            ShareRequest::Write(write) => (Some(self.write(at, key, initialized?, &write)?), None),
+            ShareRequest::Write(ref write) => (Some(self.write(at, key, initialized?, write)?), None),
             ShareRequest::Delete => (stored.map(|_| ShareRecord::Snapshot(key, None)), None),
             ShareRequest::Summary => (None, stored.map(Stored::state)),
         };
@@ -164,7 +238,8 @@ impl Machine for ShareCoordinator {
         self.apply(ShareRecord::decode(key, value).map_err(|e| e.to_string())?)
     }
 
-    fn loaded(&mut self, _: &Moment<'_>, log_end: i64, high_watermark: i64, _: &mut Effects) {
+    fn loaded(&mut self, _: &Moment<'_>, log_end: i64, high_watermark: i64, fx: &mut Effects) {
+        fx.push(HostEffect::Trace(Event::ShareCoordinate { tp: self.tp }));
         self.commits.loaded(log_end, high_watermark);
         self.is_loaded = true;
     }
@@ -173,9 +248,10 @@ impl Machine for ShareCoordinator {
         if !self.is_loaded {
             return fail(token, ResponseError::CoordinatorLoadInProgress, fx);
         }
-        match self.decide(at, key, request) {
+        match self.decide(at, key.clone(), &request) {
             Ok((Some(record), state)) => {
                 let Ok(encoded) = record.encode() else { return fail(token, ResponseError::InvalidRequest, fx) };
+                fx.push(HostEffect::Trace(self.event(&key, &request, &record)));
                 fx.push(HostEffect::Append { records: vec![encoded] });
                 self.commits.append(vec![record], (token, Ok(state)));
             }
@@ -185,6 +261,9 @@ impl Machine for ShareCoordinator {
 
     fn appended(&mut self, at: &Moment<'_>, outcome: Result<i64, ResponseError>, fx: &mut Effects) {
         let Some((records, answers)) = self.commits.appended(outcome.ok()) else { return };
+        if outcome.is_err() {
+            fx.push(HostEffect::Trace(Event::ShareRefused { tp: self.tp }));
+        }
         let applied = outcome.map_err(coordinator_error).and_then(|_| {
             records.into_iter().try_for_each(|record| self.apply(record)).map_err(|_| ResponseError::UnknownServerError)
         });
@@ -199,6 +278,10 @@ impl Machine for ShareCoordinator {
     fn high_watermark(&mut self, _: &Moment<'_>, high_watermark: i64, fx: &mut Effects) {
         self.commits.commit(high_watermark);
         self.answer_committed(fx);
+    }
+
+    fn broken_invariant(&self, unanswered: usize) -> Option<&'static str> {
+        (self.commits.waiting().len() != unanswered).then_some("each request that waits will be answered")
     }
 
     fn next_timer(&self) -> Option<Millis> {

@@ -4,8 +4,9 @@ use std::ops::Range;
 
 use bellwether_trace::Rule;
 
+use super::messages::is_final;
 use super::records::Record;
-use super::{Acquired, FetchLimit, LogRead, RecordState, SharePartition, ShareSettings};
+use super::{FetchLimit, LogRead, RecordState, SharePartition, ShareSettings, StateRange};
 use crate::Millis;
 
 impl SharePartition {
@@ -17,6 +18,7 @@ impl SharePartition {
         free.or(self.has_room(settings).then_some(self.end))
     }
 
+    /// Returns the records that have changed: those that the member gets are Acquired.
     pub(super) fn acquire(
         &mut self,
         settings: &ShareSettings,
@@ -24,21 +26,21 @@ impl SharePartition {
         member: &str,
         read: &LogRead<'_>,
         limit: FetchLimit,
-    ) -> Vec<Acquired> {
-        let mut acquired: Vec<Acquired> = Vec::new();
+    ) -> Vec<StateRange> {
+        let mut changes: Vec<StateRange> = Vec::new();
         // The state was loaded again while the log was being read. Going on would skip the records in between.
         if read.from > self.end {
-            return acquired;
+            return changes;
         }
         let rules = self.rules;
         let ignores_window = read.from < self.end && !rules.on(Rule::ShareWindow);
-        let (mut position, mut left, mut lock, mut archived) = (read.from, limit.records, None, false);
+        let (mut position, mut left, mut lock) = (read.from, limit.records, None);
         'batches: for batch in read.batches {
             let is_stable = !settings.read_committed || batch.offsets.end <= read.stable;
             if left <= 0 || !rules.holds(Rule::ShareReadStable, is_stable) {
                 break;
             }
-            archived |= self.archive_missing(position..batch.offsets.start);
+            self.archive_missing(position..batch.offsets.start, &mut changes);
             position = batch.offsets.end;
 
             let is_hidden = batch.aborted && settings.read_committed && rules.on(Rule::ShareArchivesAborted);
@@ -48,7 +50,7 @@ impl SharePartition {
                 let record = known.unwrap_or(Record::NEW);
                 if !self.is_free(&record) {
                     if follows_gap && !rules.on(Rule::ShareGapClipped) {
-                        acquired.push(Acquired { offsets, deliveries: record.deliveries });
+                        changes.push(Record { state: RecordState::Acquired, ..record }.at(offsets));
                     }
                     continue;
                 }
@@ -63,48 +65,57 @@ impl SharePartition {
                 self.end = self.end.max(offsets.end);
                 let deliveries = record.deliveries.saturating_add(1);
                 if is_hidden {
-                    self.records.set(offsets, Record::unlocked(RecordState::Archived, deliveries));
-                    archived = true;
+                    self.archive(offsets, deliveries, &mut changes);
                     continue;
                 }
                 lock = lock.or_else(|| Some(self.records.lock(member, now + settings.lock_duration)));
                 self.records.set(offsets.clone(), Record { state: RecordState::Acquired, deliveries, lock, ..record });
                 left -= offsets.end - offsets.start;
-                match acquired.last_mut() {
-                    Some(last) if (last.offsets.end, last.deliveries) == (offsets.start, deliveries) => {
-                        last.offsets.end = offsets.end;
-                    }
-                    _ => acquired.push(Acquired { offsets, deliveries }),
-                }
+                add(&mut changes, StateRange { offsets, state: RecordState::Acquired, deliveries });
             }
         }
-        if archived {
+        if changes.iter().any(|change| change.state == RecordState::Archived) {
             self.advance_unwritten();
         }
-        acquired
+        changes
     }
 
-    /// Archives offsets that compaction has removed, since no member could acknowledge them. Returns whether any were.
-    fn archive_missing(&mut self, missing: Range<i64>) -> bool {
-        let mut archived = false;
+    /// Archives offsets that compaction has removed, since no member could acknowledge them.
+    fn archive_missing(&mut self, missing: Range<i64>, changes: &mut Vec<StateRange>) {
         for (offsets, known) in self.records.with_gaps(missing.start.max(self.start)..missing.end) {
             let record = known.unwrap_or(Record::NEW);
             if self.is_free(&record) {
                 self.end = self.end.max(offsets.end);
-                self.records.set(offsets, Record::unlocked(RecordState::Archived, record.deliveries));
-                archived = true;
+                self.archive(offsets, record.deliveries, changes);
             }
         }
-        archived
     }
 
-    fn is_free(&self, record: &Record) -> bool {
-        !record.state.is_final()
+    fn archive(&mut self, offsets: Range<i64>, deliveries: i16, changes: &mut Vec<StateRange>) {
+        let record = Record::unlocked(RecordState::Archived, deliveries);
+        self.records.set(offsets.clone(), record);
+        add(changes, record.at(offsets));
+    }
+
+    pub(super) fn is_free(&self, record: &Record) -> bool {
+        !is_final(record.state)
             && self.rules.holds(Rule::ShareAcquireAvailable, record.state == RecordState::Available)
             && self.rules.holds(Rule::ShareAcquireWaits, record.write.is_none())
     }
 
     fn has_room(&self, settings: &ShareSettings) -> bool {
         self.end - self.start < settings.window
+    }
+}
+
+/// Adds a range, or extends the last one by it.
+fn add(changes: &mut Vec<StateRange>, next: StateRange) {
+    match changes.last_mut() {
+        Some(last)
+            if (last.offsets.end, last.state, last.deliveries) == (next.offsets.start, next.state, next.deliveries) =>
+        {
+            last.offsets.end = next.offsets.end;
+        }
+        _ => changes.push(next),
     }
 }

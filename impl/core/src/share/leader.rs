@@ -3,10 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use bellwether_trace::{Rule, TopicPartition};
+use bellwether_trace::{Event, RecordState, Rule, ShareAction, ShareStep, StateRange, TopicPartition};
 use bellwether_wire::ResponseError;
 
 use super::load::Led;
+use super::sessions::{FINAL, Session};
 use super::{
     Acknowledgement, Acquired, CallId, FetchLimit, LockId, LogRead, ShareEffect, SharePartition, ShareSettings,
     ShareWrite,
@@ -18,23 +19,16 @@ use crate::{Millis, Rules, Token};
 /// A fetch takes two steps, because the host reads the log in between: [`Self::prepare`] and [`Self::acquire`].
 #[derive(Debug)]
 pub struct ShareLeader {
+    pub(super) group: String,
     pub(super) rules: Rules,
     settings: ShareSettings,
-    sessions: BTreeMap<String, Session>,
+    pub(super) sessions: BTreeMap<String, Session>,
     pub(super) partitions: BTreeMap<TopicPartition, Led>,
     /// These outlive the state that sent them: a member that waits for one still gets its answer.
     writes: BTreeMap<CallId, Unanswered>,
     /// The first deadline of each partition that has a lock.
     timers: BTreeSet<(Millis, TopicPartition)>,
-    last_call: CallId,
-}
-
-#[derive(Debug)]
-struct Session {
-    /// The epoch that its next request must have.
-    epoch: i32,
-    /// The last call before it was opened.
-    opened_after: CallId,
+    pub(super) last_call: CallId,
 }
 
 #[derive(Debug)]
@@ -42,6 +36,8 @@ struct Unanswered {
     /// Covers the records that have changed.
     offsets: Range<i64>,
     cause: Cause,
+    /// The records that it archives unprocessed, each with whether it was rejected.
+    dead: Vec<(StateRange, bool)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -56,8 +52,9 @@ enum Cause {
 
 impl ShareLeader {
     /// A group without sessions, on a broker that leads nothing.
-    pub fn new(settings: ShareSettings, rules: Rules) -> ShareLeader {
+    pub fn new(group: &str, settings: ShareSettings, rules: Rules) -> ShareLeader {
         ShareLeader {
+            group: group.to_owned(),
             rules,
             settings,
             sessions: BTreeMap::new(),
@@ -73,52 +70,49 @@ impl ShareLeader {
         self.partitions.get(&tp)?.state.as_ref()
     }
 
+    /// The group's settings may have changed. Locks keep their deadlines.
+    pub fn configure(&mut self, settings: ShareSettings) {
+        self.settings = settings;
+    }
+
     /// The broker leads a partition in this epoch. Another leader may have written since an earlier one.
-    pub fn lead(&mut self, tp: TopicPartition, leader_epoch: i32) {
+    pub fn lead(&mut self, tp: TopicPartition, leader_epoch: i32, fx: &mut Vec<ShareEffect>) {
         if self.partitions.get(&tp).is_none_or(|led| led.leader_epoch != leader_epoch) {
-            self.drop_state(tp);
+            self.drop_state(tp, fx);
             self.partitions.insert(tp, Led::new(leader_epoch));
         }
     }
 
     /// The broker does not lead a partition.
-    pub fn resign(&mut self, tp: TopicPartition) {
-        self.drop_state(tp);
+    pub fn resign(&mut self, tp: TopicPartition, fx: &mut Vec<ShareEffect>) {
+        self.drop_state(tp, fx);
         self.partitions.remove(&tp);
     }
 
     /// Frees the memory of all states, unless a member has a session.
-    pub fn unload(&mut self) {
+    pub fn unload(&mut self, fx: &mut Vec<ShareEffect>) {
         if self.sessions.is_empty() {
-            self.partitions.values_mut().for_each(Led::unload);
-            self.timers.clear();
+            Vec::from_iter(self.partitions.keys().copied()).into_iter().for_each(|tp| self.drop_state(tp, fx));
         }
     }
 
-    /// Opens a share session, in place of the member's last one. The member keeps its locks.
-    pub fn open(&mut self, member: &str) {
-        self.sessions.insert(member.to_owned(), Session { epoch: 1, opened_after: self.last_call });
-    }
-
-    /// Admits a further request of a share session.
-    pub fn admit(&mut self, member: &str, epoch: i32) -> Result<(), ResponseError> {
-        let session = self.sessions.get_mut(member).ok_or(ResponseError::ShareSessionNotFound)?;
-        if !self.rules.holds(Rule::ShareSessionEpoch, epoch == session.epoch) {
-            return Err(ResponseError::InvalidShareSessionEpoch);
-        }
-        // 0 opens a session and -1 closes it, so the epoch wraps to 1.
-        session.epoch = epoch.checked_add(1).unwrap_or(1);
-        Ok(())
+    /// Whether the host may [unload](Self::unload) and drop it: it has no session, and knows nothing that is not stored.
+    pub fn is_idle(&self) -> bool {
+        self.sessions.is_empty() && self.writes.is_empty() && !self.partitions.values().any(Led::is_choosing)
     }
 
     /// Ends a share session, and releases the member's records.
     pub fn close(&mut self, member: &str, fx: &mut Vec<ShareEffect>) {
-        self.sessions.remove(member);
+        if self.sessions.remove(member).is_none() {
+            return;
+        }
+        fx.push(ShareEffect::Trace(Event::ShareClose(self.session_event(member))));
         for tp in Vec::from_iter(self.partitions.keys().copied()) {
             let call = self.next_call();
             if let Some(write) = self.change(tp, |state, settings| state.release_all(settings, call, member)).flatten()
             {
-                self.send(tp, call, write, Cause::Unawaited, fx);
+                self.trace(tp, ShareAction::Close { member: member.to_owned() }, write.ranges.clone(), Some(call), fx);
+                self.send(tp, call, write, (Cause::Unawaited, &[]), fx);
             }
         }
     }
@@ -137,6 +131,11 @@ impl ShareLeader {
         Ok(None)
     }
 
+    /// The offset up to which that fetch should read, and the limit to pass to [`Self::acquire`].
+    pub fn plan(&self, tp: TopicPartition, from: i64, limit: FetchLimit) -> (i64, FetchLimit) {
+        self.partition(tp).map_or((from, limit), |state| state.plan(&self.settings, from, limit))
+    }
+
     /// Locks records for a member, from those that its fetch has read.
     pub fn acquire(
         &mut self,
@@ -147,21 +146,42 @@ impl ShareLeader {
         limit: FetchLimit,
         fx: &mut Vec<ShareEffect>,
     ) -> Result<Vec<Acquired>, ResponseError> {
-        if !self.is_ready(member, tp)? {
+        let is_ready = self.is_ready(member, tp)?;
+        let before = self.partition(tp).filter(|_| is_ready).map(|state| (state.start, state.records.next_lock()));
+        let Some((start, lock)) = before else { return Ok(Vec::new()) };
+        let changed = self.change(tp, |state, settings| {
+            let changes = state.acquire(settings, now, member, read, limit);
+            (state.report(&changes, read.batches, limit), changes, state.start)
+        });
+        let Some((acquired, changes, start_after)) = changed.filter(|(_, changes, _)| !changes.is_empty()) else {
             return Ok(Vec::new());
-        }
-        let before = self.partition(tp).map(|state| state.start);
-        let acquired = self.change(tp, |state, settings| state.acquire(settings, now, member, read, limit));
-        if self.partition(tp).map(|state| state.start) != before {
+        };
+        let end = acquired.last().map_or(0, |last| last.offsets.end);
+        let bases = read.batches.iter().map(|batch| batch.offsets.start);
+        let hidden = read.batches.iter().filter(|batch| batch.aborted && self.settings.read_committed);
+        let step = ShareAction::Fetch {
+            member: member.to_owned(),
+            lock,
+            last_batch: bases.take_while(|base| *base < end).last().unwrap_or(0),
+            window: self.settings.window,
+            stable: self.settings.read_committed.then_some(read.stable),
+            aborted: hidden.map(|batch| batch.offsets.clone()).collect(),
+        };
+        self.trace(tp, step, changes, None, fx);
+        if start_after != start {
             fx.push(ShareEffect::Wake { tp, error: None });
         }
-        Ok(acquired.unwrap_or_default())
+        Ok(acquired)
     }
 
     /// A fetch has found its offset below the start of the log.
     pub fn skip(&mut self, tp: TopicPartition, log_start: i64, fx: &mut Vec<ShareEffect>) {
         self.change(tp, |state, _| state.skip(log_start));
-        fx.push(ShareEffect::Wake { tp, error: None });
+        self.trace(tp, ShareAction::Skip { log_start }, Vec::new(), None, fx);
+        // Otherwise the fetch would wake itself for ever.
+        if self.partition(tp).into_iter().any(|state| state.in_flight().start >= log_start) {
+            fx.push(ShareEffect::Wake { tp, error: None });
+        }
     }
 
     /// Applies a request's acknowledgements for one partition, which must ascend without overlap. They are answered
@@ -176,19 +196,25 @@ impl ShareLeader {
         fx: &mut Vec<ShareEffect>,
     ) {
         let call = self.next_call();
-        let applied =
-            self.change(tp, |state, settings| state.acknowledge(settings, now, call, member, acknowledgements));
-        let outcome = match applied.unwrap_or(Err(ResponseError::UnknownTopicOrPartition)) {
-            Ok(Some(write)) if self.rules.on(Rule::ShareAnswerStored) => {
-                return self.send(tp, call, write, Cause::Request(token), fx);
-            }
-            Ok(Some(write)) => {
-                self.send(tp, call, write, Cause::Unawaited, fx);
-                Ok(())
-            }
-            unwritten => unwritten.map(|_| ()),
+        let applied = self.change(tp, |state, settings| {
+            let lock = state.records.next_lock();
+            Ok((lock, state.acknowledge(settings, now, call, member, acknowledgements)?))
+        });
+        let (lock, write) = match applied.unwrap_or(Err(ResponseError::UnknownTopicOrPartition)) {
+            Ok(applied) => applied,
+            Err(error) => return fx.push(ShareEffect::Acknowledged { token, outcome: Err(error) }),
         };
-        fx.push(ShareEffect::Acknowledged { token, outcome });
+        let confirmed = write.is_none() || !self.rules.on(Rule::ShareAnswerStored);
+        let (epoch, records) = (self.sessions.get(member).map_or(FINAL, |s| s.epoch), acknowledgements.to_vec());
+        let step = ShareAction::Acknowledge { member: member.to_owned(), epoch, records, lock, confirmed };
+        self.trace_write(tp, step, call, write.as_ref(), fx);
+        if let Some(write) = write {
+            let cause = if confirmed { Cause::Unawaited } else { Cause::Request(token) };
+            self.send(tp, call, write, (cause, acknowledgements), fx);
+        }
+        if confirmed {
+            fx.push(ShareEffect::Acknowledged { token, outcome: Ok(()) });
+        }
     }
 
     /// The outcome of [`ShareEffect::Write`].
@@ -199,24 +225,35 @@ impl ShareLeader {
         outcome: Result<(), ResponseError>,
         fx: &mut Vec<ShareEffect>,
     ) {
-        let Some(Unanswered { offsets, cause }) = self.writes.remove(&call) else {
+        let Some(Unanswered { offsets, cause, mut dead }) = self.writes.remove(&call) else {
             return self.start_written(tp, call, outcome, fx);
         };
+        if outcome.is_err_and(|error| cause != Cause::Timer || is_outdated(error)) {
+            dead.clear();
+        }
+        if self.partition(tp).is_some_and(|state| state.loaded_by < call) {
+            if cause != Cause::Timer && outcome.is_err_and(is_outdated) {
+                self.drop_state(tp, fx);
+            }
+            let changes = self.change(tp, |state, settings| match outcome {
+                _ if cause == Cause::Timer => {
+                    state.advance(offsets.start);
+                    Vec::new()
+                }
+                Ok(()) => state.commit(call, offsets),
+                Err(_) => state.undo(settings, call, offsets),
+            });
+            let changes = changes.unwrap_or_default();
+            // The lock has expired during a write that failed, and that was the last delivery.
+            let exhausted = changes.iter().filter(|change| outcome.is_err() && change.state == RecordState::Archived);
+            dead.extend(exhausted.map(|change| (change.clone(), false)));
+            self.trace(tp, ShareAction::Answer { of: call, stored: outcome.is_ok() }, changes, None, fx);
+            fx.push(ShareEffect::Wake { tp, error: None });
+        }
+        fx.extend(dead.into_iter().map(|(records, is_rejected)| ShareEffect::Dead { tp, records, is_rejected }));
         if let Cause::Request(token) = cause {
             fx.push(ShareEffect::Acknowledged { token, outcome: outcome.map_err(for_member) });
         }
-        if self.partition(tp).is_none_or(|state| state.loaded_by > call) {
-            return;
-        }
-        if cause != Cause::Timer && outcome.is_err_and(is_outdated) {
-            self.drop_state(tp);
-        }
-        self.change(tp, |state, settings| match outcome {
-            _ if cause == Cause::Timer => state.advance(offsets.start),
-            Ok(()) => state.commit(call, offsets),
-            Err(_) => state.undo(settings, call, offsets),
-        });
-        fx.push(ShareEffect::Wake { tp, error: None });
     }
 
     /// When [`Self::tick`] is due.
@@ -236,9 +273,11 @@ impl ShareLeader {
 
     /// Ends a lock for these of its offsets, whatever its deadline.
     pub fn expire(&mut self, tp: TopicPartition, lock: LockId, offsets: Range<i64>, fx: &mut Vec<ShareEffect>) {
-        if let Some(write) = self.change(tp, |state, settings| state.expire(settings, lock, offsets)).flatten() {
-            let call = self.next_call();
-            self.send(tp, call, write, Cause::Timer, fx);
+        let call = self.next_call();
+        let write = self.change(tp, |state, settings| state.expire(settings, lock, offsets.clone())).flatten();
+        self.trace_write(tp, ShareAction::Expire { lock, offsets }, call, write.as_ref(), fx);
+        if let Some(write) = write {
+            self.send(tp, call, write, (Cause::Timer, &[]), fx);
             fx.push(ShareEffect::Wake { tp, error: None });
         }
     }
@@ -267,7 +306,10 @@ impl ShareLeader {
         Some(result)
     }
 
-    pub(super) fn drop_state(&mut self, tp: TopicPartition) {
+    pub(super) fn drop_state(&mut self, tp: TopicPartition, fx: &mut Vec<ShareEffect>) {
+        if self.partition(tp).is_some() {
+            fx.push(ShareEffect::Trace(Event::ShareUnload { tp, group: self.group.clone() }));
+        }
         if let Some((deadline, ..)) = self.partition(tp).and_then(|state| state.records.first_timer()) {
             self.timers.remove(&(deadline, tp));
         }
@@ -276,10 +318,53 @@ impl ShareLeader {
         }
     }
 
-    fn send(&mut self, tp: TopicPartition, call: CallId, write: ShareWrite, cause: Cause, fx: &mut Vec<ShareEffect>) {
+    /// The event of a step, if the partition is loaded.
+    fn trace(
+        &self,
+        tp: TopicPartition,
+        step: ShareAction,
+        changes: Vec<StateRange>,
+        write: Option<CallId>,
+        fx: &mut Vec<ShareEffect>,
+    ) {
+        let Some(&SharePartition { start, .. }) = self.partition(tp) else { return };
+        let (group, limit) = (self.group.clone(), self.settings.delivery_limit);
+        fx.push(ShareEffect::Trace(Event::ShareStep(ShareStep { tp, group, step, limit, changes, write, start })));
+    }
+
+    /// The same for a step whose changes are those of its write.
+    fn trace_write(
+        &self,
+        tp: TopicPartition,
+        step: ShareAction,
+        call: CallId,
+        write: Option<&ShareWrite>,
+        fx: &mut Vec<ShareEffect>,
+    ) {
+        self.trace(tp, step, write.map(|write| write.ranges.clone()).unwrap_or_default(), write.map(|_| call), fx);
+    }
+
+    fn send(
+        &mut self,
+        tp: TopicPartition,
+        call: CallId,
+        write: ShareWrite,
+        (cause, said): (Cause, &[(Range<i64>, Acknowledgement)]),
+        fx: &mut Vec<ShareEffect>,
+    ) {
         let ends = write.ranges.first().zip(write.ranges.last());
         let offsets = ends.map_or(write.start..write.start, |(first, last)| first.offsets.start..last.offsets.end);
-        self.writes.insert(call, Unanswered { offsets, cause });
+        let archived = write
+            .ranges
+            .iter()
+            .filter(|range| range.state == RecordState::Archived && range.offsets.start >= write.start);
+        let dead = archived.filter_map(|range| {
+            let kind = said
+                .get(said.partition_point(|(offsets, _)| offsets.end <= range.offsets.start))
+                .map(|(_, kind)| *kind);
+            (kind != Some(Acknowledgement::Gap)).then(|| (range.clone(), kind == Some(Acknowledgement::Reject)))
+        });
+        self.writes.insert(call, Unanswered { offsets, cause, dead: dead.collect() });
         fx.push(ShareEffect::Write { tp, call, write });
     }
 

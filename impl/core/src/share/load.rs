@@ -7,7 +7,7 @@
 //!
 //! A leader that has a state reads too when a session opens, to see whether the group was reset.
 
-use bellwether_trace::{Rule, TopicPartition};
+use bellwether_trace::{Event, Rule, ShareLoad, TopicPartition};
 use bellwether_wire::ResponseError;
 
 use super::leader::{for_member, is_outdated};
@@ -34,6 +34,11 @@ impl Led {
         Led { leader_epoch, state: None, last_read: 0, awaited: None, unstarted: None, first_start: None }
     }
 
+    /// Whether a write of a chosen start offset may be on its way.
+    pub(super) fn is_choosing(&self) -> bool {
+        self.first_start.is_some()
+    }
+
     pub(super) fn unload(&mut self) {
         *self = Led { first_start: self.first_start, ..Led::new(self.leader_epoch) };
     }
@@ -48,13 +53,12 @@ impl ShareLeader {
         outcome: Result<ShareState, ResponseError>,
         fx: &mut Vec<ShareEffect>,
     ) {
-        let rules = self.rules;
         let Some(led) = self.answered(tp, call) else { return };
         let stored = match outcome {
             Ok(stored) => stored,
             Err(error) => {
                 if is_outdated(error) {
-                    self.drop_state(tp);
+                    self.drop_state(tp, fx);
                 }
                 return fx.push(ShareEffect::Wake { tp, error: Some(for_member(error)) });
             }
@@ -62,11 +66,8 @@ impl ShareLeader {
         match (&led.state, stored.start) {
             (Some(state), Some(_)) if state.state_epoch() == stored.state_epoch => led.last_read = call,
             // The group was reset, or deleted and created again. The next fetch loads the new state.
-            (Some(_), _) => self.drop_state(tp),
-            (None, Some(start)) => {
-                led.state = Some(SharePartition::load(rules, call, led.leader_epoch, start, &stored));
-                led.last_read = call;
-            }
+            (Some(_), _) => self.drop_state(tp, fx),
+            (None, Some(start)) => self.load(tp, call, start, &stored, fx),
             (None, None) => {
                 led.unstarted = Some(stored);
                 return self.call(tp, fx, |call, _| ShareEffect::Choose { tp, call });
@@ -93,8 +94,7 @@ impl ShareLeader {
             Err(error) => return fx.push(ShareEffect::Wake { tp, error: Some(error) }),
         };
         if !rules.on(Rule::ShareStartStored) {
-            led.state = Some(SharePartition::load(rules, call, led.leader_epoch, start, &stored));
-            led.last_read = call;
+            self.load(tp, call, start, &stored, fx);
             return fx.push(ShareEffect::Wake { tp, error: None });
         }
         led.first_start = Some((state_epoch, start));
@@ -126,6 +126,13 @@ impl ShareLeader {
     /// Reads the stored state, unless loading is under way.
     pub(super) fn start_reading(&mut self, tp: TopicPartition, fx: &mut Vec<ShareEffect>) {
         self.call(tp, fx, |call, leader_epoch| ShareEffect::Read { tp, call, leader_epoch });
+    }
+
+    fn load(&mut self, tp: TopicPartition, call: CallId, start: i64, stored: &ShareState, fx: &mut Vec<ShareEffect>) {
+        let Some(led) = self.partitions.get_mut(&tp) else { return };
+        let state = led.state.insert(SharePartition::load(self.rules, call, led.leader_epoch, start, stored)).traced();
+        (led.last_read, led.first_start) = (call, None);
+        fx.push(ShareEffect::Trace(Event::ShareLoad(ShareLoad { tp, group: self.group.clone(), state })));
     }
 
     fn call(&mut self, tp: TopicPartition, fx: &mut Vec<ShareEffect>, effect: impl FnOnce(CallId, i32) -> ShareEffect) {

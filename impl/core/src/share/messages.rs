@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use bellwether_trace::TopicPartition;
+use bellwether_trace::{Event, RecordState, ShareView, StateRange, TopicPartition};
 use bellwether_wire::ResponseError;
 
 use crate::{Millis, Token};
@@ -20,37 +20,9 @@ pub struct ShareSettings {
     pub read_committed: bool,
 }
 
-/// The state of a record. A later state of the same delivery is the greater one.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum RecordState {
-    /// It can be acquired.
-    Available,
-    /// It is locked for a member. This is never stored.
-    Acquired,
-    /// A member has accepted it.
-    Acknowledged,
-    /// It was rejected, aborted or deleted, or has reached the delivery limit.
-    Archived,
-}
-
-impl RecordState {
-    /// Whether a record in this state is never delivered again.
-    pub fn is_final(self) -> bool {
-        matches!(self, RecordState::Acknowledged | RecordState::Archived)
-    }
-}
-
-/// What a member says about a record.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Acknowledgement {
-    /// It has processed the record.
-    Accept,
-    /// The record should be delivered again.
-    Release,
-    /// The record cannot be processed.
-    Reject,
-    /// It needs more time (KIP-1222).
-    Renew,
+/// Whether a record in this state is never delivered again.
+pub(super) fn is_final(state: RecordState) -> bool {
+    matches!(state, RecordState::Acknowledged | RecordState::Archived)
 }
 
 /// What a fetch has read from the log.
@@ -80,6 +52,8 @@ pub struct FetchLimit {
     pub records: i64,
     /// Whether the fetch stops at that number. Otherwise it finishes its last batch.
     pub exact: bool,
+    /// New records are reported in ranges of whole batches, each with at least this many but the last.
+    pub range: i64,
 }
 
 /// Records that a fetch has locked for its member.
@@ -88,17 +62,6 @@ pub struct Acquired {
     /// Their offsets.
     pub offsets: Range<i64>,
     /// Their delivery count, with this delivery.
-    pub deliveries: i16,
-}
-
-/// Consecutive records with the same stored state.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct StateRange {
-    /// Their offsets.
-    pub offsets: Range<i64>,
-    /// Their state.
-    pub state: RecordState,
-    /// Their delivery count.
     pub deliveries: i16,
 }
 
@@ -117,6 +80,13 @@ pub struct ShareWrite {
     pub ranges: Vec<StateRange>,
 }
 
+impl ShareWrite {
+    pub(super) fn traced(&self) -> ShareView {
+        let ShareWrite { leader_epoch, state_epoch, start, .. } = *self;
+        ShareView { leader_epoch, state_epoch, start, ranges: self.ranges.clone() }
+    }
+}
+
 /// What the share coordinator knows of a partition.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ShareState {
@@ -130,6 +100,13 @@ pub struct ShareState {
     pub finished: i32,
     /// The records from the start offset on that have a state, in ascending order.
     pub ranges: Vec<StateRange>,
+}
+
+impl ShareState {
+    pub(super) fn traced(self) -> ShareView {
+        let ShareState { leader_epoch, state_epoch, start, ranges, .. } = self;
+        ShareView { leader_epoch, state_epoch, start: start.unwrap_or(-1), ranges }
+    }
 }
 
 /// A request to the share coordinator, about one partition of one group.
@@ -163,7 +140,10 @@ pub type CallId = u64;
 
 /// What a leader asks of its host. Each call must be answered once, if only with an error.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[allow(clippy::large_enum_variant, reason = "a step has few effects, and they live for that step")]
 pub enum ShareEffect {
+    /// The step's event: written before any later effect is carried out.
+    Trace(Event),
     /// Send [`ShareRequest::Read`], and call [`super::ShareLeader::read`].
     Read {
         /// The partition.
@@ -188,6 +168,15 @@ pub enum ShareEffect {
         call: CallId,
         /// What to send.
         write: ShareWrite,
+    },
+    /// These records are archived unprocessed: report them in the group's dead-letter topic, if it has one (KIP-1191).
+    Dead {
+        /// The partition.
+        tp: TopicPartition,
+        /// The records.
+        records: StateRange,
+        /// Whether a member has rejected them. Otherwise they have reached the delivery limit.
+        is_rejected: bool,
     },
     /// Answer an acknowledgement.
     Acknowledged {

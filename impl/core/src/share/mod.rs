@@ -8,7 +8,7 @@
 //! ```
 //!
 //! Calls to the coordinator can be late, fail, or arrive twice and in any order. `specs/shares.md` has the rules that
-//! make this safe. The broker's shell does not run these machines.
+//! make this safe. Who is a member, and which partitions it reads, is the group coordinator's concern.
 
 mod acknowledge;
 mod coordinator;
@@ -17,17 +17,21 @@ mod leader;
 mod load;
 mod messages;
 mod partition;
+mod portions;
 mod records;
+mod sessions;
 mod spans;
 mod stored;
 #[cfg(test)]
 mod tests;
 
+pub use bellwether_trace::{Acknowledgement, RecordState, StateRange};
 pub use coordinator::{ShareCoordinator, ShareCoordinatorConfig};
 pub use leader::ShareLeader;
 pub use messages::{
-    Acknowledgement, Acquired, CallId, FetchLimit, LogBatch, LogRead, RecordState, ShareEffect, ShareRequest,
-    ShareResponse, ShareSettings, ShareState, ShareWrite, StateRange,
+    Acquired, CallId, FetchLimit, LogBatch, LogRead, ShareEffect, ShareRequest, ShareResponse, ShareSettings,
+    ShareState, ShareWrite,
 };
 pub use partition::SharePartition;
 pub use records::{LockId, Record};
+pub use stored::{batch_of, range_of};

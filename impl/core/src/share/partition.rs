@@ -2,10 +2,11 @@
 
 use std::ops::Range;
 
-use bellwether_trace::Rule;
+use bellwether_trace::{Rule, ShareView};
 
+use super::messages::is_final;
 use super::records::{Record, Records};
-use super::spans::ALL;
+use super::spans::{ALL, Spans};
 use super::{CallId, RecordState, ShareSettings, ShareState, ShareWrite, StateRange};
 use crate::Rules;
 
@@ -24,6 +25,8 @@ pub struct SharePartition {
     pub(super) records: Records,
     /// No record below this offset can be acquired. It spares a fetch the search through the whole window.
     pub(super) search_from: i64,
+    /// For each record, the first offset and the end of the range in which it was first delivered, or loaded.
+    pub(super) portions: Spans<(i64, i64)>,
 }
 
 impl SharePartition {
@@ -48,7 +51,9 @@ impl SharePartition {
         // An acquisition is not stored, so a record that was only acquired has no state.
         let gap = if rules.on(Rule::ShareGapAvailable) { RecordState::Available } else { RecordState::Archived };
         records.set(start..end, Record::unlocked(gap, 0));
+        let mut portions = Spans::default();
         for range in &stored.ranges {
+            portions.set(range.offsets.clone(), (range.offsets.start, range.offsets.end));
             records.set(range.offsets.clone(), Record::unlocked(range.state, range.deliveries));
         }
         let state_epoch = stored.state_epoch;
@@ -61,9 +66,15 @@ impl SharePartition {
             end,
             records,
             search_from: start,
+            portions,
         };
         loaded.advance(start);
         loaded
+    }
+
+    pub(super) fn traced(&self) -> ShareView {
+        let ranges = self.records().map(|(offsets, record)| record.at(offsets)).collect();
+        ShareView { leader_epoch: self.leader_epoch, state_epoch: self.state_epoch, start: self.start, ranges }
     }
 
     /// The write that reports these changes.
@@ -78,23 +89,27 @@ impl SharePartition {
         }
     }
 
-    /// The write of a change within these offsets is stored.
-    pub(super) fn commit(&mut self, call: CallId, changed: Range<i64>) {
+    /// The write of a change within these offsets is stored. Returns the records that have waited for it.
+    pub(super) fn commit(&mut self, call: CallId, changed: Range<i64>) -> Vec<StateRange> {
+        let mut changes = Vec::new();
         for (offsets, record) in self.records.select(changed.clone(), |record| record.write == Some(call)) {
             // A fetch may have passed a released record while its write was unanswered.
             if record.state == RecordState::Available && self.rules.on(Rule::ShareFetchReleased) {
                 self.search_again(offsets.start);
             }
+            changes.push(record.at(offsets.clone()));
             self.records.set(offsets, Record::unlocked(record.state, record.deliveries));
         }
         self.advance(changed.start);
+        changes
     }
 
     /// That write has failed. It may be stored all the same, which does no harm: the member did acknowledge.
-    pub(super) fn undo(&mut self, settings: &ShareSettings, call: CallId, changed: Range<i64>) {
+    pub(super) fn undo(&mut self, settings: &ShareSettings, call: CallId, changed: Range<i64>) -> Vec<StateRange> {
         if !self.rules.on(Rule::ShareUndoFailed) {
             return self.commit(call, changed);
         }
+        let mut changes = Vec::new();
         for (offsets, record) in self.records.select(changed, |record| record.write == Some(call)) {
             let state = if record.lock.is_none() && self.rules.on(Rule::ShareUndoExpired) {
                 self.search_again(offsets.start);
@@ -102,9 +117,11 @@ impl SharePartition {
             } else {
                 RecordState::Acquired
             };
+            changes.push(Record { state, ..record }.at(offsets.clone()));
             self.records.set(offsets, Record { state, write: None, ..record });
         }
         self.advance_unwritten();
+        changes
     }
 
     /// The log has lost its records below this offset. Those that are locked keep their locks.
@@ -133,7 +150,7 @@ impl SharePartition {
         let from = if self.rules.on(Rule::ShareStartAdvances) { self.start } else { self.start.min(changed) };
         let mut next = from;
         for (offsets, record) in self.records.within(from..self.end) {
-            let passes = record.state.is_final() && self.rules.holds(Rule::ShareStartWaits, record.write.is_none());
+            let passes = is_final(record.state) && self.rules.holds(Rule::ShareStartWaits, record.write.is_none());
             if offsets.start != next || !passes {
                 break;
             }
@@ -159,5 +176,6 @@ impl SharePartition {
         for (offsets, _) in self.records.select(0..self.start, is_over) {
             self.records.forget(offsets);
         }
+        self.portions.remove(0..self.start);
     }
 }

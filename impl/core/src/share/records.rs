@@ -5,8 +5,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use super::messages::is_final;
 use super::spans::Spans;
-use super::{CallId, RecordState};
+use super::{CallId, RecordState, StateRange};
 use crate::Millis;
 
 /// The number of a lock. One fetch or renewal locks all its records together.
@@ -31,6 +32,10 @@ impl Record {
 
     pub(super) const fn unlocked(state: RecordState, deliveries: i16) -> Record {
         Record { state, deliveries, lock: None, write: None }
+    }
+
+    pub(super) fn at(&self, offsets: Range<i64>) -> StateRange {
+        StateRange { offsets, state: self.state, deliveries: self.deliveries }
     }
 }
 
@@ -77,14 +82,14 @@ impl Records {
             lock.records += count;
         }
         self.forget(offsets.clone());
-        self.finished += if record.state.is_final() { count } else { 0 };
+        self.finished += if is_final(record.state) { count } else { 0 };
         self.spans.set(offsets, record);
     }
 
     pub(super) fn forget(&mut self, range: Range<i64>) {
         for (offsets, record) in self.spans.within(range.clone()) {
             let count = offsets.end - offsets.start;
-            self.finished -= if record.state.is_final() { count } else { 0 };
+            self.finished -= if is_final(record.state) { count } else { 0 };
             let Some((id, lock)) = record.lock.and_then(|id| Some((id, self.locks.get_mut(&id)?))) else { continue };
             lock.records -= count;
             if lock.records == 0 {
@@ -104,6 +109,11 @@ impl Records {
         id
     }
 
+    /// The number that the next lock will get.
+    pub(super) fn next_lock(&self) -> LockId {
+        self.next_lock
+    }
+
     pub(super) fn is_locked_for(&self, record: &Record, member: &str) -> bool {
         record.lock.and_then(|id| self.locks.get(&id)).is_some_and(|lock| lock.member == member)
     }
@@ -116,7 +126,7 @@ impl Records {
 
     /// The number of final records from this offset on. Few are kept below the start offset, so this is cheap there.
     pub(super) fn finished_from(&self, start: i64) -> i64 {
-        let below = self.within(0..start).filter(|(_, record)| record.state.is_final());
+        let below = self.within(0..start).filter(|(_, record)| is_final(record.state));
         self.finished - below.map(|(offsets, _)| offsets.end - offsets.start).sum::<i64>()
     }
 }

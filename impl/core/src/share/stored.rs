@@ -3,6 +3,7 @@
 use bellwether_trace::Rule;
 use bellwether_wire::coordinator::{ShareSnapshot, ShareUpdate, StateBatch};
 
+use super::messages::is_final;
 use super::spans::{ALL, Spans};
 use super::{RecordState, ShareState, ShareWrite, StateRange};
 use crate::Rules;
@@ -70,6 +71,14 @@ impl Stored {
         }
     }
 
+    /// The same without any records but those at these offsets.
+    pub(super) fn only(&self, ranges: &[StateRange]) -> Stored {
+        let mut records = Spans::default();
+        let named = ranges.iter().flat_map(|range| self.records.within(range.offsets.clone()));
+        named.for_each(|(offsets, record)| records.set(offsets, record));
+        Stored { records, ..*self }
+    }
+
     /// An update that changes nothing.
     pub(super) fn unchanged(&self) -> ShareUpdate {
         ShareUpdate {
@@ -96,7 +105,7 @@ impl Stored {
     pub(super) fn apply(&mut self, rules: Rules, update: &ShareUpdate) -> Result<(), String> {
         // Writes arrive in any order. A final state stays; otherwise the later delivery wins, and then the later state.
         let rank = |(state, deliveries): &(RecordState, i16)| {
-            (state.is_final() && rules.on(Rule::ShareFinalStays), *deliveries, *state)
+            (is_final(*state) && rules.on(Rule::ShareFinalStays), *deliveries, *state)
         };
         for batch in &update.batches {
             let range = range_of(batch).ok_or_else(|| format!("the share state {batch:?} is invalid"))?;
@@ -120,12 +129,14 @@ fn is_valid(range: &StateRange) -> bool {
     range.offsets.start >= 0 && !range.offsets.is_empty() && range.deliveries >= 0
 }
 
-fn batch_of(range: &StateRange) -> Option<StateBatch> {
+/// A range as Kafka stores and sends it. `None` if it is invalid, or its state is never stored.
+pub fn batch_of(range: &StateRange) -> Option<StateBatch> {
     let (_, state) = STATES.into_iter().find(|(state, _)| *state == range.state && is_valid(range))?;
     Some(StateBatch { first: range.offsets.start, last: range.offsets.end - 1, state, deliveries: range.deliveries })
 }
 
-fn range_of(batch: &StateBatch) -> Option<StateRange> {
+/// The reverse.
+pub fn range_of(batch: &StateBatch) -> Option<StateRange> {
     let (state, _) = STATES.into_iter().find(|(_, number)| *number == batch.state)?;
     let offsets = batch.first..batch.last.checked_add(1)?;
     Some(StateRange { offsets, state, deliveries: batch.deliveries }).filter(is_valid)

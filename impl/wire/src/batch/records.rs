@@ -46,13 +46,27 @@ pub fn build_transactional(
     build_with(TRANSACTIONAL, records, producer_id, producer_epoch, base_sequence)
 }
 
-#[allow(clippy::indexing_slicing, reason = "the header has been written above")]
+/// Like [`build`] without a producer, with these headers for each record.
+pub fn build_with_headers(records: &[(Option<Bytes>, Option<Bytes>, i64)], headers: &[Vec<(&str, String)>]) -> Bytes {
+    assemble(0, records, headers, (-1, -1, -1))
+}
+
 pub(super) fn build_with(
     attributes: i16,
     records: &[(Option<Bytes>, Option<Bytes>, i64)],
     producer_id: i64,
     producer_epoch: i16,
     base_sequence: i32,
+) -> Bytes {
+    assemble(attributes, records, &[], (producer_id, producer_epoch, base_sequence))
+}
+
+#[allow(clippy::indexing_slicing, reason = "the header has been written above")]
+fn assemble(
+    attributes: i16,
+    records: &[(Option<Bytes>, Option<Bytes>, i64)],
+    headers: &[Vec<(&str, String)>],
+    (producer_id, producer_epoch, base_sequence): (i64, i16, i32),
 ) -> Bytes {
     let base_timestamp = records.first().map_or(-1, |r| r.2);
     let max_timestamp = records.iter().map(|r| r.2).max().unwrap_or(-1);
@@ -78,7 +92,12 @@ pub(super) fn build_with(
         put_i64(&mut record, delta as i64);
         put_bytes(&mut record, key);
         put_bytes(&mut record, value);
-        put_i64(&mut record, 0);
+        let headers = headers.get(delta).map_or(&[][..], Vec::as_slice);
+        put_i64(&mut record, headers.len() as i64);
+        for text in headers.iter().flat_map(|(name, value)| [*name, value]) {
+            put_i64(&mut record, text.len() as i64);
+            record.extend_from_slice(text.as_bytes());
+        }
         put_i64(&mut out, record.len() as i64);
         out.extend_from_slice(&record);
     }

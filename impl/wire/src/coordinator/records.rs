@@ -14,6 +14,12 @@ pub(super) fn versions(kind: i16) -> Option<(i16, i16)> {
         6 => (0, 0),
         7 => (0, 0),
         8 => (0, 0),
+        10 => (0, 0),
+        11 => (0, 0),
+        12 => (0, 0),
+        13 => (0, 0),
+        14 => (0, 0),
+        15 => (0, 0),
         16 => (0, 0),
         _ => return None,
     })
@@ -186,6 +192,105 @@ pub(super) fn read(kind: i16, r: &mut Reader<'_>, value: Option<&mut Reader<'_>>
                 })
                 .transpose()?;
             GroupRecord::CurrentAssignment { group, member, value }
+        }
+        10 => {
+            let group = r.str()?;
+            let member = r.str()?;
+            let value = value
+                .map(|r| {
+                    let rack_id = r.nullable()?;
+                    let client_id = r.str()?;
+                    let client_host = r.str()?;
+                    let subscribed_topic_names = r.array(Reader::str)?;
+                    Ok(ShareMemberValue { rack_id, client_id, client_host, subscribed_topic_names })
+                })
+                .transpose()?;
+            GroupRecord::ShareMember { group, member, value }
+        }
+        11 => {
+            let group = r.str()?;
+            let value = value
+                .map(|r| {
+                    let epoch = r.i32()?;
+                    let metadata_hash = r.i64()?;
+                    Ok((epoch, metadata_hash))
+                })
+                .transpose()?;
+            GroupRecord::ShareGroupMetadata { group, value }
+        }
+        12 => {
+            let group = r.str()?;
+            let value = value
+                .map(|r| {
+                    let assignment_epoch = r.i32()?;
+                    Ok(assignment_epoch)
+                })
+                .transpose()?;
+            GroupRecord::ShareTargetEpoch { group, value }
+        }
+        13 => {
+            let group = r.str()?;
+            let member = r.str()?;
+            let value = value
+                .map(|r| {
+                    let topic_partitions = r.array(|r| {
+                        let topic_id = r.uuid()?;
+                        let partitions = r.array(Reader::i32)?;
+                        r.end()?;
+                        Ok((topic_id, partitions))
+                    })?;
+                    Ok(topic_partitions)
+                })
+                .transpose()?;
+            GroupRecord::ShareTarget { group, member, value }
+        }
+        14 => {
+            let group = r.str()?;
+            let member = r.str()?;
+            let value = value
+                .map(|r| {
+                    let member_epoch = r.i32()?;
+                    let previous_member_epoch = r.i32()?;
+                    let state = r.i8()?;
+                    let assigned = r.array(|r| {
+                        let topic_id = r.uuid()?;
+                        let partitions = r.array(Reader::i32)?;
+                        r.end()?;
+                        Ok((topic_id, partitions))
+                    })?;
+                    Ok(ShareAssignmentValue { member_epoch, previous_member_epoch, state, assigned })
+                })
+                .transpose()?;
+            GroupRecord::ShareAssignment { group, member, value }
+        }
+        15 => {
+            let group = r.str()?;
+            let value = value
+                .map(|r| {
+                    let initializing_topics = r.array(|r| {
+                        let topic_id = r.uuid()?;
+                        let topic_name = r.str()?;
+                        let partitions = r.array(Reader::i32)?;
+                        r.end()?;
+                        Ok((topic_id, topic_name, partitions))
+                    })?;
+                    let initialized_topics = r.array(|r| {
+                        let topic_id = r.uuid()?;
+                        let topic_name = r.str()?;
+                        let partitions = r.array(Reader::i32)?;
+                        r.end()?;
+                        Ok((topic_id, topic_name, partitions))
+                    })?;
+                    let deleting_topics = r.array(|r| {
+                        let topic_id = r.uuid()?;
+                        let topic_name = r.str()?;
+                        r.end()?;
+                        Ok((topic_id, topic_name))
+                    })?;
+                    Ok(SharePartitionsValue { initializing_topics, initialized_topics, deleting_topics })
+                })
+                .transpose()?;
+            GroupRecord::SharePartitions { group, value }
         }
         16 => {
             let group = r.str()?;
@@ -403,6 +508,120 @@ pub(super) fn write(record: &GroupRecord, w: &mut Writer, v: &mut Writer) {
                     for each in partitions {
                         w.i32(*each);
                     }
+                    w.end();
+                }
+                w.end();
+            }
+        }
+        GroupRecord::ShareMember { group, member, value } => {
+            w.i16(10);
+            w.str(group);
+            w.str(member);
+            if let Some(ShareMemberValue { rack_id, client_id, client_host, subscribed_topic_names }) = value {
+                let w = v;
+                w.begin(0, 0);
+                w.nullable(rack_id);
+                w.str(client_id);
+                w.str(client_host);
+                w.count(subscribed_topic_names.len());
+                for each in subscribed_topic_names {
+                    w.str(each);
+                }
+                w.end();
+            }
+        }
+        GroupRecord::ShareGroupMetadata { group, value } => {
+            w.i16(11);
+            w.str(group);
+            if let Some((epoch, metadata_hash)) = value {
+                let w = v;
+                w.begin(0, 0);
+                w.i32(*epoch);
+                w.i64(*metadata_hash);
+                w.end();
+            }
+        }
+        GroupRecord::ShareTargetEpoch { group, value } => {
+            w.i16(12);
+            w.str(group);
+            if let Some(assignment_epoch) = value {
+                let w = v;
+                w.begin(0, 0);
+                w.i32(*assignment_epoch);
+                w.end();
+            }
+        }
+        GroupRecord::ShareTarget { group, member, value } => {
+            w.i16(13);
+            w.str(group);
+            w.str(member);
+            if let Some(topic_partitions) = value {
+                let w = v;
+                w.begin(0, 0);
+                w.count(topic_partitions.len());
+                for (topic_id, partitions) in topic_partitions {
+                    w.uuid(*topic_id);
+                    w.count(partitions.len());
+                    for each in partitions {
+                        w.i32(*each);
+                    }
+                    w.end();
+                }
+                w.end();
+            }
+        }
+        GroupRecord::ShareAssignment { group, member, value } => {
+            w.i16(14);
+            w.str(group);
+            w.str(member);
+            if let Some(ShareAssignmentValue { member_epoch, previous_member_epoch, state, assigned }) = value {
+                let w = v;
+                w.begin(0, 0);
+                w.i32(*member_epoch);
+                w.i32(*previous_member_epoch);
+                w.i8(*state);
+                w.count(assigned.len());
+                for (topic_id, partitions) in assigned {
+                    w.uuid(*topic_id);
+                    w.count(partitions.len());
+                    for each in partitions {
+                        w.i32(*each);
+                    }
+                    w.end();
+                }
+                w.end();
+            }
+        }
+        GroupRecord::SharePartitions { group, value } => {
+            w.i16(15);
+            w.str(group);
+            if let Some(SharePartitionsValue { initializing_topics, initialized_topics, deleting_topics }) = value {
+                let w = v;
+                w.begin(0, 0);
+                w.count(initializing_topics.len());
+                for (topic_id, topic_name, partitions) in initializing_topics {
+                    w.uuid(*topic_id);
+                    w.str(topic_name);
+                    w.count(partitions.len());
+                    for each in partitions {
+                        w.i32(*each);
+                    }
+                    w.end();
+                }
+                w.count(initialized_topics.len());
+                for (topic_id, topic_name, partitions) in initialized_topics {
+                    w.uuid(*topic_id);
+                    w.str(topic_name);
+                    w.count(partitions.len());
+                    for each in partitions {
+                        w.i32(*each);
+                    }
+                    w.end();
+                }
+                w.count(deleting_topics.len());
+                for (topic_id, topic_name) in deleting_topics {
+                    w.uuid(*topic_id);
+                    w.str(topic_name);
                     w.end();
                 }
                 w.end();

@@ -129,9 +129,37 @@ fn written() -> Vec<(&'static str, GroupRecord)> {
     ]
 }
 
+fn of_share_groups() -> Vec<(&'static str, GroupRecord)> {
+    let (group, member) = (|| String::from("g"), || String::from("m"));
+    let about = ShareMemberValue {
+        rack_id: Some("r".into()),
+        client_id: "c".into(),
+        client_host: "/h".into(),
+        subscribed_topic_names: vec!["t".into()],
+    };
+    let current =
+        ShareAssignmentValue { member_epoch: 5, previous_member_epoch: 4, state: 0, assigned: partitions(&[1]) };
+    let states = SharePartitionsValue {
+        initializing_topics: vec![(id(), "t".into(), [2].into())],
+        initialized_topics: vec![(id(), "t".into(), [0, 1].into())],
+        deleting_topics: vec![(id(), "u".into())],
+    };
+    vec![
+        ("share_member", GroupRecord::ShareMember { group: group(), member: member(), value: Some(about) }),
+        ("share_group", GroupRecord::ShareGroupMetadata { group: group(), value: Some((5, 9)) }),
+        ("share_target_epoch", GroupRecord::ShareTargetEpoch { group: group(), value: Some(5) }),
+        (
+            "share_target",
+            GroupRecord::ShareTarget { group: group(), member: member(), value: Some(partitions(&[0, 2])) },
+        ),
+        ("share_current", GroupRecord::ShareAssignment { group: group(), member: member(), value: Some(current) }),
+        ("share_partitions", GroupRecord::SharePartitions { group: group(), value: Some(states) }),
+    ]
+}
+
 #[test]
 fn records_match_kafkas_bytes_and_can_be_read_back() {
-    for (name, record) in written() {
+    for (name, record) in written().into_iter().chain(of_share_groups()) {
         let (key, value) = golden(name);
         assert_eq!(record.encode(), Ok((key.clone(), Some(value.clone()))), "{name}");
         assert_eq!(GroupRecord::decode(&key, Some(&value)), Ok(record), "{name}");
@@ -149,7 +177,7 @@ fn older_and_newer_versions_are_read() {
     let gone = GroupRecord::GroupMetadata { group: "g".into(), value: None };
     assert_eq!(GroupRecord::decode(&key, None), Ok(gone.clone()));
     assert_eq!(gone.encode(), Ok((key.clone(), None)));
-    assert_eq!(GroupRecord::decode(&bytes("000b000167"), None), Ok(GroupRecord::Other(11)));
+    assert_eq!(GroupRecord::decode(&bytes("0011000167"), None), Ok(GroupRecord::Other(17)));
     assert_eq!(GroupRecord::decode(&key, Some(&bytes("0005"))), Err(GroupRecordError::Version(2, 5)));
 }
 

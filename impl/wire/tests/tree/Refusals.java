@@ -1,5 +1,6 @@
 // Records how Apache Kafka fails each request in refusals.txt, whose lines are: API, version, request, response body.
-// Run it with the jars of kafka-clients 4.1.2 and slf4j-api: java -cp JARS Refusals.java refusals.txt
+// The test that reads the file writes the requests when BELLWETHER_REWRITE is set.
+// Then run this with the jars of kafka-clients 4.4.0 and slf4j-api: java -cp JARS Refusals.java refusals.txt
 
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

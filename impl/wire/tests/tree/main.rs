@@ -1,5 +1,7 @@
 //! Tests of messages as trees, over every API and version.
 
+mod bodies;
+
 use bellwether_wire::sample::{self, SampleRng};
 use bellwether_wire::tree::{self, Part, RequestTree, ResponseTree, Role};
 use bellwether_wire::{ApiKey, decode_request, decode_response, served};
@@ -33,6 +35,11 @@ fn every_request_is_refused_as_kafka_refuses_it() {
     let bytes = |hex: &str| -> Bytes {
         (0..hex.len()).step_by(2).map(|at| u8::from_str_radix(&hex[at..at + 2], 16).unwrap()).collect()
     };
+    if std::env::var_os("BELLWETHER_REWRITE").is_some() {
+        let hex = |frame: Bytes| frame.iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat();
+        let lines = requests(1).map(|(api, version, frame, _)| format!("{api:?} {version} {}\n", hex(frame)));
+        return std::fs::write("tests/tree/refusals.txt", lines.collect::<String>()).unwrap();
+    }
     let mut recorded = include_str!("refusals.txt").lines();
     for (api, version, ..) in requests(1) {
         let words: Vec<_> = recorded.next().unwrap().split(' ').collect();

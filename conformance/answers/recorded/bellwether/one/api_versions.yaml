@@ -14,7 +14,10 @@
     {apiKey: 45, maxVersion: 1}, {apiKey: 46}, {apiKey: 47}, {apiKey: 48, maxVersion: 1}, {apiKey: 49, maxVersion: 1}, {apiKey: 50}, {apiKey: 51},
     {apiKey: 55, maxVersion: 2}, {apiKey: 57, maxVersion: 2}, {apiKey: 60, maxVersion: 2}, {apiKey: 61}, {apiKey: 64}, {apiKey: 65},
     {apiKey: 66, maxVersion: 2}, {apiKey: 68, maxVersion: 1}, {apiKey: 69, maxVersion: 1}, {apiKey: 74, maxVersion: 1}, {apiKey: 75},
-    {apiKey: 8, minVersion: 2, maxVersion: 9}, {apiKey: 80}, {apiKey: 81}, {apiKey: 9, minVersion: 1, maxVersion: 9}, {maxVersion: 13},
+    {apiKey: 76, minVersion: 1, maxVersion: 1}, {apiKey: 77, minVersion: 1, maxVersion: 1}, {apiKey: 78, minVersion: 1, maxVersion: 2},
+    {apiKey: 79, minVersion: 1, maxVersion: 2}, {apiKey: 8, minVersion: 2, maxVersion: 9}, {apiKey: 80}, {apiKey: 81}, {apiKey: 83}, {apiKey: 84},
+    {apiKey: 85, maxVersion: 1}, {apiKey: 86}, {apiKey: 87, maxVersion: 1}, {apiKey: 9, minVersion: 1, maxVersion: 9}, {apiKey: 90, maxVersion: 1},
+    {apiKey: 91}, {apiKey: 92}, {maxVersion: 13},
   ]}
 - step: "A client that says what it is is told all, and the features"
   3: {
@@ -33,12 +36,16 @@
       {apiKey: 45, maxVersion: 1}, {apiKey: 46}, {apiKey: 47}, {apiKey: 48, maxVersion: 1}, {apiKey: 49, maxVersion: 1}, {apiKey: 50}, {apiKey: 51},
       {apiKey: 55, maxVersion: 2}, {apiKey: 57, maxVersion: 2}, {apiKey: 60, maxVersion: 2}, {apiKey: 61}, {apiKey: 64}, {apiKey: 65},
       {apiKey: 66, maxVersion: 2}, {apiKey: 68, maxVersion: 1}, {apiKey: 69, maxVersion: 1}, {apiKey: 74, maxVersion: 1}, {apiKey: 75},
-      {apiKey: 8, minVersion: 2, maxVersion: 9}, {apiKey: 80}, {apiKey: 81}, {apiKey: 9, minVersion: 1, maxVersion: 9}, {maxVersion: 13},
+      {apiKey: 76, minVersion: 1, maxVersion: 1}, {apiKey: 77, minVersion: 1, maxVersion: 1}, {apiKey: 78, minVersion: 1, maxVersion: 2},
+      {apiKey: 79, minVersion: 1, maxVersion: 2}, {apiKey: 8, minVersion: 2, maxVersion: 9}, {apiKey: 80}, {apiKey: 81}, {apiKey: 83}, {apiKey: 84},
+      {apiKey: 85, maxVersion: 1}, {apiKey: 86}, {apiKey: 87, maxVersion: 1}, {apiKey: 9, minVersion: 1, maxVersion: 9}, {apiKey: 90, maxVersion: 1},
+      {apiKey: 91}, {apiKey: 92}, {maxVersion: 13},
     ],
     supportedFeatures: [{name: metadata.version, minVersion: 7, maxVersion: 27}], finalizedFeaturesEpoch: <epoch>,
     finalizedFeatures: [
       {name: eligible.leader.replicas.version, maxVersionLevel: 1, minVersionLevel: 1}, {name: group.version, maxVersionLevel: 1, minVersionLevel: 1},
-      {name: metadata.version, maxVersionLevel: 27, minVersionLevel: 27}, {name: transaction.version, maxVersionLevel: 2, minVersionLevel: 2},
+      {name: metadata.version, maxVersionLevel: 27, minVersionLevel: 27}, {name: share.version, maxVersionLevel: 2, minVersionLevel: 2},
+      {name: transaction.version, maxVersionLevel: 2, minVersionLevel: 2},
     ],
   }
   4: {
@@ -57,15 +64,19 @@
       {apiKey: 45, maxVersion: 1}, {apiKey: 46}, {apiKey: 47}, {apiKey: 48, maxVersion: 1}, {apiKey: 49, maxVersion: 1}, {apiKey: 50}, {apiKey: 51},
       {apiKey: 55, maxVersion: 2}, {apiKey: 57, maxVersion: 2}, {apiKey: 60, maxVersion: 2}, {apiKey: 61}, {apiKey: 64}, {apiKey: 65},
       {apiKey: 66, maxVersion: 2}, {apiKey: 68, maxVersion: 1}, {apiKey: 69, maxVersion: 1}, {apiKey: 74, maxVersion: 1}, {apiKey: 75},
-      {apiKey: 8, minVersion: 2, maxVersion: 9}, {apiKey: 80}, {apiKey: 81}, {apiKey: 9, minVersion: 1, maxVersion: 9}, {maxVersion: 13},
+      {apiKey: 76, minVersion: 1, maxVersion: 1}, {apiKey: 77, minVersion: 1, maxVersion: 1}, {apiKey: 78, minVersion: 1, maxVersion: 2},
+      {apiKey: 79, minVersion: 1, maxVersion: 2}, {apiKey: 8, minVersion: 2, maxVersion: 9}, {apiKey: 80}, {apiKey: 81}, {apiKey: 83}, {apiKey: 84},
+      {apiKey: 85, maxVersion: 1}, {apiKey: 86}, {apiKey: 87, maxVersion: 1}, {apiKey: 9, minVersion: 1, maxVersion: 9}, {apiKey: 90, maxVersion: 1},
+      {apiKey: 91}, {apiKey: 92}, {maxVersion: 13},
     ],
     supportedFeatures: [
       {name: eligible.leader.replicas.version, maxVersion: 1}, {name: group.version, maxVersion: 1}, {name: kraft.version, maxVersion: 1},
-      {name: metadata.version, minVersion: 7, maxVersion: 27}, {name: share.version}, {name: transaction.version, maxVersion: 2},
+      {name: metadata.version, minVersion: 7, maxVersion: 27}, {name: share.version, maxVersion: 2}, {name: transaction.version, maxVersion: 2},
     ],
     finalizedFeaturesEpoch: <epoch>,
     finalizedFeatures: [
       {name: eligible.leader.replicas.version, maxVersionLevel: 1, minVersionLevel: 1}, {name: group.version, maxVersionLevel: 1, minVersionLevel: 1},
-      {name: metadata.version, maxVersionLevel: 27, minVersionLevel: 27}, {name: transaction.version, maxVersionLevel: 2, minVersionLevel: 2},
+      {name: metadata.version, maxVersionLevel: 27, minVersionLevel: 27}, {name: share.version, maxVersionLevel: 2, minVersionLevel: 2},
+      {name: transaction.version, maxVersionLevel: 2, minVersionLevel: 2},
     ],
   }

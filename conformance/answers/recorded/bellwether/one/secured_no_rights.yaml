@@ -14,5 +14,8 @@
     {apiKey: 45, maxVersion: 1}, {apiKey: 46}, {apiKey: 47}, {apiKey: 48, maxVersion: 1}, {apiKey: 49, maxVersion: 1}, {apiKey: 50}, {apiKey: 51},
     {apiKey: 55, maxVersion: 2}, {apiKey: 57, maxVersion: 2}, {apiKey: 60, maxVersion: 2}, {apiKey: 61}, {apiKey: 64}, {apiKey: 65},
     {apiKey: 66, maxVersion: 2}, {apiKey: 68, maxVersion: 1}, {apiKey: 69, maxVersion: 1}, {apiKey: 74, maxVersion: 1}, {apiKey: 75},
-    {apiKey: 8, minVersion: 2, maxVersion: 9}, {apiKey: 80}, {apiKey: 81}, {apiKey: 9, minVersion: 1, maxVersion: 9}, {maxVersion: 13},
+    {apiKey: 76, minVersion: 1, maxVersion: 1}, {apiKey: 77, minVersion: 1, maxVersion: 1}, {apiKey: 78, minVersion: 1, maxVersion: 2},
+    {apiKey: 79, minVersion: 1, maxVersion: 2}, {apiKey: 8, minVersion: 2, maxVersion: 9}, {apiKey: 80}, {apiKey: 81}, {apiKey: 83}, {apiKey: 84},
+    {apiKey: 85, maxVersion: 1}, {apiKey: 86}, {apiKey: 87, maxVersion: 1}, {apiKey: 9, minVersion: 1, maxVersion: 9}, {apiKey: 90, maxVersion: 1},
+    {apiKey: 91}, {apiKey: 92}, {maxVersion: 13},
   ]}

@@ -53,7 +53,13 @@ fn weight(before: &State, (action, after): &(Action, State)) -> usize {
 impl Path {
     /// A random path. The same seed gives the same one.
     pub fn random(bound: Bound, seed: u64) -> Path {
-        let (model, mut random) = (Shares::new(bound), Random(seed));
+        Path::random_without(bound, None, seed)
+    }
+
+    /// The same in the model without a rule.
+    pub fn random_without(bound: Bound, rule: Option<Rule>, seed: u64) -> Path {
+        let (mut model, mut random) = (Shares::new(bound), Random(seed));
+        model.config.rules = rule.map_or(model.config.rules, |rule| model.config.rules.without(rule));
         let (mut path, mut state) = (Path { bound, moves: Vec::new() }, State::new(&bound));
         while path.moves.len() < MOVES {
             let moves = moves(&model, &state);

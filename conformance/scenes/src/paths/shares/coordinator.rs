@@ -1,16 +1,20 @@
-//! Runs the core's share coordinator on a log in memory that commits every append at once.
+//! Runs the core's share coordinator on two replicas that commit every append at once.
 
 use bellwether_core::share::{ShareCoordinator, ShareCoordinatorConfig, ShareRequest, ShareResponse};
 use bellwether_core::{HostEffect, Machine, Moment, Rules, Topics};
+use bellwether_trace::Line;
 use bellwether_wire::Uuid;
 use bellwether_wire::coordinator::ShareKey;
 use bytes::Bytes;
+
+use crate::coordinate::OFFSETS;
+use crate::coordinate::replicas::Replicas;
 
 /// Few updates for each snapshot, so that a short path has both kinds of records.
 const CONFIG: ShareCoordinatorConfig = ShareCoordinatorConfig { updates_per_snapshot: 3, write_timeout: 5_000 };
 
 /// Another coordinator takes over after this many records. It must find the same state in the log.
-const FAILOVER_EVERY: usize = 5;
+const FAILOVER_EVERY: i64 = 5;
 
 /// A cluster in which every topic has one partition.
 struct AnyTopic;
@@ -35,41 +39,62 @@ impl Topics for AnyTopic {
 
 const AT: Moment<'static> = Moment { now: 0, wall: 0, topics: &AnyTopic };
 
+pub(super) const GROUP: &str = "workers";
+
 pub(super) struct Coordinator {
     machine: ShareCoordinator,
     rules: Rules,
-    log: Vec<(Bytes, Option<Bytes>)>,
+    log: Replicas<(Bytes, Option<Bytes>)>,
+    /// The trace of the whole replay.
+    pub(super) lines: Vec<Line>,
 }
 
 impl Coordinator {
     pub(super) fn new(rules: Rules) -> Coordinator {
-        Coordinator { machine: load(rules, &[]), rules, log: Vec::new() }
+        let (log, lines) = Replicas::of_topic("__share_group_state", 2);
+        let mut coordinator = Coordinator { machine: ShareCoordinator::new(CONFIG, rules, OFFSETS), rules, log, lines };
+        coordinator.load();
+        coordinator
     }
 
     pub(super) fn ask(&mut self, request: ShareRequest) -> ShareResponse {
-        let key = ShareKey { group: "workers".into(), topic: Uuid::nil(), partition: 0 };
-        let mut fx = Vec::new();
+        let key = ShareKey { group: GROUP.into(), topic: Uuid::nil(), partition: 0 };
+        let (mut fx, before) = (Vec::new(), self.log.end());
         self.machine.request(&AT, 0, &(), (key, request), &mut fx);
-        if let Some(HostEffect::Append { records }) = fx.first() {
-            self.log.extend_from_slice(records);
-            self.machine.appended(&AT, Ok(self.log.len() as i64), &mut fx);
-            self.machine.high_watermark(&AT, self.log.len() as i64, &mut fx);
-            if self.log.len().is_multiple_of(FAILOVER_EVERY) {
-                self.machine = load(self.rules, &self.log);
+        let response = self.carry_out(fx).expect("the share coordinator answers");
+        if self.log.end() > before && self.log.end() % FAILOVER_EVERY == 0 {
+            self.log.hand_over(&mut self.lines, self.log.end());
+            self.machine = ShareCoordinator::new(CONFIG, self.rules, OFFSETS);
+            self.load();
+        }
+        response
+    }
+
+    fn load(&mut self) {
+        for (key, value) in self.log.records() {
+            self.machine.replay(key, value.as_ref()).expect("a coordinator reads its own records");
+        }
+        let mut fx = Vec::new();
+        self.machine.loaded(&AT, self.log.end(), self.log.end(), &mut fx);
+        self.carry_out(fx);
+    }
+
+    /// Returns the answer among the effects.
+    fn carry_out(&mut self, effects: Vec<HostEffect<ShareResponse>>) -> Option<ShareResponse> {
+        let mut answer = None;
+        for effect in effects {
+            match effect {
+                HostEffect::Trace(event) => self.log.trace(&mut self.lines, event),
+                HostEffect::Reply { response, .. } => answer = Some(response),
+                HostEffect::Append { records } => {
+                    let (end, mut fx) = (self.log.append(&mut self.lines, records), Vec::new());
+                    self.log.commit(&mut self.lines, end);
+                    self.machine.appended(&AT, Ok(end), &mut fx);
+                    self.machine.high_watermark(&AT, end, &mut fx);
+                    answer = self.carry_out(fx);
+                }
             }
         }
-        match fx.pop() {
-            Some(HostEffect::Reply { response, .. }) => response,
-            other => panic!("the share coordinator ends with {other:?} instead of an answer"),
-        }
+        answer
     }
-}
-
-fn load(rules: Rules, log: &[(Bytes, Option<Bytes>)]) -> ShareCoordinator {
-    let mut machine = ShareCoordinator::new(CONFIG, rules);
-    for (key, value) in log {
-        machine.replay(key, value.as_ref()).expect("a coordinator reads its own records");
-    }
-    machine.loaded(&AT, log.len() as i64, log.len() as i64, &mut Vec::new());
-    machine
 }

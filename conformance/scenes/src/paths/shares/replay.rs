@@ -12,12 +12,13 @@ use bellwether_core::{Rules, Token};
 use bellwether_model::set::Set;
 use bellwether_model::shares::state::{BROKERS, Log, MEMBERS, Progress, Sequel, State, Transaction, Write};
 use bellwether_model::shares::{Acknowledgement, Action, Bound};
-use bellwether_trace::TopicPartition;
+use bellwether_trace::{Line, NodeId, TopicPartition};
 use bellwether_wire::ResponseError;
 
 use super::Path;
-use super::coordinator::Coordinator;
+use super::coordinator::{Coordinator, GROUP};
 use super::view::{self, View};
+use crate::coordinate::record;
 
 const NAMES: [&str; MEMBERS] = ["first", "second"];
 
@@ -28,20 +29,22 @@ pub struct Mismatch {
     pub nth: usize,
     /// The difference.
     pub why: String,
+    /// The trace up to there.
+    pub lines: Vec<Line>,
 }
 
-/// Takes the path's moves in a core with these rules, and compares both after each one.
-pub fn replay(path: &Path, rules: Rules) -> Result<(), Mismatch> {
+/// Takes the path's moves in a core with these rules, and compares both after each one. Returns the trace.
+pub fn replay(path: &Path, rules: Rules) -> Result<Vec<Line>, Mismatch> {
     let (mut world, mut before) = (World::new(path.bound, rules), State::new(&path.bound));
     for (nth, (action, after)) in path.moves.iter().enumerate() {
         let refused = world.take(&before, *action, after).err();
         world.settle();
         if let Some(why) = refused.or_else(|| View::of(after).difference(&world.view())) {
-            return Err(Mismatch { nth, why });
+            return Err(Mismatch { nth, why, lines: world.coordinator.lines });
         }
         before = *after;
     }
-    Ok(())
+    Ok(world.coordinator.lines)
 }
 
 struct World {
@@ -114,7 +117,7 @@ impl World {
             bound,
             tp: TopicPartition::default(),
             log: Log::default(),
-            leaders: std::array::from_fn(|_| ShareLeader::new(settings, rules)),
+            leaders: std::array::from_fn(|_| ShareLeader::new(GROUP, settings, rules)),
             coordinator: Coordinator::new(rules),
             initialize: (ShareRequest::Initialize { state_epoch: 0, start: (!bound.latest).then_some(0) }, 0),
             members: Default::default(),
@@ -124,7 +127,7 @@ impl World {
             confirmed: Set::default(),
             locks: BTreeMap::new(),
         };
-        world.leaders[0].lead(world.tp, 0);
+        world.leaders[0].lead(world.tp, 0, &mut Vec::new());
         world.send_initialize().expect("the first initialisation works");
         world
     }
@@ -137,7 +140,8 @@ impl World {
             Action::Open { member, broker } => {
                 let (member, broker) = (usize::from(member), usize::from(broker));
                 self.members[member] = Member { broker: Some(broker), ..Member::default() };
-                self.leaders[broker].open(NAMES[member]);
+                self.leaders[broker].open(NAMES[member], &mut fx);
+                self.carry_out(broker, fx, None);
                 // For the model, the first load is a step of its own.
                 if self.leaders[broker].partition(tp).is_some() {
                     self.prepare(broker)?;
@@ -148,6 +152,7 @@ impl World {
                 let log_start = self.log.start.into();
                 if self.prepare(broker.into())?.is_some_and(|offset| offset < log_start) {
                     self.leaders[usize::from(broker)].skip(tp, log_start, &mut fx);
+                    self.carry_out(broker.into(), fx, None);
                 }
             }
             Action::Fetch { member, until } => self.fetch(member, until)?,
@@ -177,9 +182,9 @@ impl World {
                 self.leaders[broker].expire(tp, lock.ok_or("the core has no such lock")?, offset..offset + 1, &mut fx);
                 self.carry_out(broker, fx, Some(Origin::TIMER));
             }
-            Action::Unload { broker } => self.leaders[usize::from(broker)].unload(),
-            Action::Elect => self.leaders[usize::from(after.leader())].lead(tp, after.used.elections.into()),
-            Action::Resign { broker } => self.leaders[usize::from(broker)].resign(tp),
+            Action::Unload { broker } => self.step(broker, ShareLeader::unload),
+            Action::Elect => self.step(after.leader(), |leader, fx| leader.lead(tp, after.used.elections.into(), fx)),
+            Action::Resign { broker } => self.step(broker, |leader, fx| leader.resign(tp, fx)),
             Action::Store { nth } => {
                 let mut flight = self.take_flight(before, nth)?;
                 flight.outcome = Some(self.coordinator.ask(ShareRequest::Write(flight.write.clone())).map(|_| ()));
@@ -206,6 +211,13 @@ impl World {
             Action::InitializeAgain => self.send_initialize()?,
         }
         Ok(())
+    }
+
+    /// A step of a leader that sends no write.
+    fn step(&mut self, broker: u8, step: impl FnOnce(&mut ShareLeader, &mut Vec<ShareEffect>)) {
+        let mut fx = Vec::new();
+        step(&mut self.leaders[usize::from(broker)], &mut fx);
+        self.carry_out(broker.into(), fx, None);
     }
 
     fn send_initialize(&mut self) -> Result<(), String> {
@@ -240,7 +252,7 @@ impl World {
 
     fn fetch(&mut self, member: u8, until: u8) -> Result<(), String> {
         let (broker, name, mut fx) = (self.admit(member)?, NAMES[usize::from(member)], Vec::new());
-        let from = self.leaders[broker].prepare(name, self.tp, &mut fx).map_err(refused)?;
+        let from = self.leaders[broker].prepare(name, self.tp, &mut Vec::new()).map_err(refused)?;
         let Some(from) = from.filter(|from| *from >= self.log.start.into()) else { return Ok(()) };
 
         // The model's one transaction has the record in the middle.
@@ -253,9 +265,11 @@ impl World {
         let bases = (from - from % size..end).step_by(size as usize);
         let batches: Vec<LogBatch> = bases.map(batch).filter(|batch| batch.offsets.end > from).collect();
         let stable = if self.log.transaction == Transaction::Open { middle } else { end };
-        let (read, limit) = (LogRead { from, batches: &batches, stable }, FetchLimit { records: 500, exact: false });
+        let (read, limit) =
+            (LogRead { from, batches: &batches, stable }, FetchLimit { records: 500, exact: false, range: 500 });
 
         let acquired = self.leaders[broker].acquire(0, name, self.tp, &read, limit, &mut fx).map_err(refused)?;
+        self.carry_out(broker, fx, None);
         let given = &mut self.members[usize::from(member)].given;
         *given = given.union(acquired.into_iter().flat_map(|range| range.offsets).map(|offset| offset as u8).collect());
         Ok(())
@@ -314,7 +328,8 @@ impl World {
                         self.confirmed = self.confirmed.union(waiting.confirms);
                     }
                 }
-                (ShareEffect::Wake { .. }, _) => {}
+                (ShareEffect::Trace(event), _) => record(&mut self.coordinator.lines, broker as NodeId + 1, event),
+                (ShareEffect::Wake { .. } | ShareEffect::Dead { .. }, _) => {}
             }
             self.carry_out(broker, fx, origin);
         }

@@ -53,7 +53,7 @@ fn one_invalid_update_fails_the_whole_request() {
         ("group.version", 0, up, "Can't downgrade the version of this feature without setting the upgrade type"),
         ("metadata.version", 6, down, "Local controller 0 only supports versions 7-27"),
         ("metadata.version", 26, down, "Refusing to perform the requested downgrade"),
-        ("share.version", 1, up, "Local controller 0 does not support this feature."),
+        ("share.version", 3, up, "Local controller 0 only supports versions 0-2"),
         ("nonsense", 1, up, "Local controller 0 does not support this feature."),
         ("nonsense", 0, up, "Feature nonsense not found."),
         ("eligible.leader.replicas.version", 0, down, "It is a configuration of the brokers"),

@@ -238,7 +238,7 @@ fn a_new_cluster_takes_the_settings_that_it_supports_from_the_bootstrap_file() {
     assert_eq!(image.configs(&ConfigResource::User("alice".into())).unwrap()["SCRAM-SHA-256"], "8192");
     assert_eq!(levels(image), [1, 0, 0, 27, 0, 2], "formatted with group.version=0");
 
-    let newer = [("metadata.version", 33), ("group.version", 1), ("transaction.version", 3), ("share.version", 1)];
+    let newer = [("metadata.version", 33), ("group.version", 1), ("transaction.version", 3), ("share.version", 3)];
     let newer = newer.map(|(name, wanted)| level(name, wanted)).to_vec();
     let unknown_type = Bytes::from_static(&[1, 99, 0, 0]);
     for values in [vec![], vec![level("metadata.version", 21)], newer, vec![unknown_type]] {

@@ -64,7 +64,7 @@ struct World {
 impl World {
     /// Partition 0 starts at offset 5, and a leader has read it.
     fn new() -> World {
-        let coordinator = ShareCoordinator::new(CONFIG, Rules::all());
+        let coordinator = ShareCoordinator::new(CONFIG, Rules::all(), Default::default());
         let mut w = World { coordinator, log: Vec::new(), slow: false, broken: false };
         assert_eq!(w.ask(Summary), Some(Err(CoordinatorLoadInProgress)));
         w.fail_over();
@@ -76,7 +76,8 @@ impl World {
     /// Returns the answers of the former coordinator.
     fn fail_over(&mut self) -> Vec<ShareResponse> {
         let mut fx = Vec::new();
-        std::mem::replace(&mut self.coordinator, ShareCoordinator::new(CONFIG, Rules::all())).resign(&mut fx);
+        std::mem::replace(&mut self.coordinator, ShareCoordinator::new(CONFIG, Rules::all(), Default::default()))
+            .resign(&mut fx);
         self.log.iter().for_each(|(key, value)| self.coordinator.replay(key, value.as_ref()).unwrap());
         self.coordinator.loaded(&at(0), self.log.len() as i64, self.log.len() as i64, &mut fx);
         replies(fx)
@@ -85,7 +86,7 @@ impl World {
     fn ask_about(&mut self, key: ShareKey, request: ShareRequest) -> Option<ShareResponse> {
         let mut fx = Vec::new();
         self.coordinator.request(&at(0), 0, &(), (key, request), &mut fx);
-        match fx.first() {
+        match fx.last() {
             Some(HostEffect::Append { .. }) if self.broken => {
                 self.coordinator.appended(&at(0), Err(NotEnoughReplicas), &mut fx);
             }
@@ -216,4 +217,19 @@ fn a_record_with_an_invalid_range_is_an_error() {
         let (key, value) = ShareRecord::Update(key(0), update).encode().unwrap();
         assert!(World::new().coordinator.replay(&key, value.as_ref()).is_err(), "{first} {last} {state}");
     }
+}
+
+#[test]
+fn after_snapshots_of_all_states_the_earlier_log_is_not_needed() {
+    let mut w = World::new();
+    w.ask_about(key(1), Initialize { state_epoch: 4, start: Some(9) });
+    w.ask(write(6, 1, &[range(7..9, Acknowledged, 1)]));
+    let states = |w: &mut World| [0, 1].map(|partition| w.ask_about(key(partition), Summary));
+    let (before, mut fx) = (states(&mut w), Vec::new());
+    assert_eq!(w.coordinator.snapshots(&at(0), 0, None, &mut fx), [key(0), key(1)]);
+    let Some(HostEffect::Append { records }) = fx.pop() else { panic!("nothing is appended") };
+    w.log = records;
+    w.fail_over();
+    assert_eq!(states(&mut w), before);
+    assert_eq!(w.coordinator.snapshots(&at(0), 0, Some(&key(1)), &mut fx), []);
 }

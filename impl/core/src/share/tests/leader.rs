@@ -14,7 +14,7 @@ use crate::{Millis, Rules};
 const LOCK: Millis = 30_000;
 const SETTINGS: ShareSettings =
     ShareSettings { lock_duration: LOCK, delivery_limit: 5, window: 200, read_committed: true };
-const ANY: FetchLimit = FetchLimit { records: 500, exact: false };
+const ANY: FetchLimit = FetchLimit { records: 500, exact: false, range: 500 };
 
 struct World {
     leader: ShareLeader,
@@ -30,10 +30,10 @@ fn stored(state_epoch: i32, start: Option<i64>) -> ShareState {
 impl World {
     /// A leader with the members `a` and `b`.
     fn unloaded() -> World {
-        let (mut leader, tp) = (ShareLeader::new(SETTINGS, Rules::all()), TopicPartition::default());
-        leader.lead(tp, 0);
-        leader.open("a");
-        leader.open("b");
+        let (mut leader, tp) = (ShareLeader::new("g", SETTINGS, Rules::all()), TopicPartition::default());
+        leader.lead(tp, 0, &mut Vec::new());
+        leader.open("a", &mut Vec::new());
+        leader.open("b", &mut Vec::new());
         World { leader, tp, now: 0, fx: Vec::new() }
     }
 
@@ -77,6 +77,7 @@ impl World {
         let batch = |(start, end): &(i64, i64)| LogBatch { offsets: *start..*end, aborted: false };
         let batches: Vec<_> = log.iter().filter(|(_, end)| *end > from).map(batch).collect();
         let read = LogRead { from, batches: &batches, stable: i64::MAX };
+        let (_, limit) = self.leader.plan(self.tp, from, limit);
         let acquired = self.leader.acquire(self.now, member, self.tp, &read, limit, &mut self.fx).unwrap();
         acquired.into_iter().map(|range| (range.offsets, range.deliveries)).collect()
     }
@@ -105,13 +106,13 @@ impl World {
 #[test]
 fn a_limit_ends_a_fetch_at_the_batch_or_at_the_record() {
     let (mut w, log) = (World::loaded(), [(0, 10), (10, 20), (20, 30), (30, 40)]);
-    assert_eq!(w.fetch("a", &log, FetchLimit { records: 11, exact: false }), [(0..20, 1)]);
-    assert_eq!(w.fetch("b", &log, FetchLimit { records: 3, exact: true }), [(20..23, 1)]);
-    assert_eq!(w.fetch("b", &log, FetchLimit { records: 0, exact: false }), []);
+    assert_eq!(w.fetch("a", &log, FetchLimit { records: 11, ..ANY }), [(0..20, 1)]);
+    assert_eq!(w.fetch("b", &log, FetchLimit { records: 3, exact: true, ..ANY }), [(20..23, 1)]);
+    assert_eq!(w.fetch("b", &log, FetchLimit { records: 0, ..ANY }), []);
     w.acknowledge("a", &[(2..4, Release), (6..9, Release)]);
     w.written(Ok(()));
-    assert_eq!(w.fetch("b", &log, FetchLimit { records: 2, exact: true }), [(2..4, 2)]);
-    assert_eq!(w.fetch("b", &log, FetchLimit { records: 12, exact: true }), [(6..9, 2), (23..32, 1)]);
+    assert_eq!(w.fetch("b", &log, FetchLimit { records: 2, exact: true, ..ANY }), [(2..4, 2)]);
+    assert_eq!(w.fetch("b", &log, FetchLimit { records: 12, exact: true, ..ANY }), [(6..9, 2), (23..32, 1)]);
 }
 
 #[test]
@@ -162,11 +163,14 @@ fn a_lock_expires_at_its_deadline_unless_it_is_renewed() {
 
 #[test]
 fn a_dropped_state_leaves_no_timer() {
-    for drop in [ShareLeader::resign, |leader: &mut ShareLeader, tp| leader.lead(tp, 1)] {
+    for drop in [
+        |leader: &mut ShareLeader, tp| leader.resign(tp, &mut Vec::new()),
+        |leader: &mut ShareLeader, tp| leader.lead(tp, 1, &mut Vec::new()),
+    ] {
         let mut w = World::loaded();
         w.fetch("a", &[(0, 10)], ANY);
-        w.leader.lead(w.tp, 0);
-        w.leader.unload();
+        w.leader.lead(w.tp, 0, &mut Vec::new());
+        w.leader.unload(&mut Vec::new());
         assert_eq!(w.leader.next_timer(), Some(LOCK));
         drop(&mut w.leader, w.tp);
         assert_eq!(w.leader.next_timer(), None);
@@ -179,7 +183,7 @@ fn offsets_that_compaction_has_removed_hold_nothing_up() {
     let (mut w, log) = (World::loaded(), [(FAR, FAR + 5), (FAR + 8, FAR + 10)]);
     w.fx.clear();
     assert_eq!(w.fetch("a", &log, ANY), [], "the missing offsets fill the window until they are passed");
-    assert_eq!(w.fx, [ShareEffect::Wake { tp: w.tp, error: None }]);
+    assert!(matches!(w.fx[..], [ShareEffect::Trace(_), ShareEffect::Wake { error: None, .. }]));
     assert_eq!(w.fetch("a", &log, ANY), [(FAR..FAR + 5, 1), (FAR + 8..FAR + 10, 1)]);
     w.acknowledge("a", &[(FAR..FAR + 5, Release), (FAR + 8..FAR + 10, Accept)]);
     w.written(Ok(()));
@@ -191,7 +195,7 @@ fn a_read_from_before_a_reload_acquires_nothing() {
     let mut w = World::loaded();
     w.fetch("a", &[(0, 10)], ANY);
     let from = w.prepare("b").unwrap();
-    w.leader.lead(w.tp, 1);
+    w.leader.lead(w.tp, 1, &mut Vec::new());
     w.load("b", Ok(stored(1, Some(0))));
     let read = LogRead { from, batches: &[LogBatch { offsets: 10..20, aborted: false }], stable: 20 };
     assert_eq!(w.leader.acquire(0, "b", w.tp, &read, ANY, &mut w.fx), Ok(Vec::new()));
@@ -217,10 +221,10 @@ fn a_read_does_not_count_for_a_later_session_or_leader_epoch() {
     let mut w = World::unloaded();
     assert_eq!((w.prepare("a"), w.prepare("b")), (None, None));
     let (stale, _) = w.call();
-    w.leader.lead(w.tp, 2);
+    w.leader.lead(w.tp, 2, &mut Vec::new());
     assert_eq!(w.prepare("a"), None);
     let (call, _) = w.call();
-    w.leader.open("b");
+    w.leader.open("b", &mut Vec::new());
     w.leader.read(w.tp, stale, Ok(stored(1, Some(3))), &mut w.fx);
     w.leader.read(w.tp, call, Ok(stored(1, Some(7))), &mut w.fx);
     assert_eq!(w.prepare("a"), Some(7));
@@ -237,9 +241,9 @@ fn a_new_session_keeps_the_state_only_if_it_may_still_be_the_stored_one() {
         (Ok(stored(1, None)), None, false),
     ] {
         let mut w = World::loaded();
-        w.leader.open("c");
+        w.leader.open("c", &mut Vec::new());
         w.load("c", outcome);
-        assert_eq!(w.fx, [ShareEffect::Wake { tp: w.tp, error }]);
+        assert_eq!(w.fx.last(), Some(&ShareEffect::Wake { tp: w.tp, error }));
         assert_eq!((w.leader.partition(w.tp).is_some(), w.prepare("c")), (is_kept, None));
     }
 }
@@ -251,6 +255,36 @@ fn requests_need_a_session_and_a_leader() {
     w.leader.close("a", &mut w.fx);
     assert_eq!(w.leader.admit("a", 3), Err(ShareSessionNotFound));
     assert_eq!(w.leader.prepare("a", w.tp, &mut w.fx), Err(ShareSessionNotFound));
-    w.leader.resign(w.tp);
+    w.leader.resign(w.tp, &mut Vec::new());
     assert_eq!(w.leader.prepare("b", w.tp, &mut w.fx), Err(NotLeaderOrFollower));
+}
+
+#[test]
+fn a_portion_that_nears_the_limit_comes_in_smaller_parts_and_at_last_record_by_record() {
+    let mut w = World::loaded();
+    for (deliveries, end) in [(1, 8), (2, 8), (3, 8), (4, 4), (5, 1)] {
+        assert_eq!(w.fetch("a", &[(0, 8)], ANY), [(0..end, deliveries)]);
+        w.acknowledge("a", &[(0..end, Release)]);
+        w.written(Ok(()));
+    }
+    assert_eq!(w.in_flight(), 1..8);
+}
+
+#[test]
+fn a_rejected_record_is_reported_as_dead_only_once_that_is_stored() {
+    let mut w = World::loaded();
+    let dead = |w: &World| {
+        let dead = w.fx.iter().filter_map(|effect| match effect {
+            ShareEffect::Dead { records, is_rejected, .. } => Some((records.offsets.clone(), *is_rejected)),
+            _ => None,
+        });
+        dead.collect::<Vec<_>>()
+    };
+    w.fetch("a", &[(0, 4)], ANY);
+    for (outcome, expected) in [(Err(NotCoordinator), &[][..]), (Ok(()), &[(1..3, true)])] {
+        w.acknowledge("a", &[(0..1, Accept), (1..3, Reject), (3..4, Gap)]);
+        assert_eq!(dead(&w), []);
+        w.written(outcome);
+        assert_eq!(dead(&w), expected);
+    }
 }

@@ -3,13 +3,18 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
-    versions: 0..=4,
+    versions: 0..=5,
     flexible: 3,
-    body: &plain(&[since(3, "client_software_name", Str), since(3, "client_software_version", Str)]),
+    body: &plain(&[
+        since(3, "client_software_name", Str),
+        since(3, "client_software_version", Str),
+        since(5, "cluster_id", Str).or(NULL),
+        since(5, "node_id", Fixed(4)).or(-1),
+    ]),
 };
 
 pub(super) static RESPONSE: Message = Message {
-    versions: 0..=4,
+    versions: 0..=5,
     flexible: 3,
     body: &Schema {
         fields: &[

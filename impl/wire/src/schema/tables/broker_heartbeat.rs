@@ -3,7 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
-    versions: 0..=1,
+    versions: 0..=2,
     flexible: 0,
     body: &Schema {
         fields: &[
@@ -13,12 +13,15 @@ pub(super) static REQUEST: Message = Message {
             all("want_fence", Fixed(1)),
             all("want_shut_down", Fixed(1)),
         ],
-        tagged: &[(0, since(1, "offline_log_dirs", Array(&Fixed(16))))],
+        tagged: &[
+            (0, since(1, "offline_log_dirs", Array(&Fixed(16)))),
+            (1, since(2, "cordoned_log_dirs", Array(&Fixed(16))).or(NULL)),
+        ],
     },
 };
 
 pub(super) static RESPONSE: Message = Message {
-    versions: 0..=1,
+    versions: 0..=2,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),

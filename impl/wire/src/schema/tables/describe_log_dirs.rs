@@ -3,7 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
-    versions: 1..=4,
+    versions: 1..=5,
     flexible: 2,
     body: &plain(&[all(
         "topics",
@@ -12,7 +12,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
-    versions: 1..=4,
+    versions: 1..=5,
     flexible: 2,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
@@ -39,6 +39,7 @@ pub(super) static RESPONSE: Message = Message {
                 ),
                 since(4, "total_bytes", Fixed(8)).or(-1),
                 since(4, "usable_bytes", Fixed(8)).or(-1),
+                since(5, "is_cordoned", Fixed(1)),
             ]))),
         ),
     ]),

@@ -3,7 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
-    versions: 0..=0,
+    versions: 0..=1,
     flexible: 0,
     body: &plain(&[all(
         "groups",
@@ -21,7 +21,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
-    versions: 0..=0,
+    versions: 0..=1,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
@@ -40,6 +40,7 @@ pub(super) static RESPONSE: Message = Message {
                                 all("partition_index", Fixed(4)),
                                 all("start_offset", Fixed(8)),
                                 all("leader_epoch", Fixed(4)),
+                                since(1, "lag", Fixed(8)).or(-1),
                                 all("error_code", Fixed(2)),
                                 all("error_message", Str).or(NULL),
                             ]))),

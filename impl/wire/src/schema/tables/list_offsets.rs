@@ -3,7 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
-    versions: 1..=10,
+    versions: 1..=11,
     flexible: 6,
     body: &plain(&[
         all("replica_id", Fixed(4)),
@@ -27,7 +27,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
-    versions: 1..=10,
+    versions: 1..=11,
     flexible: 6,
     body: &plain(&[
         since(2, "throttle_time_ms", Fixed(4)),

@@ -3,7 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
-    versions: 2..=9,
+    versions: 2..=10,
     flexible: 8,
     body: &plain(&[
         all("group_id", Str).names(Role::Group),

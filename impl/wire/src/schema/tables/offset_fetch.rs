@@ -3,7 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
-    versions: 1..=9,
+    versions: 1..=10,
     flexible: 6,
     body: &plain(&[
         within(0, 7, "group_id", Str).names(Role::Group),

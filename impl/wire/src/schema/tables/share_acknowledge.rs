@@ -3,12 +3,13 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
-    versions: 1..=1,
+    versions: 1..=2,
     flexible: 0,
     body: &plain(&[
         all("group_id", Str).names(Role::Group).or(NULL),
         all("member_id", Str),
         all("share_session_epoch", Fixed(4)),
+        since(2, "is_renew_ack", Fixed(1)),
         all(
             "topics",
             Array(&Struct(&plain(&[
@@ -33,12 +34,13 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
-    versions: 1..=1,
+    versions: 1..=2,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
         all("error_code", Fixed(2)),
         all("error_message", Str).or(NULL),
+        since(2, "acquisition_lock_timeout_ms", Fixed(4)),
         all(
             "responses",
             Array(&Struct(&plain(&[

@@ -3,7 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
-    versions: 1..=1,
+    versions: 1..=2,
     flexible: 0,
     body: &plain(&[
         all("group_id", Str).names(Role::Group).or(NULL),
@@ -14,6 +14,8 @@ pub(super) static REQUEST: Message = Message {
         all("max_bytes", Fixed(4)).or(0x7fffffff),
         all("max_records", Fixed(4)),
         all("batch_size", Fixed(4)),
+        since(2, "share_acquire_mode", Fixed(1)),
+        since(2, "is_renew_ack", Fixed(1)),
         all(
             "topics",
             Array(&Struct(&plain(&[
@@ -42,7 +44,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
-    versions: 1..=1,
+    versions: 1..=2,
     flexible: 0,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),

@@ -3,7 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
-    versions: 0..=5,
+    versions: 0..=6,
     flexible: 3,
     body: &plain(&[
         all("transactional_id", Str).names(Role::TransactionalId),
@@ -16,7 +16,8 @@ pub(super) static REQUEST: Message = Message {
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("name", Str).names(Role::Topic),
+                within(0, 5, "name", Str).names(Role::Topic),
+                since(6, "topic_id", Fixed(16)),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[
@@ -32,14 +33,15 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
-    versions: 0..=5,
+    versions: 0..=6,
     flexible: 3,
     body: &plain(&[
         all("throttle_time_ms", Fixed(4)),
         all(
             "topics",
             Array(&Struct(&plain(&[
-                all("name", Str).names(Role::Topic),
+                within(0, 5, "name", Str).names(Role::Topic),
+                since(6, "topic_id", Fixed(16)),
                 all(
                     "partitions",
                     Array(&Struct(&plain(&[all("partition_index", Fixed(4)), all("error_code", Fixed(2))]))),

@@ -3,7 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
-    versions: 0..=0,
+    versions: 0..=1,
     flexible: 0,
     body: &plain(&[
         all("group_id", Str),
@@ -18,6 +18,7 @@ pub(super) static REQUEST: Message = Message {
                         all("state_epoch", Fixed(4)),
                         all("leader_epoch", Fixed(4)),
                         all("start_offset", Fixed(8)),
+                        since(1, "delivery_complete_count", Fixed(4)).or(-1),
                         all(
                             "state_batches",
                             Array(&Struct(&plain(&[
@@ -35,7 +36,7 @@ pub(super) static REQUEST: Message = Message {
 };
 
 pub(super) static RESPONSE: Message = Message {
-    versions: 0..=0,
+    versions: 0..=1,
     flexible: 0,
     body: &plain(&[all(
         "results",

@@ -3,7 +3,7 @@
 use crate::schema::*;
 
 pub(super) static REQUEST: Message = Message {
-    versions: 1..=1,
+    versions: 1..=2,
     flexible: 1,
     body: &plain(&[all(
         "markers",
@@ -19,12 +19,13 @@ pub(super) static REQUEST: Message = Message {
                 ]))),
             ),
             all("coordinator_epoch", Fixed(4)),
+            since(2, "transaction_version", Fixed(1)),
         ]))),
     )]),
 };
 
 pub(super) static RESPONSE: Message = Message {
-    versions: 1..=1,
+    versions: 1..=2,
     flexible: 1,
     body: &plain(&[all(
         "markers",

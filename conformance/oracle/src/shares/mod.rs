@@ -1,0 +1,299 @@
+//! The oracle for share groups. Like that of transactions, it spans partitions.
+//!
+//! It keeps states of any size, and asks the model's [`guards`] about each step: of a partition's leader in [`leader`]
+//! and [`fetch`], of a share coordinator in [`stored`], and of a group coordinator in [`group`]. This module joins them.
+//! A leader loads what a read has found, and confirms only what is committed. What a coordinator has stored comes from
+//! the logs that [`PartitionOracle`] follows, through a [`Journal`].
+
+mod fetch;
+mod group;
+mod journal;
+mod leader;
+mod stored;
+
+use std::collections::{BTreeMap, VecDeque};
+use std::ops::Range;
+
+use bellwether_model::rules::{Rules, Verdict};
+use bellwether_model::shares::guards;
+use bellwether_trace::{
+    Event, NodeId, Rule, ShareAction, ShareCall, ShareLoad, ShareStep, ShareStore, TopicId, TopicPartition,
+};
+
+use super::groups::OFFSETS_TOPIC;
+use super::partition::{PartitionOracle, Why};
+use group::Group;
+use journal::Journal;
+use leader::Leader;
+use stored::Stored;
+
+/// The topic in which share coordinators store states.
+const STATE_TOPIC: &str = "__share_group_state";
+/// How many different answers to the reads of one leader are kept. It loads the answer to its last read, but copies of
+/// earlier ones can arrive after that.
+const READS: usize = 16;
+
+type Checked = Result<(), Why>;
+/// A group, and a partition that it reads.
+type Key = (String, TopicPartition);
+
+/// What the trace says about the log from which a leader serves a step.
+#[derive(Default)]
+struct LogFacts {
+    start: Option<i64>,
+    /// The aborted batches among the records of a fetch.
+    aborted: Vec<Range<i64>>,
+}
+
+impl LogFacts {
+    fn of(partition: Option<&PartitionOracle>, node: NodeId, e: &ShareStep) -> Option<LogFacts> {
+        let (partition, broker) = partition.and_then(|partition| Some((partition, partition.names.replica(node)?)))?;
+        let ends = e.changes.first().zip(e.changes.last()).filter(|_| matches!(e.step, ShareAction::Fetch { .. }));
+        let changed = ends.map(|(first, last)| first.offsets.start..last.offsets.end);
+        let aborted = changed.map(|offsets| partition.ledger.aborted(&partition.state, broker, offsets));
+        Some(LogFacts { start: Some(partition.starts.of(broker).into()), aborted: aborted.unwrap_or_default() })
+    }
+}
+
+#[derive(Clone, PartialEq, Debug, Default)]
+struct Session {
+    /// When it was opened, by [`Shares::steps`].
+    opened: u64,
+    /// By partition: the epoch of its last acknowledgement.
+    epochs: BTreeMap<TopicPartition, i32>,
+}
+
+/// The share groups of a run.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(super) struct Shares {
+    /// By partition of the offsets topic, and of the state topic.
+    groups: BTreeMap<TopicPartition, Journal<String, Group, ()>>,
+    states: BTreeMap<TopicPartition, Journal<Key, Stored, ShareCall>>,
+    /// A share coordinator's committed records were lost, so leaders are not compared with what is stored any more.
+    lost: bool,
+    leaders: BTreeMap<Key, BTreeMap<NodeId, Leader>>,
+    /// By node, group and member.
+    sessions: BTreeMap<(NodeId, String, String), Session>,
+    /// By leader epoch: what reads have found, each with its time.
+    reads: BTreeMap<(Key, i32), VecDeque<(u64, Stored)>>,
+    /// The time and the state epoch of the last initialisation.
+    initialized: BTreeMap<Key, (u64, i32)>,
+    /// The number of sessions, reads and initialisations so far.
+    steps: u64,
+}
+
+/// Whether this oracle alone judges the event. That of groups also sees `share-group`, which explains an append.
+pub(super) fn judges(event: &Event) -> bool {
+    matches!(
+        event,
+        Event::ShareOpen(_)
+            | Event::ShareClose(_)
+            | Event::ShareLoad(_)
+            | Event::ShareUnload { .. }
+            | Event::ShareStep(_)
+            | Event::ShareCoordinate { .. }
+            | Event::ShareStore(_)
+            | Event::ShareRefused { .. }
+            | Event::SharePrune { .. }
+    )
+}
+
+fn need(condition: bool, why: &str) -> Checked {
+    if condition { Ok(()) } else { Err(Why::new(why)) }
+}
+
+fn guard(verdict: Verdict, why: &str) -> Checked {
+    verdict.map_err(|rule| Why::named(rule.id(), why))
+}
+
+/// Takes a step. If the model does not explain it, names a rule without which it does.
+fn blamed<T>(rules: Rules, step: impl Fn(Rules) -> Result<T, Why>) -> Result<T, Why> {
+    step(rules).map_err(|why| {
+        let explains = |rule: &&Rule| rule.model() == "shares" && step(rules.without(**rule)).is_ok();
+        Why { id: Rule::ALL.iter().find(explains).map(|rule| rule.id()).or(why.id), ..why }
+    })
+}
+
+impl Shares {
+    pub(super) fn create(&mut self, tp: TopicPartition, topic: &str) {
+        match topic {
+            OFFSETS_TOPIC => drop(self.groups.insert(tp, Journal::default())),
+            STATE_TOPIC => drop(self.states.insert(tp, Journal::default())),
+            _ => {}
+        }
+    }
+
+    pub(super) fn delete(&mut self, topic: TopicId) {
+        // Coordinators that have not learned of it go on, and their events are ignored.
+        self.lost |= self.states.keys().any(|tp| tp.topic == topic);
+        self.groups.retain(|tp, _| tp.topic != topic);
+        self.states.retain(|tp, _| tp.topic != topic);
+        self.leaders.retain(|(_, tp), _| tp.topic != topic);
+        self.reads.retain(|((_, tp), _), _| tp.topic != topic);
+        self.initialized.retain(|(_, tp), _| tp.topic != topic);
+    }
+
+    /// A node has lost its memory.
+    pub(super) fn started(&mut self, node: NodeId) {
+        self.groups.values_mut().for_each(|journal| journal.started(node));
+        self.states.values_mut().for_each(|journal| journal.started(node));
+        self.leaders.values_mut().for_each(|leaders| drop(leaders.remove(&node)));
+        self.sessions.retain(|(on, ..), _| *on != node);
+    }
+
+    /// Handles an event that a partition's oracle has accepted.
+    pub(super) fn replicated(&mut self, tp: TopicPartition, partition: &PartitionOracle, node: NodeId, event: &Event) {
+        if let Some(journal) = self.groups.get_mut(&tp) {
+            journal.replicated(partition, node, event);
+        }
+        let Some(journal) = self.states.get_mut(&tp) else { return };
+        for (key, call) in journal.replicated(partition, node, event) {
+            if let (ShareCall::Write(write), Some(leaders)) = (call, self.leaders.get_mut(&key)) {
+                leaders.values_mut().for_each(|leader| leader.committed(&write));
+            }
+        }
+        self.lost |= journal.is_lost();
+    }
+
+    /// Handles an event of a group coordinator that the oracle of groups has accepted.
+    pub(super) fn coordinated(
+        &mut self,
+        rules: Rules,
+        partition: &PartitionOracle,
+        node: NodeId,
+        event: &Event,
+    ) -> Checked {
+        let Some(journal) = event.coordinator().and_then(|tp| self.groups.get_mut(&tp)) else { return Ok(()) };
+        match event {
+            Event::GroupLoad(_) => journal.load(partition, node),
+            Event::GroupRefused { .. } => journal.refused(node),
+            Event::ShareGroup(e) => {
+                return journal
+                    .step(node, e.group.clone(), (), |group| blamed(rules, |rules| group::next(rules, group, e)));
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Checks an event for which [`judges`] holds. `partition` is its own, if it has one.
+    pub(super) fn step(
+        &mut self,
+        rules: Rules,
+        partition: Option<&PartitionOracle>,
+        node: NodeId,
+        event: &Event,
+    ) -> Checked {
+        match event {
+            Event::ShareOpen(e) => {
+                self.steps += 1;
+                let session = Session { opened: self.steps, ..Session::default() };
+                self.sessions.insert((node, e.group.clone(), e.member.clone()), session);
+                Ok(())
+            }
+            Event::ShareClose(e) => {
+                need(self.sessions.remove(&(node, e.group.clone(), e.member.clone())).is_some(), NO_SESSION)
+            }
+            Event::ShareLoad(e) => self.load(rules, node, e),
+            Event::ShareUnload { tp, group } => {
+                let leaders = self.leaders.get_mut(&(group.clone(), *tp));
+                need(leaders.and_then(|leaders| leaders.remove(&node)).is_some(), NOT_LOADED)
+            }
+            Event::ShareStep(e) => self.lead(rules, &LogFacts::of(partition, node, e).unwrap_or_default(), node, e),
+            Event::ShareStore(e) => self.store(rules, node, e),
+            _ => {
+                let journal = event.partition().and_then(|tp| self.states.get_mut(&tp));
+                let (journal, partition) = journal.zip(partition).ok_or_else(|| Why::new(NO_STATE_PARTITION))?;
+                match event {
+                    Event::ShareCoordinate { .. } => journal.load(partition, node),
+                    Event::SharePrune { below, .. } => journal.may_delete(*below),
+                    _ => journal.refused(node),
+                }
+                self.lost |= journal.is_lost();
+                Ok(())
+            }
+        }
+    }
+
+    fn store(&mut self, rules: Rules, node: NodeId, e: &ShareStore) -> Checked {
+        let journal = self.states.get_mut(&e.tp).ok_or_else(|| Why::new(NO_STATE_PARTITION))?;
+        let (key, mut after) = ((e.group.clone(), e.of), None);
+        journal.step(node, key.clone(), e.request.clone(), |stored| {
+            after = blamed(rules, |rules| stored::next(rules, stored, e))?;
+            Ok(after.clone())
+        })?;
+        self.steps += 1;
+        match (&e.request, after) {
+            (ShareCall::Initialize { state_epoch, .. }, _) => {
+                self.initialized.insert(key, (self.steps, *state_epoch));
+            }
+            (ShareCall::Read { leader_epoch }, Some(found)) => {
+                let reads = self.reads.entry((key, *leader_epoch)).or_default();
+                reads.retain(|(_, earlier)| *earlier != found);
+                reads.truncate(READS - 1);
+                reads.push_front((self.steps, found));
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn load(&mut self, rules: Rules, node: NodeId, e: &ShareLoad) -> Checked {
+        let (key, leader) = ((e.group.clone(), e.tp), Leader::shown(&e.state)?);
+        if !self.lost {
+            let reads = || self.reads.get(&(key.clone(), e.state.leader_epoch)).into_iter().flatten();
+            blamed(rules, |rules| {
+                let gives = |(_, read): &(u64, Stored)| Leader::load(rules, read, &e.state).as_ref() == Some(&leader);
+                need(reads().any(gives), "no read in this leader epoch has found this state")
+            })?;
+        }
+        need(self.leaders.entry(key).or_default().insert(node, leader).is_none(), "the leader has a state already")
+    }
+
+    fn lead(&mut self, rules: Rules, log: &LogFacts, node: NodeId, e: &ShareStep) -> Checked {
+        let key = (e.group.clone(), e.tp);
+        let leader =
+            self.leaders.get_mut(&key).and_then(|all| all.get_mut(&node)).ok_or_else(|| Why::new(NOT_LOADED))?;
+        match &e.step {
+            ShareAction::Fetch { member, .. } => {
+                let session = self.sessions.get(&(node, e.group.clone(), member.clone()));
+                let opened = session.ok_or_else(|| Why::new(NO_SESSION))?.opened;
+                let mut reads = self.reads.get(&(key.clone(), leader.leader_epoch)).into_iter().flatten();
+                let has_looked = reads.any(|(at, read)| *at > opened && read.state_epoch == leader.state_epoch);
+                let reset = self.initialized.get(&key).filter(|(at, _)| *at < opened && !has_looked && !self.lost);
+                let is_stale =
+                    |rules| reset.is_some_and(|(_, epoch)| guards::reloads(rules, leader.state_epoch, *epoch));
+                blamed(rules, |rules| need(!is_stale(rules), "the group was reset before this session began"))?;
+            }
+            ShareAction::Acknowledge { member, epoch: epoch @ 0.., .. } => {
+                let session = self.sessions.get_mut(&(node, e.group.clone(), member.clone()));
+                let last = session.ok_or_else(|| Why::new(NO_SESSION))?.epochs.insert(e.tp, *epoch);
+                // Epochs wrap. The requests between two acknowledgements have no event.
+                let is_later =
+                    last.is_none_or(|last| (1..i32::MAX / 2).contains(&(epoch.wrapping_sub(last) & i32::MAX)));
+                guard(guards::session(rules, is_later), "the session has had a request with this epoch")?;
+            }
+            _ => {}
+        }
+        *leader = blamed(rules, |rules| leader.next(rules, log, !self.lost, e))?;
+        Ok(())
+    }
+
+    /// The state that the event concerns, as text.
+    pub(super) fn describe(&self, node: NodeId, event: &Event) -> Option<String> {
+        let group = event.group()?.to_owned();
+        Some(match event {
+            Event::ShareGroup(e) => format!("share group {group}: {:?}\n", self.groups.get(&e.tp)?.get(node, &group)?),
+            Event::ShareStore(e) => format!("stored: {}\n", self.states.get(&e.tp)?.get(node, &(group, e.of))?),
+            Event::ShareLoad(e) => {
+                format!("read: {}\n", self.reads.get(&((group, e.tp), e.state.leader_epoch))?.front()?.1)
+            }
+            Event::ShareStep(e) => format!("leader: {}\n", self.leaders.get(&(group, e.tp))?.get(&node)?),
+            _ => return None,
+        })
+    }
+}
+
+const NO_SESSION: &str = "the member has no share session here";
+const NOT_LOADED: &str = "the leader has not loaded the group's state";
+const NO_STATE_PARTITION: &str = "the topic of the share coordinators has no such partition";

@@ -1,0 +1,234 @@
+//! Checks what the members of a share group saw: only committed records are delivered, each at most as often as the limit
+//! allows, none is skipped, and none is finished twice.
+//!
+//! A deposed leader may still deliver a record that was accepted elsewhere. It cannot store an acknowledgement, so the
+//! promise is about confirmed acknowledgements, not about deliveries.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+use std::ops::AddAssign;
+
+use bytes::Bytes;
+use serde::Serialize;
+
+use super::name;
+use super::transactions::Position;
+
+/// A point in the order of this history's operations.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) struct Tick(u64);
+
+/// What happened to one offset.
+#[derive(Default)]
+struct Fate {
+    values: BTreeSet<Bytes>,
+    highest_count: i16,
+    /// Whether a member tried to accept or reject it.
+    tried: bool,
+    /// When that was first confirmed.
+    finished: Option<Tick>,
+    /// Whether it was confirmed again, for a fetch that began later.
+    twice: bool,
+}
+
+/// How much the members of a share group did.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct QueueCounts {
+    /// Records that were delivered.
+    pub delivered: u64,
+    /// Of these, those that were delivered more than once.
+    pub again: u64,
+    /// Records for which an accept or a reject was confirmed.
+    pub finished: u64,
+}
+
+impl AddAssign for QueueCounts {
+    fn add_assign(&mut self, other: QueueCounts) {
+        self.delivered += other.delivered;
+        self.again += other.again;
+        self.finished += other.finished;
+    }
+}
+
+impl fmt::Display for QueueCounts {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let QueueCounts { delivered, again, finished } = self;
+        write!(f, "share groups: {delivered} records delivered, {again} of them again, {finished} accepted or rejected")
+    }
+}
+
+/// The judgement on what the members of a share group saw.
+#[derive(Clone, Default, Debug)]
+#[non_exhaustive]
+pub struct QueueJudgement {
+    /// How much they did.
+    pub counts: QueueCounts,
+    /// The kind of each anomaly, and a sentence about it.
+    pub anomalies: Vec<(&'static str, String)>,
+}
+
+/// Everything that the members of one share group saw in one topic, which must not lose acknowledged records.
+#[derive(Default)]
+pub(crate) struct QueueHistory {
+    now: u64,
+    fates: BTreeMap<Position, Fate>,
+    /// Fetches that got no answer. Each may have used up a delivery of any record.
+    unanswered: i64,
+    /// Whether the start offset may have been reset. Records may then be skipped or repeated.
+    pub(crate) reset: bool,
+    /// The final log as `read_committed` sees it, and where each partition's part of it starts.
+    log: BTreeMap<Position, Bytes>,
+    starts: BTreeMap<i32, i64>,
+}
+
+impl QueueHistory {
+    /// A fetch begins. It counts as unanswered until [`Self::answered`].
+    pub(crate) fn asks(&mut self) -> Tick {
+        (self.now, self.unanswered) = (self.now + 1, self.unanswered + 1);
+        Tick(self.now)
+    }
+
+    pub(crate) fn answered(&mut self) {
+        self.unanswered -= 1;
+    }
+
+    pub(crate) fn delivered(&mut self, position: Position, count: i16, value: Bytes) {
+        let fate = self.fates.entry(position).or_default();
+        fate.values.insert(value);
+        fate.highest_count = fate.highest_count.max(count);
+    }
+
+    /// A member is about to accept or reject a record.
+    pub(crate) fn finishes(&mut self, position: Position) {
+        self.fates.entry(position).or_default().tried = true;
+    }
+
+    /// That was confirmed. The member had the record from the fetch that began at `asked`.
+    pub(crate) fn finished(&mut self, position: Position, asked: Tick) {
+        let fate = self.fates.entry(position).or_default();
+        fate.twice |= fate.finished.is_some_and(|first| first < asked);
+        fate.finished.get_or_insert(Tick(self.now));
+    }
+
+    /// The committed records of a partition from `start` on, all of which the group has passed.
+    pub(crate) fn found(&mut self, partition: i32, start: i64, records: impl Iterator<Item = (i64, Bytes)>) {
+        self.starts.insert(partition, start);
+        self.log.extend(records.map(|(offset, value)| ((partition, offset), value)));
+    }
+
+    pub(crate) fn counts(&self) -> QueueCounts {
+        let count = |which: fn(&Fate) -> bool| self.fates.values().filter(|fate| which(fate)).count() as u64;
+        QueueCounts {
+            delivered: count(|fate| fate.highest_count > 0),
+            again: count(|fate| fate.highest_count > 1),
+            finished: count(|fate| fate.finished.is_some()),
+        }
+    }
+
+    /// `limit` is the group's delivery limit. Records from `ends` on need not have been delivered.
+    pub(crate) fn check(&self, limit: i16, ends: &BTreeMap<i32, i64>) -> QueueJudgement {
+        let mut anomalies = Vec::new();
+        let mut note = |kind, (partition, offset): Position, what: String| {
+            anomalies.push((kind, format!("share group, offset {offset} of partition {partition}: {what}")));
+        };
+        for (position, fate) in &self.fates {
+            let is_known = self.starts.get(&position.0).is_some_and(|start| position.1 >= *start);
+            if let Some(value) = fate.values.iter().find(|value| is_known && self.log.get(position) != Some(value)) {
+                note(
+                    "share-uncommitted",
+                    *position,
+                    format!("{} was delivered, and is not committed there", name(value)),
+                );
+            }
+            if fate.highest_count > limit {
+                note("share-over-limit", *position, format!("delivery {} with a limit of {limit}", fate.highest_count));
+            }
+            if fate.twice && !self.reset {
+                note("share-repeated", *position, "it was finished, delivered again, and finished again".into());
+            }
+        }
+        let is_passed =
+            |(partition, offset): &&Position| !self.reset && ends.get(partition).is_some_and(|end| offset < end);
+        for position in self.log.keys().filter(is_passed) {
+            let (tried, count) = self.fates.get(position).map_or((false, 0), |fate| (fate.tried, fate.highest_count));
+            if !tried && i64::from(count) + self.unanswered < limit.into() {
+                note("share-skipped", *position, format!("the group passed it unfinished, after {count} deliveries"));
+            }
+        }
+        QueueJudgement { counts: self.counts(), anomalies }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const AT: Position = (0, 4);
+
+    /// Delivers the record that the final log has, and returns when the fetch began.
+    fn deliver(history: &mut QueueHistory, count: i16) -> Tick {
+        let asked = history.asks();
+        history.answered();
+        history.delivered(AT, count, "a".into());
+        asked
+    }
+
+    fn accept(history: &mut QueueHistory, asked: Tick) {
+        history.finishes(AT);
+        history.finished(AT, asked);
+    }
+
+    fn kinds(act: impl FnOnce(&mut QueueHistory)) -> Vec<&'static str> {
+        let mut history = QueueHistory::default();
+        act(&mut history);
+        history.found(0, 2, [(AT.1, "a".into())].into_iter());
+        history.check(3, &[(0, 5)].into()).anomalies.into_iter().map(|(kind, _)| kind).collect()
+    }
+
+    #[test]
+    fn a_record_is_finished_twice_only_if_the_second_fetch_began_after_the_first_confirmation() {
+        let overlapping = kinds(|history| {
+            let (first, second) = (deliver(history, 1), deliver(history, 2));
+            accept(history, first);
+            accept(history, second);
+            deliver(history, 2);
+        });
+        assert_eq!(overlapping, [""; 0]);
+        for (reset, expected) in [(false, &["share-repeated"][..]), (true, &[])] {
+            let after = kinds(|history| {
+                history.reset = reset;
+                for count in [1, 2] {
+                    let asked = deliver(history, count);
+                    accept(history, asked);
+                }
+            });
+            assert_eq!(after, expected);
+        }
+    }
+
+    #[test]
+    fn an_unfinished_record_must_have_had_the_chance_to_reach_the_limit() {
+        for (count, unanswered, expected) in
+            [(2, 0, &["share-skipped"][..]), (2, 1, &[]), (3, 0, &[]), (4, 0, &["share-over-limit"])]
+        {
+            let found = kinds(|history| {
+                deliver(history, count);
+                history.unanswered += unanswered;
+            });
+            assert_eq!(found, expected, "{count} deliveries, {unanswered} fetches without an answer");
+        }
+        assert_eq!(kinds(|_| {}), ["share-skipped"]);
+    }
+
+    #[test]
+    fn a_delivered_record_must_be_in_the_log_unless_it_was_deleted() {
+        for (offset, expected) in [(1, &[][..]), (3, &["share-uncommitted"]), (4, &["share-uncommitted"])] {
+            let found = kinds(|history| {
+                deliver(history, 3);
+                history.delivered((0, offset), 1, "b".into());
+            });
+            assert_eq!(found, expected, "offset {offset}");
+        }
+    }
+}

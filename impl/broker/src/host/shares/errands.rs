@@ -1,0 +1,192 @@
+//! Requests to a share group's coordinator, and the calls to the share coordinators that they lead to.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use bellwether_core::share::ShareRequest;
+use bellwether_core::{
+    Caller, Errand, GroupCoordinator, GroupResponse, ShareGroupAnswer, ShareGroupRequest, ShareRefusal,
+};
+use bellwether_trace::{TopicId, TopicPartition};
+use bellwether_wire::coordinator::Assignment;
+use bellwether_wire::messages::share_group_describe_response::DescribedGroup;
+use bellwether_wire::messages::{ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse};
+use bellwether_wire::{ResponseError, Uuid};
+use tokio::sync::oneshot;
+
+use super::Shares;
+use super::states::Answers;
+use crate::host::{Led, Shard};
+
+/// The outcome for each partition, or the error of the whole request.
+type Outcome = Result<Answers, ShareRefusal>;
+
+/// A share group at its coordinator. An errand reports to the coordinator that has begun it, and to no later one.
+#[derive(Clone)]
+struct Group {
+    coordinator: Arc<Shard<GroupCoordinator, Led>>,
+    id: String,
+    caller: Caller,
+}
+
+fn bare(error: ResponseError) -> ShareRefusal {
+    (error, String::new())
+}
+
+impl Group {
+    /// Sends the request before it returns. The future says whether the answer counts.
+    fn ask(
+        &self,
+        request: ShareGroupRequest,
+    ) -> Result<(ShareGroupAnswer, impl Future<Output = Result<(), ShareRefusal>> + use<>), ShareRefusal> {
+        let mut answer = Err(bare(ResponseError::NotCoordinator));
+        let reply = self.coordinator.ask_with(None, request, |machine, at, token, request, fx| {
+            answer = machine.share_request(at, token, &self.caller, (&self.id, request), fx);
+        });
+        let (answer, reply) = (answer?, reply.map_err(|_| bare(ResponseError::NotCoordinator))?);
+        Ok((answer, async {
+            match reply.get().await {
+                Some(GroupResponse::Heartbeat(r)) => {
+                    ResponseError::try_from_code(r.error_code).map_or(Ok(()), |e| Err(bare(e)))
+                }
+                _ => Err(bare(ResponseError::NotCoordinator)),
+            }
+        }))
+    }
+
+    async fn report(&self, request: ShareGroupRequest) -> Result<(), ShareRefusal> {
+        self.ask(request)?.1.await
+    }
+}
+
+fn partitions_of(errand: &Errand) -> impl Iterator<Item = TopicPartition> {
+    errand.partitions.iter().flat_map(|(topic, partitions)| {
+        partitions.iter().map(|partition| TopicPartition { topic: TopicId(topic.as_u128()), partition: *partition })
+    })
+}
+
+fn assignment_of(partitions: impl Iterator<Item = TopicPartition>) -> Assignment {
+    let mut assignment = Assignment::new();
+    partitions.for_each(|tp| _ = assignment.entry(Uuid::from_u128(tp.topic.0)).or_default().insert(tp.partition));
+    assignment
+}
+
+impl Shares {
+    fn group(&self, id: &str, caller: &Caller) -> Result<Group, ShareRefusal> {
+        let coordinator = self.groups.host.shard_for(id).ok_or(bare(ResponseError::NotCoordinator))?;
+        Ok(Group { coordinator, id: id.to_owned(), caller: caller.clone() })
+    }
+
+    fn look<T>(
+        &self,
+        id: &str,
+        look: impl FnOnce(&GroupCoordinator) -> Result<T, ShareRefusal>,
+    ) -> Result<T, ShareRefusal> {
+        let coordinator = self.groups.host.shard_for(id).ok_or(bare(ResponseError::NotCoordinator))?;
+        coordinator.look(|machine| look(machine.ok_or(bare(ResponseError::NotCoordinator))?))
+    }
+
+    /// Whether a coordinator on this broker has a share group of this name.
+    pub(crate) fn has_group(&self, id: &str) -> bool {
+        self.look(id, |machine| Ok(machine.is_share_group(id))) == Ok(true)
+    }
+
+    /// ShareGroupDescribe.
+    pub(crate) fn describe(&self, id: &str) -> Result<DescribedGroup, ShareRefusal> {
+        self.look(id, |machine| machine.describe_share_group(&*self.metadata.image.read(), id))
+    }
+
+    /// The partitions for which a group has a state.
+    pub(crate) fn partitions(&self, id: &str) -> Result<Assignment, ShareRefusal> {
+        self.look(id, |machine| machine.share_partitions(id).map_err(bare))
+    }
+
+    /// ShareGroupHeartbeat. The member does not wait for the initialisation of its partitions.
+    pub(crate) fn heartbeat(
+        self: &Arc<Self>,
+        caller: &Caller,
+        request: ShareGroupHeartbeatRequest,
+    ) -> impl Future<Output = Result<ShareGroupHeartbeatResponse, ShareRefusal>> + use<> {
+        let asked = self.group(&request.group_id, caller).and_then(|group| {
+            let (ShareGroupAnswer { heartbeat, errand }, committed) =
+                group.ask(ShareGroupRequest::Heartbeat(request))?;
+            let (tell, told) = oneshot::channel();
+            let Some(errand) = errand else { return Ok((heartbeat, Some(committed), told)) };
+            let shares = self.clone();
+            self.metadata.runtime.spawn(async move {
+                let committed = committed.await;
+                let _ = tell.send(committed.clone());
+                let _ = shares.initialize(&group, committed, &errand, &BTreeMap::new()).await;
+            });
+            Ok((heartbeat, None, told))
+        });
+        async move {
+            match asked? {
+                (heartbeat, Some(committed), _) => committed.await.map(|()| heartbeat),
+                (heartbeat, None, told) => {
+                    told.await.unwrap_or(Err(bare(ResponseError::NotCoordinator))).map(|()| heartbeat)
+                }
+            }
+        }
+    }
+
+    /// AlterShareGroupOffsets.
+    pub(crate) async fn reset(
+        self: &Arc<Self>,
+        id: &str,
+        caller: &Caller,
+        starts: BTreeMap<TopicPartition, i64>,
+    ) -> Outcome {
+        let (shares, group) = (self.clone(), self.group(id, caller)?);
+        let (answer, committed) = group.ask(ShareGroupRequest::Reset(assignment_of(starts.keys().copied())))?;
+        let Some(errand) = answer.errand else { return Ok(Vec::new()) };
+        self.to_its_end(async move { shares.initialize(&group, committed.await, &errand, &starts).await }).await
+    }
+
+    /// DeleteShareGroupOffsets for these topics, or else DeleteGroups.
+    pub(crate) async fn delete(self: &Arc<Self>, id: &str, caller: &Caller, topics: Option<BTreeSet<Uuid>>) -> Outcome {
+        let (shares, group, is_whole) = (self.clone(), self.group(id, caller)?, topics.is_none());
+        let (answer, committed) = group.ask(ShareGroupRequest::Forget(topics))?;
+        let Some(errand) = answer.errand else { return Ok(Vec::new()) };
+        let work = async move {
+            let committed = committed.await;
+            let calls = partitions_of(&errand).filter(|_| committed.is_ok()).map(|tp| (tp, ShareRequest::Delete));
+            let answers = shares.call_all(&group.id, calls.collect()).await;
+            let failed = assignment_of(answers.iter().filter(|(_, answer)| answer.is_err()).map(|(tp, _)| *tp));
+            let done = errand.partitions.into_keys().filter(|topic| committed.is_ok() && !failed.contains_key(topic));
+            let report = match is_whole && committed.is_ok() && failed.is_empty() {
+                true => ShareGroupRequest::Delete(errand.token),
+                false => ShareGroupRequest::Forgotten(errand.token, done.collect()),
+            };
+            let reported = group.report(report).await;
+            committed.and(reported).map(|()| answers)
+        };
+        self.to_its_end(work).await
+    }
+
+    /// Initialises the errand's partitions if its records are `committed`, and reports its end.
+    async fn initialize(
+        &self,
+        group: &Group,
+        committed: Result<(), ShareRefusal>,
+        errand: &Errand,
+        starts: &BTreeMap<TopicPartition, i64>,
+    ) -> Outcome {
+        let start = |tp| starts.get(&tp).copied().filter(|start| *start >= 0);
+        let call = |tp| (tp, ShareRequest::Initialize { state_epoch: errand.state_epoch, start: start(tp) });
+        let answers =
+            self.call_all(&group.id, partitions_of(errand).filter(|_| committed.is_ok()).map(call).collect()).await;
+        // Members need only some state. A later one is left from a deleted group of the same name.
+        let done = answers.iter().filter(|(_, answer)| matches!(answer, Ok(_) | Err(ResponseError::FencedStateEpoch)));
+        let report = ShareGroupRequest::Initialized(errand.token, assignment_of(done.map(|(tp, _)| *tp)));
+        let reported = group.report(report).await;
+        committed.and(reported).map(|()| answers)
+    }
+
+    /// Runs an errand even if its client leaves.
+    async fn to_its_end(&self, errand: impl Future<Output = Outcome> + Send + 'static) -> Outcome {
+        let (tell, told) = oneshot::channel();
+        self.metadata.runtime.spawn(async move { drop(tell.send(errand.await)) });
+        told.await.unwrap_or(Err(bare(ResponseError::NotCoordinator)))
+    }
+}

@@ -1,0 +1,187 @@
+//! Share groups at their group coordinator: the members, their assignments, and the partitions that have a state.
+//!
+//! A partition is assigned only once a share coordinator has initialised its state. The host makes those calls: a
+//! request's answer names the partitions, and the host reports back. One such *errand* runs at a time for a group, so
+//! that a deletion and an initialisation do not overtake each other.
+
+mod assignor;
+mod describe;
+mod heartbeat;
+mod offsets;
+mod records;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use bellwether_trace::{Event, ShareGroupChange};
+use bellwether_wire::coordinator::{Assignment, GroupRecord, ShareAssignmentValue, ShareMemberValue};
+use bellwether_wire::messages::{HeartbeatResponse, ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse};
+use bellwether_wire::{ResponseError, Uuid};
+
+use super::{Caller, GroupCoordinator, GroupEffect, GroupResponse, Moment};
+use crate::Token;
+
+/// The epoch of a group before its first change.
+const FIRST_EPOCH: i32 = 1;
+
+#[derive(Clone, Debug)]
+pub(super) struct ShareGroup {
+    epoch: i32,
+    /// Of the subscribed topics, and of their partitions that may be assigned.
+    hash: i64,
+    assignment_epoch: i32,
+    pub(super) members: BTreeMap<String, Member>,
+    target: BTreeMap<String, Assignment>,
+    states: States,
+}
+
+impl Default for ShareGroup {
+    fn default() -> ShareGroup {
+        let (members, target, states) = Default::default();
+        let (epoch, assignment_epoch) = (FIRST_EPOCH, FIRST_EPOCH);
+        ShareGroup { epoch, hash: 0, assignment_epoch, members, target, states }
+    }
+}
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(super) struct Member {
+    about: ShareMemberValue,
+    current: ShareAssignmentValue,
+}
+
+/// The partitions for which the share coordinators have, or may have, a state.
+#[derive(Clone, PartialEq, Debug, Default)]
+struct States {
+    initializing: Assignment,
+    /// During a reset, a partition is in both.
+    initialized: Assignment,
+    deleting: BTreeSet<Uuid>,
+}
+
+impl States {
+    /// The partitions of a topic that members may get.
+    fn assignable(&self, topic: Uuid) -> impl Iterator<Item = i32> {
+        let is_waiting =
+            move |partition: &i32| self.initializing.get(&topic).is_some_and(|all| all.contains(partition));
+        self.initialized.get(&topic).into_iter().flatten().copied().filter(move |partition| !is_waiting(partition))
+    }
+
+    fn begin(&mut self, partitions: &Assignment) {
+        for (topic, partitions) in partitions {
+            self.deleting.remove(topic);
+            self.initializing.entry(*topic).or_default().extend(partitions);
+        }
+    }
+}
+
+/// A request about one share group.
+#[derive(Clone, PartialEq, Debug)]
+pub enum ShareGroupRequest {
+    /// ShareGroupHeartbeat. It may begin an errand: to initialise partitions without a start offset.
+    Heartbeat(ShareGroupHeartbeatRequest),
+    /// Begins the errand to give these partitions new start offsets. It creates the group if there is none.
+    Reset(Assignment),
+    /// Begins the errand to delete the states of those of these topics that have any, or else of all topics.
+    Forget(Option<BTreeSet<Uuid>>),
+    /// Ends an errand, which has initialised these partitions.
+    Initialized(Token, Assignment),
+    /// Ends an errand, which has deleted the states of these topics.
+    Forgotten(Token, BTreeSet<Uuid>),
+    /// Ends an errand that has deleted all states, and deletes the group.
+    Delete(Token),
+}
+
+/// The answer to such a request.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct ShareGroupAnswer {
+    /// For a heartbeat.
+    pub heartbeat: ShareGroupHeartbeatResponse,
+    /// The errand that the request has begun.
+    pub errand: Option<Errand>,
+}
+
+/// Calls to the share coordinators. The host must report the end of each errand, whatever its outcome, and
+/// even if the request fails.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Errand {
+    /// Names it in that report.
+    pub token: Token,
+    /// The state epoch for an initialisation.
+    pub state_epoch: i32,
+    /// The partitions.
+    pub partitions: Assignment,
+}
+
+/// An error, and its message.
+pub type ShareRefusal = (ResponseError, String);
+
+/// A decision: its records, what they change, and the answer.
+struct Step {
+    records: Vec<GroupRecord>,
+    change: ShareGroupChange,
+    epoch: i32,
+    answer: ShareGroupAnswer,
+}
+
+impl GroupCoordinator {
+    /// Handles a request about a share group. The answer counts only if the token is then answered without an error, as
+    /// a heartbeat is, which happens once all that the answer shows is committed.
+    #[doc(hidden)]
+    pub fn share_request(
+        &mut self,
+        at: &Moment<'_>,
+        token: Token,
+        caller: &Caller,
+        (id, request): (&str, ShareGroupRequest),
+        fx: &mut Vec<GroupEffect>,
+    ) -> Result<ShareGroupAnswer, ShareRefusal> {
+        let step = self.check_loaded().map_err(|error| (error, String::new())).and_then(|()| match request {
+            ShareGroupRequest::Heartbeat(request) => self.share_heartbeat(at, token, caller, &request),
+            ShareGroupRequest::Reset(partitions) => self.reset_states(at, token, id, partitions),
+            ShareGroupRequest::Forget(topics) => self.forget_states(at, token, id, topics),
+            ShareGroupRequest::Initialized(errand, partitions) => self.initialized(at, id, errand, &partitions),
+            ShareGroupRequest::Forgotten(errand, topics) => self.forgotten(at, id, errand, &topics),
+            ShareGroupRequest::Delete(errand) => self.delete_share_group(id, errand),
+        });
+        let done = GroupResponse::Heartbeat(HeartbeatResponse::default());
+        let Step { records, change, epoch, answer } =
+            step.inspect_err(|_| fx.push(GroupEffect::Reply { token, response: done.clone() }))?;
+        if answer.errand.is_some() {
+            self.errands.insert(id.to_owned(), (token, at.now + self.config.share_initialize_retry_ms));
+        }
+        if !records.is_empty() {
+            self.trace_share_group(id, change, epoch, fx);
+        }
+        self.reply(at, token, Ok((records, done)), fx);
+        Ok(answer)
+    }
+
+    /// Whether the group of this name is a share group.
+    #[doc(hidden)]
+    pub fn is_share_group(&self, id: &str) -> bool {
+        self.shares.contains_key(id)
+    }
+
+    fn has_errand(&self, at: &Moment<'_>, id: &str) -> bool {
+        self.errands.get(id).is_some_and(|(_, until)| at.now < *until)
+    }
+
+    fn trace_share_group(&self, id: &str, change: ShareGroupChange, epoch: i32, fx: &mut Vec<GroupEffect>) {
+        let event = bellwether_trace::ShareGroup { tp: self.tp, group: id.to_owned(), change, epoch };
+        self.trace(Event::ShareGroup(event), fx);
+    }
+
+    fn share_group(&self, id: &str) -> Result<&ShareGroup, ShareRefusal> {
+        self.shares.get(id).ok_or_else(|| (ResponseError::GroupIdNotFound, format!("There is no share group {id}.")))
+    }
+
+    /// The group, or `new` if no group of any kind has its name.
+    fn share_group_or<'a>(&'a self, id: &str, new: &'a ShareGroup) -> Result<&'a ShareGroup, ShareRefusal> {
+        self.share_group(id).or_else(|refusal| if self.groups.contains_key(id) { Err(refusal) } else { Ok(new) })
+    }
+}
+
+impl ShareGroup {
+    pub(super) fn state(&self) -> &'static str {
+        if self.members.is_empty() { "Empty" } else { "Stable" }
+    }
+}

@@ -1,0 +1,60 @@
+//! The types of ShareFetchResponse. Written by `cargo xtask schemas`.
+
+use super::codec::prelude::*;
+
+message!(ShareFetchResponse, 1..=2, 0);
+
+structure! {
+    ShareFetchResponse {
+        throttle_time_ms with_throttle_time_ms: i32 = unset(), ALL;
+        error_code with_error_code: i16 = unset(), ALL;
+        error_message with_error_message: Option<StrBytes> = None, ALL;
+        acquisition_lock_timeout_ms with_acquisition_lock_timeout_ms: i32 = unset(), ALL;
+        responses with_responses: Vec<ShareFetchableTopicResponse> = unset(), ALL;
+        node_endpoints with_node_endpoints: Vec<NodeEndpoint> = unset(), ALL;
+    }
+}
+
+structure! {
+    NodeEndpoint {
+        node_id with_node_id: BrokerId = unset(), ALL;
+        host with_host: StrBytes = unset(), ALL;
+        port with_port: i32 = unset(), ALL;
+        rack with_rack: Option<StrBytes> = None, ALL;
+    }
+}
+
+structure! {
+    ShareFetchableTopicResponse {
+        topic_id with_topic_id: Uuid = unset(), ALL;
+        partitions with_partitions: Vec<PartitionData> = unset(), ALL;
+    }
+}
+
+structure! {
+    PartitionData {
+        partition_index with_partition_index: i32 = unset(), ALL;
+        error_code with_error_code: i16 = unset(), ALL;
+        error_message with_error_message: Option<StrBytes> = None, ALL;
+        acknowledge_error_code with_acknowledge_error_code: i16 = unset(), ALL;
+        acknowledge_error_message with_acknowledge_error_message: Option<StrBytes> = None, ALL;
+        current_leader with_current_leader: LeaderIdAndEpoch = unset(), ALL;
+        records with_records: Option<Bytes> = Some(unset()), ALL;
+        acquired_records with_acquired_records: Vec<AcquiredRecords> = unset(), ALL;
+    }
+}
+
+structure! {
+    AcquiredRecords {
+        first_offset with_first_offset: i64 = unset(), ALL;
+        last_offset with_last_offset: i64 = unset(), ALL;
+        delivery_count with_delivery_count: i16 = unset(), ALL;
+    }
+}
+
+structure! {
+    LeaderIdAndEpoch {
+        leader_id with_leader_id: i32 = unset(), ALL;
+        leader_epoch with_leader_epoch: i32 = unset(), ALL;
+    }
+}

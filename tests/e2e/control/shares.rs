@@ -1,0 +1,92 @@
+//! Share groups at the control address: their state, waits and faults.
+
+use bellwether_client::share::{ShareMember, Verdict};
+use bellwether_client::{Client, ClientConfig, ResponseError};
+use serde_json::{Value, json};
+
+use super::application::{LONG, cluster, each};
+use super::cluster::{assert_fails, assert_unmet};
+use super::{Controlled, PATIENCE};
+
+/// Fetches until it has records. Returns their offsets and delivery counts.
+async fn next(member: &mut ShareMember) -> Vec<(i64, i16)> {
+    let fetching = async {
+        loop {
+            let _ = member.heartbeat().await;
+            for node in member.leaders().await {
+                if let Some(acquired) = member.fetch(node, &[]).await.unwrap_or_default().acquired.pop() {
+                    return acquired.records().unwrap().iter().map(|(offset, count, _)| (*offset, *count)).collect();
+                }
+            }
+            tokio::time::sleep(std::time::Duration::from_millis(5)).await;
+        }
+    };
+    tokio::time::timeout(PATIENCE, fetching).await.expect("no records")
+}
+
+async fn accept(member: &mut ShareMember, first: i64, last: i64) -> Option<ResponseError> {
+    let node = member.sessions()[0];
+    member
+        .acknowledge(node, &[(0, first..=last, Verdict::Accept)], false)
+        .await
+        .unwrap()
+        .errors
+        .pop()
+        .map(|(_, error)| error)
+}
+
+/// Writes three records, and returns a member of a new group that holds them.
+async fn holder(kafka: &Controlled, id: u128) -> ShareMember {
+    kafka.post("/records", json!({"topic": "t", "records": [{"value": "a"}, {"value": "b"}, {"value": "c"}]}));
+    kafka.post("/offsets", json!({"group": "g", "topic": "t", "to": "earliest", "share": true}));
+    let client = Client::connect(std::slice::from_ref(&kafka.bootstrap), ClientConfig::default()).await.unwrap();
+    let mut member = ShareMember::new(&client, "g", "t", id);
+    assert_eq!(next(&mut member).await, [(0, 1), (1, 1), (2, 1)]);
+    member
+}
+
+#[tokio::test]
+async fn a_share_group_is_shown_awaited_aged_and_reset() {
+    let data = tempfile::tempdir().unwrap();
+    let kafka = cluster(1, LONG, &format!("--verify --topic t --data-dir {}", data.path().display()));
+    let mut member = holder(&kafka, 1).await;
+    kafka.wait(json!({"until": "stable", "group": "g", "members": 1}));
+    assert_eq!(accept(&mut member, 1, 1).await, None);
+    let group = kafka.get("/state")["groups"][0].take();
+    assert_eq!(
+        (&group["protocol"], &group["offsets"][0]["committed"], &group["lag"]),
+        (&json!("share"), &json!(0), &json!(2))
+    );
+    assert!(kafka.get("/?group=g").as_str().unwrap().contains("Start offset"));
+    assert!(
+        kafka
+            .get("/metrics")
+            .as_str()
+            .unwrap()
+            .contains("kafka_consumergroup_lag_sum{consumergroup=\"g\",topic=\"t\"} 2")
+    );
+    let consumed = json!({"until": "consumed", "group": "g", "topic": "t"});
+    assert_unmet(&kafka, consumed.clone(), "has a lag");
+
+    kafka.fault(json!({"kind": "jump", "ms": 30_000}));
+    assert_eq!(accept(&mut member, 0, 0).await, Some(ResponseError::InvalidRecordState));
+    let mut again = Vec::new();
+    while again.len() < 2 {
+        again.extend(next(&mut member).await);
+    }
+    again.sort_unstable();
+    assert_eq!(again, [(0, 2), (2, 2)]);
+    assert_eq!([accept(&mut member, 0, 0).await, accept(&mut member, 2, 2).await], [None, None]);
+    assert_eq!(kafka.wait(consumed)["warnings"], json!([]));
+
+    let reset = json!({"group": "g", "topic": "t", "to": "2"});
+    assert_fails(&kafka, "/offsets", reset.clone(), 409, "has members");
+    kafka.fault(json!({"kind": "end-session", "group": "g"}));
+    kafka.post("/offsets", reset);
+    assert_eq!(each(&kafka.get("/state")["groups"], "/lag"), json!([1]));
+
+    // With files, a reset deletes the coordinators' topics under the running broker.
+    kafka.post("/reset", Value::Null);
+    holder(&kafka, 2).await;
+    assert_eq!(kafka.get("/verdict")["ok"], true);
+}
