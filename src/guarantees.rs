@@ -16,7 +16,7 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
-use bellwether_model::guarantees::{self, Limits, Question, Reading, Report, Setting};
+use bellwether_model::guarantees::{self, Limits, Question, Reading, Report, Setting, shares};
 use bellwether_model::{groups, replication, transactions};
 use clap::builder::PossibleValuesParser;
 
@@ -45,8 +45,8 @@ use crate::report::print;
   bellwether guarantees --check specs/guarantees.md")]
 pub struct Args {
     /// Use only these models: replication for producers and readers of a partition, groups for consumer groups,
-    /// transactions for exactly once
-    #[arg(value_name = "MODEL", value_parser = PossibleValuesParser::new([replication::NAME, groups::NAME, transactions::NAME]), conflicts_with_all = ["write", "check"])]
+    /// transactions for exactly once, shares for share groups
+    #[arg(value_name = "MODEL", value_parser = PossibleValuesParser::new([replication::NAME, groups::NAME, transactions::NAME, shares::NAME]), conflicts_with_all = ["write", "check"])]
     models: Vec<String>,
     /// Write the page with the tables to this file. If the file links to witnesses.md, the witnesses go there
     #[arg(long, value_name = "FILE", conflicts_with = "check")]
@@ -108,7 +108,9 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     let table = table.with_consumers(guarantees::derive_readings(&readings, &limits, Some(&tick)));
     bar.set_prefix("transactions");
     let rows = asked(transactions::NAME).then(|| guarantees::transactions::derive(&limits, Some(&tick)));
-    let report = Report::new(table, rows.unwrap_or_default());
+    bar.set_prefix("share groups");
+    let of_shares = asked(shares::NAME).then(|| shares::derive(&limits, Some(&tick)));
+    let report = Report::new(table, rows.unwrap_or_default()).with_shares(of_shares.unwrap_or_default());
     bar.finish_and_clear();
 
     let text = match args.format {
@@ -157,7 +159,10 @@ fn human(report: &Report, elapsed: Duration) -> String {
     for row in report.transactions.iter().filter(|r| r.broken()) {
         out.push_str(&format!("\nBROKEN, though Kafka promises it: {:?}\n", row.config));
     }
-    let rows = table.rows.len() + table.consumers.len() + report.transactions.len();
+    for row in report.shares.iter().filter(|r| r.broken()) {
+        out.push_str(&format!("\nBROKEN, though Kafka promises it: {}\n", row.fault));
+    }
+    let rows = table.rows.len() + table.consumers.len() + report.transactions.len() + report.shares.len();
     out.push_str(&format!("{rows} rows, {:.1} s: {said}\n", elapsed.as_secs_f64()));
     out
 }

@@ -10,6 +10,8 @@ mod ladder;
 mod page;
 mod promise;
 mod report;
+#[doc(hidden)]
+pub mod shares;
 mod split;
 pub mod transactions;
 

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::advice::Finding;
-use super::{Question, Row, Table, lines, page, transactions};
+use super::{Question, Row, Table, lines, page, shares, transactions};
 
 /// Everything that `bellwether guarantees` derives. Its JSON form is the command's output contract.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -14,6 +14,8 @@ pub struct Report {
     pub table: Table,
     /// The rows about transactions.
     pub transactions: Vec<transactions::Row>,
+    /// The rows about share groups.
+    pub shares: Vec<shares::Row>,
     /// The answers that do not hold on Apache Kafka.
     kafka: Vec<Difference>,
 }
@@ -41,19 +43,29 @@ fn differences(rows: &[Row]) -> Vec<Difference> {
 impl Report {
     /// Puts the rows together.
     pub fn new(table: Table, transactions: Vec<transactions::Row>) -> Report {
-        let mut report = Report { kafka: differences(&table.rows), table, transactions };
+        Report { kafka: differences(&table.rows), table, transactions, shares: Vec::new() }.with_shares(Vec::new())
+    }
+
+    /// Adds the rows about share groups.
+    #[must_use]
+    pub fn with_shares(self, shares: Vec<shares::Row>) -> Report {
+        let mut report = Report { shares, ..self };
         report.table.ok = report.complete() && !report.broken();
         report
     }
 
     /// Whether every answer is decided.
     pub fn complete(&self) -> bool {
-        self.table.complete() && self.transactions.iter().all(|row| row.complete)
+        self.table.complete()
+            && self.transactions.iter().all(|row| row.complete)
+            && self.shares.iter().all(shares::Row::complete)
     }
 
     /// Whether something can happen that Kafka's documentation rules out.
     pub fn broken(&self) -> bool {
-        self.table.broken() || self.transactions.iter().any(transactions::Row::broken)
+        self.table.broken()
+            || self.transactions.iter().any(transactions::Row::broken)
+            || self.shares.iter().any(shares::Row::broken)
     }
 
     /// All rows as text for a terminal.
@@ -68,11 +80,11 @@ impl Report {
                 finding.page
             );
         }
-        out
+        out + &shares::lines(&self.shares)
     }
 
     /// The tables and their witnesses as one page. `specs/` has them as two.
     pub fn page(&self) -> String {
-        page(&self.table) + &transactions::section(&self.transactions)
+        page(&self.table) + &transactions::section(&self.transactions) + &shares::section(&self.shares)
     }
 }

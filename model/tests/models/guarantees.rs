@@ -171,6 +171,22 @@ fn exactly_once_needs_kip_890_offsets_in_the_transaction_and_read_committed() {
     assert!(report.broken() && !report.table.ok);
 }
 
+#[test]
+fn the_page_has_the_rows_of_share_groups_and_only_kafka_breaks_them() {
+    use bellwether_model::guarantees::shares;
+
+    let rows = shares::derive(&LIMITS, None);
+    assert!(TABLES.ends_with(&shares::section(&rows)), "specs/guarantees.md is stale:{}", shares::section(&rows));
+    assert!(rows.iter().all(|row| row.complete() && !row.broken()));
+    assert!(
+        rows.iter().any(|row| row.kafka.skipped == Some("may"))
+            && rows.iter().any(|row| row.kafka.again == Some("may"))
+    );
+    let cut_short = shares::derive(&Limits { max_time: Duration::ZERO, ..LIMITS }, None);
+    assert!(cut_short.iter().all(|row| row.design.skipped.is_none()));
+    assert!(!Report::new(table(&[]), Vec::new()).with_shares(cut_short).table.ok);
+}
+
 mod deep {
     use super::*;
 
