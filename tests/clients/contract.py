@@ -23,7 +23,7 @@ def tell(*what):
 
 def arguments():
     parser = argparse.ArgumentParser()
-    modes = ["produce", "consume", "member", "transform", "follow", "attempt"]
+    modes = ["produce", "consume", "member", "transform", "follow", "share", "attempt"]
     parser.add_argument("--mode", choices=modes, required=True)
     parser.add_argument("--bootstrap", required=True)
     parser.add_argument("--topic", required=True)

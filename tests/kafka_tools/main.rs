@@ -3,6 +3,7 @@
 
 mod nodes;
 mod security;
+mod shares;
 #[path = "../support/mod.rs"]
 mod support;
 mod tools;

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The classes behind Kafka's scripts for storage, the quorum, features and the metadata log. -->
+<!-- The classes behind Kafka's scripts for storage, the quorum, features, groups and the metadata log. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>bellwether</groupId>
@@ -7,21 +7,25 @@
   <version>1</version>
   <packaging>pom</packaging>
 
+  <properties>
+    <kafka.version>4.1.2</kafka.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
-      <version>4.1.2</version>
+      <version>${kafka.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-shell</artifactId>
-      <version>4.1.2</version>
+      <version>${kafka.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-tools</artifactId>
-      <version>4.1.2</version>
+      <version>${kafka.version}</version>
       <exclusions>
         <exclusion>
           <groupId>org.apache.kafka</groupId>

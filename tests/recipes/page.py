@@ -5,7 +5,7 @@ import shlex
 from dataclasses import dataclass
 
 # The commands of `bellwether fault` that prepare, observe or heal. All others are faults.
-HARMLESS = {"topic", "wait", "count", "clear", "restart"}
+HARMLESS = {"offsets", "topic", "wait", "count", "clear", "restart"}
 
 
 @dataclass(frozen=True)

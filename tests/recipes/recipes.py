@@ -33,6 +33,14 @@ def member_after(t: Trial, last: str) -> Process:
     return member
 
 
+def worker_with_a(t: Trial) -> Process:
+    t.producer().does("send a", "0")
+    t.next("offsets")
+    worker = t.worker()
+    worker.does("read a", "a")
+    return worker
+
+
 def open_transaction(t: Trial, values: str, offsets: str) -> Process:
     producer = t.producer("transactional.id=checkout")
     producer.does("begin")
@@ -276,3 +284,24 @@ def transaction_in_doubt(t: Trial) -> None:
     t.next("clear")
     open_transaction(t, "a b", "2 3").does("commit")
     t.reads("a a b", t.consumer(READ_COMMITTED))
+
+
+@recipe
+def lock_expires(t: Trial) -> None:
+    slow = worker_with_a(t)
+    t.next("jump")
+    t.fails(slow, "commit")
+    t.producer().does("send b", "1")
+    t.reads("a b", slow)
+    slow.does("commit")
+    t.next("wait")
+
+
+@recipe
+def lost_accept(t: Trial) -> None:
+    worker = worker_with_a(t)
+    t.next("drop")
+    t.fails(worker, "commit")
+    t.reads("a", worker)
+    worker.does("commit")
+    t.next("wait")

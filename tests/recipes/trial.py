@@ -16,8 +16,8 @@ from process import Failure, Process, Unexpected
 
 # Seconds that a step may take: enough for a starved machine, but less for the effect of a missing fault.
 PATIENCE, PATIENCE_WITHOUT_FAULT = 60, 10
-# The page's topic, group and transactional id.
-NAMES = ("orders", "billing", "checkout")
+# The page's topic, groups and transactional id.
+NAMES = ("orders", "billing", "workers", "checkout")
 
 
 @dataclass(frozen=True)
@@ -94,6 +94,9 @@ class Trial:
 
     def member(self, *settings: str) -> Process:
         return self.consumer("group.id=billing", *settings)
+
+    def worker(self) -> Process:
+        return self._client("worker", "group.id=workers")
 
     def says(self, text: str) -> str:
         """Returns the text, which the page must quote as something that the application sees."""

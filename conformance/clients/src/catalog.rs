@@ -110,6 +110,9 @@ pub(crate) const GATE: &[(&str, Protocol)] = &[
 /// The client whose transactions CI tests. It starts quickly, and uses the protocol of KIP-890.
 pub(crate) const TRANSACTIONS_GATE: &str = "franz-go";
 
+/// The clients that have share consumers.
+pub(crate) const SHARING: [&str; 3] = ["confluent-kafka", "java", "franz-go"];
+
 /// The client whose logins CI tests. It starts quickly, which counts: it is started 18 times.
 pub(crate) const SECURITY_GATE: &str = "franz-go";
 

@@ -15,6 +15,8 @@ use crate::table::Summary;
 
 /// The tests to run. Each copies records through a chain of groups whose members join and leave.
 pub(crate) const TESTS: [&str; 2] = ["TestTxnEtl", "TestGroupETL"];
+/// The tests of share groups that need a cluster. None has subtests.
+pub(crate) const SHARES: [&str; 3] = ["TestShareGroupETL", "TestShareGroupAckOnClose", "TestShareGroupOffsetsAdmin"];
 /// The tests of SASL. None has subtests.
 const LOGINS: [&str; 3] = ["TestOAuthAuth", "TestSCRAMAuth", "TestSCRAMAuthBadCredentials"];
 const RECORDS: &str = "20000";
@@ -48,7 +50,10 @@ impl Suite {
         }
         let mut cluster = Cluster::start(spec).await?;
         let (success, output) = self.run(test, &[("KGO_SEEDS", cluster.bootstrap().join(","))], &log)?;
-        let outcome = judge(test, success, &output);
+        let outcome = match SHARES.contains(&test) {
+            true => check(test, success, &output).map(|()| vec!["none".into()]),
+            false => judge(test, success, &output),
+        };
         let trace = match cluster.stop().await {
             Ok(()) => judge_traces_if_small(test, cluster.traces()),
             Err(error) => Some(Err(error.to_string())),

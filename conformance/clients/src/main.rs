@@ -1,5 +1,5 @@
 //! `cargo xtask clients`: tests all known Kafka clients against a cluster of real processes: alone, in consumer
-//! groups, with transactions, and with TLS and SASL.
+//! groups and share groups, with transactions, and with TLS and SASL.
 
 mod catalog;
 mod franz_tests;
@@ -11,6 +11,7 @@ mod plan;
 mod program;
 mod scenario;
 mod security;
+mod shares;
 mod story;
 mod table;
 mod transactions;
@@ -79,7 +80,8 @@ fn run(args: &Args) -> anyhow::Result<bool> {
         bail!("--kafka is for the tests of TLS, SASL and ACLs, and none is selected");
     }
     let installed = install_all(&clients, &places)?;
-    let suite = (plan.franz_tests || plan.franz_logins).then(|| install::franz_tests(&places)).transpose()?;
+    let needs_suite = plan.franz_tests || plan.franz_shares || plan.franz_logins;
+    let suite = needs_suite.then(|| install::franz_tests(&places)).transpose()?;
     let kafka = args.kafka.then(|| Kafka::get(security::KAFKA, &target.join("kafka"))).transpose()?;
     eprintln!("{} clients are ready after {:.0} s", clients.len(), begun.elapsed().as_secs_f64());
 
@@ -94,20 +96,24 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     let rows = if plan.alone.is_empty() { Vec::new() } else { setting.rows(&plan.alone, count)? };
     let groups = if plan.groups.is_empty() { Vec::new() } else { setting.group_rows(plan.groups)? };
     let transactions = setting.transaction_rows(plan.transactions)?;
-    let copies = suite.as_ref().filter(|_| plan.franz_tests);
-    let mut franz = copies.map_or(Ok(Vec::new()), |suite| setting.franz_rows(suite))?;
+    let shares = setting.share_rows(plan.shares)?;
+    let tests = [(plan.franz_tests, &franz_tests::TESTS[..]), (plan.franz_shares, &franz_tests::SHARES)];
+    let tests = tests.into_iter().filter(|(is_wanted, _)| *is_wanted).flat_map(|(_, tests)| tests).copied();
+    let mut franz = suite.as_ref().map_or(Ok(Vec::new()), |suite| setting.franz_rows(suite, tests))?;
     let logins = suite.as_ref().filter(|_| plan.franz_logins);
     let (secured, logins) = setting.security_rows(&plan.security, kafka.as_ref(), logins)?;
     franz.extend(logins);
     let others: Vec<Summary> = transactions
         .iter()
         .map(transactions::Row::summary)
+        .chain(shares.iter().map(|row| row.summary.clone()))
         .chain(secured.iter().map(security::Row::summary))
         .chain(franz.iter().map(|row| row.summary.clone()))
         .collect();
     let table = markdown(&rows)
         + &markdown_of_groups(&groups)
         + &transactions::markdown(&transactions)
+        + &shares::markdown(&shares)
         + &security::markdown(&secured)
         + &franz_tests::markdown(&franz)
         + &versions_and_faults(&rows, &groups, &others);
@@ -233,6 +239,19 @@ impl Setting<'_> {
         rows.into_iter().collect()
     }
 
+    /// Tests share groups, one client after the other: three members and a cluster keep two cores busy.
+    fn share_rows(&self, clients: Vec<&'static Client>) -> anyhow::Result<Vec<shares::Row>> {
+        let run = |client: &'static Client| {
+            let dir = self.dir.join(format!("{}-shares", client.name));
+            let run = shares::Run::new(client.name, &self.installed[client.name], dir.join("clients"));
+            let row = block_on(run.row(self.spec(&dir), if self.args.ci { 2 } else { self.args.kills }))?;
+            report(&row.summary.name, row.summary.good(), &row.summary.faults(), row.summary.seconds);
+            self.clear(&dir);
+            Ok(row)
+        };
+        clients.into_iter().map(run).collect()
+    }
+
     /// Tests TLS, SASL and ACLs on one node, which all clients and franz-go's own tests share.
     fn security_rows(
         &self,
@@ -258,7 +277,11 @@ impl Setting<'_> {
     }
 
     /// Runs franz-go's own tests, one after the other.
-    fn franz_rows(&self, suite: &franz_tests::Suite) -> anyhow::Result<Vec<franz_tests::Row>> {
+    fn franz_rows(
+        &self,
+        suite: &franz_tests::Suite,
+        tests: impl Iterator<Item = &'static str>,
+    ) -> anyhow::Result<Vec<franz_tests::Row>> {
         let run = |test| {
             let dir = self.dir.join(test);
             let row = block_on(suite.row(test, self.spec(&dir)))?;
@@ -266,7 +289,7 @@ impl Setting<'_> {
             self.clear(&dir);
             Ok(row)
         };
-        franz_tests::TESTS.into_iter().map(run).collect()
+        tests.map(run).collect()
     }
 }
 

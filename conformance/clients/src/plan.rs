@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use crate::catalog::{
-    CLIENTS, CLIENTS_GATE, COMPRESSIONS, Client, GATE, Processing, Protocol, SECURITY_GATE, TRANSACTIONS_GATE,
+    CLIENTS, CLIENTS_GATE, COMPRESSIONS, Client, GATE, Processing, Protocol, SECURITY_GATE, SHARING, TRANSACTIONS_GATE,
 };
 use crate::scenario::Scenario;
 
@@ -13,8 +13,9 @@ use crate::scenario::Scenario;
 /// killed with SIGKILL. The records read must be those written: complete, equal and in order. Then it runs as the
 /// members of a group, in every protocol that it supports, while a member and the coordinator are killed: every record
 /// must be processed, and no committed offset may go back. Finally it reads, transforms and writes in transactions,
-/// while members, leaders and coordinators are killed: the output must hold each input exactly once. It also logs
-/// in over TLS with each mechanism, and must be refused with wrong credentials or without permission.
+/// while members, leaders and coordinators are killed: the output must hold each input exactly once. Share
+/// consumers meet the same kills, and must accept every record. A client also logs in over TLS with each mechanism, and
+/// must be refused with wrong credentials or without permission.
 ///
 /// Exit codes: 0 all tests pass; 1 a test fails; 2 something is missing.
 #[derive(clap::Parser)]
@@ -39,6 +40,9 @@ pub(crate) struct Args {
     /// Test only transactions
     #[arg(long, conflicts_with_all = ["scenarios", "compressions", "records"])]
     transactions: bool,
+    /// Test only share groups, with franz-go's own tests of them
+    #[arg(long, conflicts_with_all = ["scenarios", "compressions", "records"])]
+    shares: bool,
     /// Run only franz-go's own tests TestTxnEtl and TestGroupETL. Can be combined with --groups and --transactions
     #[arg(long, conflicts_with_all = ["scenarios", "compressions", "records"])]
     franz_tests: bool,
@@ -48,7 +52,7 @@ pub(crate) struct Args {
     /// Run the tests of TLS, SASL and ACLs against Apache Kafka too: each client must get the same errors from both
     #[arg(long, conflicts_with_all = ["ci", "scenarios", "compressions"])]
     pub(crate) kafka: bool,
-    /// Number of processes killed in each test of transactions
+    /// Number of processes killed in each test of transactions or of a share group
     #[arg(long, default_value_t = 20)]
     pub(crate) kills: usize,
     /// Run only these scenarios, and no groups or transactions
@@ -93,7 +97,10 @@ pub(crate) struct Plan {
     pub(crate) alone: Vec<&'static Client>,
     pub(crate) groups: Vec<(&'static Client, Protocol)>,
     pub(crate) transactions: Vec<(&'static Client, Processing)>,
+    pub(crate) shares: Vec<&'static Client>,
     pub(crate) franz_tests: bool,
+    /// Whether franz-go's own tests of share groups are run.
+    pub(crate) franz_shares: bool,
     /// The clients that log in.
     pub(crate) security: Vec<&'static Client>,
     /// Whether franz-go's own tests of SASL are run.
@@ -102,7 +109,7 @@ pub(crate) struct Plan {
 
 impl Plan {
     pub(crate) fn new(args: &Args) -> Plan {
-        let tables_named = args.groups || args.transactions || args.franz_tests || args.security;
+        let tables_named = args.groups || args.transactions || args.shares || args.franz_tests || args.security;
         let all_tables = !tables_named && args.scenarios.is_empty() && args.compressions.is_empty();
         let gate = args.is_gate();
         let wanted = |name: &str| args.clients.is_empty() || args.clients.iter().any(|named| named == name);
@@ -121,11 +128,15 @@ impl Plan {
             if (all_tables || args.transactions) && (!gate || client.name == TRANSACTIONS_GATE) {
                 plan.transactions.extend(client.transactions.map(|processing| (client, processing)));
             }
+            if (args.shares || all_tables && !gate) && SHARING.contains(&client.name) {
+                plan.shares.push(client);
+            }
             let logs_in = !client.compressions.is_empty() && (!gate || client.name == SECURITY_GATE);
             if (all_tables || args.security) && logs_in {
                 plan.security.push(client);
             }
         }
+        plan.franz_shares = !args.ci && plan.shares.iter().any(|client| client.name == "franz-go");
         plan.franz_logins = !args.ci && plan.security.iter().any(|client| client.name == "franz-go");
         plan
     }
@@ -135,6 +146,7 @@ impl Plan {
         let mut used = self.alone.clone();
         used.extend(self.groups.iter().map(|(client, _)| client));
         used.extend(self.transactions.iter().map(|(client, _)| client));
+        used.extend(&self.shares);
         used.extend(&self.security);
         CLIENTS.iter().filter(|client| used.iter().any(|other| other.name == client.name)).collect()
     }

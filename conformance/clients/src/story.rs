@@ -95,7 +95,7 @@ pub(crate) struct Acknowledged {
     pub(crate) offset: Option<i64>,
 }
 
-/// A record in the output of transactional processors.
+/// A record in the output of transactional processors, or one that a share group delivered.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) struct Output {
     pub(crate) partition: i32,
@@ -115,6 +115,17 @@ pub(crate) struct Refusal {
     /// Its type or code.
     pub(crate) kind: String,
     pub(crate) message: String,
+}
+
+/// What a member of a share group has reported.
+#[derive(Debug, Default)]
+pub(crate) struct Shared {
+    /// When its previous poll began, and its latest one.
+    pub(crate) polls: [Option<Instant>; 2],
+    /// Each record, with the start of the poll before the one that returned it: libraries fetch that far ahead.
+    pub(crate) delivered: Vec<(Output, Option<Instant>)>,
+    /// A partition and an offset, and when the accept was confirmed.
+    pub(crate) accepted: Vec<((i32, i64), Instant)>,
 }
 
 /// Everything that a program has reported so far.
@@ -140,9 +151,10 @@ pub(crate) struct Story {
     pub(crate) went_back: Option<String>,
     /// For each partition, the committed offset and the end offset found by a member before it left.
     pub(crate) lags: BTreeMap<i32, (i64, i64)>,
-    /// When a processor last reported an open transaction.
+    /// When a processor last reported an open transaction, or a member of a share group the records that it holds.
     pub(crate) opened: Option<Instant>,
     pub(crate) outputs: Vec<Output>,
+    pub(crate) shared: Shared,
     /// Why an attempt to write has failed.
     pub(crate) refusal: Option<Refusal>,
     /// Whether the program has reported that it is done.
@@ -212,6 +224,13 @@ impl Story {
                 let value = line.text(3).ok_or("no value")?.to_string();
                 self.outputs.push(Output { partition: line.partition(1)?, offset: line.int(2)?, value });
             }
+            "poll" => self.shared.polls = [self.shared.polls[1], Some(Instant::now())],
+            "delivered" => {
+                let value = line.text(3).ok_or("no value")?.to_string();
+                let record = Output { partition: line.partition(1)?, offset: line.int(2)?, value };
+                self.shared.delivered.push((record, self.shared.polls[0]));
+            }
+            "accepted" => self.shared.accepted.push(((line.partition(1)?, line.int(2)?), Instant::now())),
             "end" => {
                 self.read_to.insert(line.partition(1)?, line.int(2)?);
             }

@@ -20,17 +20,17 @@ use crate::install::Installed;
 use crate::program::Program;
 use crate::story::{Output, Records};
 use crate::{PARTITIONS, group_config, judge_traces};
-use input::Input;
+pub(crate) use input::{Input, line};
 use judge::{Counts, Expected, Readings, judge};
 use processors::Processors;
 pub(crate) use table::{Row, markdown};
 
-const INPUT: &str = "input";
+pub(crate) const INPUT: &str = "input";
 const OUTPUT: &str = "output";
 const GROUP: &str = "processors";
 const TRANSACTION_STATE: &str = "__transaction_state";
 /// Maximum time to wait for anything.
-const PATIENCE: Duration = Duration::from_secs(60);
+pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
 
 /// The process that a step kills.
 #[derive(Clone, Copy, Debug)]
@@ -194,7 +194,7 @@ impl Run<'_> {
     }
 }
 
-async fn leader(looker: &Looker, topic: &str, partition: i32) -> anyhow::Result<NodeId> {
+pub(crate) async fn leader(looker: &Looker, topic: &str, partition: i32) -> anyhow::Result<NodeId> {
     let metadata = looker.refresh(&[topic]).await?;
     let leader = metadata.topics.get(topic).and_then(|topic| topic.partitions.get(&partition)?.leader);
     leader.with_context(|| format!("{topic}-{partition} has no leader"))

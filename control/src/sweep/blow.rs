@@ -10,6 +10,7 @@ pub(super) enum Blow {
     LostAnswer,
     Refused,
     SessionEnds,
+    LockExpires,
     TransactionTimesOut,
     KillBefore,
     KillAfter,
@@ -41,10 +42,11 @@ pub(super) struct Circumstances {
 
 impl Blow {
     /// In the order in which they are tried: those that find the most come first.
-    pub const ALL: [(Blow, &str); 15] = [
+    pub const ALL: [(Blow, &str); 16] = [
         (Blow::LostAnswer, "lost-answer"),
         (Blow::Refused, "refused"),
         (Blow::SessionEnds, "session-ends"),
+        (Blow::LockExpires, "lock-expires"),
         (Blow::TransactionTimesOut, "transaction-times-out"),
         (Blow::KillBefore, "kill-before"),
         (Blow::KillAfter, "kill-after"),
@@ -77,7 +79,7 @@ impl Blow {
         use ApiKey::*;
         let (api, waits_for_replicas) = (deed.api, deed.acks == Some(-1));
         let is_commit = matches!(api, OffsetCommit | TxnOffsetCommit);
-        let writes = is_commit || matches!(api, Produce | EndTxn);
+        let writes = is_commit || deed.acknowledges || matches!(api, Produce | EndTxn);
         let in_transaction = deed.transaction.is_some() && writes;
         let is_part = matches!(api, AddPartitionsToTxn | AddOffsetsToTxn | InitProducerId);
         let joins = (deed.joins || api == SyncGroup) && !deed.members.is_empty();
@@ -85,10 +87,11 @@ impl Blow {
             Blow::LostAnswer => (writes && deed.acks != Some(0)) || is_part || joins || api == Fetch,
             Blow::LostRequest => writes,
             Blow::Refused => api == Produce,
-            Blow::ErrorBefore => writes && deed.acks.is_none_or(|_| waits_for_replicas),
+            Blow::ErrorBefore => writes && !deed.acknowledges && deed.acks.is_none_or(|_| waits_for_replicas),
             Blow::ErrorAfter => api == OffsetCommit || waits_for_replicas,
             Blow::SessionEnds => (is_commit || api == Fetch) && at.is_member,
             Blow::Rebalance => (is_commit || api == Fetch) && at.is_member && at.is_classic,
+            Blow::LockExpires => deed.acknowledges && at.is_local,
             Blow::TransactionTimesOut => in_transaction && at.is_local,
             Blow::Fenced => in_transaction && api != TxnOffsetCommit,
             Blow::KillBefore | Blow::KillAfter => writes && at.can_kill,
@@ -140,6 +143,7 @@ impl Blow {
             (Blow::ErrorAfter, _) => format!("took effect, but was answered with {error}"),
             (Blow::SessionEnds, _) => "came after the member's session had ended".into(),
             (Blow::Rebalance, _) => "came when the group had begun to rebalance".into(),
+            (Blow::LockExpires, _) => "came after the locks of its records had expired".into(),
             (Blow::TransactionTimesOut, _) => "came after the transaction had timed out".into(),
             (Blow::Fenced, _) => "came after another producer had taken over the transactional id".into(),
             (Blow::KillBefore, _) => "never arrived, because the application was killed".into(),

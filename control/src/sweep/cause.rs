@@ -49,6 +49,12 @@ const EARLY_COMMIT: Cause = Cause {
     remedy: "Commit an offset only after its record's work is done, and its writes are acknowledged.",
     recipe: "docs/recipes.md#the-answer-to-an-offset-commit-is-lost",
 };
+const UNACCEPTED: Cause = Cause {
+    id: "unaccepted",
+    remedy: "In a share group, a record comes again until its accept is stored. Make processing idempotent, and accept a \
+             record only when its work is done.",
+    recipe: "docs/recipes.md#the-lock-of-a-record-expires",
+};
 const FAILED_COMMIT: Cause = Cause {
     id: "failed-commit",
     remedy: "A commit can fail, and may have taken effect all the same. Keep polling: the consumer joins again by itself.",
@@ -76,6 +82,7 @@ impl Cause {
             _ if has(Mishap::AppendedTwice) => RETRIED_WRITE,
             (Blow::LeaderDies, _) => UNREPLICATED,
             (Blow::UncleanElection, _) => UNCLEAN,
+            (_, ApiKey::ShareFetch | ApiKey::ShareAcknowledge) => UNACCEPTED,
             _ if has_transactions => ABORTED,
             (Blow::Refused, _) => FAILED_WRITE,
             (Blow::KillAfter, ApiKey::OffsetCommit) => EARLY_COMMIT,
@@ -105,6 +112,7 @@ mod tests {
             UNCLEAN,
             REDELIVERY,
             EARLY_COMMIT,
+            UNACCEPTED,
             FAILED_COMMIT,
             ABORTED,
             PASSING_ERROR,

@@ -267,6 +267,7 @@ impl Run {
                     door.admin.expel(group, member).await?;
                 }
             }
+            (Blow::LockExpires, _) => door.faults.jump(door.admin.lock_duration(group).await?).await?,
             (Blow::Rebalance, _) => door.admin.rebalance(group).await?,
             (Blow::Fenced, _) => door.admin.fence(id).await?,
             (Blow::TransactionTimesOut, _) => {

@@ -238,6 +238,35 @@ def follow(args: Namespace) -> None:
     consumer.close()
 
 
+def share(args: Namespace) -> None:
+    """A member of a share group. Only recent versions have one."""
+    told = contract.until_told()
+    settings = {"bootstrap.servers": args.bootstrap, "group.id": args.group, "fetch.wait.max.ms": 50}
+    consumer = confluent_kafka.ShareConsumer({**settings, "share.acknowledgement.mode": "explicit", **PATIENT})
+    consumer.subscribe([args.topic])
+    while not told.is_set():
+        contract.tell("poll")
+        sys.stdout.flush()
+        messages = [message for message in consumer.poll(0.1) if not message.error()]
+        if not messages:
+            continue
+        accepted = []
+        for message in messages:
+            contract.tell("delivered", message.partition(), message.offset(), contract.text(message.value()))
+            if (message.offset() or 0) % 10 == 0 and message.delivery_count() == 1:
+                consumer.acknowledge(message, confluent_kafka.AcknowledgeType.RELEASE)
+            else:
+                consumer.acknowledge(message)
+                accepted.append(message)
+        contract.opened()
+        time.sleep(contract.HOLD)
+        confirmed = {place.partition for place, error in consumer.commit_sync(5).items() if error is None}
+        for message in accepted:
+            if message.partition() in confirmed:
+                contract.tell("accepted", message.partition(), message.offset())
+    consumer.close()
+
+
 def recovers(error: KafkaError) -> bool:
     """Whether an error is only informational: the consumer recovers by itself."""
     return error.retriable() or error.name() in ("_TRANSPORT", "_ALL_BROKERS_DOWN")
@@ -260,7 +289,7 @@ def main():
     args = contract.arguments()
     contract.tell("versions", f"confluent-kafka {confluent_kafka.__version__}, "
                               f"librdkafka {confluent_kafka.libversion()[0]}")
-    modes = [produce, consume, member, transform, follow, attempt]
+    modes = [produce, consume, member, transform, follow, share, attempt]
     {mode.__name__: mode for mode in modes}[args.mode](args)
     contract.finish()
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -25,7 +26,11 @@ final class Application {
             String[] parts = pair.split("=", 2);
             settings.put(parts[0], parts[1]);
         }
-        Client client = args[0].equals("producer") ? new Writer(args[1], settings) : new Reader(args[1], settings);
+        Client client = switch (args[0]) {
+            case "producer" -> new Writer(args[1], settings);
+            case "worker" -> new Worker(args[1], settings);
+            default -> new Reader(args[1], settings);
+        };
         var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
             var words = List.of(line.split(" "));
@@ -101,6 +106,34 @@ final class Application {
                     .map(metric -> Long.toString(Math.round((Double) metric.metricValue())))
                     .findAny()
                     .orElseThrow();
+        }
+    }
+
+    private static final class Worker implements Client {
+        private final KafkaShareConsumer<String, String> consumer;
+
+        Worker(String topic, Map<String, Object> settings) {
+            consumer = new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+            consumer.subscribe(List.of(topic));
+        }
+
+        @Override
+        public String perform(String command, List<String> words) {
+            switch (command) {
+                case "read" -> {
+                    var values = new ArrayList<String>();
+                    while (!values.contains(words.get(0))) {
+                        consumer.poll(Duration.ofSeconds(1)).forEach(record -> values.add(record.value()));
+                    }
+                    return String.join(" ", values);
+                }
+                case "commit" -> consumer.commitSync().values().forEach(error -> error.ifPresent(thrown -> {
+                    throw thrown;
+                }));
+                case "close" -> consumer.close();
+                default -> throw new IllegalArgumentException(command);
+            }
+            return "ok";
         }
     }
 

@@ -10,6 +10,7 @@ from confluent_kafka import (
     KafkaException,
     Message,
     Producer,
+    ShareConsumer,
     ThrottleEvent,
     TopicPartition,
 )
@@ -91,10 +92,32 @@ class Reader:
         self.consumer.close()
 
 
+class Worker:
+    """The commands of a member of a share group."""
+
+    def __init__(self, topic: str, settings: dict[str, Any]) -> None:
+        self.consumer = ShareConsumer(settings)
+        self.consumer.subscribe([topic])
+
+    def read(self, last: str) -> str:
+        values: list[str] = []
+        while last not in values:
+            values += [(message.value() or b"").decode() for message in self.consumer.poll(1) if not message.error()]
+        return " ".join(values)
+
+    def commit(self) -> None:
+        for error in self.consumer.commit_sync().values():
+            if error:
+                raise error if isinstance(error, KafkaException) else KafkaException(error)
+
+    def close(self) -> None:
+        self.consumer.close()
+
+
 def main() -> None:
     role, topic, *pairs = sys.argv[1:]
     settings = dict(pair.split("=", 1) for pair in pairs)
-    client = Writer(topic, settings) if role == "producer" else Reader(topic, settings)
+    client = {"producer": Writer, "consumer": Reader, "worker": Worker}[role](topic, settings)
     for line in sys.stdin:
         command, *words = line.split()
         try:

@@ -27,7 +27,7 @@ const IN_THE_GATE: Variables = &[("PROPTEST_RNG_SEED", "1")];
 const RUSTDOC: Variables = &[("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links")];
 
 /// Three that are quick to sweep: a consumer, a transactional processor and a producer.
-const APPLICATIONS: &str = "cargo xtask applications charge_twice read_uncommitted batch_again";
+const APPLICATIONS: &str = "cargo xtask applications charge_twice slow_accept read_uncommitted batch_again";
 
 const LOOM: Variables = &[("RUSTFLAGS", "--cfg loom")];
 const EXPLORE: &str = "cargo test -p bellwether-sync --test loom --target-dir target/loom";
@@ -124,6 +124,7 @@ pub(super) fn deep() -> Vec<Step> {
         step("power", "cargo xtask power"),
         step("days", "cargo run --release -- conform --level sim --seeds 1000 --twice"),
         step("restarts", "cargo run --release -- conform --level sim --restarts --seeds 1000"),
+        step("shares", "cargo run --release -- conform --level sim --shares --seeds 1000"),
         step("audits", "cargo run --release -- conform --only audits --seeds 1000"),
         step("drills", "cargo run --release -- conform --only drills --seeds 30"),
         step(

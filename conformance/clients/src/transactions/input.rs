@@ -1,4 +1,4 @@
-//! Writes the processors' input at a steady rate, for as long as the run lasts.
+//! Writes the input of processors and share groups at a steady rate, for as long as the run lasts.
 
 use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
 use std::sync::{Arc, OnceLock};
@@ -16,12 +16,12 @@ const BATCH: i64 = 3;
 const PAUSE: Duration = Duration::from_millis(100);
 
 /// The input at this position: a word that no other input has, and one that many inputs of all partitions share.
-pub(super) fn line(partition: i32, offset: i64) -> String {
+pub(crate) fn line(partition: i32, offset: i64) -> String {
     format!("input-{partition}-{offset} word-{}", offset % 17)
 }
 
 /// The task that writes the input. It ends when dropped.
-pub(super) struct Input {
+pub(crate) struct Input {
     shared: Arc<Shared>,
     task: JoinHandle<()>,
 }
@@ -40,7 +40,7 @@ impl Drop for Input {
 }
 
 impl Input {
-    pub(super) fn start(client: &Client) -> Input {
+    pub(crate) fn start(client: &Client) -> Input {
         let config = ProducerConfig { delivery_timeout: PATIENCE, ..ProducerConfig::idempotent() };
         let producer = Producer::new(&client.sibling(), config);
         let shared = Arc::new(Shared::default());
@@ -54,12 +54,12 @@ impl Input {
     }
 
     /// The number of inputs sent to each partition so far.
-    pub(super) fn end(&self) -> i64 {
+    pub(crate) fn end(&self) -> i64 {
         self.shared.end.load(Ordering::Relaxed)
     }
 
     /// Fails if an input could not be written.
-    pub(super) fn check(&self) -> anyhow::Result<()> {
+    pub(crate) fn check(&self) -> anyhow::Result<()> {
         match self.shared.error.get() {
             Some(error) => bail!("cannot write the input: {error}"),
             None => Ok(()),
@@ -67,7 +67,7 @@ impl Input {
     }
 
     /// Stops writing, and returns the number of inputs in each partition.
-    pub(super) async fn stop(mut self) -> anyhow::Result<i64> {
+    pub(crate) async fn stop(mut self) -> anyhow::Result<i64> {
         self.shared.stop.store(true, Ordering::Relaxed);
         (&mut self.task).await?;
         self.check()?;

@@ -223,13 +223,13 @@ func UntilTold() <-chan struct{} {
 	return told
 }
 
+// Modes holds the functions of a program, by the values of --mode.
+type Modes map[string]func(Arguments) error
+
 // Run runs the requested mode, and exits with 1 if it fails.
-func Run(versions string, produce, consume, member, transform, attempt func(Arguments) error) {
+func Run(versions string, modes Modes) {
 	a := Read()
 	Tell("versions", versions)
-	modes := map[string]func(Arguments) error{
-		"produce": produce, "consume": consume, "member": member, "transform": transform, "attempt": attempt,
-	}
 	err := modes[a.Mode](a)
 	if err == nil {
 		Tell("done")

@@ -230,7 +230,9 @@ func committed(_ *kgo.Client, asked *kmsg.OffsetCommitRequest, answer *kmsg.Offs
 }
 
 func main() {
-	contract.Run("franz-go "+contract.Version("github.com/twmb/franz-go"), produce, consume, member, transform, attempt)
+	contract.Run("franz-go "+contract.Version("github.com/twmb/franz-go"), contract.Modes{
+		"produce": produce, "consume": consume, "member": member, "transform": transform, "attempt": attempt, "share": share,
+	})
 }
 
 // bounds returns where the partitions start and end. The library asks only once, and a leader may just have changed.

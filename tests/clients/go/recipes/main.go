@@ -25,10 +25,12 @@ type application struct {
 	consumes   bool
 	lastRead   *kgo.Record
 	throttleMs atomic.Int64
+	// For a member of a share group: the first error of its acknowledgements since the last commit.
+	refusal chan error
 }
 
 func main() {
-	a := &application{consumes: os.Args[1] == "consumer", topic: os.Args[2]}
+	a := &application{consumes: os.Args[1] != "producer", topic: os.Args[2]}
 	options := []kgo.Opt{
 		kgo.WithHooks(a),
 		kgo.WithLogger(kgo.BasicLogger(os.Stderr, kgo.LogLevelInfo, nil)),
@@ -39,7 +41,12 @@ func main() {
 		options = append(options, kgo.ConsumeTopics(a.topic), kgo.FetchMaxWait(500*time.Millisecond))
 	}
 	for _, setting := range os.Args[3:] {
-		options = append(options, translate(setting)...)
+		if group, found := strings.CutPrefix(setting, "group.id="); found && os.Args[1] == "worker" {
+			a.refusal = make(chan error, 1)
+			options = append(options, kgo.ShareGroup(group), kgo.ShareAckCallback(a.acknowledged))
+		} else {
+			options = append(options, translate(setting)...)
+		}
 	}
 	var err error
 	if a.client, err = kgo.NewClient(options...); err != nil {
@@ -99,6 +106,23 @@ func (a *application) OnBrokerThrottle(_ kgo.BrokerMetadata, interval time.Durat
 	a.throttleMs.Store(interval.Milliseconds())
 }
 
+func (a *application) acknowledged(_ *kgo.Client, results kgo.ShareAckResults) {
+	for _, result := range results {
+		if result.Err != nil && len(a.refusal) == 0 {
+			a.refusal <- result.Err
+		}
+	}
+}
+
+// accept accepts the records of the last poll.
+func (a *application) accept(ctx context.Context) error {
+	a.client.MarkAcks(kgo.AckAccept)
+	if err := a.client.FlushAcks(ctx); err != nil || len(a.refusal) == 0 {
+		return err
+	}
+	return <-a.refusal
+}
+
 func (a *application) perform(ctx context.Context, command string, words []string) string {
 	switch command {
 	case "send":
@@ -112,6 +136,9 @@ func (a *application) perform(ctx context.Context, command string, words []strin
 	case "begin":
 		return outcome(a.client.BeginTransaction())
 	case "commit":
+		if a.refusal != nil {
+			return outcome(a.accept(ctx))
+		}
 		if a.consumes {
 			return outcome(a.client.CommitRecords(ctx, a.lastRead))
 		}
@@ -143,7 +170,12 @@ func (a *application) read(ctx context.Context, last string) string {
 	var values []string
 	for !slices.Contains(values, last) {
 		a.client.AllowRebalance()
-		fetches := a.client.PollRecords(ctx, 1)
+		limit := 1
+		if a.refusal != nil {
+			// The next poll would accept these records, so it takes all at once.
+			limit = 0
+		}
+		fetches := a.client.PollRecords(ctx, limit)
 		if err := fetches.Err(); err != nil {
 			return outcome(err)
 		}

@@ -268,5 +268,7 @@ func lag(a contract.Arguments, client sarama.Client) error {
 }
 
 func main() {
-	contract.Run("sarama "+contract.Version("github.com/IBM/sarama"), produce, consume, member, transform, attempt)
+	contract.Run("sarama "+contract.Version("github.com/IBM/sarama"), contract.Modes{
+		"produce": produce, "consume": consume, "member": member, "transform": transform, "attempt": attempt,
+	})
 }

@@ -39,6 +39,7 @@ public final class Client {
             case "consume" -> consume(contract);
             case "member" -> member(contract);
             case "transform" -> Transform.run(contract);
+            case "share" -> Share.run(contract);
             case "attempt" -> Login.attempt(contract);
             default -> throw new IllegalArgumentException("--mode " + contract.text("mode"));
         }

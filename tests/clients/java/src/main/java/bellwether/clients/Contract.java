@@ -156,6 +156,20 @@ final class Contract {
         out.flush();
     }
 
+    /** Prints that a member of a share group is about to poll. */
+    synchronized void polls() {
+        out.println("[\"poll\"]");
+        out.flush();
+    }
+
+    synchronized void delivered(int partition, long offset, String value) {
+        out.println("[\"delivered\"," + partition + "," + offset + "," + quoted(value) + "]");
+    }
+
+    synchronized void accepted(int partition, long offset) {
+        out.println("[\"accepted\"," + partition + "," + offset + "]");
+    }
+
     synchronized void versions(String versions) {
         out.println("[\"versions\"," + quoted(versions) + "]");
     }
