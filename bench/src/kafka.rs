@@ -9,7 +9,7 @@ use bellwether_kafka::Kafka;
 
 use crate::system::{Places, in_sync};
 
-/// The version that is measured.
+/// The version that is measured, except for share groups.
 pub(crate) const VERSION: &str = "4.1.2";
 
 /// The flags of kafka-run-class.sh and kafka-server-start.sh, without logging and JMX. Kafka then logs nothing.
@@ -27,7 +27,7 @@ const JVM: &[&str] = &[
 
 /// Gets the jars; the first call downloads them.
 pub(crate) fn get(places: &Places) -> anyhow::Result<Kafka> {
-    Kafka::get(VERSION, &places.kafka)
+    Kafka::get(places.kafka_version, &places.kafka)
 }
 
 /// Writes each node's configuration and formats its directory. Node i listens on `ports + i`. The controllers' ports

@@ -18,6 +18,7 @@ mod plan;
 mod process;
 mod report;
 mod scenario;
+mod shares;
 mod summary;
 mod system;
 mod tls;
@@ -61,7 +62,7 @@ struct Args {
     /// nothing is slower; 1: something is; 2: it could not be measured.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["without", "out"])]
     baseline: Option<PathBuf>,
-    /// Also write the tables to this file: between the marks, if it has them. Transactions have their own marks.
+    /// Also write the tables to this file: between the marks, if it has them. Transactions and shares have their own.
     /// If it has the marks of a summary, that is rewritten too, with its chart in the folder images.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
@@ -105,6 +106,7 @@ fn places(args: &Args) -> anyhow::Result<Places> {
         bellwether: args.bellwether.clone().unwrap_or_else(|| build.join("bellwether")),
         target: target.join("bench"),
         kafka: target.join("kafka"),
+        kafka_version: kafka::VERSION,
         python: target.join("bench-venv").join("bin").join("python"),
         sources,
     };
@@ -141,13 +143,14 @@ fn measure(args: &Args) -> anyhow::Result<()> {
     let root = places.sources.parent().context("no workspace")?;
     // Before anything is written, which would count as a change.
     let revision = machine::revision(root);
-    for part in [Part::General, Part::Transactions] {
+    let newest = Places { kafka_version: shares::KAFKA, ..places.clone() };
+    for (part, places) in [(Part::General, &places), (Part::Transactions, &places), (Part::Shares, &newest)] {
         let began = std::time::Instant::now();
-        let tables = plan.run(part, &places)?.markdown();
+        let tables = plan.run(part, places)?.markdown();
         if tables.is_empty() {
             continue;
         }
-        let text = machine::describe(&revision, &places, &plan, began.elapsed()) + &tables;
+        let text = machine::describe(&revision, places, &plan, began.elapsed()) + &tables;
         println!("{text}");
         if let Some(out) = &args.out {
             let before = std::fs::read_to_string(out).unwrap_or_default();

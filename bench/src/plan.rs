@@ -9,7 +9,7 @@ use crate::load::{self, Amount};
 use crate::report::{Part, Report};
 use crate::scenario::{Scenario, nodes_are};
 use crate::system::{Cluster, Places, System};
-use crate::{topic, transactions};
+use crate::{shares, topic, transactions};
 
 /// Numbers of partitions in a transaction: records without keys share a batch, and records with keys go everywhere.
 const SPREADS: [usize; 2] = [1, topic::PARTITIONS as usize];
@@ -27,6 +27,8 @@ pub(crate) enum Group {
     Latency,
     /// A transactional producer: its rate, and the time of a commit.
     Transactions,
+    /// A share group with four members on one node: its rate, CPU.
+    Shares,
 }
 
 /// One run.
@@ -51,11 +53,13 @@ impl Plan {
             bail!("unknown system '{unknown}'");
         }
         let groups = match only {
-            [] => vec![Group::Start, Group::Produce, Group::Consume, Group::Latency, Group::Transactions],
+            [] => {
+                vec![Group::Start, Group::Produce, Group::Consume, Group::Latency, Group::Transactions, Group::Shares]
+            }
             only => only.to_vec(),
         };
         let mut systems: Vec<_> = all.into_iter().filter(|s| !without.iter().any(|w| w == s.name())).collect();
-        if groups == [Group::Transactions] {
+        if groups.iter().all(|group| matches!(group, Group::Transactions | Group::Shares)) {
             systems.retain(|system| Scenario::Transactions { partitions: 1 }.fits(*system));
         }
         let repetitions = repetitions.unwrap_or(if quick { 3 } else { 5 }).max(1);
@@ -73,6 +77,10 @@ impl Plan {
             match part {
                 Part::General => self.general(places, nodes, &mut report)?,
                 Part::Transactions => self.transactions(places, nodes, &mut report)?,
+                Part::Shares if nodes == 1 && self.groups.contains(&Group::Shares) => {
+                    self.shares(places, &mut report)?
+                }
+                Part::Shares => {}
             }
         }
         Ok(report)
@@ -98,6 +106,20 @@ impl Plan {
         let scenarios = SPREADS.map(|partitions| Scenario::Transactions { partitions });
         let kafka = self.has(System::Kafka).then(|| self.warm_kafka_with_transactions(places, nodes)).transpose()?;
         self.loads(places, nodes, &scenarios, kafka, report)
+    }
+
+    fn shares(&self, places: &Places, report: &mut Report) -> anyhow::Result<()> {
+        let scenarios = [100, 1024].map(|size| Scenario::Shares { size });
+        let kafka = self.has(System::Kafka).then(|| System::Kafka.start(places, 1, &shares::settings())).transpose()?;
+        if let Some(kafka) = &kafka {
+            for scenario in scenarios.iter().cycle().take(if self.quick { 6 } else { 16 }) {
+                kafka.create_topic()?;
+                let outcome = scenario.measure(kafka, false).context("warming Kafka up")?;
+                eprintln!("warming Kafka up: {}: {}", scenario.name(1), scenario.line(&outcome));
+                topic::delete(&kafka.bootstrap)?;
+            }
+        }
+        self.loads(places, 1, &scenarios, kafka, report)
     }
 
     /// The systems to measure with this many nodes. The mock does not replicate, so a short run has it for one node

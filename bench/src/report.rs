@@ -19,6 +19,7 @@ const RATIOS: [(System, System); 4] = [
 pub(crate) enum Part {
     General,
     Transactions,
+    Shares,
 }
 
 impl Part {
@@ -27,6 +28,7 @@ impl Part {
         match self {
             Part::General => "measured",
             Part::Transactions => "transactions",
+            Part::Shares => "shares",
         }
     }
 }

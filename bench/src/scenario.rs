@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use crate::load::{self, Amount, Outcome};
 use crate::system::{Cluster, System};
-use crate::transactions;
+use crate::{shares, transactions};
 
 /// A load.
 pub(crate) enum Scenario {
@@ -12,6 +12,7 @@ pub(crate) enum Scenario {
     Consume { size: usize },
     Latency { rate: u32 },
     Transactions { partitions: usize },
+    Shares { size: usize },
 }
 
 /// Which value of a figure is better when two binaries are compared.
@@ -48,7 +49,7 @@ impl Scenario {
         match self {
             Scenario::Produce { acks: -1, size: of } => format!("{nodes_are}, acks=all, {}", size(of)),
             Scenario::Produce { acks, size: of } => format!("{nodes_are}, acks={acks}, {}", size(of)),
-            Scenario::Consume { size: of } => format!("{nodes_are}, {}", size(of)),
+            Scenario::Consume { size: of } | Scenario::Shares { size: of } => format!("{nodes_are}, {}", size(of)),
             Scenario::Latency { rate } => {
                 format!("{nodes_are}, acks={}, {rate} a second", if nodes == 1 { "1" } else { "all" })
             }
@@ -58,10 +59,13 @@ impl Scenario {
     }
 
     /// The mock also answers requests with acks=0, so there is nothing to compare. Retention matters only to producers.
-    /// Transactions are compared with Kafka alone.
+    /// Transactions and share groups are compared with Kafka alone.
     pub(crate) fn fits(&self, system: System) -> bool {
         match system {
-            System::Mock => !matches!(self, Scenario::Produce { acks: 0, .. } | Scenario::Transactions { .. }),
+            System::Mock => !matches!(
+                self,
+                Scenario::Produce { acks: 0, .. } | Scenario::Transactions { .. } | Scenario::Shares { .. }
+            ),
             System::Recent => matches!(self, Scenario::Produce { acks: 1, .. }),
             _ => true,
         }
@@ -71,6 +75,7 @@ impl Scenario {
     pub(crate) fn settings(&self, nodes: usize) -> Vec<String> {
         match self {
             Scenario::Transactions { .. } => transactions::settings(nodes),
+            Scenario::Shares { .. } => shares::settings(),
             _ => Vec::new(),
         }
     }
@@ -95,13 +100,19 @@ impl Scenario {
                 load::end_to_end(cluster, acks, *rate, time)
             }
             Scenario::Transactions { partitions } => transactions::run(cluster, *partitions, time(1000, 5000)),
+            Scenario::Shares { size } => {
+                load::fill(cluster, *size, if quick { 256 << 20 } else { 768 << 20 })?;
+                shares::run(cluster, *size, time(1000, 4000))
+            }
         }
     }
 
     /// A line that shows the progress.
     pub(crate) fn line(&self, outcome: &Outcome) -> String {
         let rate = match self {
-            Scenario::Transactions { .. } => format!("{:.0} records/s", outcome.records as f64 / outcome.seconds),
+            Scenario::Transactions { .. } | Scenario::Shares { .. } => {
+                format!("{:.0} records/s", outcome.records as f64 / outcome.seconds)
+            }
             _ => format!("{:.1} MB/s", outcome.bytes as f64 / 1e6 / outcome.seconds),
         };
         let ms = |percent| outcome.percentile(percent).map_or("–".to_string(), |ms| format!("{ms:.2}"));
@@ -134,6 +145,10 @@ impl Scenario {
                 add("Consume: MB/s", Better::More, rate);
                 add("Consume: broker CPU seconds per GB", Better::Less, cpu);
                 add("Consume: the load generator's part of all CPU seconds, percent", Better::Neither, share);
+            }
+            Scenario::Shares { .. } => {
+                add("Share group: accepted records a second", Better::More, outcome.records as f64 / outcome.seconds);
+                add("Share group: broker CPU seconds per GB", Better::Less, cpu);
             }
             Scenario::Latency { .. } => {
                 for (percent, better) in [(50.0, Better::Less), (99.0, Better::Less), (99.9, Better::Neither)] {
