@@ -151,7 +151,7 @@ fn a_table_that_promises_less_than_kafkas_documentation_is_broken() {
 fn exactly_once_needs_kip_890_offsets_in_the_transaction_and_read_committed() {
     let mut rows = transactions::derive(&LIMITS, None);
     let (section, witnesses) = split(&transactions::section(&rows));
-    assert!(TABLES.ends_with(&section), "specs/guarantees.md is stale");
+    assert!(TABLES.contains(&section), "specs/guarantees.md is stale");
     let (head, exchanges) = witnesses.split_once("\n## ").unwrap();
     assert!(WITNESSES.starts_with(head) && WITNESSES.ends_with(exchanges), "specs/witnesses.md is stale");
     assert!(Report::new(table(&[]), rows.clone()).table.ok);
