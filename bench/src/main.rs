@@ -117,6 +117,7 @@ fn places(args: &Args) -> anyhow::Result<Places> {
 
 /// Compares our binary with an old one. True if nothing is slower.
 fn compare(args: &Args, old: &Path) -> anyhow::Result<bool> {
+    ensure!(!args.only.contains(&Group::Shares), "--baseline does not compare share groups");
     let new = places(args)?;
     let old = old.canonicalize().with_context(|| old.display().to_string())?;
     ensure!(

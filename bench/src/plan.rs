@@ -52,6 +52,9 @@ impl Plan {
         if let Some(unknown) = without.iter().find(|w| !all.iter().any(|s| s.name() == **w)) {
             bail!("unknown system '{unknown}'");
         }
+        if only.contains(&Group::Shares) && !nodes.contains(&1) {
+            bail!("share groups are measured only on one node");
+        }
         let groups = match only {
             [] => {
                 vec![Group::Start, Group::Produce, Group::Consume, Group::Latency, Group::Transactions, Group::Shares]

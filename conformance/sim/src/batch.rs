@@ -92,6 +92,7 @@ pub fn missing_in_quorum(coverage: &Coverage) -> Vec<&'static str> {
 }
 
 /// The situations of share groups that never occurred.
+#[doc(hidden)]
 pub fn missing_in_shares(coverage: &Coverage) -> Vec<&'static str> {
     missing_of(OF_SHARES, coverage)
 }

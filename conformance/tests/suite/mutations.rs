@@ -235,7 +235,7 @@ fn swapped_lines_are_rejected_or_lead_to_the_same_state() {
                 let unheard = matches!(involved, [Event::QuorumProspect(_), Event::QuorumStore(_)]);
                 // The oracle numbers share sessions and stored requests in their order.
                 let renumbered = involved.iter().all(|e| matches!(e, Event::ShareOpen(_) | Event::ShareStore(_)));
-                // An append without a request changes no stored state, and nothing later depends on this request.
+                // Snapshots have no event, so the oracle accepts a share coordinator's append without a request.
                 let unstored = matches!(involved, [Event::ShareStore(_), Event::Produce { .. }]);
                 if !either && !unheard && !renumbered && !unstored && good.judged(&mutant).is_none() {
                     elsewhere.push(format!("{}:{}: {involved:?}", good.name, at + 2));

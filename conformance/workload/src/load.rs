@@ -31,6 +31,7 @@ use crate::journal::{Journal, Kind, Operation};
 use bellwether_client::{Client, ClientError, EARLIEST, LATEST, ResponseError, Topic};
 pub use command::{Happened, carry_out};
 pub use plan::{ClientPlan, Command, MemberPlan};
+#[doc(hidden)]
 pub use queue::{QueueLoad, QueuePlan};
 pub use transactions::{ProcessorPlan, TransactionConfig, TransactionLoad, TransactionalPlan};
 

@@ -23,7 +23,7 @@ pub struct QuorumPlan {
     pub kills: u32,
     /// Whether a consumer group of each protocol reads beside the other clients.
     pub groups: bool,
-    /// Whether a share group reads a topic of its own. The brokers need [`crate::load::QueueLoad::BROKER_CONFIG`].
+    /// Whether a share group reads a topic of its own. [`super::run_with_quorum`] configures the brokers for it.
     pub shares: bool,
 }
 

@@ -94,7 +94,9 @@ async fn describe_group(
             (Err(error @ ResponseError::TopicAuthorizationFailed), _) | (_, Some((_, &Err(error)))) => {
                 (row.error_code, row.error_message) = explained(bare(error));
             }
-            (_, Some((state, Ok(end)))) => row.lag = (end - row.start_offset - i64::from(state.finished)).max(0),
+            (_, Some((state, Ok(end)))) => {
+                row.lag = end.saturating_sub(row.start_offset).saturating_sub(state.finished.into()).max(0)
+            }
             _ => {}
         }
         row
