@@ -9,8 +9,8 @@ use bellwether_kafka::Kafka;
 
 use crate::system::{Places, in_sync};
 
-/// The version that is measured, except for share groups.
-pub(crate) const VERSION: &str = "4.1.2";
+/// The version that is measured.
+pub(crate) const VERSION: &str = "4.4.0";
 
 /// The flags of kafka-run-class.sh and kafka-server-start.sh, without logging and JMX. Kafka then logs nothing.
 const JVM: &[&str] = &[
@@ -27,7 +27,7 @@ const JVM: &[&str] = &[
 
 /// Gets the jars; the first call downloads them.
 pub(crate) fn get(places: &Places) -> anyhow::Result<Kafka> {
-    Kafka::get(places.kafka_version, &places.kafka)
+    Kafka::get(VERSION, &places.kafka)
 }
 
 /// Writes each node's configuration and formats its directory. Node i listens on `ports + i`. The controllers' ports

@@ -65,7 +65,7 @@ pub(crate) fn describe(revision: &str, places: &Places, plan: &Plan, took: Durat
         read("/proc/sys/kernel/osrelease").trim(),
         load.split_whitespace().next().unwrap_or("?"),
         fs::metadata(&places.bellwether).map_or(0.0, |m| m.len() as f64 / 1e6),
-        places.kafka_version,
+        kafka::VERSION,
         java.lines().next().unwrap_or("?"),
         if plan.quick { "`--quick`" } else { "In full" },
         plan.repetitions,

@@ -106,7 +106,6 @@ fn places(args: &Args) -> anyhow::Result<Places> {
         bellwether: args.bellwether.clone().unwrap_or_else(|| build.join("bellwether")),
         target: target.join("bench"),
         kafka: target.join("kafka"),
-        kafka_version: kafka::VERSION,
         python: target.join("bench-venv").join("bin").join("python"),
         sources,
     };
@@ -144,14 +143,13 @@ fn measure(args: &Args) -> anyhow::Result<()> {
     let root = places.sources.parent().context("no workspace")?;
     // Before anything is written, which would count as a change.
     let revision = machine::revision(root);
-    let newest = Places { kafka_version: shares::KAFKA, ..places.clone() };
-    for (part, places) in [(Part::General, &places), (Part::Transactions, &places), (Part::Shares, &newest)] {
+    for part in [Part::General, Part::Transactions, Part::Shares] {
         let began = std::time::Instant::now();
-        let tables = plan.run(part, places)?.markdown();
+        let tables = plan.run(part, &places)?.markdown();
         if tables.is_empty() {
             continue;
         }
-        let text = machine::describe(&revision, places, &plan, began.elapsed()) + &tables;
+        let text = machine::describe(&revision, &places, &plan, began.elapsed()) + &tables;
         println!("{text}");
         if let Some(out) = &args.out {
             let before = std::fs::read_to_string(out).unwrap_or_default();

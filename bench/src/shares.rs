@@ -20,8 +20,6 @@ use crate::process::cpu_of;
 use crate::system::Cluster;
 use crate::topic::{self, PARTITIONS, TOPIC};
 
-/// The version of Apache Kafka for this load. In 4.1, share groups were a preview.
-pub(crate) const KAFKA: &str = "4.4.0";
 const MEMBERS: usize = 4;
 /// `max.poll.records` of Kafka's Java client.
 const RECORDS: i32 = 500;

@@ -47,8 +47,6 @@ pub(crate) struct Places {
     pub(crate) target: PathBuf,
     /// The jars of Apache Kafka, shared with the recorded answers.
     pub(crate) kafka: PathBuf,
-    /// The version of Apache Kafka that is started.
-    pub(crate) kafka_version: &'static str,
     /// This crate's directory, with the mock's script.
     pub(crate) sources: PathBuf,
     /// A Python with confluent-kafka.

@@ -49,7 +49,7 @@ fn has_data(root: &TempDir) -> bool {
     root.path().join("var/lib/kafka/data/meta.properties").exists()
 }
 
-fn until(what: &str, condition: impl Fn() -> bool) {
+pub(super) fn until(what: &str, condition: impl Fn() -> bool) {
     let deadline = Instant::now() + Duration::from_secs(60);
     while !condition() {
         assert!(Instant::now() < deadline, "{what}");

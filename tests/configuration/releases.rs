@@ -5,18 +5,23 @@ use std::collections::BTreeMap;
 use bellwether_client::raw::RawConnection;
 use bellwether_wire::messages::update_features_request::FeatureUpdateKey;
 use bellwether_wire::messages::{
-    ApiVersionsRequest, ConsumerGroupHeartbeatRequest, FetchRequest, MetadataRequest, UpdateFeaturesRequest,
+    ApiVersionsRequest, ConsumerGroupHeartbeatRequest, FetchRequest, FindCoordinatorRequest, MetadataRequest,
+    UpdateFeaturesRequest,
 };
-use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
+use bellwether_wire::{ApiKey, RequestKind, ResponseError, ResponseKind, StrBytes, encode_request};
 use tempfile::tempdir;
 
+use super::containers::until;
 use super::{Broker, refusal};
 use crate::support::{PROCESS_TIMEOUT, bellwether, stop};
 
-const RECORDED: [(&str, &str); 3] = [
+const RECORDED: [(&str, &str); 6] = [
     ("3.9.1", include_str!("releases/3.9.1.txt")),
     ("4.0", include_str!("releases/4.0.1.txt")),
     ("4.1", include_str!("releases/4.1.2.txt")),
+    ("4.2", include_str!("releases/4.2.1.txt")),
+    ("4.3", include_str!("releases/4.3.1.txt")),
+    ("4.4.0", include_str!("releases/4.4.0.txt")),
 ];
 
 /// The lowest and highest number by name: `api 3`, `supported group.version` or `finalized group.version`.
@@ -74,12 +79,6 @@ fn a_release_offers_what_both_we_and_that_kafka_have() {
         let expected: Offer = recorded(text).into_iter().filter_map(shared).collect();
         assert_eq!(start(&["--kafka-version", release]).offer(), expected, "{release}");
     }
-    for (release, level) in [("4.2", 1), ("4.3", 1), ("4.4.0", 2)] {
-        let mut expected = ours.clone();
-        expected.insert("supported share.version".into(), (0, level));
-        expected.insert("finalized share.version".into(), (level, level));
-        assert_eq!(start(&["--kafka-version", release]).offer(), expected, "{release}");
-    }
 }
 
 #[test]
@@ -89,6 +88,34 @@ fn a_version_that_is_too_new_closes_the_connection() {
         assert!(broker.answers(12, MetadataRequest::default()) && broker.answers(17, FetchRequest::default()));
         assert_eq!(broker.answers(13, MetadataRequest::default()), metadata, "{release}");
         assert_eq!(broker.answers(18, FetchRequest::default()), fetch, "{release}");
+    }
+}
+
+#[test]
+fn a_client_that_is_newer_than_the_release_is_told_which_api_versions_to_send() {
+    let broker = start(&["--kafka-version", "4.3"]);
+    let mut connection = RawConnection::connect(broker.address(), PROCESS_TIMEOUT).unwrap();
+    let request = encode_request(ApiKey::ApiVersions, 5, 7, None, None, &ApiVersionsRequest::default().into());
+    connection.write_frame(&request.unwrap()[4..]).unwrap();
+    // UNSUPPORTED_VERSION, and one API: 18, from version 0 to 4.
+    assert_eq!(connection.read_frame().unwrap().unwrap()[4..], [0, 35, 0, 0, 0, 1, 0, 18, 0, 0, 0, 4]);
+}
+
+#[test]
+fn a_groups_first_member_gets_the_epoch_that_it_would_in_the_release() {
+    for (release, epoch) in [("4.2", 1), ("4.3", 2)] {
+        let broker = start(&["--kafka-version", release]);
+        let mut join = ConsumerGroupHeartbeatRequest::default().with_group_id(StrBytes::from("g").into());
+        (join.rebalance_timeout_ms, join.topic_partitions) = (60_000, Some(Vec::new()));
+        join.member_id = "m".into();
+        join.subscribed_topic_names = Some(vec![StrBytes::from("t").into()]);
+        let joined = || {
+            broker.ask(0, FindCoordinatorRequest::default().with_key("g".into()));
+            let ResponseKind::ConsumerGroupHeartbeat(answer) = broker.ask(0, join.clone()) else { panic!() };
+            answer
+        };
+        until("the member joins", || joined().error_code == 0);
+        assert_eq!(joined().member_epoch, epoch, "{release}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! The tools of Apache Kafka 4.1.2 set up, inspect and change our quorum: `cargo test --test kafka_tools`. Needs a JDK
+//! The tools of Apache Kafka 4.4.0 set up, inspect and change our quorum: `cargo test --test kafka_tools`. Needs a JDK
 //! and Maven.
 
 mod nodes;
@@ -137,6 +137,6 @@ fn initial_controllers_write_a_log_and_snapshots_that_the_tools_read() {
     assert_has(&shown, &["PartitionRegistration(", "123456", "BrokerRegistration(id=3"]);
     let first = &nodes.metadata_files(leader, ".log")[0];
     let shown = nodes.tool(SHELL, &format!("--snapshot {first} cat /image/features/metadataVersion")).unwrap();
-    assert_has(&shown, &["4.1-IV1"]);
+    assert_has(&shown, &["4.4-IV2"]);
     nodes.finish();
 }

@@ -18,16 +18,14 @@ pub const SHARE_GROUPS: &str = "org.apache.kafka.tools.consumer.group.ShareGroup
 pub const SHARE_CONSUMER: &str = "org.apache.kafka.tools.consumer.ConsoleShareConsumer";
 pub const PRODUCER: &str = "org.apache.kafka.tools.VerifiableProducer";
 
-static CLASS_PATH: LazyLock<String> = LazyLock::new(|| class_path("4.1.2"));
-/// For the tools of share groups, which were a preview in 4.1.
-static NEWEST: LazyLock<String> = LazyLock::new(|| class_path("4.4.0"));
+static CLASS_PATH: LazyLock<String> = LazyLock::new(class_path);
 
-fn class_path(version: &str) -> String {
+fn class_path() -> String {
     let pom = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/kafka_tools/pom.xml");
-    let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("kafka-tools-{version}.classpath"));
+    let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join("kafka-tools.classpath");
     let mut maven = Command::new("mvn");
     maven.args(["-q", "-B", "-f"]).arg(pom).arg("dependency:build-classpath");
-    maven.arg(format!("-Dkafka.version={version}")).arg(format!("-Dmdep.outputFile={}", out.display()));
+    maven.arg(format!("-Dmdep.outputFile={}", out.display()));
     assert!(maven.status().expect("Maven").success(), "Maven cannot get Kafka's tools");
     std::fs::read_to_string(out).unwrap()
 }
@@ -35,8 +33,7 @@ fn class_path(version: &str) -> String {
 /// Runs a tool in a directory. Returns what it prints, with single spaces between words: as an error if it fails.
 pub fn run(dir: &Path, class: &str, arguments: &str) -> Result<String, String> {
     let mut java = Command::new("java");
-    let path = if [SHARE_GROUPS, SHARE_CONSUMER].contains(&class) { &NEWEST } else { &CLASS_PATH };
-    java.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", path, class]);
+    java.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", &CLASS_PATH, class]);
     let output = java.args(arguments.split_whitespace()).current_dir(dir).stdin(Stdio::null()).output().expect("java");
     let text = [output.stdout, output.stderr].concat();
     let text = String::from_utf8_lossy(&text);

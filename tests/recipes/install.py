@@ -10,7 +10,7 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 SOURCES = ROOT / "tests/clients"
 BUILD = ROOT / "target/clients"
-KAFKA_VERSION = "4.1.2"
+KAFKA_VERSION = "4.4.0"
 # Many JVMs run at once, each for a short time.
 JAVA = ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
 

@@ -28,7 +28,7 @@ pub use play::{Answer, play};
 pub use recording::{Recording, Verdict, judge, write};
 pub use schema::generate;
 pub use script::{Ask, Script, Step};
-pub use suite::{DECIDES, NEWEST, OURS, check, folder, play_fresh, recording, reference, scripts, store, summary};
+pub use suite::{DECIDES, EARLIER, NEWEST, OURS, check, folder, play_fresh, recording, scripts, store, summary};
 pub use value::Value;
 
 /// Sends one request on a new connection, and returns the response.

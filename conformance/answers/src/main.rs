@@ -4,9 +4,10 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use anyhow::{Context as _, bail};
+use bellwether_answers::portable::SCRIPTS;
 use bellwether_answers::{
-    Answer, DECIDES, NEWEST, OURS, Recording, Script, System, check, folder, generate, play_fresh, recording,
-    reference, scripts, store, summary, write,
+    Answer, DECIDES, EARLIER, OURS, Recording, Script, Step, System, Value, check, folder, generate, play_fresh,
+    recording, scripts, store, summary, write,
 };
 use bellwether_kafka::Kafka;
 use clap::Parser;
@@ -37,8 +38,7 @@ fn main() -> anyhow::Result<ExitCode> {
     let built = own.parent().context("no target directory")?;
     let target = built.parent().context("no target directory")?.join("kafka");
     if args.schemas {
-        let of = |version| generate(&Kafka::get(version, &target)?.jar("kafka-clients"));
-        std::fs::write(folder().join("schemas.txt"), with_newer_share_groups(&of(DECIDES)?, &of(NEWEST)?))?;
+        std::fs::write(folder().join("schemas.txt"), generate(&Kafka::get(DECIDES, &target)?.jar("kafka-clients"))?)?;
         return Ok(ExitCode::SUCCESS);
     }
     let scripts = scripts(&args.scripts)?;
@@ -46,8 +46,8 @@ fn main() -> anyhow::Result<ExitCode> {
         bail!("no script matches {:?}", args.scripts);
     }
     if args.record {
-        let versions = [Kafka::get(DECIDES, &target)?, Kafka::get(NEWEST, &target)?];
-        return record_all(&versions, &scripts);
+        let versions = [Kafka::get(DECIDES, &target)?, Kafka::get(EARLIER, &target)?].map(System::Kafka);
+        return record_all(&versions, scripts);
     }
     let program = args.program.unwrap_or_else(|| built.join("bellwether"));
     if args.declare {
@@ -59,43 +59,45 @@ fn main() -> anyhow::Result<ExitCode> {
     Ok(if verdict.wrong.is_empty() { ExitCode::SUCCESS } else { ExitCode::from(1) })
 }
 
-/// The schemas of the reference, with the newest messages of share groups.
-fn with_newer_share_groups(decides: &str, newest: &str) -> String {
-    let name = |message: &str| message.split(' ').next().filter(|name| name.contains("Share")).map(str::to_owned);
-    let newer =
-        |message| name(message).and_then(|own| newest.split("\n\n").find(|other| name(other) == Some(own.clone())));
-    let messages = Vec::from_iter(decides.split("\n\n").map(|message| newer(message).unwrap_or(message).trim_end()));
-    (messages.join("\n\n") + "\n").replacen(", made by", &format!(" ({NEWEST} for share groups), made by"), 1)
-}
-
 /// Records each script twice, because answers that differ between runs cannot be compared.
-fn record_all([decides, newest]: &[Kafka; 2], scripts: &[Script]) -> anyhow::Result<ExitCode> {
+fn record_all([reference, earlier]: &[System; 2], scripts: Vec<Script>) -> anyhow::Result<ExitCode> {
+    let head = |version| format!("Answers of Apache Kafka {version}, recorded by `cargo xtask answers --record`.");
     let mut shaky = 0;
     for script in scripts {
-        let version = reference(&script.name);
-        let system = System::Kafka(if version == NEWEST { newest } else { decides }.clone());
-        let answers = play_fresh(&system, script)?;
-        let again = play_fresh(&system, script)?;
+        let answers = play_fresh(reference, &script)?;
+        let again = play_fresh(reference, &script)?;
         for (first, second) in answers.iter().zip(&again).filter(|(first, second)| first != second) {
             println!("{}: '{}' in version {} differs between runs:", script.name, first.sentence, first.version);
             println!("  {}\n  {}", first.said, second.said);
             shaky += 1;
         }
-        let head = |version| format!("Answers of Apache Kafka {version}, recorded by `cargo xtask answers --record`.");
-        let text = write(&head(version), &answers);
-        store(version, &script.name, Some(&text))?;
-        if version == NEWEST {
-            println!("{}: {} steps", script.name, answers.len());
-            continue;
+        let text = write(&head(DECIDES), &answers);
+        store(DECIDES, &script.name, Some(&text))?;
+        println!("{}: {} steps", script.name, answers.len());
+        if SCRIPTS.iter().any(|portable| script.name.strip_prefix("one/") == Some(portable.name)) {
+            let recorded = Recording::parse(&text).map_err(anyhow::Error::msg)?;
+            let script = in_offered_versions(earlier, script)?;
+            let mut differ = play_fresh(earlier, &script)?;
+            differ.retain(|answer| recorded.get(answer) != Some(&answer.said));
+            store(EARLIER, &script.name, (!differ.is_empty()).then(|| write(&head(EARLIER), &differ)).as_deref())?;
+            println!("{}: {EARLIER} answers {} of them differently", script.name, differ.len());
         }
-        let recorded = Recording::parse(&text).map_err(anyhow::Error::msg)?;
-        let later = play_fresh(&System::Kafka(newest.clone()), script)?;
-        let differ: Vec<_> = later.into_iter().filter(|answer| recorded.get(answer) != Some(&answer.said)).collect();
-        let text = (!differ.is_empty()).then(|| write(&head(NEWEST), &differ));
-        store(NEWEST, &script.name, text.as_deref())?;
-        println!("{}: {} steps, {} of them answered differently by {NEWEST}", script.name, answers.len(), differ.len());
     }
     Ok(if shaky == 0 { ExitCode::SUCCESS } else { ExitCode::from(1) })
+}
+
+/// The script without the versions that are too new for a system.
+fn in_offered_versions(system: &System, mut script: Script) -> anyhow::Result<Script> {
+    let question = Script::parse("one/versions", "- {step: all, ApiVersions 0: {}}").map_err(anyhow::Error::msg)?;
+    let offered = play_fresh(system, &question)?.pop().context("no answer to ApiVersions")?.said;
+    for step in &mut script.steps {
+        let Step::Ask(ask) = step else { continue };
+        let last = ask.request().and_then(|message| offered.at(&format!("apiKeys.apiKey={}.maxVersion", message.key)));
+        if let Some(last) = last.and_then(Value::int) {
+            ask.versions.retain(|version| i64::from(*version) <= last);
+        }
+    }
+    Ok(script)
 }
 
 fn declare(program: &std::path::Path, scripts: &[Script]) -> anyhow::Result<ExitCode> {
@@ -107,7 +109,7 @@ fn declare(program: &std::path::Path, scripts: &[Script]) -> anyhow::Result<Exit
             store(OURS, &script.name, None)?;
             continue;
         }
-        let kafka = recording(reference(&script.name), &script.name)?;
+        let kafka = recording(DECIDES, &script.name)?;
         let differs = |answer: &Answer| declared(answer) && kafka.get(answer) != Some(&answer.said);
         let answers: Vec<_> = play_fresh(&system, script)?.into_iter().filter(differs).collect();
         let text =

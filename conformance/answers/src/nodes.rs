@@ -63,6 +63,7 @@ impl Shape {
 
 /// Configuration of every node, besides ids and addresses. Nothing expires or is written while no requests arrive.
 const COMMON: &str = "\
+group.consumer.assignment.interval.ms=0
 group.initial.rebalance.delay.ms=0
 group.min.session.timeout.ms=100
 log.retention.ms=-1

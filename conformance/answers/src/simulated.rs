@@ -17,7 +17,7 @@ use crate::nodes::{self, Shape};
 use crate::normal::Kept;
 use crate::play::{Stage, play_on};
 use crate::recording::{Verdict, judge};
-use crate::suite::{OURS, reference};
+use crate::suite::{DECIDES, OURS};
 use crate::{archive, census};
 
 const PORT: u16 = 9092;
@@ -134,7 +134,7 @@ impl Simulated {
         let script = archive::script(name)?;
         let answers = self.settle().and_then(|()| play_on(&script, self)).map_err(|error| format!("{error:#}"))?;
         let mut verdict =
-            judge(&script, &answers, &archive::recording(reference(name), name)?, &archive::recording(OURS, name)?);
+            judge(&script, &answers, &archive::recording(DECIDES, name)?, &archive::recording(OURS, name)?);
         // The logger belongs to a process, which a simulated node does not have.
         verdict.wrong.retain(|wrong| !wrong.contains("root logger"));
         if (self.shape, storage) == (Some(Shape::One), Storage::Files) && name != UNREGISTERS {

@@ -14,19 +14,17 @@ use crate::recording::{Recording, Verdict, judge};
 use crate::script::Script;
 
 /// The version of Apache Kafka that is the reference.
-pub const DECIDES: &str = "4.1.2";
-/// The newest version. Its directory only has answers that differ from the reference, and those about share groups.
-pub const NEWEST: &str = "4.4.0";
+pub const DECIDES: &str = "4.4.0";
+/// The newest version that is recorded.
+pub const NEWEST: &str = DECIDES;
+/// An earlier version, whose answers someone else's cluster may give too. Its directory has only the scripts for such
+/// clusters, and only answers that differ from the reference.
+#[doc(hidden)]
+pub const EARLIER: &str = "4.1.2";
 /// Number of scripts to play in parallel. They wait more than they work.
 const AT_ONCE: usize = 4;
 /// The directory with our answers to steps with a declared deviation.
 pub const OURS: &str = "bellwether";
-
-/// The version whose answers to a script count. In [`DECIDES`], share groups were only a preview.
-#[doc(hidden)]
-pub fn reference(script: &str) -> &'static str {
-    if script.contains("/share_") { NEWEST } else { DECIDES }
-}
 
 /// The directory of this crate, which contains all files.
 pub fn folder() -> &'static Path {
@@ -104,7 +102,7 @@ pub fn store(of: &str, script: &str, text: Option<&str>) -> anyhow::Result<()> {
 /// Plays scripts to a program, several in parallel with a cluster each, and compares the answers. Scripts that
 /// wait are left out: our broker gets them in simulated time.
 pub fn check(program: &Path, scripts: &[Script]) -> Verdict {
-    let scripts: Vec<&Script> = untimed(scripts).collect();
+    let scripts: Vec<&Script> = scripts.iter().filter(|script| !script.is_timed()).collect();
     let system = System::Program(program.to_path_buf());
     let next = AtomicUsize::new(0);
     let verdicts = Mutex::new(BTreeMap::new());
@@ -123,22 +121,15 @@ pub fn check(program: &Path, scripts: &[Script]) -> Verdict {
     all
 }
 
-fn untimed(scripts: &[Script]) -> impl Iterator<Item = &Script> {
-    scripts.iter().filter(|script| !script.is_timed())
-}
-
 fn check_one(system: &System, script: &Script) -> anyhow::Result<Verdict> {
     let answers = play_fresh(system, script)?;
-    Ok(judge(script, &answers, &recording(reference(&script.name), &script.name)?, &recording(OURS, &script.name)?))
+    Ok(judge(script, &answers, &recording(DECIDES, &script.name)?, &recording(OURS, &script.name)?))
 }
 
 /// The sentence for the README: how many steps have the same answer as Apache Kafka.
-pub fn summary(verdict: &Verdict, scripts: &[Script]) -> anyhow::Result<String> {
-    let older = untimed(scripts).filter(|script| reference(&script.name) == DECIDES);
-    let newer: usize = older.map(|script| Ok(recording(NEWEST, &script.name)?.len())).sum::<anyhow::Result<_>>()?;
+pub fn summary(verdict: &Verdict, _scripts: &[Script]) -> anyhow::Result<String> {
     let Verdict { steps, equal, declared, .. } = verdict;
     Ok(format!(
-        "{equal} of {steps} answers match Apache Kafka {DECIDES} (for share groups, {NEWEST}), and {declared} differ \
-         for a documented reason; Kafka {NEWEST} itself answers {newer} steps differently"
+        "{equal} of {steps} answers match Apache Kafka {DECIDES}, and {declared} differ for a documented reason"
     ))
 }

@@ -25,7 +25,7 @@ pub(crate) use node::{Certificates, Listener, Node, PASSWORD, USER};
 pub(crate) use table::{Row, markdown};
 
 /// The version of Apache Kafka that judges.
-pub(crate) const KAFKA: &str = "4.1.2";
+pub(crate) const KAFKA: &str = "4.4.0";
 const PARTITIONS: i32 = 2;
 const RECORDS: usize = 100;
 const TRIES: usize = 5;

@@ -39,7 +39,7 @@ use parking_lot::{Mutex, RwLock};
 use crate::access::acls;
 use crate::config::release::Release;
 use crate::host::{Groups, Shares, Transactions};
-use crate::metadata::{BrokerLinks, Metadata, api_versions_response, changes_security, tokens};
+use crate::metadata::{BrokerLinks, Metadata, api_versions_response, changes_security, misrouted, tokens};
 use crate::net::{Answer, RequestContext, Service, no_login};
 use crate::replica::Replicas;
 use crate::replication::Replication;
@@ -124,6 +124,10 @@ impl Api {
 }
 
 impl Service for Api {
+    fn release(&self) -> Release {
+        self.release
+    }
+
     fn topic_name(&self, id: Uuid) -> Option<String> {
         self.metadata.image.read().topic(TopicId(id.as_u128())).map(|topic| topic.name.to_string())
     }
@@ -142,6 +146,9 @@ impl Service for Api {
         if let RequestKind::ApiVersions(request) = &body {
             let applied = *api.metadata.image_offset.borrow();
             let image = api.metadata.image.read();
+            if let Some(refusal) = misrouted(version, request, image.cluster_id(), api.runtime.node()) {
+                return context.answer(refusal);
+            }
             let body = api_versions_response(version, request, SUPPORTED.iter(), api.release, &image, applied);
             return context.answer(body);
         }

@@ -388,11 +388,6 @@ pub(crate) const IN_MEMORY: &str = "/memory";
 /// How long a new group waits for further members in Kafka.
 const REBALANCE_DELAY: &str = "group.initial.rebalance.delay.ms";
 
-/// Whether Kafka lacks this broker configuration. It defines the replication throttle rates elsewhere.
-pub(crate) fn is_unknown(name: &str) -> bool {
-    BrokerConfig::named(name).is_none() || dynamic::RATES.contains(&name)
-}
-
 fn unknown(key: &str) -> ConfigError {
     // A key with hundreds of letters resembles none of Kafka's, and the search would be slow.
     let key = key.get(..key.len().min(100)).unwrap_or("?");

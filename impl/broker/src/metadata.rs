@@ -38,7 +38,7 @@ use producer_ids::ProducerIds;
 pub(crate) use refusals::not_controller;
 pub(crate) use registration::{Registration, Signals};
 pub(crate) use security::changes_security;
-pub(crate) use versions::api_versions_response;
+pub(crate) use versions::{api_versions_response, misrouted};
 
 /// The id of the directory for lost logs (DirectoryId.LOST).
 pub(crate) const LOST_DIRECTORY: u128 = 1;

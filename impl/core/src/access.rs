@@ -2,6 +2,7 @@
 
 mod acl;
 mod filter;
+mod network;
 #[cfg(test)]
 mod tests;
 
@@ -13,6 +14,7 @@ use bellwether_trace::Rule;
 use crate::{Millis, Rules};
 pub use acl::{Acl, CLUSTER, Operation, ResourceKind, WILDCARD};
 pub use filter::AclFilter;
+use network::Network;
 
 /// A principal that stands for every user.
 const EVERYONE: &str = "User:*";
@@ -111,7 +113,9 @@ impl Acls {
 impl Asker<'_> {
     fn is_in(&self, acl: &Acl) -> bool {
         (acl.principal == self.principal || acl.principal == EVERYONE)
-            && (acl.host == self.host || acl.host == WILDCARD)
+            && (acl.host == self.host
+                || acl.host == WILDCARD
+                || Network::parse(&acl.host).is_some_and(|network| network.contains(self.host)))
     }
 }
 

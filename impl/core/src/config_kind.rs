@@ -1,5 +1,6 @@
 //! The types and valid values of configurations (`ConfigDef` and its validators), and their names in DescribeConfigs.
 
+use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::str::FromStr;
 
@@ -138,7 +139,9 @@ impl ConfigKind {
             ConfigKind::OneOfAnyCase(names) => one_of(names.iter().any(|n| n.eq_ignore_ascii_case(value)), names),
             ConfigKind::List => Ok(items(value).join(",")),
             ConfigKind::ListOf(names) => {
-                let items = items(value);
+                // Kafka drops repeated items (KIP-1161).
+                let (mut items, mut seen) = (items(value), BTreeSet::new());
+                items.retain(|item| seen.insert(*item));
                 one_of(items.iter().all(|item| names.contains(item)), names).map(|_| items.join(","))
             }
             ConfigKind::Throttled => {

@@ -235,7 +235,7 @@ pub fn check(data: &[u8]) -> Result<BatchHeader, BatchError> {
         return Err(if data.len() < header.size() { BatchError::Truncated } else { BatchError::Length });
     }
     match data.get(CRC_START..) {
-        Some(body) if crc32c::crc32c(body) == header.crc => Ok(header),
+        Some(body) if crc_fast::crc32_iscsi(body) == header.crc => Ok(header),
         _ => Err(BatchError::Crc),
     }
 }
@@ -325,7 +325,7 @@ fn assemble(mut header: BatchHeader, payload: &[u8]) -> Result<Batch, BatchError
     bytes[53..57].copy_from_slice(&header.base_sequence.to_be_bytes());
     bytes[57..61].copy_from_slice(&header.record_count.to_be_bytes());
     bytes.extend_from_slice(payload);
-    header.crc = crc32c::crc32c(&bytes[CRC_START..]);
+    header.crc = crc_fast::crc32_iscsi(&bytes[CRC_START..]);
     bytes[17..21].copy_from_slice(&header.crc.to_be_bytes());
     Ok(Batch { header, bytes: bytes.into() })
 }

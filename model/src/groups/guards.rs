@@ -205,6 +205,12 @@ pub fn next_group_epoch(rules: Rules, epoch: i32) -> i32 {
     if epoch == 0 || rules.holds(Rule::MemberNewGroupEpoch) { epoch.saturating_add(1) } else { epoch }
 }
 
+/// Whether `next` is the group epoch after this one. Since Kafka 4.3, a new group may count its creation as epoch 1. No
+/// member has that epoch then, so the model's steps leave it out.
+pub fn follows(epoch: i32, next: i32) -> bool {
+    next == next_group_epoch(Rules::ALL, epoch) || (epoch, next) == (0, 2)
+}
+
 /// Whether a heartbeat computes a new target assignment, if the last one belongs to `target_epoch`.
 pub fn needs_target(group_epoch: i32, target_epoch: i32) -> bool {
     group_epoch > target_epoch

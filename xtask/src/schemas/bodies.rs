@@ -107,7 +107,9 @@ pub fn bodies(
     let mut files = BTreeMap::new();
     let (mut modules, mut uses) = (String::new(), String::new());
     for (name, definition) in definitions.iter().filter(|(_, definition)| definition["apiKey"].is_number()) {
-        if older.get(name).is_some_and(|before| before["validVersions"] != definition["validVersions"]) {
+        // That crate leaves out a version that was not stable yet.
+        let versions = |of: &Value| (of["validVersions"].clone(), of["latestVersionUnstable"] == true);
+        if older.get(name).is_some_and(|before| versions(before) != versions(definition)) {
             let module = snake(name);
             files.insert(format!("{module}.rs"), body(name, definition).map_err(|why| format!("{name}: {why}"))?);
             let _ = writeln!(modules, "pub mod {module};");

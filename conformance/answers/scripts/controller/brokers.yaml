@@ -15,7 +15,7 @@
     features: [{name: metadata.version, minSupportedVersion: 1, maxSupportedVersion: 99}, {name: kraft.version, maxSupportedVersion: 9}, {name: group.version, maxSupportedVersion: 9}, {name: transaction.version, maxSupportedVersion: 9}, {name: eligible.leader.replicas.version, maxSupportedVersion: 9}, {name: share.version, maxSupportedVersion: 9}, {name: streams.version, maxSupportedVersion: 9}]}
   keep: {three: brokerEpoch}
 - step: A heartbeat with another epoch
-  BrokerHeartbeat 1: {brokerId: 2, brokerEpoch: 1, currentMetadataOffset: 1000000}
+  BrokerHeartbeat 1-2: {brokerId: 2, brokerEpoch: 1, currentMetadataOffset: 1000000}
 - step: A broker that has not caught up stays fenced
   BrokerHeartbeat 1: {brokerId: 2, brokerEpoch: $two, currentMetadataOffset: 0}
 - step: One that has its registration is unfenced

@@ -35,7 +35,7 @@
   BrokerRegistration 0-4: {brokerId: 2, clusterId: other, incarnationId: AAAAAAAAAAAAAAAAAAAABQ, listeners: [{name: PLAINTEXT, host: 127.0.0.1, port: $silent}]}
   on: app
 - step: A heartbeat
-  BrokerHeartbeat 0-1: {brokerId: 2, brokerEpoch: 1}
+  BrokerHeartbeat all: {brokerId: 2, brokerEpoch: 1}
   on: app
 - step: A change of an ISR
   AlterPartition 2-3: {brokerId: 2, brokerEpoch: 1, topics: [{topicId: AAAAAAAAAAAAAAAAAAAABQ, partitions: [{partitionIndex: 0}]}]}
@@ -95,7 +95,7 @@
   UpdateFeatures 2: {featureUpdates: [{feature: nonsense, maxVersionLevel: 1}]}
   on: app
 - step: A new voter
-  AddRaftVoter 0: {timeoutMs: 900, voterId: 2, voterDirectoryId: AAAAAAAAAAAAAAAAAAAABQ, listeners: [{name: CONTROLLER, host: 127.0.0.1, port: 1}]}
+  AddRaftVoter all: {timeoutMs: 900, voterId: 2, voterDirectoryId: AAAAAAAAAAAAAAAAAAAABQ, listeners: [{name: CONTROLLER, host: 127.0.0.1, port: 1}]}
   on: app
 - step: The removal of a voter
   RemoveRaftVoter 0: {voterId: 1, voterDirectoryId: AAAAAAAAAAAAAAAAAAAABQ}

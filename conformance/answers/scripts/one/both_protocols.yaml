@@ -40,7 +40,7 @@
 - step: It commits as ever
   OffsetCommit 2-9: {groupId: g5, memberId: $m5, generationIdOrMemberEpoch: 2, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: In another generation it is refused
-  OffsetCommit 2-9: {groupId: g5, memberId: $m5, generationIdOrMemberEpoch: 1, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  OffsetCommit 2-9: {groupId: g5, memberId: $m5, generationIdOrMemberEpoch: 9, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: The newer member has the rest
   ConsumerGroupHeartbeat all: {groupId: g5, memberId: new, memberEpoch: 2, topicPartitions: []}
 - step: The group is no classic one
@@ -68,6 +68,6 @@
 - step: The first newer member makes it a newer group
   ConsumerGroupHeartbeat 1: {groupId: e, memberId: new, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: [t], topicPartitions: []}
 - step: It keeps its offsets
-  OffsetFetch 9: {groups: [{groupId: e, memberId: new, memberEpoch: 1, topics: null}]}
+  OffsetFetch 9: {groups: [{groupId: e, memberId: new, memberEpoch: 2, topics: null}]}
 - step: What there is in the end
   ListGroups 5: {}

@@ -55,12 +55,13 @@
   ConsumerGroupHeartbeat 1: {groupId: blank, memberId: m, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicRegex: "", topicPartitions: []}
 - step: A member joins
   ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: [t], topicPartitions: []}
+  keep: {first: memberEpoch}
 - step: It lives, and has nothing new to say
-  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: 1}
+  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: $first}
 - step: It says what it has, and is told again
-  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: 1, rebalanceTimeoutMs: 60000, subscribedTopicNames: [t], topicPartitions: [{topicId: $t, partitions: [0, 1, 2, 3]}]}
+  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: $first, rebalanceTimeoutMs: 60000, subscribedTopicNames: [t], topicPartitions: [{topicId: $t, partitions: [0, 1, 2, 3]}]}
 - step: A stranger is unknown
-  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: stranger, memberEpoch: 1}
+  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: stranger, memberEpoch: $first}
 - step: A stranger cannot leave
   ConsumerGroupHeartbeat all: {groupId: g$v, memberId: stranger, memberEpoch: -1}
 - step: A later epoch is fenced
@@ -69,28 +70,30 @@
   ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: [t], topicPartitions: []}
 - step: A second member waits for what the first has
   ConsumerGroupHeartbeat all: {groupId: g$v, memberId: b, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: [t], topicPartitions: []}
+  keep: {second: memberEpoch}
 - step: The first is told to give half of it up
-  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: 1, topicPartitions: [{topicId: $t, partitions: [0, 1, 2, 3]}]}
+  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: $first, topicPartitions: [{topicId: $t, partitions: [0, 1, 2, 3]}]}
 - step: As long as it has that it stays at its epoch
-  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: 1}
+  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: $first}
 - step: The second still waits
-  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: b, memberEpoch: 2}
+  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: b, memberEpoch: $second}
 - step: A group that is under way
   ConsumerGroupDescribe all: {groupIds: [g$v]}
 - step: The first has given it up
-  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: 1, topicPartitions: [{topicId: $t, partitions: [0, 1]}]}
+  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: $first, topicPartitions: [{topicId: $t, partitions: [0, 1]}]}
 - step: The second gets it
-  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: b, memberEpoch: 2}
+  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: b, memberEpoch: $second}
 - step: Epochs behind are fenced, unless the answer was lost
-  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: 1}
+  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: $first}
 - step: It has lost the answer
-  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: 1, topicPartitions: [{topicId: $t, partitions: [0, 1]}]}
+  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: $first, topicPartitions: [{topicId: $t, partitions: [0, 1]}]}
 - step: A subscription changes
-  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: 2, subscribedTopicNames: [u, t, none], topicPartitions: [{topicId: $t, partitions: [0, 1]}]}
+  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: $second, subscribedTopicNames: [u, t, none], topicPartitions: [{topicId: $t, partitions: [0, 1]}]}
+  keep: {third: memberEpoch}
 - step: The second leaves
   ConsumerGroupHeartbeat all: {groupId: g$v, memberId: b, memberEpoch: -1}
 - step: The first gets all
-  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: 3, topicPartitions: []}
+  ConsumerGroupHeartbeat all: {groupId: g$v, memberId: a, memberEpoch: $third, topicPartitions: []}
 - step: A member without topics
   ConsumerGroupHeartbeat all: {groupId: idle$v, memberId: a, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: [], topicPartitions: []}
 - step: The range assignor
@@ -100,19 +103,19 @@
 - step: Its place is taken
   ConsumerGroupHeartbeat all: {groupId: static$v, memberId: b, instanceId: i, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: [u], topicPartitions: []}
 - step: Somebody else has its instance
-  ConsumerGroupHeartbeat all: {groupId: static$v, memberId: b, instanceId: i, memberEpoch: 1}
+  ConsumerGroupHeartbeat all: {groupId: static$v, memberId: b, instanceId: i, memberEpoch: $first}
 - step: An instance that is not there
-  ConsumerGroupHeartbeat all: {groupId: static$v, memberId: a, instanceId: j, memberEpoch: 1}
+  ConsumerGroupHeartbeat all: {groupId: static$v, memberId: a, instanceId: j, memberEpoch: $first}
 - step: It leaves for a while
   ConsumerGroupHeartbeat all: {groupId: static$v, memberId: a, instanceId: i, memberEpoch: -2}
 - step: Its place is kept
   ConsumerGroupDescribe all: {groupIds: [static$v]}
 - step: Meanwhile it cannot go on
-  ConsumerGroupHeartbeat all: {groupId: static$v, memberId: a, instanceId: i, memberEpoch: 1}
+  ConsumerGroupHeartbeat all: {groupId: static$v, memberId: a, instanceId: i, memberEpoch: $first}
 - step: Another one takes its place
   ConsumerGroupHeartbeat all: {groupId: static$v, memberId: b, instanceId: i, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: [u], topicPartitions: []}
 - step: The first is fenced
-  ConsumerGroupHeartbeat all: {groupId: static$v, memberId: a, instanceId: i, memberEpoch: 1}
+  ConsumerGroupHeartbeat all: {groupId: static$v, memberId: a, instanceId: i, memberEpoch: $first}
 - step: It cannot leave either
   ConsumerGroupHeartbeat all: {groupId: static$v, memberId: a, instanceId: i, memberEpoch: -1}
 - step: A static member leaves for good

@@ -20,7 +20,7 @@
   ConsumerGroupDescribe 1: {groupIds: [g]}
   until: {groups.0.groupState: Assigning}
 - step: The next answer has the topic of the pattern
-  ConsumerGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: 1}
+  ConsumerGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: 2}
 - step: A member with the same pattern starts an epoch at once
   ConsumerGroupHeartbeat 1: {groupId: g, memberId: b, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicRegex: "u+", topicPartitions: []}
 
@@ -40,11 +40,11 @@
   ConsumerGroupDescribe 1: {groupIds: [i]}
   until: {groups.0.groupState: Assigning}
 - step: The first member moves to it
-  ConsumerGroupHeartbeat 1: {groupId: i, memberId: a, memberEpoch: 1}
+  ConsumerGroupHeartbeat 1: {groupId: i, memberId: a, memberEpoch: 2}
 - step: The second member gets its topic
-  ConsumerGroupHeartbeat 1: {groupId: i, memberId: b, memberEpoch: 1}
+  ConsumerGroupHeartbeat 1: {groupId: i, memberId: b, memberEpoch: 2}
 
 - step: A member whose pattern matches nothing
   ConsumerGroupHeartbeat 1: {groupId: j, memberId: a, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: [t], subscribedTopicRegex: "x+", topicPartitions: []}
 - step: It stays in its epoch
-  ConsumerGroupHeartbeat 1: {groupId: j, memberId: a, memberEpoch: 1}
+  ConsumerGroupHeartbeat 1: {groupId: j, memberId: a, memberEpoch: 2}

@@ -17,41 +17,41 @@
   ConsumerGroupHeartbeat 1: {groupId: static, memberId: a, memberEpoch: -2, instanceId: i}
 - wait: 2000
 - step: The first has its partition
-  ConsumerGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: 1, topicPartitions: [{topicId: $t, partitions: [0]}]}
+  ConsumerGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: 2, topicPartitions: [{topicId: $t, partitions: [0]}]}
 - step: The static member keeps its own
   ConsumerGroupDescribe 1: {groupIds: [static]}
 - wait: 2000
 - step: The heartbeat has renewed the session
-  ConsumerGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: 1}
+  ConsumerGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: 2}
 - step: The static member is gone
   ConsumerGroupDescribe 1: {groupIds: [static]}
 - wait: 2000
 - step: So has one that changed nothing
-  ConsumerGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: 1}
+  ConsumerGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: 2}
 - wait: 4000
 - step: The session is over
-  ConsumerGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: 1}
+  ConsumerGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: 2}
 - step: The group is empty
   ConsumerGroupDescribe 1: {groupIds: [g]}
 
 - step: A member of slow
   ConsumerGroupHeartbeat 1: {groupId: slow, memberId: a, memberEpoch: 0, rebalanceTimeoutMs: 2000, subscribedTopicNames: [t], topicPartitions: []}
 - step: It must give up its partition in slow
-  ConsumerGroupHeartbeat 1: {groupId: slow, memberId: a, memberEpoch: 1, subscribedTopicNames: [u], topicPartitions: [{topicId: $t, partitions: [0]}]}
+  ConsumerGroupHeartbeat 1: {groupId: slow, memberId: a, memberEpoch: 2, subscribedTopicNames: [u], topicPartitions: [{topicId: $t, partitions: [0]}]}
 - step: A member of quick
   ConsumerGroupHeartbeat 1: {groupId: quick, memberId: a, memberEpoch: 0, rebalanceTimeoutMs: 2000, subscribedTopicNames: [t], topicPartitions: []}
 - step: It must give up its partition in quick
-  ConsumerGroupHeartbeat 1: {groupId: quick, memberId: a, memberEpoch: 1, subscribedTopicNames: [u], topicPartitions: [{topicId: $t, partitions: [0]}]}
+  ConsumerGroupHeartbeat 1: {groupId: quick, memberId: a, memberEpoch: 2, subscribedTopicNames: [u], topicPartitions: [{topicId: $t, partitions: [0]}]}
 - wait: 1000
 - step: One keeps it
-  ConsumerGroupHeartbeat 1: {groupId: slow, memberId: a, memberEpoch: 1, topicPartitions: [{topicId: $t, partitions: [0]}]}
+  ConsumerGroupHeartbeat 1: {groupId: slow, memberId: a, memberEpoch: 2, topicPartitions: [{topicId: $t, partitions: [0]}]}
 - step: The other gives it up
-  ConsumerGroupHeartbeat 1: {groupId: quick, memberId: a, memberEpoch: 1, topicPartitions: []}
+  ConsumerGroupHeartbeat 1: {groupId: quick, memberId: a, memberEpoch: 2, topicPartitions: []}
 - wait: 1800
 - step: The first is removed
-  ConsumerGroupHeartbeat 1: {groupId: slow, memberId: a, memberEpoch: 1, topicPartitions: [{topicId: $t, partitions: [0]}]}
+  ConsumerGroupHeartbeat 1: {groupId: slow, memberId: a, memberEpoch: 2, topicPartitions: [{topicId: $t, partitions: [0]}]}
 - step: The other stays
-  ConsumerGroupHeartbeat 1: {groupId: quick, memberId: a, memberEpoch: 2, topicPartitions: [{topicId: $u, partitions: [0]}]}
+  ConsumerGroupHeartbeat 1: {groupId: quick, memberId: a, memberEpoch: 3, topicPartitions: [{topicId: $u, partitions: [0]}]}
 
 - step: The session of one group is longer
   IncrementalAlterConfigs 1: {resources: [{resourceType: 32, resourceName: long, configs: [{name: consumer.session.timeout.ms, configOperation: 0, value: "60000"}, {name: consumer.heartbeat.interval.ms, configOperation: 0, value: "900"}]}]}
@@ -94,7 +94,7 @@
 - step: The last one must join again
   Heartbeat 4: {groupId: long, memberId: $e, generationId: $eEpoch}
 - step: The first member has outlived the usual session
-  ConsumerGroupHeartbeat 1: {groupId: long, memberId: a, memberEpoch: 1}
+  ConsumerGroupHeartbeat 1: {groupId: long, memberId: a, memberEpoch: 2}
 
 - step: A member before a restart
   ConsumerGroupHeartbeat 1: {groupId: loaded, memberId: a, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: [t], topicPartitions: []}
@@ -108,7 +108,7 @@
 - step: It joins
   ConsumerGroupHeartbeat 1: {groupId: keeps, memberId: a, memberEpoch: 0, rebalanceTimeoutMs: 3000, subscribedTopicNames: [t], topicPartitions: []}
 - step: It is told to
-  ConsumerGroupHeartbeat 1: {groupId: keeps, memberId: a, memberEpoch: 1, subscribedTopicNames: [u], topicPartitions: [{topicId: $t, partitions: [0]}]}
+  ConsumerGroupHeartbeat 1: {groupId: keeps, memberId: a, memberEpoch: 2, subscribedTopicNames: [u], topicPartitions: [{topicId: $t, partitions: [0]}]}
 - kill: 1
 - start: 1
 - wait: 4500

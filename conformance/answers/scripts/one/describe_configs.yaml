@@ -249,3 +249,23 @@
           socket.connection.setup.timeout.max.ms, socket.connection.setup.timeout.ms, socket.listen.backlog.size, socket.receive.buffer.bytes,
           socket.request.max.bytes, socket.send.buffer.bytes, telemetry.max.bytes
       ]
+- step: The configurations of a broker that are newer than Kafka 4.1
+  DescribeConfigs 4:
+    includeSynonyms: true
+    includeDocumentation: true
+    resources:
+    - resourceType: 4
+      resourceName: "1"
+      configurationKeys: [
+          config.providers, controller.quorum.auto.join.enable, controller.quorum.fetch.max.bytes,
+          controller.quorum.fetch.snapshot.max.bytes, cordoned.log.dirs, errors.deadletterqueue.auto.create.topics.enable,
+          errors.deadletterqueue.topic.name.prefix, follower.fetch.last.tiered.offset.enable, group.consumer.assignment.interval.ms,
+          group.consumer.max.assignment.interval.ms, group.consumer.min.assignment.interval.ms, group.coordinator.background.threads,
+          group.coordinator.cached.buffer.max.bytes, group.share.assignment.interval.ms, group.share.max.assignment.interval.ms,
+          group.share.max.delivery.count.limit, group.share.max.partition.max.record.locks, group.share.min.assignment.interval.ms,
+          group.share.min.delivery.count.limit, group.share.min.partition.max.record.locks, group.streams.assignment.interval.ms,
+          group.streams.assignors, group.streams.initial.rebalance.delay.ms, group.streams.max.assignment.interval.ms,
+          group.streams.min.assignment.interval.ms, group.streams.rack.aware.assignment.tags,
+          group.streams.topology.description.plugin.class, log.remote.copy.lag.bytes, log.remote.copy.lag.ms,
+          max.decompressed.message.bytes, remote.log.manager.follower.thread.pool.size, sasl.oauthbearer.allow.unverified.audience,
+          sasl.oauthbearer.allow.unverified.issuer, share.coordinator.cached.buffer.max.bytes]

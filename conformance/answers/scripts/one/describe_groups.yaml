@@ -79,7 +79,7 @@
 - step: Empty groups go
   DeleteGroups 0: {groupsNames: [empty, left, none, stable]}
 - step: They are gone
-  DeleteGroups 1-2: {groupsNames: [empty, left]}
+  DeleteGroups 1-3: {groupsNames: [empty, left]}
 - step: So are its offsets
   OffsetFetch 9: {groups: [{groupId: empty, topics: null}]}
 - step: An empty group again

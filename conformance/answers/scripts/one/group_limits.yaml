@@ -67,3 +67,12 @@
   JoinGroup 3: {groupId: h, memberId: $e, sessionTimeoutMs: 60000, rebalanceTimeoutMs: 60000, protocolType: consumer, protocols: [{name: range, metadata: {ConsumerProtocolSubscription 1: {topics: [t, u]}}}]}
 - step: It is no member any more
   Heartbeat 4: {groupId: h, memberId: $e, generationId: 2}
+
+- step: A static member fills a group
+  ConsumerGroupHeartbeat 1: {groupId: s, memberId: a, memberEpoch: 0, rebalanceTimeoutMs: 60000, instanceId: i, subscribedTopicNames: [], topicPartitions: []}
+- step: It leaves for a while
+  ConsumerGroupHeartbeat 1: {groupId: s, memberId: a, memberEpoch: -2, instanceId: i}
+- step: Its successor may join
+  ConsumerGroupHeartbeat 1: {groupId: s, memberId: b, memberEpoch: 0, rebalanceTimeoutMs: 60000, instanceId: i, subscribedTopicNames: [], topicPartitions: []}
+- step: A classic member with its instance is fenced, although the group is full
+  JoinGroup 5: {groupId: s, memberId: stranger, groupInstanceId: i, sessionTimeoutMs: 60000, rebalanceTimeoutMs: 60000, protocolType: consumer, protocols: [{name: range, metadata: {ConsumerProtocolSubscription 1: {topics: [t]}}}]}

@@ -242,3 +242,17 @@
     ]
 - step: No group has an empty name
   IncrementalAlterConfigs all: {resources: [{resourceType: 32, resourceName: "", configs: [{name: consumer.heartbeat.interval.ms, value: "6000"}]}]}
+- step: An interval between assignments
+  IncrementalAlterConfigs 1: {resources: [{resourceType: 32, resourceName: newer, configs: [{name: consumer.assignment.interval.ms, configOperation: 0, value: "15000"}]}]}
+- step: One that is too long
+  IncrementalAlterConfigs 1: {resources: [{resourceType: 32, resourceName: newer, configs: [{name: share.assignment.interval.ms, configOperation: 0, value: "15001"}]}]}
+- step: An unknown assignor of streams
+  IncrementalAlterConfigs 1: {resources: [{resourceType: 32, resourceName: newer, configs: [{name: streams.assignor.name, configOperation: 0, value: "other"}]}]}
+- step: A tag twice
+  IncrementalAlterConfigs 1: {resources: [{resourceType: 32, resourceName: newer, configs: [{name: streams.rack.aware.assignment.tags, configOperation: 0, value: "a,a"}]}]}
+- step: An internal configuration of a group
+  IncrementalAlterConfigs 1: {resources: [{resourceType: 32, resourceName: newer, configs: [{name: consumer.assignor.offload.enable, configOperation: 0, value: "false"}]}]}
+- step: An interval for all groups
+  IncrementalAlterConfigs 1: {resources: [{resourceType: 4, resourceName: "", configs: [{name: group.share.assignment.interval.ms, configOperation: 0, value: "5"}]}]}
+- step: The group has all of these
+  DescribeConfigs 4: {includeSynonyms: true, resources: [{resourceType: 32, resourceName: newer, configurationKeys: [consumer.assignment.interval.ms, consumer.assignor.offload.enable, share.assignment.interval.ms, share.assignor.offload.enable]}]}

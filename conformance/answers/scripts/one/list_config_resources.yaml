@@ -31,5 +31,5 @@
     resources:
       - {resourceType: 32, resourceName: g, configs: [{name: consumer.session.timeout.ms, configOperation: 1, value: null}]}
       - {resourceType: 16, resourceName: m, configs: [{name: interval.ms, configOperation: 1, value: null}]}
-- step: The group is still listed
+- step: The group is not listed any more
   ListConfigResources 1: {resourceTypes: [16, 32]}

@@ -17,43 +17,43 @@
 - step: It joins for another topic
   JoinGroup 5: {groupId: g, memberId: $a, sessionTimeoutMs: 60000, rebalanceTimeoutMs: 60000, protocolType: consumer, protocols: [{name: range, metadata: {ConsumerProtocolSubscription 1: {topics: [u]}}}]}
 - step: It gets that one
-  SyncGroup 4: {groupId: g, memberId: $a, generationId: 2}
+  SyncGroup 4: {groupId: g, memberId: $a, generationId: 3}
 - step: It need not join again
-  Heartbeat 4: {groupId: g, memberId: $a, generationId: 2}
+  Heartbeat 4: {groupId: g, memberId: $a, generationId: 3}
 - step: The newer member has no classic heartbeat
-  Heartbeat 4: {groupId: g, memberId: new, generationId: 1}
+  Heartbeat 4: {groupId: g, memberId: new, generationId: 2}
 - step: Nor a classic assignment
-  SyncGroup 4: {groupId: g, memberId: new, generationId: 1}
+  SyncGroup 4: {groupId: g, memberId: new, generationId: 2}
 - step: The newer member wants the other topic
-  ConsumerGroupHeartbeat 1: {groupId: g, memberId: new, memberEpoch: 1, subscribedTopicNames: [u], topicPartitions: [{topicId: $t, partitions: [0]}]}
+  ConsumerGroupHeartbeat 1: {groupId: g, memberId: new, memberEpoch: 2, subscribedTopicNames: [u], topicPartitions: [{topicId: $t, partitions: [0]}]}
 - step: The classic one must join again
-  Heartbeat 4: {groupId: g, memberId: $a, generationId: 2}
+  Heartbeat 4: {groupId: g, memberId: $a, generationId: 3}
 - step: It gets no assignment before that
-  SyncGroup 4: {groupId: g, memberId: $a, generationId: 2}
+  SyncGroup 4: {groupId: g, memberId: $a, generationId: 3}
 - step: It wants the first topic, and still has the other
   JoinGroup 5: {groupId: g, memberId: $a, sessionTimeoutMs: 60000, rebalanceTimeoutMs: 60000, protocolType: consumer, protocols: [{name: range, metadata: {ConsumerProtocolSubscription 1: {topics: [t], ownedPartitions: [{topic: u, partitions: [0]}]}}}]}
 - step: It is told to give that up
-  SyncGroup 4: {groupId: g, memberId: $a, generationId: 2}
+  SyncGroup 4: {groupId: g, memberId: $a, generationId: 3}
 - step: And to join again afterwards
-  Heartbeat 4: {groupId: g, memberId: $a, generationId: 2}
+  Heartbeat 4: {groupId: g, memberId: $a, generationId: 3}
 - step: It has given it up
   JoinGroup 5: {groupId: g, memberId: $a, sessionTimeoutMs: 60000, rebalanceTimeoutMs: 60000, protocolType: consumer, protocols: [{name: range, metadata: {ConsumerProtocolSubscription 1: {topics: [t]}}}]}
 - step: The first partition is not free yet
-  SyncGroup 4: {groupId: g, memberId: $a, generationId: 4}
+  SyncGroup 4: {groupId: g, memberId: $a, generationId: 5}
 - step: So there is no reason to join
-  Heartbeat 4: {groupId: g, memberId: $a, generationId: 4}
+  Heartbeat 4: {groupId: g, memberId: $a, generationId: 5}
 - step: Both are on their way
   ConsumerGroupDescribe 1: {groupIds: [g]}
 - step: The newer member gives it up
-  ConsumerGroupHeartbeat 1: {groupId: g, memberId: new, memberEpoch: 1, topicPartitions: []}
+  ConsumerGroupHeartbeat 1: {groupId: g, memberId: new, memberEpoch: 2, topicPartitions: []}
 - step: Now there is a reason
-  Heartbeat 4: {groupId: g, memberId: $a, generationId: 4}
+  Heartbeat 4: {groupId: g, memberId: $a, generationId: 5}
 - step: It joins for the partition
   JoinGroup 5: {groupId: g, memberId: $a, sessionTimeoutMs: 60000, rebalanceTimeoutMs: 60000, protocolType: consumer, protocols: [{name: range, metadata: {ConsumerProtocolSubscription 1: {topics: [t]}}}]}
 - step: It gets it
-  SyncGroup 4: {groupId: g, memberId: $a, generationId: 4}
+  SyncGroup 4: {groupId: g, memberId: $a, generationId: 5}
 - step: All is settled
-  Heartbeat 4: {groupId: g, memberId: $a, generationId: 4}
+  Heartbeat 4: {groupId: g, memberId: $a, generationId: 5}
 - step: Both have arrived
   ConsumerGroupDescribe 1: {groupIds: [g]}
 - step: The classic member leaves
@@ -72,11 +72,11 @@
   JoinGroup 5: {groupId: h, groupInstanceId: i, sessionTimeoutMs: 60000, rebalanceTimeoutMs: 60000, protocolType: consumer, protocols: [{name: range, metadata: {ConsumerProtocolSubscription 1: {topics: [u]}}}]}
   keep: {c: memberId}
 - step: It has its partition
-  SyncGroup 4: {groupId: h, memberId: $c, groupInstanceId: i, generationId: 2}
+  SyncGroup 4: {groupId: h, memberId: $c, groupInstanceId: i, generationId: 3}
 - step: The old id is fenced
-  Heartbeat 4: {groupId: h, memberId: $b, groupInstanceId: i, generationId: 2}
+  Heartbeat 4: {groupId: h, memberId: $b, groupInstanceId: i, generationId: 3}
 - step: It gets no assignment
-  SyncGroup 4: {groupId: h, memberId: $b, groupInstanceId: i, generationId: 2}
+  SyncGroup 4: {groupId: h, memberId: $b, groupInstanceId: i, generationId: 3}
 - step: It cannot join
   JoinGroup 5: {groupId: h, memberId: $b, groupInstanceId: i, sessionTimeoutMs: 60000, rebalanceTimeoutMs: 60000, protocolType: consumer, protocols: [{name: range, metadata: {ConsumerProtocolSubscription 1: {topics: [u]}}}]}
 - step: Another instance is unknown
@@ -100,7 +100,7 @@
   JoinGroup 3: {groupId: back, sessionTimeoutMs: 60000, rebalanceTimeoutMs: 60000, protocolType: consumer, protocols: [{name: range, metadata: {ConsumerProtocolSubscription 1: {topics: [t]}}}]}
   keep: {e: memberId}
 - step: It has the partition
-  SyncGroup 4: {groupId: back, memberId: $e, generationId: 2}
+  SyncGroup 4: {groupId: back, memberId: $e, generationId: 3}
 - step: The newer member leaves
   ConsumerGroupHeartbeat 1: {groupId: back, memberId: new, memberEpoch: -1}
 - step: The group is classic, and rebalances
@@ -108,7 +108,7 @@
 - step: Its member joins again
   JoinGroup 3: {groupId: back, memberId: $e, sessionTimeoutMs: 60000, rebalanceTimeoutMs: 60000, protocolType: consumer, protocols: [{name: range, metadata: {ConsumerProtocolSubscription 1: {topics: [t], ownedPartitions: [{topic: t, partitions: [0]}]}}}]}
 - step: It assigns for itself
-  SyncGroup 4: {groupId: back, memberId: $e, generationId: 3, assignments: [{memberId: $e, assignment: {ConsumerProtocolAssignment 1: {assignedPartitions: [{topic: t, partitions: [0]}]}}}]}
+  SyncGroup 4: {groupId: back, memberId: $e, generationId: 4, assignments: [{memberId: $e, assignment: {ConsumerProtocolAssignment 1: {assignedPartitions: [{topic: t, partitions: [0]}]}}}]}
 
 - step: A member with a pattern
   ConsumerGroupHeartbeat 1: {groupId: p, memberId: a, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicRegex: "t", topicPartitions: []}

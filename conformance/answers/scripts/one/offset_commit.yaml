@@ -7,8 +7,6 @@
   OffsetCommit 2-9: {groupId: alone$v, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5, committedLeaderEpoch: 1, committedMetadata: note}]}]}
 - step: Then there is a group
   DescribeGroups 6: {groups: [alone2, alone9]}
-- step: Version 10 is not served yet
-  OffsetCommit 10: {groupId: alone, topics: []}
 - step: A group needs a name
   OffsetCommit 2-9: {groupId: "", topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: A topic that is not there

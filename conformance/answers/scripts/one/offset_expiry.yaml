@@ -39,7 +39,7 @@
 - step: A member of the newer protocol
   ConsumerGroupHeartbeat 1: {groupId: newer, memberId: a, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: [t], topicPartitions: []}
 - step: Its offsets
-  OffsetCommit 9: {groupId: newer, memberId: a, generationIdOrMemberEpoch: 1, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}, {name: u, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  OffsetCommit 9: {groupId: newer, memberId: a, generationIdOrMemberEpoch: 2, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}, {name: u, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: Offsets that a transaction will change
   OffsetCommit 9: {groupId: pending, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}, {name: u, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: The coordinator of transactions is found

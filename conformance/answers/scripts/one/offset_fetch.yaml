@@ -11,8 +11,6 @@
   OffsetCommit 9: {groupId: j, topics: [{name: u, partitions: [{partitionIndex: 0, committedOffset: 9}]}]}
 - step: What was committed, and -1 for what was not
   OffsetFetch 1-9: {groupId: g, topics: [{name: t, partitionIndexes: [0, 1, 2]}], groups: [{groupId: g, topics: [{name: t, partitionIndexes: [0, 1, 2]}]}]}
-- step: Version 10 is not served yet
-  OffsetFetch 10: {groups: []}
 - step: Stable offsets are the same without transactions
   OffsetFetch 7-9: {requireStable: true, groupId: g, topics: [{name: t, partitionIndexes: [0]}], groups: [{groupId: g, topics: [{name: t, partitionIndexes: [0]}]}]}
 - step: All topics

@@ -30,7 +30,7 @@
 - step: Its old id still counts
   Heartbeat 4: {groupId: g, memberId: $a, groupInstanceId: i, generationId: 1}
 - step: The newer member cannot change its topics
-  ConsumerGroupHeartbeat 1: {groupId: n, memberId: a, memberEpoch: 1, subscribedTopicNames: [u]}
+  ConsumerGroupHeartbeat 1: {groupId: n, memberId: a, memberEpoch: 2, subscribedTopicNames: [u]}
 - step: It cannot leave
   ConsumerGroupHeartbeat 1: {groupId: n, memberId: a, memberEpoch: -1}
 - step: The topic takes batches again
@@ -40,4 +40,4 @@
 - step: So is the offset
   OffsetFetch 8: {groups: [{groupId: simple, topics: [{name: t, partitionIndexes: [0]}]}]}
 - step: So is the newer member
-  ConsumerGroupHeartbeat 1: {groupId: n, memberId: a, memberEpoch: 1, topicPartitions: [{topicId: $t, partitions: [0]}]}
+  ConsumerGroupHeartbeat 1: {groupId: n, memberId: a, memberEpoch: 2, topicPartitions: [{topicId: $t, partitions: [0]}]}

@@ -225,13 +225,13 @@
 - step: A commit, Read group g is allowed
   CreateAcls 3: {creations: [{resourceType: 3, resourceName: "g", principal: "User:app", host: "*", operation: 3, permissionType: 3}]}
 - step: A commit, with Read group g
-  OffsetCommit 9: {groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 1}]}, {name: u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
+  OffsetCommit 9-10: {groupId: g, topics: [{name: t, topicId: $t, partitions: [{partitionIndex: 0, committedOffset: 1}]}, {name: u, topicId: $u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
   at: 0
   on: app
 - step: A commit, Read topic t is allowed
   CreateAcls 3: {creations: [{resourceType: 2, resourceName: "t", principal: "User:app", host: "*", operation: 3, permissionType: 3}]}
 - step: A commit, with Read topic t
-  OffsetCommit 9: {groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 1}]}, {name: u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
+  OffsetCommit 9-10: {groupId: g, topics: [{name: t, topicId: $t, partitions: [{partitionIndex: 0, committedOffset: 1}]}, {name: u, topicId: $u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
   at: 0
   on: app
 - step: Some committed offsets, the earlier ACLs go
@@ -239,13 +239,13 @@
 - step: Some committed offsets, Describe group g is allowed
   CreateAcls 3: {creations: [{resourceType: 3, resourceName: "g", principal: "User:app", host: "*", operation: 8, permissionType: 3}]}
 - step: Some committed offsets, with Describe group g
-  OffsetFetch 1,7-9: {groupId: g, topics: [{name: t, partitionIndexes: [0]}, {name: u, partitionIndexes: [0]}], groups: [{groupId: g, topics: [{name: t, partitionIndexes: [0]}, {name: u, partitionIndexes: [0]}]}, {groupId: h, topics: [{name: t, partitionIndexes: [0]}, {name: u, partitionIndexes: [0]}]}]}
+  OffsetFetch 1,7-10: {groupId: g, topics: [{name: t, partitionIndexes: [0]}, {name: u, partitionIndexes: [0]}], groups: [{groupId: g, topics: [{name: t, topicId: $t, partitionIndexes: [0]}, {name: u, topicId: $u, partitionIndexes: [0]}]}, {groupId: h, topics: [{name: t, topicId: $t, partitionIndexes: [0]}, {name: u, topicId: $u, partitionIndexes: [0]}]}]}
   at: 0
   on: app
 - step: Some committed offsets, Describe topic t is allowed
   CreateAcls 3: {creations: [{resourceType: 2, resourceName: "t", principal: "User:app", host: "*", operation: 8, permissionType: 3}]}
 - step: Some committed offsets, with Describe topic t
-  OffsetFetch 1,7-9: {groupId: g, topics: [{name: t, partitionIndexes: [0]}, {name: u, partitionIndexes: [0]}], groups: [{groupId: g, topics: [{name: t, partitionIndexes: [0]}, {name: u, partitionIndexes: [0]}]}, {groupId: h, topics: [{name: t, partitionIndexes: [0]}, {name: u, partitionIndexes: [0]}]}]}
+  OffsetFetch 1,7-10: {groupId: g, topics: [{name: t, partitionIndexes: [0]}, {name: u, partitionIndexes: [0]}], groups: [{groupId: g, topics: [{name: t, topicId: $t, partitionIndexes: [0]}, {name: u, topicId: $u, partitionIndexes: [0]}]}, {groupId: h, topics: [{name: t, topicId: $t, partitionIndexes: [0]}, {name: u, topicId: $u, partitionIndexes: [0]}]}]}
   at: 0
   on: app
 - step: All committed offsets, the earlier ACLs go
@@ -253,13 +253,13 @@
 - step: All committed offsets, Describe group g is allowed
   CreateAcls 3: {creations: [{resourceType: 3, resourceName: "g", principal: "User:app", host: "*", operation: 8, permissionType: 3}]}
 - step: All committed offsets, with Describe group g
-  OffsetFetch 7,9: {groupId: g, topics: null, groups: [{groupId: g, topics: null}]}
+  OffsetFetch 7,9-10: {groupId: g, topics: null, groups: [{groupId: g, topics: null}]}
   at: 0
   on: app
 - step: All committed offsets, Describe topic t is allowed
   CreateAcls 3: {creations: [{resourceType: 2, resourceName: "t", principal: "User:app", host: "*", operation: 8, permissionType: 3}]}
 - step: All committed offsets, with Describe topic t
-  OffsetFetch 7,9: {groupId: g, topics: null, groups: [{groupId: g, topics: null}]}
+  OffsetFetch 7,9-10: {groupId: g, topics: null, groups: [{groupId: g, topics: null}]}
   at: 0
   on: app
 - step: A description of groups, the earlier ACLs go
@@ -371,19 +371,19 @@
 - step: A commit in a transaction, Write transaction x is allowed
   CreateAcls 3: {creations: [{resourceType: 5, resourceName: "x", principal: "User:app", host: "*", operation: 4, permissionType: 3}]}
 - step: A commit in a transaction, with Write transaction x
-  TxnOffsetCommit 3: {transactionalId: x, producerId: 7777, producerEpoch: 0, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 1}]}, {name: u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
+  TxnOffsetCommit 3,6: {transactionalId: x, producerId: 7777, producerEpoch: 0, groupId: g, topics: [{name: t, topicId: $t, partitions: [{partitionIndex: 0, committedOffset: 1}]}, {name: u, topicId: $u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
   at: 0
   on: app
 - step: A commit in a transaction, Read group g is allowed
   CreateAcls 3: {creations: [{resourceType: 3, resourceName: "g", principal: "User:app", host: "*", operation: 3, permissionType: 3}]}
 - step: A commit in a transaction, with Read group g
-  TxnOffsetCommit 3: {transactionalId: x, producerId: 7777, producerEpoch: 0, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 1}]}, {name: u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
+  TxnOffsetCommit 3,6: {transactionalId: x, producerId: 7777, producerEpoch: 0, groupId: g, topics: [{name: t, topicId: $t, partitions: [{partitionIndex: 0, committedOffset: 1}]}, {name: u, topicId: $u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
   at: 0
   on: app
 - step: A commit in a transaction, Read topic t is allowed
   CreateAcls 3: {creations: [{resourceType: 2, resourceName: "t", principal: "User:app", host: "*", operation: 3, permissionType: 3}]}
 - step: A commit in a transaction, with Read topic t
-  TxnOffsetCommit 3: {transactionalId: x, producerId: 7777, producerEpoch: 0, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 1}]}, {name: u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
+  TxnOffsetCommit 3,6: {transactionalId: x, producerId: 7777, producerEpoch: 0, groupId: g, topics: [{name: t, topicId: $t, partitions: [{partitionIndex: 0, committedOffset: 1}]}, {name: u, topicId: $u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
   at: 0
   on: app
 - step: The end of a transaction, the earlier ACLs go
@@ -440,12 +440,14 @@
   CreateAcls 3: {creations: [{resourceType: 2, resourceName: "t", principal: "User:app", host: "*", operation: 11, permissionType: 3}]}
 - step: New configurations, with AlterConfigs topic t
   AlterConfigs 2: {validateOnly: true, resources: [{resourceType: 2, resourceName: "t", configs: []}, {resourceType: 2, resourceName: "u", configs: []}, {resourceType: 32, resourceName: "g", configs: []}, {resourceType: 4, resourceName: "", configs: []}, {resourceType: 16, resourceName: "m", configs: []}]}
+  deviation: security.broker-authorizes
   at: 0
   on: app
 - step: New configurations, AlterConfigs group g is allowed
   CreateAcls 3: {creations: [{resourceType: 3, resourceName: "g", principal: "User:app", host: "*", operation: 11, permissionType: 3}]}
 - step: New configurations, with AlterConfigs group g
   AlterConfigs 2: {validateOnly: true, resources: [{resourceType: 2, resourceName: "t", configs: []}, {resourceType: 2, resourceName: "u", configs: []}, {resourceType: 32, resourceName: "g", configs: []}, {resourceType: 4, resourceName: "", configs: []}, {resourceType: 16, resourceName: "m", configs: []}]}
+  deviation: security.broker-authorizes
   at: 0
   on: app
 - step: New configurations, AlterConfigs cluster is allowed
@@ -460,12 +462,14 @@
   CreateAcls 3: {creations: [{resourceType: 2, resourceName: "t", principal: "User:app", host: "*", operation: 11, permissionType: 3}]}
 - step: Changed configurations, with AlterConfigs topic t
   IncrementalAlterConfigs 1: {validateOnly: true, resources: [{resourceType: 2, resourceName: "t", configs: []}, {resourceType: 2, resourceName: "u", configs: []}, {resourceType: 32, resourceName: "g", configs: []}, {resourceType: 4, resourceName: "", configs: []}, {resourceType: 16, resourceName: "m", configs: []}]}
+  deviation: security.broker-authorizes
   at: 0
   on: app
 - step: Changed configurations, AlterConfigs group g is allowed
   CreateAcls 3: {creations: [{resourceType: 3, resourceName: "g", principal: "User:app", host: "*", operation: 11, permissionType: 3}]}
 - step: Changed configurations, with AlterConfigs group g
   IncrementalAlterConfigs 1: {validateOnly: true, resources: [{resourceType: 2, resourceName: "t", configs: []}, {resourceType: 2, resourceName: "u", configs: []}, {resourceType: 32, resourceName: "g", configs: []}, {resourceType: 4, resourceName: "", configs: []}, {resourceType: 16, resourceName: "m", configs: []}]}
+  deviation: security.broker-authorizes
   at: 0
   on: app
 - step: Changed configurations, AlterConfigs cluster is allowed

@@ -43,7 +43,7 @@
   at: 0
   on: app
 - step: The first offsets
-  ListOffsets 1-10: {replicaId: -1, topics: [{name: t, partitions: [{partitionIndex: 0, timestamp: -2}]}, {name: u, partitions: [{partitionIndex: 0, timestamp: -2}]}, {name: missing, partitions: [{partitionIndex: 0, timestamp: -2}]}]}
+  ListOffsets all: {replicaId: -1, topics: [{name: t, partitions: [{partitionIndex: 0, timestamp: -2}]}, {name: u, partitions: [{partitionIndex: 0, timestamp: -2}]}, {name: missing, partitions: [{partitionIndex: 0, timestamp: -2}]}]}
   at: 0
   on: app
 - step: Some topics
@@ -123,15 +123,15 @@
   at: 0
   on: app
 - step: A commit
-  OffsetCommit 2-9: {groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 1}]}, {name: u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
+  OffsetCommit 2-10: {groupId: g, topics: [{name: t, topicId: $t, partitions: [{partitionIndex: 0, committedOffset: 1}]}, {name: u, topicId: $u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
   at: 0
   on: app
 - step: Some committed offsets
-  OffsetFetch 1-9: {groupId: g, topics: [{name: t, partitionIndexes: [0]}, {name: u, partitionIndexes: [0]}], groups: [{groupId: g, topics: [{name: t, partitionIndexes: [0]}, {name: u, partitionIndexes: [0]}]}, {groupId: h, topics: [{name: t, partitionIndexes: [0]}, {name: u, partitionIndexes: [0]}]}]}
+  OffsetFetch 1-10: {groupId: g, topics: [{name: t, partitionIndexes: [0]}, {name: u, partitionIndexes: [0]}], groups: [{groupId: g, topics: [{name: t, topicId: $t, partitionIndexes: [0]}, {name: u, topicId: $u, partitionIndexes: [0]}]}, {groupId: h, topics: [{name: t, topicId: $t, partitionIndexes: [0]}, {name: u, topicId: $u, partitionIndexes: [0]}]}]}
   at: 0
   on: app
 - step: All committed offsets
-  OffsetFetch 2,9: {groupId: g, topics: null, groups: [{groupId: g, topics: null}]}
+  OffsetFetch 2,9-10: {groupId: g, topics: null, groups: [{groupId: g, topics: null}]}
   at: 0
   on: app
 - step: A description of groups
@@ -151,7 +151,7 @@
   at: 0
   on: app
 - step: A deletion of groups
-  DeleteGroups 0-2: {groupsNames: [g, h]}
+  DeleteGroups all: {groupsNames: [g, h]}
   at: 0
   on: app
 - step: An idempotent producer
@@ -175,7 +175,7 @@
   at: 0
   on: app
 - step: A commit in a transaction
-  TxnOffsetCommit 0-5: {transactionalId: x, producerId: 7777, producerEpoch: 0, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 1}]}, {name: u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
+  TxnOffsetCommit all: {transactionalId: x, producerId: 7777, producerEpoch: 0, groupId: g, topics: [{name: t, topicId: $t, partitions: [{partitionIndex: 0, committedOffset: 1}]}, {name: u, topicId: $u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
   at: 0
   on: app
 - step: The end of a transaction
@@ -191,7 +191,7 @@
   at: 0
   on: app
 - step: A marker
-  WriteTxnMarkers 1: {markers: [{producerId: 7777, producerEpoch: 0, transactionResult: false, coordinatorEpoch: 0, topics: [{name: missing, partitionIndexes: [0]}]}]}
+  WriteTxnMarkers all: {markers: [{producerId: 7777, producerEpoch: 0, transactionResult: false, coordinatorEpoch: 0, topics: [{name: missing, partitionIndexes: [0]}]}]}
   at: 0
   on: app
 - step: Configurations
@@ -200,10 +200,12 @@
   on: app
 - step: New configurations
   AlterConfigs 0-2: {validateOnly: true, resources: [{resourceType: 2, resourceName: "t", configs: []}, {resourceType: 2, resourceName: "u", configs: []}, {resourceType: 32, resourceName: "g", configs: []}, {resourceType: 4, resourceName: "", configs: []}, {resourceType: 16, resourceName: "m", configs: []}]}
+  deviation: security.broker-authorizes
   at: 0
   on: app
 - step: Changed configurations
   IncrementalAlterConfigs 0-1: {validateOnly: true, resources: [{resourceType: 2, resourceName: "t", configs: []}, {resourceType: 2, resourceName: "u", configs: []}, {resourceType: 32, resourceName: "g", configs: []}, {resourceType: 4, resourceName: "", configs: []}, {resourceType: 16, resourceName: "m", configs: []}]}
+  deviation: security.broker-authorizes
   at: 0
   on: app
 - step: The resources with configurations
@@ -231,7 +233,7 @@
   at: 0
   on: app
 - step: The directories
-  DescribeLogDirs 1-4: {topics: []}
+  DescribeLogDirs all: {topics: []}
   at: 0
   on: app
 - step: A move to another directory
@@ -267,7 +269,7 @@
   at: 0
   on: app
 - step: A new voter
-  AddRaftVoter 0: {timeoutMs: 900, voterId: 2, voterDirectoryId: AAAAAAAAAAAAAAAAAAAABQ, listeners: [{name: CONTROLLER, host: 127.0.0.1, port: 1}]}
+  AddRaftVoter all: {timeoutMs: 900, voterId: 2, voterDirectoryId: AAAAAAAAAAAAAAAAAAAABQ, listeners: [{name: CONTROLLER, host: 127.0.0.1, port: 1}]}
   at: 0
   on: app
 - step: The removal of a voter

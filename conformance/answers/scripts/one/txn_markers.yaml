@@ -102,6 +102,27 @@
 - step: The first offset remains
   OffsetFetch 9: {requireStable: true, groups: [{groupId: g, topics: [{name: t, partitionIndexes: [0]}]}]}
 - step: An offset below the epoch of the marker
-  TxnOffsetCommit all: {transactionalId: a, producerId: $a, producerEpoch: 1, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 7}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a, producerId: $a, producerEpoch: 1, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 7}]}]}
 - step: The partition has no open transaction
   DescribeProducers 0: {topics: [{name: __consumer_offsets, partitionIndexes: [1]}]}
+
+# Version 2 names the protocol of the transaction (KIP-1228).
+- step: A topic for version 2
+  CreateTopics 4: {topics: [{name: v, numPartitions: 2, replicationFactor: 1}], timeoutMs: 10000}
+- step: A producer for version 2
+  InitProducerId 5: {transactionalId: late, transactionTimeoutMs: 600000}
+  keep: {late: producerId}
+- step: It writes to both partitions
+  Produce 12: {transactionalId: late, acks: -1, timeoutMs: 10000, topicData: [{name: v, partitionData: [{index: 0, records: {records: [a], producer: [$late, 0, 0], attributes: 16}}, {index: 1, records: {records: [a], producer: [$late, 0, 0], attributes: 16}}]}]}
+- step: The older protocol ends a transaction in its own epoch
+  WriteTxnMarkers 2: {markers: [{producerId: $late, producerEpoch: 0, transactionResult: false, coordinatorEpoch: 0, transactionVersion: 1, topics: [{name: v, partitionIndexes: [1]}]}]}
+- step: The newer one does not
+  WriteTxnMarkers 2: {markers: [{producerId: $late, producerEpoch: 0, transactionResult: false, coordinatorEpoch: 0, transactionVersion: 2, topics: [{name: v, partitionIndexes: [0]}]}]}
+- step: Nor does a later one
+  WriteTxnMarkers 2: {markers: [{producerId: $late, producerEpoch: 0, transactionResult: false, coordinatorEpoch: 0, transactionVersion: 3, topics: [{name: v, partitionIndexes: [0]}]}]}
+- step: It does in the next epoch
+  WriteTxnMarkers 2: {markers: [{producerId: $late, producerEpoch: 1, transactionResult: false, coordinatorEpoch: 0, transactionVersion: 2, topics: [{name: v, partitionIndexes: [0]}]}]}
+- step: That marker may be repeated
+  WriteTxnMarkers 2: {markers: [{producerId: $late, producerEpoch: 1, transactionResult: false, coordinatorEpoch: 0, transactionVersion: 2, topics: [{name: v, partitionIndexes: [0]}]}]}
+- step: Both have ended
+  DescribeProducers 0: {topics: [{name: v, partitionIndexes: [0, 1]}]}

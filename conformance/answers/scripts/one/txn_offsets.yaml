@@ -21,41 +21,41 @@
 - step: They move to epoch 1
   InitProducerId 0-5: {transactionalId: a$v, transactionTimeoutMs: 600000}
 - step: An offset with an empty transactional id
-  TxnOffsetCommit all: {transactionalId: "", producerId: $a$v, producerEpoch: 1, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: "", producerId: $a$v, producerEpoch: 1, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: An offset with an unknown transactional id
-  TxnOffsetCommit all: {transactionalId: nobody, producerId: $a$v, producerEpoch: 1, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: nobody, producerId: $a$v, producerEpoch: 1, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: An offset with another producer id
-  TxnOffsetCommit all: {transactionalId: a$v, producerId: 999, producerEpoch: 1, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a$v, producerId: 999, producerEpoch: 1, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: An offset with no producer id
-  TxnOffsetCommit all: {transactionalId: a$v, producerId: -1, producerEpoch: -1, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a$v, producerId: -1, producerEpoch: -1, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: An offset with an earlier epoch
-  TxnOffsetCommit all: {transactionalId: a$v, producerId: $a$v, producerEpoch: 0, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a$v, producerId: $a$v, producerEpoch: 0, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: An offset with a later epoch
-  TxnOffsetCommit all: {transactionalId: a$v, producerId: $a$v, producerEpoch: 2, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a$v, producerId: $a$v, producerEpoch: 2, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: No topics
-  TxnOffsetCommit all: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g, topics: []}
+  TxnOffsetCommit 0-5: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g, topics: []}
 - step: Only unknown partitions
-  TxnOffsetCommit all: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 3, committedOffset: 5}, {partitionIndex: -1, committedOffset: 5}]}, {name: nothing, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 3, committedOffset: 5}, {partitionIndex: -1, committedOffset: 5}]}, {name: nothing, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: None of this has opened a transaction
   DescribeTransactions 0: {transactionalIds: [a4, a5]}
 - step: Nor has it created a group
   ListGroups 5: {}
 - step: The group was not added
-  TxnOffsetCommit all: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g$v, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g$v, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: Version 5 has added it
   DescribeTransactions 0: {transactionalIds: [a4, a5]}
 - step: The others add it
   AddOffsetsToTxn all: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g$v}
 - step: An offset with leader epoch and metadata
-  TxnOffsetCommit all: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g$v, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 6, committedLeaderEpoch: 3, committedMetadata: note}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g$v, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 6, committedLeaderEpoch: 3, committedMetadata: note}]}]}
 - step: A negative offset, beside unknown partitions
-  TxnOffsetCommit all: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g$v, topics: [{name: t, partitions: [{partitionIndex: 1, committedOffset: -5, committedMetadata: null}, {partitionIndex: 3, committedOffset: -5, committedMetadata: null}]}, {name: nothing, partitions: [{partitionIndex: 0, committedOffset: -5, committedMetadata: null}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g$v, topics: [{name: t, partitions: [{partitionIndex: 1, committedOffset: -5, committedMetadata: null}, {partitionIndex: 3, committedOffset: -5, committedMetadata: null}]}, {name: nothing, partitions: [{partitionIndex: 0, committedOffset: -5, committedMetadata: null}]}]}
 - step: Too much metadata
-  TxnOffsetCommit all: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g$v, topics: [{name: t, partitions: [{partitionIndex: 2, committedOffset: 7, committedMetadata: xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g$v, topics: [{name: t, partitions: [{partitionIndex: 2, committedOffset: 7, committedMetadata: xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx}]}]}
 - step: An earlier epoch during the transaction
-  TxnOffsetCommit all: {transactionalId: a$v, producerId: $a$v, producerEpoch: 0, groupId: g$v, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a$v, producerId: $a$v, producerEpoch: 0, groupId: g$v, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: A later epoch during the transaction
-  TxnOffsetCommit all: {transactionalId: a$v, producerId: $a$v, producerEpoch: 2, groupId: g$v, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a$v, producerId: $a$v, producerEpoch: 2, groupId: g$v, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: The groups exist
   ListGroups 5: {}
 - step: Pending offsets are not returned
@@ -72,7 +72,7 @@
 - step: The offsets count
   OffsetFetch 9: {requireStable: true, groups: [{groupId: g0, topics: null}, {groupId: g1, topics: null}, {groupId: g2, topics: null}, {groupId: g3, topics: null}, {groupId: g4, topics: null}, {groupId: g5, topics: null}]}
 - step: A late offset
-  TxnOffsetCommit all: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g$v, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 9}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a$v, producerId: $a$v, producerEpoch: 1, groupId: g$v, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 9}]}]}
 
 # Pending offsets beside committed ones.
 - step: Producer b

@@ -46,7 +46,7 @@
 - step: It adds a group at level 2
   AddOffsetsToTxn all: {transactionalId: a, producerId: $a, producerEpoch: 0, groupId: g}
 - step: It writes an offset at level 2
-  TxnOffsetCommit all: {transactionalId: a, producerId: $a, producerEpoch: 0, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a, producerId: $a, producerEpoch: 0, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: It commits at level 2
   EndTxn all: {transactionalId: a, producerId: $a, producerEpoch: 0, committed: true}
 - step: It aborts at level 2
@@ -76,7 +76,7 @@
 - step: It adds a group at level 1
   AddOffsetsToTxn all: {transactionalId: b, producerId: $b, producerEpoch: 0, groupId: g}
 - step: It writes an offset at level 1
-  TxnOffsetCommit all: {transactionalId: b, producerId: $b, producerEpoch: 0, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: b, producerId: $b, producerEpoch: 0, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: It commits at level 1
   EndTxn all: {transactionalId: b, producerId: $b, producerEpoch: 0, committed: true}
 - step: It aborts at level 1

@@ -32,7 +32,7 @@
 - step: The format of the metadata is yet to come
   UpdateFeatures all: {featureUpdates: [{feature: metadata.version, maxVersionLevel: 99}]}
 - step: The format of the metadata stays
-  UpdateFeatures all: {featureUpdates: [{feature: metadata.version, maxVersionLevel: 27}]}
+  UpdateFeatures all: {featureUpdates: [{feature: metadata.version, maxVersionLevel: 33}]}
 - step: The quorum's own feature
   UpdateFeatures all: {featureUpdates: [{feature: kraft.version, maxVersionLevel: 9}]}
 - step: It goes down

@@ -22,7 +22,7 @@
 - step: Node 2 is the coordinator
   FindCoordinator all: {key: g, coordinatorKeys: [g]}
 - step: It knows what was committed
-  OffsetFetch all: {groupId: g, topics: [{name: t, partitionIndexes: [0]}], groups: [{groupId: g, topics: [{name: t, partitionIndexes: [0]}]}]}
+  OffsetFetch 1-9: {groupId: g, topics: [{name: t, partitionIndexes: [0]}], groups: [{groupId: g, topics: [{name: t, partitionIndexes: [0]}]}]}
   at: 2
 - step: It knows the member
   Heartbeat all: {groupId: h, memberId: $member, generationId: 1}

@@ -10,6 +10,7 @@
   at: 3
 - step: A commit at the coordinator
   OffsetCommit 9: {groupId: a, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  until: {topics.0.partitions.0.errorCode: 0}
   at: 2
 - step: No other broker lets a member join
   JoinGroup all: {groupId: a, sessionTimeoutMs: 60000, rebalanceTimeoutMs: 60000, protocolType: test, protocols: [{name: p, metadata: m}]}

@@ -61,8 +61,10 @@
   AlterPartitionReassignments 0: {topics: [{name: b, partitions: [{partitionIndex: 0, replicas: [1, 2]}]}], timeoutMs: 10000}
 - step: With all replicas in sync that it is to have, it is done at once
   ListPartitionReassignments 0: {topics: [{name: b, partitionIndexes: [0]}]}
+  deviation: broker.reassignment-lists
 - step: What is done cannot be taken back
   AlterPartitionReassignments 0: {topics: [{name: b, partitions: [{partitionIndex: 0, replicas: null}]}], timeoutMs: 10000}
+  deviation: broker.reassignment-lists
 - step: It is to move somewhere else
   AlterPartitionReassignments 0: {topics: [{name: b, partitions: [{partitionIndex: 0, replicas: [2]}]}], timeoutMs: 10000}
 - step: It has moved there

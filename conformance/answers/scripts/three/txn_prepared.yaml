@@ -6,7 +6,9 @@
 - step: A topic on nodes 1 and 2
   CreateTopics 4: {topics: [{name: t, numPartitions: -1, replicationFactor: -1, assignments: [{partitionIndex: 0, brokerIds: [1, 2]}, {partitionIndex: 1, brokerIds: [2, 1]}]}], timeoutMs: 10000}
 - step: A topic that is only on node 3
-  CreateTopics 4: {topics: [{name: u, numPartitions: -1, replicationFactor: -1, assignments: [{partitionIndex: 0, brokerIds: [3]}]}], timeoutMs: 10000}
+  CreateTopics 4: {topics: [{name: v, numPartitions: -1, replicationFactor: -1, assignments: [{partitionIndex: 0, brokerIds: [3]}]}], timeoutMs: 10000}
+- step: A topic that needs nodes 3 and 1 for a write
+  CreateTopics 4: {topics: [{name: u, numPartitions: -1, replicationFactor: -1, assignments: [{partitionIndex: 0, brokerIds: [3, 1]}], configs: [{name: min.insync.replicas, value: "2"}]}], timeoutMs: 10000}
 - step: Node 2 has loaded the transactions
   DescribeTransactions 0: {transactionalIds: [x, y, z]}
   until: {transactionStates.0.errorCode: 105, transactionStates.1.errorCode: 105, transactionStates.2.errorCode: 105}
@@ -48,13 +50,13 @@
 - step: EndTxn at node 1
   EndTxn all: {transactionalId: a, producerId: $a, producerEpoch: 0, committed: true}
 - step: TxnOffsetCommit at node 1
-  TxnOffsetCommit all: {transactionalId: a, producerId: $a, producerEpoch: 0, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
+  TxnOffsetCommit 0-5: {transactionalId: a, producerId: $a, producerEpoch: 0, groupId: g, topics: [{name: t, partitions: [{partitionIndex: 0, committedOffset: 5}]}]}
 - step: DescribeTransactions at node 1
   DescribeTransactions 0: {transactionalIds: [a]}
 - step: ListTransactions at node 1
   ListTransactions all: {}
 - step: A record for a node without a replica
-  Produce 3,11-12: {transactionalId: a, acks: -1, timeoutMs: 10000, topicData: [{name: u, partitionData: [{index: 0, records: {records: [a], producer: [$a, 0, 0], attributes: 16}}]}]}
+  Produce 3,11-12: {transactionalId: a, acks: -1, timeoutMs: 10000, topicData: [{name: v, partitionData: [{index: 0, records: {records: [a], producer: [$a, 0, 0], attributes: 16}}]}]}
 - step: A producer with outdated metadata
   InitProducerId 5: {transactionalId: b, transactionTimeoutMs: 600000}
   keep: {b: producerId}
@@ -62,7 +64,7 @@
 - step: Its record for a follower
   Produce 3,11-12: {transactionalId: b, acks: -1, timeoutMs: 10000, topicData: [{name: t, partitionData: [{index: 1, records: {records: [a], producer: [$b, 0, 0], attributes: 16}}]}]}
 - step: Markers for followers and for a node without a replica
-  WriteTxnMarkers 1: {markers: [{producerId: $a, producerEpoch: 0, transactionResult: false, coordinatorEpoch: 0, topics: [{name: t, partitionIndexes: [1]}, {name: u, partitionIndexes: [0]}, {name: __consumer_offsets, partitionIndexes: [1]}]}]}
+  WriteTxnMarkers 1: {markers: [{producerId: $a, producerEpoch: 0, transactionResult: false, coordinatorEpoch: 0, topics: [{name: t, partitionIndexes: [1]}, {name: v, partitionIndexes: [0]}, {name: __consumer_offsets, partitionIndexes: [1]}]}]}
 - step: None of this has opened a transaction
   DescribeTransactions 0: {transactionalIds: [a, b]}
   at: 2
@@ -111,10 +113,10 @@
   Produce 12: {transactionalId: c5, acks: -1, timeoutMs: 10000, topicData: [{name: u, partitionData: [{index: 0, records: {records: [a], producer: [$c5, 0, 0], attributes: 16, time: now}}]}]}
   at: 3
 - stop: 3
-- step: The partition has no leader
+- step: The partition has too few replicas for a marker
   DescribeTopicPartitions 0: {topics: [{name: u}]}
   at: 2
-  until: {topics.0.partitions.0.leaderId: -1}
+  until: {topics.0.partitions.0.leaderId: 1}
 
 # PrepareCommit.
 - step: The commit is answered without its marker
@@ -221,14 +223,10 @@
 - step: The new coordinator completes the prepared transactions
   ListTransactions 0: {stateFilters: [PrepareCommit, PrepareAbort]}
   until: {transactionStates: []}
-- step: Their markers have its epoch, and the open transaction has survived the restart
+- step: Their markers have its epoch, and the other transaction is still open
   DescribeProducers 0: {topics: [{name: u, partitionIndexes: [0]}]}
-  at: 3
-  on: again
 - step: It holds back the last stable offset
   ListOffsets 10: {replicaId: -1, isolationLevel: 1, topics: [{name: u, partitions: [{partitionIndex: 0, timestamp: -1}]}]}
-  at: 3
-  on: again
 - step: The commits are repeated
   EndTxn all: {transactionalId: c$v, producerId: $c$v, producerEpoch: 0, committed: true}
 - step: The aborts are repeated
@@ -244,7 +242,5 @@
   Fetch 12: {isolationLevel: 1, topics: [{topic: t, partitions: [{partition: 1, fetchOffset: 2, partitionMaxBytes: 10000}]}]}
 - step: Its offset counts
   OffsetFetch 9: {requireStable: true, groups: [{groupId: g, topics: [{name: t, partitionIndexes: [0]}]}]}
-- step: Everything on node 3 is stable
+- step: Everything in that partition is stable
   ListOffsets 10: {replicaId: -1, isolationLevel: 1, topics: [{name: u, partitions: [{partitionIndex: 0, timestamp: -1}]}]}
-  at: 3
-  on: again

@@ -23,6 +23,8 @@ const MOST_HARMFUL: usize = 5;
 const LONGEST_WAIT: Duration = Duration::from_secs(20);
 /// How long to repeat a request while the broker's metadata seems to be behind.
 const BEHIND: Duration = Duration::from_secs(2);
+/// By default, Kafka computes a group's assignment at most this often (KIP-1263).
+const ASSIGNMENT_INTERVAL: Duration = Duration::from_secs(1);
 /// UNKNOWN_TOPIC_OR_PARTITION, LEADER_NOT_AVAILABLE, NOT_LEADER_OR_FOLLOWER, CONCURRENT_TRANSACTIONS,
 /// UNSTABLE_OFFSET_COMMIT and UNKNOWN_TOPIC_ID.
 const OF_METADATA: [i64; 6] = [3, 5, 6, 51, 88, 100];
@@ -59,7 +61,7 @@ impl Portable {
             has_deleted: false,
             played: Played { steps: plan.compared(), ..Played::default() },
         };
-        let halt = player.play(&plan).err();
+        let halt = player.play(&plan, self.reassigning).err();
         let [topics, groups, transactional_ids] =
             [Named::Topic, Named::Group, Named::TransactionalId].map(|kind| player.names.used(kind));
         Ok(Played { halt, topics, groups, transactional_ids, ..player.played })
@@ -67,10 +69,15 @@ impl Portable {
 }
 
 impl<'a> Player<'a> {
-    fn play(&mut self, plan: &Plan<'a>) -> Result<(), Halt> {
+    fn play(&mut self, plan: &Plan<'a>, reassigning: &[&str]) -> Result<(), Halt> {
         for planned in &plan.0 {
             match planned {
-                Planned::Ask(ask, api, versions) => self.ask(ask, api, versions)?,
+                Planned::Ask(ask, api, versions) => {
+                    if reassigning.iter().any(|start| ask.sentence.starts_with(start)) {
+                        std::thread::sleep(ASSIGNMENT_INTERVAL);
+                    }
+                    self.ask(ask, api, versions)?;
+                }
                 Planned::Collect(name) => self.collect(Some(name))?,
             }
         }

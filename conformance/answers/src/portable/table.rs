@@ -6,7 +6,7 @@ use super::Need;
 use crate::archive;
 use crate::recording::Recording;
 use crate::script::Script;
-use crate::suite::{DECIDES, NEWEST};
+use crate::suite::{DECIDES, EARLIER};
 
 /// A script of `scripts/one/`, with its recordings.
 #[derive(Debug)]
@@ -20,6 +20,8 @@ pub struct Portable {
     pub(super) without: &'static [&'static str],
     /// The script ends before this step.
     pub(super) before: Option<&'static str>,
+    /// The steps that need a new assignment soon after the last one.
+    pub(super) reassigning: &'static [&'static str],
 }
 
 impl Portable {
@@ -33,6 +35,10 @@ impl Portable {
 
     const fn before(self, step: &'static str) -> Portable {
         Portable { before: Some(step), ..self }
+    }
+
+    const fn reassigning(self, reassigning: &'static [&'static str]) -> Portable {
+        Portable { reassigning, ..self }
     }
 
     /// Whether it needs CreateTopics.
@@ -49,15 +55,15 @@ impl Portable {
         archive::script(&format!("one/{}", self.name))
     }
 
-    /// The answers of the reference version, and those of the newest where they differ.
+    /// The answers of the reference version, and those of an earlier one where they differ.
     pub(super) fn recordings(&self) -> Result<[Recording; 2], String> {
         let name = format!("one/{}", self.name);
-        Ok([archive::recording(DECIDES, &name)?, archive::recording(NEWEST, &name)?])
+        Ok([archive::recording(DECIDES, &name)?, archive::recording(EARLIER, &name)?])
     }
 }
 
 const fn script(name: &'static str) -> Portable {
-    Portable { name, needs: &[], without: &[], before: None }
+    Portable { name, needs: &[], without: &[], before: None, reassigning: &[] }
 }
 
 const GROUPS: &[Need] = &[Need::Groups];
@@ -97,7 +103,11 @@ pub const SCRIPTS: &[Portable] = &[
         .without(&["Partitions that are not there"])
         .before("A consumer joins the group"),
     script("offset_fetch").needs(GROUPS).without(&["No group"]),
-    script("consumer_group_heartbeat").needs(CONSUMERS),
+    script("consumer_group_heartbeat").needs(CONSUMERS).reassigning(&[
+        "A second member waits",
+        "A subscription changes",
+        "The first gets all",
+    ]),
     script("consumer_group_describe").needs(CONSUMERS),
     script("txn_init").needs(KIP_890).without(&["A timeout above the maximum"]).before("The level that it has"),
     script("txn_end").needs(KIP_890).before("Two producers"),
@@ -140,7 +150,7 @@ mod tests {
         for portable in SCRIPTS {
             assert!(!portable.recordings().unwrap()[0].is_empty(), "{}", portable.name);
             let script = portable.script().unwrap();
-            for named in portable.without.iter().chain(&portable.before) {
+            for named in portable.without.iter().chain(&portable.before).chain(portable.reassigning) {
                 assert!(script.asks().any(|ask| ask.sentence.starts_with(named)), "{}: {named}", portable.name);
             }
         }

@@ -90,10 +90,7 @@ fn removable(group: &Group, members: &[String]) -> Checked {
 fn new_epoch(group: &Group, epoch: Option<i32>, due: bool, rules: Rules) -> Checked {
     match epoch {
         // A trace does not show changes of subscriptions and topics, which also begin an epoch.
-        Some(epoch) => {
-            let next = guards::next_group_epoch(Rules::ALL, group.epoch);
-            need(epoch == next, || format!("the group epoch is {}", group.epoch))
-        }
+        Some(epoch) => need(guards::follows(group.epoch, epoch), || format!("the group epoch is {}", group.epoch)),
         None if due && guards::next_group_epoch(rules, group.epoch) != group.epoch => {
             no("members have joined or left without a new group epoch")
         }
@@ -288,7 +285,10 @@ fn commit_in_transaction(group: Option<&Group>, e: &OffsetCommit, rules: Rules) 
     }
     let due = match accepts(group, e, rules) {
         Err(ErrorCode::RebalanceInProgress) => Ok(()),
-        Err(ErrorCode::StaleMemberEpoch) => Err(ErrorCode::IllegalGeneration),
+        // Before version 6, which a trace does not show.
+        Err(ErrorCode::StaleMemberEpoch) if e.error == ErrorCode::IllegalGeneration => {
+            Err(ErrorCode::IllegalGeneration)
+        }
         due => due,
     };
     commit(group, e, due)

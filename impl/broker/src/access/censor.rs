@@ -48,7 +48,10 @@ impl Access {
             }
             ResponseKind::OffsetFetch(r) => {
                 r.topics.retain(|topic| self.lists(Topic, &topic.name));
-                r.groups.iter_mut().for_each(|group| group.topics.retain(|topic| self.lists(Topic, &topic.name)));
+                // A row without a name says only that an id is unknown.
+                r.groups.iter_mut().for_each(|group| {
+                    group.topics.retain(|topic| topic.name.is_empty() || self.lists(Topic, &topic.name))
+                });
             }
             ResponseKind::DescribeGroups(r) => {
                 r.groups

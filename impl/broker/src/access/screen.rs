@@ -119,6 +119,9 @@ impl Access {
                     // One decision for each name, however many partitions it has.
                     let mut decided = BTreeMap::new();
                     for (part, error) in parts.iter_mut().filter(|(_, error)| error.is_none()) {
+                        if kind == ResourceKind::Topic {
+                            *error = name_topic(part, request.exchange.api, image).err();
+                        }
                         let Some(name) = name_in(part, kind) else { continue };
                         let is_allowed = match decided.get(name) {
                             Some(is_allowed) => *is_allowed,
@@ -192,6 +195,17 @@ impl Judge {
         });
         self.conclude(operation, kind, CLUSTER, true, is_allowed)
     }
+}
+
+/// Adds the name of a topic that a request for offsets gives by id. An unknown id must not reach the handler, which may
+/// know it a moment later.
+fn name_topic(part: &mut Part, api: ApiKey, image: &RwLock<MetadataImage>) -> Result<(), ResponseError> {
+    // A heartbeat has ids too, of the partitions that its member has. Those need no permission.
+    if let Some(id) = part.topic_id().filter(|id| !id.is_nil() && api != ApiKey::ConsumerGroupHeartbeat) {
+        let name = image.read().topic(TopicId(id.as_u128())).ok_or(ResponseError::UnknownTopicId)?.name.clone();
+        part.set_topic(name.into());
+    }
+    Ok(())
 }
 
 fn name_in(part: &Part, kind: ResourceKind) -> Option<&str> {

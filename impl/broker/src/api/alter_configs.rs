@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use bellwether_core::{ConfigChange, ConfigResource, ConfigTable, TopicError, changed_configs};
+use bellwether_core::{ConfigResource, ConfigTable, TopicError, changed_configs};
 use bellwether_wire::messages::alter_configs_request::AlterConfigsResource as Replaced;
 use bellwether_wire::messages::incremental_alter_configs_request::AlterConfigsResource as Changed;
 use bellwether_wire::messages::{alter_configs_response as older, incremental_alter_configs_response as newer};
@@ -13,7 +13,6 @@ use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
 use super::loggers;
 use crate::config::changes::{BROKER, BROKER_LOGGER, Refused, incremental_change, named};
 use crate::config::dynamic::{BrokerTable, Dynamic};
-use crate::config::is_unknown;
 use crate::metadata::Metadata;
 
 /// This broker's own result for a resource, or `None` if the controller decides.
@@ -128,13 +127,6 @@ fn change(metadata: &Metadata, resource: &Changed, validate_only: bool) -> Verdi
                 // The controller rejects it.
                 Err(_) => return None,
             };
-            let edits = |change: &ConfigChange| matches!(change, ConfigChange::Append(_) | ConfigChange::Subtract(_));
-            if name.is_empty() || check_id(metadata, name).is_ok() {
-                // Kafka fails on list operations on unknown configurations.
-                if changes.iter().any(|(name, change)| edits(change) && is_unknown(name)) {
-                    return Some(Err((ResponseError::UnknownServerError, None)));
-                }
-            }
             check(metadata, name, |set, table| changed_configs(set, &changes, table))
         }
         _ => None,

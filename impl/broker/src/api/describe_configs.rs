@@ -16,7 +16,6 @@ use crate::config::described::{DYNAMIC_DEFAULT_BROKER_CONFIG, Described};
 use crate::config::dynamic::Dynamic;
 use crate::config::entries::{broker_entry, entry, group_entry, shared_entry, synonym, topic_entries};
 use crate::config::group::GROUP_CONFIGS;
-use crate::config::unlisted::is_listed;
 use crate::metadata::Metadata;
 
 /// `ConfigSource` values other than those of broker configurations.
@@ -141,8 +140,7 @@ fn describe(
         GROUP => {
             let own =
                 metadata.image.read().configs(&ConfigResource::Group(name.to_owned())).cloned().unwrap_or_default();
-            let listed = GROUP_CONFIGS.iter().filter(|setting| is_listed(setting.name, &own));
-            Ok(listed.map(|setting| group_entry(config, setting, &own)).collect())
+            Ok(GROUP_CONFIGS.iter().filter_map(|setting| group_entry(config, setting, &own, described)).collect())
         }
         CLIENT_METRICS if name.is_empty() => invalid("Client metrics subscription name must not be empty".to_owned()),
         // The subscription's own values, with defaults for the rest.

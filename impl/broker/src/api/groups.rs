@@ -29,6 +29,8 @@ pub(super) use unsupported::{no_description, no_heartbeat};
 
 /// From this version on, OffsetFetch requests several groups at once (KIP-709).
 const BATCHED_FETCH: i16 = 8;
+/// From this version on, OffsetCommit names topics by their ids (KIP-848).
+const COMMIT_BY_ID: i16 = 10;
 /// All operations on a group, for clients without restrictions: bits for READ, DELETE, DESCRIBE, DESCRIBE_CONFIGS and
 /// ALTER_CONFIGS (`AclEntry.supportedOperations`, `AclOperation.code`).
 pub(super) const GROUP_OPERATIONS: i32 = 1 << 3 | 1 << 6 | 1 << 8 | 1 << 10 | 1 << 11;
@@ -50,7 +52,7 @@ pub(super) fn answer(
         RequestKind::Heartbeat(r) => asking.one(&r.group_id.clone(), GroupRequest::Heartbeat(r)),
         RequestKind::LeaveGroup(r) => asking.one(&r.group_id.clone(), GroupRequest::Leave(r)),
         RequestKind::OffsetCommit(mut r) => {
-            let unknown = unknown::of_commit(&api.metadata.image.read(), &mut r);
+            let unknown = unknown::of_commit(&api.metadata.image.read(), version >= COMMIT_BY_ID, &mut r);
             if !r.topics.is_empty() {
                 asking.ask(&r.group_id.clone(), GroupRequest::Commit(r));
             }

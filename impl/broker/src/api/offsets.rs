@@ -17,6 +17,7 @@ const EARLIEST: i64 = -2;
 const MAX_TIMESTAMP: i64 = -3;
 const EARLIEST_LOCAL: i64 = -4;
 const LATEST_TIERED: i64 = -5;
+const EARLIEST_PENDING_UPLOAD: i64 = -6;
 
 /// Replica ids of clients that are not replicas: consumers, and debugging tools, which may ask any replica.
 const CONSUMER: i32 = -1;
@@ -54,6 +55,7 @@ pub(crate) fn list_offsets(metadata: &Metadata, version: i16, request: &ListOffs
             MAX_TIMESTAMP => version < 7,
             EARLIEST_LOCAL => version < 8,
             LATEST_TIERED => version < 9,
+            EARLIEST_PENDING_UPLOAD => version < 11,
             timestamp => timestamp < 0,
         };
         let found = match (twice, unsupported) {
@@ -108,7 +110,7 @@ fn find_offset(
                 return Ok(Some((latest, -1, p.leader_epoch())));
             }
             EARLIEST | EARLIEST_LOCAL => return Ok(Some((p.log_start(), -1, epoch_at(p.log_start())))),
-            LATEST_TIERED => return Ok(None),
+            LATEST_TIERED | EARLIEST_PENDING_UPLOAD => return Ok(None),
             MAX_TIMESTAMP => log.max_timestamp(),
             timestamp => log.offset_for_timestamp(timestamp),
         };

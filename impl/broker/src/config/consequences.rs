@@ -45,6 +45,8 @@ const CONSEQUENCES: &[(&str, &[&str])] = &[
             "group.share.assignors",
             "group.share.max.assignment.",
             "group.share.min.assignment.",
+            "share.assignment.",
+            "share.assignor.",
         ],
     ),
     ("share groups are on unless the feature share.version is 0", &["group.share.enable"]),
@@ -75,11 +77,11 @@ const CONSEQUENCES: &[(&str, &[&str])] = &[
         &["log.index.size.max.bytes", "segment.index.bytes"],
     ),
     ("batches that the broker compresses with LZ4 have its one level", &["compression.lz4.level"]),
-    ("a batch may decompress to 64 MiB", &["max.decompressed.message.bytes"]),
     ("consumers of __consumer_offsets get uncompressed batches", &["offsets.topic.compression.codec"]),
     (
         "a consumer group gets its new assignment at the next heartbeat after a change",
         &[
+            "consumer.assignment.interval.ms",
             "group.consumer.assignment.interval.ms",
             "group.consumer.max.assignment.interval.ms",
             "group.consumer.min.assignment.interval.ms",
@@ -111,6 +113,7 @@ const CONSEQUENCES: &[(&str, &[&str])] = &[
         "the broker sizes its own threads, buffers and files, which changes no answer",
         &[
             "background.threads",
+            "consumer.assignor.offload.enable",
             "controller.performance.",
             "controller.quorum.fetch.max.bytes",
             "controller.quorum.fetch.snapshot.max.bytes",

@@ -14,6 +14,17 @@ use super::{Config, of_listener};
 /// Sorted by name.
 const CLUSTER_WIDE: &[&str] = &[
     "background.threads",
+    "config.providers",
+    "errors.deadletterqueue.auto.create.topics.enable",
+    "errors.deadletterqueue.topic.name.prefix",
+    "follower.fetch.last.tiered.offset.enable",
+    "group.consumer.assignment.interval.ms",
+    "group.consumer.assignor.offload.enable",
+    "group.coordinator.cached.buffer.max.bytes",
+    "group.share.assignment.interval.ms",
+    "group.share.assignor.offload.enable",
+    "group.streams.assignment.interval.ms",
+    "group.streams.assignor.offload.enable",
     "log.cleaner.backoff.ms",
     "log.cleaner.dedupe.buffer.size",
     "log.cleaner.io.buffer.load.factor",
@@ -37,7 +48,9 @@ const CLUSTER_WIDE: &[&str] = &[
     "remote.log.manager.copy.max.bytes.per.second",
     "remote.log.manager.expiration.thread.pool.size",
     "remote.log.manager.fetch.max.bytes.per.second",
+    "remote.log.manager.follower.thread.pool.size",
     "remote.log.reader.threads",
+    "share.coordinator.cached.buffer.max.bytes",
     "transaction.partition.verification.enable",
 ];
 
@@ -48,8 +61,9 @@ pub(crate) const RATES: &[&str] = &[
     "replica.alter.log.dirs.io.max.bytes.per.second",
 ];
 
-/// Configurations that can be changed for a single broker only: those of its listeners.
+/// Configurations that can be changed for a single broker only: those of its directories and listeners.
 const PER_BROKER: &[&str] = &[
+    "cordoned.log.dirs",
     "listener.security.protocol.map",
     "listeners",
     "principal.builder.class",
@@ -122,7 +136,7 @@ const THREADS: &[&str] = &[
 /// log.retention.ms, but not log.retention.hours.
 pub(crate) fn is_dynamic(name: &str) -> bool {
     let topics = || TOPIC_CONFIGS.iter().any(|topic| topic.synonyms.first().is_some_and(|(first, _)| *first == name));
-    CLUSTER_WIDE.contains(&name) || PER_BROKER.contains(&name) || topics()
+    [CLUSTER_WIDE, PER_BROKER, RATES].iter().any(|names| names.contains(&name)) || topics()
 }
 
 /// A broker's dynamic configurations.
@@ -182,7 +196,7 @@ impl ConfigTable for BrokerTable<'_> {
             if names.is_empty() { Ok(()) } else { Err(refused(format!("{why}: [{}]", names.join(", ")))) }
         };
         none("Cannot update these configs dynamically", &|name| {
-            BrokerConfig::named(name).is_some() && !is_dynamic(name) && !RATES.contains(&name)
+            BrokerConfig::named(name).is_some() && !is_dynamic(name)
         })?;
         none(
             "These security configs can be updated dynamically for a listener only, as listener.name.NAME.KEY",

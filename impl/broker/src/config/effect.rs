@@ -14,6 +14,8 @@ pub(super) const WITHOUT_EFFECT: &[&str] = &[
     "local.retention.bytes",
     "local.retention.ms",
     "preallocate",
+    "remote.copy.lag.bytes",
+    "remote.copy.lag.ms",
     "remote.log.copy.disable",
     "remote.log.delete.on.disable",
     "segment.index.bytes",
@@ -160,5 +162,5 @@ pub(super) fn has_effect(name: &str) -> bool {
                 || security::is_per_listener(base.name)
         })
         || TopicConfig::named(name).or_else(|| topic_config_of(name)).is_some_and(|c| !WITHOUT_EFFECT.contains(&c.name))
-        || group::GROUP_CONFIGS.iter().any(|setting| setting.name == name && !name.starts_with("streams."))
+        || group::GroupSetting::named(name).is_some_and(|setting| setting.synonym.is_none_or(has_effect))
 }

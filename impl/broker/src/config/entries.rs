@@ -21,8 +21,7 @@ pub(crate) fn topic_entries(
     described: &[Described],
     own: &BTreeMap<String, String>,
 ) -> Vec<DescribeConfigsResourceResult> {
-    let listed = TOPIC_CONFIGS.iter().filter(|topic| super::unlisted::is_listed(topic.name, own));
-    listed.map(|topic| topic_entry(config, topic, own, described)).collect()
+    TOPIC_CONFIGS.iter().map(|topic| topic_entry(config, topic, own, described)).collect()
 }
 
 /// A topic configuration: the topic's own value, or the broker's, or the default.
@@ -42,17 +41,25 @@ fn topic_entry(
     entry(topic.name, Some(value), Some(topic.kind), synonyms, documentation_of(topic.name, topic.documentation))
 }
 
-/// A group configuration: the group's own value, or the broker's for all groups, which Kafka reports as the default.
+/// A group configuration: the group's own value, or the broker's for all groups, or the default. `None` for one that is
+/// internal to Kafka and is set nowhere.
 pub(crate) fn group_entry(
     config: &Config,
     setting: &GroupSetting,
     own: &BTreeMap<String, String>,
-) -> DescribeConfigsResourceResult {
+    broker: &[Described],
+) -> Option<DescribeConfigsResourceResult> {
     let value = setting.value(config, own);
-    let source = if own.contains_key(setting.name) { GROUP_CONFIG } else { DEFAULT_CONFIG };
-    let synonyms = vec![synonym(setting.name, Some(&value), source)];
+    let mut synonyms = Vec::from_iter(own.get(setting.name).map(|own| synonym(setting.name, Some(own), GROUP_CONFIG)));
+    match setting.synonym {
+        Some(name) if broker.iter().any(|described| described.name == name) => {
+            synonyms.extend(broker_synonyms(&[name], name, broker))
+        }
+        Some(_) if synonyms.is_empty() => return None,
+        name => synonyms.push(synonym(name.unwrap_or(setting.name), Some(setting.default), DEFAULT_CONFIG)),
+    }
     let documentation = documentation_of(setting.name, setting.documentation);
-    entry(setting.name, Some(value), Some(setting.kind), synonyms, documentation)
+    Some(entry(setting.name, Some(value), Some(setting.kind), synonyms, documentation))
 }
 
 /// A broker configuration.

@@ -1,6 +1,6 @@
 //! Configurations of single groups (`GroupConfig`). The broker's configurations provide the defaults.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_core::ConfigKind::{self, *};
 use bellwether_core::{ConfigTable, TopicError};
@@ -32,10 +32,29 @@ const fn setting(
     GroupSetting { name, kind: Int(0, i32::MAX), synonym: Some(synonym), default, bounds, documentation }
 }
 
+/// One that is checked and stored, and has no effect.
+const fn ignored(
+    name: &'static str,
+    synonym: &'static str,
+    kind: ConfigKind,
+    default: &'static str,
+    bounds: [Option<&'static str>; 2],
+) -> GroupSetting {
+    GroupSetting { kind, ..setting(name, synonym, default, bounds, "") }
+}
+
 pub(super) const DEAD_LETTERS: &str = "errors.deadletterqueue.topic.name";
 
 /// All group configurations, with Kafka's defaults. Those of streams groups have no effect.
 pub(crate) const GROUP_CONFIGS: &[GroupSetting] = &[
+    ignored(
+        "consumer.assignment.interval.ms",
+        "group.consumer.assignment.interval.ms",
+        Int(0, i32::MAX),
+        "1000",
+        [Some("group.consumer.min.assignment.interval.ms"), Some("group.consumer.max.assignment.interval.ms")],
+    ),
+    ignored("consumer.assignor.offload.enable", "group.consumer.assignor.offload.enable", Bool, "true", [None, None]),
     setting(
         "consumer.heartbeat.interval.ms",
         "group.consumer.heartbeat.interval.ms",
@@ -66,6 +85,14 @@ pub(crate) const GROUP_CONFIGS: &[GroupSetting] = &[
         bounds: [None, None],
         documentation: "The topic in which a share group reports rejected records, and those at the delivery limit.",
     },
+    ignored(
+        "share.assignment.interval.ms",
+        "group.share.assignment.interval.ms",
+        Int(0, i32::MAX),
+        "1000",
+        [Some("group.share.min.assignment.interval.ms"), Some("group.share.max.assignment.interval.ms")],
+    ),
+    ignored("share.assignor.offload.enable", "group.share.assignor.offload.enable", Bool, "true", [None, None]),
     GroupSetting {
         name: "share.auto.offset.reset",
         kind: Text,
@@ -125,12 +152,35 @@ pub(crate) const GROUP_CONFIGS: &[GroupSetting] = &[
         [Some("group.share.min.session.timeout.ms"), Some("group.share.max.session.timeout.ms")],
         "How long a member of a share group may be silent before it is removed, in milliseconds.",
     ),
+    ignored(
+        "streams.acceptable.recovery.lag",
+        "group.streams.acceptable.recovery.lag",
+        Long(0, i64::MAX),
+        "10000",
+        [None, None],
+    ),
+    ignored(
+        "streams.assignment.interval.ms",
+        "group.streams.assignment.interval.ms",
+        Int(0, i32::MAX),
+        "1000",
+        [Some("group.streams.min.assignment.interval.ms"), Some("group.streams.max.assignment.interval.ms")],
+    ),
+    ignored("streams.assignor.name", "group.streams.assignors", OneOf(&["sticky"]), "sticky", [None, None]),
+    ignored("streams.assignor.offload.enable", "group.streams.assignor.offload.enable", Bool, "true", [None, None]),
     setting(
         "streams.heartbeat.interval.ms",
         "group.streams.heartbeat.interval.ms",
         "5000",
         [Some("group.streams.min.heartbeat.interval.ms"), Some("group.streams.max.heartbeat.interval.ms")],
         "How often members of a streams group send heartbeats, in milliseconds.",
+    ),
+    ignored(
+        "streams.initial.rebalance.delay.ms",
+        "group.streams.initial.rebalance.delay.ms",
+        Int(0, i32::MAX),
+        "3000",
+        [None, None],
     ),
     setting(
         "streams.num.standby.replicas",
@@ -139,12 +189,27 @@ pub(crate) const GROUP_CONFIGS: &[GroupSetting] = &[
         [None, Some("group.streams.max.standby.replicas")],
         "How many standby replicas each task of a streams group has.",
     ),
+    ignored(
+        "streams.num.warmup.replicas",
+        "group.streams.num.warmup.replicas",
+        Int(0, i32::MAX),
+        "2",
+        [None, Some("group.streams.max.warmup.replicas")],
+    ),
+    ignored("streams.rack.aware.assignment.tags", "group.streams.rack.aware.assignment.tags", List, "", [None, None]),
     setting(
         "streams.session.timeout.ms",
         "group.streams.session.timeout.ms",
         "45000",
         [Some("group.streams.min.session.timeout.ms"), Some("group.streams.max.session.timeout.ms")],
         "How long a member of a streams group may be silent before it is removed, in milliseconds.",
+    ),
+    ignored(
+        "streams.task.offset.interval.ms",
+        "group.streams.task.offset.interval.ms",
+        Int(0, i32::MAX),
+        "60000",
+        [Some("group.streams.min.task.offset.interval.ms"), None],
     ),
 ];
 
@@ -164,9 +229,8 @@ impl GroupSetting {
 pub(crate) struct GroupTable<'a>(pub(crate) &'a Config);
 
 impl ConfigTable for GroupTable<'_> {
-    /// No group configuration is a list.
-    fn list(&self, _name: &str) -> Option<String> {
-        None
+    fn list(&self, name: &str) -> Option<String> {
+        GroupSetting::named(name).filter(|setting| setting.kind == List).map(|setting| setting.default.to_owned())
     }
 
     fn check(&self, all: BTreeMap<String, String>) -> Result<BTreeMap<String, String>, TopicError> {
@@ -184,6 +248,9 @@ impl ConfigTable for GroupTable<'_> {
             }
             if name == DEAD_LETTERS && value.starts_with("__") {
                 return Err(refused(format!("{name} must not begin with __")));
+            }
+            if setting.kind == List && BTreeSet::from_iter(value.split(',')).len() < value.split(',').count() {
+                return Err(refused(format!("{name} must not have an item twice")));
             }
             let number = value.parse::<i64>().unwrap_or(0);
             let [least, most] = setting.bounds;

@@ -1,6 +1,6 @@
 //! bellwether.kafka.version: a node that offers only the APIs, versions and features of one release of Kafka.
 
-use bellwether_core::{FEATURES, Feature};
+use bellwether_core::{FEATURES, Feature, MetadataImage};
 use bellwether_wire::VersionRange;
 use bellwether_wire::messages::ApiKey;
 use bellwether_wire::metadata::{FeatureLevelRecord, KafkaRecord};
@@ -47,6 +47,16 @@ const ADDED_VERSIONS: &[(ApiKey, i16, Release)] = &[
     (ApiKey::ConsumerGroupHeartbeat, 1, V4_0),
     (ApiKey::ConsumerGroupDescribe, 1, V4_0),
     (ApiKey::ListConfigResources, 1, V4_1),
+    (ApiKey::ListOffsets, 11, V4_2),
+    (ApiKey::OffsetCommit, 10, V4_2),
+    (ApiKey::OffsetFetch, 10, V4_2),
+    (ApiKey::WriteTxnMarkers, 2, V4_2),
+    (ApiKey::AddRaftVoter, 1, V4_2),
+    (ApiKey::DescribeLogDirs, 5, V4_3),
+    (ApiKey::BrokerHeartbeat, 2, V4_3),
+    (ApiKey::ApiVersions, 5, V4_4),
+    (ApiKey::TxnOffsetCommit, 6, V4_4),
+    (ApiKey::DeleteGroups, 3, V4_4),
     (ApiKey::ShareGroupHeartbeat, 1, V4_1),
     (ApiKey::ShareGroupDescribe, 1, V4_1),
     (ApiKey::ShareFetch, 1, V4_1),
@@ -100,15 +110,26 @@ impl Release {
         ADDED_FEATURES.iter().any(|(feature, since)| *feature == name && *since > self)
     }
 
-    /// The highest level of a feature that both we and the release have.
+    /// The highest level of a feature that both we and the release have. Tools take `metadata.version` for the
+    /// version of a cluster, so that is the release's own. deviation[broker.bootstrap-features]
     pub(crate) fn highest_level(self, feature: &Feature) -> i16 {
         match (feature.name, self) {
             (METADATA_VERSION, V3_9) => 21,
             (METADATA_VERSION, V4_0) => 25,
+            (METADATA_VERSION, V4_1) => 27,
+            (METADATA_VERSION, V4_2) => 29,
+            (METADATA_VERSION, V4_3) => 30,
+            (METADATA_VERSION, V4_4) => 33,
             _ if self.lacks_feature(feature.name) => 0,
             (SHARE_VERSION, V4_1 | V4_2 | V4_3) => 1,
             _ => feature.levels.1,
         }
+    }
+
+    /// The level of a feature that clients are told.
+    pub(crate) fn level(self, feature: &Feature, image: &MetadataImage) -> i16 {
+        let highest = self.highest_level(feature);
+        if feature.name == METADATA_VERSION { highest } else { image.level_of(feature).min(highest) }
     }
 
     /// The records that switch off in a new cluster what the release lacks, or has only as a preview.

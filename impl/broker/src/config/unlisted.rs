@@ -1,11 +1,9 @@
-//! Known names that are not among Kafka 4.1's documented broker configurations. DescribeConfigs lists them only if they
+//! Known names that are not among Kafka 4.4's documented broker configurations. DescribeConfigs lists them only if they
 //! are set.
 //!
-//! Some are internal to Kafka (`defineInternal`), some were added by later versions, up to 4.4, and the three
+//! Some are internal to Kafka (`defineInternal`), two are from earlier versions, and the three
 //! replication throttle rates can be set only at run time (`QuotaConfig.brokerQuotaConfigs`). Two belong
 //! to the authorizer. Ours stand for options of `kafka-storage.sh`, of the JVM and of our command line.
-
-use std::collections::BTreeMap;
 
 use super::table::{BrokerConfig, null, row};
 use bellwether_core::ConfigKind::*;
@@ -18,69 +16,35 @@ pub(super) const UNLISTED: &[BrokerConfig] = &[
     null("bellwether.jaas.file", Text),
     null("bellwether.kafka.version", Text),
     null("bellwether.users", Password),
-    row("config.providers", List, ""),
     row("controller.performance.always.log.threshold.ms", Long(0, i64::MAX), "2000"),
     row("controller.performance.sample.period.ms", Long(100, i64::MAX), "60000"),
-    row("controller.quorum.auto.join.enable", Bool, "false"),
-    row("controller.quorum.fetch.max.bytes", Int(1, i32::MAX), "1048576"),
-    row("controller.quorum.fetch.snapshot.max.bytes", Int(1, i32::MAX), "1048576"),
-    row("cordoned.log.dirs", List, ""),
-    row("errors.deadletterqueue.auto.create.topics.enable", Bool, "false"),
-    row("errors.deadletterqueue.topic.name.prefix", Text, "dlq."),
-    row("follower.fetch.last.tiered.offset.enable", Bool, "false"),
     row("follower.replication.throttled.rate", Long(0, i64::MAX), "9223372036854775807"),
-    row("group.consumer.assignment.interval.ms", Int(0, i32::MAX), "1000"),
     row("group.consumer.assignor.offload.enable", Bool, "true"),
-    row("group.consumer.max.assignment.interval.ms", Int(0, i32::MAX), "15000"),
-    row("group.consumer.min.assignment.interval.ms", Int(0, i32::MAX), "0"),
     row("group.consumer.regex.refresh.interval.ms", Int(10000, i32::MAX), "600000"),
-    row("group.coordinator.background.threads", Int(1, i32::MAX), "2"),
-    row("group.coordinator.cached.buffer.max.bytes", Int(524288, i32::MAX), "1048588"),
-    row("group.share.assignment.interval.ms", Int(0, i32::MAX), "1000"),
     row("group.share.assignor.offload.enable", Bool, "true"),
     row("group.share.dlq.manager.class.name", Text, "org.apache.kafka.server.share.dlq.DefaultShareGroupDLQManager"),
     row("group.share.enable", Bool, "false"),
     row("group.share.initialize.retry.interval.ms", Int(1, i32::MAX), "30000"),
-    row("group.share.max.assignment.interval.ms", Int(0, i32::MAX), "15000"),
-    row("group.share.max.delivery.count.limit", Int(5, 25), "10"),
-    row("group.share.max.partition.max.record.locks", Int(2000, 10000), "4000"),
-    row("group.share.min.assignment.interval.ms", Int(0, i32::MAX), "0"),
-    row("group.share.min.delivery.count.limit", Int(2, 5), "2"),
-    row("group.share.min.partition.max.record.locks", Int(100, 2000), "100"),
     row("group.share.persister.class.name", Text, "org.apache.kafka.server.share.persister.DefaultStatePersister"),
     row("group.streams.acceptable.recovery.lag", Long(0, i64::MAX), "10000"),
-    row("group.streams.assignment.interval.ms", Int(0, i32::MAX), "1000"),
     row("group.streams.assignor.offload.enable", Bool, "true"),
-    row("group.streams.assignors", List, "sticky"),
-    row("group.streams.initial.rebalance.delay.ms", Int(0, i32::MAX), "3000"),
-    row("group.streams.max.assignment.interval.ms", Int(0, i32::MAX), "15000"),
     row("group.streams.max.warmup.replicas", Int(0, i32::MAX), "20"),
-    row("group.streams.min.assignment.interval.ms", Int(0, i32::MAX), "0"),
     row("group.streams.min.task.offset.interval.ms", Int(1, i32::MAX), "15000"),
     row("group.streams.num.warmup.replicas", Int(0, i32::MAX), "2"),
-    row("group.streams.rack.aware.assignment.tags", List, ""),
     row("group.streams.task.offset.interval.ms", Int(1, i32::MAX), "60000"),
-    null("group.streams.topology.description.plugin.class", Class),
     row("internal.metadata.delete.delay.millis", Long(i64::MIN, i64::MAX), "60000"),
     null("internal.metadata.log.segment.bytes", Int(i32::MIN, i32::MAX)),
     row("internal.metadata.max.batch.size.in.bytes", Int(i32::MIN, i32::MAX), "8388608"),
     row("internal.metadata.max.fetch.size.in.bytes", Int(i32::MIN, i32::MAX), "8388608"),
     row("leader.replication.throttled.rate", Long(0, i64::MAX), "9223372036854775807"),
     row("log.initial.task.delay.ms", Long(0, i64::MAX), "30000"),
-    row("log.remote.copy.lag.bytes", Long(-1, i64::MAX), "-1"),
-    row("log.remote.copy.lag.ms", Long(-1, i64::MAX), "0"),
-    row("max.decompressed.message.bytes", Int(1, 2147483639), "2147483639"),
     row("producer.id.expiration.check.interval.ms", Int(1, i32::MAX), "600000"),
     row("remote.log.index.file.cache.ttl.ms", Long(-1, i64::MAX), "900000"),
-    row("remote.log.manager.follower.thread.pool.size", Int(1, i32::MAX), "2"),
     row("remote.log.manager.task.retry.backoff.max.ms", Long(1, i64::MAX), "30000"),
     row("remote.log.manager.task.retry.backoff.ms", Long(1, i64::MAX), "500"),
     row("remote.log.manager.task.retry.jitter", Double(0.0, 0.5), "0.2"),
     row("replica.alter.log.dirs.io.max.bytes.per.second", Long(0, i64::MAX), "9223372036854775807"),
-    row("sasl.oauthbearer.allow.unverified.audience", Bool, "false"),
-    row("sasl.oauthbearer.allow.unverified.issuer", Bool, "false"),
     row("server.max.startup.time.ms", Long(0, i64::MAX), "9223372036854775807"),
-    row("share.coordinator.cached.buffer.max.bytes", Int(524288, i32::MAX), "1048588"),
     row("share.coordinator.cold.partition.snapshot.interval.ms", Int(1, i32::MAX), "300000"),
     row("share.coordinator.state.topic.prune.interval.ms", Int(1, i32::MAX), "300000"),
     row("super.users", Text, ""),
@@ -88,18 +52,3 @@ pub(super) const UNLISTED: &[BrokerConfig] = &[
     row("unstable.api.versions.enable", Bool, "false"),
     row("unstable.feature.versions.enable", Bool, "false"),
 ];
-
-/// The same for topics and groups.
-const OF_TOPICS_AND_GROUPS: &[&str] = &[
-    "errors.deadletterqueue.copy.record.enable",
-    "errors.deadletterqueue.group.enable",
-    "errors.deadletterqueue.topic.name",
-    "share.delivery.count.limit",
-    "share.partition.max.record.locks",
-    "share.renew.acknowledge.enable",
-];
-
-/// Whether DescribeConfigs lists a configuration of a topic or a group that has set these.
-pub(crate) fn is_listed(name: &str, own: &BTreeMap<String, String>) -> bool {
-    own.contains_key(name) || !OF_TOPICS_AND_GROUPS.contains(&name)
-}

@@ -57,7 +57,7 @@ impl ControllerNode {
         for FeatureUpdate { name, level, .. } in &mut updates {
             let Some(feature) = FEATURES.iter().find(|feature| feature.name == name) else { continue };
             let ((least, ours), most) = (feature.levels, release.highest_level(feature));
-            if most < ours && most < *level {
+            if most != ours && most < *level {
                 let why = match most {
                     0 => "does not support this feature.".to_owned(),
                     _ => format!("only supports versions {least}-{most}"),

@@ -13,6 +13,7 @@ use parking_lot::RwLock;
 
 use super::ControllerNode;
 use crate::access::acls;
+use crate::config::release::Release;
 use crate::metadata::{api_versions_response, not_controller};
 use crate::net::{Answer, RequestContext, Service, no_login};
 use crate::quorum::wire;
@@ -58,6 +59,10 @@ const APIS: &[ApiKey] = &[
 ];
 
 impl Service for ControllerNode {
+    fn release(&self) -> Release {
+        self.runtime.config.release()
+    }
+
     async fn metadata(&self) -> Option<&RwLock<MetadataImage>> {
         Some(&self.image)
     }

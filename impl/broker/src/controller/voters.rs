@@ -25,8 +25,8 @@ fn not_leader() -> ChangeRefused {
 }
 
 impl ControllerNode {
-    /// AddRaftVoter, RemoveRaftVoter and UpdateRaftVoter (KIP-853), answered once the change is committed. `mismatch` is
-    /// the message for a request from another cluster.
+    /// AddRaftVoter, RemoveRaftVoter and UpdateRaftVoter (KIP-853), answered once the change is committed, unless the
+    /// request says otherwise. `mismatch` is the message for a request from another cluster.
     pub(super) fn change_voters(
         self: &Arc<Self>,
         context: RequestContext,
@@ -48,6 +48,7 @@ impl ControllerNode {
             }
             _ => Ok(()),
         };
+        let is_impatient = matches!(body, RequestKind::AddRaftVoter(request) if !request.ack_when_committed);
         let (this, change) = (self.clone(), change.clone());
         Answer::later(async move {
             let changed = async {
@@ -55,6 +56,9 @@ impl ControllerNode {
                 let active = this.active().await.ok_or_else(not_leader)?;
                 this.probe_new_voter(active.epoch, &change).await?;
                 let end = this.reconfigure(&active, |quorum, now, fx| quorum.change_voters(now, &change, fx))?;
+                if is_impatient {
+                    return Ok(());
+                }
                 let committed = this.quorum.until(|quorum| quorum.outcome(active.epoch, end)).await;
                 if committed == Some(true) { Ok(()) } else { Err(not_leader()) }
             };

@@ -10,6 +10,7 @@ use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
 use super::visible::Visible;
 use super::{CoordinatorTopic, Host, Reply};
 use crate::config::Config;
+use crate::config::release::Release;
 use crate::metadata::Metadata;
 use crate::replica::Replica;
 use bellwether_core::Moment;
@@ -119,6 +120,7 @@ fn config_of(config: &Config) -> GroupConfig {
         consumer_max_size: size("group.consumer.max.size"),
         consumer_assignors: config.list("group.consumer.assignors").map(String::from).collect(),
         consumer_migration_policy: MigrationPolicy::of(config.text("group.consumer.migration.policy")),
+        consumer_counts_creation: config.release() >= Release::V4_3,
         share_session_timeout_ms: time("group.share.session.timeout.ms"),
         share_heartbeat_interval_ms: small("group.share.heartbeat.interval.ms"),
         share_max_size: size("group.share.max.size"),

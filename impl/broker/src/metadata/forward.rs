@@ -8,6 +8,8 @@ use super::{Metadata, not_controller};
 /// own if the response depends on it.
 pub(crate) fn for_controller(version: i16, body: &RequestKind) -> Option<i16> {
     match body {
+        // Our released controllers have only version 0.
+        RequestKind::AddRaftVoter(request) if request.ack_when_committed => Some(0),
         RequestKind::AddRaftVoter(_)
         | RequestKind::RemoveRaftVoter(_)
         | RequestKind::DescribeQuorum(_)

@@ -10,7 +10,7 @@ use bellwether_env::time::{self, Instant};
 use bellwether_security::sasl::{Exchange, Reply, Server, User};
 use bellwether_wire::messages::{SaslAuthenticateResponse, SaslHandshakeResponse};
 use bellwether_wire::tree::RequestTree;
-use bellwether_wire::{ApiKey, RequestKind, ResponseError, ResponseKind, StrBytes, WireError, decode_request};
+use bellwether_wire::{ApiKey, Request, RequestKind, ResponseError, ResponseKind, StrBytes, WireError, decode_request};
 use bytes::Bytes;
 
 use super::server::{Answer, Service};
@@ -115,10 +115,13 @@ impl Login {
         let api = api_of(&frame);
         match std::mem::replace(&mut self.state, State::Failed) {
             State::Begun { has_versions: false } if api == Some(ApiKey::ApiVersions) => {
-                let (answer, has_versions) = match decode(frame, session) {
-                    Ok((context, body)) => (service.call(context, body).await, true),
+                let (answer, has_versions) = match versions::decode(frame, service.release()) {
+                    Ok(request) => {
+                        let (context, body) = of_stranger(request, session);
+                        (service.call(context, body).await, true)
+                    }
                     Err(WireError::UnsupportedVersion { correlation_id, .. }) => {
-                        (versions::unsupported(correlation_id), false)
+                        (versions::unsupported(correlation_id, service.release()), false)
                     }
                     Err(_) => return CLOSE,
                 };
@@ -266,9 +269,11 @@ pub(crate) fn no_login(api: ApiKey) -> ResponseKind {
     }
 }
 
-/// A stranger's Lamport time must not reach the trace.
 fn decode(frame: Bytes, session: &Arc<Session>) -> Result<(RequestContext, RequestKind), WireError> {
-    let mut request = decode_request(frame)?;
-    request.lamport = None;
-    Ok(RequestContext::new(request, None, session.clone()))
+    decode_request(frame).map(|request| of_stranger(request, session))
+}
+
+/// A stranger's Lamport time must not reach the trace.
+fn of_stranger(request: Request, session: &Arc<Session>) -> (RequestContext, RequestKind) {
+    RequestContext::new(Request { lamport: None, ..request }, None, session.clone())
 }

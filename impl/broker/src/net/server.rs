@@ -21,7 +21,7 @@ use bellwether_security::tls::Accepted;
 use bellwether_security::transport;
 use bellwether_sync::{Budget, Charge};
 use bellwether_wire::messages::ApiKey;
-use bellwether_wire::{RequestKind, Uuid, WireError, decode_request};
+use bellwether_wire::{RequestKind, Uuid, WireError};
 use bytes::Bytes;
 use parking_lot::RwLock;
 use tokio::io::{AsyncRead, AsyncWrite};
@@ -35,6 +35,7 @@ use super::session::{RequestContext, Session};
 use super::tap::{self, ConnectionTap, Next, Tap};
 use super::versions;
 use crate::access::{Principal, Proof};
+use crate::config::release::Release;
 use crate::security::ListenerSecurity;
 use crate::sink::TraceSink;
 use queue::{Answers, Overlap, Queued};
@@ -72,6 +73,11 @@ impl From<Option<Vec<Bytes>>> for Answer {
 /// Handles requests. Called in order of arrival on a connection, one at a time unless [`Overlap`] allows more.
 pub(crate) trait Service: Send + Sync + 'static {
     fn call(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> impl Future<Output = Answer> + Send;
+
+    /// The release of Kafka whose versions are offered.
+    fn release(&self) -> Release {
+        Release::V4_4
+    }
 
     /// The name of the topic with this id, for a [`Tap`].
     fn topic_name(&self, _id: Uuid) -> Option<String> {
@@ -260,7 +266,7 @@ async fn read_requests<S: Service>(
     mut tap: Option<Box<dyn ConnectionTap>>,
 ) -> io::Result<()> {
     let mut frames = FrameReader::new(read, limits.max_frame).paced(limits.pace, active.clone());
-    let untaken = Budget::new(UNTAKEN, false);
+    let (untaken, release) = (Budget::new(UNTAKEN, false), service.release());
     loop {
         let mut request_held = limits.requests.charge();
         let stranger = login.as_ref().and_then(|login| login.limits());
@@ -297,7 +303,7 @@ async fn read_requests<S: Service>(
         let mut answer_held = untaken.charge();
         let mut overlap = Overlap::None;
         let mut next = Next::AsUsual;
-        let answer = match frame.map(|frame| Ok((decode_request(frame.clone())?, frame))) {
+        let answer = match frame.map(|frame| Ok((versions::decode(frame.clone(), release)?, frame))) {
             Ok(Ok((request, frame))) => {
                 taken += request.memory;
                 request_held.set(taken);
@@ -324,7 +330,7 @@ async fn read_requests<S: Service>(
                 }
             }
             Ok(Err(WireError::UnsupportedVersion { api_key: ApiKey::ApiVersions, correlation_id, .. })) => {
-                versions::unsupported(correlation_id)
+                versions::unsupported(correlation_id, release)
             }
             Ok(Err(error)) => refuse(session.peer, &error),
             Err(error) => refuse(session.peer, &error),

@@ -2,9 +2,11 @@
 
 use bellwether_wire::messages::api_versions_response::ApiVersion;
 use bellwether_wire::messages::{ApiKey, ApiVersionsResponse};
-use bellwether_wire::{ResponseError, SUPPORTED, VersionRange, encode_response};
+use bellwether_wire::{Request, ResponseError, SUPPORTED, VersionRange, WireError, decode_request, encode_response};
+use bytes::Bytes;
 
 use super::server::Answer;
+use crate::config::release::Release;
 
 /// Formats version ranges for ApiVersions.
 pub(crate) fn api_versions(served: impl Iterator<Item = VersionRange>) -> Vec<ApiVersion> {
@@ -17,12 +19,26 @@ pub(crate) fn api_versions(served: impl Iterator<Item = VersionRange>) -> Vec<Ap
     served.map(row).collect()
 }
 
+/// Decodes a request. An ApiVersions that is too new for the release fails like one that is too new for us.
+pub(super) fn decode(frame: Bytes, release: Release) -> Result<Request, WireError> {
+    match decode_request(frame)? {
+        Request { api_key: api_key @ ApiKey::ApiVersions, version, correlation_id, .. }
+            if release.lacks_version(api_key, version) =>
+        {
+            Err(WireError::UnsupportedVersion { api_key, version, correlation_id })
+        }
+        request => Ok(request),
+    }
+}
+
 /// Answers a client newer than this broker: UNSUPPORTED_VERSION in version 0, with the versions of ApiVersions, so that
 /// it can retry (KIP-511).
-pub(super) fn unsupported(correlation_id: i32) -> Answer {
+pub(super) fn unsupported(correlation_id: i32, release: Release) -> Answer {
     let mut body = ApiVersionsResponse::default();
     body.error_code = ResponseError::UnsupportedVersion.code();
-    body.api_keys = api_versions(SUPPORTED.iter().filter(|range| range.key == ApiKey::ApiVersions).copied());
+    body.api_keys = api_versions(
+        SUPPORTED.iter().filter(|range| range.key == ApiKey::ApiVersions).filter_map(|ours| release.versions(ours)),
+    );
     match encode_response(ApiKey::ApiVersions, 0, correlation_id, None, &body.into()) {
         Ok(frame) => Answer::Now(vec![frame]),
         Err(_) => Answer::Close,

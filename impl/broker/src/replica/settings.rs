@@ -70,6 +70,7 @@ impl TopicSettings {
             },
             admission: Admission {
                 max_bytes: text("max.message.bytes").parse().unwrap_or(usize::MAX),
+                max_record_bytes: text("max.decompressed.message.bytes").parse().unwrap_or(usize::MAX),
                 append_time: text("message.timestamp.type") == "LogAppendTime",
                 before_max_ms: number("message.timestamp.before.max.ms"),
                 after_max_ms: number("message.timestamp.after.max.ms"),

@@ -5,6 +5,8 @@ use std::fmt;
 use bellwether_wire::ResponseError;
 use serde::{Deserialize, Serialize};
 
+use super::Network;
+
 /// The name of every resource, and the address of every host.
 pub const WILDCARD: &str = "*";
 /// The name of the cluster as a resource.
@@ -105,7 +107,7 @@ pub struct Acl {
     pub prefixed: bool,
     /// Such as `User:alice`, or `User:*`.
     pub principal: String,
-    /// An IP address, or [`WILDCARD`].
+    /// An IP address, a network such as `192.0.2.0/24`, or [`WILDCARD`].
     pub host: String,
     /// The operation.
     pub operation: Operation,
@@ -144,6 +146,10 @@ impl Acl {
             Some("Invalid empty resource name")
         } else if !self.principal.contains(':') {
             Some("A principal needs a type and a name, as in User:alice")
+        } else if self.host.is_empty() {
+            Some("The host must not be empty")
+        } else if self.host.contains('/') && Network::parse(&self.host).is_none() {
+            Some("A network needs an address and the length of its prefix, as in 192.0.2.0/24")
         } else {
             None
         }

@@ -1,4 +1,4 @@
-//! Topic configurations: the names and values that Kafka 4.1 knows (`TopicConfig.java`, `LogConfig.java`).
+//! Topic configurations: the names and values that Kafka 4.4 knows (`TopicConfig.java`, `LogConfig.java`).
 //!
 //! All of Kafka's names are accepted, even those that have no effect here, so that tools which set them work. Values
 //! must be valid in Kafka.
@@ -35,7 +35,7 @@ const fn topic_config(
     TopicConfig { name, kind, default, synonyms, documentation }
 }
 
-/// The topic configurations of Kafka 4.1 with its defaults, and the one for dead letters.
+/// The topic configurations of Kafka 4.4 with its defaults.
 pub const TOPIC_CONFIGS: &[TopicConfig] = &[
     topic_config(
         "cleanup.policy",
@@ -150,6 +150,13 @@ pub const TOPIC_CONFIGS: &[TopicConfig] = &[
         "How long a record may stay uncompacted, in milliseconds.",
     ),
     topic_config(
+        "max.decompressed.message.bytes",
+        Int(1, 2147483639),
+        "2147483639",
+        &[("max.decompressed.message.bytes", 1)],
+        "The largest record that the broker accepts in a compressed batch, in bytes.",
+    ),
+    topic_config(
         "max.message.bytes",
         Int(0, i32::MAX),
         "1048588",
@@ -204,6 +211,20 @@ pub const TOPIC_CONFIGS: &[TopicConfig] = &[
         "false",
         &[("log.preallocate", 1)],
         "Whether the file of a new segment is created at its full size.",
+    ),
+    topic_config(
+        "remote.copy.lag.bytes",
+        Long(-1, i64::MAX),
+        "-1",
+        &[("log.remote.copy.lag.bytes", 1)],
+        "How many bytes follow a segment before it is copied to remote storage.",
+    ),
+    topic_config(
+        "remote.copy.lag.ms",
+        Long(-1, i64::MAX),
+        "0",
+        &[("log.remote.copy.lag.ms", 1)],
+        "How old a segment is before it is copied to remote storage, in milliseconds.",
     ),
     topic_config(
         "remote.log.copy.disable",

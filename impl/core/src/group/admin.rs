@@ -94,7 +94,9 @@ impl GroupCoordinator {
                 return described;
             };
             described.group_state = text(group.state());
-            (described.group_epoch, described.assignment_epoch) = (group.due_epoch(), group.assignment_epoch);
+            described.group_epoch = group.due_epoch();
+            // An empty group has nothing to assign.
+            described.assignment_epoch = if group.members.is_empty() { group.epoch } else { group.assignment_epoch };
             described.assignor_name = text(group.assignor(&self.config.assignors()));
             described.members = members(at, group);
             described
@@ -153,7 +155,7 @@ fn members(at: &Moment<'_>, group: &ConsumerGroup) -> Vec<Member> {
         row.subscribed_topic_names =
             member.about.subscribed_topic_names.iter().map(|n| text(n.as_str()).into()).collect();
         row.subscribed_topic_regex = Some(text(member.about.subscribed_topic_regex.clone().unwrap_or_default()));
-        row.assignment = assignment(Some(&member.assigned));
+        row.assignment = assignment(Some(&member.held()));
         row.target_assignment = assignment(group.target.get(&member.id));
         // 1 for a member of this protocol, 0 for one of the classic protocol (KIP-1099).
         row.member_type = i8::from(member.about.classic.is_none());

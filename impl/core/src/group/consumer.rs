@@ -74,6 +74,15 @@ impl ConsumerMember {
         }
     }
 
+    /// Its partitions, with those that it has yet to give up.
+    pub(super) fn held(&self) -> Assignment {
+        let mut held = self.assigned.clone();
+        for (topic, partitions) in &self.pending_revocation {
+            held.entry(*topic).or_default().extend(partitions);
+        }
+        held
+    }
+
     pub(super) fn is_reconciled_to(&self, epoch: i32) -> bool {
         self.state == MemberState::Stable && self.epoch == epoch
     }
@@ -136,6 +145,13 @@ impl ConsumerGroup {
     /// The member with this group.instance.id.
     pub(super) fn static_member(&self, instance: &str) -> Option<&ConsumerMember> {
         self.members.values().find(|m| m.about.instance_id.as_deref() == Some(instance))
+    }
+
+    /// Whether the sender of a request has a place in the group, or fits in below `max_size`.
+    pub(super) fn has_room(&self, max_size: usize, id: &str, instance: Option<&str>) -> bool {
+        self.members.len() < max_size
+            || self.members.contains_key(id)
+            || instance.is_some_and(|instance| self.static_member(instance).is_some())
     }
 
     /// The id of the member with this id, instance, or both: UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID.

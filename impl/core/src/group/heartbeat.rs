@@ -108,8 +108,7 @@ impl GroupCoordinator {
             _ => return refuse(ResponseError::GroupIdNotFound, format!("There is no consumer group {id}.")),
         };
         let mut member_id = request.member_id.to_string();
-        let known = group.members.contains_key(&member_id);
-        if group.members.len() >= self.config.consumer_max_size && !known {
+        if !group.has_room(self.config.consumer_max_size, &member_id, request.instance_id.as_deref()) {
             return refuse(ResponseError::GroupMaxSizeReached, "The consumer group is full.");
         }
         if member_id.is_empty() {
@@ -158,7 +157,11 @@ impl GroupCoordinator {
         let unresolved = new.filter(|new| !group.patterns.contains_key(*new));
         let subscribes_anew = member.about.subscribed_topic_names != before.about.subscribed_topic_names
             || (pattern != old_pattern && unresolved.is_none());
+        let offered = self.config.assignors();
+        let votes = member.about.server_assignor != before.about.server_assignor;
+        let old_assignor = votes.then(|| group.assignor(&offered).to_owned());
         group.members.insert(member_id.clone(), member.clone());
+        let has_new_assignor = old_assignor.is_some_and(|old| old != group.assignor(&offered));
         let written = records.len();
         let checked = self.checked.get(id).copied();
         resolve_patterns(at, id, &mut group, new, checked, &mut records)
@@ -171,14 +174,15 @@ impl GroupCoordinator {
         let hash = if outdated { OUTDATED } else { group.hash_of_topics(at.topics) };
         let comes = subscribes_anew && self.rules.on(Rule::MemberNewGroupEpoch);
         let is_due = group.metadata_hash == OUTDATED || (!outdated && hash != group.metadata_hash);
-        let changes = group.epoch == 0 || comes || is_due;
+        let reassigns = comes || is_due || has_new_assignor;
+        let changes = group.epoch == 0 || reassigns;
         event.unsubscribed = is_new && !subscribes_anew;
         if !changes && !resolved {
             // Only if nothing is written: a record may be lost, and the change must then be detected again.
             self.checked.insert(id.to_string(), at.topics.offset());
         }
         if changes {
-            group.epoch += 1;
+            group.epoch += if group.epoch == 0 && reassigns && self.config.consumer_counts_creation { 2 } else { 1 };
             event.group_epoch = Some(group.epoch);
         }
         if changes || outdated {

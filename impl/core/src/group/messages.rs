@@ -35,6 +35,9 @@ pub struct GroupConfig {
     pub consumer_max_size: usize,
     pub consumer_assignors: Vec<String>,
     pub consumer_migration_policy: MigrationPolicy,
+    /// Whether the creation of a consumer group is an epoch of its own, as it is since Kafka 4.3. A first member with
+    /// topics then gets epoch 2. No configuration of Kafka, and off by default.
+    pub consumer_counts_creation: bool,
     pub share_session_timeout_ms: Millis,
     pub share_heartbeat_interval_ms: i32,
     pub share_max_size: usize,
@@ -58,6 +61,7 @@ impl Default for GroupConfig {
             consumer_max_size: i32::MAX as usize,
             consumer_assignors: ASSIGNORS.map(String::from).into(),
             consumer_migration_policy: MigrationPolicy::Bidirectional,
+            consumer_counts_creation: false,
             share_session_timeout_ms: 45_000,
             share_heartbeat_interval_ms: 5_000,
             share_max_size: 200,

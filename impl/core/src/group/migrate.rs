@@ -108,10 +108,6 @@ impl ClassicGroup {
         };
         for (id, member) in &consumer.members {
             let classic = member.about.classic.clone().unwrap_or_default();
-            let mut has = member.assigned.clone();
-            for (topic, of) in &member.pending_revocation {
-                has.entry(*topic).or_default().extend(of);
-            }
             let metadata = classic.protocols.first().map(|(_, metadata)| metadata.clone()).unwrap_or_default();
             let member = ClassicMember {
                 id: id.clone(),
@@ -121,7 +117,7 @@ impl ClassicGroup {
                 rebalance_timeout: member.about.rebalance_timeout_ms,
                 session_timeout: classic.session_timeout_ms,
                 protocols: classic.protocols,
-                assignment: encode_assignment(at, &has, &metadata),
+                assignment: encode_assignment(at, &member.held(), &metadata),
                 joining: None,
                 syncing: None,
                 is_new: false,

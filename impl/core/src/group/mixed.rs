@@ -38,7 +38,7 @@ impl GroupCoordinator {
         let comes = request.member_id.is_empty();
         let member_id = if comes { caller.fresh.to_string() } else { request.member_id.to_string() };
         let refuse = |error| Err((error, String::new()));
-        if group.members.len() >= self.config.consumer_max_size && !group.members.contains_key(&member_id) {
+        if !group.has_room(self.config.consumer_max_size, &member_id, request.group_instance_id.as_deref()) {
             return refuse(ResponseError::GroupMaxSizeReached);
         }
         let protocols = protocols(request);
@@ -72,7 +72,9 @@ impl GroupCoordinator {
             None if instance.is_some() && !comes => return refuse(ResponseError::UnknownMemberId),
             None => ConsumerMember::new(&member_id),
         };
-        let Ok(subscription) = Subscription::decode(metadata) else { return refuse(ResponseError::UnknownServerError) };
+        let Ok(subscription) = Subscription::decode(metadata) else {
+            return refuse(ResponseError::InconsistentGroupProtocol);
+        };
         let about = MemberMetadataValue {
             instance_id: instance.map(str::to_string),
             rack_id: subscription.rack.or_else(|| member.about.rack_id.clone()),

@@ -9,7 +9,7 @@ use bellwether_trace::{
 use bellwether_wire::coordinator::{GroupRecord, OffsetValue};
 use bellwether_wire::messages::offset_commit_response::{OffsetCommitResponsePartition, OffsetCommitResponseTopic};
 use bellwether_wire::messages::offset_delete_response::{OffsetDeleteResponsePartition, OffsetDeleteResponseTopic};
-use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
+use bellwether_wire::messages::offset_fetch_request::{OffsetFetchRequestGroup, OffsetFetchRequestTopics};
 use bellwether_wire::messages::offset_fetch_response::{
     OffsetFetchResponseGroup, OffsetFetchResponsePartitions, OffsetFetchResponseTopics,
 };
@@ -26,6 +26,10 @@ use crate::{Rules, Token};
 
 /// The first version of OffsetCommit and OffsetFetch for members of the newer protocol (KIP-848).
 const KNOWS_MEMBER_EPOCHS: i16 = 9;
+/// The first version of TxnOffsetCommit that has the errors of that protocol (KIP-1319).
+const TXN_KNOWS_MEMBER_EPOCHS: i16 = 6;
+/// The first version of OffsetFetch that names topics by their ids.
+const FETCH_BY_ID: i16 = 10;
 /// OffsetCommit's value for the broker's default retention.
 const DEFAULT_RETENTION: i64 = -1;
 
@@ -151,7 +155,8 @@ impl GroupCoordinator {
         for asked in &request.topics {
             let mut topic = OffsetCommitResponseTopic::default();
             (topic.name, topic.topic_id) = (asked.name.clone(), asked.topic_id);
-            let known = at.topics.topic(&asked.name);
+            // The topic may have been created again since the broker looked up its name.
+            let known = at.topics.topic(&asked.name).filter(|(id, _)| asked.topic_id.is_nil() || asked.topic_id == *id);
             for partition in &asked.partitions {
                 let mut answer = OffsetCommitResponsePartition::default();
                 answer.partition_index = partition.partition_index;
@@ -207,11 +212,12 @@ impl GroupCoordinator {
         let instance = request.group_instance_id.as_deref();
         // Before KIP-447, a transaction does not say which member it commits for.
         let anonymous = transactional && member.is_empty() && instance.is_none();
+        let knows_epochs = caller.version >= if transactional { TXN_KNOWS_MEMBER_EPOCHS } else { KNOWS_MEMBER_EPOCHS };
         match self.groups.get(request.group_id.as_str()) {
             None if self.is_share_group(&request.group_id) => Err(ResponseError::GroupIdNotFound),
             // A consumer that only stores offsets needs no group: the first commit creates it.
             None if epoch < 0 => Ok(()),
-            None if !transactional && caller.version >= KNOWS_MEMBER_EPOCHS => Err(ResponseError::GroupIdNotFound),
+            None if knows_epochs => Err(ResponseError::GroupIdNotFound),
             None => Err(ResponseError::IllegalGeneration),
             Some(Group::Classic(_)) if anonymous && epoch < 0 => Ok(()),
             Some(Group::Classic(group)) => match check_classic_commit(group, member, instance, epoch, self.rules) {
@@ -229,12 +235,12 @@ impl GroupCoordinator {
                     return Err(ResponseError::UnknownMemberId);
                 }
                 let Some(known) = known else { return Ok(()) };
-                if !transactional && caller.version < KNOWS_MEMBER_EPOCHS && known.about.classic.is_none() {
+                if !transactional && !knows_epochs && known.about.classic.is_none() {
                     return Err(ResponseError::UnsupportedVersion);
                 }
                 match self.rules.holds(Rule::OffsetsCommitEpoch, known.epoch == epoch) {
                     true => Ok(()),
-                    false if transactional => Err(ResponseError::IllegalGeneration),
+                    false if !knows_epochs => Err(ResponseError::IllegalGeneration),
                     false => Err(known.epoch_error()),
                 }
             }
@@ -299,7 +305,14 @@ impl GroupCoordinator {
         match asked.topics {
             Some(topics) => {
                 let mut seen = BTreeSet::new();
-                for asked in topics.into_iter().filter(|t| seen.insert(t.name.clone())) {
+                for mut asked in topics.into_iter().filter(|t| seen.insert((t.name.clone(), t.topic_id))) {
+                    if caller.version >= FETCH_BY_ID {
+                        let Some(name) = at.topics.name(asked.topic_id) else {
+                            response.topics.push(unknown_id(&asked));
+                            continue;
+                        };
+                        asked.name = StrBytes::from(name).into();
+                    }
                     let mut topic = OffsetFetchResponseTopics::default();
                     let current = |v: &&OffsetValue| !is_of_another_topic(at, &asked.name, v);
                     let value = |p: i32| offsets.get(group, &asked.name, p).filter(current);
@@ -320,6 +333,7 @@ impl GroupCoordinator {
                     if response.topics.last().is_none_or(|t| &*t.name.0 != name) {
                         let mut topic = OffsetFetchResponseTopics::default();
                         topic.name = StrBytes::from(name.to_string()).into();
+                        topic.topic_id = at.topics.topic(name).map(|(id, _)| id).unwrap_or_default();
                         response.topics.push(topic);
                     }
                     if !unstable(name, partition) {
@@ -460,6 +474,15 @@ impl GroupCoordinator {
             self.trace(Event::OffsetDelete(OffsetDelete { tp: self.tp, group: id.to_string(), partitions }), fx);
         }
     }
+}
+
+/// The answer to OffsetFetch for a topic whose id is unknown.
+fn unknown_id(asked: &OffsetFetchRequestTopics) -> OffsetFetchResponseTopics {
+    let refused = OffsetFetchResponsePartitions::default()
+        .with_committed_offset(-1)
+        .with_error_code(ResponseError::UnknownTopicId.code());
+    let partitions = asked.partition_indexes.iter().map(|index| refused.clone().with_partition_index(*index));
+    OffsetFetchResponseTopics::default().with_topic_id(asked.topic_id).with_partitions(partitions.collect())
 }
 
 /// Whether the offset's topic was deleted or recreated. Both the commit and the loading coordinator had metadata that

@@ -138,8 +138,7 @@ impl MetadataImage {
                 if *resource == ConfigResource::Brokers {
                     self.defaults = self.startup_defaults.with_cluster_configs(set);
                 }
-                // A group that once had configurations is still listed (`GroupConfigManager.configMap`).
-                if set.is_empty() && !matches!(resource, ConfigResource::Group(_)) {
+                if set.is_empty() {
                     self.configs.remove(resource);
                 }
                 if let ConfigResource::User(user) = resource {

@@ -64,7 +64,7 @@ impl MetadataImage {
                 |name| matches!(resource, ConfigResource::User(user) if self.scram_keys(user, name).is_some());
             let others = set.iter().filter(|(name, _)| !has_keys(name));
             let configs: BTreeMap<_, _> = others.map(|(name, value)| (name.clone(), Some(value.clone()))).into_map();
-            if !configs.is_empty() || set.is_empty() {
+            if !configs.is_empty() {
                 add(MetadataRecord::Configs { resource: resource.clone(), configs });
             }
         }

@@ -23,6 +23,8 @@ const NO_TIMESTAMP: i64 = -1;
 pub struct Admission {
     /// max.message.bytes: the maximum size of a batch in bytes.
     pub max_bytes: usize,
+    /// max.decompressed.message.bytes: the maximum size of a record in a compressed batch.
+    pub max_record_bytes: usize,
     /// message.timestamp.type is LogAppendTime: records get the time of the append.
     pub append_time: bool,
     /// message.timestamp.before.max.ms: how much older than now a record may be.
@@ -45,6 +47,7 @@ impl Default for Admission {
     fn default() -> Self {
         Admission {
             max_bytes: 1_048_588,
+            max_record_bytes: 2_147_483_639,
             append_time: false,
             before_max_ms: i64::MAX,
             after_max_ms: 3_600_000,
@@ -106,7 +109,7 @@ pub fn sent(records: Option<Bytes>, max_bytes: usize) -> Result<Batch, NotAdmitt
     // Before the CRC, which is not worth computing for a batch that is too large.
     check_size(bytes.len(), max_bytes)?;
     let header = super::fields(bytes.first_chunk().ok_or(BatchError::Length)?);
-    if bytes.get(CRC_START..).is_none_or(|covered| crc32c::crc32c(covered) != header.crc) {
+    if bytes.get(CRC_START..).is_none_or(|covered| crc_fast::crc32_iscsi(covered) != header.crc) {
         return Err(BatchError::Crc.into());
     }
     if Codec::of(header.compression()).is_none() {
@@ -199,8 +202,13 @@ fn walk(
         }
     };
     let mut error = ResponseError::InvalidRecord;
+    let max_size = if header.compression() == Codec::None.id() { usize::MAX } else { topic.max_record_bytes };
     for index in 0..header.record_count {
         let record = records.next()?;
+        if record.size > max_size {
+            let why = format!("a record has more than the {max_size} bytes of max.decompressed.message.bytes");
+            return refuse(ResponseError::InvalidRecord, why);
+        }
         walked.is_numbered &= record.offset_delta == index;
         let timestamp = header.timestamp_of(record.timestamp_delta);
         walked.latest = walked.latest.max(timestamp);
@@ -253,7 +261,7 @@ fn retimed(header: &BatchHeader, topic: &Admission, now: i64, latest: i64) -> Ba
 fn write(mut header: BatchHeader, bytes: &mut BytesMut) -> Batch {
     bytes[21..23].copy_from_slice(&header.attributes.to_be_bytes());
     bytes[35..43].copy_from_slice(&header.max_timestamp.to_be_bytes());
-    header.crc = crc32c::crc32c(&bytes[CRC_START..]);
+    header.crc = crc_fast::crc32_iscsi(&bytes[CRC_START..]);
     bytes[17..21].copy_from_slice(&header.crc.to_be_bytes());
     Batch { header, bytes: std::mem::take(bytes).freeze() }
 }

@@ -7,6 +7,8 @@ use crate::varint::{take_i32, take_i64};
 
 /// What a broker must know about a record to admit it or to find it.
 pub(super) struct RecordSummary {
+    /// The length that the record states for itself.
+    pub size: usize,
     pub timestamp_delta: i64,
     pub offset_delta: i32,
     pub has_key: bool,
@@ -28,13 +30,14 @@ impl<'a> RecordScanner<'a> {
     }
 
     /// The next record: an error if there is none, or if it is malformed.
+    #[inline(always)]
     pub fn next(&mut self) -> Result<RecordSummary, BatchError> {
         match self {
             RecordScanner::Plain(rest) => {
                 let from = *rest;
                 let taken = RecordView::take(rest).ok_or_else(|| malformed(from))?;
-                let RecordView { timestamp_delta, offset_delta, key, .. } = taken;
-                Ok(RecordSummary { timestamp_delta, offset_delta, has_key: key.is_some() })
+                let RecordView { size, timestamp_delta, offset_delta, key, .. } = taken;
+                Ok(RecordSummary { size, timestamp_delta, offset_delta, has_key: key.is_some() })
             }
             RecordScanner::Packed(unpacked) => glance(unpacked),
         }
@@ -61,7 +64,7 @@ fn malformed(records: &[u8]) -> BatchError {
 /// Skips a whole record, part by part. Does not compare its length with the parts: neither does Kafka when it admits a
 /// compressed batch (`DefaultRecord.readPartiallyFrom`).
 fn glance(from: &mut Decompressor<'_>) -> Result<RecordSummary, BatchError> {
-    number(from, take_i32)?;
+    let size = usize::try_from(number(from, take_i32)?).map_err(|_| BatchError::Record)?;
     skip(from, 1)?;
     let timestamp_delta = number(from, take_i64)?;
     let offset_delta = number(from, take_i32)?;
@@ -77,7 +80,7 @@ fn glance(from: &mut Decompressor<'_>) -> Result<RecordSummary, BatchError> {
         }
         skip_bytes(from)?;
     }
-    Ok(RecordSummary { timestamp_delta, offset_delta, has_key })
+    Ok(RecordSummary { size, timestamp_delta, offset_delta, has_key })
 }
 
 fn number<T>(from: &mut Decompressor<'_>, take: fn(&mut &[u8]) -> Option<T>) -> Result<T, BatchError> {

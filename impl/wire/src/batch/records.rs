@@ -103,7 +103,7 @@ fn assemble(
     }
     let length = (out.len() - LOG_OVERHEAD) as i32;
     out[8..12].copy_from_slice(&length.to_be_bytes());
-    let crc = crc32c::crc32c(&out[super::CRC_START..]);
+    let crc = crc_fast::crc32_iscsi(&out[super::CRC_START..]);
     out[17..21].copy_from_slice(&crc.to_be_bytes());
     out.into()
 }
@@ -240,6 +240,7 @@ pub(super) fn plain(batch: &Batch) -> Result<Cow<'_, [u8]>, BatchError> {
 
 /// The parts of a record that can be read without a copy.
 pub(super) struct RecordView<'a> {
+    pub size: usize,
     pub timestamp_delta: i64,
     pub offset_delta: i32,
     pub key: Option<&'a [u8]>,
@@ -269,6 +270,7 @@ impl<'a> RecordView<'a> {
     }
 
     /// Takes a whole record off the front, and checks all of its parts. `None` if it is malformed.
+    #[inline(always)]
     pub fn take(rest: &mut &'a [u8]) -> Option<RecordView<'a>> {
         let size = usize::try_from(take_i32(rest)?).ok()?;
         let (body, after) = rest.split_at_checked(size)?;
@@ -288,7 +290,7 @@ impl<'a> RecordView<'a> {
             skip(&mut body)?;
         }
         let attributes = *attributes;
-        body.is_empty().then_some(RecordView { timestamp_delta, offset_delta, key, has_value, attributes, tail })
+        body.is_empty().then_some(RecordView { size, timestamp_delta, offset_delta, key, has_value, attributes, tail })
     }
 }
 

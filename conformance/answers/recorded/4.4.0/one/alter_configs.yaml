@@ -25,13 +25,155 @@
       {name: unclean.leader.election.enable, value: "false", configSource: 5},
     ],
   }]}
+- step: "What is named is set, all else is taken back"
+  0-2: {responses: [{errorMessage: null, resourceType: 2, resourceName: t}]}
+- step: The topic has these alone
+  1-2: {results: [{
+    resourceType: 2, resourceName: t,
+    configs: [
+      {name: cleanup.policy, value: delete, configSource: 5, synonyms: [{name: log.cleanup.policy, value: delete, source: 5}]},
+      {
+        name: retention.ms, value: "20000", configSource: 1,
+        synonyms: [
+          {name: log.retention.hours, value: "168", source: 5}, {name: log.retention.ms, value: "-1", source: 4},
+          {name: retention.ms, value: "20000", source: 1},
+        ],
+      },
+      {name: segment.ms, value: "77", configSource: 1, synonyms: [{name: segment.ms, value: "77", source: 1}]},
+    ],
+  }]}
+  3-4: {results: [{
+    resourceType: 2, resourceName: t,
+    configs: [
+      {
+        name: cleanup.policy, value: delete, configSource: 5, synonyms: [{name: log.cleanup.policy, value: delete, source: 5}], configType: 7,
+        documentation: null,
+      },
+      {
+        name: retention.ms, value: "20000", configSource: 1,
+        synonyms: [
+          {name: log.retention.hours, value: "168", source: 5}, {name: log.retention.ms, value: "-1", source: 4},
+          {name: retention.ms, value: "20000", source: 1},
+        ],
+        configType: 5, documentation: null,
+      },
+      {name: segment.ms, value: "77", configSource: 1, synonyms: [{name: segment.ms, value: "77", source: 1}], configType: 5, documentation: null},
+    ],
+  }]}
+- step: "Only validated, nothing changes"
+  0-2: {responses: [{errorMessage: null, resourceType: 2, resourceName: t}]}
+- step: "Only validated, a bad value is refused"
+  0-2: {responses: [{errorCode: INVALID_CONFIG, errorMessage: <text>, resourceType: 2, resourceName: t}]}
+- step: The topic has them still
+  4: {results: [{
+    resourceType: 2, resourceName: t,
+    configs: [
+      {name: cleanup.policy, value: delete, configSource: 5, configType: 7, documentation: null},
+      {name: retention.ms, value: "20000", configSource: 1, configType: 5, documentation: null},
+      {name: segment.ms, value: "77", configSource: 1, configType: 5, documentation: null},
+    ],
+  }]}
+- step: A null value is refused
+  0-2: {responses: [{errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 2, resourceName: t}]}
+- step: The same name twice is refused
+  0-2: {responses: [{errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 2, resourceName: t}]}
+- step: An unknown name is refused
+  0-2: {responses: [{errorCode: INVALID_CONFIG, errorMessage: <text>, resourceType: 2, resourceName: t}]}
+- step: An empty name is refused
+  0-2: {responses: [{errorCode: INVALID_CONFIG, errorMessage: <text>, resourceType: 2, resourceName: t}]}
+- step: Values that do not fit together are refused
+  0-2: {responses: [{errorCode: INVALID_CONFIG, errorMessage: <text>, resourceType: 2, resourceName: t}]}
+- step: "Without any, all are taken back"
+  0-2: {responses: [{errorMessage: null, resourceType: 2, resourceName: t}]}
+- step: The topic has none of its own
+  4: {results: [{
+    resourceType: 2, resourceName: t,
+    configs: [
+      {name: cleanup.policy, value: delete, configSource: 5, configType: 7, documentation: null},
+      {name: retention.ms, value: "-1", configSource: 4, configType: 5, documentation: null},
+      {name: segment.ms, value: "604800000", configSource: 5, configType: 5, documentation: null},
+    ],
+  }]}
+- step: No resources have an empty answer
+  0-2: {}
+- step: A topic that is not there
+  0-2: {responses: [{errorCode: UNKNOWN_TOPIC_OR_PARTITION, errorMessage: <text>, resourceType: 2, resourceName: none}]}
+- step: "A topic that is not there, and no configurations"
+  0-2: {responses: [{errorCode: UNKNOWN_TOPIC_OR_PARTITION, errorMessage: <text>, resourceType: 2, resourceName: none}]}
+- step: A topic that cannot be there
+  0-2: {responses: [{errorCode: INVALID_TOPIC_EXCEPTION, errorMessage: <text>, resourceType: 2, resourceName: a/b}]}
+- step: No topic has an empty name
+  0-2: {responses: [{errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 2}]}
+- step: Unknown kinds of resources are refused
+  0-2: {responses: [
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceName: t0},
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 1, resourceName: t1},
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 8, resourceName: "1"},
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 99, resourceName: t99},
+  ]}
+- step: A broker's configurations are replaced
+  0-2: {responses: [{errorMessage: null, resourceType: 4, resourceName: "1"}]}
+- step: The configurations of all brokers are replaced
+  0-2: {responses: [{errorCode: INVALID_CONFIG, errorMessage: <text>, resourceType: 4}]}
+- step: The broker's own goes before that of all
+  4: {results: [
+    {
+      resourceType: 4,
+      configs: [{
+        name: min.insync.replicas, value: "1", configSource: 3, synonyms: [{name: min.insync.replicas, value: "1", source: 3}], configType: 3,
+        documentation: null,
+      }],
+    },
+    {
+      resourceType: 4, resourceName: "1",
+      configs: [
+        {
+          name: log.cleaner.backoff.ms, value: "7002", configSource: 2,
+          synonyms: [{name: log.cleaner.backoff.ms, value: "15000", source: 5}, {name: log.cleaner.backoff.ms, value: "7002", source: 2}],
+          configType: 5, documentation: null,
+        },
+        {
+          name: my.word, value: null, readOnly: true, configSource: 2, isSensitive: true, synonyms: [{name: my.word, value: null, source: 2}],
+          documentation: null,
+        },
+      ],
+    },
+  ]}
+- step: A broker's configurations are taken back
+  0-2: {responses: [{errorMessage: null, resourceType: 4, resourceName: "1"}]}
+- step: Those of all brokers cannot be taken back where min.insync.replicas is among them
+  0-2: {responses: [{errorCode: INVALID_CONFIG, errorMessage: <text>, resourceType: 4}]}
+- step: They are as they were
+  4: {results: [
+    {resourceType: 4, configs: [{name: min.insync.replicas, value: "1", configSource: 3, configType: 3, documentation: null}]},
+    {
+      resourceType: 4, resourceName: "1",
+      configs: [{name: log.cleaner.backoff.ms, value: "15000", configSource: 5, configType: 5, documentation: null}],
+    },
+  ]}
+- step: min.insync.replicas is set for all brokers
+  0-2: {responses: [{errorMessage: null, resourceType: 4}]}
+- step: min.insync.replicas is not set for one broker
+  0-2: {responses: [{errorCode: INVALID_CONFIG, errorMessage: <text>, resourceType: 4, resourceName: "1"}]}
+- step: Another broker's id is refused
+  0-2: {responses: [{errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: "2"}]}
+- step: A broker's id is a number
+  0-2: {responses: [{errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: one}]}
+- step: What is fixed while a broker runs is refused
+  0-2: {responses: [{errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: "1"}]}
+- step: A group's configurations are replaced
+  0-2: {responses: [{errorMessage: null, resourceType: 32, resourceName: g}]}
 - step: The group has this one alone
   4: {results: [{
     resourceType: 32, resourceName: g,
     configs: [
       {
-        name: consumer.assignment.interval.ms, value: "1000", configSource: 5,
-        synonyms: [{name: group.consumer.assignment.interval.ms, value: "1000", source: 5}], configType: 3, documentation: null,
+        name: consumer.assignment.interval.ms, value: "0", configSource: 4,
+        synonyms: [
+          {name: group.consumer.assignment.interval.ms, value: "0", source: 4},
+          {name: group.consumer.assignment.interval.ms, value: "1000", source: 5},
+        ],
+        configType: 3, documentation: null,
       },
       {
         name: consumer.heartbeat.interval.ms, value: "6002", configSource: 8,
@@ -118,3 +260,7 @@
       },
     ],
   }]}
+- step: A bad value of a group is refused
+  0-2: {responses: [{errorCode: INVALID_CONFIG, errorMessage: <text>, resourceType: 32, resourceName: g}]}
+- step: No group has an empty name
+  0-2: {responses: [{errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 32}]}

@@ -336,7 +336,7 @@
   1-2: {results: [{
     resourceType: 32, resourceName: g,
     configs: [
-      {name: consumer.assignment.interval.ms, value: "1000", configSource: 5}, {name: consumer.heartbeat.interval.ms, value: "5000", configSource: 5},
+      {name: consumer.assignment.interval.ms, value: "0", configSource: 4}, {name: consumer.heartbeat.interval.ms, value: "5000", configSource: 5},
       {name: consumer.session.timeout.ms, value: "45000", configSource: 5},
       {name: errors.deadletterqueue.copy.record.enable, value: "false", configSource: 5}, {name: errors.deadletterqueue.topic.name, configSource: 5},
       {name: share.assignment.interval.ms, value: "1000", configSource: 5}, {name: share.auto.offset.reset, value: latest, configSource: 5},
@@ -353,7 +353,7 @@
   3-4: {results: [{
     resourceType: 32, resourceName: g,
     configs: [
-      {name: consumer.assignment.interval.ms, value: "1000", configSource: 5, configType: 3, documentation: null},
+      {name: consumer.assignment.interval.ms, value: "0", configSource: 4, configType: 3, documentation: null},
       {name: consumer.heartbeat.interval.ms, value: "5000", configSource: 5, configType: 3, documentation: null},
       {name: consumer.session.timeout.ms, value: "45000", configSource: 5, configType: 3, documentation: null},
       {name: errors.deadletterqueue.copy.record.enable, value: "false", configSource: 5, configType: 1, documentation: null},
@@ -380,7 +380,7 @@
   1-2: {results: [{
     resourceType: 32, resourceName: g,
     configs: [
-      {name: consumer.assignment.interval.ms, value: "1000", configSource: 5}, {name: consumer.heartbeat.interval.ms, value: "5000", configSource: 5},
+      {name: consumer.assignment.interval.ms, value: "0", configSource: 4}, {name: consumer.heartbeat.interval.ms, value: "5000", configSource: 5},
       {name: consumer.session.timeout.ms, value: "45000", configSource: 5},
       {name: errors.deadletterqueue.copy.record.enable, value: "false", configSource: 5}, {name: errors.deadletterqueue.topic.name, configSource: 5},
       {name: share.assignment.interval.ms, value: "1000", configSource: 5}, {name: share.auto.offset.reset, value: latest, configSource: 5},
@@ -397,7 +397,7 @@
   3-4: {results: [{
     resourceType: 32, resourceName: g,
     configs: [
-      {name: consumer.assignment.interval.ms, value: "1000", configSource: 5, configType: 3, documentation: null},
+      {name: consumer.assignment.interval.ms, value: "0", configSource: 4, configType: 3, documentation: null},
       {name: consumer.heartbeat.interval.ms, value: "5000", configSource: 5, configType: 3, documentation: null},
       {name: consumer.session.timeout.ms, value: "45000", configSource: 5, configType: 3, documentation: null},
       {name: errors.deadletterqueue.copy.record.enable, value: "false", configSource: 5, configType: 1, documentation: null},
@@ -420,13 +420,147 @@
       {name: streams.session.timeout.ms, value: "45000", configSource: 5, configType: 3, documentation: null},
     ],
   }]}
+- step: "Only what is asked for, each once, and nothing that is unknown"
+  1-2: {results: [{resourceType: 2, resourceName: t, configs: [{name: segment.ms, value: "77", configSource: 1}]}]}
+  3-4: {results: [{resourceType: 2, resourceName: t, configs: [{name: segment.ms, value: "77", configSource: 1, configType: 5, documentation: null}]}]}
+- step: The same topic twice has two answers
+  1-2: {results: [
+    {resourceType: 2, resourceName: t, configs: [{name: segment.bytes, value: "1073741824", configSource: 5}]},
+    {resourceType: 2, resourceName: t, configs: [{name: segment.ms, value: "77", configSource: 1}]},
+  ]}
+  3-4: {results: [
+    {resourceType: 2, resourceName: t, configs: [{name: segment.bytes, value: "1073741824", configSource: 5, configType: 3, documentation: null}]},
+    {resourceType: 2, resourceName: t, configs: [{name: segment.ms, value: "77", configSource: 1, configType: 5, documentation: null}]},
+  ]}
+- step: Nothing is asked for
+  1-4: {}
+- step: A topic that is not there
+  1-4: {results: [{errorCode: UNKNOWN_TOPIC_OR_PARTITION, resourceType: 2, resourceName: none}]}
+- step: A topic that cannot be there
+  1-4: {results: [{errorCode: INVALID_TOPIC_EXCEPTION, errorMessage: <text>, resourceType: 2, resourceName: a b}]}
+- step: No topic has an empty name
+  1-4: {results: [{errorCode: INVALID_TOPIC_EXCEPTION, errorMessage: <text>, resourceType: 2}]}
+- step: No topic is called by a dot
+  1-4: {results: [{errorCode: INVALID_TOPIC_EXCEPTION, errorMessage: <text>, resourceType: 2, resourceName: "."}]}
+- step: Good and bad ones together
+  1-2: {results: [
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: "7"},
+    {errorCode: UNKNOWN_TOPIC_OR_PARTITION, resourceType: 2, resourceName: none},
+    {resourceType: 2, resourceName: t, configs: [{name: segment.ms, value: "77", configSource: 1}]},
+    {resourceType: 32, resourceName: g, configs: [{name: consumer.session.timeout.ms, value: "45000", configSource: 5}]},
+    {
+      resourceType: 4, resourceName: "1",
+      configs: [
+        {name: broker.id, value: "1", readOnly: true, configSource: 4}, {name: node.id, value: "1", readOnly: true, configSource: 4},
+        {name: process.roles, value: "broker,controller", readOnly: true, configSource: 4},
+      ],
+    },
+  ]}
+  3-4: {results: [
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: "7"},
+    {errorCode: UNKNOWN_TOPIC_OR_PARTITION, resourceType: 2, resourceName: none},
+    {resourceType: 2, resourceName: t, configs: [{name: segment.ms, value: "77", configSource: 1, configType: 5, documentation: null}]},
+    {
+      resourceType: 32, resourceName: g,
+      configs: [{name: consumer.session.timeout.ms, value: "45000", configSource: 5, configType: 3, documentation: null}],
+    },
+    {
+      resourceType: 4, resourceName: "1",
+      configs: [
+        {name: broker.id, value: "1", readOnly: true, configSource: 4, configType: 3, documentation: null},
+        {name: node.id, value: "1", readOnly: true, configSource: 4, configType: 3, documentation: null},
+        {name: process.roles, value: "broker,controller", readOnly: true, configSource: 4, configType: 7, documentation: null},
+      ],
+    },
+  ]}
+- step: An unknown kind spoils the whole request
+  1-4: {results: [
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 2, resourceName: t},
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 99, resourceName: t},
+  ]}
+- step: No kind is no kind
+  1-4: {results: [{errorCode: INVALID_REQUEST, errorMessage: <text>, resourceName: t}]}
+- step: The id of a broker in other forms
+  1-2: {results: [
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: " 1"},
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: "-1"},
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: "1.0"},
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: "99999999999"},
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: one},
+    {resourceType: 4, resourceName: "01", configs: [{name: node.id, value: "1", readOnly: true, configSource: 4}]},
+  ]}
+  3-4: {results: [
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: " 1"},
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: "-1"},
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: "1.0"},
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: "99999999999"},
+    {errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 4, resourceName: one},
+    {resourceType: 4, resourceName: "01", configs: [{name: node.id, value: "1", readOnly: true, configSource: 4, configType: 3, documentation: null}]},
+  ]}
+- step: The id of a broker with a sign
+  1-2: {results: [{resourceType: 4, resourceName: "+1", configs: [{name: node.id, value: "1", readOnly: true, configSource: 4}]}]}
+  3-4: {results: [{
+    resourceType: 4, resourceName: "+1", configs: [{name: node.id, value: "1", readOnly: true, configSource: 4, configType: 3, documentation: null}],
+  }]}
+- step: What is set for all brokers
+  1-2: {results: [{
+    resourceType: 4,
+    configs: [{name: min.insync.replicas, value: "1", configSource: 3, synonyms: [{name: min.insync.replicas, value: "1", source: 3}]}],
+  }]}
+  3-4: {results: [{
+    resourceType: 4,
+    configs: [{
+      name: min.insync.replicas, value: "1", configSource: 3, synonyms: [{name: min.insync.replicas, value: "1", source: 3}], configType: 3,
+      documentation: null,
+    }],
+  }]}
+- step: What is asked for by a topic's name is not a broker's
+  1-4: {results: [{resourceType: 4, resourceName: "1"}]}
+- step: What was given when the broker started
+  1-2: {results: [{
+    resourceType: 4, resourceName: "1",
+    configs: [
+      {name: log.retention.hours, value: "168", readOnly: true, configSource: 5, synonyms: [{name: log.retention.hours, value: "168", source: 5}]},
+      {name: log.retention.minutes, value: null, readOnly: true, configSource: 5},
+      {
+        name: log.retention.ms, value: "-1", configSource: 4,
+        synonyms: [{name: log.retention.hours, value: "168", source: 5}, {name: log.retention.ms, value: "-1", source: 4}],
+      },
+    ],
+  }]}
+  3-4: {results: [{
+    resourceType: 4, resourceName: "1",
+    configs: [
+      {
+        name: log.retention.hours, value: "168", readOnly: true, configSource: 5, synonyms: [{name: log.retention.hours, value: "168", source: 5}],
+        configType: 3, documentation: null,
+      },
+      {name: log.retention.minutes, value: null, readOnly: true, configSource: 5, configType: 3, documentation: null},
+      {
+        name: log.retention.ms, value: "-1", configSource: 4,
+        synonyms: [{name: log.retention.hours, value: "168", source: 5}, {name: log.retention.ms, value: "-1", source: 4}], configType: 5,
+        documentation: null,
+      },
+    ],
+  }]}
+- step: The loggers of another broker
+  1-4: {results: [{errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 8, resourceName: "2"}]}
+- step: The loggers of no broker
+  1-4: {results: [{errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 8}]}
+- step: The loggers of a broker that is no number
+  1-4: {results: [{errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 8, resourceName: one}]}
+- step: A logger that is not there
+  1-4: {results: [{resourceType: 8, resourceName: "1"}]}
 - step: A group that nobody has configured
   1-2: {results: [{
     resourceType: 32, resourceName: g,
     configs: [
       {
-        name: consumer.assignment.interval.ms, value: "1000", configSource: 5,
-        synonyms: [{name: group.consumer.assignment.interval.ms, value: "1000", source: 5}],
+        name: consumer.assignment.interval.ms, value: "0", configSource: 4,
+        synonyms: [
+          {name: group.consumer.assignment.interval.ms, value: "0", source: 4},
+          {name: group.consumer.assignment.interval.ms, value: "1000", source: 5},
+        ],
       },
       {
         name: consumer.heartbeat.interval.ms, value: "5000", configSource: 5,
@@ -493,8 +627,12 @@
     resourceType: 32, resourceName: g,
     configs: [
       {
-        name: consumer.assignment.interval.ms, value: "1000", configSource: 5,
-        synonyms: [{name: group.consumer.assignment.interval.ms, value: "1000", source: 5}], configType: 3, documentation: <text>,
+        name: consumer.assignment.interval.ms, value: "0", configSource: 4,
+        synonyms: [
+          {name: group.consumer.assignment.interval.ms, value: "0", source: 4},
+          {name: group.consumer.assignment.interval.ms, value: "1000", source: 5},
+        ],
+        configType: 3, documentation: <text>,
       },
       {
         name: consumer.heartbeat.interval.ms, value: "5000", configSource: 5,
@@ -578,6 +716,22 @@
       },
     ],
   }]}
+- step: No group has an empty name
+  1-4: {results: [{errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 32}]}
+- step: A subscription that nobody has made
+  1-2: {results: [{
+    resourceType: 16, resourceName: m,
+    configs: [{name: interval.ms, value: "300000", configSource: 5}, {name: match, configSource: 5}, {name: metrics, configSource: 5}],
+  }]}
+  3-4: {results: [{
+    resourceType: 16, resourceName: m,
+    configs: [
+      {name: interval.ms, value: "300000", configSource: 5, configType: 3, documentation: <text>},
+      {name: match, configSource: 5, configType: 7, documentation: <text>}, {name: metrics, configSource: 5, configType: 7, documentation: <text>},
+    ],
+  }]}
+- step: No subscription has an empty name
+  1-4: {results: [{errorCode: INVALID_REQUEST, errorMessage: <text>, resourceType: 16}]}
 - step: The configurations of a broker for logs and their cleaning
   4: {results: [{
     resourceType: 4, resourceName: "1",
@@ -1090,6 +1244,68 @@
       },
     ],
   }]}
+- step: The configurations of a broker for TLS
+  4: {results: [{
+    resourceType: 4, resourceName: "1",
+    configs: [
+      {
+        name: ssl.allow.dn.changes, value: "false", readOnly: true, configSource: 5,
+        synonyms: [{name: ssl.allow.dn.changes, value: "false", source: 5}], configType: 1, documentation: <text>,
+      },
+      {
+        name: ssl.allow.san.changes, value: "false", readOnly: true, configSource: 5,
+        synonyms: [{name: ssl.allow.san.changes, value: "false", source: 5}], configType: 1, documentation: <text>,
+      },
+      {name: ssl.cipher.suites, configSource: 5, synonyms: [{name: ssl.cipher.suites, source: 5}], configType: 7, documentation: <text>},
+      {
+        name: ssl.client.auth, value: none, configSource: 5, synonyms: [{name: ssl.client.auth, value: none, source: 5}], configType: 2,
+        documentation: <text>,
+      },
+      {
+        name: ssl.enabled.protocols, value: "TLSv1.2,TLSv1.3", configSource: 5,
+        synonyms: [{name: ssl.enabled.protocols, value: "TLSv1.2,TLSv1.3", source: 5}], configType: 7, documentation: <text>,
+      },
+      {
+        name: ssl.endpoint.identification.algorithm, value: https, configSource: 5,
+        synonyms: [{name: ssl.endpoint.identification.algorithm, value: https, source: 5}], configType: 2, documentation: <text>,
+      },
+      {name: ssl.engine.factory.class, value: null, configSource: 5, configType: 8, documentation: <text>},
+      {name: ssl.key.password, value: null, configSource: 5, isSensitive: true, configType: 9, documentation: <text>},
+      {
+        name: ssl.keymanager.algorithm, value: SunX509, configSource: 5, synonyms: [{name: ssl.keymanager.algorithm, value: SunX509, source: 5}],
+        configType: 2, documentation: <text>,
+      },
+      {name: ssl.keystore.certificate.chain, value: null, configSource: 5, isSensitive: true, configType: 9, documentation: <text>},
+      {name: ssl.keystore.key, value: null, configSource: 5, isSensitive: true, configType: 9, documentation: <text>},
+      {name: ssl.keystore.location, value: null, configSource: 5, configType: 2, documentation: <text>},
+      {name: ssl.keystore.password, value: null, configSource: 5, isSensitive: true, configType: 9, documentation: <text>},
+      {
+        name: ssl.keystore.type, value: JKS, configSource: 5, synonyms: [{name: ssl.keystore.type, value: JKS, source: 5}], configType: 2,
+        documentation: <text>,
+      },
+      {
+        name: ssl.principal.mapping.rules, value: DEFAULT, readOnly: true, configSource: 5,
+        synonyms: [{name: ssl.principal.mapping.rules, value: DEFAULT, source: 5}], configType: 2, documentation: <text>,
+      },
+      {
+        name: ssl.protocol, value: TLSv1.3, configSource: 5, synonyms: [{name: ssl.protocol, value: TLSv1.3, source: 5}], configType: 2,
+        documentation: <text>,
+      },
+      {name: ssl.provider, value: null, configSource: 5, configType: 2, documentation: <text>},
+      {name: ssl.secure.random.implementation, value: null, configSource: 5, configType: 2, documentation: <text>},
+      {
+        name: ssl.trustmanager.algorithm, value: PKIX, configSource: 5, synonyms: [{name: ssl.trustmanager.algorithm, value: PKIX, source: 5}],
+        configType: 2, documentation: <text>,
+      },
+      {name: ssl.truststore.certificates, value: null, configSource: 5, isSensitive: true, configType: 9, documentation: <text>},
+      {name: ssl.truststore.location, value: null, configSource: 5, configType: 2, documentation: <text>},
+      {name: ssl.truststore.password, value: null, configSource: 5, isSensitive: true, configType: 9, documentation: <text>},
+      {
+        name: ssl.truststore.type, value: JKS, configSource: 5, synonyms: [{name: ssl.truststore.type, value: JKS, source: 5}], configType: 2,
+        documentation: <text>,
+      },
+    ],
+  }]}
 - step: The configurations of a broker for SASL
   4: {results: [{
     resourceType: 4, resourceName: "1",
@@ -1270,6 +1486,103 @@
       {name: security.providers, value: null, readOnly: true, configSource: 5, configType: 2, documentation: <text>},
     ],
   }]}
+- step: The configurations of a broker for tiered storage
+  4: {results: [{
+    resourceType: 4, resourceName: "1",
+    configs: [
+      {
+        name: remote.fetch.max.wait.ms, value: "500", configSource: 5, synonyms: [{name: remote.fetch.max.wait.ms, value: "500", source: 5}],
+        configType: 3, documentation: <text>,
+      },
+      {
+        name: remote.list.offsets.request.timeout.ms, value: "30000", configSource: 5,
+        synonyms: [{name: remote.list.offsets.request.timeout.ms, value: "30000", source: 5}], configType: 5, documentation: <text>,
+      },
+      {
+        name: remote.log.index.file.cache.total.size.bytes, value: "1073741824", configSource: 5,
+        synonyms: [{name: remote.log.index.file.cache.total.size.bytes, value: "1073741824", source: 5}], configType: 5, documentation: <text>,
+      },
+      {
+        name: remote.log.manager.copier.thread.pool.size, value: "10", configSource: 5,
+        synonyms: [{name: remote.log.manager.copier.thread.pool.size, value: "10", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: remote.log.manager.copy.max.bytes.per.second, value: "9223372036854775807", configSource: 5,
+        synonyms: [{name: remote.log.manager.copy.max.bytes.per.second, value: "9223372036854775807", source: 5}], configType: 5,
+        documentation: <text>,
+      },
+      {
+        name: remote.log.manager.copy.quota.window.num, value: "11", readOnly: true, configSource: 5,
+        synonyms: [{name: remote.log.manager.copy.quota.window.num, value: "11", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: remote.log.manager.copy.quota.window.size.seconds, value: "1", readOnly: true, configSource: 5,
+        synonyms: [{name: remote.log.manager.copy.quota.window.size.seconds, value: "1", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: remote.log.manager.expiration.thread.pool.size, value: "10", configSource: 5,
+        synonyms: [{name: remote.log.manager.expiration.thread.pool.size, value: "10", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: remote.log.manager.fetch.max.bytes.per.second, value: "9223372036854775807", configSource: 5,
+        synonyms: [{name: remote.log.manager.fetch.max.bytes.per.second, value: "9223372036854775807", source: 5}], configType: 5,
+        documentation: <text>,
+      },
+      {
+        name: remote.log.manager.fetch.quota.window.num, value: "11", readOnly: true, configSource: 5,
+        synonyms: [{name: remote.log.manager.fetch.quota.window.num, value: "11", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: remote.log.manager.fetch.quota.window.size.seconds, value: "1", readOnly: true, configSource: 5,
+        synonyms: [{name: remote.log.manager.fetch.quota.window.size.seconds, value: "1", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: remote.log.manager.task.interval.ms, value: "30000", readOnly: true, configSource: 5,
+        synonyms: [{name: remote.log.manager.task.interval.ms, value: "30000", source: 5}], configType: 5, documentation: <text>,
+      },
+      {
+        name: remote.log.manager.thread.pool.size, value: "2", readOnly: true, configSource: 5,
+        synonyms: [{name: remote.log.manager.thread.pool.size, value: "2", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: remote.log.metadata.custom.metadata.max.bytes, value: "128", readOnly: true, configSource: 5,
+        synonyms: [{name: remote.log.metadata.custom.metadata.max.bytes, value: "128", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: remote.log.metadata.manager.class.name, value: org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager,
+        readOnly: true, configSource: 5,
+        synonyms: [{
+          name: remote.log.metadata.manager.class.name, value: org.apache.kafka.server.log.remote.metadata.storage.TopicBasedRemoteLogMetadataManager,
+          source: 5,
+        }],
+        configType: 2, documentation: <text>,
+      },
+      {name: remote.log.metadata.manager.class.path, value: null, readOnly: true, configSource: 5, configType: 2, documentation: <text>},
+      {
+        name: remote.log.metadata.manager.impl.prefix, value: rlmm.config., readOnly: true, configSource: 5,
+        synonyms: [{name: remote.log.metadata.manager.impl.prefix, value: rlmm.config., source: 5}], configType: 2, documentation: <text>,
+      },
+      {name: remote.log.metadata.manager.listener.name, value: null, readOnly: true, configSource: 5, configType: 2, documentation: <text>},
+      {
+        name: remote.log.reader.max.pending.tasks, value: "100", readOnly: true, configSource: 5,
+        synonyms: [{name: remote.log.reader.max.pending.tasks, value: "100", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: remote.log.reader.threads, value: "10", configSource: 5, synonyms: [{name: remote.log.reader.threads, value: "10", source: 5}],
+        configType: 3, documentation: <text>,
+      },
+      {name: remote.log.storage.manager.class.name, value: null, readOnly: true, configSource: 5, configType: 2, documentation: <text>},
+      {name: remote.log.storage.manager.class.path, value: null, readOnly: true, configSource: 5, configType: 2, documentation: <text>},
+      {
+        name: remote.log.storage.manager.impl.prefix, value: rsm.config., readOnly: true, configSource: 5,
+        synonyms: [{name: remote.log.storage.manager.impl.prefix, value: rsm.config., source: 5}], configType: 2, documentation: <text>,
+      },
+      {
+        name: remote.log.storage.system.enable, value: "false", readOnly: true, configSource: 5,
+        synonyms: [{name: remote.log.storage.system.enable, value: "false", source: 5}], configType: 1, documentation: <text>,
+      },
+    ],
+  }]}
 - step: "The configurations of a broker for nodes, controllers and the metadata log"
   4: {results: [{
     resourceType: 4, resourceName: "1",
@@ -1398,6 +1711,340 @@
       {
         name: process.roles, value: "broker,controller", readOnly: true, configSource: 4,
         synonyms: [{name: process.roles, value: "broker,controller", source: 4}], configType: 7, documentation: <text>,
+      },
+    ],
+  }]}
+- step: The configurations of a broker for replication
+  4: {results: [{
+    resourceType: 4, resourceName: "1",
+    configs: [
+      {
+        name: alter.log.dirs.replication.quota.window.num, value: "11", readOnly: true, configSource: 5,
+        synonyms: [{name: alter.log.dirs.replication.quota.window.num, value: "11", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: alter.log.dirs.replication.quota.window.size.seconds, value: "1", readOnly: true, configSource: 5,
+        synonyms: [{name: alter.log.dirs.replication.quota.window.size.seconds, value: "1", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: auto.leader.rebalance.enable, value: "true", readOnly: true, configSource: 5,
+        synonyms: [{name: auto.leader.rebalance.enable, value: "true", source: 5}], configType: 1, documentation: <text>,
+      },
+      {
+        name: fetch.max.bytes, value: "57671680", readOnly: true, configSource: 5, synonyms: [{name: fetch.max.bytes, value: "57671680", source: 5}],
+        configType: 3, documentation: <text>,
+      },
+      {
+        name: fetch.purgatory.purge.interval.requests, value: "1000", readOnly: true, configSource: 5,
+        synonyms: [{name: fetch.purgatory.purge.interval.requests, value: "1000", source: 5}], configType: 3, documentation: <text>,
+      },
+      {name: num.replica.alter.log.dirs.threads, value: null, readOnly: true, configSource: 5, configType: 3, documentation: <text>},
+      {
+        name: num.replica.fetchers, value: "1", configSource: 5, synonyms: [{name: num.replica.fetchers, value: "1", source: 5}], configType: 3,
+        documentation: <text>,
+      },
+      {
+        name: replica.fetch.backoff.ms, value: "1000", readOnly: true, configSource: 5,
+        synonyms: [{name: replica.fetch.backoff.ms, value: "1000", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: replica.fetch.max.bytes, value: "1048576", readOnly: true, configSource: 5,
+        synonyms: [{name: replica.fetch.max.bytes, value: "1048576", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: replica.fetch.min.bytes, value: "1", readOnly: true, configSource: 5,
+        synonyms: [{name: replica.fetch.min.bytes, value: "1", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: replica.fetch.response.max.bytes, value: "10485760", readOnly: true, configSource: 5,
+        synonyms: [{name: replica.fetch.response.max.bytes, value: "10485760", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: replica.fetch.wait.max.ms, value: "500", readOnly: true, configSource: 5,
+        synonyms: [{name: replica.fetch.wait.max.ms, value: "500", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: replica.high.watermark.checkpoint.interval.ms, value: "5000", readOnly: true, configSource: 5,
+        synonyms: [{name: replica.high.watermark.checkpoint.interval.ms, value: "5000", source: 5}], configType: 5, documentation: <text>,
+      },
+      {
+        name: replica.lag.time.max.ms, value: "30000", readOnly: true, configSource: 5,
+        synonyms: [{name: replica.lag.time.max.ms, value: "30000", source: 5}], configType: 5, documentation: <text>,
+      },
+      {name: replica.selector.class, value: null, readOnly: true, configSource: 5, configType: 2, documentation: <text>},
+      {
+        name: replica.socket.receive.buffer.bytes, value: "65536", readOnly: true, configSource: 5,
+        synonyms: [{name: replica.socket.receive.buffer.bytes, value: "65536", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: replica.socket.timeout.ms, value: "30000", readOnly: true, configSource: 5,
+        synonyms: [{name: replica.socket.timeout.ms, value: "30000", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: replication.quota.window.num, value: "11", readOnly: true, configSource: 5,
+        synonyms: [{name: replication.quota.window.num, value: "11", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: replication.quota.window.size.seconds, value: "1", readOnly: true, configSource: 5,
+        synonyms: [{name: replication.quota.window.size.seconds, value: "1", source: 5}], configType: 3, documentation: <text>,
+      },
+    ],
+  }]}
+- step: "The configurations of a broker for connections, requests, quotas and metrics"
+  4: {results: [{
+    resourceType: 4, resourceName: "1",
+    configs: [
+      {name: alter.config.policy.class.name, value: null, readOnly: true, configSource: 5, configType: 8, documentation: <text>},
+      {
+        name: authorizer.class.name, readOnly: true, configSource: 5, synonyms: [{name: authorizer.class.name, source: 5}], configType: 2,
+        documentation: <text>,
+      },
+      {
+        name: background.threads, value: "10", configSource: 5, synonyms: [{name: background.threads, value: "10", source: 5}], configType: 3,
+        documentation: <text>,
+      },
+      {name: client.quota.callback.class, value: null, readOnly: true, configSource: 5, configType: 8, documentation: <text>},
+      {
+        name: connections.max.idle.ms, value: "600000", readOnly: true, configSource: 5,
+        synonyms: [{name: connections.max.idle.ms, value: "600000", source: 5}], configType: 5, documentation: <text>,
+      },
+      {name: create.topic.policy.class.name, value: null, readOnly: true, configSource: 5, configType: 8, documentation: <text>},
+      {
+        name: delete.records.purgatory.purge.interval.requests, value: "1", readOnly: true, configSource: 5,
+        synonyms: [{name: delete.records.purgatory.purge.interval.requests, value: "1", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: max.connection.creation.rate, value: "2147483647", configSource: 5,
+        synonyms: [{name: max.connection.creation.rate, value: "2147483647", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: max.connections, value: "2147483647", configSource: 5, synonyms: [{name: max.connections, value: "2147483647", source: 5}],
+        configType: 3, documentation: <text>,
+      },
+      {
+        name: max.connections.per.ip, value: "2147483647", configSource: 5,
+        synonyms: [{name: max.connections.per.ip, value: "2147483647", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: max.connections.per.ip.overrides, configSource: 5, synonyms: [{name: max.connections.per.ip.overrides, source: 5}], configType: 2,
+        documentation: <text>,
+      },
+      {
+        name: max.incremental.fetch.session.cache.slots, value: "1000", readOnly: true, configSource: 5,
+        synonyms: [{name: max.incremental.fetch.session.cache.slots, value: "1000", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: max.request.partition.size.limit, value: "2000", readOnly: true, configSource: 5,
+        synonyms: [{name: max.request.partition.size.limit, value: "2000", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: metric.reporters, value: org.apache.kafka.common.metrics.JmxReporter, configSource: 5,
+        synonyms: [{name: metric.reporters, value: org.apache.kafka.common.metrics.JmxReporter, source: 5}], configType: 7, documentation: <text>,
+      },
+      {
+        name: metrics.num.samples, value: "2", readOnly: true, configSource: 5, synonyms: [{name: metrics.num.samples, value: "2", source: 5}],
+        configType: 3, documentation: <text>,
+      },
+      {
+        name: metrics.recording.level, value: INFO, readOnly: true, configSource: 5,
+        synonyms: [{name: metrics.recording.level, value: INFO, source: 5}], configType: 2, documentation: <text>,
+      },
+      {
+        name: metrics.sample.window.ms, value: "30000", readOnly: true, configSource: 5,
+        synonyms: [{name: metrics.sample.window.ms, value: "30000", source: 5}], configType: 5, documentation: <text>,
+      },
+      {
+        name: num.io.threads, value: "8", configSource: 5, synonyms: [{name: num.io.threads, value: "8", source: 5}], configType: 3,
+        documentation: <text>,
+      },
+      {
+        name: num.network.threads, value: "3", configSource: 5, synonyms: [{name: num.network.threads, value: "3", source: 5}], configType: 3,
+        documentation: <text>,
+      },
+      {
+        name: queued.max.request.bytes, value: "-1", readOnly: true, configSource: 5,
+        synonyms: [{name: queued.max.request.bytes, value: "-1", source: 5}], configType: 5, documentation: <text>,
+      },
+      {
+        name: queued.max.requests, value: "500", readOnly: true, configSource: 5, synonyms: [{name: queued.max.requests, value: "500", source: 5}],
+        configType: 3, documentation: <text>,
+      },
+      {
+        name: quota.window.num, value: "11", readOnly: true, configSource: 5, synonyms: [{name: quota.window.num, value: "11", source: 5}],
+        configType: 3, documentation: <text>,
+      },
+      {
+        name: quota.window.size.seconds, value: "1", readOnly: true, configSource: 5,
+        synonyms: [{name: quota.window.size.seconds, value: "1", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: request.timeout.ms, value: "30000", readOnly: true, configSource: 5, synonyms: [{name: request.timeout.ms, value: "30000", source: 5}],
+        configType: 3, documentation: <text>,
+      },
+      {
+        name: socket.connection.setup.timeout.max.ms, value: "30000", readOnly: true, configSource: 5,
+        synonyms: [{name: socket.connection.setup.timeout.max.ms, value: "30000", source: 5}], configType: 5, documentation: <text>,
+      },
+      {
+        name: socket.connection.setup.timeout.ms, value: "10000", readOnly: true, configSource: 5,
+        synonyms: [{name: socket.connection.setup.timeout.ms, value: "10000", source: 5}], configType: 5, documentation: <text>,
+      },
+      {
+        name: socket.listen.backlog.size, value: "50", readOnly: true, configSource: 5,
+        synonyms: [{name: socket.listen.backlog.size, value: "50", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: socket.receive.buffer.bytes, value: "102400", readOnly: true, configSource: 5,
+        synonyms: [{name: socket.receive.buffer.bytes, value: "102400", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: socket.request.max.bytes, value: "104857600", readOnly: true, configSource: 5,
+        synonyms: [{name: socket.request.max.bytes, value: "104857600", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: socket.send.buffer.bytes, value: "102400", readOnly: true, configSource: 5,
+        synonyms: [{name: socket.send.buffer.bytes, value: "102400", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: telemetry.max.bytes, value: "1048576", readOnly: true, configSource: 5,
+        synonyms: [{name: telemetry.max.bytes, value: "1048576", source: 5}], configType: 3, documentation: <text>,
+      },
+    ],
+  }]}
+- step: The configurations of a broker that are newer than Kafka 4.1
+  4: {results: [{
+    resourceType: 4, resourceName: "1",
+    configs: [
+      {name: config.providers, configSource: 5, synonyms: [{name: config.providers, source: 5}], configType: 7, documentation: <text>},
+      {
+        name: controller.quorum.auto.join.enable, value: "false", readOnly: true, configSource: 5,
+        synonyms: [{name: controller.quorum.auto.join.enable, value: "false", source: 5}], configType: 1, documentation: <text>,
+      },
+      {
+        name: controller.quorum.fetch.max.bytes, value: "1048576", readOnly: true, configSource: 5,
+        synonyms: [{name: controller.quorum.fetch.max.bytes, value: "1048576", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: controller.quorum.fetch.snapshot.max.bytes, value: "1048576", readOnly: true, configSource: 5,
+        synonyms: [{name: controller.quorum.fetch.snapshot.max.bytes, value: "1048576", source: 5}], configType: 3, documentation: <text>,
+      },
+      {name: cordoned.log.dirs, configSource: 5, synonyms: [{name: cordoned.log.dirs, source: 5}], configType: 7, documentation: <text>},
+      {
+        name: errors.deadletterqueue.auto.create.topics.enable, value: "false", configSource: 5,
+        synonyms: [{name: errors.deadletterqueue.auto.create.topics.enable, value: "false", source: 5}], configType: 1, documentation: <text>,
+      },
+      {
+        name: errors.deadletterqueue.topic.name.prefix, value: dlq., configSource: 5,
+        synonyms: [{name: errors.deadletterqueue.topic.name.prefix, value: dlq., source: 5}], configType: 2, documentation: <text>,
+      },
+      {
+        name: follower.fetch.last.tiered.offset.enable, value: "false", configSource: 5,
+        synonyms: [{name: follower.fetch.last.tiered.offset.enable, value: "false", source: 5}], configType: 1, documentation: <text>,
+      },
+      {
+        name: group.consumer.assignment.interval.ms, value: "0", configSource: 4,
+        synonyms: [
+          {name: group.consumer.assignment.interval.ms, value: "0", source: 4},
+          {name: group.consumer.assignment.interval.ms, value: "1000", source: 5},
+        ],
+        configType: 3, documentation: <text>,
+      },
+      {
+        name: group.consumer.max.assignment.interval.ms, value: "15000", readOnly: true, configSource: 5,
+        synonyms: [{name: group.consumer.max.assignment.interval.ms, value: "15000", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.consumer.min.assignment.interval.ms, value: "0", readOnly: true, configSource: 5,
+        synonyms: [{name: group.consumer.min.assignment.interval.ms, value: "0", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.coordinator.background.threads, value: "2", readOnly: true, configSource: 5,
+        synonyms: [{name: group.coordinator.background.threads, value: "2", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.coordinator.cached.buffer.max.bytes, value: "1048588", configSource: 5,
+        synonyms: [{name: group.coordinator.cached.buffer.max.bytes, value: "1048588", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.share.assignment.interval.ms, value: "1000", configSource: 5,
+        synonyms: [{name: group.share.assignment.interval.ms, value: "1000", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.share.max.assignment.interval.ms, value: "15000", readOnly: true, configSource: 5,
+        synonyms: [{name: group.share.max.assignment.interval.ms, value: "15000", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.share.max.delivery.count.limit, value: "10", readOnly: true, configSource: 5,
+        synonyms: [{name: group.share.max.delivery.count.limit, value: "10", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.share.max.partition.max.record.locks, value: "4000", readOnly: true, configSource: 5,
+        synonyms: [{name: group.share.max.partition.max.record.locks, value: "4000", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.share.min.assignment.interval.ms, value: "0", readOnly: true, configSource: 5,
+        synonyms: [{name: group.share.min.assignment.interval.ms, value: "0", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.share.min.delivery.count.limit, value: "2", readOnly: true, configSource: 5,
+        synonyms: [{name: group.share.min.delivery.count.limit, value: "2", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.share.min.partition.max.record.locks, value: "100", readOnly: true, configSource: 5,
+        synonyms: [{name: group.share.min.partition.max.record.locks, value: "100", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.streams.assignment.interval.ms, value: "1000", configSource: 5,
+        synonyms: [{name: group.streams.assignment.interval.ms, value: "1000", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.streams.assignors, value: sticky, readOnly: true, configSource: 5,
+        synonyms: [{name: group.streams.assignors, value: sticky, source: 5}], configType: 7, documentation: <text>,
+      },
+      {
+        name: group.streams.initial.rebalance.delay.ms, value: "3000", readOnly: true, configSource: 5,
+        synonyms: [{name: group.streams.initial.rebalance.delay.ms, value: "3000", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.streams.max.assignment.interval.ms, value: "15000", readOnly: true, configSource: 5,
+        synonyms: [{name: group.streams.max.assignment.interval.ms, value: "15000", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.streams.min.assignment.interval.ms, value: "0", readOnly: true, configSource: 5,
+        synonyms: [{name: group.streams.min.assignment.interval.ms, value: "0", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: group.streams.rack.aware.assignment.tags, readOnly: true, configSource: 5,
+        synonyms: [{name: group.streams.rack.aware.assignment.tags, source: 5}], configType: 7, documentation: <text>,
+      },
+      {name: group.streams.topology.description.plugin.class, value: null, readOnly: true, configSource: 5, configType: 8, documentation: <text>},
+      {
+        name: log.remote.copy.lag.bytes, value: "-1", configSource: 5, synonyms: [{name: log.remote.copy.lag.bytes, value: "-1", source: 5}],
+        configType: 5, documentation: <text>,
+      },
+      {
+        name: log.remote.copy.lag.ms, value: "0", configSource: 5, synonyms: [{name: log.remote.copy.lag.ms, value: "0", source: 5}], configType: 5,
+        documentation: <text>,
+      },
+      {
+        name: max.decompressed.message.bytes, value: "2147483639", configSource: 5,
+        synonyms: [{name: max.decompressed.message.bytes, value: "2147483639", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: remote.log.manager.follower.thread.pool.size, value: "2", configSource: 5,
+        synonyms: [{name: remote.log.manager.follower.thread.pool.size, value: "2", source: 5}], configType: 3, documentation: <text>,
+      },
+      {
+        name: sasl.oauthbearer.allow.unverified.audience, value: "false", readOnly: true, configSource: 5,
+        synonyms: [{name: sasl.oauthbearer.allow.unverified.audience, value: "false", source: 5}], configType: 1, documentation: <text>,
+      },
+      {
+        name: sasl.oauthbearer.allow.unverified.issuer, value: "false", readOnly: true, configSource: 5,
+        synonyms: [{name: sasl.oauthbearer.allow.unverified.issuer, value: "false", source: 5}], configType: 1, documentation: <text>,
+      },
+      {
+        name: share.coordinator.cached.buffer.max.bytes, value: "1048588", configSource: 5,
+        synonyms: [{name: share.coordinator.cached.buffer.max.bytes, value: "1048588", source: 5}], configType: 3, documentation: <text>,
       },
     ],
   }]}

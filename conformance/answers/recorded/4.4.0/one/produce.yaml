@@ -25,3 +25,49 @@
       {name: unclean.leader.election.enable, value: "false", configSource: 5},
     ],
   }]}
+- step: A record is acknowledged with its offset
+  3: {responses: [{name: t, partitionResponses: [{}]}]}
+  4: {responses: [{name: t, partitionResponses: [{baseOffset: 1}]}]}
+  5: {responses: [{name: t, partitionResponses: [{baseOffset: 2, logStartOffset: 0}]}]}
+  6: {responses: [{name: t, partitionResponses: [{baseOffset: 3, logStartOffset: 0}]}]}
+  7: {responses: [{name: t, partitionResponses: [{baseOffset: 4, logStartOffset: 0}]}]}
+  8: {responses: [{name: t, partitionResponses: [{baseOffset: 5, logStartOffset: 0}]}]}
+  9: {responses: [{name: t, partitionResponses: [{baseOffset: 6, logStartOffset: 0}]}]}
+  10: {responses: [{name: t, partitionResponses: [{baseOffset: 7, logStartOffset: 0}]}]}
+  11: {responses: [{name: t, partitionResponses: [{baseOffset: 8, logStartOffset: 0}]}]}
+  12: {responses: [{name: t, partitionResponses: [{baseOffset: 9, logStartOffset: 0}]}]}
+  13: {responses: [{topicId: $id, partitionResponses: [{baseOffset: 10, logStartOffset: 0}]}]}
+- step: It is read
+  4: {responses: [{
+    topic: t,
+    partitions: [{
+      highWatermark: 11, lastStableOffset: 11, abortedTransactions: null,
+      records: [
+        {offset: 0, records: [a]}, {offset: 1, records: [a]}, {offset: 2, records: [a]}, {offset: 3, records: [a]}, {offset: 4, records: [a]},
+        {offset: 5, records: [a]}, {offset: 6, records: [a]}, {offset: 7, records: [a]}, {offset: 8, records: [a]}, {offset: 9, records: [a]},
+        {offset: 10, records: [a]},
+      ],
+    }],
+  }]}
+  5-12: {responses: [{
+    topic: t,
+    partitions: [{
+      highWatermark: 11, lastStableOffset: 11, logStartOffset: 0, abortedTransactions: null,
+      records: [
+        {offset: 0, records: [a]}, {offset: 1, records: [a]}, {offset: 2, records: [a]}, {offset: 3, records: [a]}, {offset: 4, records: [a]},
+        {offset: 5, records: [a]}, {offset: 6, records: [a]}, {offset: 7, records: [a]}, {offset: 8, records: [a]}, {offset: 9, records: [a]},
+        {offset: 10, records: [a]},
+      ],
+    }],
+  }]}
+  13-18: {responses: [{
+    topicId: $id,
+    partitions: [{
+      highWatermark: 11, lastStableOffset: 11, logStartOffset: 0, abortedTransactions: null,
+      records: [
+        {offset: 0, records: [a]}, {offset: 1, records: [a]}, {offset: 2, records: [a]}, {offset: 3, records: [a]}, {offset: 4, records: [a]},
+        {offset: 5, records: [a]}, {offset: 6, records: [a]}, {offset: 7, records: [a]}, {offset: 8, records: [a]}, {offset: 9, records: [a]},
+        {offset: 10, records: [a]},
+      ],
+    }],
+  }]}

@@ -51,5 +51,75 @@
       {name: unclean.leader.election.enable, value: "false", configSource: 5},
     ],
   }]}
+- step: Node 3 is the coordinator
+  0: {nodeId: 3, host: <host>, port: <port>}
+  1-3: {errorMessage: <text>, nodeId: 3, host: <host>, port: <port>}
+  4-6: {coordinators: [{key: g, nodeId: 3, host: <host>, port: <port>}]}
+- step: A commit
+  9: {topics: [{name: t, partitions: [{}]}]}
+- step: A member
+  3: {generationId: 1, protocolName: p, leader: $member, memberId: $member, members: [{memberId: $member, metadata: m}]}
+- step: Its assignment
+  3: {assignment: a}
+- step: Node 2 leads all offsets
+  0: {topics: [{
+    name: __consumer_offsets, topicId: <id>, isInternal: true,
+    partitions: [
+      {leaderId: 2, leaderEpoch: 1, replicaNodes: [3, 2, 1], isrNodes: [1, 2], eligibleLeaderReplicas: [], lastKnownElr: [], offlineReplicas: [3]},
+      {
+        partitionIndex: 1, leaderId: 2, leaderEpoch: 1, replicaNodes: [3, 2, 1], isrNodes: [1, 2], eligibleLeaderReplicas: [], lastKnownElr: [],
+        offlineReplicas: [3],
+      },
+      {
+        partitionIndex: 2, leaderId: 2, leaderEpoch: 1, replicaNodes: [3, 2, 1], isrNodes: [1, 2], eligibleLeaderReplicas: [], lastKnownElr: [],
+        offlineReplicas: [3],
+      },
+    ],
+    topicAuthorizedOperations: 3576,
+  }]}
+- step: Node 2 is the coordinator
+  0: {nodeId: 2, host: <host>, port: <port>}
+  1-3: {errorMessage: <text>, nodeId: 2, host: <host>, port: <port>}
+  4-6: {coordinators: [{key: g, nodeId: 2, host: <host>, port: <port>}]}
 - step: It knows what was committed
-  10: {groups: [{groupId: g, topics: [{partitions: [{committedOffset: -1, errorCode: UNKNOWN_TOPIC_ID}]}]}]}
+  1-7: {topics: [{name: t, partitions: [{committedOffset: 5, metadata: m}]}]}
+  8-9: {groups: [{groupId: g, topics: [{name: t, partitions: [{committedOffset: 5, metadata: m}]}]}]}
+- step: It knows the member
+  0-4: {}
+- step: The member has its assignment
+  0-4: {assignment: a}
+  5: {protocolType: consumer, protocolName: p, assignment: a}
+- step: The member commits
+  2-9: {topics: [{name: t, partitions: [{}]}]}
+- step: It tells of the groups
+  0-6: {groups: [
+    {groupId: g, groupState: Empty},
+    {
+      groupId: h, groupState: Stable, protocolType: consumer, protocolData: p,
+      members: [{memberId: $member, clientId: answers, clientHost: <host>, memberMetadata: m, memberAssignment: a}],
+    },
+  ]}
+- step: Node 1 is no coordinator
+  0-4: {errorCode: NOT_COORDINATOR}
+- step: Node 3 is in sync again
+  0: {topics: [{
+    name: __consumer_offsets, topicId: <id>, isInternal: true,
+    partitions: [
+      {leaderId: 2, leaderEpoch: 1, replicaNodes: [3, 2, 1], isrNodes: [1, 2, 3], eligibleLeaderReplicas: [], lastKnownElr: []},
+      {partitionIndex: 1, leaderId: 2, leaderEpoch: 1, replicaNodes: [3, 2, 1], isrNodes: [1, 2, 3], eligibleLeaderReplicas: [], lastKnownElr: []},
+      {partitionIndex: 2, leaderId: 2, leaderEpoch: 1, replicaNodes: [3, 2, 1], isrNodes: [1, 2, 3], eligibleLeaderReplicas: [], lastKnownElr: []},
+    ],
+    topicAuthorizedOperations: 3576,
+  }]}
+- step: Node 3 is to lead again
+  2: {replicaElectionResults: [{
+    topic: __consumer_offsets, partitionResult: [{errorMessage: null}, {partitionId: 1, errorMessage: null}, {partitionId: 2, errorMessage: null}],
+  }]}
+- step: Node 3 is the coordinator again
+  4: {coordinators: [{key: g, nodeId: 3, host: <host>, port: <port>}, {key: h, nodeId: 3, host: <host>, port: <port>}]}
+- step: Node 2 is the coordinator no longer
+  0-4: {errorCode: NOT_COORDINATOR}
+- step: Node 3 knows the member
+  4: {}
+- step: Node 3 knows what the member committed at node 2
+  9: {groups: [{groupId: h, topics: [{name: t, partitions: [{committedOffset: 8}]}]}]}

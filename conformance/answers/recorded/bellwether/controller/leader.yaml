@@ -3,8 +3,6 @@
   0-1: {errorCode: INVALID_REQUEST}
 - step: FetchSnapshot for another partition
   0-1: {errorCode: INVALID_REQUEST}
-- step: FetchSnapshot for two partitions
-  0-1: {errorCode: INVALID_REQUEST}
 - step: A fetch without an epoch
   13-16: {responses: [{
     topicId: <id>, partitions: [{highWatermark: $committed, logStartOffset: 0, currentLeader: {leaderId: 1, leaderEpoch: 1}, records: []}],

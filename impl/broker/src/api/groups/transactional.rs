@@ -16,6 +16,9 @@ use crate::api::Api;
 use crate::host::Dialect;
 use crate::net::RequestContext;
 
+/// From this version on, topics are named by their ids (KIP-1319).
+const BY_ID: i16 = 6;
+
 /// TxnOffsetCommit. The group checks its member only after the transaction coordinator has answered, in the step that
 /// appends the offsets (KAFKA-15784). `None` if the broker stops.
 pub(in crate::api) async fn commit_in_transaction(
@@ -24,7 +27,7 @@ pub(in crate::api) async fn commit_in_transaction(
     request: &TxnOffsetCommitRequest,
 ) -> Option<TxnOffsetCommitResponse> {
     let mut commit = as_commit(request);
-    let mut response = unknown::of_commit(&api.metadata.image.read(), &mut commit);
+    let mut response = unknown::of_commit(&api.metadata.image.read(), context.version >= BY_ID, &mut commit);
     if !commit.topics.is_empty() {
         let answer = match permit(api, context.version, request).await {
             Ok(permit) => api.groups.commit_in_transaction(&caller_of(context), &permit, commit).get().await?,
@@ -67,7 +70,10 @@ fn as_commit(request: &TxnOffsetCommitRequest) -> OffsetCommitRequest {
                 .with_committed_leader_epoch(partition.committed_leader_epoch)
                 .with_committed_metadata(partition.committed_metadata.clone())
         });
-        OffsetCommitRequestTopic::default().with_name(topic.name.clone()).with_partitions(partitions.collect())
+        OffsetCommitRequestTopic::default()
+            .with_name(topic.name.clone())
+            .with_topic_id(topic.topic_id)
+            .with_partitions(partitions.collect())
     });
     OffsetCommitRequest::default()
         .with_group_id(request.group_id.clone())
@@ -89,7 +95,10 @@ fn from_commit(version: i16, response: OffsetCommitResponse) -> TxnOffsetCommitR
                 .with_partition_index(partition.partition_index)
                 .with_error_code(code(partition.error_code))
         });
-        TxnOffsetCommitResponseTopic::default().with_name(topic.name).with_partitions(partitions.collect())
+        TxnOffsetCommitResponseTopic::default()
+            .with_name(topic.name)
+            .with_topic_id(topic.topic_id)
+            .with_partitions(partitions.collect())
     });
     TxnOffsetCommitResponse::default().with_topics(topics.collect())
 }

@@ -3,21 +3,30 @@
 
 use bellwether_core::MetadataImage;
 use bellwether_env::chance::HashMap;
-use bellwether_wire::ResponseError;
+use bellwether_trace::TopicId;
 use bellwether_wire::messages::offset_commit_response::{OffsetCommitResponsePartition, OffsetCommitResponseTopic};
 use bellwether_wire::messages::offset_delete_response::{OffsetDeleteResponsePartition, OffsetDeleteResponseTopic};
 use bellwether_wire::messages::{
     OffsetCommitRequest, OffsetCommitResponse, OffsetDeleteRequest, OffsetDeleteResponse, TopicName,
 };
+use bellwether_wire::{ResponseError, StrBytes};
 
 fn is_known(image: &MetadataImage, topic: &TopicName, partition: i32) -> bool {
     image.topic_named(topic).is_some_and(|topic| topic.partitions.contains_key(&partition))
 }
 
 /// Removes unknown partitions, and topics without any others, from the request. Returns the response for them.
-pub(super) fn of_commit(image: &MetadataImage, request: &mut OffsetCommitRequest) -> OffsetCommitResponse {
+/// If the request gives its topics `by_id`, they get their names.
+pub(super) fn of_commit(image: &MetadataImage, by_id: bool, request: &mut OffsetCommitRequest) -> OffsetCommitResponse {
     let mut response = OffsetCommitResponse::default();
     for asked in &mut request.topics {
+        let mut error = ResponseError::UnknownTopicOrPartition;
+        if by_id {
+            match image.topic(TopicId(asked.topic_id.as_u128())) {
+                Some(topic) => asked.name = StrBytes::from(topic.name.clone()).into(),
+                None => error = ResponseError::UnknownTopicId,
+            }
+        }
         let mut topic = OffsetCommitResponseTopic::default();
         (topic.name, topic.topic_id) = (asked.name.clone(), asked.topic_id);
         asked.partitions.retain(|partition| {
@@ -25,7 +34,7 @@ pub(super) fn of_commit(image: &MetadataImage, request: &mut OffsetCommitRequest
             let known = is_known(image, &asked.name, index);
             if !known {
                 let refused = OffsetCommitResponsePartition::default().with_partition_index(index);
-                topic.partitions.push(refused.with_error_code(ResponseError::UnknownTopicOrPartition.code()));
+                topic.partitions.push(refused.with_error_code(error.code()));
             }
             known
         });

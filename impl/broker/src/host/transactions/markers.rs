@@ -18,7 +18,8 @@ use super::Transactions;
 use crate::replica::{OFFSETS_TOPIC, ProduceCall, WaitingProduce};
 
 /// The tagged field in which our coordinators send the protocol of a marker's transaction: one byte, 0 or 2 as in
-/// transaction.version. Version 1 of the request has no field for it. deviation[broker.txn-marker-version]
+/// transaction.version. They send version 1, which our released brokers read, and which has no field for it.
+/// deviation[broker.txn-marker-version]
 const PROTOCOL_TAG: i32 = 0x5456;
 
 /// A coordinator's request for these markers.
@@ -46,6 +47,7 @@ fn marker_in(asked: &WritableTxnMarker) -> TransactionMarker {
         source: match asked.unknown_tagged_fields.get(&PROTOCOL_TAG).map(|protocol| &protocol[..]) {
             Some([2]) => MarkerSource::Coordinator,
             Some(_) => MarkerSource::OlderProtocol,
+            None if asked.transaction_version >= 2 => MarkerSource::Coordinator,
             None => MarkerSource::Administrator,
         },
     }

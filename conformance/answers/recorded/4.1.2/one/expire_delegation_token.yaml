@@ -1,7 +1,0 @@
-# Answers of Apache Kafka 4.1.2, recorded by `cargo xtask answers --record`.
-- step: A token that there is not
-  1-2: {errorCode: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, expiryTimestampMs: -1}
-- step: At once
-  1-2: {errorCode: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, expiryTimestampMs: -1}
-- step: No token
-  1-2: {errorCode: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED, expiryTimestampMs: -1}

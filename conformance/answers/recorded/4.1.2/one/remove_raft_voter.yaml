@@ -1,7 +1,0 @@
-# Answers of Apache Kafka 4.1.2, recorded by `cargo xtask answers --record`.
-- step: The voter that there is
-  0: {errorCode: INCONSISTENT_CLUSTER_ID, errorMessage: <text>}
-- step: A voter that there is not
-  0: {errorCode: INCONSISTENT_CLUSTER_ID, errorMessage: <text>}
-- step: A voter of another cluster
-  0: {errorCode: INCONSISTENT_CLUSTER_ID, errorMessage: <text>}

@@ -1,5 +1,0 @@
-# Answers of Apache Kafka 4.1.2, recorded by `cargo xtask answers --record`.
-- step: A broker that nobody knows
-  0: {errorCode: BROKER_ID_NOT_REGISTERED, errorMessage: <text>}
-- step: A broker with a negative id
-  0: {errorCode: BROKER_ID_NOT_REGISTERED, errorMessage: <text>}
