@@ -2,12 +2,17 @@
 //!
 //! Stateright's own breadth-first search ignores symmetry, is not level-synchronous with several threads (so its
 //! counterexamples are neither shortest nor reproducible), and looks complete when it was cut short. This engine
-//! expands each level in parallel and inserts the new states in a fixed order, so the result does not depend on the
+//! expands each level in parallel and numbers the new states in a fixed order, so the result does not depend on the
 //! number of threads. States are identified by 64-bit fingerprints; paths are stored as parent and action index.
 
 mod asked;
+mod nodes;
+mod parallel;
 mod search;
+mod tables;
+mod trail;
 mod visited;
+mod worker;
 
 use std::time::Duration;
 
@@ -49,6 +54,12 @@ pub trait Explore: Model {
 
     /// The index of an action's kind in [`Explore::action_names`].
     fn action_kind(&self, action: &Self::Action) -> usize;
+
+    /// Like [`Model::next_state`], but reuses the memory of `next`. If it returns false, `next` means nothing.
+    #[doc(hidden)]
+    fn step_into(&self, state: &Self::State, action: Self::Action, next: &mut Self::State) -> bool {
+        self.next_state(state, action).map(|after| *next = after).is_some()
+    }
 
     /// Serialises a state, for storage in the frontier.
     fn pack(&self, state: &Self::State, out: &mut Vec<u8>);

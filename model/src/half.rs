@@ -11,11 +11,10 @@ macro_rules! enumerated {
         pub enum $name { #[default] $($(#[doc = $doc])* $variant,)* }
 
         impl $name {
-            const ALL: &[$name] = &[$($name::$variant,)*];
-
             /// The variant with this index. An invalid index gives the first one.
             pub fn from_code(code: u8) -> Self {
-                Self::ALL.get(usize::from(code)).copied().unwrap_or_default()
+                $(if code == $name::$variant as u8 { return $name::$variant; })*
+                Self::default()
             }
         }
     };
@@ -47,51 +46,82 @@ macro_rules! code {
 }
 pub(crate) use code;
 
-pub(crate) struct Write<'a> {
-    out: &'a mut Vec<u8>,
-    half: Option<u8>,
+/// The lower half of each byte of a word. A word has eight numbers there, and the next eight in the upper halves.
+const LOWER: u64 = 0x0f0f_0f0f_0f0f_0f0f;
+
+/// At most `N` numbers, a multiple of 16, with a byte for each while they are visited.
+pub(crate) struct Numbers<'a, const N: usize, const WRITES: bool> {
+    numbers: &'a mut [u8; N],
+    count: usize,
 }
 
-impl<'a> Write<'a> {
-    pub(crate) fn new(out: &'a mut Vec<u8>) -> Write<'a> {
-        Write { out, half: None }
-    }
-
-    /// Writes the last number, if it has only half a byte.
-    pub(crate) fn end(self) {
-        if let Some(half) = self.half {
-            self.out.push(half << 4);
-        }
-    }
-}
-
-impl Visit for Write<'_> {
+impl<const N: usize, const WRITES: bool> Visit for Numbers<'_, N, WRITES> {
+    #[inline(always)]
     fn number(&mut self, n: &mut u8) {
-        // Only recovery exceeds the limits of the bound, and only where epochs grow forever. It must reach a repeated
-        // state.
-        let n = (*n).min(15);
-        match self.half.take() {
-            None => self.half = Some(n),
-            Some(first) => self.out.push(first << 4 | n),
+        if WRITES {
+            self.numbers[self.count] = *n;
+        } else {
+            *n = self.numbers[self.count];
         }
+        self.count += 1;
     }
 }
 
-pub(crate) struct Read<'a> {
-    bytes: &'a [u8],
-    at: usize,
-}
-
-impl<'a> Read<'a> {
-    pub(crate) fn new(bytes: &'a [u8]) -> Read<'a> {
-        Read { bytes, at: 0 }
+/// Appends the numbers that are visited.
+#[inline(always)]
+pub(crate) fn write<const N: usize>(out: &mut Vec<u8>, visit: impl FnOnce(&mut Numbers<'_, N, true>)) {
+    let mut all = Numbers { numbers: &mut [0; N], count: 0 };
+    visit(&mut all);
+    for [lower, upper] in &all.numbers.as_chunks().0.as_chunks().0[..all.count.div_ceil(16)] {
+        out.extend_from_slice(&(word(*lower) | word(*upper) << 4).to_le_bytes());
     }
 }
 
-impl Visit for Read<'_> {
-    fn number(&mut self, n: &mut u8) {
-        let byte = self.bytes.get(self.at / 2).copied().unwrap_or(0);
-        *n = if self.at.is_multiple_of(2) { byte >> 4 } else { byte & 15 };
-        self.at += 1;
+fn word(numbers: [u8; 8]) -> u64 {
+    // Only recovery exceeds the limits of the bound, and only where epochs grow forever. It must reach a repeated state.
+    #[cold]
+    fn capped(numbers: [u8; 8]) -> u64 {
+        u64::from_le_bytes(numbers.map(|n| n.min(15)))
+    }
+    let word = u64::from_le_bytes(numbers);
+    if word & !LOWER == 0 { word } else { capped(numbers) }
+}
+
+/// Unpacks what [`write()`] has packed.
+#[inline(always)]
+pub(crate) fn read<const N: usize, S: Default>(
+    bytes: &[u8],
+    visit: impl FnOnce(&mut Numbers<'_, N, false>, &mut S),
+) -> S {
+    let (mut numbers, mut state) = ([0; N], S::default());
+    for (halves, word) in numbers.as_chunks_mut().0.as_chunks_mut().0.iter_mut().zip(bytes.as_chunks().0) {
+        *halves = [0, 4].map(|shift| (u64::from_le_bytes(*word) >> shift & LOWER).to_le_bytes());
+    }
+    visit(&mut Numbers { numbers: &mut numbers, count: 0 }, &mut state);
+    state
+}
+
+/// Of the packed states from `start` and from `middle` on, keeps the lesser one. The first may be missing.
+pub(crate) fn keep_least(out: &mut Vec<u8>, start: usize, middle: usize) {
+    if middle == start {
+        return;
+    }
+    if out[middle..] < out[start..middle] {
+        out.drain(start..middle);
+    } else {
+        out.truncate(middle);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn numbers_come_back_in_order_and_none_spills_into_another() {
+        let (mut numbers, mut bytes): ([u8; 21], _) = (std::array::from_fn(|n| 20 - n as u8), Vec::new());
+        write::<32>(&mut bytes, |v| numbers.iter_mut().for_each(|n| v.number(n)));
+        let back = read::<32, [u8; 21]>(&bytes, |v, back| back.iter_mut().for_each(|n| v.number(n)));
+        assert_eq!((back, bytes.len()), (numbers.map(|n| n.min(15)), 16));
     }
 }

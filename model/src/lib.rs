@@ -3,6 +3,7 @@
 pub mod bound;
 pub mod check;
 mod checked;
+mod choice;
 pub mod engine;
 #[doc(hidden)]
 pub mod exchange;

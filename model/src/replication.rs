@@ -2,6 +2,7 @@
 
 pub mod action;
 pub mod bounds;
+mod copy;
 mod describe;
 #[doc(hidden)]
 pub mod guards;

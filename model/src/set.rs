@@ -69,7 +69,12 @@ impl Set {
 
     /// The elements, ascending.
     pub fn iter(self) -> impl Iterator<Item = u8> + use<> {
-        (0..8).filter(move |n| self.contains(*n))
+        let mut left = self.0;
+        std::iter::from_fn(move || {
+            let least = (left != 0).then(|| left.trailing_zeros() as u8);
+            left &= left.wrapping_sub(1);
+            least
+        })
     }
 }
 

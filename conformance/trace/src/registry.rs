@@ -57,6 +57,7 @@ macro_rules! registry {
             }
 
             #[allow(missing_docs, reason = "named by its type")]
+            #[inline]
             pub fn $extra_fn(self) -> $extra_ty {
                 match self { $($name::$variant => $extra,)* }
             }

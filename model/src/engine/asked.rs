@@ -83,6 +83,10 @@ impl<M: Explore, Q: Ask<M>> Explore for Asked<M, Q> {
         self.model.action_kind(action)
     }
 
+    fn step_into(&self, state: &M::State, action: M::Action, next: &mut M::State) -> bool {
+        self.model.step_into(state, action, next)
+    }
+
     fn pack(&self, state: &M::State, out: &mut Vec<u8>) {
         self.model.pack(state, out);
     }

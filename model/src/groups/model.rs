@@ -4,12 +4,13 @@
 use bellwether_trace::{Invariant, Kind, Rule};
 use stateright::{Model, Property};
 
-use super::action::{Action, Call, Config};
+use super::action::{Action, Call, Config, Target};
 use super::bounds::Bound;
 use super::describe::describe;
-use super::state::{MemberId, Stage, State};
-use super::step::{choices, is_silent, step};
+use super::state::{Late, MemberId, Said, Stage, State};
+use super::step::{choices, is_silent, step, step_into};
 use super::{pack, properties};
+use crate::choice::{best_possible, left, offer};
 use crate::engine::Explore;
 
 /// The model's name.
@@ -37,41 +38,62 @@ impl Groups {
         model
     }
 
-    /// Whether the budget for this action is not used up yet.
-    fn affordable(&self, state: &State, action: &Action) -> bool {
+    /// The actions of the coordinator that the bound has a budget for.
+    fn coordinator_actions(&self, state: &State, out: &mut Vec<Action>) {
         let (used, bound) = (&state.used, &self.bound);
-        let left = |used: u8, of: u32| u32::from(used) < of;
-        match *action {
-            Action::Enter { .. } => left(used.joins, bound.joins),
-            Action::Leave { .. } => left(used.leaves, bound.leaves),
-            Action::Crash { .. } => left(used.crashes, bound.crashes),
-            Action::Expire { member } => left(used.expiries, bound.expiries) || is_silent(state, member, &self.config),
-            Action::CompleteJoin => left(used.timeouts, bound.timeouts) || state.group.initial,
-            Action::Failover { .. } => left(used.failovers, bound.failovers),
-            Action::Lose { .. } => left(used.lost, bound.lost),
-            Action::Delay { .. } => left(used.late, bound.late),
-            Action::Retain => left(used.retention, bound.retention),
-            _ => true,
+        offer(out, state.appended > 0, Action::Replicate);
+        offer(out, !state.loaded, Action::Load);
+        offer(out, left(used.retention, bound.retention), Action::Retain);
+        if left(used.failovers, bound.failovers) {
+            out.extend((0..=state.appended).map(|keep| Action::Failover { keep }));
+        }
+        let times_out = left(used.timeouts, bound.timeouts) || state.group.initial;
+        offer(out, !self.config.consumer && times_out, Action::CompleteJoin);
+    }
+
+    /// The actions that fit a client's stage, and that the bound has a budget for.
+    fn member_actions(&self, state: &State, member: MemberId, out: &mut Vec<Action>) {
+        let (used, bound, client) = (&state.used, &self.bound, state.client(member));
+        let (answered, delays) = (client.reply.said != Said::Nothing, left(used.late, bound.late));
+        let sends = client.stage.wants() && !answered;
+        offer(out, client.stage == Stage::Out && left(used.joins, bound.joins), Action::Enter { member });
+        if sends {
+            self.with_targets(state, |target| Action::Heartbeat { member, target }, out);
+        }
+        offer(out, answered, Action::Receive { member });
+        offer(out, left(used.leaves, bound.leaves), Action::Leave { member });
+        offer(out, left(used.crashes, bound.crashes), Action::Crash { member });
+        let expires = || left(used.expiries, bound.expiries) || is_silent(state, member, &self.config);
+        offer(out, state.group.member(member).present && expires(), Action::Expire { member });
+        if client.late.kind != Late::Nothing {
+            self.with_targets(state, |target| Action::Arrive { member, target }, out);
+        }
+        offer(out, left(used.lost, bound.lost), Action::Lose { member });
+        if self.config.consumer {
+            offer(out, client.owned != client.given, Action::Reconcile { member });
+            offer(out, sends && delays, Action::Delay { member, call: Call::Heartbeat });
+        } else if sends && client.stage == Stage::Joining {
+            out.push(Action::Join { member });
+        } else if sends && client.stage == Stage::Syncing {
+            self.with_targets(state, |target| Action::Sync { member, target }, out);
+            offer(out, delays, Action::Delay { member, call: Call::Sync });
+        }
+        for partition in client.owned.union(client.resumed).iter().filter(|_| self.config.records > 0) {
+            if client.resumed.contains(partition) {
+                out.push(Action::Process { member, partition });
+                offer(out, sends, Action::Commit { member, partition });
+                offer(out, sends && delays, Action::Delay { member, call: Call::Commit(partition) });
+            } else {
+                out.push(Action::Resume { member, partition });
+            }
         }
     }
 
-    fn member_actions(&self, member: MemberId, out: &mut Vec<Action>) {
-        out.extend([Action::Enter { member }, Action::Heartbeat { member, target: None }, Action::Receive { member }]);
-        out.extend([Action::Leave { member }, Action::Crash { member }, Action::Expire { member }]);
-        out.extend([Action::Arrive { member, target: None }, Action::Lose { member }]);
-        if self.config.consumer {
-            out.extend([Action::Reconcile { member }, Action::Delay { member, call: Call::Heartbeat }]);
-        } else {
-            out.extend([Action::Join { member }, Action::Sync { member, target: None }]);
-            out.push(Action::Delay { member, call: Call::Sync });
-        }
-        if self.config.records > 0 {
-            for partition in 0..self.config.partitions as u8 {
-                out.extend([Action::Resume { member, partition }, Action::Process { member, partition }]);
-                out.push(Action::Commit { member, partition });
-                out.push(Action::Delay { member, call: Call::Commit(partition) });
-            }
-        }
+    /// An action for each assignment that the assignor may choose, or one without if it is not called.
+    fn with_targets(&self, state: &State, action: impl Fn(Option<Target>) -> Action, out: &mut Vec<Action>) {
+        let targets = choices(state, &action(None), &self.config);
+        offer(out, targets.is_empty(), action(None));
+        out.extend(targets.into_iter().map(Some).map(action));
     }
 }
 
@@ -84,24 +106,8 @@ impl Model for Groups {
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
-        let mut tried = vec![Action::Replicate, Action::Load, Action::Retain];
-        tried.extend((0..=state.appended).map(|keep| Action::Failover { keep }));
-        if !self.config.consumer {
-            tried.push(Action::CompleteJoin);
-        }
-        self.config.ids().for_each(|m| self.member_actions(m, &mut tried));
-        for action in tried.into_iter().filter(|a| self.affordable(state, a)) {
-            let targets = choices(state, &action, &self.config);
-            if targets.is_empty() {
-                out.push(action);
-            }
-            out.extend(targets.into_iter().map(|t| match action {
-                Action::Heartbeat { member, .. } => Action::Heartbeat { member, target: Some(t) },
-                Action::Sync { member, .. } => Action::Sync { member, target: Some(t) },
-                Action::Arrive { member, .. } => Action::Arrive { member, target: Some(t) },
-                other => other,
-            }));
-        }
+        self.coordinator_actions(state, out);
+        self.config.ids().for_each(|member| self.member_actions(state, member, out));
     }
 
     fn next_state(&self, state: &State, action: Action) -> Option<State> {
@@ -132,11 +138,8 @@ impl Model for Groups {
 
 fn condition<const I: usize>(model: &Groups, state: &State) -> bool {
     let invariant = Invariant::ALL[I];
-    let holds = || properties::holds(invariant, state, &model.config);
-    match invariant.kind() {
-        Kind::Always => !properties::promised(invariant, state, &model.config) || holds(),
-        _ => holds(),
-    }
+    let excused = invariant.kind() == Kind::Always && !properties::promised(invariant, state, &model.config);
+    excused || properties::holds(invariant, state, &model.config)
 }
 
 /// Stateright needs a plain function for each property.
@@ -171,6 +174,10 @@ impl Explore for Groups {
         action.kind()
     }
 
+    fn step_into(&self, state: &State, action: Action, next: &mut State) -> bool {
+        step_into(state, &action, &self.config, next)
+    }
+
     fn pack(&self, state: &State, out: &mut Vec<u8>) {
         pack::pack(state, &self.config, out);
     }
@@ -184,11 +191,7 @@ impl Explore for Groups {
     }
 
     fn heal(&self, state: &State) -> Option<Action> {
-        let mut actions = Vec::new();
-        self.actions(state, &mut actions);
-        let ranked = actions.into_iter().filter_map(|a| Some((healing_rank(self, state, &a)?, a)));
-        let possible = ranked.filter(|(_, a)| self.next_state(state, *a).is_some());
-        possible.min_by_key(|(rank, _)| *rank).map(|(_, action)| action)
+        best_possible(self, state, |action| healing_rank(self, state, action))
     }
 
     fn settled(&self, state: &State) -> bool {

@@ -1,12 +1,16 @@
-//! Packs states into bytes. Also finds the smallest byte string among all symmetric variants of a state.
+//! Packs states into bytes. Also finds the bytes that all symmetric variants of a state share.
 
 use super::action::Config;
 use super::state::{
     Batch, Client, Committed, Group, Late, Letter, MEMBERS, Member, MemberId, PARTITIONS, Phase, Reply, Said, Set,
     Stage, State, Status,
 };
-use crate::half::{Read, Visit, Write, code};
+use crate::half::{self, Visit, code};
 
+/// No state has more.
+const NUMBERS: usize = 256;
+
+#[inline(always)]
 fn member(v: &mut impl Visit, m: &mut Member, consumer: bool) {
     v.flag(&mut m.present);
     if !m.present {
@@ -27,6 +31,7 @@ fn member(v: &mut impl Visit, m: &mut Member, consumer: bool) {
     }
 }
 
+#[inline(always)]
 fn group(v: &mut impl Visit, g: &mut Group, config: &Config) {
     v.number(&mut g.epoch);
     for m in &mut g.members[..config.members as usize] {
@@ -50,6 +55,7 @@ fn group(v: &mut impl Visit, g: &mut Group, config: &Config) {
     }
 }
 
+#[inline(always)]
 fn client(v: &mut impl Visit, c: &mut Client, config: &Config) {
     code!(v, c.stage, Stage);
     code!(v, c.late.kind, Late);
@@ -79,6 +85,7 @@ fn client(v: &mut impl Visit, c: &mut Client, config: &Config) {
     }
 }
 
+#[inline(always)]
 fn visit(v: &mut impl Visit, s: &mut State, config: &Config) {
     v.flag(&mut s.loaded);
     v.number(&mut s.appended);
@@ -124,39 +131,60 @@ fn visit(v: &mut impl Visit, s: &mut State, config: &Config) {
 
 /// Packs a state.
 pub fn pack(state: &State, config: &Config, out: &mut Vec<u8>) {
-    let mut copy = *state;
-    let mut write = Write::new(out);
-    visit(&mut write, &mut copy, config);
-    write.end();
+    half::write::<NUMBERS>(out, |write| visit(write, &mut { *state }, config));
 }
 
 /// Unpacks a state.
 pub fn unpack(bytes: &[u8], config: &Config) -> State {
-    let mut state = State::default();
-    visit(&mut Read::new(bytes), &mut state, config);
-    state
+    half::read::<NUMBERS, _>(bytes, |read, state| visit(read, state, config))
 }
 
-/// Writes the smallest byte string of a state under any renumbering of its partitions and, with KIP-848, of its
+/// Writes the same bytes for a state under any renumbering of its partitions and, with KIP-848, of its
 /// members. (Classic members are not renumbered: the model elects the leader by number, where Kafka takes the first one
-/// in a hash map.)
+/// in a hash map.) Only the numberings with the least signatures are packed.
 pub fn symmetric(state: &State, config: &Config, out: &mut Vec<u8>) {
-    let start = out.len();
-    pack(state, config, out);
-    let mut other = Vec::with_capacity(out.len() - start);
-    for members in numberings(config).iter().copied() {
-        for swap in [false, true] {
-            if swap && config.partitions < 2 || !swap && members == IDENTITY {
-                continue;
-            }
-            other.clear();
-            pack(&renumber(state, members, swap), config, &mut other);
-            if other[..] < out[start..] {
-                out.truncate(start);
-                out.extend_from_slice(&other);
-            }
+    let swaps: &[bool] = if config.partitions < 2 { &[false] } else { &[false, true] };
+    let numberings = numberings(config);
+    if swaps.len() * numberings.len() == 1 {
+        return pack(state, config, out);
+    }
+    let mut keys = [[u128::MAX; 2]; 6];
+    for &swap in swaps {
+        let signatures = [0, 1, 2].map(|member| signature(state, member, swap, config));
+        for (members, key) in numberings.iter().zip(&mut keys) {
+            key[usize::from(swap)] = (0..MEMBERS).map(|old| u128::from(signatures[old]) << (32 * members[old])).sum();
         }
     }
+    let keys = keys[..numberings.len()].as_flattened();
+    let (start, least) = (out.len(), keys.iter().min());
+    for (nth, _) in keys.iter().enumerate().filter(|(_, key)| Some(*key) == least) {
+        let middle = out.len();
+        match nth {
+            0 => pack(state, config, out),
+            _ => pack(&renumber(state, numberings[nth / 2], nth % 2 == 1), config, out),
+        }
+        half::keep_least(out, start, middle);
+    }
+}
+
+/// Some of what is packed about a member, apart from its number.
+fn signature(state: &State, member: MemberId, swap: bool, config: &Config) -> u32 {
+    let (client, known) = (state.client(member), state.committed.member(member));
+    let mut facts = [client.stage as u8, 0, 0, 0, 0, 0];
+    if client.stage.wants() {
+        facts[1..4].copy_from_slice(&[client.epoch, client.reply.said as u8, swapped(client.owned, swap).0]);
+    }
+    if known.present {
+        facts[4] = 1 + swapped(known.assigned, swap).0;
+    }
+    if config.records > 0 {
+        facts[5] = state.processed[usize::from(swap)].0;
+    }
+    facts.into_iter().fold(0, |all, fact| all << 4 | u32::from(fact.min(15)))
+}
+
+fn swapped(set: Set, swap: bool) -> Set {
+    if swap { Set(set.0 & 4 | (set.0 & 1) << 1 | set.0 >> 1 & 1) } else { set }
 }
 
 /// The new number of each member.
@@ -176,11 +204,7 @@ fn numberings(config: &Config) -> &'static [Numbering] {
 
 fn renumber(state: &State, members: Numbering, swap: bool) -> State {
     let mut s = *state;
-    let set = |set: &mut Set| {
-        if swap {
-            *set = Set(set.0 & 4 | (set.0 & 1) << 1 | set.0 >> 1 & 1);
-        }
-    };
+    let set = |set: &mut Set| *set = swapped(*set, swap);
     let named = |n: &mut u8| {
         if *n > 0 {
             *n = members[usize::from(*n - 1)] + 1;
@@ -205,7 +229,7 @@ fn renumber(state: &State, members: Numbering, swap: bool) -> State {
     };
     group(&mut s.group);
     group(&mut s.committed);
-    s.pending.iter_mut().for_each(|b| group(&mut b.group));
+    s.pending[..usize::from(s.appended)].iter_mut().for_each(|b| group(&mut b.group));
     for (m, before) in state.clients.iter().enumerate() {
         let mut c = *before;
         [&mut c.owned, &mut c.given, &mut c.resumed, &mut c.cleared].into_iter().for_each(set);

@@ -14,6 +14,7 @@ pub const MOST_EPOCHS: u8 = 14;
 /// A late request cannot be distinguished from a timely one. Within one epoch it may report outdated facts about its
 /// sender, and the sender's own older commit may undo its newer one. A commit may also be lost when the offsets of a
 /// group expire that was empty for too long.
+#[inline(always)]
 pub fn promised(invariant: Invariant, state: &State, config: &Config) -> bool {
     match invariant {
         Invariant::AtMostOnce => state.used.late == 0 && state.used.retention == 0,
@@ -24,6 +25,7 @@ pub fn promised(invariant: Invariant, state: &State, config: &Config) -> bool {
 }
 
 /// Whether an invariant is true in a state or, for kind `sometimes`, whether the state is a witness.
+#[inline(always)]
 pub fn holds(invariant: Invariant, state: &State, config: &Config) -> bool {
     let group = &state.group;
     match invariant {

@@ -21,8 +21,13 @@ pub use {consumer::reported, request::request};
 /// Takes a step. None if the action is impossible or changes nothing.
 pub fn step(state: &State, action: &Action, config: &Config) -> Option<State> {
     let mut next = *state;
-    apply(&mut next, action, config)?;
-    (next != *state).then_some(next)
+    step_into(state, action, config, &mut next).then_some(next)
+}
+
+/// Like [`step`], but overwrites `next`.
+pub(super) fn step_into(state: &State, action: &Action, config: &Config, next: &mut State) -> bool {
+    *next = *state;
+    apply(next, action, config).is_some() && (next.clients != state.clients || next != state)
 }
 
 fn apply(state: &mut State, action: &Action, config: &Config) -> Option<()> {

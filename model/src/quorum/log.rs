@@ -1,6 +1,7 @@
 //! The metadata log of one node.
 
 use std::fmt;
+use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 
 use bellwether_trace::LogEnd;
@@ -48,11 +49,23 @@ pub struct Record {
 }
 
 /// The records from offset 0 on. A snapshot is represented by the records that it replaces.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, Eq, Debug, Default)]
 pub struct Log {
     /// Those past the end have the default value, so that equal logs compare equal.
     pub(super) records: [Record; RECORDS],
     pub(super) end: u8,
+}
+
+impl PartialEq for Log {
+    fn eq(&self, other: &Log) -> bool {
+        **self == **other
+    }
+}
+
+impl Hash for Log {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        (**self).hash(hasher);
+    }
 }
 
 impl Deref for Log {

@@ -11,8 +11,9 @@ use super::bounds::Bound;
 use super::describe::describe;
 use super::properties::{holds, promised};
 use super::state::{LATE, State};
-use super::step::step;
+use super::step::{step, step_into};
 use super::{pack, recovery, symmetry};
+use crate::choice::left;
 use crate::engine::Explore;
 use crate::rules::Rules;
 
@@ -26,10 +27,6 @@ pub struct Quorum {
     pub bound: Bound,
     /// The enabled rules.
     pub rules: Rules,
-}
-
-fn left(used: u8, of: u32) -> bool {
-    u32::from(used) < of
 }
 
 impl Quorum {
@@ -179,8 +176,12 @@ impl Explore for Quorum {
         action.kind()
     }
 
+    fn step_into(&self, state: &State, action: Action, next: &mut State) -> bool {
+        step_into(state, &action, self, next)
+    }
+
     fn pack(&self, state: &State, out: &mut Vec<u8>) {
-        pack::pack(*state, self.nodes().len(), out);
+        pack::pack(&mut { *state }, self.nodes().len(), out);
     }
 
     fn unpack(&self, bytes: &[u8]) -> State {

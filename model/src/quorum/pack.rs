@@ -4,12 +4,16 @@ use bellwether_trace::QuorumRole as Role;
 
 use super::log::{Entry, Log, Voters};
 use super::state::{Body, History, Message, Node, State, Used};
-use crate::half::{Read, Visit, Write, code};
+use crate::half::{self, Visit, code};
+
+/// No state has more.
+const NUMBERS: usize = 640;
 
 /// In the order of their numbers.
 const ROLES: [Role; 6] =
     [Role::Unattached, Role::Prospective, Role::Candidate, Role::Leader, Role::Follower, Role::Resigned];
 
+#[inline(always)]
 fn byte(v: &mut impl Visit, n: &mut u8) {
     let (mut high, mut low) = (*n >> 4, *n & 15);
     v.number(&mut high);
@@ -18,20 +22,24 @@ fn byte(v: &mut impl Visit, n: &mut u8) {
 }
 
 /// Visits a number that is not stored as a `u8`, and returns it.
+#[inline(always)]
 fn value(v: &mut impl Visit, mut n: u8) -> u8 {
     v.number(&mut n);
     n
 }
 
+#[inline(always)]
 fn optional(v: &mut impl Visit, n: &mut Option<u8>) {
     *n = value(v, n.map_or(0, |n| n + 1)).checked_sub(1);
 }
 
+#[inline(always)]
 fn voters(v: &mut impl Visit, Voters { nodes, new_disk }: &mut Voters) {
     byte(v, &mut nodes.0);
     v.flag(new_disk);
 }
 
+#[inline(always)]
 fn log(v: &mut impl Visit, Log { records, end }: &mut Log) {
     v.number(end);
     for record in &mut records[..usize::from(*end)] {
@@ -52,6 +60,7 @@ fn log(v: &mut impl Visit, Log { records, end }: &mut Log) {
     }
 }
 
+#[inline(always)]
 fn node(v: &mut impl Visit, node: &mut Node, calm: bool) {
     let Node {
         standing,
@@ -94,6 +103,7 @@ fn node(v: &mut impl Visit, node: &mut Node, calm: bool) {
     }
 }
 
+#[inline(always)]
 fn message(v: &mut impl Visit, message: &mut Message) {
     let Message { body, from, to, epoch, leader, end, new_disk, log: records, high_watermark } = message;
     code!(v, *body, Body);
@@ -106,6 +116,7 @@ fn message(v: &mut impl Visit, message: &mut Message) {
     log(v, records);
 }
 
+#[inline(always)]
 fn visit(v: &mut impl Visit, State { nodes, late, history, used, calm }: &mut State, count: usize) {
     v.flag(calm);
     nodes[..count].iter_mut().for_each(|n| node(v, n, *calm));
@@ -130,16 +141,12 @@ fn visit(v: &mut impl Visit, State { nodes, late, history, used, calm }: &mut St
         .for_each(|n| v.number(n));
 }
 
-/// Packs a state with this number of nodes.
-pub(super) fn pack(mut state: State, nodes: usize, out: &mut Vec<u8>) {
-    let mut write = Write::new(out);
-    visit(&mut write, &mut state, nodes);
-    write.end();
+/// Packs a state with this number of nodes, and leaves it unchanged.
+pub(super) fn pack(state: &mut State, nodes: usize, out: &mut Vec<u8>) {
+    half::write::<NUMBERS>(out, |write| visit(write, state, nodes));
 }
 
 /// Unpacks a state with this number of nodes.
 pub(super) fn unpack(bytes: &[u8], nodes: usize) -> State {
-    let mut state = State::default();
-    visit(&mut Read::new(bytes), &mut state, nodes);
-    state
+    half::read::<NUMBERS, _>(bytes, |read, state| visit(read, state, nodes))
 }

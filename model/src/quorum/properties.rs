@@ -8,6 +8,7 @@ use super::recovery;
 use super::state::{History, Incident, Node, State};
 
 /// Whether the protocol promises an invariant in this state.
+#[inline(always)]
 pub fn promised(invariant: Invariant, state: &State, model: &Quorum) -> bool {
     match invariant {
         Invariant::QuorumHighWatermarkKept => true,
@@ -22,6 +23,7 @@ pub fn promised(invariant: Invariant, state: &State, model: &Quorum) -> bool {
 }
 
 /// Whether an invariant is true in this state. Those of other models are.
+#[inline(always)]
 pub fn holds(invariant: Invariant, state: &State, model: &Quorum) -> bool {
     let (history, nodes) = (&state.history, || state.nodes.iter().take(model.nodes().len()));
     match invariant {

@@ -18,20 +18,29 @@ use crate::set::Set;
 
 /// A step in progress. Its methods return None if it is not possible.
 struct Step<'a> {
-    state: State,
+    state: &'a mut State,
     model: &'a Quorum,
     rules: Rules,
 }
 
 /// The state after an action. None if the action is not possible, or has no effect. Budgets are counted, not enforced.
 pub fn step(state: &State, action: &Action, model: &Quorum) -> Option<State> {
-    let mut step = Step { state: *state, model, rules: model.rules };
-    step.take(*action)?;
+    let mut next = *state;
+    step_into(state, action, model, &mut next).then_some(next)
+}
+
+/// Like [`step`], but overwrites `next`.
+pub(super) fn step_into(state: &State, action: &Action, model: &Quorum, next: &mut State) -> bool {
+    *next = *state;
+    let mut step = Step { state: next, model, rules: model.rules };
+    if step.take(*action).is_none() {
+        return false;
+    }
     step.finish();
-    let next = &step.state;
-    let changed = next.nodes != state.nodes || next.late != state.late || next.history != state.history;
+    let used = ..model.nodes().len();
+    let changed = || next.nodes[used] != state.nodes[used] || next.late != state.late || next.history != state.history;
     let fits = next.nodes.iter().all(|node| node.standing.epoch <= LAST_EPOCH);
-    (fits && (changed || matches!(action, Action::Wait | Action::Calm))).then_some(step.state)
+    fits && (matches!(action, Action::Wait | Action::Calm) || changed())
 }
 
 impl Step<'_> {
@@ -49,7 +58,7 @@ impl Step<'_> {
             Action::Change { node, voter } => self.change(node, voter)?,
             Action::Snapshot { node, offset } => self.snapshot(node, offset)?,
             Action::Resign { node } => {
-                self.state.used.resigns += u8::from(self.model.votes(&self.state, node));
+                self.state.used.resigns += u8::from(self.model.votes(self.state, node));
                 self.transition(node, Standing::resign)?;
             }
             Action::Retire { node } => self.transition(node, Standing::retire)?,

@@ -4,6 +4,7 @@ use super::log::{Entry, Log};
 use super::model::Quorum;
 use super::pack::pack;
 use super::state::{NODES, State};
+use crate::half::keep_least;
 use crate::set::Set;
 
 /// The new number of each node.
@@ -16,12 +17,12 @@ pub(super) fn canonical(state: &State, model: &Quorum, out: &mut Vec<u8>) {
     model.nodes().for_each(|node| signatures[usize::from(node)] = signature(state, model, node));
     numberings(&signatures[..count], Set::all(count), std::array::from_fn(|n| n as u8), &mut |names| {
         let middle = out.len();
-        pack(renamed(state, names, count), count, out);
-        if middle == start || out[middle..] < out[start..middle] {
-            out.drain(start..middle);
-        } else {
-            out.truncate(middle);
+        let mut renamed = *state;
+        if !names.is_sorted() {
+            rename(state, names, count, &mut renamed);
         }
+        pack(&mut renamed, count, out);
+        keep_least(out, start, middle);
     });
 }
 
@@ -39,6 +40,8 @@ fn signature(state: &State, model: &Quorum, me: u8) -> u64 {
         node.fetched.into(),
         node.votes.len() as u8,
         node.cut.len() as u8,
+        node.standing.leader.is_some().into(),
+        node.snapshot,
     ];
     facts.into_iter().fold(0, |all, fact| all << 4 | u64::from(fact))
 }
@@ -52,9 +55,10 @@ fn numberings(signatures: &[u64], left: Set, mut names: Names, visit: &mut impl 
     }
 }
 
-fn renamed(state: &State, names: Names, count: usize) -> State {
+/// Renumbers the nodes in `next`, a copy of the state.
+fn rename(state: &State, names: Names, count: usize, next: &mut State) {
     let name = |node: u8| names.get(usize::from(node)).copied().unwrap_or(node);
-    let set = |nodes: &mut Set| *nodes = Set((0..NODES).fold(0, |all, n| all | (nodes.0 >> n & 1) << names[n]));
+    let set = |nodes: &mut Set| *nodes = nodes.both(Set::all(NODES)).iter().map(name).collect();
     let log = |log: &mut Log| {
         for record in &mut log.records[..usize::from(log.end)] {
             if let Entry::Voters(voters) = &mut record.entry {
@@ -62,7 +66,6 @@ fn renamed(state: &State, names: Names, count: usize) -> State {
             }
         }
     };
-    let mut next = *state;
     for (old, to) in state.nodes[..count].iter().zip(names) {
         let node = next.node_mut(to);
         *node = *old;
@@ -80,5 +83,4 @@ fn renamed(state: &State, names: Names, count: usize) -> State {
     }
     log(&mut next.history.committed);
     set(&mut next.history.committed_by.nodes);
-    next
 }

@@ -16,7 +16,7 @@ use super::state::{
     Alter, AlterStatus, Broker, BrokerId, BrokerSet, Consumer, Flight, MetaEntry, Phase, Remote, State,
 };
 use super::step::{self, Departure, high_watermark_limit};
-use super::{normal, pack, properties};
+use super::{copy, normal, pack, properties};
 use crate::engine::Explore;
 
 /// The model's name.
@@ -473,11 +473,8 @@ pub(crate) fn healing_rank(state: &Packed, action: &Action) -> Option<u32> {
 
 fn condition<const I: usize>(model: &Replication, state: &Packed) -> bool {
     let invariant = Invariant::ALL[I];
-    let holds = || properties::holds(invariant, state, &model.config);
-    match invariant.kind() {
-        Kind::Always => !properties::promised(invariant, state, &model.config) || holds(),
-        _ => holds(),
-    }
+    let excused = invariant.kind() == Kind::Always && !properties::promised(invariant, state, &model.config);
+    excused || properties::holds(invariant, state, &model.config)
 }
 
 /// Stateright needs a plain function for each property.
@@ -493,6 +490,11 @@ impl Explore for Replication {
         action.kind()
     }
 
+    fn step_into(&self, state: &Packed, action: Action, next: &mut Packed) -> bool {
+        copy::state(next, state);
+        step::advance(next, &action, &self.config).map(|()| normal::normalise(next, &self.config)).is_ok()
+    }
+
     fn pack(&self, state: &Packed, out: &mut Vec<u8>) {
         pack::pack(state, self.usual(), out);
     }
@@ -506,7 +508,7 @@ impl Explore for Replication {
     }
 
     fn heal(&self, state: &Packed) -> Option<Action> {
-        let mut actions = Vec::new();
+        let mut actions = Vec::with_capacity(32);
         self.actions(state, &mut actions);
         // Take the last action of the best rank, which applies the most metadata and sends the most records.
         let ranked = actions.into_iter().filter_map(|a| Some((healing_rank(state, &a)?, a)));

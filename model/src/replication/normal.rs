@@ -23,12 +23,10 @@ fn drop_ineffective_fetches(state: &mut State<PackedLog>, config: &Config) {
     let fenced = rules.holds(Rule::FetchLeaderEpoch);
     let reborn = fenced && rules.holds(Rule::ElectionNewEpoch) && rules.holds(Rule::RegistrationCatchUp);
     for f in state.ids() {
-        let b = &mut state.brokers[usize::from(f)];
-        let (mut fetches, mut stale) = (std::mem::take(&mut b.fetches), std::mem::take(&mut b.stale));
-        let alive = |flight: &mut Flight<PackedLog>| {
+        let is_dead = |state: &State<PackedLog>, flight: &Flight<PackedLog>| {
             let theirs = state.view(flight.leader).map(|v| v.leader_epoch);
             let down = !state.brokers[usize::from(flight.leader)].alive;
-            let dead = match &flight.phase {
+            match &flight.phase {
                 Phase::Requested | Phase::Received => {
                     fenced && theirs.is_some_and(|e| e > flight.leader_epoch) || reborn && down
                 }
@@ -38,11 +36,16 @@ fn drop_ineffective_fetches(state: &mut State<PackedLog>, config: &Config) {
                     rules.holds(Rule::FetchResponseEpoch) && view != Some((Some(flight.leader), flight.leader_epoch))
                         || !state.is_assigned(f)
                 }
-            };
-            !dead
+            }
         };
-        fetches.retain(alive);
-        stale.retain_mut(alive);
+        let b = &state.brokers[usize::from(f)];
+        if b.stale.is_empty() && !b.fetches.iter().any(|flight| is_dead(state, flight)) {
+            continue;
+        }
+        let b = &mut state.brokers[usize::from(f)];
+        let (mut fetches, mut stale) = (std::mem::take(&mut b.fetches), std::mem::take(&mut b.stale));
+        fetches.retain(|flight| !is_dead(state, flight));
+        stale.retain(|flight| !is_dead(state, flight));
         // They can arrive in any order, whatever order they were sent in.
         if stale.len() > 1 {
             stale.sort_by_cached_key(pack::flight);
@@ -55,7 +58,7 @@ fn drop_ineffective_fetches(state: &mut State<PackedLog>, config: &Config) {
 /// Drops AlterPartition requests whose result is certain, and changes nothing except that the sender may propose again:
 /// handling them and learning the result is always possible, and commutes with all other steps.
 fn drop_settled_alters(state: &mut State<PackedLog>, config: &Config) {
-    let (now, used) = (*state.controller(), state.used);
+    let (now, used) = (state.metadata.last(), &state.used);
     let compares = config.rules.holds(Rule::AlterPartitionEpoch) && config.rules.holds(Rule::AlterPartitionLeaderEpoch);
     for (i, b) in state.brokers.iter_mut().enumerate() {
         let refused = |alter: &Alter| {
@@ -94,18 +97,17 @@ fn clear_unused_fields(state: &mut State<PackedLog>, config: &Config) {
         e.removing = BrokerSet::default();
         e.unclean = unclean;
     }
-    for i in 0..state.brokers.len() {
-        let view = state.view(i as BrokerId).copied();
-        let leads = state.leads(i as BrokerId);
-        let b = &mut state.brokers[i];
+    let now = state.metadata.last();
+    for (i, b) in state.brokers.iter_mut().enumerate() {
+        let view = b.applied.and_then(|index| state.metadata.get(index));
         b.clean &= config.elr;
         // Heartbeats of the previous incarnation are rejected once the broker has registered again.
-        let known = b.alive && b.incarnation == state.metadata.entries[last].incarnations[i];
+        let known = b.alive && b.incarnation == now.incarnations[i];
         let refused = known && config.rules.holds(Rule::HeartbeatBrokerEpoch);
         b.beats_on &= state.used.beats < config.budget.beats && !refused;
         b.in_step &= config.follower_reads || !config.rules.holds(Rule::TruncateSameLeader);
         // Only a leader uses the ISR, and every entry that makes a broker the leader has a later partition epoch.
-        if let Some(view) = view.filter(|_| !leads) {
+        if let Some(view) = view.filter(|view| view.leader != Some(i as BrokerId)) {
             b.isr = view.isr;
             b.partition_epoch = view.partition_epoch;
         }
@@ -118,6 +120,15 @@ fn clear_unused_fields(state: &mut State<PackedLog>, config: &Config) {
 
 /// Indices, partition epochs and incarnations are only compared, so they can be counted from the smallest one in use.
 fn rebase(state: &mut State<PackedLog>) {
+    if state.metadata.base > 0 || state.metadata.entries[0].partition_epoch > 0 {
+        rebase_metadata(state);
+    }
+    for i in 0..state.brokers.len() {
+        rebase_incarnation(state, i);
+    }
+}
+
+fn rebase_metadata(state: &mut State<PackedLog>) {
     let base = state.metadata.base;
     state.metadata.base = 0;
     let mut epoch = state.metadata.entries.iter().map(|e| e.partition_epoch).min().unwrap_or(0);
@@ -143,13 +154,10 @@ fn rebase(state: &mut State<PackedLog>) {
             }
         }
     }
-    for i in 0..state.brokers.len() {
-        rebase_incarnation(state, i);
-    }
 }
 
 fn rebase_incarnation(state: &mut State<PackedLog>, i: usize) {
-    if state.brokers[i].incarnation == 1 {
+    if state.brokers[i].incarnation == 1 || state.metadata.entries[0].incarnations[i] == 1 {
         return;
     }
     let mut least = u16::MAX;

@@ -1,9 +1,6 @@
 //! Packs states into bytes, and finds the bytes shared by all states that differ only in their broker numbers.
 
-use std::hash::{BuildHasher, Hasher};
-
 use bellwether_trace::ErrorCode;
-use foldhash::fast::FixedState;
 use smallvec::SmallVec;
 
 use super::log::{Log, PackedLog};
@@ -18,18 +15,33 @@ struct Order {
     old: [u8; MAX_BROKERS],
     new: [u8; MAX_BROKERS],
     n: usize,
-    same: bool,
+    /// A byte for each old number, with the bit of its new position.
+    bits: u64,
 }
+
+/// For each set, a word whose nth byte is 255 if the set contains n.
+static BYTES_OF: [u64; 256] = {
+    let (mut all, mut set) = ([0; 256], 1);
+    while set < 256 {
+        all[set] = all[set / 2] << 8 | (set as u64 % 2 * 255);
+        set += 1;
+    }
+    all
+};
 
 impl Order {
     fn of(old: [u8; MAX_BROKERS], n: usize) -> Self {
-        let mut new = [0; MAX_BROKERS];
-        old.iter().take(n).enumerate().for_each(|(at, o)| new[usize::from(*o)] = at as u8);
-        Order { old, new, n, same: (0..n).all(|i| usize::from(old[i]) == i) }
+        let (mut new, mut bits) = (0u64, 0);
+        for (at, o) in (0..).zip(&old[..n]) {
+            new |= at << (8 * o);
+            bits |= 1 << at << (8 * o);
+        }
+        Order { old, new: new.to_le_bytes(), n, bits }
     }
 
     fn set(&self, set: BrokerSet) -> u8 {
-        if self.same { set.0 } else { set.iter().map(|b| 1 << self.new[usize::from(b)]).sum() }
+        // The product has the sum of all bytes in its highest one.
+        ((self.bits & BYTES_OF[usize::from(set.0)]).wrapping_mul(0x0101_0101_0101_0101) >> 56) as u8
     }
 
     fn broker(&self, b: Option<BrokerId>) -> u8 {
@@ -37,7 +49,7 @@ impl Order {
     }
 
     fn old(&self) -> impl Iterator<Item = usize> {
-        self.old.iter().take(self.n).map(|o| usize::from(*o))
+        self.old[..self.n].iter().map(|o| usize::from(*o) % MAX_BROKERS)
     }
 }
 
@@ -75,17 +87,25 @@ pub fn symmetric(state: &State<PackedLog>, usual: Usual, out: &mut Vec<u8>) {
     let n = state.brokers.len();
     let mut keys = [0u64; MAX_BROKERS];
     for (i, key) in keys.iter_mut().enumerate().take(n) {
-        *key = broker_key(state, i);
+        *key = broker_key(state, i) << MAX_BROKERS.ilog2();
     }
-    let mut old = IDENTITY;
-    old[..n].sort_by_key(|b| keys[usize::from(*b)]);
+    // Counting needs no branches, which a sort of hashes would mispredict.
+    let mut sorted = 0;
+    for (i, key) in keys[..n].iter().enumerate() {
+        let before = keys[..n].iter().enumerate().filter(|(j, other)| **other | (*j as u64) < key | i as u64).count();
+        sorted |= (i as u64) << (8 * before);
+    }
+    let mut old = sorted.to_le_bytes();
     let start = out.len();
     write(state, usual, &Order::of(old, n), out);
     if (1..n).all(|i| keys[usize::from(old[i - 1])] != keys[usize::from(old[i])]) {
         return;
     }
-    let mut other = Vec::with_capacity(out.len() - start);
+    let mut other = Vec::new();
     permute_ties(&mut old, 0, n, &keys, &mut |old| {
+        if *old == sorted.to_le_bytes() {
+            return;
+        }
         other.clear();
         write(state, usual, &Order::of(*old, n), &mut other);
         if other[..] < out[start..] {
@@ -114,64 +134,44 @@ fn permute_ties(
     }
 }
 
-/// A hash of everything about a broker except its number.
+/// A hash of what most often tells a broker from the others, whatever their numbers.
 fn broker_key(state: &State<PackedLog>, i: usize) -> u64 {
-    let (b, now, id) = (&state.brokers[i], state.controller(), i as BrokerId);
-    let mut hasher = FixedState::with_seed(1).build_hasher();
-    let roles = u64::from(now.leader == Some(id))
-        | u64::from(now.isr.contains(id)) << 1
-        | u64::from(now.fenced.contains(id)) << 2
-        | u64::from(b.alive) << 3
-        | u64::from(state.leads(id)) << 4
-        | u64::from(b.isr.contains(id)) << 5
-        | u64::from(now.incarnations[i]) << 8
-        | u64::from(b.incarnation) << 16
-        | u64::from(b.applied.map_or(255, |a| a)) << 24
-        | u64::from(b.high_watermark) << 32
-        | u64::from(b.isr.len()) << 40
-        | u64::from(b.pending.map_or(0, BrokerSet::len)) << 44
-        | u64::from(now.elr.contains(id)) << 48
-        | u64::from(now.last_known_leader == Some(id)) << 49
-        | u64::from(b.clean) << 50
-        | u64::from(now.replicas.contains(id)) << 51
-        | u64::from(now.adding.contains(id)) << 52
-        | u64::from(now.removing.contains(id)) << 53
-        | u64::from(now.stopping.contains(id)) << 54
-        | u64::from(b.in_step) << 55;
-    hasher.write_u64(roles);
-    let (records, starts, len) = b.log.raw();
-    hasher.write_u64(records);
-    hasher.write_u64(starts);
-    hasher.write_u8(len);
-    let mut fetches = 0u32;
-    for (_, f) in b.flights() {
-        let phase = match f.phase {
-            Phase::Requested => 1,
-            Phase::Received => 2,
-            Phase::Answered(_) => 3,
-        };
-        fetches = fetches.wrapping_add(phase | f.leader_epoch << 8 | f.fetch_offset << 16);
-    }
-    hasher.write_u32(fetches);
-    // What leaders know of it. A sum does not depend on their order.
-    hasher.write_u32(state.brokers.iter().filter_map(|l| l.remote[i]).map(|r| r.end + 1).sum());
-    hasher.finish()
+    let (b, now) = (&state.brokers[i], state.controller());
+    let leader = now.leader.map_or(BrokerSet::default(), BrokerSet::only);
+    let sets = [leader, now.isr, now.fenced, now.elr, now.replicas, now.adding, now.removing, b.isr];
+    let roles = u64::from_le_bytes(sets.map(|set| set.0)) >> i & 0x0101_0101_0101_0101;
+    let fetch = b.fetches.iter().map(|f| match f.phase {
+        Phase::Requested => 1 + 4 * f.leader_epoch,
+        Phase::Received => 2 + 4 * f.leader_epoch,
+        Phase::Answered(_) => 3 + 4 * f.leader_epoch,
+    });
+    let facts = [
+        b.alive.into(),
+        b.incarnation.into(),
+        b.applied.unwrap_or(127),
+        b.high_watermark,
+        b.log.end(),
+        // Sums do not depend on the order.
+        fetch.sum(),
+        state.brokers.iter().map(|leader| leader.remote[i].map_or(0, |known| known.end + 1)).sum(),
+    ];
+    let (records, starts, _) = b.log.raw();
+    (facts.iter().fold(0, |all, fact| all << 8 | u64::from(*fact) << 1) | roles) ^ records << 4 ^ starts << 28
 }
 
 fn write(state: &State<PackedLog>, usual: Usual, order: &Order, out: &mut Vec<u8>) {
     // More than a state needs, so that the buffer grows only once.
     out.reserve(256);
     let u = &state.used;
-    for pair in [
-        (u.records, u.crashes),
-        (u.lossy, u.fences),
-        (u.shrinks, u.elections),
-        (u.retries, u.stops << 2 | u.unclean << 1 | u.standing),
-    ] {
-        out.push((pair.0 << 4 | pair.1) as u8);
-    }
-    out.push((u.stale | u.beats << 2 | u.orphans << 4 | u.copies << 6) as u8);
-    out.push(state.consumer.as_ref().map_or(255, |c| c.epoch as u8));
+    let head = [
+        u.records << 4 | u.crashes,
+        u.lossy << 4 | u.fences,
+        u.shrinks << 4 | u.elections,
+        u.retries << 4 | u.stops << 2 | u.unclean << 1 | u.standing,
+        u.stale | u.beats << 2 | u.orphans << 4 | u.copies << 6,
+        state.consumer.as_ref().map_or(255, |c| c.epoch),
+    ];
+    out.extend(head.map(|n| n as u8));
     if let Some(consumer) = &state.consumer {
         write_records(&consumer.log, out);
     }
@@ -211,14 +211,17 @@ fn write(state: &State<PackedLog>, usual: Usual, order: &Order, out: &mut Vec<u8
     }
 }
 
+#[inline(always)]
 fn write_records(log: &PackedLog, out: &mut Vec<u8>) {
     let (records, _, len) = log.raw();
     out.push(len);
-    out.extend_from_slice(&records.to_le_bytes()[..usize::from(len)]);
+    // A fixed length needs no call to `memcpy`.
+    out.extend_from_slice(&records.to_le_bytes());
+    out.truncate(out.len() + usize::from(len) - 8);
 }
 
 fn write_broker(b: &Broker<PackedLog>, order: &Order, out: &mut Vec<u8>) {
-    let known = b.remote.iter().any(Option::is_some);
+    let known = b.remote.iter().fold(false, |any, remote| any | remote.is_some());
     out.push(
         u8::from(b.alive)
             | u8::from(b.lossy) << 1
@@ -274,8 +277,10 @@ fn write_broker(b: &Broker<PackedLog>, order: &Order, out: &mut Vec<u8>) {
         out.extend(copies.into_iter().flatten());
     }
     // Ordered by the leader's new number, whatever the order was.
-    for f in order.old().filter_map(|l| b.fetch_to(l as BrokerId)) {
-        write_flight(f, order, out);
+    match &b.fetches[..] {
+        [] => {}
+        [only] => write_flight(only, order, out),
+        _ => order.old().filter_map(|l| b.fetch_to(l as BrokerId)).for_each(|f| write_flight(f, order, out)),
     }
     if b.stale.len() > 1 {
         let mut stale: Vec<Vec<u8>> = b.stale.iter().map(|f| flight_as(f, order)).collect();
@@ -425,9 +430,8 @@ impl Reader<'_> {
 
     fn records(&mut self, starts: u64) -> PackedLog {
         let len = self.u8();
-        let mut records = [0; 8];
-        records[..usize::from(len)].iter_mut().for_each(|byte| *byte = self.u8());
-        PackedLog::from_raw(u64::from_le_bytes(records), starts, len)
+        let records = (0..len).fold(0, |all, nth| all | u64::from(self.u8()) << (8 * nth));
+        PackedLog::from_raw(records, starts, len)
     }
 
     fn incarnations(&mut self, n: usize) -> [u16; MAX_BROKERS] {

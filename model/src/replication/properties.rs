@@ -29,6 +29,7 @@ pub fn violations<L: Log>(state: &State<L>, config: &Config) -> Vec<Invariant> {
 /// long as there were fewer crashes than min.insync.replicas, one candidate has every record (KIP-966). After more
 /// crashes the last known leader may be elected, and the records that it lost are lost for good. A lossy crash always
 /// changes how many logs contain a record.
+#[inline(always)]
 pub fn promised<L: Log>(invariant: Invariant, state: &State<L>, config: &Config) -> bool {
     let used = &state.used;
     let survives = config.elr && used.crashes < used.min_isr;
@@ -57,6 +58,7 @@ pub fn promised<L: Log>(invariant: Invariant, state: &State<L>, config: &Config)
 }
 
 /// Whether an invariant is true in a state or, for kind `sometimes`, whether the state is a witness.
+#[inline(always)]
 pub fn holds<L: Log>(invariant: Invariant, state: &State<L>, config: &Config) -> bool {
     match invariant {
         Invariant::LogMatching => log_matching(state),

@@ -502,7 +502,9 @@ impl<L: Log> State<L> {
             needed = needed.min(from);
         }
         let drop = (needed - self.metadata.base) as usize;
-        self.metadata.entries.drain(..drop);
+        if drop > 0 {
+            self.metadata.entries.drain(..drop);
+        }
         self.metadata.base = needed;
     }
 }

@@ -8,8 +8,9 @@ use super::action::{Acknowledgement, Action};
 use super::bounds::Bound;
 use super::describe::describe;
 use super::state::{BROKERS, Pending, Progress, Role, State, Transaction};
-use super::step::{Config, step};
+use super::step::{Config, step, step_into};
 use super::{pack, properties};
+use crate::choice::left;
 use crate::engine::Explore;
 use crate::rules::Rules;
 
@@ -20,10 +21,6 @@ pub const NAME: &str = "shares";
 #[derive(Clone, Debug)]
 pub struct Shares {
     pub config: Config,
-}
-
-fn left(used: u8, of: u32) -> bool {
-    u32::from(used) < of
 }
 
 impl Shares {
@@ -172,6 +169,10 @@ impl Explore for Shares {
         action.kind()
     }
 
+    fn step_into(&self, state: &State, action: Action, next: &mut State) -> bool {
+        step_into(state, action, &self.config, next)
+    }
+
     fn pack(&self, state: &State, out: &mut Vec<u8>) {
         pack::pack(state, out);
     }
@@ -185,9 +186,10 @@ impl Explore for Shares {
     }
 
     fn heal(&self, state: &State) -> Option<Action> {
-        let mut actions = Vec::new();
+        let mut actions = Vec::with_capacity(32);
         self.recovery(state, &mut actions);
-        actions.into_iter().find(|action| self.next_state(state, *action).is_some())
+        let mut next = *state;
+        actions.into_iter().find(|action| self.step_into(state, *action, &mut next))
     }
 
     fn settled(&self, state: &State) -> bool {

@@ -7,12 +7,17 @@ use super::state::{
 use super::step::tidy;
 use crate::half::{self, Visit, code};
 
+/// No state has more.
+const NUMBERS: usize = 176;
+
+#[inline(always)]
 fn optional(v: &mut impl Visit, value: &mut Option<u8>) {
     let mut n = value.map_or(0, |n| n + 1);
     v.number(&mut n);
     *value = n.checked_sub(1);
 }
 
+#[inline(always)]
 fn entry(v: &mut impl Visit, entry: &mut Entry) {
     code!(v, entry.stage, Stage);
     if entry.stage != Stage::Unknown {
@@ -20,6 +25,7 @@ fn entry(v: &mut impl Visit, entry: &mut Entry) {
     }
 }
 
+#[inline(always)]
 fn broker(v: &mut impl Visit, broker: &mut Broker) {
     let Broker { role, leader_epoch, state_epoch, resets, start, end, records, locks, cancelled, overlooked } = broker;
     code!(v, *role, Role);
@@ -40,6 +46,7 @@ fn broker(v: &mut impl Visit, broker: &mut Broker) {
     locks.iter_mut().chain([cancelled, overlooked]).for_each(|set| v.set(set));
 }
 
+#[inline(always)]
 fn write(v: &mut impl Visit, write: &mut Write) {
     let Write { progress, leader_epoch, state_epoch, resets, start, entries, sequel, awaited, member, confirms } =
         write;
@@ -56,6 +63,7 @@ fn write(v: &mut impl Visit, write: &mut Write) {
     v.set(confirms);
 }
 
+#[inline(always)]
 fn visit(v: &mut impl Visit, state: &mut State) {
     let State { log, members, brokers, writes, stored, history, used } = state;
     let Log { start, end, transaction } = log;
@@ -104,16 +112,12 @@ fn visit(v: &mut impl Visit, state: &mut State) {
 
 /// Packs a state.
 pub fn pack(state: &State, out: &mut Vec<u8>) {
-    let mut write = half::Write::new(out);
-    visit(&mut write, &mut { *state });
-    write.end();
+    half::write::<NUMBERS>(out, |write| visit(write, &mut { *state }));
 }
 
 /// Unpacks a state.
 pub fn unpack(bytes: &[u8]) -> State {
-    let mut state = State::default();
-    visit(&mut half::Read::new(bytes), &mut state);
-    state
+    half::read::<NUMBERS, _>(bytes, |read, state| visit(read, state))
 }
 
 /// Packs the same bytes for a state and for the one in which the two members have changed places.

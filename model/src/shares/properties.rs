@@ -7,6 +7,7 @@ use super::state::{Broker, Progress, RECORDS, Role, Stage, State};
 use crate::set::Set;
 
 /// Whether an invariant is true in a state or, for kind `sometimes`, whether the state is a witness.
+#[inline(always)]
 pub fn holds(invariant: Invariant, state: &State, bound: &Bound) -> bool {
     let (history, brokers) = (&state.history, &state.brokers);
     match invariant {

@@ -28,9 +28,13 @@ impl Config {
 /// Takes a step. None if the action is impossible or changes nothing.
 pub fn step(state: &State, action: Action, config: &Config) -> Option<State> {
     let mut next = *state;
-    apply(&mut next, action, config)?;
-    tidy(&mut next);
-    (next != *state).then_some(next)
+    step_into(state, action, config, &mut next).then_some(next)
+}
+
+/// Like [`step`], but overwrites `next`.
+pub(super) fn step_into(state: &State, action: Action, config: &Config, next: &mut State) -> bool {
+    *next = *state;
+    apply(next, action, config).map(|()| tidy(next)).is_some() && next != state
 }
 
 fn apply(state: &mut State, action: Action, config: &Config) -> Option<()> {
@@ -85,5 +89,6 @@ pub(super) fn tidy(state: &mut State) {
             *write = Write::default();
         }
     }
-    state.writes.sort_unstable_by(|a, b| b.cmp(a));
+    let used = state.writes.iter().rposition(|write| write.progress != Progress::Free).map_or(0, |last| last + 1);
+    state.writes[..used].sort_unstable_by(|a, b| b.cmp(a));
 }

@@ -7,9 +7,10 @@ use stateright::{Model, Property};
 use super::action::{Action, Call, Config};
 use super::bounds::Bound;
 use super::describe::describe;
-use super::state::{LATE, PARTITIONS, PRODUCERS, Stage, State};
-use super::step::step;
+use super::state::{Late, PARTITIONS, PRODUCERS, Stage, State};
+use super::step::{step, step_into};
 use super::{pack, properties};
+use crate::choice::{best_possible, left, offer};
 use crate::engine::Explore;
 
 /// The model's name.
@@ -37,28 +38,36 @@ impl Transactions {
         model
     }
 
-    /// Whether the budget for this action is not used up yet.
-    fn affordable(&self, state: &State, action: &Action) -> bool {
-        let (used, bound) = (&state.used, &self.bound);
-        let left = |used: u8, of: u32| u32::from(used) < of;
-        match *action {
+    /// The actions that fit a producer's stage, and that the bound has a budget for.
+    fn producer_actions(&self, state: &State, producer: u8, out: &mut Vec<Action>) {
+        let (used, bound, this) = (&state.used, &self.bound, &state.producers[usize::from(producer)]);
+        let delays = left(used.late, bound.late);
+        if this.stage == Stage::Out {
+            let overlaps = left(used.overlaps, bound.overlaps);
             // Producers are interchangeable, so the first one starts first.
-            Action::Start { producer: 0 } => state.running() == 0 || left(used.overlaps, bound.overlaps),
-            Action::Start { .. } => state.producers[0].stage != Stage::Out && left(used.overlaps, bound.overlaps),
-            Action::Crash { .. } => left(used.crashes, bound.crashes),
-            Action::End { producer, commit: false } => {
-                state.producers[usize::from(producer)].stage == Stage::Aborting || left(used.aborts, bound.aborts)
-            }
-            Action::Delay { call: Call::End(producer, false) } if !left(used.aborts, bound.aborts) => {
-                state.producers[usize::from(producer)].stage == Stage::Aborting && left(used.late, bound.late)
-            }
-            // Nobody else ends a transaction that no producer knows of.
-            Action::Timeout => left(used.timeouts, bound.timeouts) || is_abandoned(state),
-            Action::Failover => left(used.failovers, bound.failovers),
-            Action::Delay { .. } => left(used.late, bound.late),
-            Action::Forget { .. } => left(used.expiries, bound.expiries),
-            Action::Look => bound.reads,
-            _ => true,
+            let starts = match producer {
+                0 => state.running() == 0 || overlaps,
+                _ => state.producers[0].stage != Stage::Out && overlaps,
+            };
+            return offer(out, starts, Action::Start { producer });
+        }
+        offer(out, this.stage == Stage::Starting, Action::Init { producer });
+        offer(out, this.stage == Stage::Ready, Action::Begin { producer });
+        offer(out, left(used.crashes, bound.crashes), Action::Crash { producer });
+        offer(out, this.stage == Stage::Starting && delays, Action::Delay { call: Call::Init(producer) });
+        for partition in (0..PARTITIONS as u8).filter(|_| this.stage == Stage::Open) {
+            let (action, call) = if self.config.older && !this.added.contains(partition) {
+                (Action::Add { producer, partition }, Call::Add(producer, partition))
+            } else {
+                (Action::Produce { producer, partition }, Call::Produce(producer, partition))
+            };
+            out.push(action);
+            offer(out, delays, Action::Delay { call });
+        }
+        let aborts = this.stage == Stage::Aborting || left(used.aborts, bound.aborts);
+        for commit in [true, false].into_iter().filter(|commit| this.is_busy() && (*commit || aborts)) {
+            out.push(Action::End { producer, commit });
+            offer(out, delays, Action::Delay { call: Call::End(producer, commit) });
         }
     }
 }
@@ -66,20 +75,6 @@ impl Transactions {
 /// Whether no running producer has a transaction.
 fn is_abandoned(state: &State) -> bool {
     state.producers.iter().all(|producer| !producer.is_busy())
-}
-
-fn producer_actions(producer: u8, out: &mut Vec<Action>) {
-    out.extend([Action::Start { producer }, Action::Init { producer }, Action::Begin { producer }]);
-    out.push(Action::Crash { producer });
-    out.push(Action::Delay { call: Call::Init(producer) });
-    for partition in 0..PARTITIONS as u8 {
-        out.extend([Action::Add { producer, partition }, Action::Produce { producer, partition }]);
-        out.push(Action::Delay { call: Call::Add(producer, partition) });
-        out.push(Action::Delay { call: Call::Produce(producer, partition) });
-    }
-    for commit in [true, false] {
-        out.extend([Action::End { producer, commit }, Action::Delay { call: Call::End(producer, commit) }]);
-    }
 }
 
 impl Model for Transactions {
@@ -91,15 +86,26 @@ impl Model for Transactions {
     }
 
     fn actions(&self, state: &State, out: &mut Vec<Action>) {
-        let mut tried = vec![Action::Complete, Action::Timeout, Action::Replicate, Action::Failover];
-        tried.extend([Action::Look, Action::Read, Action::Delay { call: Call::Complete }]);
+        let (used, bound) = (&state.used, &self.bound);
+        let (prepared, delays) = (state.txn.phase.is_prepared(), left(used.late, bound.late));
+        offer(out, prepared, Action::Complete);
+        // Nobody else ends a transaction that no producer knows of.
+        offer(out, left(used.timeouts, bound.timeouts) || is_abandoned(state), Action::Timeout);
+        offer(out, state.logged != state.txn, Action::Replicate);
+        offer(out, left(used.failovers, bound.failovers), Action::Failover);
+        offer(out, bound.reads, Action::Look);
+        offer(out, state.reader.waits, Action::Read);
+        offer(out, prepared && delays, Action::Delay { call: Call::Complete });
         for partition in 0..PARTITIONS as u8 {
-            tried.extend([Action::Marker { partition }, Action::Forget { partition }]);
-            tried.push(Action::Delay { call: Call::Marker(partition) });
+            let unmarked = state.unmarked.contains(partition);
+            offer(out, unmarked, Action::Marker { partition });
+            offer(out, left(used.expiries, bound.expiries), Action::Forget { partition });
+            offer(out, unmarked && delays, Action::Delay { call: Call::Marker(partition) });
         }
-        tried.extend((0..LATE as u8).map(|nth| Action::Arrive { nth }));
-        (0..PRODUCERS as u8).for_each(|producer| producer_actions(producer, &mut tried));
-        out.extend(tried.into_iter().filter(|action| self.affordable(state, action)));
+        for (nth, letter) in (0..).zip(&state.late) {
+            offer(out, letter.kind != Late::Nothing, Action::Arrive { nth });
+        }
+        (0..PRODUCERS as u8).for_each(|producer| self.producer_actions(state, producer, out));
     }
 
     fn next_state(&self, state: &State, action: Action) -> Option<State> {
@@ -130,11 +136,8 @@ impl Model for Transactions {
 
 fn condition<const I: usize>(model: &Transactions, state: &State) -> bool {
     let invariant = Invariant::ALL[I];
-    let holds = || properties::holds(invariant, state, &model.config);
-    match invariant.kind() {
-        Kind::Always => !properties::promised(invariant, state, &model.config) || holds(),
-        _ => holds(),
-    }
+    let excused = invariant.kind() == Kind::Always && !properties::promised(invariant, state, &model.config);
+    excused || properties::holds(invariant, state, &model.config)
 }
 
 /// Stateright needs a plain function for each property.
@@ -168,6 +171,10 @@ impl Explore for Transactions {
         action.kind()
     }
 
+    fn step_into(&self, state: &State, action: Action, next: &mut State) -> bool {
+        step_into(state, &action, &self.config, next)
+    }
+
     fn pack(&self, state: &State, out: &mut Vec<u8>) {
         pack::pack(state, out);
     }
@@ -188,16 +195,12 @@ impl Explore for Transactions {
                 return Some(action);
             }
         }
-        let mut actions = Vec::new();
-        self.actions(state, &mut actions);
         let is_recovery = |action: &Action| match action {
             Action::Start { .. } => state.running() == 0,
             Action::Timeout => is_abandoned(state),
             _ => true,
         };
-        let ranked = actions.into_iter().filter(is_recovery).filter_map(|a| Some((healing_rank(&a)?, a)));
-        let possible = ranked.filter(|(_, a)| self.next_state(state, *a).is_some());
-        possible.min_by_key(|(rank, _)| *rank).map(|(_, action)| action)
+        best_possible(self, state, |action| healing_rank(action).filter(|_| is_recovery(action)))
     }
 
     fn settled(&self, state: &State) -> bool {

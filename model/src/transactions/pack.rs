@@ -1,14 +1,19 @@
 //! Packs states into bytes.
 
 use super::state::{Attempt, Fate, Guard, Late, Letter, Partition, Phase, Producer, Stage, State, Told, Txn, Used};
-use crate::half::{Read, Visit, Write, code};
+use crate::half::{self, Visit, code};
 
+/// No state has more.
+const NUMBERS: usize = 96;
+
+#[inline(always)]
 fn txn(v: &mut impl Visit, t: &mut Txn) {
     code!(v, t.phase, Phase);
     v.number(&mut t.epoch);
     v.set(&mut t.partitions);
 }
 
+#[inline(always)]
 fn producer(v: &mut impl Visit, p: &mut Producer) {
     code!(v, p.stage, Stage);
     if matches!(p.stage, Stage::Out | Stage::Starting) {
@@ -24,6 +29,7 @@ fn producer(v: &mut impl Visit, p: &mut Producer) {
     (added.0, *attempt) = (both >> 2, both & 3);
 }
 
+#[inline(always)]
 fn attempt(v: &mut impl Visit, a: &mut Attempt) {
     let mut both = a.input << 1 | u8::from(a.used);
     v.number(&mut both);
@@ -39,6 +45,7 @@ fn attempt(v: &mut impl Visit, a: &mut Attempt) {
     (a.acked.0, a.told) = (both >> 2, Told::from_code(both & 3));
 }
 
+#[inline(always)]
 fn letter(v: &mut impl Visit, l: &mut Letter) {
     code!(v, l.kind, Late);
     if l.kind == Late::Nothing {
@@ -53,6 +60,7 @@ fn letter(v: &mut impl Visit, l: &mut Letter) {
     code!(v, *guard, Guard);
 }
 
+#[inline(always)]
 pub(super) fn visit(v: &mut impl Visit, s: &mut State) {
     txn(v, &mut s.txn);
     let mut same = s.logged == s.txn;
@@ -90,15 +98,10 @@ pub(super) fn visit(v: &mut impl Visit, s: &mut State) {
 
 /// Packs a state.
 pub fn pack(state: &State, out: &mut Vec<u8>) {
-    let mut copy = *state;
-    let mut write = Write::new(out);
-    visit(&mut write, &mut copy);
-    write.end();
+    half::write::<NUMBERS>(out, |write| visit(write, &mut { *state }));
 }
 
 /// Unpacks a state.
 pub fn unpack(bytes: &[u8]) -> State {
-    let mut state = State::default();
-    visit(&mut Read::new(bytes), &mut state);
-    state
+    half::read::<NUMBERS, _>(bytes, |read, state| visit(read, state))
 }

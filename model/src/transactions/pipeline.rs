@@ -12,10 +12,13 @@ use stateright::{Model, Property};
 use super::step::{apply, tidy};
 use super::{Action, Call, OFFSETS, OUTPUT, PRODUCERS, Producer, Stage, State, Transactions, pack, properties};
 use crate::engine::Explore;
-use crate::half::{Read, Visit, Write};
+use crate::half::{self, Visit};
 
 pub use readers::Isolation;
 use readers::View;
+
+/// No packed state has more.
+const NUMBERS: usize = 128;
 
 /// Who commits the offset of an input, and when.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -208,17 +211,18 @@ impl Explore for Pipeline {
     }
 
     fn pack(&self, state: &PipelineState, out: &mut Vec<u8>) {
-        let (mut copy, mut write) = (*state, Write::new(out));
-        pack::visit(&mut write, &mut copy.protocol);
-        copy.visit(&mut write);
-        write.end();
+        let mut copy = *state;
+        half::write::<NUMBERS>(out, |write| {
+            pack::visit(write, &mut copy.protocol);
+            copy.visit(write);
+        });
     }
 
     fn unpack(&self, bytes: &[u8]) -> PipelineState {
-        let (mut state, mut read) = (PipelineState::default(), Read::new(bytes));
-        pack::visit(&mut read, &mut state.protocol);
-        state.visit(&mut read);
-        state
+        half::read::<NUMBERS, PipelineState>(bytes, |read, state| {
+            pack::visit(read, &mut state.protocol);
+            state.visit(read);
+        })
     }
 
     fn symmetric(&self, state: &PipelineState, out: &mut Vec<u8>) {

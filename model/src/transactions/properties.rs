@@ -12,6 +12,7 @@ pub const MOST_EPOCHS: u8 = 14;
 ///
 /// Before KIP-890 all transactions of a producer have the same epoch, so a late message of one of them can end or join
 /// the next one (KAFKA-17754).
+#[inline(always)]
 pub fn promised(invariant: Invariant, state: &State, config: &Config) -> bool {
     match invariant {
         Invariant::TxnAllOrNothing | Invariant::TxnOutcomeKept | Invariant::TxnExactlyOnce => {
@@ -22,6 +23,7 @@ pub fn promised(invariant: Invariant, state: &State, config: &Config) -> bool {
 }
 
 /// Whether an invariant is true in a state or, for kind `sometimes`, whether the state is a witness.
+#[inline(always)]
 pub fn holds(invariant: Invariant, state: &State, config: &Config) -> bool {
     match invariant {
         Invariant::TxnAllOrNothing => state.attempts.iter().all(is_atomic),

@@ -8,7 +8,7 @@ mod reader;
 use super::action::{Action, Config};
 use super::facts::Fact;
 use super::guards;
-use super::state::{Attempt, Fate, Late, Letter, State};
+use super::state::{ATTEMPTS, Attempt, Fate, Late, Letter, State};
 
 /// The answer to a request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,9 +26,13 @@ pub(crate) enum Answer {
 /// Takes a step. None if the action is impossible or changes nothing.
 pub fn step(state: &State, action: &Action, config: &Config) -> Option<State> {
     let mut next = *state;
-    apply(&mut next, action, config, &mut |_| {})?;
-    tidy(&mut next);
-    (next != *state).then_some(next)
+    step_into(state, action, config, &mut next).then_some(next)
+}
+
+/// Like [`step`], but overwrites `next`.
+pub(super) fn step_into(state: &State, action: &Action, config: &Config, next: &mut State) -> bool {
+    *next = *state;
+    apply(next, action, config, &mut |_| {}).map(|()| tidy(next)).is_some() && next != state
 }
 
 /// The messages that an action causes, in order. A request that only has to be repeated has some, although it is no step.
@@ -118,15 +122,18 @@ fn is_over(state: &State, at: u8, attempt: &Attempt) -> bool {
 /// contents.
 pub(super) fn tidy(state: &mut State) {
     for at in 0..state.attempts.len() {
-        if is_over(state, at as u8, &state.attempts[at]) {
+        if state.attempts[at] != Attempt::default() && is_over(state, at as u8, &state.attempts[at]) {
             state.attempts[at] = Attempt::default();
         }
+    }
+    if state.attempts[1..].iter().all(|attempt| *attempt == Attempt::default()) {
+        return;
     }
     let owner = |at: u8| {
         let busy = |producer: &super::Producer| producer.is_busy() && producer.attempt == at;
         state.producers.iter().position(busy).unwrap_or(state.producers.len())
     };
-    let mut order: Vec<u8> = (0..state.attempts.len() as u8).collect();
+    let mut order: [u8; ATTEMPTS] = std::array::from_fn(|at| at as u8);
     order.sort_by_key(|at| (!state.attempts[usize::from(*at)].used, owner(*at), state.attempts[usize::from(*at)]));
     if order.is_sorted() {
         return;

@@ -12,14 +12,14 @@ use crate::set::Set;
 
 impl Step<'_> {
     pub(super) fn prospect(&mut self, me: u8) -> Option<()> {
-        let (voter, leaving) = (self.model.votes(&self.state, me), self.model.is_leaving(&self.state, me));
+        let (voter, leaving) = (self.model.votes(self.state, me), self.model.is_leaving(self.state, me));
         guards::may_prospect(self.rules, voter, leaving).then_some(())?;
         self.transition(me, Standing::prospect)?;
         self.tally(me, me)
     }
 
     pub(super) fn vote_request(&self, Call { from, to, .. }: Call) -> Option<Message> {
-        let (node, voters) = (self.state.node(from), self.model.voters(&self.state, from));
+        let (node, voters) = (self.state.node(from), self.model.voters(self.state, from));
         let body = match node.standing.role {
             Role::Prospective => Body::PreVote,
             Role::Candidate => Body::Vote,
@@ -31,14 +31,14 @@ impl Step<'_> {
 
     pub(super) fn announcement(&self, Call { from, to, .. }: Call) -> Option<Message> {
         let led = self.state.node(from).standing.leader == Some(from);
-        (led && self.model.voters(&self.state, from).nodes.contains(to)).then(|| self.message(Body::Announce, from, to))
+        (led && self.model.voters(self.state, from).nodes.contains(to)).then(|| self.message(Body::Announce, from, to))
     }
 
     /// Grants a pre-vote or a vote, if the request asks for one and may have it.
     pub(super) fn grant(&mut self, request: &Message) -> Option<Body> {
         let (me, node) = (request.to, self.state.node(request.to));
         let addressed = Voters { nodes: Set::only(me), new_disk: request.new_disk };
-        (request.epoch == node.standing.epoch && self.model.is_among(&self.state, me, addressed)).then_some(())?;
+        (request.epoch == node.standing.epoch && self.model.is_among(self.state, me, addressed)).then_some(())?;
         match request.body {
             Body::PreVote => {
                 node.standing.pre_vote(self.rules, node.fetched, request.end, node.log.log_end()).ok()?;
@@ -73,7 +73,7 @@ impl Step<'_> {
 
     /// Adds a vote or pre-vote, if it is a voter's, and goes on if there are enough.
     fn tally(&mut self, me: u8, voter: u8) -> Option<()> {
-        let (voters, has_pre_votes) = (self.model.voters(&self.state, me), self.has_pre_votes());
+        let (voters, has_pre_votes) = (self.model.voters(self.state, me), self.has_pre_votes());
         let node = self.state.node_mut(me);
         node.votes = node.votes.with(voter).both(voters.nodes);
         let (votes, voters) = (node.votes.len() as usize, voters.count());
@@ -98,7 +98,7 @@ impl Step<'_> {
     /// Whether a rival would depose a leader that is a majority together with the followers that it has answered. Those
     /// that have granted the rival a pre-vote do not count.
     fn is_followed(&self, leader: u8, rival: u8) -> bool {
-        let (state, voters) = (&self.state, self.model.voters(&self.state, rival));
+        let (state, voters) = (&*self.state, self.model.voters(self.state, rival));
         let loyal =
             |n: &u8| *n == leader || state.node(*n).fetched && state.node(*n).epoch() == state.node(leader).epoch();
         let others = voters.nodes.minus(state.node(rival).votes);

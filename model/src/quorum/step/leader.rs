@@ -31,7 +31,7 @@ impl Step<'_> {
     }
 
     pub(super) fn change(&mut self, me: u8, voter: u8) -> Option<()> {
-        let (node, old) = (self.state.node(me), self.model.voters(&self.state, me));
+        let (node, old) = (self.state.node(me), self.model.voters(self.state, me));
         let last_change = node.log.changes().next().map_or(0, |(end, _)| end);
         guards::may_change_voters(self.rules, node.high_watermark.into(), node.epoch_start(), last_change.into())
             .ok()?;
@@ -40,7 +40,7 @@ impl Step<'_> {
         (!nodes.is_empty()).then_some(())?;
         let (added, removed) = (nodes.minus(old.nodes).len(), old.nodes.minus(nodes).len());
         guards::may_change_at_once(self.rules, added as usize, removed as usize).ok()?;
-        if !adds && !self.model.is_among(&self.state, voter, old) {
+        if !adds && !self.model.is_among(self.state, voter, old) {
             // That offset belongs to the lost disk.
             self.state.node_mut(me).matched[usize::from(voter)] = 0;
         }
@@ -67,8 +67,8 @@ impl Step<'_> {
         }
         let all = guards::may_send(self.rules, node.log.end.into(), node.flushed.into()).is_ok();
         let log = if all { node.log } else { node.log.prefix(node.flushed) };
-        let voters = self.model.voters(&self.state, me);
-        let other_disk = voters.nodes.contains(replica) && !self.model.is_among(&self.state, replica, voters);
+        let voters = self.model.voters(self.state, me);
+        let other_disk = voters.nodes.contains(replica) && !self.model.is_among(self.state, replica, voters);
         if node.is(Role::Leader) && !other_disk {
             self.state.node_mut(me).matched[usize::from(replica)] = end.offset as u8;
             self.commit(me);
@@ -77,13 +77,14 @@ impl Step<'_> {
     }
 
     /// A leader raises its high watermark as far as it may.
+    #[inline]
     pub(super) fn commit(&mut self, me: u8) {
         let node = self.state.node(me);
         if !node.is(Role::Leader) {
             return;
         }
         let allowed = |offset: &u8| {
-            let support = self.model.support(&self.state, me, |voter| node.matched[usize::from(voter)] >= *offset);
+            let support = self.model.support(self.state, me, |voter| node.matched[usize::from(voter)] >= *offset);
             guards::may_commit(self.rules, (*offset).into(), node.epoch_start(), node.flushed.into(), support).is_ok()
         };
         if let Some(offset) = (node.high_watermark + 1..=node.log.end).rfind(allowed) {
@@ -95,7 +96,7 @@ impl Step<'_> {
     }
 
     fn note_commit(&mut self, me: u8) {
-        let (node, voters) = (*self.state.node(me), self.model.voters(&self.state, me));
+        let (node, voters) = (*self.state.node(me), self.model.voters(self.state, me));
         let history = &mut self.state.history;
         for (at, record) in node.log.iter().enumerate().take(node.high_watermark.into()) {
             let stale = record.entry == Entry::Decision && record.epoch < history.writer;

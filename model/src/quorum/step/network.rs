@@ -70,7 +70,7 @@ impl Step<'_> {
     }
 
     fn handle(&mut self, request: &Message) -> Message {
-        let (state, me) = (&self.state, request.to);
+        let (state, me) = (&*self.state, request.to);
         let body = match request.body {
             Body::Fetch => return self.serve(request),
             // The only voter ignores the elections of others.

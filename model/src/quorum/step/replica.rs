@@ -10,7 +10,7 @@ use crate::quorum::state::{Body, GONE, Incident, Message, Node};
 
 impl Step<'_> {
     pub(super) fn fetch(&mut self, Call { from, to, delivery }: Call, withheld: u8) -> Option<()> {
-        let (node, voter) = (self.state.node(from), self.model.votes(&self.state, from));
+        let (node, voter) = (self.state.node(from), self.model.votes(self.state, from));
         // To find the leader, an unattached node or an observer asks any controller.
         let follows = node.is(Role::Follower) && (node.standing.leader == Some(to) || !voter);
         (follows || node.is(Role::Unattached)).then_some(())?;
@@ -89,7 +89,7 @@ impl Step<'_> {
         // What others know of the old replica does not apply to the new one.
         let renamed = |candidate| if candidate == me { GONE } else { candidate };
         for other in self.model.nodes() {
-            let listed = self.model.voters(&self.state, other).nodes.contains(me);
+            let listed = self.model.voters(self.state, other).nodes.contains(me);
             let other = self.state.node_mut(other);
             other.standing.voted = other.standing.voted.map(renamed);
             other.ballot = other.ballot.map(|(epoch, candidate)| (epoch, renamed(candidate)));

@@ -1,0 +1,36 @@
+//! What the models share in listing their actions, and in choosing one for recovery.
+
+use crate::engine::Explore;
+
+/// Whether a budget is not used up yet.
+pub(crate) fn left(used: u8, of: u32) -> bool {
+    u32::from(used) < of
+}
+
+/// Lists an action if the condition is true.
+#[inline(always)]
+pub(crate) fn offer<A>(out: &mut Vec<A>, condition: bool, action: A) {
+    if condition {
+        out.push(action);
+    }
+}
+
+/// The first possible action of the lowest rank. Steps are tried only until one is possible.
+pub(crate) fn best_possible<M>(
+    model: &M,
+    state: &M::State,
+    rank: impl Fn(&M::Action) -> Option<u32>,
+) -> Option<M::Action>
+where
+    M: Explore<State: Copy, Action: Copy>,
+{
+    let (mut actions, mut next) = (Vec::with_capacity(32), *state);
+    model.actions(state, &mut actions);
+    loop {
+        let (_, nth) = actions.iter().enumerate().filter_map(|(nth, action)| Some((rank(action)?, nth))).min()?;
+        if model.step_into(state, actions[nth], &mut next) {
+            return Some(actions[nth]);
+        }
+        actions.remove(nth);
+    }
+}

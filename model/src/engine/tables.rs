@@ -1,0 +1,76 @@
+//! What a search knows, whatever its model, and how the results of its workers are added to that.
+
+use super::nodes::{Block, Nodes, ROOT};
+use super::parallel;
+use super::visited::{Offer, Visited};
+
+/// A thread is worth starting for the insertion of this many results.
+const RESULTS_PER_THREAD: usize = 8;
+
+/// A worker's result for some consecutive nodes.
+#[derive(Default)]
+pub(super) struct Expanded {
+    /// The successors that were unknown at that time.
+    pub(super) candidates: Block,
+    /// Their fingerprints.
+    pub(super) offer: Offer,
+    /// Pairs of a property and a candidate that violates or witnesses it, in the order of the candidates.
+    pub(super) found: Vec<(usize, usize)>,
+    pub(super) generated: u64,
+    /// How often each kind of action was taken.
+    pub(super) actions: Vec<u64>,
+    pub(super) deadlock: Option<u32>,
+    pub(super) healed: Offer,
+    pub(super) unhealed: Option<u32>,
+}
+
+pub(super) struct Tables {
+    pub(super) nodes: Nodes,
+    pub(super) visited: Visited,
+    /// States that are known to recover.
+    pub(super) healed: Visited,
+    /// For each property, the first node that violates or witnesses it.
+    pub(super) found: Vec<Option<u32>>,
+    pub(super) deadlock: Option<u32>,
+    pub(super) unhealed: Option<u32>,
+    threads: usize,
+}
+
+impl Tables {
+    pub(super) fn new(properties: usize, threads: usize) -> Tables {
+        let (visited, healed, found) = (Visited::new(threads), Visited::new(threads), vec![None; properties]);
+        Tables { nodes: Nodes::default(), visited, healed, found, deadlock: None, unhealed: None, threads }
+    }
+
+    /// Makes a node of each candidate that is new, in their order.
+    pub(super) fn add(&mut self, results: Vec<Expanded>) {
+        let threads = self.threads.min(results.len() / RESULTS_PER_THREAD);
+        self.visited.insert(&results.iter().map(|result| &result.offer).collect::<Vec<_>>(), threads);
+        self.healed.insert(&results.iter().map(|result| &result.healed).collect::<Vec<_>>(), threads);
+        self.deadlock = self.deadlock.or(results.iter().find_map(|result| result.deadlock));
+        self.unhealed = self.unhealed.or(results.iter().find_map(|result| result.unhealed));
+        let keep_new = |(): &mut (), result: Expanded| {
+            let places = result.offer.new_places();
+            let moved = |(property, place)| Some((property, places.binary_search(&place).ok()? as u32));
+            (result.candidates.select(&places), result.found.into_iter().filter_map(moved).collect::<Vec<_>>())
+        };
+        for (block, found) in parallel::map(threads, results, || (), keep_new) {
+            for (property, nth) in found {
+                let node = self.nodes.len().checked_add(nth).filter(|node| *node != ROOT);
+                self.found[property] = self.found[property].or(node);
+            }
+            self.nodes.push(block);
+        }
+    }
+
+    /// The same for any number of threads.
+    pub(super) fn bytes(&self) -> u64 {
+        self.visited.bytes() + self.healed.bytes() + self.nodes.bytes()
+    }
+
+    /// Whether one of these properties was discovered or, if there are any, a state that does not recover.
+    pub(super) fn has_found(&self, wanted: u64) -> bool {
+        let found = self.found.iter().enumerate().any(|(i, node)| wanted & 1 << i != 0 && node.is_some());
+        found || wanted != 0 && self.unhealed.is_some()
+    }
+}

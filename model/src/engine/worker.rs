@@ -1,0 +1,179 @@
+//! What one thread does with its states: takes their steps, judges the results, and follows their recovery.
+
+use std::collections::HashSet;
+use std::hash::{BuildHasher, Hasher};
+use std::ops::Range;
+
+use foldhash::quality::FixedState;
+use stateright::{Expectation, Property};
+
+use super::nodes::{Block, ROOT};
+use super::tables::{Expanded, Tables};
+use super::visited::AT_ONCE;
+use super::{Explore, Options};
+
+/// Number of recent fingerprints that a worker remembers. Most repeated states come from neighbouring parents.
+const RECENT: usize = 1 << 15;
+
+/// A state's fingerprint. `bytes` is only a buffer.
+pub(super) fn fingerprint<M: Explore>(model: &M, options: &Options, state: &M::State, bytes: &mut Vec<u8>) -> u64 {
+    bytes.clear();
+    if options.symmetry {
+        model.symmetric(state, bytes);
+    } else {
+        model.pack(state, bytes);
+    }
+    const HASH: FixedState = FixedState::with_seed(0x6265_6c6c);
+    let mut hasher = HASH.build_hasher();
+    hasher.write(bytes);
+    hasher.finish().max(1)
+}
+
+/// A step whose result has yet to be looked up.
+#[derive(Clone, Copy)]
+struct Reached {
+    fingerprint: u64,
+    parent: u32,
+    action: u16,
+}
+
+pub(super) struct Worker<'a, M: Explore> {
+    model: &'a M,
+    options: &'a Options,
+    tables: &'a Tables,
+    /// The properties that nothing has violated or witnessed yet, each with its index.
+    open: Vec<(usize, &'a Property<M>)>,
+    recent: Vec<u64>,
+    reached: Vec<Reached>,
+    /// The state of each step in `reached`. The others are only memory to reuse.
+    states: Vec<M::State>,
+    /// The states on the current path of recovery, and those of this job that have recovered.
+    recovering: Vec<u64>,
+    recovered: HashSet<u64, foldhash::fast::FixedState>,
+    bytes: Vec<u8>,
+    out: Expanded,
+}
+
+impl<'a, M: Explore> Worker<'a, M> {
+    pub(super) fn new(model: &'a M, options: &'a Options, properties: &'a [Property<M>], tables: &'a Tables) -> Self {
+        let is_open = |(nth, property): &(usize, &Property<M>)| {
+            property.expectation != Expectation::Eventually && tables.found[*nth].is_none()
+        };
+        let (open, recent) = (properties.iter().enumerate().filter(is_open).collect(), vec![0; RECENT]);
+        let (reached, states, recovering, recovered, bytes, out) = Default::default();
+        Worker { model, options, tables, open, recent, reached, states, recovering, recovered, bytes, out }
+    }
+
+    /// The initial states.
+    pub(super) fn start(mut self) -> Expanded {
+        for (nth, state) in self.model.init_states().into_iter().enumerate() {
+            if self.model.within_boundary(&state) {
+                self.states.insert(self.reached.len(), state);
+                self.reach(ROOT, nth);
+            }
+        }
+        self.finish()
+    }
+
+    /// The successors of these nodes. It may leave out those that it has returned for earlier nodes.
+    pub(super) fn expand(&mut self, nodes: Range<u32>) -> Expanded {
+        let (model, packed) = (self.model, self.tables.nodes.states(nodes.clone()));
+        self.out.actions = vec![0; model.action_names().len()];
+        self.out.candidates = Block::with_capacity(2 * packed.len(), packed[0].1.len());
+        self.states.resize_with(AT_ONCE, || model.unpack(packed[0].1));
+        let mut spare = [(); 2].map(|()| model.unpack(packed[0].1));
+        self.tables.healed.preload(packed.iter().map(|(fingerprint, _)| *fingerprint));
+        let mut actions = Vec::new();
+        for (node, (fingerprint, bytes)) in nodes.zip(packed) {
+            let state = model.unpack(bytes);
+            if self.options.convergence && self.out.unhealed.is_none() && !self.heals(&state, fingerprint, &mut spare) {
+                self.out.unhealed = Some(node);
+            }
+            let before = self.out.generated;
+            model.actions(&state, &mut actions);
+            for (nth, action) in actions.drain(..).enumerate() {
+                let (kind, next) = (model.action_kind(&action), &mut self.states[self.reached.len()]);
+                if model.step_into(&state, action, next) && model.within_boundary(next) {
+                    self.out.actions[kind] += 1;
+                    self.reach(node, nth);
+                }
+            }
+            if self.out.generated == before && self.out.deadlock.is_none() && !model.settled(&state) {
+                self.out.deadlock = Some(node);
+            }
+        }
+        self.finish()
+    }
+
+    /// Takes note of the first state that is not in `reached` yet.
+    fn reach(&mut self, parent: u32, action: usize) {
+        self.out.generated += 1;
+        let fingerprint = fingerprint(self.model, self.options, &self.states[self.reached.len()], &mut self.bytes);
+        self.reached.push(Reached { fingerprint, parent, action: action as u16 });
+        if self.reached.len() == AT_ONCE {
+            self.look_up();
+        }
+    }
+
+    /// Judges and packs the states in `reached` that the tables do not have.
+    fn look_up(&mut self) {
+        let (visited, Expanded { candidates, found, .. }) = (&self.tables.visited, &mut self.out);
+        // Without a branch, so that the loads overlap.
+        let (mut places, mut count) = ([0; AT_ONCE], 0);
+        for (place, &Reached { fingerprint, .. }) in self.reached.iter().enumerate() {
+            let recent = std::mem::replace(&mut self.recent[fingerprint as usize % RECENT], fingerprint);
+            places[count] = place;
+            count += usize::from(recent != fingerprint);
+        }
+        visited.preload(places[..count].iter().map(|place| self.reached[*place].fingerprint));
+        for &place in &places[..count] {
+            let (Reached { fingerprint, parent, action }, state) = (self.reached[place], &self.states[place]);
+            if visited.contains(fingerprint) {
+                continue;
+            }
+            for (nth, property) in &self.open {
+                if (property.condition)(self.model, state) != (property.expectation == Expectation::Always) {
+                    found.push((*nth, candidates.ends.len()));
+                }
+            }
+            self.model.pack(state, &mut candidates.bytes);
+            candidates.ends.push(candidates.bytes.len() as u32);
+            candidates.fingerprints.push(fingerprint);
+            candidates.parents.push(parent);
+            candidates.actions.push(action);
+        }
+        self.reached.clear();
+    }
+
+    fn finish(&mut self) -> Expanded {
+        self.look_up();
+        self.out.offer = self.tables.visited.offer(&self.out.candidates.fingerprints);
+        // Symmetric states may recover differently, so a result must not depend on this worker's other jobs.
+        self.out.healed = self.tables.healed.offer(&self.recovered.drain().collect::<Vec<_>>());
+        std::mem::take(&mut self.out)
+    }
+
+    /// Follows the recovery of a state until it is settled or known to recover. Returns false if recovery ends or
+    /// repeats first.
+    fn heals(&mut self, state: &M::State, mut current: u64, spare: &mut [M::State; 2]) -> bool {
+        let [mut last, mut next] = spare.each_mut();
+        self.recovering.clear();
+        while !self.recovered.contains(&current) && !self.tables.healed.contains(current) {
+            let now = if self.recovering.is_empty() { state } else { &*last };
+            if self.recovering.contains(&current) {
+                return false;
+            }
+            self.recovering.push(current);
+            if self.model.settled(now) {
+                break;
+            }
+            if !self.model.heal(now).is_some_and(|action| self.model.step_into(now, action, next)) {
+                return false;
+            }
+            current = fingerprint(self.model, self.options, next, &mut self.bytes);
+            std::mem::swap(&mut last, &mut next);
+        }
+        self.recovered.extend(&self.recovering);
+        true
+    }
+}
