@@ -24,6 +24,7 @@ if not client:
 cluster = rdkafka.rd_kafka_mock_cluster_new(client, brokers)
 if not cluster:
     sys.exit("no mock cluster")
+rdkafka.rd_kafka_mock_group_initial_rebalance_delay_ms(ctypes.c_void_p(cluster), 0)
 error = rdkafka.rd_kafka_mock_topic_create(cluster, b"bench", partitions, brokers)
 if error:
     sys.exit(f"the topic cannot be created: {error}")

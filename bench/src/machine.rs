@@ -11,11 +11,20 @@ use crate::system::{Places, System};
 
 /// The version of the wheel whose librdkafka has the mock cluster, as in the end-to-end tests.
 const CONFLUENT_KAFKA: &str = "2.12.2";
+/// The program that starts kfake. Its `go.mod` has the version.
+const KFAKE: &str = "../conformance/systems/kfake";
 
 /// Installs what our broker is compared with. The Python environment is only for the benchmarks.
 pub(crate) fn prepare(places: &Places, plan: &Plan) -> anyhow::Result<()> {
     if plan.has(System::Kafka) {
         kafka::get(places)?;
+    }
+    for (folder, is_needed) in [(KFAKE, plan.has(System::Kfake)), ("whole_test", plan.has_whole_test())] {
+        if is_needed {
+            kafka::run(
+                Command::new("go").args(["build", "-o"]).arg(&places.target).current_dir(places.sources.join(folder)),
+            )?;
+        }
     }
     if let Some(venv) = places.python.parent().and_then(Path::parent)
         && plan.has(System::Mock)

@@ -1,8 +1,8 @@
-//! `cargo xtask bench`: compares our broker with Apache Kafka and librdkafka's mock cluster, all under one load
+//! `cargo xtask bench`: compares our broker with Apache Kafka, kfake and librdkafka's mock cluster, all under one load
 //! generator.
 //!
 //! Within a repetition, each figure is measured on one system after another, so that other load on the machine affects
-//! all of them. Our broker and the mock are restarted for each figure. Apache Kafka is started once for each cluster
+//! all of them. All but Apache Kafka are restarted for each figure. That is started once for each cluster
 //! size, warmed up, and gets a new topic each time.
 //!
 //! With `--baseline` it compares two of our binaries instead.
@@ -24,6 +24,7 @@ mod system;
 mod tls;
 mod topic;
 mod transactions;
+mod whole_test;
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -36,7 +37,7 @@ use crate::plan::{Group, Plan};
 use crate::report::Part;
 use crate::system::Places;
 
-/// Measures our broker, Apache Kafka and librdkafka's mock cluster side by side, and prints tables in Markdown.
+/// Measures our broker, Apache Kafka, kfake and librdkafka's mock cluster side by side, and prints tables in Markdown.
 #[derive(Parser)]
 #[command(
     max_term_width = 120,
@@ -52,7 +53,7 @@ struct Args {
     /// Measure only clusters of this many nodes.
     #[arg(long, value_delimiter = ',', value_name = "N", default_values_t = [1, 3])]
     nodes: Vec<usize>,
-    /// Leave systems out: memory, recent, files, kafka, mock.
+    /// Leave systems out: memory, control, recent, files, kafka, mock, kfake.
     #[arg(long, value_delimiter = ',', value_name = "SYSTEM")]
     without: Vec<String>,
     /// How often to measure each figure. [default: 3 with --quick, else 5; with --baseline 5 and 10, each of four runs]
@@ -66,7 +67,7 @@ struct Args {
     /// If it has the marks of a summary, that is rewritten too, with its chart in the folder images.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
-    /// Use TLS between all clients and brokers. The mock has none, and is left out.
+    /// Use TLS between all clients and brokers. Leaves out control, mock, kfake and the whole test.
     #[arg(long, conflicts_with_all = ["baseline", "out"])]
     tls: bool,
     /// Measure nothing: only rewrite the summary and the chart from the tables in the file of --out.
@@ -117,6 +118,7 @@ fn places(args: &Args) -> anyhow::Result<Places> {
 /// Compares our binary with an old one. True if nothing is slower.
 fn compare(args: &Args, old: &Path) -> anyhow::Result<bool> {
     ensure!(!args.only.contains(&Group::Shares), "--baseline does not compare share groups");
+    ensure!(!args.only.contains(&Group::Test), "--baseline does not compare the whole test");
     let new = places(args)?;
     let old = old.canonicalize().with_context(|| old.display().to_string())?;
     ensure!(
@@ -135,8 +137,9 @@ fn measure(args: &Args) -> anyhow::Result<()> {
     let places = places(args)?;
     let mut without = args.without.clone();
     if args.tls {
+        ensure!(!args.only.contains(&Group::Test), "the whole test is not measured over TLS");
         tls::enable(&places.target.join("certificates"))?;
-        without.push("mock".to_owned());
+        without.extend(["control", "mock", "kfake"].map(String::from));
     }
     let plan = Plan::new(args.quick, args.repetitions, &args.only, &args.nodes, &without)?;
     machine::prepare(&places, &plan)?;

@@ -4,12 +4,13 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use anyhow::{Context as _, bail};
+use clap::ValueEnum as _;
 
 use crate::load::{self, Amount};
 use crate::report::{Part, Report};
 use crate::scenario::{Scenario, nodes_are};
 use crate::system::{Cluster, Places, System};
-use crate::{shares, topic, transactions};
+use crate::{shares, tls, topic, transactions, whole_test};
 
 /// Numbers of partitions in a transaction: records without keys share a batch, and records with keys go everywhere.
 const SPREADS: [usize; 2] = [1, topic::PARTITIONS as usize];
@@ -19,6 +20,8 @@ const SPREADS: [usize; 2] = [1, topic::PARTITIONS as usize];
 pub(crate) enum Group {
     /// Start-up and idle memory.
     Start,
+    /// A whole test with a real client, on one node.
+    Test,
     /// Produce rates, latency under that load, CPU.
     Produce,
     /// Consume rates, CPU.
@@ -48,17 +51,18 @@ impl Plan {
         nodes: &[usize],
         without: &[String],
     ) -> anyhow::Result<Plan> {
-        let all = [System::Memory, System::Recent, System::Files, System::Kafka, System::Mock];
+        let all = System::ALL;
         if let Some(unknown) = without.iter().find(|w| !all.iter().any(|s| s.name() == **w)) {
             bail!("unknown system '{unknown}'");
         }
         if only.contains(&Group::Shares) && !nodes.contains(&1) {
             bail!("share groups are measured only on one node");
         }
+        if only.contains(&Group::Test) && !nodes.contains(&1) {
+            bail!("the whole test is measured only on one node");
+        }
         let groups = match only {
-            [] => {
-                vec![Group::Start, Group::Produce, Group::Consume, Group::Latency, Group::Transactions, Group::Shares]
-            }
+            [] => Group::value_variants().to_vec(),
             only => only.to_vec(),
         };
         let mut systems: Vec<_> = all.into_iter().filter(|s| !without.iter().any(|w| w == s.name())).collect();
@@ -71,6 +75,10 @@ impl Plan {
 
     pub(crate) fn has(&self, system: System) -> bool {
         self.systems.contains(&system)
+    }
+
+    pub(crate) fn has_whole_test(&self) -> bool {
+        self.groups.contains(&Group::Test) && self.nodes.contains(&1) && tls::settings().is_empty()
     }
 
     /// Measures the figures of one part that were asked for.
@@ -90,6 +98,9 @@ impl Plan {
     }
 
     fn general(&self, places: &Places, nodes: usize, report: &mut Report) -> anyhow::Result<()> {
+        if nodes == 1 && self.has_whole_test() {
+            self.whole_tests(places, report)?;
+        }
         if self.groups.contains(&Group::Start) {
             self.starts(places, nodes, report)?;
         }
@@ -125,15 +136,28 @@ impl Plan {
         self.loads(places, 1, &scenarios, kafka, report)
     }
 
-    /// The systems to measure with this many nodes. The mock does not replicate, so a short run has it for one node
-    /// only.
+    /// The systems to measure with this many nodes. The mock and kfake do not replicate, so a short run has them for
+    /// one node only.
     fn systems(&self, nodes: usize) -> Vec<System> {
         let fits = |system: &System| match system {
             System::Recent => nodes == 1,
-            System::Mock => nodes == 1 || !self.quick,
+            System::Mock | System::Kfake => nodes == 1 || !self.quick,
             _ => true,
         };
         self.systems.iter().copied().filter(fits).collect()
+    }
+
+    fn whole_tests(&self, places: &Places, report: &mut Report) -> anyhow::Result<()> {
+        for repetition in 0..self.repetitions {
+            for system in self.systems.iter().filter(|s| **s != System::Recent) {
+                let what = format!("repetition {}: a whole test on {}", repetition + 1, system.name());
+                eprintln!("{what}");
+                for (row, ms) in whole_test::measure(*system, places).context(what)? {
+                    report.add(whole_test::TITLE, row, *system, repetition, ms);
+                }
+            }
+        }
+        Ok(())
     }
 
     fn starts(&self, places: &Places, nodes: usize, report: &mut Report) -> anyhow::Result<()> {

@@ -4,14 +4,14 @@ use std::fmt::Write as _;
 
 use crate::system::System;
 
-/// The systems in the order of the columns.
-const COLUMNS: [System; 5] = [System::Memory, System::Recent, System::Files, System::Kafka, System::Mock];
 /// The columns of ratios: ours, and what it is divided by.
-const RATIOS: [(System, System); 4] = [
+const RATIOS: [(System, System); 6] = [
+    (System::Control, System::Memory),
     (System::Memory, System::Kafka),
     (System::Files, System::Kafka),
     (System::Memory, System::Mock),
     (System::Recent, System::Mock),
+    (System::Memory, System::Kfake),
 ];
 
 /// A set of tables with its own place in a file. Measuring one leaves the other as it is.
@@ -84,7 +84,7 @@ impl Report {
 impl Table {
     fn write(&self, out: &mut String) -> std::fmt::Result {
         let has = |system| self.rows.iter().any(|r| r.values.iter().any(|v| v.0 == system));
-        let columns: Vec<_> = COLUMNS.into_iter().filter(|s| has(*s)).collect();
+        let columns: Vec<_> = System::ALL.into_iter().filter(|s| has(*s)).collect();
         let ratios: Vec<_> = RATIOS.into_iter().filter(|(a, b)| has(*a) && has(*b)).collect();
         writeln!(out, "\n### {}\n", self.title)?;
         write!(out, "| |")?;

@@ -12,15 +12,17 @@ use anyhow::Context as _;
 use crate::report::{marks, number, put_between};
 use crate::scenario::Better::{self, Less, More};
 use crate::system::System;
+use crate::whole_test;
 
 const MARKS: &str = "summary";
 
 /// The columns, with their names for people.
-const SYSTEMS: [(System, &str); 4] = [
+const SYSTEMS: [(System, &str); 5] = [
     (System::Memory, "Bellwether in memory"),
     (System::Files, "Bellwether with files"),
     (System::Kafka, "Apache Kafka"),
     (System::Mock, "librdkafka's mock cluster"),
+    (System::Kfake, "kfake"),
 ];
 
 /// A row of the summary: its label, which way is better, and the title and row of its table.
@@ -32,7 +34,7 @@ const ONE_PRODUCER: &str = "1 node, acks=1, 1 KiB";
 const ONE_PARTITION: &str = "1 node, 1 partition a transaction";
 
 /// The chart shows the first six.
-const SOURCES: [Source; 10] = [
+const SOURCES: [Source; 12] = [
     ("start, ms", Less, START, "1 node"),
     ("idle memory, MiB", Less, "Idle: resident memory after the start, MiB per node", "1 node"),
     ("produce, MB/s", More, PRODUCE, ONE_PRODUCER),
@@ -41,6 +43,8 @@ const SOURCES: [Source; 10] = [
     ("transactions, records/s", More, "Transactions: records a second", ONE_PARTITION),
     ("commit of a transaction, p50, ms", Less, "Transactions: time of a commit, p50, ms", ONE_PARTITION),
     ("produce request, p99, ms", Less, "Produce: latency of a request under that load, p99, ms", ONE_PRODUCER),
+    ("the first test with the start, ms", Less, whole_test::TITLE, whole_test::FIRST),
+    ("each later test, ms", Less, whole_test::TITLE, whole_test::LATER),
     ("start of 3 nodes, ms", Less, START, "3 nodes"),
     ("produce on 3 nodes, acks=all, MB/s", More, PRODUCE, "3 nodes, acks=all, 1 KiB"),
 ];
@@ -77,10 +81,10 @@ impl Line {
         format!("| {} | {} |\n", self.label, self.values.map(cell).join(" | "))
     }
 
-    /// Whether the mock is better than our broker in memory.
-    fn mock_wins(&self) -> bool {
-        let [Some(ours), .., Some(mock)] = self.values else { return false };
-        if self.better == More { mock > ours } else { mock < ours }
+    /// Whether the system in this column is better than our broker in memory.
+    fn wins(&self, column: usize) -> bool {
+        let ([Some(ours), ..], Some(&Some(theirs))) = (self.values, self.values.get(column)) else { return false };
+        if self.better == More { theirs > ours } else { theirs < ours }
     }
 }
 
@@ -102,9 +106,12 @@ fn table(lines: &[Line]) -> String {
 fn summarise(page: &str, image: &str) -> (String, String) {
     let lines = lines(page);
     let mut text = table(&lines);
-    let lost: Vec<_> = lines.iter().filter(|line| line.mock_wins()).map(|line| format!("*{}*", line.label)).collect();
-    if !lost.is_empty() {
-        text += &format!("\nThe mock cluster does better than Bellwether in:\n{}.\n", lost.join(";\n"));
+    for (column, (_, name)) in SYSTEMS.iter().enumerate().filter(|(_, (system, _))| *system != System::Files) {
+        let lost: Vec<_> =
+            lines.iter().filter(|line| line.wins(column)).map(|line| format!("*{}*", line.label)).collect();
+        if !lost.is_empty() {
+            text += &format!("\nWhere {name} does better than Bellwether in memory:\n{}.\n", lost.join(";\n"));
+        }
     }
     text += &format!("\n![The first rows of the summary as bars]({image})\n");
     (put_between(page, MARKS, &text), chart::draw(&lines))
@@ -147,8 +154,11 @@ mod tests {
             }
         }
         let (page, chart) = summarise(&report.markdown(), "a.svg");
-        let rows = "| start, ms | **20.0** | – | – | 30.0 |\n| produce, MB/s | 20.0 | – | – | **30.0** |\n\n";
-        assert!(page.contains(rows) && page.contains("Bellwether in:\n*produce, MB/s*.\n"), "{page}");
+        let rows = "| start, ms | **20.0** | – | – | 30.0 | – |\n| produce, MB/s | 20.0 | – | – | **30.0** | – |\n\n";
+        assert!(
+            page.contains(rows) && page.contains("cluster does better than Bellwether in memory:\n*produce, MB/s*.\n"),
+            "{page}"
+        );
         assert_eq!(chart.matches(">30.0<").count(), 2, "{chart}");
     }
 

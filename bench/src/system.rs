@@ -18,7 +18,9 @@ use crate::{tls, topic};
 pub(crate) enum System {
     /// Our broker, all nodes in one process, topics in memory.
     Memory,
-    /// The same, but keeping no more of a partition than the mock does, so that memory can be reused.
+    /// The same with a control address, as the packages start it.
+    Control,
+    /// Like [`System::Memory`], but keeping no more of a partition than the mock does, so that memory can be reused.
     Recent,
     /// Like [`System::Memory`], with a data directory.
     Files,
@@ -27,6 +29,8 @@ pub(crate) enum System {
     /// librdkafka's mock cluster: one thread for all brokers. It keeps the last 5 MiB of a partition and replicates
     /// nothing.
     Mock,
+    /// The fake cluster of franz-go. It keeps all records in memory and replicates nothing.
+    Kfake,
 }
 
 /// Keeps as much as the mock, with segments that are small enough for that, and frequent checks.
@@ -67,13 +71,19 @@ pub(crate) struct Cluster {
 }
 
 impl System {
+    /// In the order of the columns.
+    pub(crate) const ALL: [System; 7] =
+        [System::Memory, System::Control, System::Recent, System::Files, System::Kafka, System::Mock, System::Kfake];
+
     pub(crate) fn name(self) -> &'static str {
         match self {
             System::Memory => "memory",
+            System::Control => "control",
             System::Recent => "recent",
             System::Files => "files",
             System::Kafka => "kafka",
             System::Mock => "mock",
+            System::Kfake => "kfake",
         }
     }
 
@@ -94,13 +104,16 @@ impl System {
         let began = Instant::now();
         let mut ready = None;
         match self {
-            System::Memory | System::Recent | System::Files => {
+            System::Memory | System::Control | System::Recent | System::Files => {
                 let mut command = Command::new(&places.bellwether);
                 command.args(["broker", "--listen", "127.0.0.1:0", "--nodes", &nodes.to_string()]);
                 command.args(["-c", &format!("min.insync.replicas={}", in_sync(nodes))]);
                 command.args(settings.iter().flat_map(|pair| ["-c", pair]));
                 if self == System::Files {
                     command.arg("--data-dir").arg(&data);
+                }
+                if self == System::Control {
+                    command.args(["--control", "127.0.0.1:0"]);
                 }
                 if self == System::Recent {
                     command.args(RECENT.iter().flat_map(|pair| ["-c", pair]));
@@ -112,6 +125,11 @@ impl System {
                 for command in &mut nodes_of_kafka {
                     processes.spawn(command)?;
                 }
+            }
+            System::Kfake => {
+                let mut command = Command::new(places.target.join("kfake"));
+                command.args(["-brokers", &nodes.to_string()]);
+                bootstrap = ready_line(&mut processes, command.stdout(Stdio::piped()))?;
             }
             System::Mock => {
                 let mut command = Command::new(&places.python);

@@ -7,13 +7,13 @@ use crate::scenario::Better;
 const PANELS: usize = 6;
 const COLUMNS: usize = 2;
 const PANEL_WIDTH: usize = 440;
-const PANEL_HEIGHT: usize = 132;
+const PANEL_HEIGHT: usize = (SYSTEMS.len() + 2) * ROW_HEIGHT;
 const MARGIN: usize = 16;
 /// Room for the name of a system, left of its bar.
 const NAME_WIDTH: usize = 160;
 const LONGEST_BAR: f64 = 200.0;
 const ROW_HEIGHT: usize = 22;
-const COLOURS: [&str; SYSTEMS.len()] = ["#1f6feb", "#79b0ff", "#57606a", "#d4a72c"];
+const COLOURS: [&str; SYSTEMS.len()] = ["#1f6feb", "#79b0ff", "#57606a", "#d4a72c", "#2da44e"];
 
 pub(super) fn draw(lines: &[Line]) -> String {
     let panels: Vec<String> = lines.iter().take(PANELS).enumerate().map(panel).collect();

@@ -1,7 +1,8 @@
-// Starts three brokers of kfake, prints their addresses, and runs until it is killed.
+// Starts brokers of kfake, prints their addresses, and runs until it is killed.
 package main
 
 import (
+	"flag"
 	"fmt"
 	"log"
 	"os"
@@ -12,7 +13,9 @@ import (
 )
 
 func main() {
-	cluster, err := kfake.NewCluster(kfake.NumBrokers(3))
+	brokers := flag.Int("brokers", 3, "the number of brokers")
+	flag.Parse()
+	cluster, err := kfake.NewCluster(kfake.NumBrokers(*brokers))
 	if err != nil {
 		log.Fatal(err)
 	}
