@@ -19,6 +19,10 @@ const RESET: &str = "auto.offset.reset";
 const ISOLATION: &str = "isolation.level";
 const PROTOCOL: &str = "group.protocol";
 
+const OF_SHARE_CONSUMERS: [&str; 2] = ["share.acknowledgement.mode", "share.acquire.mode"];
+const NOT_FOR_SHARES: &str =
+    "is for a share group, but these answers are for a consumer group. See `bellwether guarantees shares`.";
+
 /// The settings of clients that are often looked for in a broker's file.
 pub(super) const NAMES: [&str; 6] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT, AUTO_COMMIT, RESET];
 
@@ -174,6 +178,9 @@ impl Client {
             false => entry,
         };
         let mut settings = self.translated(entries.into_iter().map(by_duration).collect());
+        for name in OF_SHARE_CONSUMERS {
+            settings.warn(name, |_| true, NOT_FOR_SHARES);
+        }
         let auto_commit = settings.switch(AUTO_COMMIT)?.unwrap_or(true);
         let stores_first = match self {
             Client::Librdkafka | Client::FranzGo => settings.switch(AUTO_STORE)?.unwrap_or(self == Client::Librdkafka),

@@ -143,6 +143,12 @@ fn settings_that_are_not_understood_are_named_without_their_values() {
 }
 
 #[test]
+fn a_share_consumer_is_told_that_the_answers_are_not_for_it() {
+    let (_, json) = ask(SAFE, "share.acknowledgement.mode=explicit", ONLY_READ);
+    assert!(json["notes"].to_string().contains("is for a share group, but"), "{}", json["notes"]);
+}
+
+#[test]
 fn bad_input_is_refused_with_its_place() {
     let large = vec![b'#'; (1 << 20) + 1];
     for (name, bytes, options, error) in [
