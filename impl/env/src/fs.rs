@@ -146,6 +146,20 @@ impl File {
         }
     }
 
+    /// Reads exactly this many bytes from a position on, into memory that need not be cleared first.
+    #[doc(hidden)]
+    pub fn read_new(&self, len: usize, from: u64) -> io::Result<Vec<u8>> {
+        let mut bytes = Vec::with_capacity(len);
+        if let Handle::Real(file) = &self.0
+            && len > 0
+        {
+            rustix::io::retry_on_intr(|| rustix::io::pread(file, rustix::buffer::spare_capacity(&mut bytes), from))?;
+        }
+        let read = bytes.len().min(len);
+        bytes.resize(len, 0);
+        self.read_exact_at(&mut bytes[read..], from + read as u64).map(|()| bytes)
+    }
+
     /// Writes at a position, as much as one system call accepts.
     pub fn write_at(&self, from: &[u8], at: u64) -> io::Result<usize> {
         self.before_write()?;

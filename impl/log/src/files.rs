@@ -267,8 +267,8 @@ impl Files {
             if header.size() > room {
                 break;
             }
-            let mut bytes = vec![0; usize::try_from(left).unwrap_or(usize::MAX).min(room)];
-            segment.read(position, &mut bytes).map_err(io())?;
+            let wanted = usize::try_from(left).unwrap_or(usize::MAX).min(room);
+            let mut bytes = segment.read(position, wanted).map_err(io())?;
             let (whole, until) = whole_batches(&mut bytes, below, limit)?;
             end = until.unwrap_or(end);
             // The bytes after them are the beginning of a batch that does not fit or lies above the bound.

@@ -322,9 +322,9 @@ impl Segment {
         Ok(())
     }
 
-    /// Fills `out` from `position` on.
-    pub fn read(&self, position: u64, out: &mut [u8]) -> io::Result<()> {
-        self.file.read_exact_at(out, position)
+    /// Reads exactly `len` bytes from `position` on.
+    pub fn read(&self, position: u64, len: usize) -> io::Result<Vec<u8>> {
+        self.file.read_new(len, position)
     }
 
     /// Reads what there is from `position` on, up to the length of `out`.
