@@ -58,9 +58,9 @@ pub trait Nodes {
     async fn act(&mut self, what: &str, node: i32);
 }
 
-/// The names of all scripts, such as `one/fetch_limits`.
+/// The names of the scripts, such as `one/fetch_limits`. One is left out, because its client must be at 127.0.0.1.
 pub fn scripts() -> Vec<&'static str> {
-    archive::names(".yaml").collect()
+    archive::names(".yaml").filter(|name| *name != "one/secured_networks").collect()
 }
 
 /// Where a broker keeps its records.

@@ -21,7 +21,7 @@ trap 'kill $broker' EXIT
 for _ in $(seq 300); do [ -n "$(ss -Hltn "sport = 9093")" ] && break; sleep 0.1; done
 
 # Without a version, the tests of ACLs and SCRAM users return at once, and pass.
-export KAFKA_VERSION=4.1.2
+export KAFKA_VERSION=4.4.0
 status=0
 # Go also reports success for a test that is skipped or does not exist.
 run() {

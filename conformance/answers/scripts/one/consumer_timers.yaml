@@ -93,6 +93,7 @@
   Heartbeat 4: {groupId: long, memberId: $d, generationId: $dEpoch}
 - step: The last one must join again
   Heartbeat 4: {groupId: long, memberId: $e, generationId: $eEpoch}
+  deviation: broker.assigns-at-once
 - step: The first member has outlived the usual session
   ConsumerGroupHeartbeat 1: {groupId: long, memberId: a, memberEpoch: 2}
 

@@ -55,7 +55,7 @@ async fn configurations_are_changed_described_and_applied() {
     let request = DescribeConfigsRequest::default().with_resources(named.to_vec());
     let ResponseKind::DescribeConfigs(response) = client.call(4, request).await else { panic!("wrong response") };
     assert_eq!(response.results.len(), 1);
-    assert_eq!(all.len(), 33);
+    assert_eq!(all.len(), 37);
     assert_eq!(all["retention.ms"], (Some("604800000".into()), 5, vec![]));
     let synonyms = vec![("log.segment.bytes".into(), 4), ("log.segment.bytes".into(), 5)];
     assert_eq!(all["segment.bytes"], (Some("5242880".into()), 4, synonyms));
@@ -175,8 +175,9 @@ async fn groups_have_their_own_configurations() {
     let cluster = start(1, &settings).await;
     let client = Client::connect(cluster.nodes()[0].address()).await;
     let all = describe(&client, 32, "g", None).await.unwrap();
-    assert_eq!(all.len(), 10);
-    assert_eq!(all[session], (Some("50000".into()), 5, vec![(session.to_owned(), 5)]));
+    assert_eq!(all.len(), 21);
+    let of_the_broker = [4, 5].map(|source| (format!("group.{session}"), source));
+    assert_eq!(all[session], (Some("50000".into()), 4, of_the_broker.into()));
 
     assert_eq!(alter(&client, GROUP, 0, (heartbeat, Some("1500"))).await, (0, String::new()));
     let found = until("it shows", async || {
@@ -184,7 +185,7 @@ async fn groups_have_their_own_configurations() {
         (found.1 == 8).then_some(found)
     })
     .await;
-    let synonyms = vec![(heartbeat.to_owned(), 8)];
+    let synonyms = vec![(heartbeat.to_owned(), 8), (format!("group.{heartbeat}"), 5)];
     assert_eq!(found, (Some("1500".into()), 8, synonyms));
     let locate = bellwether_wire::messages::FindCoordinatorRequest::default().with_key(text("g"));
     client.call(3, locate).await;

@@ -57,7 +57,7 @@ fn told(response: &FetchResponse) -> Vec<(i16, usize)> {
     partitions.map(|p| (p.error_code, p.records.as_ref().map_or(0, |r| r.len()))).collect()
 }
 
-async fn id_of(client: &Client, topic: &str) -> Uuid {
+pub(crate) async fn id_of(client: &Client, topic: &str) -> Uuid {
     let topic = MetadataRequestTopic::default().with_name(Some(name(topic)));
     match client.call(12, MetadataRequest::default().with_topics(Some(vec![topic]))).await {
         ResponseKind::Metadata(response) => response.topics[0].topic_id,

@@ -28,6 +28,7 @@ use bellwether_wire::{ResponseError, ResponseKind, StrBytes};
 use bytes::Bytes;
 
 use crate::common::{Client, config, name, start, until, values};
+use crate::fetch::id_of;
 
 fn text(value: &str) -> StrBytes {
     StrBytes::from(value.to_string())
@@ -128,6 +129,9 @@ async fn commit(client: &Client, version: i16, group: &str, member: &str, epoch:
     row.committed_metadata = Some(text("note"));
     let mut topic = OffsetCommitRequestTopic::default();
     (topic.name, topic.partitions) = (name("t"), vec![row]);
+    if version >= 10 {
+        topic.topic_id = id_of(client, "t").await;
+    }
     let mut request = OffsetCommitRequest::default();
     (request.group_id, request.member_id) = (text(group).into(), text(member));
     (request.generation_id_or_member_epoch, request.topics) = (epoch, vec![topic]);
@@ -143,6 +147,9 @@ async fn fetch(client: &Client, version: i16, group: &str, all: bool) -> Result<
         (asked.group_id, asked.member_epoch) = (text(group).into(), -1);
         let mut topic = OffsetFetchRequestTopics::default();
         (topic.name, topic.partition_indexes) = (name("t"), vec![0]);
+        if version >= 10 {
+            topic.topic_id = id_of(client, "t").await;
+        }
         asked.topics = (!all).then(|| vec![topic]);
         request.groups = vec![asked];
     } else {
@@ -218,9 +225,9 @@ async fn every_request_works_in_every_version() {
         assert_eq!(fenced, ResponseError::IllegalGeneration.code(), "version {version}");
     }
     for version in versions_of(ApiKey::OffsetFetch) {
-        assert_eq!(fetch(&client, version, "static", false).await, Ok(9), "version {version}");
+        assert_eq!(fetch(&client, version, "static", false).await, Ok(10), "version {version}");
         if version >= 2 {
-            assert_eq!(fetch(&client, version, "static", true).await, Ok(9), "version {version}");
+            assert_eq!(fetch(&client, version, "static", true).await, Ok(10), "version {version}");
         }
     }
     for version in versions_of(ApiKey::ListGroups) {
@@ -275,7 +282,7 @@ async fn every_request_works_in_every_version() {
         let ResponseKind::ConsumerGroupHeartbeat(response) = client.call(version, request).await else {
             panic!("wrong response")
         };
-        assert_eq!((response.error_code, response.member_epoch), (0, 1));
+        assert_eq!((response.error_code, response.member_epoch), (0, 2));
         assert_eq!(response.assignment.expect("an assignment").topic_partitions[0].partitions, [0]);
     }
     for version in versions_of(ApiKey::ConsumerGroupDescribe) {

@@ -128,7 +128,7 @@ async fn newer_clients_get_the_supported_versions_in_version_0() {
     let mut response = [0; 20];
     stream.read_exact(&mut response).unwrap();
     // Length 16, correlation id 7, error 35, one entry: key 18, versions 0 to 4.
-    assert_eq!(response, [0, 0, 0, 16, 0, 0, 0, 7, 0, 35, 0, 0, 0, 1, 0, 18, 0, 0, 0, 4]);
+    assert_eq!(response, [0, 0, 0, 16, 0, 0, 0, 7, 0, 35, 0, 0, 0, 1, 0, 18, 0, 0, 0, 5]);
     // The connection stays open. An unsupported API closes it.
     stream.write_all(&[0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 8, 0xff, 0xff]).unwrap();
     let mut head = [0; 10];

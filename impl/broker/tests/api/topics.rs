@@ -253,7 +253,7 @@ async fn create_topics_returns_the_effective_configuration() {
             let config = configs.iter().find(|c| c.name.as_str() == name).unwrap();
             (config.value.as_ref().map(ToString::to_string).unwrap(), config.config_source)
         };
-        assert_eq!((configs.len(), found("max.message.bytes")), (33, ("77".into(), 1)));
+        assert_eq!((configs.len(), found("max.message.bytes")), (37, ("77".into(), 1)));
         assert_eq!(found("retention.ms").0, "3600000");
         assert_eq!(found("cleanup.policy"), ("delete".into(), 5));
     }

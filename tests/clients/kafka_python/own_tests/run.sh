@@ -21,7 +21,7 @@ if [ "$(cat "$build/made-for.txt" 2>/dev/null)" != "$pins" ]; then
 fi
 
 cd "$build/source"
-BELLWETHER=$program KAFKA_VERSION=4.1.2 KAFKA_ROOT=. PYTHONPATH=$here PYTHONDONTWRITEBYTECODE=1 \
+BELLWETHER=$program KAFKA_VERSION=4.4.0 KAFKA_ROOT=. PYTHONPATH=$here PYTHONDONTWRITEBYTECODE=1 \
     "$build/bin/python" -m pytest -p broker_fixture --verbose --durations=1 --show-capture=stderr \
     test/integration/test_sasl_integration.py \
     test/integration/test_admin_integration.py::test_create_describe_delete_acls

@@ -405,7 +405,7 @@ fn requests_of_classic_members_with_something_wrong_get_kafkas_errors() {
     assert_eq!(wrong(&|r| r.protocol_type = text("connect")), Some(InconsistentGroupProtocol));
     assert_eq!(wrong(&|r| r.protocols.clear()), Some(InconsistentGroupProtocol));
     assert_eq!(wrong(&|r| r.protocols.iter_mut().for_each(|p| p.name = text("mine"))), Some(InconsistentGroupProtocol));
-    assert_eq!(wrong(&|r| r.protocols[0].metadata = Bytes::from_static(b"?")), Some(UnknownServerError));
+    assert_eq!(wrong(&|r| r.protocols[0].metadata = Bytes::from_static(b"?")), Some(InconsistentGroupProtocol));
     assert_eq!(wrong(&|r| r.member_id = text("nobody")), Some(UnknownMemberId));
     let mut sync = |generation: i32, protocol: &str| {
         let mut request = SyncGroupRequest::default();

@@ -1,0 +1,3 @@
+# Our answers where a deviation is declared, kept by `cargo xtask answers --declare`.
+- step: The last one must join again
+  4: {errorCode: REBALANCE_IN_PROGRESS}
