@@ -87,7 +87,7 @@ fn encode(states: &ProducerStates) -> Vec<u8> {
         out.extend_from_slice(&p.coordinator_epoch.to_be_bytes());
         out.extend_from_slice(&p.txn_first_offset.to_be_bytes());
     }
-    let crc = crc_fast::crc32_iscsi(out.get(CRC_END..).unwrap_or_default());
+    let crc = crc32c::crc32c(out.get(CRC_END..).unwrap_or_default());
     if let Some(place) = out.get_mut(2..CRC_END) {
         place.copy_from_slice(&crc.to_be_bytes());
     }
@@ -97,7 +97,7 @@ fn encode(states: &ProducerStates) -> Vec<u8> {
 fn decode(bytes: &[u8]) -> Option<ProducerStates> {
     let (version, rest) = bytes.split_first_chunk::<2>()?;
     let (crc, body) = rest.split_first_chunk::<4>()?;
-    if i16::from_be_bytes(*version) != VERSION || u32::from_be_bytes(*crc) != crc_fast::crc32_iscsi(body) {
+    if i16::from_be_bytes(*version) != VERSION || u32::from_be_bytes(*crc) != crc32c::crc32c(body) {
         return None;
     }
     let (count, entries) = body.split_first_chunk::<4>()?;

@@ -98,15 +98,15 @@ impl<'a> Walk<'a> {
 
     /// The CRC-32C of `size` bytes at `from`, `None` if the file ends before.
     fn crc(&mut self, mut from: u64, mut size: usize) -> io::Result<Option<u32>> {
-        let mut crc = crc_fast::Digest::new(crc_fast::CrcAlgorithm::Crc32Iscsi);
+        let mut crc = 0;
         while size > 0 {
             let buffered = (self.chunk_at + self.chunk.len() as u64).saturating_sub(from) as usize;
             let part = size.min(if buffered > 0 { buffered } else { self.chunk_size });
             let Some(bytes) = self.bytes(from, part)? else { return Ok(None) };
-            crc.update(bytes);
+            crc = crc32c::crc32c_append(crc, bytes);
             from += part as u64;
             size -= part;
         }
-        Ok(Some(crc.finalize() as u32))
+        Ok(Some(crc))
     }
 }

@@ -235,9 +235,15 @@ pub fn check(data: &[u8]) -> Result<BatchHeader, BatchError> {
         return Err(if data.len() < header.size() { BatchError::Truncated } else { BatchError::Length });
     }
     match data.get(CRC_START..) {
-        Some(body) if crc_fast::crc32_iscsi(body) == header.crc => Ok(header),
+        Some(body) if crc(body) == header.crc => Ok(header),
         _ => Err(BatchError::Crc),
     }
+}
+
+/// CRC-32C. While this is the only call of its library, link-time optimisation drops 600 KB of tables for other CRCs.
+#[inline(never)]
+fn crc(bytes: &[u8]) -> u32 {
+    crc_fast::crc32_iscsi(bytes)
 }
 
 /// Checks one whole batch as a producer sends it: like [`check`], but with as many records as offsets, and at least one
@@ -325,7 +331,7 @@ fn assemble(mut header: BatchHeader, payload: &[u8]) -> Result<Batch, BatchError
     bytes[53..57].copy_from_slice(&header.base_sequence.to_be_bytes());
     bytes[57..61].copy_from_slice(&header.record_count.to_be_bytes());
     bytes.extend_from_slice(payload);
-    header.crc = crc_fast::crc32_iscsi(&bytes[CRC_START..]);
+    header.crc = crc(&bytes[CRC_START..]);
     bytes[17..21].copy_from_slice(&header.crc.to_be_bytes());
     Ok(Batch { header, bytes: bytes.into() })
 }

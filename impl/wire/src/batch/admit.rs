@@ -109,7 +109,7 @@ pub fn sent(records: Option<Bytes>, max_bytes: usize) -> Result<Batch, NotAdmitt
     // Before the CRC, which is not worth computing for a batch that is too large.
     check_size(bytes.len(), max_bytes)?;
     let header = super::fields(bytes.first_chunk().ok_or(BatchError::Length)?);
-    if bytes.get(CRC_START..).is_none_or(|covered| crc_fast::crc32_iscsi(covered) != header.crc) {
+    if bytes.get(CRC_START..).is_none_or(|covered| super::crc(covered) != header.crc) {
         return Err(BatchError::Crc.into());
     }
     if Codec::of(header.compression()).is_none() {
@@ -261,7 +261,7 @@ fn retimed(header: &BatchHeader, topic: &Admission, now: i64, latest: i64) -> Ba
 fn write(mut header: BatchHeader, bytes: &mut BytesMut) -> Batch {
     bytes[21..23].copy_from_slice(&header.attributes.to_be_bytes());
     bytes[35..43].copy_from_slice(&header.max_timestamp.to_be_bytes());
-    header.crc = crc_fast::crc32_iscsi(&bytes[CRC_START..]);
+    header.crc = super::crc(&bytes[CRC_START..]);
     bytes[17..21].copy_from_slice(&header.crc.to_be_bytes());
     Batch { header, bytes: std::mem::take(bytes).freeze() }
 }

@@ -103,7 +103,7 @@ fn assemble(
     }
     let length = (out.len() - LOG_OVERHEAD) as i32;
     out[8..12].copy_from_slice(&length.to_be_bytes());
-    let crc = crc_fast::crc32_iscsi(&out[super::CRC_START..]);
+    let crc = super::crc(&out[super::CRC_START..]);
     out[17..21].copy_from_slice(&crc.to_be_bytes());
     out.into()
 }
