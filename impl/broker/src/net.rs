@@ -2,7 +2,6 @@
 //! through [`Service`].
 
 mod admission;
-mod ahead;
 mod fetch_response;
 mod frames;
 mod limits;

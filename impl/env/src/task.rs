@@ -103,24 +103,6 @@ pub fn spawn_blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'stat
     })
 }
 
-/// Starts a task on a thread of its own. Tasks that wake each other otherwise stay on one thread, and take turns.
-#[doc(hidden)]
-pub fn spawn_apart(future: impl Future<Output = ()> + Send + 'static) {
-    if workers() == 1 {
-        return drop(spawn(future));
-    }
-    // With timers of its own: those of the caller's runtime would panic once that has shut down.
-    spawn_blocking(|| {
-        tokio::runtime::Builder::new_current_thread().enable_time().build().map(|own| own.block_on(future))
-    });
-}
-
-/// How many threads run the tasks of this node.
-#[doc(hidden)]
-pub fn workers() -> usize {
-    if World::is_here() { 1 } else { tokio::runtime::Handle::current().metrics().num_workers() }
-}
-
 /// [`spawn_blocking`] for work that only waits for the disk. It needs no thread if the disk answers at once.
 pub async fn wait_for_disk<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, Ended> {
     if with_life(|life| life.host.disk().is_instant()) == Some(true) { Ok(work()) } else { spawn_blocking(work).await }

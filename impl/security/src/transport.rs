@@ -1,27 +1,25 @@
 //! The two halves of a connection, with or without TLS. A writer must be flushed.
 
 mod buffered;
-mod shared;
 
 use std::io::{self, IoSlice};
 use std::pin::Pin;
 use std::task::{Context, Poll};
 
 use bellwether_env::net::{OwnedReadHalf, OwnedWriteHalf, TcpStream};
-use tokio::io::{AsyncRead, AsyncWrite, Join, ReadBuf};
+use tokio::io::{AsyncRead, AsyncWrite, Join, ReadBuf, ReadHalf, WriteHalf};
 use tokio_rustls::TlsStream;
 
 use buffered::Buffered;
-use shared::Shared;
 
 /// A connection below TLS.
 pub(crate) type Socket = Join<Buffered<OwnedReadHalf>, OwnedWriteHalf>;
 
 /// The reading half.
-pub struct Reader(Half<OwnedReadHalf, Shared<TlsStream<Socket>>>);
+pub struct Reader(Half<OwnedReadHalf, ReadHalf<TlsStream<Socket>>>);
 
 /// The writing half.
-pub struct Writer(Half<OwnedWriteHalf, Shared<TlsStream<Socket>>>);
+pub struct Writer(Half<OwnedWriteHalf, WriteHalf<TlsStream<Socket>>>);
 
 enum Half<P, T> {
     Plain(P),
@@ -40,7 +38,7 @@ pub(crate) fn socket(stream: TcpStream) -> Socket {
 }
 
 pub(crate) fn encrypted(stream: impl Into<TlsStream<Socket>>) -> (Reader, Writer) {
-    let (read, write) = Shared::pair(stream.into());
+    let (read, write) = tokio::io::split(stream.into());
     (Reader(Half::Tls(read)), Writer(Half::Tls(write)))
 }
 

@@ -100,10 +100,6 @@ impl<R: AsyncRead + Unpin> FrameReader<R> {
         self
     }
 
-    pub(super) fn source(&self) -> &R {
-        &self.from
-    }
-
     /// Changes the size limit of frames.
     pub(crate) fn set_max(&mut self, max: usize) {
         self.max = max;

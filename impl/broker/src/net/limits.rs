@@ -12,10 +12,9 @@ use bellwether_env::time::{self, Instant};
 use bellwether_sync::Budget;
 use parking_lot::Mutex;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
-use tokio::sync::{Semaphore, watch};
+use tokio::sync::watch;
 
 use super::admission::ListenerQuota;
-use super::ahead;
 use super::frames::Pace;
 use crate::config::Config;
 
@@ -34,8 +33,6 @@ pub(crate) struct Limits {
     pub(crate) pace: Pace,
     /// queued.max.request.bytes: the total size of requests that are arriving or unanswered, over all connections.
     pub(crate) requests: Arc<Budget>,
-    /// The threads that may decrypt for busy connections.
-    pub(super) helpers: Arc<Semaphore>,
 }
 
 /// Limits on the number of connections.
@@ -73,7 +70,6 @@ impl Limits {
             idle: u64::try_from(config.connections_max_idle_ms).ok().map(Duration::from_millis),
             pace: Pace(Duration::from_millis(config.connection_stall_ms)),
             requests: Budget::new(usize::try_from(config.queued_max_request_bytes).unwrap_or(REQUEST_BYTES), true),
-            helpers: ahead::helpers(),
         }
     }
 }

@@ -27,7 +27,6 @@ use parking_lot::RwLock;
 use tokio::io::{AsyncRead, AsyncWrite};
 
 use super::admission::Admission;
-use super::ahead::ReadAhead;
 use super::frames::{Active, FrameReader, Pace, write_all};
 use super::limits::{Connections, Limits};
 use super::login::{self, Handled, Login};
@@ -97,9 +96,6 @@ pub(crate) trait Service: Send + Sync + 'static {
 
 /// Ready responses are written together, up to about this many bytes.
 const GATHER: usize = 256 << 10;
-/// While a helper decrypts, the response to a request of this size is not gathered. The client and the helper would
-/// have nothing to do until all requests in flight are handled.
-const LARGE_REQUEST: usize = 32 << 10;
 /// A client's next request waits while this many bytes of responses are unread.
 const UNTAKEN: usize = 1 << 20;
 /// Time for a client that has closed its side to read the remaining responses. Kafka closes immediately.
@@ -222,7 +218,6 @@ async fn connection<S: Service>(
             }
         }
     };
-    let read = ReadAhead::new(read, security.as_ref().filter(|own| own.protocol.tls).map(|_| limits.helpers.clone()));
     let login = security.filter(|security| security.protocol.sasl).map(|security| Box::new(Login::new(security)));
     if let Err(error) = serve_connection(read, write, (Arc::new(session), login), service, limits, tap).await {
         tracing::debug!(%peer, %error, "connection closed");
@@ -231,7 +226,7 @@ async fn connection<S: Service>(
 
 /// Reads requests and writes responses until the client closes its side, or an error occurs.
 async fn serve_connection<S: Service>(
-    read: ReadAhead<impl AsyncRead + Unpin + Send + 'static>,
+    read: impl AsyncRead + Unpin,
     mut write: impl AsyncWrite + Unpin,
     client: (Arc<Session>, Option<Box<Login>>),
     service: Arc<S>,
@@ -257,7 +252,7 @@ async fn serve_connection<S: Service>(
 }
 
 async fn read_requests<S: Service>(
-    read: ReadAhead<impl AsyncRead + Unpin + Send + 'static>,
+    read: impl AsyncRead + Unpin,
     (mut session, mut login): (Arc<Session>, Option<Box<Login>>),
     service: &Arc<S>,
     answers: &Answers,
@@ -346,9 +341,6 @@ async fn read_requests<S: Service>(
         if closes {
             // The writing half first sends the pending responses, and then ends the connection.
             return std::future::pending().await;
-        }
-        if taken >= LARGE_REQUEST && frames.source().has_helper() {
-            answers.make_way().await;
         }
         if next == Next::Never {
             // Keep reading, to notice when the client gives up.

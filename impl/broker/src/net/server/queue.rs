@@ -58,7 +58,7 @@ struct Line {
     /// Number of responses that are not ready, and what may run concurrently with their requests.
     open: usize,
     overlap: Overlap,
-    /// Number of times that a response was queued, became ready or was taken, or that the reading half made way.
+    /// Number of times that a response was queued, became ready or was taken.
     moves: usize,
     /// There are no more requests.
     ended: bool,
@@ -101,13 +101,6 @@ impl Answers {
         }
         line.waiting.push_back(answer);
         line.moves += 1;
-    }
-
-    /// Lets the writing half send what is ready, although more requests may have arrived.
-    pub(super) async fn make_way(&self) {
-        self.0.lock().moves += 1;
-        let mut has_waited = false;
-        poll_fn(|_| if std::mem::replace(&mut has_waited, true) { Poll::Ready(()) } else { Poll::Pending }).await;
     }
 
     pub(super) fn take_now(&self) -> Option<Queued> {

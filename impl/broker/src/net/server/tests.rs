@@ -34,7 +34,7 @@ async fn connect(service: &Arc<Slow>) -> (DuplexStream, bellwether_env::task::Jo
     let session = Session::new("PLAINTEXT".into(), "127.0.0.1".parse().unwrap(), Arc::new(TraceSink::off()), None);
     let (service, limits) = (service.clone(), Limits::of(&Config::default()).await);
     let served = bellwether_env::task::spawn(async move {
-        serve_connection(ReadAhead::new(read, None), write, (Arc::new(session), None), service, &limits, None).await
+        serve_connection(read, write, (Arc::new(session), None), service, &limits, None).await
     });
     (client, served)
 }
