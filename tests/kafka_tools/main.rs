@@ -128,15 +128,17 @@ fn initial_controllers_write_a_log_and_snapshots_that_the_tools_read() {
         let dump = nodes.tool(DUMP_LOG, &format!("--cluster-metadata-decoder --files {files}")).unwrap();
         assert_has(&dump, &[control, "KRaftVersion", "KRaftVoters", &directory(3), "metadata.version"]);
         assert_has(&dump, &["REGISTER_BROKER_RECORD", "\"name\":\"orders\"", "PARTITION_RECORD", "123456"]);
-        for complaint in ["Error at", "isvalid: false", "invalid bytes", "Non-consecutive"] {
+        for complaint in ["Error at", "isvalid: false", "invalid bytes"] {
             assert!(!dump.contains(complaint), "{complaint}");
         }
+        // The tool of Kafka 4.4.0 expects each segment to begin at offset 0.
+        assert!(dump.lines().all(|line| !line.contains(" is followed by ") || line.starts_with("-1 ")), "{dump}");
     }
     let paths = "/image/topics/byName/orders/0 /image/configs/TOPIC:orders/retention.ms /image/cluster/brokers/3";
     let shown = nodes.tool(SHELL, &format!("--snapshot {snapshot} cat {paths}")).unwrap();
     assert_has(&shown, &["PartitionRegistration(", "123456", "BrokerRegistration(id=3"]);
     let first = &nodes.metadata_files(leader, ".log")[0];
     let shown = nodes.tool(SHELL, &format!("--snapshot {first} cat /image/features/metadataVersion")).unwrap();
-    assert_has(&shown, &["4.4-IV2"]);
+    assert_has(&shown, &["4.1-IV1"]);
     nodes.finish();
 }

@@ -5,13 +5,13 @@ use std::process::{Command, Stdio};
 use std::sync::LazyLock;
 
 pub const STORAGE: &str = "kafka.tools.StorageTool";
-pub const DUMP_LOG: &str = "kafka.tools.DumpLogSegments";
+pub const DUMP_LOG: &str = "org.apache.kafka.tools.DumpLogSegments";
 pub const QUORUM: &str = "org.apache.kafka.tools.MetadataQuorumCommand";
 pub const FEATURES: &str = "org.apache.kafka.tools.FeatureCommand";
 pub const CLUSTER: &str = "org.apache.kafka.tools.ClusterTool";
 pub const TOPICS: &str = "org.apache.kafka.tools.TopicCommand";
 pub const ACLS: &str = "org.apache.kafka.tools.AclCommand";
-pub const CONFIGS: &str = "kafka.admin.ConfigCommand";
+pub const CONFIGS: &str = "org.apache.kafka.tools.ConfigCommand";
 pub const TOKENS: &str = "org.apache.kafka.tools.DelegationTokenCommand";
 pub const SHELL: &str = "org.apache.kafka.shell.MetadataShell";
 pub const SHARE_GROUPS: &str = "org.apache.kafka.tools.consumer.group.ShareGroupCommand";

@@ -1,7 +1,7 @@
 //! Opens the metadata folder at a start: recovers it, converts that of format 1, and finds the first voters.
 
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use bellwether_core::{Endpoints, MetadataImage, QuorumConfig, QuorumLog, Snapshot, Voters, check_bootstrap};
 use bellwether_env::{chance, fs};
@@ -42,10 +42,8 @@ impl Recovered {
         let (log, folder) = (QuorumLog::new(quorum.configured.clone()), Folder::new(None, Log::memory(log_config)));
         let mut recovered = Recovered { config: quorum, election: Election::default(), log, folder, bootstrap: None };
         let Some(data) = store.metadata_dir() else { return Ok(recovered) };
-        let path = data.join("bootstrap.checkpoint");
-        let values = |bytes| SnapshotFile::decode(&bytes).and_then(|f| check_bootstrap(&f.values).map(|()| f.values));
-        let bootstrap = read(&path)?.map(values).transpose();
         let dir = data.join(format!("{METADATA_NAME}-0"));
+        let bootstrap = read_bootstrap(data, &dir);
         let marker = data.join(NO_FOUNDER);
         if fs::is_dir(&dir) {
             recovered.election = state_file::read(&dir)?;
@@ -66,10 +64,11 @@ impl Recovered {
         }
         recovered.folder = Folder::new(Some(dir), log);
         recovered.read_tail(config, store)?;
-        // A cluster that has a log may not need the file at all.
-        let is_new = recovered.log.end().offset == 0;
-        recovered.bootstrap =
-            bootstrap.or_else(|why| if is_new { Err(StartError::Contents(path, why)) } else { Ok(None) })?;
+        recovered.bootstrap = match bootstrap {
+            // A cluster that has a log may not need the file at all.
+            Err(_) if recovered.log.end().offset > 0 => None,
+            other => other?,
+        };
         Ok(recovered)
     }
 
@@ -115,7 +114,7 @@ impl Recovered {
         let path = folder::snapshot_path(dir, end);
         let snapshot = Snapshot { end, bytes: read(&path)?.unwrap_or_default() };
         let log = QuorumLog::after(snapshot, &self.config.configured).map_err(|why| StartError::Contents(path, why))?;
-        // The snapshot from `kafka-storage.sh format` only names the first voters.
+        // The snapshot from `kafka-storage.sh format` names the first voters. Its records are not part of the log.
         self.log = if end.offset == 0 { QuorumLog::new(log.voters().clone()) } else { log };
         Ok(())
     }
@@ -170,6 +169,18 @@ impl Recovered {
     }
 }
 
+/// The records from `kafka-storage.sh format`. Kafka 4.4 puts them into the snapshot of the empty log (KIP-1170).
+fn read_bootstrap(data: &Path, folder: &Path) -> Result<Option<Vec<Bytes>>, StartError> {
+    let values = |path: PathBuf| {
+        let checked = |bytes| SnapshotFile::decode(&bytes).and_then(|f| check_bootstrap(&f.values).map(|()| f.values));
+        read(&path)?.map(checked).transpose().map_err(|why| StartError::Contents(path, why))
+    };
+    match values(folder::snapshot_path(folder, LogEnd::default()))? {
+        Some(records) if !records.is_empty() => Ok(Some(records)),
+        _ => values(data.join("bootstrap.checkpoint")),
+    }
+}
+
 fn quorum_config(config: &Config, me: ReplicaKey, endpoints: Endpoints) -> QuorumConfig {
     let ms = |name| config.number(name) as u64;
     let mut quorum = QuorumConfig::new(me, endpoints);
@@ -212,5 +223,26 @@ fn read(path: &Path) -> Result<Option<Bytes>, StartError> {
         Ok(bytes) => Ok(Some(bytes.into())),
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
         Err(error) => Err(StartError::Contents(path.to_owned(), error.to_string())),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_first_records_come_from_the_first_snapshot_if_it_has_any() {
+        let dir = tempfile::tempdir().unwrap();
+        let write = |name, values: &[Bytes]| {
+            let file = SnapshotFile { voters: None, values: values.to_vec() };
+            fs::write(dir.path().join(name), file.encode(0, 0).unwrap()).unwrap();
+            read_bootstrap(dir.path(), dir.path())
+        };
+        let snapshot = "00000000000000000000-0000000000.checkpoint";
+        let [older, newer] = [98, 99].map(|kind| vec![Bytes::from(vec![1, kind, 0])]);
+        assert_eq!(write(snapshot, &[]).unwrap(), None);
+        assert_eq!(write("bootstrap.checkpoint", &older).unwrap(), Some(older));
+        assert_eq!(write(snapshot, &newer).unwrap(), Some(newer));
+        assert!(write(snapshot, &[Bytes::new()]).is_err());
     }
 }
