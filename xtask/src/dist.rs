@@ -12,8 +12,13 @@ const MAX_BYTES: usize = 30_000_000;
 const MAX_GZIP_BYTES: usize = 13_000_000;
 
 /// Only the last crate needs these, so its dependencies can come from any build.
-const STATIC_GLIBC: [&str; 3] =
-    ["-Ctarget-feature=+crt-static", "-Clink-args=-fPIE -Wl,--wrap=dlsym", "-Clink-arg=xtask/src/dist/glibc.c"];
+const STATIC_GLIBC: [&str; 4] = [
+    "-Ctarget-feature=+crt-static",
+    // Loading the program at a random address would take a quarter of a start's page faults.
+    "-Crelocation-model=static",
+    "-Clink-args=-fPIE -Wl,--wrap=dlsym",
+    "-Clink-arg=xtask/src/dist/glibc.c",
+];
 
 /// Builds the binary and prints its sizes. False if it is too large.
 pub(crate) fn dist(root: &Path, options: &[&str]) -> Result<bool, String> {
