@@ -67,7 +67,10 @@ pub struct Args {
     /// Stop an exploration after this many seconds
     #[arg(long, value_name = "SECONDS")]
     max_seconds: Option<u64>,
-    /// Treat symmetric states as distinct
+    /// Explore every order of steps in the model of replication, even those that cannot change a verdict
+    #[arg(long)]
+    no_reduction: bool,
+    /// Treat symmetric states as distinct. Implies --no-reduction
     #[arg(long)]
     no_symmetry: bool,
     /// Also write the counterexamples as a page, with a sequence diagram and each node's state after each step
@@ -189,7 +192,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         bar.set_message(format!("{states} states, depth {depth}, {frontier} at this depth"));
         bar.tick();
     };
-    let found = check::examine(&request, args.protocol.into(), Some(&tick));
+    let found = check::examine_with(&request, args.protocol.into(), !args.no_reduction, Some(&tick));
     bar.finish_and_clear();
     let (found, elapsed) = (found.map_err(|why| anyhow!(why))?, start.elapsed());
     print(&match args.format {

@@ -48,9 +48,18 @@ fn a_mutant_is_reported_with_the_invariant_it_breaks() {
 
 #[test]
 fn an_exploration_cut_short_exits_with_3_and_claims_that_nothing_holds() {
-    let (report, code) = json(&["--bound", "elections=1", "shrinks=1", "--max-memory", "1M"]);
+    let (report, code) = json(&["--bound", "elections=1", "shrinks=1", "crashes=1", "--max-memory", "1M"]);
     assert_eq!((code, &report["ok"], &report["models"][0]["complete"]), (Some(3), &false.into(), &false.into()));
     assert!(!report.to_string().contains("\"holds\""));
+}
+
+#[test]
+fn without_the_reduction_there_are_more_states_and_the_same_paths() {
+    let bound = ["--bound", "brokers=2", "min-isr=1", "crashes=1", "lossy=1", "shrinks=1"];
+    let (reduced, full) = (json(&bound).0, json(&[&["--no-reduction"], &bound[..]].concat()).0);
+    assert!(reduced["models"][0]["distinct"].as_u64() < full["models"][0]["distinct"].as_u64());
+    assert!(full["counterexamples"][0].is_object());
+    assert_eq!(reduced["counterexamples"], full["counterexamples"]);
 }
 
 #[test]

@@ -15,7 +15,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
-LIMIT = 60
+LIMIT = 30
 BASE = {"records": 1, "brokers": 3, "min-isr": 2}
 # Each parameter from what it is in the base, with what it needs besides.
 GROWTH = [
@@ -33,10 +33,10 @@ GROWTH = [
 COLOURS = ["#4e79a7", "#f28e2b", "#e15759", "#76b7b2", "#59a14f", "#b6992d", "#b07aa1", "#d37295", "#9c755f", "#555555"]
 
 
-def states(program, bound):
+def states(program, bound, *options):
     """Distinct states of a bound, or None if it was not finished."""
     pairs = ",".join(f"{k}={str(v).lower()}" for k, v in bound.items())
-    command = [program, "check", "replication", "--bound", pairs, "--max-seconds", str(LIMIT), "--format", "json"]
+    command = [program, "check", "replication", "--bound", pairs, "--max-seconds", str(LIMIT), "--format", "json", *options]
     report = json.loads(subprocess.run(command, capture_output=True, text=True).stdout)
     model = report["models"][0]
     return model["distinct"] if model["complete"] else None
@@ -86,7 +86,9 @@ def main():
         cells = [f"{value}: {n:,}" for value, n in counted] + [f"{value}: not finished in {LIMIT} s" for value in values[len(counted) :][:1]]
         times = [f"{b / a:.1f}" for (_, a), (_, b) in zip(counted, counted[1:])]
         besides = ", ".join(f"{k}={str(v).lower()}" for k, v in needs.items()) or "–"
-        lines.append(f"| `{name}` | {besides} | {'; '.join(cells)} | {', '.join(times)} |")
+        full = [(value, states(program, {**BASE, **needs, name: value}, "--no-reduction")) for value, _ in counted]
+        without = "; ".join(f"{value}: {n:,}" if n else f"{value}: not finished in {LIMIT} s" for value, n in full)
+        lines.append(f"| `{name}` | {besides} | {'; '.join(cells)} | {', '.join(times)} | {without} |")
     base = ", ".join(f"{k}={v}" for k, v in BASE.items())
     text = (HERE / "growth.md.in").read_text().replace("{base}", base).replace("{rows}", "\n".join(lines))
     (ROOT / "docs/growth.md").write_text(text)

@@ -217,20 +217,39 @@ struct Run<'a> {
     protocol: Protocol,
     /// Whether to look for what is not promised, too.
     harms: bool,
+    reduction: bool,
     progress: Option<Progress<'a>>,
     counterexamples: Vec<Exchange>,
 }
 
 /// Runs a request. An error means that the request is invalid.
 pub fn run(request: &Request, progress: Option<Progress<'_>>) -> Result<Report, String> {
-    run_all(&mut Run { request, protocol: Protocol::Design, harms: false, progress, counterexamples: Vec::new() })
+    run_all(&mut Run {
+        request,
+        protocol: Protocol::Design,
+        harms: false,
+        reduction: true,
+        progress,
+        counterexamples: Vec::new(),
+    })
 }
 
 /// Like [`run`], for any protocol, and with explanations.
 #[doc(hidden)]
 pub fn examine(request: &Request, protocol: Protocol, progress: Option<Progress<'_>>) -> Result<Examination, String> {
+    examine_with(request, protocol, true, progress)
+}
+
+/// Like [`examine`], with a choice of [`Options::reduction`].
+#[doc(hidden)]
+pub fn examine_with(
+    request: &Request,
+    protocol: Protocol,
+    reduction: bool,
+    progress: Option<Progress<'_>>,
+) -> Result<Examination, String> {
     let request = &Request { bound: keys::translated(&request.bound)?, ..request.clone() };
-    let mut run = Run { request, protocol, harms: true, progress, counterexamples: Vec::new() };
+    let mut run = Run { request, protocol, harms: true, reduction, progress, counterexamples: Vec::new() };
     let report = run_all(&mut run)?;
     let mut bounds = BTreeMap::<_, Vec<_>>::new();
     for explored in report.models.iter().filter(|model| model.distinct.is_some()) {
@@ -345,8 +364,9 @@ fn conclude(models: Vec<ModelReport>, scope: bool) -> Report {
     report
 }
 
-fn options(request: &Request) -> Options {
+fn options(&Run { request, reduction, .. }: &Run<'_>) -> Options {
     Options {
+        reduction,
         threads: request.threads.max(1),
         symmetry: request.symmetry,
         convergence: true,
@@ -369,7 +389,7 @@ fn check_bound<M: Checked>(bound: M::Bound, run: &mut Run<'_>) -> ModelReport {
     let always = own.iter().copied().filter(|invariant| invariant.kind() == Kind::Always);
     let harms: Vec<Invariant> = always.chain(model.harmful()).filter(|_| run.harms).collect();
     let model = watched(model, harms.clone());
-    let mut options = options(request);
+    let mut options = options(run);
     if run.protocol != Protocol::Design {
         // Like a mutant, it is expected to break something, and what follows a violation tells little.
         options.stop_at = stop_at::<M>(&own, request.breaks);
@@ -466,7 +486,7 @@ fn check_mutant<M: Checked>(
         Fate::Caught(Some(one)) if own.is_none() => Some(one),
         _ => None,
     };
-    let mut options = options(request);
+    let mut options = options(run);
     options.convergence = wanted.is_none_or(|w| w == M::CONVERGENCE);
     options.stop_at = stop_at::<M>(&properties, wanted);
     let outcome = explore(&model, &options, run.progress);

@@ -6,8 +6,11 @@
 //! number of threads. States are identified by 64-bit fingerprints; paths are stored as parent and action index.
 
 mod asked;
+mod graph;
 mod nodes;
 mod parallel;
+mod recovery;
+mod reduction;
 mod search;
 mod tables;
 mod trail;
@@ -19,6 +22,8 @@ use std::time::Duration;
 use stateright::Model;
 
 pub use asked::{Ask, Asked, Unjudged};
+#[doc(hidden)]
+pub use reduction::{Pace, Reduction};
 pub use search::explore;
 
 /// Builds an array with the conditions of all invariants in registry order: `condition::<0>`, `condition::<1>`, and so
@@ -61,13 +66,19 @@ pub trait Explore: Model {
         self.next_state(state, action).map(|after| *next = after).is_some()
     }
 
+    /// A smaller search that stands for the full one, if the model has one in this bound.
+    #[doc(hidden)]
+    fn reduction(&self) -> Option<&dyn Reduction<Self::State, Self::Action>> {
+        None
+    }
+
     /// Serialises a state, for storage in the frontier.
     fn pack(&self, state: &Self::State, out: &mut Vec<u8>);
 
     /// Deserialises a state.
     fn unpack(&self, bytes: &[u8]) -> Self::State;
 
-    /// Writes a canonical form that exactly the symmetric variants of a state share.
+    /// Writes a canonical form that exactly the symmetric variants of a state share, or a hash of it.
     fn symmetric(&self, state: &Self::State, out: &mut Vec<u8>);
 
     /// Whether no work remains in this state. If no step is possible either, it is an end rather than a deadlock.
@@ -75,6 +86,13 @@ pub trait Explore: Model {
 
     /// The next recovery step once faults have stopped, from a fixed and fair schedule. None if there is none.
     fn heal(&self, state: &Self::State) -> Option<Self::Action>;
+
+    /// Whether that step is sure to be one of the state's actions, of a kind that cannot go on forever. A complete search
+    /// then need not follow it, because it judges the state where such steps end.
+    #[doc(hidden)]
+    fn is_on_its_way(&self, _state: &Self::State) -> bool {
+        false
+    }
 
     /// Describes one step of a path.
     fn describe(&self, before: &Self::State, action: &Self::Action, after: &Self::State) -> String;
@@ -87,6 +105,10 @@ pub struct Options {
     pub threads: usize,
     /// Treat symmetric states as one.
     pub symmetry: bool,
+    /// Leave out the states that others stand for, if the model knows how and `symmetry` is set. This is sound for the
+    /// model's own properties and those of [`crate::guarantees`], not for any question. Paths are then found by a second
+    /// search, to which the limits apply anew.
+    pub reduction: bool,
     /// Check that every state recovers until it is settled.
     pub convergence: bool,
     /// Stop when there are more states than this.
@@ -105,6 +127,7 @@ impl Default for Options {
         Options {
             threads: std::thread::available_parallelism().map_or(1, usize::from),
             symmetry: true,
+            reduction: false,
             convergence: false,
             max_states: u64::from(u32::MAX - 1),
             max_memory: u64::MAX,

@@ -139,6 +139,7 @@ impl Limits {
             threads: self.threads.max(1),
             max_memory: self.max_memory,
             max_time: self.max_time,
+            reduction: true,
             ..Options::default()
         }
     }
@@ -396,7 +397,7 @@ fn answer(
 ) -> Answer {
     let noted = promise::noted(setting, question);
     let mut answer = Answer { witness: None, explored: Vec::new() };
-    for bound in ladder::bounds(setting, question) {
+    for bound in ladder::bounds(setting, question).into_iter().chain(ladder::further(setting, question)) {
         // Rows that ask the same question of the same model share the exploration.
         let answers = |m: &Made| m.question == question || m.calm && question.is_about_resends();
         let known = made.iter().position(|m| (m.bound, m.noted) == (bound, noted) && answers(m));

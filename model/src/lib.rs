@@ -14,6 +14,7 @@ mod half;
 pub mod kafka;
 #[doc(hidden)]
 pub mod keys;
+mod label;
 pub mod quorum;
 pub mod replication;
 pub mod rules;

@@ -15,9 +15,11 @@ mod normal;
 mod pack;
 pub mod producers;
 pub mod properties;
+mod reduced;
 pub mod scopes;
 pub mod state;
 pub mod step;
+mod symmetry;
 
 pub use action::{Acks, Action, Budget, Config, Noted, Refusal, Rules};
 pub use bounds::Bound;

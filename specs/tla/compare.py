@@ -494,9 +494,10 @@ class Runner:
             run["depth"] = int(depth.group(1)) - 1 if depth else None
         return run
 
-    def run_engine(self, bound, symmetry, rule=None, breaks=None):
+    def run_engine(self, bound, symmetry, rule=None, breaks=None, reduction=False):
         command = [str(self.engine), "check", self.args.model, "--threads", "1", "--format", "json"]
         command += bound.engine_arguments() + ([] if symmetry else ["--no-symmetry"])
+        command += [] if reduction else ["--no-reduction"]
         command += ["--mutant", rule] if rule else []
         command += ["--breaks", breaks] if breaks else []
         run = measured(command, self.args.limit)
@@ -550,6 +551,11 @@ class Runner:
         self.say(f"  {len(always)} invariants {'hold' if not broken else 'do not all hold'} in both: {verdict}")
         # Witnesses and convergence each take a run of TLC of their own. Symmetry changes none of them.
         if symmetry:
+            reduced = self.run_engine(bound, symmetry, reduction=True)
+            results = [[(p["id"], p["result"], p["steps"]) for p in m["properties"]] for m in (reduced["model"], model)]
+            verdict = self.expect(f"{title}: with the reduction", *results)
+            ratio = tlc["cpu"] / max(reduced["cpu"], 0.01)
+            self.say(f"  with the reduction: {reduced['model']['distinct']} states, {ratio:.0f} times less CPU time than TLC: {verdict}")
             return
         module, identity, where = self.twin.convergence
         for p in model["properties"]:

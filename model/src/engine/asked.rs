@@ -4,7 +4,7 @@ use std::fmt::Debug;
 
 use stateright::{Model, Path, Property};
 
-use super::Explore;
+use super::{Explore, Reduction};
 
 /// Questions about a model.
 pub trait Ask<M: Model>: Sized {
@@ -87,6 +87,10 @@ impl<M: Explore, Q: Ask<M>> Explore for Asked<M, Q> {
         self.model.step_into(state, action, next)
     }
 
+    fn reduction(&self) -> Option<&dyn Reduction<M::State, M::Action>> {
+        self.model.reduction()
+    }
+
     fn pack(&self, state: &M::State, out: &mut Vec<u8>) {
         self.model.pack(state, out);
     }
@@ -101,6 +105,10 @@ impl<M: Explore, Q: Ask<M>> Explore for Asked<M, Q> {
 
     fn settled(&self, state: &M::State) -> bool {
         self.model.settled(state)
+    }
+
+    fn is_on_its_way(&self, state: &M::State) -> bool {
+        self.model.is_on_its_way(state)
     }
 
     fn heal(&self, state: &M::State) -> Option<M::Action> {

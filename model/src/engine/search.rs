@@ -3,10 +3,12 @@
 use std::ops::Range;
 use std::time::Instant;
 
+use super::graph::Graph;
 use super::nodes::ROOT;
 use super::tables::{Expanded, Tables};
+use super::trail::Ends;
 use super::worker::Worker;
-use super::{Cut, Explore, Level, Options, Outcome, Progress, parallel, trail};
+use super::{Cut, Explore, Level, Options, Outcome, Progress, parallel, reduction, trail};
 
 /// Number of states that a thread expands at a time.
 const JOB: u32 = 256;
@@ -29,10 +31,38 @@ where
     M: Explore + Sync,
 {
     let start = Instant::now();
+    let outcome = reduction::explore(model, options, progress).unwrap_or_else(|| {
+        let mut graph =
+            Graph { model, reduction: None, symmetry: options.symmetry, defers_recovery: options.stop_at == 0 };
+        let (mut outcome, mut ends) = run(&graph, options, None, progress);
+        if ends.unhealed.is_some() && std::mem::take(&mut graph.defers_recovery) {
+            (outcome, ends) = run(&graph, options, None, progress);
+        }
+        let replay = |path| trail::replay(model, path).expect("the model is deterministic");
+        Outcome {
+            discoveries: ends.found.iter().map(|path| Some(replay(path.as_ref()?).0)).collect(),
+            deadlock: ends.deadlock.as_ref().map(|path| replay(path).0),
+            unhealed: ends.unhealed.as_ref().map(|path| trail::with_recovery(&graph, replay(path))),
+            ..outcome
+        }
+    });
+    Outcome { elapsed: start.elapsed(), ..outcome }
+}
+
+/// One search, whose outcome has no paths yet. With `wanted`, it judges only these properties, and stops once it has
+/// found them all.
+#[inline(never)]
+pub(super) fn run<M: Explore + Sync>(
+    graph: &Graph<'_, M>,
+    options: &Options,
+    wanted: Option<u64>,
+    progress: Option<Progress<'_>>,
+) -> (Outcome, Ends) {
+    let (start, model) = (Instant::now(), graph.model);
     let properties = model.properties();
     assert!(properties.len() <= 64, "properties are stored as bits of a word");
-    let mut tables = Tables::new(properties.len(), options.threads);
-    let initial = Worker::new(model, options, &properties, &tables).start();
+    let mut tables = Tables::new(properties.len(), wanted, options.threads);
+    let initial = Worker::new(graph, options, &properties, &tables).start();
     let mut outcome = Outcome {
         cut: None,
         distinct: 0,
@@ -42,25 +72,22 @@ where
         elapsed: start.elapsed(),
         peak_bytes: 0,
         actions: vec![0; model.action_names().len()],
-        discoveries: Vec::new(),
+        discoveries: vec![None; properties.len()],
         deadlock: None,
         unhealed: None,
     };
     tables.add(vec![initial]);
     let expand = |tables: &Tables, batch| {
-        let worker = || Worker::new(model, options, &properties, tables);
+        let worker = || Worker::new(graph, options, &properties, tables);
         parallel::map(options.threads, split(batch, JOB).collect(), worker, Worker::expand)
     };
     outcome.cut = search(&mut tables, &expand, options, progress, start, &mut outcome);
 
-    let replay = |node| trail::replay(model, tables.nodes.path(node));
     outcome.generated += outcome.levels.iter().map(|level| level.generated).sum::<u64>();
     outcome.distinct = tables.nodes.len().into();
-    outcome.discoveries = tables.found.iter().map(|node| node.map(|node| replay(node).0)).collect();
-    outcome.deadlock = tables.deadlock.map(|node| replay(node).0);
-    outcome.unhealed = tables.unhealed.map(|node| trail::with_recovery(model, options, replay(node)));
-    outcome.elapsed = start.elapsed();
-    outcome
+    let path = |node: &Option<u32>| node.map(|node| tables.nodes.path(node));
+    let found = tables.found.iter().map(path).collect();
+    (outcome, Ends { found, deadlock: path(&tables.deadlock), unhealed: path(&tables.unhealed) })
 }
 
 /// Expands all nodes, or returns why it has stopped early.
@@ -88,7 +115,9 @@ fn search(
             if let Some(progress) = progress {
                 progress(outcome.depth, states, frontier.len() as u64);
             }
-            if states > options.max_states.min(u64::from(ROOT - 1)) {
+            if tables.has_all_wanted() {
+                return Some(Cut::Found);
+            } else if states > options.max_states.min(u64::from(ROOT - 1)) {
                 return Some(Cut::States);
             } else if outcome.peak_bytes > options.max_memory {
                 return Some(Cut::Memory);

@@ -33,13 +33,15 @@ pub(super) struct Tables {
     pub(super) found: Vec<Option<u32>>,
     pub(super) deadlock: Option<u32>,
     pub(super) unhealed: Option<u32>,
+    /// The only properties to judge, as bits.
+    wanted: Option<u64>,
     threads: usize,
 }
 
 impl Tables {
-    pub(super) fn new(properties: usize, threads: usize) -> Tables {
+    pub(super) fn new(properties: usize, wanted: Option<u64>, threads: usize) -> Tables {
         let (visited, healed, found) = (Visited::new(threads), Visited::new(threads), vec![None; properties]);
-        Tables { nodes: Nodes::default(), visited, healed, found, deadlock: None, unhealed: None, threads }
+        Tables { nodes: Nodes::default(), visited, healed, found, deadlock: None, unhealed: None, wanted, threads }
     }
 
     /// Makes a node of each candidate that is new, in their order.
@@ -66,6 +68,15 @@ impl Tables {
     /// The same for any number of threads.
     pub(super) fn bytes(&self) -> u64 {
         self.visited.bytes() + self.healed.bytes() + self.nodes.bytes()
+    }
+
+    /// Whether a property has yet to be found.
+    pub(super) fn is_open(&self, property: usize) -> bool {
+        self.found[property].is_none() && self.wanted.is_none_or(|wanted| wanted >> property & 1 == 1)
+    }
+
+    pub(super) fn has_all_wanted(&self) -> bool {
+        self.wanted.is_some() && !(0..self.found.len()).any(|property| self.is_open(property))
     }
 
     /// Whether one of these properties was discovered or, if there are any, a state that does not recover.

@@ -2,35 +2,56 @@
 
 use std::collections::HashSet;
 
-use super::worker::fingerprint;
-use super::{Explore, Options, Trail};
+use stateright::{Expectation, Property};
 
-/// Replays a path from an initial state, so that the steps shown are real ones of the model.
-pub(super) fn replay<M: Explore>(model: &M, (root, choices): (usize, Vec<usize>)) -> (Trail, M::State) {
-    let mut state = model.init_states().into_iter().nth(root).expect("the model is deterministic");
+use super::graph::Graph;
+use super::{Explore, Trail};
+
+/// The index of an initial state, and that of each action from there.
+type Path = (usize, Vec<usize>);
+
+/// The paths to what a search has found.
+pub(super) struct Ends {
+    /// For each property.
+    pub(super) found: Vec<Option<Path>>,
+    pub(super) deadlock: Option<Path>,
+    pub(super) unhealed: Option<Path>,
+}
+
+impl Ends {
+    /// None unless each path violates or witnesses its property in the model itself.
+    pub(super) fn discoveries<M: Explore>(&self, model: &M) -> Option<Vec<Option<Trail>>> {
+        let confirm = |(path, property): (&Option<Path>, Property<M>)| {
+            let Some(path) = path else { return Some(None) };
+            let (trail, end) = replay(model, path)?;
+            ((property.condition)(model, &end) != (property.expectation == Expectation::Always)).then_some(Some(trail))
+        };
+        self.found.iter().zip(model.properties()).map(confirm).collect()
+    }
+}
+
+/// Replays a path, so that the steps shown are real ones of the model. None if it has no such path.
+pub(super) fn replay<M: Explore>(model: &M, (root, choices): &Path) -> Option<(Trail, M::State)> {
+    let mut state = model.init_states().into_iter().nth(*root)?;
     let mut steps = Vec::new();
     for nth in choices.iter().copied() {
         let enabled = |state: &M::State| {
             let mut actions = Vec::new();
             model.actions(state, &mut actions);
-            actions.into_iter().nth(nth).expect("the model is deterministic")
+            actions.into_iter().nth(nth)
         };
-        let next = model.next_state(&state, enabled(&state)).expect("the action was possible");
-        steps.push(model.describe(&state, &enabled(&state), &next));
+        let next = model.next_state(&state, enabled(&state)?)?;
+        steps.push(model.describe(&state, &enabled(&state)?, &next));
         state = next;
     }
-    (Trail { depth: steps.len() as u32, steps, choices }, state)
+    Some((Trail { depth: steps.len() as u32, steps, choices: choices.clone() }, state))
 }
 
 /// Continues the path to a state that does not recover, until a state repeats or recovery ends.
-pub(super) fn with_recovery<M: Explore>(
-    model: &M,
-    options: &Options,
-    (mut trail, mut state): (Trail, M::State),
-) -> Trail {
+pub(super) fn with_recovery<M: Explore>(graph: &Graph<'_, M>, (mut trail, mut state): (Trail, M::State)) -> Trail {
     trail.steps.push("from here on there are no more faults".into());
-    let (mut seen, mut identity) = (HashSet::new(), Vec::new());
-    while seen.insert(fingerprint(model, options, &state, &mut identity)) {
+    let (model, mut seen, mut identity) = (graph.model, HashSet::new(), Vec::new());
+    while seen.insert(graph.fingerprint(&state, &mut identity)) {
         let Some(action) = model.heal(&state) else {
             trail.steps.push("no recovery step is left".into());
             return trail;

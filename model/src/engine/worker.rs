@@ -1,33 +1,18 @@
 //! What one thread does with its states: takes their steps, judges the results, and follows their recovery.
 
-use std::collections::HashSet;
-use std::hash::{BuildHasher, Hasher};
 use std::ops::Range;
 
-use foldhash::quality::FixedState;
 use stateright::{Expectation, Property};
 
+use super::graph::Graph;
 use super::nodes::{Block, ROOT};
+use super::recovery::Recovery;
 use super::tables::{Expanded, Tables};
 use super::visited::AT_ONCE;
 use super::{Explore, Options};
 
 /// Number of recent fingerprints that a worker remembers. Most repeated states come from neighbouring parents.
-const RECENT: usize = 1 << 15;
-
-/// A state's fingerprint. `bytes` is only a buffer.
-pub(super) fn fingerprint<M: Explore>(model: &M, options: &Options, state: &M::State, bytes: &mut Vec<u8>) -> u64 {
-    bytes.clear();
-    if options.symmetry {
-        model.symmetric(state, bytes);
-    } else {
-        model.pack(state, bytes);
-    }
-    const HASH: FixedState = FixedState::with_seed(0x6265_6c6c);
-    let mut hasher = HASH.build_hasher();
-    hasher.write(bytes);
-    hasher.finish().max(1)
-}
+const RECENT: usize = 1 << 14;
 
 /// A step whose result has yet to be looked up.
 #[derive(Clone, Copy)]
@@ -39,6 +24,7 @@ struct Reached {
 
 pub(super) struct Worker<'a, M: Explore> {
     model: &'a M,
+    graph: &'a Graph<'a, M>,
     options: &'a Options,
     tables: &'a Tables,
     /// The properties that nothing has violated or witnessed yet, each with its index.
@@ -47,21 +33,25 @@ pub(super) struct Worker<'a, M: Explore> {
     reached: Vec<Reached>,
     /// The state of each step in `reached`. The others are only memory to reuse.
     states: Vec<M::State>,
-    /// The states on the current path of recovery, and those of this job that have recovered.
-    recovering: Vec<u64>,
-    recovered: HashSet<u64, foldhash::fast::FixedState>,
+    /// Memory for recovery.
+    spare: Vec<M::State>,
     bytes: Vec<u8>,
     out: Expanded,
 }
 
 impl<'a, M: Explore> Worker<'a, M> {
-    pub(super) fn new(model: &'a M, options: &'a Options, properties: &'a [Property<M>], tables: &'a Tables) -> Self {
+    pub(super) fn new(
+        graph: &'a Graph<'a, M>,
+        options: &'a Options,
+        properties: &'a [Property<M>],
+        tables: &'a Tables,
+    ) -> Self {
         let is_open = |(nth, property): &(usize, &Property<M>)| {
-            property.expectation != Expectation::Eventually && tables.found[*nth].is_none()
+            property.expectation != Expectation::Eventually && tables.is_open(*nth)
         };
         let (open, recent) = (properties.iter().enumerate().filter(is_open).collect(), vec![0; RECENT]);
-        let (reached, states, recovering, recovered, bytes, out) = Default::default();
-        Worker { model, options, tables, open, recent, reached, states, recovering, recovered, bytes, out }
+        let (reached, states, spare, bytes, out) = Default::default();
+        Worker { model: graph.model, graph, options, tables, open, recent, reached, states, spare, bytes, out }
     }
 
     /// The initial states.
@@ -72,6 +62,7 @@ impl<'a, M: Explore> Worker<'a, M> {
                 self.reach(ROOT, nth);
             }
         }
+        self.out.healed = self.tables.healed.offer(&[]);
         self.finish()
     }
 
@@ -81,19 +72,21 @@ impl<'a, M: Explore> Worker<'a, M> {
         self.out.actions = vec![0; model.action_names().len()];
         self.out.candidates = Block::with_capacity(2 * packed.len(), packed[0].1.len());
         self.states.resize_with(AT_ONCE, || model.unpack(packed[0].1));
-        let mut spare = [(); 2].map(|()| model.unpack(packed[0].1));
+        let mut spare = std::mem::take(&mut self.spare);
+        spare.resize_with(Recovery::<M>::STATES, || model.unpack(packed[0].1));
+        let mut recovery = Recovery::new(self.graph, &self.tables.healed, &mut spare);
         self.tables.healed.preload(packed.iter().map(|(fingerprint, _)| *fingerprint));
         let mut actions = Vec::new();
         for (node, (fingerprint, bytes)) in nodes.zip(packed) {
             let state = model.unpack(bytes);
-            if self.options.convergence && self.out.unhealed.is_none() && !self.heals(&state, fingerprint, &mut spare) {
-                self.out.unhealed = Some(node);
+            if self.options.convergence {
+                recovery.begin(node, &state, fingerprint);
             }
             let before = self.out.generated;
-            model.actions(&state, &mut actions);
+            self.graph.actions(&state, &mut actions);
             for (nth, action) in actions.drain(..).enumerate() {
                 let (kind, next) = (model.action_kind(&action), &mut self.states[self.reached.len()]);
-                if model.step_into(&state, action, next) && model.within_boundary(next) {
+                if self.graph.step_into(&state, action, next, &mut self.out.actions) && model.within_boundary(next) {
                     self.out.actions[kind] += 1;
                     self.reach(node, nth);
                 }
@@ -102,13 +95,15 @@ impl<'a, M: Explore> Worker<'a, M> {
                 self.out.deadlock = Some(node);
             }
         }
+        (self.out.unhealed, self.out.healed) = recovery.finish();
+        self.spare = spare;
         self.finish()
     }
 
     /// Takes note of the first state that is not in `reached` yet.
     fn reach(&mut self, parent: u32, action: usize) {
         self.out.generated += 1;
-        let fingerprint = fingerprint(self.model, self.options, &self.states[self.reached.len()], &mut self.bytes);
+        let fingerprint = self.graph.fingerprint(&self.states[self.reached.len()], &mut self.bytes);
         self.reached.push(Reached { fingerprint, parent, action: action as u16 });
         if self.reached.len() == AT_ONCE {
             self.look_up();
@@ -148,32 +143,6 @@ impl<'a, M: Explore> Worker<'a, M> {
     fn finish(&mut self) -> Expanded {
         self.look_up();
         self.out.offer = self.tables.visited.offer(&self.out.candidates.fingerprints);
-        // Symmetric states may recover differently, so a result must not depend on this worker's other jobs.
-        self.out.healed = self.tables.healed.offer(&self.recovered.drain().collect::<Vec<_>>());
         std::mem::take(&mut self.out)
-    }
-
-    /// Follows the recovery of a state until it is settled or known to recover. Returns false if recovery ends or
-    /// repeats first.
-    fn heals(&mut self, state: &M::State, mut current: u64, spare: &mut [M::State; 2]) -> bool {
-        let [mut last, mut next] = spare.each_mut();
-        self.recovering.clear();
-        while !self.recovered.contains(&current) && !self.tables.healed.contains(current) {
-            let now = if self.recovering.is_empty() { state } else { &*last };
-            if self.recovering.contains(&current) {
-                return false;
-            }
-            self.recovering.push(current);
-            if self.model.settled(now) {
-                break;
-            }
-            if !self.model.heal(now).is_some_and(|action| self.model.step_into(now, action, next)) {
-                return false;
-            }
-            current = fingerprint(self.model, self.options, next, &mut self.bytes);
-            std::mem::swap(&mut last, &mut next);
-        }
-        self.recovered.extend(&self.recovering);
-        true
     }
 }

@@ -47,6 +47,22 @@ pub(super) fn bounds(setting: &Setting, question: Question) -> Vec<Bound> {
     bounds
 }
 
+/// Larger bounds, for the table. They need the reduction, which the model of Apache Kafka does not have.
+pub(super) fn further(setting: &Setting, question: Question) -> Vec<Bound> {
+    let known = bounds(setting, question);
+    let Some(&crash) = known.iter().rfind(|bound| bound.crashes > 0) else { return Vec::new() };
+    let crash = Bound { brokers: 3, shrinks: 0, fences: 0, ..crash };
+    if question.is_about_resends() {
+        return vec![crash];
+    }
+    vec![
+        Bound { shrinks: 1, elections: 1, ..crash },
+        Bound { shrinks: 1, fences: 1, ..crash },
+        Bound { records: 2, shrinks: 1, ..crash },
+        Bound { brokers: 5, ..crash },
+    ]
+}
+
 /// A producer that retries when it gets an error or no response. Two requests in flight include the case of one.
 ///
 /// acks=all is explored on its own first, since it may have a witness. acks=1 can append everything that acks=all can,
@@ -88,7 +104,7 @@ mod tests {
     fn every_bound_fits_and_stays_within_the_rows_lossy_crashes() {
         for setting in Setting::all() {
             for question in Question::ALL {
-                let bounds = bounds(&setting, question);
+                let bounds = [bounds(&setting, question), further(&setting, question)].concat();
                 assert!(bounds.iter().all(|b| b.check().is_ok() && b.lossy <= setting.lossy_crashes));
                 assert!(bounds.iter().any(|b| b.lossy == setting.lossy_crashes && b.crashes >= b.lossy));
                 // Every question is explored with an election and with three replicas.

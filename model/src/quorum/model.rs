@@ -189,7 +189,7 @@ impl Explore for Quorum {
     }
 
     fn symmetric(&self, state: &State, out: &mut Vec<u8>) {
-        symmetry::canonical(state, self, out);
+        out.extend(symmetry::hash(state, self).to_le_bytes());
     }
 
     fn heal(&self, state: &State) -> Option<Action> {

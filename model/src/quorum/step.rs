@@ -5,7 +5,7 @@ mod leader;
 mod network;
 mod replica;
 
-use bellwether_trace::ReplicaKey;
+use bellwether_trace::{QuorumRole as Role, ReplicaKey};
 
 use super::action::Action;
 use super::guards;
@@ -86,7 +86,9 @@ impl Step<'_> {
             if no_crash {
                 self.flush(node);
             }
-            self.commit(node);
+            if self.state.node(node).is(Role::Leader) {
+                self.commit(node);
+            }
         }
         if self.state.calm {
             (self.state.history, self.state.used) = Default::default();

@@ -1,86 +1,117 @@
-//! Symmetry: the first voters are interchangeable, and so are the observers.
+//! Symmetry: the first voters are interchangeable, and so are the observers. The patterns have no `..`, so that a new
+//! field cannot be forgotten.
 
-use super::log::{Entry, Log};
+use super::log::{Entry, Log, Record};
 use super::model::Quorum;
-use super::pack::pack;
-use super::state::{NODES, State};
-use crate::half::keep_least;
-use crate::set::Set;
+use super::state::{History, Message, NODES, Node, State, Used};
+use crate::label::{Label, Labels, flags, sum, word};
 
-/// The new number of each node.
-type Names = [u8; NODES];
+/// Stands for no node.
+const NOBODY: u8 = u8::MAX;
 
-/// Writes the least packed form among the numberings that sort the nodes by [`signature`].
-pub(super) fn canonical(state: &State, model: &Quorum, out: &mut Vec<u8>) {
-    let (count, start) = (model.nodes().len(), out.len());
-    let mut signatures = [0; NODES];
-    model.nodes().for_each(|node| signatures[usize::from(node)] = signature(state, model, node));
-    numberings(&signatures[..count], Set::all(count), std::array::from_fn(|n| n as u8), &mut |names| {
-        let middle = out.len();
-        let mut renamed = *state;
-        if !names.is_sorted() {
-            rename(state, names, count, &mut renamed);
-        }
-        pack(&mut renamed, count, out);
-        keep_least(out, start, middle);
-    });
-}
+/// A hash that a state shares with those that differ only in the numbers of their nodes.
+pub(super) fn hash(state: &State, model: &Quorum) -> u64 {
+    let State { nodes, late, history, used, calm } = state;
+    let History { committed, committed_in: [first @ .., a, b, c, d], committed_by, led, writer, incidents } = history;
+    let Used { elections, records, changes, snapshots, resigns, crashes, lost, late: delayed } = *used;
+    let budgets = u64::from_le_bytes([elections, records, changes, snapshots, resigns, crashes, lost, delayed]);
+    let rest = u64::from_le_bytes([*a, *b, *c, *d, *writer, incidents.0, committed_by.new_disk.into(), (*calm).into()]);
+    let whole = with_log(Label::EMPTY, committed).with(budgets, rest).with(u64::from_le_bytes(*first), (*led).into());
 
-/// Facts about a node that do not depend on the numbering. Voters sort before observers.
-fn signature(state: &State, model: &Quorum, me: u8) -> u64 {
-    let node = state.node(me);
-    let facts = [
-        u8::from(u32::from(me) >= model.bound.voters),
-        node.standing.role as u8,
-        node.epoch(),
-        node.standing.voted.map_or(0, |candidate| 1 + u8::from(candidate == me)),
-        node.log.end,
-        node.flushed,
-        node.high_watermark,
-        node.fetched.into(),
-        node.votes.len() as u8,
-        node.cut.len() as u8,
-        node.standing.leader.is_some().into(),
-        node.snapshot,
-    ];
-    facts.into_iter().fold(0, |all, fact| all << 4 | u64::from(fact))
-}
-
-/// Visits each way to give the remaining numbers to the nodes that are `left`, in the order of their signatures.
-fn numberings(signatures: &[u64], left: Set, mut names: Names, visit: &mut impl FnMut(Names)) {
-    let Some(least) = left.iter().map(|node| signatures[usize::from(node)]).min() else { return visit(names) };
-    for node in left.iter().filter(|node| signatures[usize::from(*node)] == least) {
-        names[usize::from(node)] = signatures.len() as u8 - left.len() as u8;
-        numberings(signatures, left.without(node), names, visit);
+    let mut labels = Labels::new(model.nodes().len());
+    for (me, (label, node)) in (0..).zip(labels.all_mut().iter_mut().zip(nodes)) {
+        *label = own(node, me, [u32::from(me) < model.bound.voters, committed_by.nodes.contains(me)]);
     }
-}
-
-/// Renumbers the nodes in `next`, a copy of the state.
-fn rename(state: &State, names: Names, count: usize, next: &mut State) {
-    let name = |node: u8| names.get(usize::from(node)).copied().unwrap_or(node);
-    let set = |nodes: &mut Set| *nodes = nodes.both(Set::all(NODES)).iter().map(name).collect();
-    let log = |log: &mut Log| {
-        for record in &mut log.records[..usize::from(log.end)] {
-            if let Entry::Voters(voters) = &mut record.entry {
-                set(&mut voters.nodes);
+    labels.least(&|labels| {
+        let voters = |label, log| if model.bound.changes > 0 { with_voters(label, log, labels) } else { label };
+        let linked =
+            sum(labels.all().iter().zip(nodes).map(|(own, node)| voters(with_links(*own, node, labels), &node.log)));
+        let mut label = voters(whole, committed).with(0, linked);
+        for (slot, message) in (0..).zip(late) {
+            if let Some(message) = message {
+                label = voters(with_message(label.with(slot, 0), message, labels), &message.log);
             }
         }
+        label.0
+    })
+}
+
+/// The facts that name no other node.
+#[inline(always)]
+fn own(node: &Node, me: u8, [is_first_voter, has_committed]: [bool; 2]) -> Label {
+    let Node {
+        standing,
+        log,
+        flushed,
+        high_watermark,
+        snapshot,
+        fetched,
+        replayed,
+        new_disk,
+        stopped,
+        ballot,
+        votes: _,
+        matched: _,
+        cut: _,
+    } = node;
+    let numbers = [
+        standing.role as u8,
+        node.epoch(),
+        *flushed,
+        *high_watermark,
+        *snapshot,
+        replayed.unwrap_or(u8::MAX),
+        ballot.map_or(0, |(epoch, _)| epoch),
+        0,
+    ];
+    let flags = flags([
+        is_first_voter,
+        has_committed,
+        *fetched,
+        *new_disk,
+        *stopped,
+        standing.leader.is_some(),
+        standing.voted.is_some(),
+        standing.voted == Some(me),
+    ]);
+    with_log(Label::EMPTY, log).with(u64::from_le_bytes(numbers), flags.into())
+}
+
+#[inline(always)]
+fn with_links(own: Label, node: &Node, labels: &Labels) -> Label {
+    let named = |node: Option<u8>| labels.of(node.unwrap_or(NOBODY));
+    let mut label =
+        own.with(0, named(node.standing.leader)).with(named(node.standing.voted), named(node.ballot.unzip().1));
+    if !node.votes.union(node.cut).is_empty() {
+        label = label.with(labels.of_set(node.votes), labels.of_set(node.cut));
+    }
+    if node.matched != [0; NODES] {
+        label = label
+            .with(0, sum(labels.all().iter().zip(node.matched).map(|(label, offset)| label.with(offset.into(), 0))));
+    }
+    label
+}
+
+fn with_message(label: Label, message: &Message, labels: &Labels) -> Label {
+    let Message { body, from, to, epoch, leader, end, new_disk, log, high_watermark } = *message;
+    let numbers =
+        word([body as u32, epoch as u32, end.epoch as u32, end.offset as u32, new_disk.into(), high_watermark.into()]);
+    with_log(label, &log).with(labels.of(from), labels.of(to)).with(numbers, labels.of(leader.unwrap_or(NOBODY)))
+}
+
+/// The records, without the voters that they name.
+#[inline(always)]
+fn with_log(label: Label, log: &Log) -> Label {
+    let add = |(epochs, kinds): (u64, u64), Record { epoch, entry }: &Record| {
+        (
+            epochs << 5 | u64::from(*epoch),
+            kinds << 2 | u64::from(matches!(entry, Entry::Start)) | u64::from(matches!(entry, Entry::Decision)) << 1,
+        )
     };
-    for (old, to) in state.nodes[..count].iter().zip(names) {
-        let node = next.node_mut(to);
-        *node = *old;
-        node.standing.leader = old.standing.leader.map(name);
-        node.standing.voted = old.standing.voted.map(name);
-        node.ballot = old.ballot.map(|(epoch, candidate)| (epoch, name(candidate)));
-        names.into_iter().zip(old.matched).for_each(|(replica, offset)| node.matched[usize::from(replica)] = offset);
-        set(&mut node.votes);
-        set(&mut node.cut);
-        log(&mut node.log);
-    }
-    for message in next.late.iter_mut().flatten() {
-        (message.from, message.to, message.leader) = (name(message.from), name(message.to), message.leader.map(name));
-        log(&mut message.log);
-    }
-    log(&mut next.history.committed);
-    set(&mut next.history.committed_by.nodes);
+    let (epochs, kinds) = log.iter().fold((1, 0), add);
+    label.with(epochs, kinds)
+}
+
+fn with_voters(label: Label, log: &Log, labels: &Labels) -> Label {
+    log.changes().fold(label, |label, (_, voters)| label.with(voters.new_disk.into(), labels.of_set(voters.nodes)))
 }

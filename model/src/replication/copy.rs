@@ -1,42 +1,50 @@
-//! Copies a state over another one, which the search does before each step. `clone` takes several times as long,
-//! because it builds each list anew and then moves it.
+//! Copies a state over another one, which the search and the oracle do before each step. `clone` takes several times as
+//! long, because it builds each list anew and then moves it.
 
 use std::ops::DerefMut;
 
-use super::{Broker, Metadata, Packed, PackedLog, State};
+use super::{Broker, Log, Metadata, State};
 
-pub(super) fn state(to: &mut Packed, from: &Packed) {
-    let State { metadata: Metadata { base, entries }, brokers, seen, consumer, acked_all, acked_one, sent, used } =
-        from;
-    (to.metadata.base, to.sent, to.used) = (*base, *sent, *used);
-    (to.seen, to.acked_all, to.acked_one) = (*seen, *acked_all, *acked_one);
-    to.consumer.clone_from(consumer);
-    list(&mut to.metadata.entries, entries);
-    if to.brokers.len() == brokers.len() {
-        to.brokers.iter_mut().zip(brokers).for_each(|(to, from)| broker(to, from));
-    } else {
-        to.brokers.clone_from(brokers);
+impl<L: Log> State<L> {
+    /// Makes this state equal to another one.
+    #[doc(hidden)]
+    pub fn copy_from(&mut self, from: &State<L>) {
+        let State { metadata: Metadata { base, entries }, brokers, seen, consumer, acked_all, acked_one, sent, used } =
+            from;
+        (self.metadata.base, self.sent, self.used) = (*base, *sent, *used);
+        self.seen.clone_from(seen);
+        self.acked_all.clone_from(acked_all);
+        self.acked_one.clone_from(acked_one);
+        self.consumer.clone_from(consumer);
+        list(&mut self.metadata.entries, entries);
+        if self.brokers.len() == brokers.len() {
+            self.brokers.iter_mut().zip(brokers).for_each(|(to, from)| broker(to, from));
+        } else {
+            self.brokers.clone_from(brokers);
+        }
     }
 }
 
-fn broker(to: &mut Broker<PackedLog>, from: &Broker<PackedLog>) {
+fn broker<L: Log>(to: &mut Broker<L>, from: &Broker<L>) {
     // The pattern has no `..`, so that a new field cannot be forgotten.
     macro_rules! copy {
-        ($($plain:ident)*; $($list:ident)*) => {
-            let Broker { $($plain,)* $($list,)* } = from;
+        ($($plain:ident)*; $($log:ident)*; $($list:ident)*) => {
+            let Broker { $($plain,)* $($log,)* $($list,)* } = from;
             $(to.$plain = *$plain;)*
+            $(to.$log.clone_from($log);)*
             $(list(&mut to.$list, $list);)*
         };
     }
     copy! {
-        alive lossy clean incarnation applied log high_watermark isr partition_epoch pending alter
-        beats_on epoch_start remote remembered in_step;
+        alive lossy clean incarnation applied high_watermark isr partition_epoch pending alter
+        beats_on epoch_start remote in_step;
+        log remembered;
         copies waiting fetches stale
     }
 }
 
 #[inline(always)]
-fn list<T: Clone, L: Clone + DerefMut<Target = [T]>>(to: &mut L, from: &L) {
+pub(super) fn list<T: Clone, L: Clone + DerefMut<Target = [T]>>(to: &mut L, from: &L) {
     if to.len() != from.len() {
         to.clone_from(from);
     } else if !from.is_empty() {

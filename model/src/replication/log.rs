@@ -204,11 +204,23 @@ struct Run {
 }
 
 /// A log of any length. It takes space per leader change, not per record.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(PartialEq, Eq, Hash, Debug, Default)]
 pub struct EpochRuns {
     runs: Vec<Run>,
     starts: Vec<(Epoch, Offset)>,
     end: Offset,
+}
+
+impl Clone for EpochRuns {
+    fn clone(&self) -> Self {
+        EpochRuns { runs: self.runs.clone(), starts: self.starts.clone(), end: self.end }
+    }
+
+    fn clone_from(&mut self, EpochRuns { runs, starts, end }: &Self) {
+        super::copy::list(&mut self.runs, runs);
+        super::copy::list(&mut self.starts, starts);
+        self.end = *end;
+    }
 }
 
 impl EpochRuns {
@@ -333,15 +345,9 @@ impl Log for EpochRuns {
     }
 
     fn common_prefix(&self, other: &Self) -> Offset {
-        for ((a, a_end), (b, b_end)) in self.spans().zip(other.spans()) {
-            if a != b {
-                return a.start;
-            }
-            if a_end != b_end {
-                return a_end.min(b_end);
-            }
-        }
-        self.end.min(other.end)
+        let same = self.runs.iter().zip(&other.runs).take_while(|(a, b)| a == b).count();
+        let end = |log: &Self| log.runs.get(same).map_or(log.end, |run| run.start);
+        end(self).min(end(other))
     }
 
     fn last_same_epoch(&self, other: &Self) -> Option<Offset> {

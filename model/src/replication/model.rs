@@ -16,8 +16,8 @@ use super::state::{
     Alter, AlterStatus, Broker, BrokerId, BrokerSet, Consumer, Flight, MetaEntry, Phase, Remote, State,
 };
 use super::step::{self, Departure, high_watermark_limit};
-use super::{copy, normal, pack, properties};
-use crate::engine::Explore;
+use super::{normal, pack, properties, symmetry};
+use crate::engine::{Explore, Reduction};
 
 /// The model's name.
 pub const NAME: &str = "replication";
@@ -118,6 +118,16 @@ impl Replication {
         }
     }
 
+    pub(super) fn registrations(&self, state: &Packed, broker: BrokerId, out: &mut Vec<Action>) {
+        let b = &state.brokers[usize::from(broker)];
+        let pretends = self.config.elr && !b.clean && !self.holds(Rule::RegistrationCleanProof);
+        for clean in [b.clean, true].into_iter().take(1 + usize::from(pretends)) {
+            let departure = if clean { Departure::Whole } else { Departure::Unclean };
+            let successors = self.successors(state, broker, departure, self.holds(Rule::RegistrationLeavesIsr));
+            out.extend(successors.into_iter().map(|leader| Action::Register { broker, leader, clean }));
+        }
+    }
+
     fn controller_actions(&self, state: &Packed, out: &mut Vec<Action>) {
         let now = state.controller();
         let (budget, used) = (&self.config.budget, &state.used);
@@ -126,12 +136,7 @@ impl Replication {
             let registered = now.incarnations[usize::from(broker)] == b.incarnation;
             let stopping = now.stopping.contains(broker);
             if b.alive && b.incarnation > now.incarnations[usize::from(broker)] {
-                let pretends = self.config.elr && !b.clean && !self.holds(Rule::RegistrationCleanProof);
-                for clean in [b.clean, true].into_iter().take(1 + usize::from(pretends)) {
-                    let departure = if clean { Departure::Whole } else { Departure::Unclean };
-                    let successors = self.successors(state, broker, departure, self.holds(Rule::RegistrationLeavesIsr));
-                    out.extend(successors.into_iter().map(|leader| Action::Register { broker, leader, clean }));
-                }
+                self.registrations(state, broker, out);
             }
             if !now.fenced.contains(broker) && (!b.alive || stopping || used.fences < budget.fences) {
                 if self.holds(Rule::FencingLeavesIsr) {
@@ -170,13 +175,8 @@ impl Replication {
         }
     }
 
-    fn life_actions(&self, state: &Packed, broker: BrokerId, out: &mut Vec<Action>) {
-        let b = &state.brokers[usize::from(broker)];
-        if !b.alive {
-            out.push(Action::Restart { broker });
-            return;
-        }
-        let (budget, used) = (&self.config.budget, &state.used);
+    pub(super) fn crashes(&self, state: &Packed, broker: BrokerId, out: &mut Vec<Action>) {
+        let (b, budget, used) = (&state.brokers[usize::from(broker)], &self.config.budget, &state.used);
         if used.crashes < budget.crashes {
             out.push(Action::Crash { broker, keep: b.log.end(), high_watermark: b.high_watermark });
             if used.lossy < budget.lossy {
@@ -184,6 +184,16 @@ impl Replication {
                 out.extend(ends.map(|keep| Action::Crash { broker, keep, high_watermark: 0 }));
             }
         }
+    }
+
+    fn life_actions(&self, state: &Packed, broker: BrokerId, out: &mut Vec<Action>) {
+        let b = &state.brokers[usize::from(broker)];
+        if !b.alive {
+            out.push(Action::Restart { broker });
+            return;
+        }
+        let (budget, used) = (&self.config.budget, &state.used);
+        self.crashes(state, broker, out);
         let end = if self.holds(Rule::LogStartBelowHighWatermark) { b.high_watermark } else { b.log.end() };
         if self.bound.deletes && end > state.seen.end() {
             out.push(Action::Delete { broker, end });
@@ -491,8 +501,12 @@ impl Explore for Replication {
     }
 
     fn step_into(&self, state: &Packed, action: Action, next: &mut Packed) -> bool {
-        copy::state(next, state);
+        next.copy_from(state);
         step::advance(next, &action, &self.config).map(|()| normal::normalise(next, &self.config)).is_ok()
+    }
+
+    fn reduction(&self) -> Option<&dyn Reduction<Packed, Action>> {
+        self.is_reducible().then_some(self)
     }
 
     fn pack(&self, state: &Packed, out: &mut Vec<u8>) {
@@ -504,7 +518,12 @@ impl Explore for Replication {
     }
 
     fn symmetric(&self, state: &Packed, out: &mut Vec<u8>) {
-        pack::symmetric(state, self.usual(), out);
+        out.extend(symmetry::hash(state).to_le_bytes());
+    }
+
+    /// Brokers first restart, register and apply the metadata, which ends without faults.
+    fn is_on_its_way(&self, state: &Packed) -> bool {
+        state.brokers.iter().any(|b| b.applied != Some(state.metadata.last_index()))
     }
 
     fn heal(&self, state: &Packed) -> Option<Action> {

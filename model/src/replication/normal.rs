@@ -65,8 +65,8 @@ fn drop_settled_alters(state: &mut State<PackedLog>, config: &Config) {
             let older = alter.leader_epoch < now.leader_epoch || alter.partition_epoch < now.partition_epoch;
             alter.incarnation < now.incarnations[i] || compares && older
         };
-        b.copies.retain(|copy| !refused(copy) && used.copies < config.budget.copies);
-        if b.copies.len() > 1 {
+        if !b.copies.is_empty() {
+            b.copies.retain(|copy| !refused(copy) && used.copies < config.budget.copies);
             b.copies.sort_by_cached_key(pack::alter);
         }
         let Some(alter) = b.alter else { continue };

@@ -1,4 +1,4 @@
-//! Packs states into bytes, and finds the bytes shared by all states that differ only in their broker numbers.
+//! Packs states into bytes.
 
 use bellwether_trace::ErrorCode;
 use smallvec::SmallVec;
@@ -6,54 +6,9 @@ use smallvec::SmallVec;
 use super::log::{Log, PackedLog};
 use super::producers::Sent;
 use super::state::{
-    Alter, AlterStatus, Answer, Broker, BrokerId, BrokerSet, Consumer, Flight, MAX_BROKERS, MetaEntry, Metadata, Phase,
-    Remote, State, Used,
+    Alter, AlterStatus, Answer, Broker, BrokerSet, Consumer, Flight, MAX_BROKERS, MetaEntry, Metadata, Phase, Remote,
+    State, Used,
 };
-
-/// A renumbering of the brokers: the old number at each new position, and the new position of each old number.
-struct Order {
-    old: [u8; MAX_BROKERS],
-    new: [u8; MAX_BROKERS],
-    n: usize,
-    /// A byte for each old number, with the bit of its new position.
-    bits: u64,
-}
-
-/// For each set, a word whose nth byte is 255 if the set contains n.
-static BYTES_OF: [u64; 256] = {
-    let (mut all, mut set) = ([0; 256], 1);
-    while set < 256 {
-        all[set] = all[set / 2] << 8 | (set as u64 % 2 * 255);
-        set += 1;
-    }
-    all
-};
-
-impl Order {
-    fn of(old: [u8; MAX_BROKERS], n: usize) -> Self {
-        let (mut new, mut bits) = (0u64, 0);
-        for (at, o) in (0..).zip(&old[..n]) {
-            new |= at << (8 * o);
-            bits |= 1 << at << (8 * o);
-        }
-        Order { old, new: new.to_le_bytes(), n, bits }
-    }
-
-    fn set(&self, set: BrokerSet) -> u8 {
-        // The product has the sum of all bytes in its highest one.
-        ((self.bits & BYTES_OF[usize::from(set.0)]).wrapping_mul(0x0101_0101_0101_0101) >> 56) as u8
-    }
-
-    fn broker(&self, b: Option<BrokerId>) -> u8 {
-        b.map_or(15, |b| self.new[usize::from(b)])
-    }
-
-    fn old(&self) -> impl Iterator<Item = usize> {
-        self.old[..self.n].iter().map(|o| usize::from(*o) % MAX_BROKERS)
-    }
-}
-
-const IDENTITY: [u8; MAX_BROKERS] = [0, 1, 2, 3, 4, 5, 6, 7];
 
 /// The default content of a metadata entry: all brokers are replicas, no change is in progress, and the configuration
 /// is the bound's. It does not depend on the numbering of the brokers.
@@ -76,102 +31,33 @@ impl Usual {
     }
 }
 
-/// Packs a state. Within a bound, every number of a state fits into a byte.
-pub fn pack(state: &State<PackedLog>, usual: Usual, out: &mut Vec<u8>) {
-    write(state, usual, &Order::of(IDENTITY, state.brokers.len()), out);
-}
-
-/// Writes the smallest byte string of a state under any renumbering of its brokers. Brokers are sorted by their
-/// properties, and only ties are tried in every order.
-pub fn symmetric(state: &State<PackedLog>, usual: Usual, out: &mut Vec<u8>) {
-    let n = state.brokers.len();
-    let mut keys = [0u64; MAX_BROKERS];
-    for (i, key) in keys.iter_mut().enumerate().take(n) {
-        *key = broker_key(state, i) << MAX_BROKERS.ilog2();
-    }
-    // Counting needs no branches, which a sort of hashes would mispredict.
-    let mut sorted = 0;
-    for (i, key) in keys[..n].iter().enumerate() {
-        let before = keys[..n].iter().enumerate().filter(|(j, other)| **other | (*j as u64) < key | i as u64).count();
-        sorted |= (i as u64) << (8 * before);
-    }
-    let mut old = sorted.to_le_bytes();
-    let start = out.len();
-    write(state, usual, &Order::of(old, n), out);
-    if (1..n).all(|i| keys[usize::from(old[i - 1])] != keys[usize::from(old[i])]) {
-        return;
-    }
-    let mut other = Vec::new();
-    permute_ties(&mut old, 0, n, &keys, &mut |old| {
-        if *old == sorted.to_le_bytes() {
-            return;
-        }
-        other.clear();
-        write(state, usual, &Order::of(*old, n), &mut other);
-        if other[..] < out[start..] {
-            out.truncate(start);
-            out.extend_from_slice(&other);
-        }
-    });
-}
-
-fn permute_ties(
-    old: &mut [u8; MAX_BROKERS],
-    at: usize,
-    n: usize,
-    keys: &[u64; MAX_BROKERS],
-    visit: &mut impl FnMut(&[u8; MAX_BROKERS]),
-) {
-    if at == n {
-        return visit(old);
-    }
-    for other in at..n {
-        if keys[usize::from(old[other])] == keys[usize::from(old[at])] {
-            old.swap(at, other);
-            permute_ties(old, at + 1, n, keys, visit);
-            old.swap(at, other);
-        }
-    }
-}
-
-/// A hash of what most often tells a broker from the others, whatever their numbers.
-fn broker_key(state: &State<PackedLog>, i: usize) -> u64 {
-    let (b, now) = (&state.brokers[i], state.controller());
-    let leader = now.leader.map_or(BrokerSet::default(), BrokerSet::only);
-    let sets = [leader, now.isr, now.fenced, now.elr, now.replicas, now.adding, now.removing, b.isr];
-    let roles = u64::from_le_bytes(sets.map(|set| set.0)) >> i & 0x0101_0101_0101_0101;
-    let fetch = b.fetches.iter().map(|f| match f.phase {
-        Phase::Requested => 1 + 4 * f.leader_epoch,
-        Phase::Received => 2 + 4 * f.leader_epoch,
-        Phase::Answered(_) => 3 + 4 * f.leader_epoch,
-    });
-    let facts = [
-        b.alive.into(),
-        b.incarnation.into(),
-        b.applied.unwrap_or(127),
-        b.high_watermark,
-        b.log.end(),
-        // Sums do not depend on the order.
-        fetch.sum(),
-        state.brokers.iter().map(|leader| leader.remote[i].map_or(0, |known| known.end + 1)).sum(),
-    ];
-    let (records, starts, _) = b.log.raw();
-    (facts.iter().fold(0, |all, fact| all << 8 | u64::from(*fact) << 1) | roles) ^ records << 4 ^ starts << 28
-}
-
-fn write(state: &State<PackedLog>, usual: Usual, order: &Order, out: &mut Vec<u8>) {
-    // More than a state needs, so that the buffer grows only once.
-    out.reserve(256);
+/// Everything that a state counts.
+#[inline(always)]
+pub fn counters(state: &State<PackedLog>) -> [u8; 10] {
     let u = &state.used;
-    let head = [
+    let all = [
         u.records << 4 | u.crashes,
         u.lossy << 4 | u.fences,
         u.shrinks << 4 | u.elections,
         u.retries << 4 | u.stops << 2 | u.unclean << 1 | u.standing,
         u.stale | u.beats << 2 | u.orphans << 4 | u.copies << 6,
-        state.consumer.as_ref().map_or(255, |c| c.epoch),
+        // Those of producers, and then those of operators.
+        state.sent.joined.into(),
+        state.sent.second.into(),
+        u.resends << 1 | u.misjudged,
+        u.shutdowns << 4 | u.reassigns,
+        u.reverted << 7 | u.configures << 4 | u.min_isr,
     ];
-    out.extend(head.map(|n| n as u8));
+    all.map(|n| n as u8)
+}
+
+/// Packs a state in normal form. Within a bound, every number fits into a byte.
+pub fn pack(state: &State<PackedLog>, usual: Usual, out: &mut Vec<u8>) {
+    // More than a state needs, so that the buffer grows only once.
+    out.reserve(256);
+    let (u, counters) = (&state.used, counters(state));
+    out.extend_from_slice(&counters[..5]);
+    out.push(state.consumer.as_ref().map_or(255, |c| c.epoch as u8));
     if let Some(consumer) = &state.consumer {
         write_records(&consumer.log, out);
     }
@@ -179,7 +65,7 @@ fn write(state: &State<PackedLog>, usual: Usual, order: &Order, out: &mut Vec<u8
         write_records(ghost, out);
     }
     // There are few entries, so the highest bits say whether there is more data on producers and on operator actions.
-    let more = [state.sent.joined, state.sent.second, (u.resends << 1 | u.misjudged) as u8];
+    let more = &counters[5..8];
     let has_more = more != [0; 3];
     let operated = u.shutdowns + u.reassigns + u.configures > 0;
     out.push(state.metadata.entries.len() as u8 | u8::from(has_more) << 7 | u8::from(operated) << 6);
@@ -187,27 +73,27 @@ fn write(state: &State<PackedLog>, usual: Usual, order: &Order, out: &mut Vec<u8
         out.extend(more);
     }
     if operated {
-        out.extend([u.shutdowns << 4 | u.reassigns, u.reverted << 7 | u.configures << 4 | u.min_isr].map(|n| n as u8));
+        out.extend(&counters[8..]);
     }
     for e in &state.metadata.entries {
-        out.push(order.broker(e.leader) << 4 | e.leader_epoch as u8);
+        out.push(e.leader.unwrap_or(15) << 4 | e.leader_epoch as u8);
         // A set has five bits. The last known leader goes above those of the ISR, and flags for an ELR and for
         // non-default content go above those of the fenced brokers.
-        let last_known = e.last_known_leader.map_or(0, |l| order.broker(Some(l)) + 1);
+        let last_known = e.last_known_leader.map_or(0, |l| l + 1);
         let unusual = !usual.is(e);
-        let fenced = order.set(e.fenced) | u8::from(!e.elr.is_empty()) << 7 | u8::from(unusual) << 6;
-        out.extend([order.set(e.isr) | last_known << 5, fenced, e.partition_epoch as u8]);
+        let fenced = e.fenced.0 | u8::from(!e.elr.is_empty()) << 7 | u8::from(unusual) << 6;
+        out.extend([e.isr.0 | last_known << 5, fenced, e.partition_epoch as u8]);
         if !e.elr.is_empty() {
-            out.push(order.set(e.elr));
+            out.push(e.elr.0);
         }
         if unusual {
-            out.extend([e.replicas, e.adding, e.removing, e.stopping].map(|set| order.set(set)));
+            out.extend([e.replicas, e.adding, e.removing, e.stopping].map(|set| set.0));
             out.push((e.min_isr as u8) << 1 | u8::from(e.unclean));
         }
-        out.extend(order.old().map(|b| e.incarnations[b] as u8));
+        out.extend(e.incarnations[..usual.brokers].iter().map(|n| *n as u8));
     }
-    for old in order.old() {
-        write_broker(&state.brokers[old], order, out);
+    for broker in &state.brokers {
+        write_broker(broker, usual.brokers, out);
     }
 }
 
@@ -220,7 +106,7 @@ fn write_records(log: &PackedLog, out: &mut Vec<u8>) {
     out.truncate(out.len() + usize::from(len) - 8);
 }
 
-fn write_broker(b: &Broker<PackedLog>, order: &Order, out: &mut Vec<u8>) {
+fn write_broker(b: &Broker<PackedLog>, n: usize, out: &mut Vec<u8>) {
     let known = b.remote.iter().fold(false, |any, remote| any | remote.is_some());
     out.push(
         u8::from(b.alive)
@@ -250,7 +136,7 @@ fn write_broker(b: &Broker<PackedLog>, order: &Order, out: &mut Vec<u8>) {
         starts >>= 4;
         epoch += 1;
     }
-    out.extend([255, order.set(b.isr), b.partition_epoch as u8, b.epoch_start as u8]);
+    out.extend([255, b.isr.0, b.partition_epoch as u8, b.epoch_start as u8]);
     let remembers = b.remembered.end() > 0;
     // Few records wait, so the highest bits say what else follows.
     let late = u8::from(!b.copies.is_empty()) << 5 | u8::from(b.beats_on) << 6;
@@ -260,56 +146,38 @@ fn write_broker(b: &Broker<PackedLog>, order: &Order, out: &mut Vec<u8>) {
         write_records(&b.remembered, out);
     }
     if let Some(pending) = b.pending {
-        out.push(order.set(pending));
+        out.push(pending.0);
     }
     if known {
-        for r in order.old().map(|o| b.remote[o]) {
+        for r in &b.remote[..n] {
             out.extend(r.map_or([255, 0], |r| [r.end as u8, r.incarnation as u8]));
         }
     }
     if let Some(a) = &b.alter {
-        write_alter(a, order, out);
+        write_alter(a, n, out);
     }
     if !b.copies.is_empty() {
-        let mut copies: Vec<Vec<u8>> = b.copies.iter().map(|a| alter_as(a, order)).collect();
-        copies.sort_unstable();
-        out.push(copies.len() as u8);
-        out.extend(copies.into_iter().flatten());
+        out.push(b.copies.len() as u8);
+        b.copies.iter().for_each(|copy| write_alter(copy, n, out));
     }
-    // Ordered by the leader's new number, whatever the order was.
-    match &b.fetches[..] {
-        [] => {}
-        [only] => write_flight(only, order, out),
-        _ => order.old().filter_map(|l| b.fetch_to(l as BrokerId)).for_each(|f| write_flight(f, order, out)),
-    }
-    if b.stale.len() > 1 {
-        let mut stale: Vec<Vec<u8>> = b.stale.iter().map(|f| flight_as(f, order)).collect();
-        stale.sort_unstable();
-        out.extend(stale.into_iter().flatten());
-    } else if let Some(f) = b.stale.first() {
-        write_flight(f, order, out);
-    }
+    b.fetches.iter().chain(&b.stale).for_each(|flight| write_flight(flight, out));
 }
 
 /// An AlterPartition request as bytes, by which such requests are sorted.
 pub fn alter(a: &Alter) -> Vec<u8> {
-    alter_as(a, &Order::of(IDENTITY, MAX_BROKERS))
-}
-
-fn alter_as(a: &Alter, order: &Order) -> Vec<u8> {
     let mut out = Vec::new();
-    write_alter(a, order, &mut out);
+    write_alter(a, MAX_BROKERS, &mut out);
     out
 }
 
-fn write_alter(a: &Alter, order: &Order, out: &mut Vec<u8>) {
+fn write_alter(a: &Alter, n: usize, out: &mut Vec<u8>) {
     let (status, epoch) = match a.status {
         AlterStatus::Sent => (255, 0),
         AlterStatus::Decided { error, partition_epoch } => (place(error), partition_epoch),
     };
-    out.extend([order.set(a.isr), a.leader_epoch as u8, a.partition_epoch as u8, a.incarnation as u8]);
+    out.extend([a.isr.0, a.leader_epoch as u8, a.partition_epoch as u8, a.incarnation as u8]);
     out.extend([status, epoch as u8]);
-    out.extend(order.old().map(|o| a.incarnations[o] as u8));
+    out.extend(a.incarnations[..n].iter().map(|n| *n as u8));
 }
 
 /// Written instead of the number of fetches if some were superseded.
@@ -317,17 +185,13 @@ const STALE: u8 = 7 << 5;
 
 /// A fetch as bytes, by which fetches are sorted.
 pub fn flight(f: &Flight<PackedLog>) -> Vec<u8> {
-    flight_as(f, &Order::of(IDENTITY, MAX_BROKERS))
-}
-
-fn flight_as(f: &Flight<PackedLog>, order: &Order) -> Vec<u8> {
     let mut out = Vec::new();
-    write_flight(f, order, &mut out);
+    write_flight(f, &mut out);
     out
 }
 
-fn write_flight(f: &Flight<PackedLog>, order: &Order, out: &mut Vec<u8>) {
-    out.extend([order.broker(Some(f.leader)), f.leader_epoch as u8, f.fetch_offset as u8]);
+fn write_flight(f: &Flight<PackedLog>, out: &mut Vec<u8>) {
+    out.extend([f.leader, f.leader_epoch as u8, f.fetch_offset as u8]);
     out.extend([f.last_fetched_epoch.map_or(255, |e| e as u8), f.incarnation as u8]);
     match &f.phase {
         Phase::Requested => out.push(0),
@@ -357,7 +221,8 @@ const CODES: [ErrorCode; 12] = [
     ErrorCode::UnknownTopicOrPartition,
 ];
 
-fn place(code: ErrorCode) -> u8 {
+/// An error code as a byte.
+pub fn place(code: ErrorCode) -> u8 {
     CODES.iter().position(|c| *c == code).expect("the step function puts no other error code into a state") as u8
 }
 

@@ -6,6 +6,9 @@ use crate::bound::Scope;
 /// The defaults of a custom bound: one record with acks=all, read by consumers, without faults.
 pub const BASE: Bound = Bound { records: 1, acks_all: true, reads: true, ..NOTHING };
 
+/// One lossy crash, which eligible leader replicas and min.insync.replicas=2 are meant to survive.
+const SAFE: Bound = Bound { elr: true, crashes: 1, lossy: 1, ..BASE };
+
 /// Two brokers. The second one falls behind, and is elected anyway.
 const UNCLEAN: Bound =
     Bound { brokers: 2, acks0: true, reads: true, min_isr: 1, unclean: true, crashes: 1, shrinks: 1, ..NOTHING };
@@ -74,41 +77,61 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { brokers: 2, shutdowns: 1, ..BASE },
         Bound { brokers: 2, spares: 1, reassigns: 1, ..BASE },
         Bound { elr: true, brokers: 2, fences: 1, configures: 1, ..BASE },
-    ];
-    let standard = [
-        // A broker crashes at any time, and returns with its log.
-        Bound { records: 2, acks0: true, crashes: 1, ..NOTHING },
-        // A lossy crash after an ISR shrink: 4.6 million states.
+        // Three brokers: a crash that loses one or two records, alone and after an ISR shrink.
+        Bound { records: 2, crashes: 1, lossy: 1, ..BASE },
         Bound { records: 1, acks0: true, reads: true, crashes: 1, lossy: 1, shrinks: 1, ..NOTHING },
         Bound { fences: 1, elections: 1, ..BASE },
-        Bound { records: 2, acks0: true, reads: true, crashes: 1, ..NOTHING },
         Bound { records: 1, acks0: true, reads: true, elections: 2, shrinks: 1, ..NOTHING },
+        Bound { elections: 3, ..BASE },
+        Bound { shutdowns: 1, ..BASE },
+        // The settings that are meant to survive a lossy crash, with one more fault, and with five brokers.
+        Bound { crashes: 2, ..SAFE },
+        Bound { fences: 1, ..SAFE },
+        Bound { shrinks: 1, ..SAFE },
+        Bound { shutdowns: 1, ..SAFE },
+        Bound { brokers: 5, min_isr: 3, ..SAFE },
+        Bound { brokers: 4, elections: 1, shrinks: 1, ..BASE },
+        // Two brokers that stop twice.
         Bound { brokers: 2, crashes: 2, lossy: 2, shrinks: 1, ..BASE },
         Bound { elr: true, brokers: 2, reads: false, crashes: 2, lossy: 2, shrinks: 1, ..BASE },
-        Bound { elr: true, crashes: 1, lossy: 1, ..BASE },
         Bound { elr: true, brokers: 2, stops: 2, shrinks: 1, ..BASE },
-        Bound { brokers: 3, shutdowns: 1, ..BASE },
-        Bound { elr: true, brokers: 2, shutdowns: 1, crashes: 1, lossy: 1, ..BASE },
-        Bound { elr: true, brokers: 2, spares: 1, shrinks: 1, reassigns: 1, ..BASE },
-        Bound { brokers: 2, reassigns: 2, crashes: 1, lossy: 1, ..BASE },
-        Bound { elr: true, brokers: 2, min_isr: 1, crashes: 1, lossy: 1, shrinks: 1, configures: 1, ..BASE },
-        // Late heartbeats of a previous incarnation, with eligible leader replicas; a late fetch among three brokers.
-        Bound { elr: true, brokers: 2, crashes: 2, lossy: 1, beats: 2, ..BASE },
-        Bound { acks0: true, acks_all: false, crashes: 1, orphans: 1, ..BASE },
-        Bound { brokers: 2, min_isr: 1, shrinks: 1, fences: 2, elections: 1, copies: 2, reads: false, ..BASE },
-        // An operator requests an unclean election.
+        Bound { brokers: 2, shutdowns: 1, ..SAFE },
+        Bound { brokers: 2, crashes: 2, beats: 2, ..SAFE },
+        // An operator changes min.insync.replicas around a crash, or requests an unclean election.
+        Bound { brokers: 2, min_isr: 1, shrinks: 1, configures: 1, ..SAFE },
         Bound { brokers: 2, crashes: 1, lossy: 1, shrinks: 1, elections: 1, forced: true, ..BASE },
     ];
+    let standard = [
+        Bound { records: 2, acks0: true, reads: true, crashes: 1, ..NOTHING },
+        Bound { records: 2, elections: 3, ..BASE },
+        Bound { records: 2, idempotent: true, in_flight: 2, resends: 1, crashes: 1, reads: false, ..BASE },
+        // A lossy crash with two more faults, or with more records.
+        Bound { crashes: 2, fences: 1, ..SAFE },
+        Bound { crashes: 2, lossy: 2, shrinks: 1, ..SAFE },
+        Bound { crashes: 3, ..SAFE },
+        Bound { fences: 1, shrinks: 1, ..SAFE },
+        Bound { shrinks: 1, elections: 1, ..SAFE },
+        Bound { records: 2, shrinks: 1, ..SAFE },
+        Bound { records: 2, crashes: 2, ..SAFE },
+        Bound { records: 3, ..SAFE },
+        // Five brokers with min.insync.replicas=3 survive two lossy crashes.
+        Bound { brokers: 5, min_isr: 3, crashes: 2, lossy: 2, ..SAFE },
+        // Reassignments; a late fetch among three brokers; requests that arrive twice.
+        Bound { elr: true, brokers: 2, spares: 1, shrinks: 1, reassigns: 1, ..BASE },
+        Bound { brokers: 2, reassigns: 2, crashes: 1, lossy: 1, ..BASE },
+        Bound { acks0: true, acks_all: false, crashes: 1, orphans: 1, ..BASE },
+        Bound { brokers: 2, min_isr: 1, shrinks: 1, fences: 2, elections: 1, copies: 2, reads: false, ..BASE },
+    ];
     let deep = [
-        // Three brokers, one record, a crash that loses it, a session that expires: 36 million states.
-        Bound { elr: true, crashes: 1, lossy: 1, fences: 1, ..BASE },
-        // A lossy crash during the replacement of a replica, without and with eligible leader replicas: 6 million
-        // states each.
+        // Four faults.
+        Bound { fences: 1, shrinks: 1, elections: 1, ..SAFE },
+        Bound { crashes: 2, fences: 1, shrinks: 1, ..SAFE },
+        // Two records and three faults.
+        Bound { records: 2, shrinks: 1, elections: 1, ..SAFE },
+        Bound { records: 2, fences: 1, shrinks: 1, ..SAFE },
+        // A lossy crash during the replacement of a replica, without and with eligible leader replicas.
         Bound { brokers: 2, spares: 1, reassigns: 1, crashes: 1, lossy: 1, ..BASE },
-        Bound { elr: true, brokers: 2, spares: 1, reassigns: 1, crashes: 1, lossy: 1, ..BASE },
-        Bound { brokers: 4, elections: 1, shrinks: 1, ..BASE },
-        // One ISR shrink, and one lossy crash among three copies.
-        Bound { elr: true, crashes: 1, lossy: 1, shrinks: 1, ..BASE },
+        Bound { brokers: 2, spares: 1, reassigns: 1, ..SAFE },
     ];
     match scope {
         Scope::Quick => quick.to_vec(),

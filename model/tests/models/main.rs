@@ -6,6 +6,7 @@ mod guarantees;
 mod kafka;
 mod quorum;
 mod recorded;
+mod reduction;
 mod replication;
 mod shares;
 mod transactions;

@@ -434,7 +434,7 @@ mod deep {
 
     /// In the gate, `verify` explores this scope.
     #[test]
-    fn the_quick_scope_holds_witnesses_every_property_and_has_over_a_million_states() {
+    fn the_quick_scope_holds_and_witnesses_every_property() {
         let report = run(&request(&[], Mutants::None), None).unwrap();
         for m in &report.models {
             assert!(m.complete && m.deadlock.is_none(), "{:?}", m.bound);
@@ -446,7 +446,6 @@ mod deep {
             }
         }
         assert!(report.ok);
-        assert!(report.models.iter().filter_map(|m| m.distinct).sum::<u64>() > 1_000_000);
 
         let mut seen: BTreeMap<&str, u64> = BTreeMap::new();
         report.models.iter().flat_map(|m| &m.actions).for_each(|(name, n)| *seen.entry(name).or_default() += n);

@@ -1,4 +1,4 @@
-//! The searches behind each answer. They are those of the table, fitted to the user's settings.
+//! The searches behind each answer. They are the table's smaller ones, fitted to the user's settings.
 
 use super::search::{Goal, GroupHarm, Search};
 use super::{Harm, Log, REELECTED, REQUEST_TWICE, Setup};

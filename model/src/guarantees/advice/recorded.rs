@@ -15,7 +15,7 @@ use crate::replication::Acks;
 pub const RECORDED: &str = include_str!("recorded.txt");
 
 /// Searches with fewer states take a fraction of a second, and are made each time.
-const LEAST_STATES: u64 = 25_000;
+const LEAST_STATES: u64 = 10_000;
 
 pub(super) fn read(text: &str) -> BTreeMap<String, Found> {
     let entry = |line: &str| {

@@ -77,12 +77,8 @@ impl Step<'_> {
     }
 
     /// A leader raises its high watermark as far as it may.
-    #[inline]
     pub(super) fn commit(&mut self, me: u8) {
         let node = self.state.node(me);
-        if !node.is(Role::Leader) {
-            return;
-        }
         let allowed = |offset: &u8| {
             let support = self.model.support(self.state, me, |voter| node.matched[usize::from(voter)] >= *offset);
             guards::may_commit(self.rules, (*offset).into(), node.epoch_start(), node.flushed.into(), support).is_ok()

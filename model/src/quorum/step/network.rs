@@ -22,7 +22,7 @@ impl Step<'_> {
         if delivery == Delivery::LateRequest {
             return self.delay(request);
         }
-        let before = *self.state.node(request.to);
+        let before = (delivery == Delivery::Interrupted).then(|| *self.state.node(request.to));
         let mut answer = self.handle(&request);
         if withheld > 0 {
             let end = answer.log.end.checked_sub(withheld)?;
@@ -32,7 +32,7 @@ impl Step<'_> {
         match delivery {
             Delivery::Unanswered => self.state.used.lost += 1,
             Delivery::LateAnswer => self.delay(answer)?,
-            Delivery::Interrupted => self.interrupt(before, &answer)?,
+            Delivery::Interrupted => self.interrupt(before?, &answer)?,
             _ => self.hear(&answer)?,
         }
         Some(())

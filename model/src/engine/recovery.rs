@@ -1,0 +1,93 @@
+//! Follows the recovery of states, until each is settled or known to recover.
+
+use std::collections::HashSet;
+
+use super::Explore;
+use super::graph::Graph;
+use super::visited::{AT_ONCE, Offer, Visited};
+
+/// Number of steps in a row that may change nothing in the eyes of a reduction.
+const UNSEEN_STEPS: u32 = 32;
+
+/// The recovery of one job's states. Symmetric states may recover differently, so it knows nothing of other jobs.
+pub(super) struct Recovery<'a, M: Explore> {
+    graph: &'a Graph<'a, M>,
+    known: &'a Visited,
+    /// The nodes that have taken their first step, each with the fingerprint after it. These are looked up together.
+    begun: Vec<(u32, u64)>,
+    /// Memory for a step, and then the state of each in `begun`.
+    states: &'a mut [M::State],
+    path: Vec<u64>,
+    recovered: HashSet<u64, foldhash::fast::FixedState>,
+    failed: Option<u32>,
+    bytes: Vec<u8>,
+}
+
+impl<'a, M: Explore> Recovery<'a, M> {
+    /// The number of states whose memory it needs.
+    pub(super) const STATES: usize = 1 + AT_ONCE;
+
+    pub(super) fn new(graph: &'a Graph<'a, M>, known: &'a Visited, states: &'a mut [M::State]) -> Self {
+        let (begun, path, recovered, failed, bytes) = Default::default();
+        Recovery { graph, known, begun, states, path, recovered, failed, bytes }
+    }
+
+    pub(super) fn begin(&mut self, node: u32, state: &M::State, fingerprint: u64) {
+        let model = self.graph.model;
+        let is_deferred = self.graph.defers_recovery && model.is_on_its_way(state);
+        if is_deferred || self.failed.is_some() || self.is_known(fingerprint) || model.settled(state) {
+            return;
+        }
+        match step(self.graph, state, &mut self.states[1 + self.begun.len()], &mut self.bytes) {
+            Some(next) => self.begun.push((node, next)),
+            None => self.failed = self.follow_all().or(Some(node)),
+        }
+        if self.begun.len() == AT_ONCE {
+            self.failed = self.follow_all();
+        }
+    }
+
+    /// The first node that does not recover, and the states that are now known to.
+    pub(super) fn finish(mut self) -> (Option<u32>, Offer) {
+        (self.failed.or(self.follow_all()), self.known.offer(&Vec::from_iter(self.recovered)))
+    }
+
+    fn is_known(&self, fingerprint: u64) -> bool {
+        self.known.contains(fingerprint) || self.recovered.contains(&fingerprint)
+    }
+
+    /// Returns the first node that does not recover.
+    fn follow_all(&mut self) -> Option<u32> {
+        self.known.preload(self.begun.iter().map(|(_, fingerprint)| *fingerprint));
+        let failed = (0..self.begun.len()).find(|nth| !self.follow(*nth)).map(|nth| self.begun[nth].0);
+        self.begun.clear();
+        failed
+    }
+
+    /// False if recovery ends or repeats.
+    fn follow(&mut self, nth: usize) -> bool {
+        let (mut current, mut places, mut unseen) = (self.begun[nth].1, [1 + nth, 0], 0);
+        self.path.clear();
+        while !self.is_known(current) {
+            if self.path.contains(&current) && !(1..UNSEEN_STEPS).contains(&unseen) {
+                return false;
+            }
+            self.path.push(current);
+            let [now, next] = self.states.get_disjoint_mut(places).expect("two different places");
+            if self.graph.model.settled(now) {
+                break;
+            }
+            let Some(next) = step(self.graph, now, next, &mut self.bytes) else { return false };
+            unseen = if next == current && self.graph.reduction.is_some() { unseen + 1 } else { 0 };
+            current = next;
+            places.reverse();
+        }
+        self.recovered.extend(&self.path);
+        true
+    }
+}
+
+/// Takes the next step of recovery, if there is one, and returns the fingerprint after it.
+fn step<M: Explore>(graph: &Graph<'_, M>, state: &M::State, next: &mut M::State, bytes: &mut Vec<u8>) -> Option<u64> {
+    graph.step_into(state, graph.model.heal(state)?, next, &mut []).then(|| graph.fingerprint(next, bytes))
+}

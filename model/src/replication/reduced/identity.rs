@@ -1,0 +1,181 @@
+//! What tells a state from those with another future.
+//!
+//! Epochs and incarnations are only compared, so their order stands for them. A leader is named by its epoch, and a set of
+//! brokers becomes a bit in the label of each. So no broker's number appears, which gives symmetry.
+
+use bellwether_trace::ErrorCode;
+
+use super::outlook::{Outlook, ahead, awaits_leader, entries, row};
+use crate::label::{Label, flags, memberships, sum, word};
+use crate::replication::bounds::MAX_BROKERS;
+use crate::replication::{AlterStatus, Answer, Broker, BrokerSet, Epoch, Log, Packed, PackedLog, Phase, Rules, pack};
+
+fn add(label: &mut Label, word: u64) {
+    *label = label.with(word, 0);
+}
+
+/// Tells each broker's label which of these sets it is in.
+#[inline(always)]
+fn add_sets<const N: usize>(labels: &mut [Label], sets: [BrokerSet; N]) {
+    labels.iter_mut().zip(memberships(sets)).for_each(|(label, roles)| add(label, roles));
+}
+
+/// Half a byte for each epoch: the number of smaller ones that still occur.
+#[derive(Clone, Copy)]
+struct Ranks(u64);
+
+/// The epochs in a log's cache, each with its start plus one.
+fn starts(log: &PackedLog) -> impl Iterator<Item = (Epoch, u64)> {
+    let mut left = log.raw().1;
+    std::iter::from_fn(move || {
+        let shift = (left != 0).then(|| left.trailing_zeros() & !3)?;
+        let start = left >> shift & 15;
+        left &= !(15 << shift);
+        Some((shift / 4, start))
+    })
+}
+
+impl Ranks {
+    const ONES: u64 = 0x1111_1111_1111_1111;
+
+    fn new(state: &Packed, outlook: Outlook) -> Ranks {
+        let one = |epoch: Epoch| 1u64 << (4 * epoch);
+        let of_records =
+            |log: &PackedLog| (0..log.end()).filter_map(|at| log.record(at)).fold(0, |all, r| all | one(r.epoch));
+        let mut occur = of_records(&state.seen) | of_records(&state.acked_all) | of_records(&state.acked_one);
+        occur |= state.consumer.as_ref().map_or(0, |c| one(c.epoch) | of_records(&c.log));
+        for entry in &state.metadata.entries {
+            occur |= u64::from(outlook.is_live(entry.leader_epoch)) << (4 * entry.leader_epoch);
+        }
+        for (m, b) in (0..).zip(&state.brokers) {
+            occur |= b.log.raw().1 | of_records(&b.log) | of_records(&b.remembered);
+            occur |= outlook.useful_fetch(state, m).map_or(0, |flight| match &flight.phase {
+                Phase::Requested => flight.last_fetched_epoch.map_or(0, one),
+                Phase::Answered(Answer::Diverging { epoch, .. }) => one(*epoch),
+                Phase::Answered(Answer::Records { records, .. }) => of_records(records),
+                _ => 0,
+            });
+        }
+        // The product sums the half bytes below each.
+        Ranks(((occur | occur >> 1 | occur >> 2 | occur >> 3) & Self::ONES).wrapping_mul(Self::ONES << 4))
+    }
+
+    /// 16 for a number above all epochs.
+    fn of(self, epoch: Epoch) -> u32 {
+        self.0.checked_shr(4 * epoch).map_or(16, |ranks| ranks as u32 & 15)
+    }
+
+    /// The records, with 255 in place of each missing one.
+    fn records(self, log: &PackedLog) -> u64 {
+        (0..log.end())
+            .filter_map(|at| log.record(at))
+            .fold(u64::MAX, |all, r| all << 8 | u64::from(self.of(r.epoch) << 4 | r.id))
+    }
+}
+
+pub(super) fn write(state: &Packed, rules: Rules, out: &mut Vec<u8>) {
+    let (now, outlook) = (state.controller(), Outlook::of(state));
+    let ranks = Ranks::new(state, outlook);
+    let labels = &mut [Label::EMPTY; MAX_BROKERS][..state.brokers.len()];
+    for (m, label) in labels.iter_mut().enumerate() {
+        add_broker(label, state, m, outlook, ranks);
+    }
+    let (leader, last_leader) = (now.leader.into_iter().collect(), now.last_known_leader.into_iter().collect());
+    add_sets(labels, [leader, last_leader, now.isr, now.elr, now.fenced, now.stopping]);
+    // Only the request of the controller's leader can be still undecided.
+    let request = now.leader.and_then(|l| state.brokers[usize::from(l)].alter.as_ref());
+    if let Some(alter) = request.filter(|alter| alter.status == AlterStatus::Sent) {
+        let is_gone = |m: &u8| ![0, now.incarnations[usize::from(*m)]].contains(&alter.incarnations[usize::from(*m)]);
+        add_sets(labels, [alter.isr, alter.isr.iter().filter(is_gone).collect()]);
+    }
+
+    out.extend(pack::counters(state));
+    out.extend([now.min_isr as u8, outlook.is_live(now.leader_epoch).into()]);
+    for told in [&state.seen, &state.acked_all, &state.acked_one] {
+        out.extend(ranks.records(told).to_le_bytes());
+    }
+    if let Some(consumer) = &state.consumer {
+        out.extend(ranks.records(&consumer.log).to_le_bytes());
+        out.push(ranks.of(consumer.epoch) as u8);
+    }
+
+    let mut last = None;
+    for (index, entry) in entries(state).filter(|(index, entry)| awaits_leader(state, *index, entry)) {
+        let Some(leader) = entry.leader else { continue };
+        let (l, row) = (&state.brokers[usize::from(leader)], row(state, leader, entry, rules));
+        if last.replace(row) != Some(row) {
+            out.extend([ranks.of(row.epoch) as u8, row.min_isr as u8, row.ends_proposal.into(), row.is_current.into()]);
+            add_sets(labels, [BrokerSet::only(leader), row.isr, row.welcome, row.known, row.refused]);
+        }
+        if l.applied == Some(index) {
+            add_followers(labels, state, l, entry.leader_epoch == now.leader_epoch);
+        }
+    }
+    out.extend(sum(labels.iter().copied()).to_le_bytes());
+}
+
+/// What a leader knows of the others, as far as it can move the high watermark or lead to a change of the ISR.
+fn add_followers(labels: &mut [Label], state: &Packed, leader: &Broker<PackedLog>, is_latest: bool) {
+    for ((m, label), remote) in (0..).zip(labels).zip(leader.remote) {
+        let may_join =
+            is_latest && remote.is_some_and(|r| r.incarnation == state.controller().incarnations[usize::from(m)]);
+        let end = remote.map_or(0, |r| r.end);
+        let counts = leader.maximal_isr().contains(m) && end > leader.high_watermark;
+        let is_proposed = leader.pending.is_some_and(|isr| isr.contains(m));
+        add(label, word([may_join.into(), if may_join || counts { end } else { 0 }, is_proposed.into()]));
+    }
+}
+
+fn add_broker(label: &mut Label, state: &Packed, m: usize, outlook: Outlook, ranks: Ranks) {
+    let (b, registered) = (&state.brokers[m], state.controller().incarnations[m]);
+    let flight = outlook.useful_fetch(state, m as u8);
+    let epoch = state.view(m as u8).or_else(|| Some(ahead(state, m as u8).next()?.1)).map(|view| view.leader_epoch);
+    let place = epoch.map_or(255, |epoch| ranks.of(outlook.next_live(epoch)) << 1 | u32::from(outlook.is_live(epoch)));
+    let flags = flags([
+        b.alive,
+        b.lossy,
+        b.clean,
+        b.beats_on,
+        b.incarnation == registered,
+        b.applied.is_some(),
+        flight.is_some(),
+    ]);
+    let request = b.alter.as_ref().map_or(0, |alter| match alter.status {
+        AlterStatus::Sent => 1,
+        AlterStatus::Decided { error: ErrorCode::None, .. } => 2,
+        AlterStatus::Decided { .. } => 3,
+    });
+    add(
+        label,
+        word([flags, place, b.high_watermark, b.epoch_start, request, b.waiting.len() as u32, b.remembered.end()]),
+    );
+    add(label, ranks.records(&b.log));
+    add(label, starts(&b.log).fold(0, |all, (epoch, start)| all | start << (4 * ranks.of(epoch))));
+    b.waiting.iter().for_each(|end| add(label, (*end).into()));
+    if b.remembered.end() > 0 {
+        add(label, ranks.records(&b.remembered));
+    }
+    // Once a fetch has arrived, it is useful only while the follower would still send the same.
+    let Some(flight) = flight else { return };
+    match &flight.phase {
+        Phase::Requested => {
+            let last = flight.last_fetched_epoch.map_or(255, |epoch| ranks.of(epoch));
+            add(
+                label,
+                word([
+                    ranks.of(flight.leader_epoch),
+                    flight.fetch_offset,
+                    last,
+                    (flight.incarnation == registered).into(),
+                    0,
+                ]),
+            );
+        }
+        Phase::Received | Phase::Answered(Answer::Error(_)) => add(label, 1),
+        Phase::Answered(Answer::Diverging { epoch, end }) => add(label, word([ranks.of(*epoch), *end, 2])),
+        Phase::Answered(Answer::Records { records, high_watermark }) => {
+            add(label, word([(*high_watermark).min(b.log.end() + records.end()), 3]));
+            add(label, ranks.records(records));
+        }
+    }
+}

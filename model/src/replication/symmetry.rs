@@ -1,0 +1,146 @@
+//! Symmetry: the brokers are interchangeable. The patterns have no `..`, so that a new field cannot be forgotten.
+
+use super::{Alter, AlterStatus, Answer, Broker, Flight, Log, MetaEntry, Packed, PackedLog, Phase, State, pack};
+use crate::label::{Label, Labels, flags, memberships, sum, word};
+
+/// A hash that a state in normal form shares with those that differ only in the numbers of their brokers.
+pub(super) fn hash(state: &Packed) -> u64 {
+    let State { metadata, brokers, seen, consumer, acked_all, acked_one, sent: _, used: _ } = state;
+    let [counters @ .., asked, changed] = pack::counters(state);
+    let ends = word([asked.into(), changed.into(), seen.end(), acked_all.end(), acked_one.end()]);
+    let mut whole = Label::EMPTY.with(u64::from_le_bytes(counters), ends).with(seen.raw().0, acked_all.raw().0);
+    if let Some(consumer) = consumer {
+        whole = whole.with(consumer.log.raw().0, word([consumer.epoch, consumer.log.end()]));
+    }
+    let mut labels = Labels::new(brokers.len());
+    labels.all_mut().iter_mut().zip(brokers).for_each(|(label, broker)| *label = own(broker));
+    for entry in &metadata.entries {
+        let MetaEntry {
+            leader,
+            leader_epoch,
+            isr,
+            elr,
+            last_known_leader,
+            partition_epoch,
+            replicas,
+            adding,
+            removing,
+            min_isr,
+            unclean,
+            fenced,
+            stopping,
+            incarnations,
+        } = entry;
+        let roles = memberships([
+            leader.iter().copied().collect(),
+            *isr,
+            *elr,
+            *replicas,
+            *adding,
+            *removing,
+            *fenced,
+            *stopping,
+        ]);
+        let numbers = word([*leader_epoch, *partition_epoch, *min_isr, (*unclean).into(), 0, 0]);
+        for (m, (label, roles)) in labels.all_mut().iter_mut().zip(roles).enumerate() {
+            *label = label
+                .with(roles, numbers | word([incarnations[m].into(), (*last_known_leader == Some(m as u8)).into()]));
+        }
+    }
+    let linked =
+        labels.least(&|labels| sum(brokers.iter().zip(labels.all()).map(|(b, own)| with_links(*own, b, labels))));
+    whole.with(acked_one.raw().0, linked).0
+}
+
+/// The facts that name no other broker.
+#[inline(always)]
+fn own(broker: &Broker<PackedLog>) -> Label {
+    let Broker {
+        alive,
+        lossy,
+        clean,
+        incarnation,
+        applied,
+        log,
+        high_watermark,
+        partition_epoch,
+        pending,
+        beats_on,
+        epoch_start,
+        remembered,
+        waiting,
+        in_step,
+        fetches,
+        isr: _,
+        alter: _,
+        copies: _,
+        remote: _,
+        stale: _,
+    } = broker;
+    let flags = flags([*alive, *lossy, *clean, *beats_on, *in_step, pending.is_some()]);
+    let numbers = [
+        flags,
+        (*incarnation).into(),
+        applied.unwrap_or(255),
+        *high_watermark,
+        *partition_epoch,
+        *epoch_start,
+        log.end(),
+        fetches.len() as u32,
+    ];
+    let mut label = Label::EMPTY.with(log.raw().0, log.raw().1);
+    if remembered.end() > 0 {
+        label = label.with(remembered.raw().0, remembered.end().into());
+    }
+    waiting.iter().fold(label.with(word(numbers), 0), |label, end| label.with((*end).into(), 0))
+}
+
+#[inline(always)]
+fn with_links(own: Label, b: &Broker<PackedLog>, labels: &Labels) -> Label {
+    let known = labels
+        .all()
+        .iter()
+        .zip(&b.remote)
+        .filter_map(|(label, r)| r.map(|r| label.with(r.end.into(), r.incarnation.into())));
+    let mut label = own.with(sum(known), labels.of_set(b.isr));
+    if b.pending.is_some() || b.alter.is_some() {
+        label = label.with(
+            labels.of_set(b.pending.unwrap_or_default()),
+            sum(b.alter.iter().map(|alter| request(alter, labels))),
+        );
+    }
+    if !b.copies.is_empty() || !b.stale.is_empty() {
+        label = label.with(
+            sum(b.copies.iter().map(|copy| request(copy, labels))),
+            sum(b.stale.iter().map(|flight| fetch(flight, labels))),
+        );
+    }
+    label.with(0, sum(b.fetches.iter().map(|flight| fetch(flight, labels))))
+}
+
+fn request(alter: &Alter, labels: &Labels) -> Label {
+    let Alter { isr, incarnations, leader_epoch, partition_epoch, incarnation, status } = *alter;
+    let (error, decided) = match status {
+        AlterStatus::Sent => (255, 0),
+        AlterStatus::Decided { error, partition_epoch } => (pack::place(error).into(), partition_epoch),
+    };
+    let members = labels.all().iter().zip(memberships([isr])).zip(incarnations);
+    let members = sum(members.map(|((label, is_member), claimed)| label.with(is_member, claimed.into())));
+    Label::EMPTY.with(word([leader_epoch, partition_epoch, incarnation.into(), error, decided]), members)
+}
+
+#[inline(always)]
+fn fetch(flight: &Flight<PackedLog>, labels: &Labels) -> Label {
+    let Flight { leader, leader_epoch, fetch_offset, last_fetched_epoch, incarnation, phase } = flight;
+    let (phase, records) = match phase {
+        Phase::Requested => ([0, 0, 0], 0),
+        Phase::Received => ([1, 0, 0], 0),
+        Phase::Answered(Answer::Error(code)) => ([2, pack::place(*code).into(), 0], 0),
+        Phase::Answered(Answer::Diverging { epoch, end }) => ([3, *epoch, *end], 0),
+        Phase::Answered(Answer::Records { records, high_watermark }) => {
+            ([4, *high_watermark, records.end()], records.raw().0)
+        }
+    };
+    let asked = word([*leader_epoch, *fetch_offset, last_fetched_epoch.unwrap_or(255), (*incarnation).into()]);
+    Label(labels.of(*leader)).with(asked << 24 | word(phase), records)
+}

@@ -1,0 +1,232 @@
+//! The reduced search of replication, compared with the full one.
+
+use std::collections::{BTreeSet, HashMap, VecDeque};
+
+use bellwether_model::bound::{Scope, line};
+use bellwether_model::engine::{Ask, Asked, Explore, Options, Outcome, Pace, explore};
+use bellwether_model::replication::scopes::{BASE, bounds};
+use bellwether_model::replication::{Bound, Log, Packed, Replication, holds, mutants};
+use bellwether_trace::{Invariant, Kind, Rule};
+use stateright::{Model, Property};
+
+/// None is the model itself.
+fn successors(model: &Replication, pace: Option<Pace>, state: &Packed) -> Vec<Packed> {
+    let (Some(pace), Some(reduction)) = (pace, model.reduction()) else { return model.next_states(state) };
+    let (mut actions, mut next) = (Vec::new(), state.clone());
+    reduction.choices(pace, state, &mut actions);
+    let after = |action| reduction.move_into(pace, state, action, &mut next, &mut []).then(|| next.clone());
+    actions.into_iter().filter_map(after).collect()
+}
+
+fn identity(model: &Replication, pace: Option<Pace>, state: &Packed) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    match pace {
+        Some(_) => model.reduction().unwrap().identify(state, &mut bytes),
+        None => model.symmetric(state, &mut bytes),
+    }
+    bytes
+}
+
+/// Visits each state with its depth, the nearest first. `told_apart` chooses the identity of states.
+fn walk(model: &Replication, pace: Option<Pace>, told_apart: Option<Pace>, mut visit: impl FnMut(&Packed, u32)) {
+    let mut seen = std::collections::HashSet::new();
+    let mut queue = VecDeque::from([(model.init_states().remove(0), 0)]);
+    while let Some((state, depth)) = queue.pop_front() {
+        visit(&state, depth);
+        let new =
+            successors(model, pace, &state).into_iter().filter(|next| seen.insert(identity(model, told_apart, next)));
+        queue.extend(new.map(|next| (next, depth + 1)));
+    }
+}
+
+/// The logs, the high watermarks, the controller's state, and the faults on which promises depend.
+type Situation = (Vec<(Vec<u32>, u32, [bool; 7])>, [u32; 5]);
+
+fn situation(state: &Packed) -> Situation {
+    let (now, used) = (state.controller(), &state.used);
+    let broker = |id| {
+        let b = state.broker(id).unwrap();
+        let [isr, elr, fenced, stopping] = [now.isr, now.elr, now.fenced, now.stopping].map(|set| set.contains(id));
+        let roles = [isr, elr, fenced, stopping, b.lossy, now.leader == Some(id), state.current_leader() == Some(id)];
+        ((0..b.log.end()).map(|at| b.log.record(at).unwrap().id).collect(), b.high_watermark, roles)
+    };
+    let mut brokers: Vec<_> = state.ids().map(broker).collect();
+    brokers.sort();
+    (brokers, [used.crashes, used.lossy, used.unclean, used.standing, used.min_isr])
+}
+
+/// The invariants that a state breaks, promised or not, and those that it witnesses.
+fn findings(model: &Replication, properties: &[Invariant], state: &Packed) -> Vec<Invariant> {
+    properties.iter().copied().filter(|i| holds(*i, state, &model.config) != (i.kind() == Kind::Always)).collect()
+}
+
+fn name(model: &Replication) -> String {
+    format!(
+        "{} without {:?}",
+        line(&model.bound.values()),
+        Rule::ALL.iter().find(|rule| !model.config.rules.holds(**rule))
+    )
+}
+
+/// Equal verdicts say little where everything holds. This compares every situation, and what is found in it.
+fn assert_reaches_everything(model: &Replication) {
+    let properties = model.bound.properties();
+    let [full, steps, leaps] = [None, Some(Pace::Steps), Some(Pace::Leaps)].map(|pace| {
+        let mut depths = HashMap::<_, HashMap<_, _>>::new();
+        walk(model, pace, pace, |state, depth| {
+            let found = depths.entry(situation(state)).or_default();
+            for finding in findings(model, &properties, state).into_iter().map(Some).chain([None]) {
+                found.entry(finding).or_insert(depth);
+            }
+        });
+        depths
+    });
+    for (situation, found) in &full {
+        for (finding, depth) in found {
+            let [steps, leaps] = [&steps, &leaps].map(|depths| depths.get(situation)?.get(finding));
+            let is_kept = leaps.is_some() && steps.is_some_and(|steps| steps <= depth);
+            assert!(is_kept, "{}: {finding:?} in {situation:?}: depths {depth}, {steps:?}, {leaps:?}", name(model));
+        }
+    }
+}
+
+fn assert_identity_decides_the_future(model: &Replication) {
+    let properties = model.bound.properties();
+    for pace in [Some(Pace::Steps), Some(Pace::Leaps)] {
+        let mut futures = HashMap::new();
+        walk(model, pace, None, |state, _| {
+            let own = identity(model, pace, state);
+            let next = successors(model, pace, state).into_iter().map(|next| identity(model, pace, &next));
+            let next: BTreeSet<_> = next.filter(|next| *next != own).collect();
+            let future = (situation(state), findings(model, &properties, state), next);
+            let (first, other) = futures.entry(own).or_insert_with(|| (future.clone(), state.clone()));
+            assert!(*first == future, "{} by {pace:?}:\n{other:?}\n{state:?}", name(model));
+        });
+    }
+}
+
+fn assert_same_verdicts_and_paths(model: &Replication, options: Options) {
+    let [full, reduced] = [false, true].map(|reduction| explore(model, &Options { reduction, ..options }, None));
+    let verdicts = |outcome: Outcome| (outcome.cut, outcome.discoveries, outcome.unhealed, outcome.deadlock);
+    assert_eq!(verdicts(reduced), verdicts(full), "{}", name(model));
+}
+
+fn compare(model: &Replication) {
+    assert_reaches_everything(model);
+    assert_identity_decides_the_future(model);
+    assert_same_verdicts_and_paths(model, Options { convergence: true, ..Options::default() });
+}
+
+fn with(base: Bound, words: &str) -> Bound {
+    let mut bound = base;
+    words
+        .split_whitespace()
+        .filter_map(|word| word.split_once('='))
+        .for_each(|(key, value)| bound.set(key, value).unwrap());
+    bound
+}
+
+/// Each pair of faults, with the settings in turn.
+fn pairs_of_faults() -> Vec<Replication> {
+    let faults = [
+        "crashes=1",
+        "crashes=1 lossy=1",
+        "crashes=1 beats=1",
+        "stops=1",
+        "fences=1",
+        "shrinks=1",
+        "elections=1 forced=true",
+        "shutdowns=1",
+        "configures=1",
+    ];
+    let settings = [
+        "brokers=2",
+        "brokers=2 elr=true retries=1",
+        "brokers=2 min-isr=1 unclean=true records=2 acks-all=false acks1=true consumers=1",
+        "brokers=3 elr=true reads=false",
+        "brokers=2 elr=true min-isr=1 loss=true deletes=true",
+        "brokers=2 records=2 reads=false",
+        "brokers=2 resends=1 idempotent=true",
+    ];
+    let pairs =
+        faults.iter().enumerate().flat_map(|(nth, a)| faults[..nth].iter().map(move |b| with(with(BASE, a), b)));
+    let thrice = pairs.flat_map(|bound| [bound; 3]);
+    thrice.zip(settings.iter().cycle()).map(|(bound, words)| Replication::new(with(bound, words))).collect()
+}
+
+/// The mutants that have a reduction. The others are explored in full anyway.
+fn reducible_mutants() -> Vec<Replication> {
+    let all = Rule::ALL.iter().filter_map(|rule| Some(Replication::mutant(mutants::mutant(*rule)?.bound, *rule)));
+    all.filter(|model| model.reduction().is_some()).collect()
+}
+
+/// Compares the searches wherever the full one has at most so many states. Returns how often that was.
+fn compare_up_to(max_states: u64, models: impl IntoIterator<Item = Replication>) -> usize {
+    let is_small = |model: &Replication| explore(model, &Options { max_states, ..Options::default() }, None).complete();
+    models.into_iter().filter(|model| model.reduction().is_some() && is_small(model)).inspect(compare).count()
+}
+
+#[test]
+fn nothing_is_lost_in_the_smallest_bounds() {
+    let own = ["records=2", "brokers=2 crashes=1 lossy=1", "elections=1", "brokers=2 min-isr=1 fences=1"]
+        .map(|words| with(BASE, words));
+    assert!(compare_up_to(20_000, bounds(Scope::Quick).into_iter().chain(own).map(Replication::new)) >= 10);
+}
+
+#[test]
+fn every_mutant_has_the_same_verdicts_and_paths() {
+    let mutants = reducible_mutants();
+    assert!(mutants.len() >= 25, "{}", mutants.len());
+    for model in mutants {
+        let always = model.bound.properties().into_iter().enumerate().filter(|(_, i)| i.kind() == Kind::Always);
+        let stop_at = always.map(|(nth, _)| 1 << nth).sum();
+        for convergence in [false, true] {
+            assert_same_verdicts_and_paths(&model, Options { stop_at, convergence, ..Options::default() });
+        }
+    }
+}
+
+#[test]
+fn two_crashes_among_three_brokers_need_few_states_on_any_number_of_threads() {
+    let model = Replication::new(with(BASE, "elr=true crashes=2 lossy=1"));
+    let options = Options { reduction: true, convergence: true, max_states: 30_000, ..Options::default() };
+    let [one, three] = [1, 3].map(|threads| explore(&model, &Options { threads, ..options }, None));
+    assert!(one.complete());
+    assert_eq!((one.levels, one.actions, one.discoveries), (three.levels, three.actions, three.discoveries));
+}
+
+/// In the model the high watermark rises as far as it can. The reduced search also tries less, and so gets there first.
+#[test]
+fn a_path_that_the_model_does_not_have_is_replaced() {
+    struct Halfway;
+    impl Ask<Replication> for Halfway {
+        fn properties(&self) -> Vec<Property<Asked<Replication, Self>>> {
+            let is_halfway =
+                |_: &_, state: &Packed| (state.brokers[0].high_watermark, state.brokers[0].log.end()) == (1, 2);
+            vec![Property::sometimes("halfway", is_halfway)]
+        }
+    }
+    let model = Asked { model: Replication::new(with(BASE, "brokers=1 min-isr=1 records=2")), question: Halfway };
+    let [full, reduced] =
+        [false, true].map(|reduction| explore(&model, &Options { reduction, ..Options::default() }, None));
+    assert_eq!((reduced.distinct, reduced.discoveries), (full.distinct, full.discoveries));
+}
+
+mod deep {
+    use super::*;
+
+    #[test]
+    fn nothing_is_lost_in_small_bounds() {
+        assert!(compare_up_to(300_000, bounds(Scope::Quick).into_iter().map(Replication::new)) >= 15);
+    }
+
+    #[test]
+    fn nothing_is_lost_with_any_two_faults() {
+        assert!(compare_up_to(200_000, pairs_of_faults()) >= 50);
+    }
+
+    #[test]
+    fn nothing_is_lost_without_a_rule() {
+        assert!(compare_up_to(300_000, reducible_mutants()) >= 25);
+    }
+}
