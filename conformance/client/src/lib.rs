@@ -435,14 +435,18 @@ impl Client {
     async fn connection(&self, address: &str) -> Result<Arc<Connection>, ClientError> {
         let slot = {
             let mut connections = self.0.connections.lock().unwrap_or_else(PoisonError::into_inner);
-            connections.entry(address.to_owned()).or_default().clone()
+            connections
+                .get(address)
+                .cloned()
+                .unwrap_or_else(|| connections.entry(address.to_owned()).or_default().clone())
         };
         let mut slot = slot.lock().await;
         if let Some(connection) = slot.as_ref().filter(|connection| !connection.is_closed()) {
             return Ok(connection.clone());
         }
         let config = &self.0.config;
-        let connecting = Connection::open(address, config, self.0.interference.clone());
+        // Boxed, because a handshake's state would make the future of every request large.
+        let connecting = Box::pin(Connection::open(address, config, self.0.interference.clone()));
         let connection = time::timeout(config.connect_timeout, connecting).await.unwrap_or_else(|_| {
             Err(ClientError::Connection { address: address.to_owned(), why: "timed out".into() })
         })?;

@@ -301,14 +301,8 @@ impl Coverage {
 
     /// Counts an outcome of groups, transactions, the quorum or share groups.
     pub(super) fn outcome(&mut self, step: &str, what: &str) {
-        let outcome = format!("{step} {what}");
-        let known = OF_GROUPS
-            .iter()
-            .chain(OF_TRANSACTIONS)
-            .chain(OF_QUORUM)
-            .chain(OF_SHARES)
-            .find(|name| **name == outcome.trim_end());
-        debug_assert!(known.is_some(), "the outcome {outcome} is not listed");
+        let known = listed(&[OF_QUORUM, OF_GROUPS, OF_TRANSACTIONS, OF_SHARES], step, what);
+        debug_assert!(known.is_some(), "the outcome {step} {what} is not listed");
         if let Some(name) = known {
             *self.outcomes.entry(name).or_default() += 1;
         }
@@ -317,9 +311,8 @@ impl Coverage {
     /// Counts an accepted event.
     pub(super) fn count(&mut self, node: NodeId, event: &Event, seen: Seen) {
         let mut outcome = |prefix: &str, rest: &str| {
-            let rest = if rest.is_empty() { prefix.to_string() } else { format!("{prefix} {rest}") };
-            let known = OUTCOMES.iter().chain(BESIDE).find(|name| **name == rest);
-            debug_assert!(known.is_some() || seen.mutant, "the outcome {rest} is not listed");
+            let known = listed(&[OUTCOMES, BESIDE], prefix, rest);
+            debug_assert!(known.is_some() || seen.mutant, "the outcome {prefix} {rest} is not listed");
             if let Some(name) = known {
                 *self.outcomes.entry(name).or_default() += 1;
             }
@@ -433,6 +426,13 @@ impl Coverage {
             other => action(other.name()),
         }
     }
+}
+
+/// The name that consists of these words. The second may be empty.
+fn listed(lists: &[&[&'static str]], step: &str, what: &str) -> Option<&'static str> {
+    let len = step.len() + what.len() + usize::from(!what.is_empty());
+    let is_it = |name: &&str| name.len() == len && name.ends_with(what) && name.starts_with(step);
+    lists.iter().find_map(|list| list.iter().copied().find(is_it))
 }
 
 /// Facts besides the event that determine an outcome.

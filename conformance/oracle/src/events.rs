@@ -15,7 +15,7 @@ use super::names::{Names, Nodes};
 /// The actions that an event stands for. Choices that the model leaves open (such as the leader) are taken from the
 /// event; everything else is compared afterwards. A `start` is two actions if the broker ran before.
 pub fn action_of<L: Log>(names: &Names, state: &State<L>, node: NodeId, event: &Event) -> Result<Vec<Action>, String> {
-    let at = |node: NodeId| names.replica(node).ok_or(format!("node {node} has no replica of the partition"));
+    let at = |node: NodeId| names.replica(node).ok_or_else(|| format!("node {node} has no replica of the partition"));
     let leader_of = |b: BrokerId, changes: &[Change]| -> Result<Option<BrokerId>, String> {
         // The new leader after this broker's, or that of a partition without a leader.
         let due = state.controller().leader.is_none_or(|l| l == b);
@@ -77,7 +77,7 @@ pub fn action_of<L: Log>(names: &Names, state: &State<L>, node: NodeId, event: &
             one(Action::Apply { broker: at(node)?, index })
         }
         Event::Produce { base_offset, log_end, acks, .. } => {
-            let acks = Acks::from_code(*acks).ok_or(format!("acks={acks} is invalid"))?;
+            let acks = Acks::from_code(*acks).ok_or_else(|| format!("acks={acks} is invalid"))?;
             let count = log_end.checked_sub(*base_offset).ok_or("the log does not grow")?;
             let batch = Batch { producer: 0, first: state.used.records, count: offset(count)? };
             one(Action::Produce { broker: at(node)?, acks, batch })

@@ -264,7 +264,7 @@ pub(super) fn exchange<'a>(
 ) -> Vec<String> {
     let mut out = Vec::new();
     for Shown { file, line: at, node, event } in shown {
-        let event = tp.map_or_else(|| event.clone(), |tp| super::projection::project(event, tp));
+        let event = tp.map_or_else(|| event.clone(), |tp| super::projection::project(event, tp).into_owned());
         let arrow = message(*node, &event).map_or(node.to_string(), |(a, arrow, b)| format!("{a} {arrow} {b}"));
         let place = if files > 1 { format!("{file}:{at}") } else { format!("{at}") };
         out.push(format!("{place:>7}  {arrow:<9} {}", line(&event)));

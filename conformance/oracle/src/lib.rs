@@ -22,6 +22,7 @@ mod quorum;
 pub mod reader;
 mod registration;
 mod shares;
+mod spare;
 mod starts;
 mod transactions;
 mod untold;

@@ -21,6 +21,7 @@ use super::late::is_answered;
 use super::ledger::Ledger;
 use super::names::{Names, Nodes};
 use super::projection::project;
+use super::spare::Earlier;
 use super::starts::Starts;
 
 /// Number of events shown with a rejection.
@@ -84,7 +85,7 @@ pub struct PartitionOracle {
 
 /// The parts to restore if a step fails.
 struct Known {
-    state: State<EpochRuns>,
+    state: Earlier,
     given_up: Vec<(BrokerId, Flight<EpochRuns>)>,
     asked: Vec<(BrokerId, Alter)>,
     unaware: BTreeSet<(BrokerId, BrokerId)>,
@@ -146,10 +147,10 @@ impl PartitionOracle {
 
     /// Checks one event. If the model cannot explain it, returns the reason and leaves the state unchanged.
     pub(super) fn step(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Why> {
-        let local = project(event, self.tp);
+        let local = &*project(event, self.tp);
         let before = self.known();
-        let told = self.check_clients(node, &local);
-        let mut result = self.take(nodes, node, &local);
+        let told = self.check_clients(node, local);
+        let mut result = self.take(nodes, node, local);
         // A violation of one of the model's rules takes precedence.
         if result.as_ref().err().is_none_or(|why| why.id.is_none()) {
             result = told.and(result);
@@ -165,14 +166,14 @@ impl PartitionOracle {
         self.starts.settle(&self.state);
         let here = self.names.replica(node);
         if let (Event::Start { logs, .. }, Some(joined)) =
-            (&local, here.and_then(|b| self.joined.get_mut(usize::from(b))))
+            (local, here.and_then(|b| self.joined.get_mut(usize::from(b))))
             && logs.is_empty()
         {
             // The broker has no log, and may be unable to create one.
             *joined = nodes.incarnation(node);
         }
         match here {
-            Some(here) => self.batches.follow(&self.state, here, &local),
+            Some(here) => self.batches.follow(&self.state, here, local),
             None => self.batches.settle(&self.state),
         }
         Ok(())
@@ -199,7 +200,7 @@ impl PartitionOracle {
 
     fn known(&self) -> Known {
         Known {
-            state: self.state.clone(),
+            state: Earlier::of(&self.state),
             given_up: self.given_up.clone(),
             asked: self.asked.clone(),
             unaware: self.unaware.clone(),
@@ -216,7 +217,8 @@ impl PartitionOracle {
         // Entries written by the step are gone.
         self.names.offsets.truncate(state.metadata.last_index() as usize + 1);
         self.names.replicas = replicas;
-        (self.state, self.given_up, self.asked, self.unaware) = (state, given_up, asked, unaware);
+        self.state.copy_from(&state);
+        (self.given_up, self.asked, self.unaware) = (given_up, asked, unaware);
         (self.highest, self.applied, self.joined, self.starts) = (highest, applied, joined, starts);
     }
 
@@ -250,7 +252,9 @@ impl PartitionOracle {
     /// Takes a step of the model, and checks that it matches the event.
     pub(super) fn follow(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Why> {
         let shown = self.steps(nodes, node, event)?.ok_or_else(|| Why::new("the model has no such event here"))?;
-        if let Some(difference) = difference(&shown, &as_compared(&self.names, &shown, event)) {
+        if shown != *event
+            && let Some(difference) = difference(&shown, &as_compared(&self.names, &shown, event))
+        {
             return Err(Why::new(difference));
         }
         if self.config.rules != Rules::ALL {
@@ -277,7 +281,7 @@ impl PartitionOracle {
             {
                 *highest = *keep;
             }
-            let before = self.state.clone();
+            let before = Earlier::of(&self.state);
             self.advance(action)?;
             if let (Event::Start { logs, .. }, Action::Restart { broker }) = (event, action) {
                 self.starts.recovered(&mut self.state, *broker, logs.first()).map_err(Why::new)?;

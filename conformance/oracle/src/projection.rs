@@ -42,8 +42,8 @@ impl<'a> Projections<'a> {
 }
 
 /// The event as one partition sees it.
-pub(super) fn project(event: &Event, tp: TopicPartition) -> Event {
-    Projections::of(event).on(tp).into_owned()
+pub(super) fn project(event: &Event, tp: TopicPartition) -> Cow<'_, Event> {
+    if has_list(event) { Cow::Owned(Projections::of(event).on(tp).into_owned()) } else { Cow::Borrowed(event) }
 }
 
 fn has_list(event: &Event) -> bool {

@@ -3,6 +3,7 @@
 //! reset (the deviation `trace.log-starts`).
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use bellwether_model::replication::{
     Action, Answer, BrokerId, Config, EpochRuns, Log, Offset, Phase, Remote, Rules, State, fetched_outcome, guards,
@@ -12,7 +13,7 @@ use bellwether_trace::{ErrorCode, Event, FetchEffect, RecoveredLog};
 
 use super::partition::Why;
 
-/// The log starts of a partition's replicas.
+/// The log starts of a partition's replicas. It is copied before each event, so the sets that only grow are shared.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Starts {
     /// The log start of each broker.
@@ -21,9 +22,9 @@ pub(super) struct Starts {
     /// the leader's log below its start at that time.
     told: Vec<(BrokerId, BrokerId, EpochRuns)>,
     /// Offsets at which followers reset their logs. A log that loses everything copied since then ends there.
-    anew: BTreeSet<Offset>,
+    anew: Arc<BTreeSet<Offset>>,
     /// Earlier log starts. A log that loses all its records in a power failure may start and end there again.
-    earlier: BTreeSet<Offset>,
+    earlier: Arc<BTreeSet<Offset>>,
 }
 
 impl Starts {
@@ -85,7 +86,8 @@ impl Starts {
             return Err(Why::new(format!("the log ends at {}", b.log.end())));
         }
         b.log = std::mem::take(&mut b.log).started_at(new);
-        self.earlier.insert(self.of(broker));
+        let before = self.of(broker);
+        Arc::make_mut(&mut self.earlier).insert(before);
         self.set(broker, new);
         Ok(())
     }
@@ -187,7 +189,7 @@ impl Starts {
         let end = b.log.end();
         self.told.retain(|(f, l, _)| (*f, *l) != (follower, leader));
         self.set(follower, end);
-        self.anew.insert(end);
+        Arc::make_mut(&mut self.anew).insert(end);
         let broken = if config.rules == Rules::ALL { violations(state, config) } else { Vec::new() };
         match broken.first() {
             None => Ok(()),
@@ -254,7 +256,7 @@ impl Starts {
     pub fn fetched(&mut self, state: &mut State<EpochRuns>, follower: BrokerId) {
         let Some(b) = state.brokers.get_mut(usize::from(follower)) else { return };
         if b.log.end() < self.of(follower) {
-            self.anew.insert(b.log.end());
+            Arc::make_mut(&mut self.anew).insert(b.log.end());
             self.set(follower, b.log.end());
         }
         b.high_watermark = b.high_watermark.max(self.of(follower));
@@ -325,7 +327,7 @@ mod tests {
             state.brokers[1].log.append(2, 8, 2);
             let mut starts = Starts::new(2);
             starts.set(1, 6);
-            starts.anew.extend(began);
+            Arc::make_mut(&mut starts.anew).extend(began);
             let (tp, epochs) = (bellwether_trace::TopicPartition::METADATA, vec![EpochStart { epoch: 2, start: 8 }]);
             let log = RecoveredLog { tp, log_start: 6, log_end: 10, high_watermark: 10, epochs };
             starts.recovered(&mut state, 1, Some(&log)).unwrap();
@@ -339,7 +341,7 @@ mod tests {
         state.seen.append(0, 0, 20);
         state.brokers[1].log = state.seen.slice(0, 16);
         let mut starts = Starts::new(2);
-        starts.earlier.insert(17);
+        Arc::make_mut(&mut starts.earlier).insert(17);
         let tp = bellwether_trace::TopicPartition::METADATA;
         let log = |at| RecoveredLog { tp, log_start: at, log_end: at, high_watermark: at, epochs: Vec::new() };
         assert!(!starts.came_back(&mut state, 1, Some(&log(18))), "no log has started there");

@@ -5,22 +5,26 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use bellwether_broker::TraceSink;
 use bellwether_trace::{Event, Line, NodeId, ReplicaKey};
 
+/// Most days have fewer, so their trace is never moved.
+const USUAL_EVENTS: usize = 1 << 15;
+
 /// All nodes write to one trace. There is only one thread, so the events are in the order in which they happened.
 pub(crate) struct Trace {
     pub(crate) sink: Arc<TraceSink>,
-    lines: Mutex<Vec<Line>>,
+    lines: Arc<Mutex<Vec<Line>>>,
 }
 
 impl Trace {
     pub(crate) fn new() -> Trace {
-        Trace { sink: Arc::new(TraceSink::memory()), lines: Mutex::default() }
+        let lines = Arc::new(Mutex::new(Vec::with_capacity(USUAL_EVENTS)));
+        let all = lines.clone();
+        let sink = TraceSink::forward(move |step| all.lock().unwrap_or_else(PoisonError::into_inner).extend(step));
+        Trace { sink: Arc::new(sink), lines }
     }
 
-    /// All events so far.
+    /// All events so far. No node may run while they are held.
     pub(crate) fn lines(&self) -> MutexGuard<'_, Vec<Line>> {
-        let mut lines = self.lines.lock().unwrap_or_else(PoisonError::into_inner);
-        lines.append(&mut self.sink.take());
-        lines
+        self.lines.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// A controller with the directory of its latest start.

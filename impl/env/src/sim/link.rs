@@ -375,7 +375,8 @@ impl Reader {
             pipe.reader = Some(context.waker().clone());
             return Poll::Pending;
         };
-        if due > Instant::now() {
+        let now = Instant::now();
+        if due > now {
             // A reset must wake the reader before that.
             pipe.reader = Some(context.waker().clone());
             let timer = self.timer.get_or_insert_with(|| Box::pin(tokio::time::sleep_until(due)));
@@ -386,13 +387,14 @@ impl Reader {
                 return Poll::Pending;
             }
         }
-        let now = due.max(Instant::now());
+        let now = due.max(now);
         while to.remaining() > 0
             && let Some((arrives, bytes)) = pipe.in_transit.front_mut()
             && *arrives <= now
         {
             let taken = to.remaining().min(bytes.len());
-            to.put_slice(&bytes.split_to(taken));
+            to.put_slice(&bytes[..taken]);
+            bytes.advance(taken);
             if !bytes.has_remaining() {
                 pipe.in_transit.pop_front();
             }

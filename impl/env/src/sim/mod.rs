@@ -101,6 +101,8 @@ impl World {
         mut main: std::pin::Pin<&mut impl Future<Output = T>>,
     ) -> Poll<T> {
         self.tasks.wakes(context.waker());
+        // No time passes during a turn.
+        let now = Instant::now();
         for _ in 0..MOST_AT_ONCE {
             match self.tasks.next() {
                 None => return Poll::Pending,
@@ -110,7 +112,7 @@ impl World {
                     }
                 }
                 Some(tasks::Next::Task(task)) => {
-                    let gate = self.hosts.lock().gate(task.process, Instant::now());
+                    let gate = self.hosts.lock().gate(task.process, now);
                     match gate {
                         Gate::Open => {
                             let before = PROCESS.replace(task.process);

@@ -1,6 +1,7 @@
 //! The tasks of all hosts, run one at a time in an order that the seed decides.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
 use std::fmt;
 use std::future::Future;
 use std::pin::Pin;
@@ -24,7 +25,8 @@ const MAIN: u64 = 0;
 pub(super) struct Tasks {
     ready: Arc<Ready>,
     main: Arc<Wakes>,
-    waiting: Mutex<BTreeMap<u64, Task>>,
+    /// By id.
+    waiting: Mutex<Vec<Option<Task>>>,
     last: AtomicU64,
     polls: AtomicU64,
 }
@@ -34,9 +36,21 @@ pub(super) struct Tasks {
 #[derive(Debug)]
 struct Ready {
     seed: u64,
-    queue: Mutex<BTreeSet<(u64, u64)>>,
+    queue: Mutex<BinaryHeap<Reverse<(u64, u64)>>>,
     /// Wakes the runtime that runs all of them.
     runtime: Mutex<Option<Waker>>,
+}
+
+impl Ready {
+    fn pop(&self) -> Option<u64> {
+        let mut queue = self.queue.lock();
+        let first @ Reverse((_, id)) = queue.pop()?;
+        // A task that was resumed can be there twice.
+        while queue.peek() == Some(&first) {
+            queue.pop();
+        }
+        Some(id)
+    }
 }
 
 /// Makes a task ready.
@@ -59,7 +73,7 @@ impl Wake for Wakes {
             return;
         }
         let order = mixed(self.ready.seed ^ mixed(self.task ^ (self.runs.load(Ordering::Relaxed) << 32)));
-        self.ready.queue.lock().insert((order, self.task));
+        self.ready.queue.lock().push(Reverse((order, self.task)));
         if let Some(runtime) = self.ready.runtime.lock().take() {
             runtime.wake();
         }
@@ -116,20 +130,20 @@ impl Tasks {
         });
         let joined = Joined { slot, task: Arc::downgrade(&wakes) };
         wakes.wake_by_ref();
-        self.waiting.lock().insert(wakes.task, Task { process, wakes, work });
+        self.put_back(Task { process, wakes, work });
         joined
     }
 
     /// Takes out the next task to run, if there is one.
     pub(super) fn next(&self) -> Option<Next> {
         loop {
-            let (_, id) = self.ready.queue.lock().pop_first()?;
+            let id = self.ready.pop()?;
             if id == MAIN {
                 ready_again(&self.main);
                 return Some(Next::Main(self.main.clone().into()));
             }
             // A task that has ended may still be woken.
-            if let Some(task) = self.waiting.lock().remove(&id) {
+            if let Some(task) = self.waiting.lock().get_mut(id as usize).and_then(Option::take) {
                 ready_again(&task.wakes);
                 return Some(Next::Task(task));
             }
@@ -150,7 +164,11 @@ impl Tasks {
 
     /// Keeps a task until it is woken.
     fn put_back(&self, task: Task) {
-        self.waiting.lock().insert(task.wakes.task, task);
+        let (mut waiting, id) = (self.waiting.lock(), task.wakes.task as usize);
+        if waiting.len() <= id {
+            waiting.resize_with(id + 1, || None);
+        }
+        waiting[id] = Some(task);
     }
 
     /// Makes a task ready again.
@@ -164,9 +182,7 @@ impl Tasks {
 
     /// Takes out all tasks of a process.
     pub(super) fn of(&self, process: Process) -> Vec<Task> {
-        let mut waiting = self.waiting.lock();
-        let ids: Vec<u64> = waiting.iter().filter(|(_, task)| task.process == process).map(|(id, _)| *id).collect();
-        ids.iter().filter_map(|id| waiting.remove(id)).collect()
+        self.waiting.lock().iter_mut().filter_map(|task| task.take_if(|task| task.process == process)).collect()
     }
 
     /// Holds a ready task back until this time.

@@ -1,0 +1,37 @@
+//! Copies of a partition's state. Each event needs two, so their memory is used again.
+
+use std::cell::RefCell;
+use std::ops::Deref;
+
+use bellwether_model::replication::{EpochRuns, State};
+
+type Boxed = Box<State<EpochRuns>>;
+
+thread_local! {
+    static SPARE: RefCell<[Option<Boxed>; 2]> = const { RefCell::new([None, None]) };
+}
+
+/// A state as it was. None only while it is dropped.
+pub(crate) struct Earlier(Option<Boxed>);
+
+impl Earlier {
+    pub(crate) fn of(state: &State<EpochRuns>) -> Earlier {
+        let mut spare = SPARE.with_borrow_mut(|spare| spare.iter_mut().find_map(Option::take));
+        spare.iter_mut().for_each(|spare| spare.copy_from(state));
+        Earlier(spare.or_else(|| Some(Box::new(state.clone()))))
+    }
+}
+
+impl Deref for Earlier {
+    type Target = State<EpochRuns>;
+
+    fn deref(&self) -> &State<EpochRuns> {
+        self.0.as_deref().unwrap_or_else(|| unreachable!("it is not being dropped"))
+    }
+}
+
+impl Drop for Earlier {
+    fn drop(&mut self) {
+        SPARE.with_borrow_mut(|[first, second]| *if first.is_none() { first } else { second } = self.0.take());
+    }
+}
