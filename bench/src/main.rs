@@ -53,7 +53,7 @@ struct Args {
     /// Measure only clusters of this many nodes.
     #[arg(long, value_delimiter = ',', value_name = "N", default_values_t = [1, 3])]
     nodes: Vec<usize>,
-    /// Leave systems out: memory, control, recent, files, kafka, mock, kfake.
+    /// Leave systems out: memory, control, verify, recent, files, kafka, mock, kfake.
     #[arg(long, value_delimiter = ',', value_name = "SYSTEM")]
     without: Vec<String>,
     /// How often to measure each figure. [default: 3 with --quick, else 5; with --baseline 5 and 10, each of four runs]
@@ -67,7 +67,7 @@ struct Args {
     /// If it has the marks of a summary, that is rewritten too, with its chart in the folder images.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
-    /// Use TLS between all clients and brokers. Leaves out control, mock, kfake and the whole test.
+    /// Use TLS between all clients and brokers. Leaves out control, verify, mock, kfake and the whole test.
     #[arg(long, conflicts_with_all = ["baseline", "out"])]
     tls: bool,
     /// Measure nothing: only rewrite the summary and the chart from the tables in the file of --out.
@@ -139,7 +139,7 @@ fn measure(args: &Args) -> anyhow::Result<()> {
     if args.tls {
         ensure!(!args.only.contains(&Group::Test), "the whole test is not measured over TLS");
         tls::enable(&places.target.join("certificates"))?;
-        without.extend(["control", "mock", "kfake"].map(String::from));
+        without.extend(["control", "verify", "mock", "kfake"].map(String::from));
     }
     let plan = Plan::new(args.quick, args.repetitions, &args.only, &args.nodes, &without)?;
     machine::prepare(&places, &plan)?;

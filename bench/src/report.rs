@@ -5,8 +5,9 @@ use std::fmt::Write as _;
 use crate::system::System;
 
 /// The columns of ratios: ours, and what it is divided by.
-const RATIOS: [(System, System); 6] = [
+const RATIOS: [(System, System); 7] = [
     (System::Control, System::Memory),
+    (System::Verify, System::Memory),
     (System::Memory, System::Kafka),
     (System::Files, System::Kafka),
     (System::Memory, System::Mock),

@@ -66,7 +66,9 @@ impl Scenario {
                 self,
                 Scenario::Produce { acks: 0, .. } | Scenario::Transactions { .. } | Scenario::Shares { .. }
             ),
-            System::Control | System::Kfake => !matches!(self, Scenario::Transactions { .. } | Scenario::Shares { .. }),
+            System::Control | System::Verify | System::Kfake => {
+                !matches!(self, Scenario::Transactions { .. } | Scenario::Shares { .. })
+            }
             System::Recent => matches!(self, Scenario::Produce { acks: 1, .. }),
             _ => true,
         }

@@ -20,6 +20,8 @@ pub(crate) enum System {
     Memory,
     /// The same with a control address, as the packages start it.
     Control,
+    /// The same, and the oracle judges its events while it runs.
+    Verify,
     /// Like [`System::Memory`], but keeping no more of a partition than the mock does, so that memory can be reused.
     Recent,
     /// Like [`System::Memory`], with a data directory.
@@ -72,13 +74,22 @@ pub(crate) struct Cluster {
 
 impl System {
     /// In the order of the columns.
-    pub(crate) const ALL: [System; 7] =
-        [System::Memory, System::Control, System::Recent, System::Files, System::Kafka, System::Mock, System::Kfake];
+    pub(crate) const ALL: [System; 8] = [
+        System::Memory,
+        System::Control,
+        System::Verify,
+        System::Recent,
+        System::Files,
+        System::Kafka,
+        System::Mock,
+        System::Kfake,
+    ];
 
     pub(crate) fn name(self) -> &'static str {
         match self {
             System::Memory => "memory",
             System::Control => "control",
+            System::Verify => "verify",
             System::Recent => "recent",
             System::Files => "files",
             System::Kafka => "kafka",
@@ -104,7 +115,7 @@ impl System {
         let began = Instant::now();
         let mut ready = None;
         match self {
-            System::Memory | System::Control | System::Recent | System::Files => {
+            System::Memory | System::Control | System::Verify | System::Recent | System::Files => {
                 let mut command = Command::new(&places.bellwether);
                 command.args(["broker", "--listen", "127.0.0.1:0", "--nodes", &nodes.to_string()]);
                 command.args(["-c", &format!("min.insync.replicas={}", in_sync(nodes))]);
@@ -112,8 +123,8 @@ impl System {
                 if self == System::Files {
                     command.arg("--data-dir").arg(&data);
                 }
-                if self == System::Control {
-                    command.args(["--control", "127.0.0.1:0"]);
+                if matches!(self, System::Control | System::Verify) {
+                    command.args(["--control", "127.0.0.1:0"]).args((self == System::Verify).then_some("--verify"));
                 }
                 if self == System::Recent {
                     command.args(RECENT.iter().flat_map(|pair| ["-c", pair]));

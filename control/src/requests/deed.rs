@@ -105,8 +105,10 @@ fn layouts(api: ApiKey) -> Option<(Layout, Layout)> {
 }
 
 fn partitions(body: &Struct, [topics, partitions, index]: Layout) -> impl Iterator<Item = (PartitionKey, &Struct)> {
-    body.structs(topics).flat_map(move |topic| {
-        topic.structs(partitions).filter_map(move |partition| Some((key_in(topic, partition.int(index)?)?, partition)))
+    body.structs(topics).filter_map(|topic| Some((topic, key_in(topic, 0)?))).flat_map(move |(topic, (id, name, _))| {
+        topic
+            .structs(partitions)
+            .filter_map(move |partition| Some(((id, name.clone(), partition.int(index)?), partition)))
     })
 }
 

@@ -180,7 +180,7 @@ impl Journal {
 
 /// As much of a name as is kept.
 pub(super) fn shortened(name: &str) -> String {
-    name.chars().take(LONGEST_NAME).collect()
+    if name.len() <= LONGEST_NAME { name.to_owned() } else { name.chars().take(LONGEST_NAME).collect() }
 }
 
 fn count<K: Ord, V: Default>(totals: &mut BTreeMap<K, V>, key: K, add: impl FnOnce(&mut V)) {

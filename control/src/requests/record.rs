@@ -1,6 +1,7 @@
 //! Collects the log entry and the traffic of one request.
 
 use std::collections::{BTreeSet, HashMap};
+use std::mem::take;
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -75,7 +76,9 @@ impl Record {
         let names = names_by_id(parts);
         for topic in request.body.structs("topic_data") {
             let mut traffic = TopicCounters::default();
-            let accepted = topic.structs("partition_data").filter(|one| !rejected.contains(&key(topic, one)));
+            let accepted = topic
+                .structs("partition_data")
+                .filter(|one| rejected.is_empty() || !rejected.contains(&key(topic, one)));
             // Kafka accepts exactly one batch for each partition.
             for records in accepted.flat_map(|partition| partition.bytes("records")) {
                 traffic.bytes_in += records.len() as u64;
@@ -115,12 +118,18 @@ impl Drop for Record {
             duration_ms: self.began.elapsed().as_micros() as f64 / 1e3,
             partitions: rows.take(LISTED).map(logged).collect(),
             fault: self.entry.fault.filter(|id| *id != super::SWEEP_FAULT),
-            ..self.entry.clone()
+            client_id: take(&mut self.entry.client_id),
+            api: take(&mut self.entry.api),
+            topics: take(&mut self.entry.topics),
+            group: self.entry.group.take(),
+            transactional_id: self.entry.transactional_id.take(),
+            errors: take(&mut self.entry.errors),
+            ..self.entry
         };
         let mut journal = self.requests.journal.lock();
         if journal.resets == self.resets {
             journal.timeline.request(&entry, &self.deed);
-            journal.record(entry, std::mem::take(&mut self.traffic));
+            journal.record(entry, take(&mut self.traffic));
             self.requests.application.lock().end(&self.deed);
         }
     }

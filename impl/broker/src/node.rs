@@ -221,7 +221,7 @@ impl Node {
         let pieces = match self.broker.as_ref()?.call(context, request).await {
             Answer::Now(pieces) => pieces,
             Answer::Later(pieces, _) => pieces.await?,
-            Answer::Nothing | Answer::Close => return None,
+            Answer::Nothing | Answer::Close | Answer::FromFiles(..) => return None,
         };
         let after_length = Bytes::from(pieces.concat()).slice(size_of::<i32>()..);
         decode_response(key, version, after_length).ok().map(|(.., response)| response)

@@ -2,13 +2,19 @@
 //!
 //! In addition to `std::fs` there are [`File::reserve`], [`volume`], and [`is_dir`] in place of the method of `Path`.
 
+mod region;
+
 use std::ffi::OsString;
 use std::io::{self, IoSlice, Read, Seek, SeekFrom, Write};
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::SystemTime;
 
 pub use std::fs::TryLockError;
+
+#[doc(hidden)]
+pub use region::Region;
 
 use crate::hosted::{Watched, with_life};
 use crate::sim;
@@ -16,7 +22,10 @@ use crate::spare::opening;
 
 /// An open file or directory.
 #[derive(Debug)]
-pub struct File(Handle, Option<Box<Watched>>);
+pub struct File(Handle, Option<Box<Watched>>, Resizes);
+
+/// Counts the calls of [`File::set_len`].
+type Resizes = AtomicU32;
 
 #[derive(Debug)]
 enum Handle {
@@ -89,13 +98,13 @@ impl OpenOptions {
         match disk {
             Some(disk) => {
                 self.check()?;
-                disk.open(path, self).map(|opened| File(Handle::Sim(Box::new(opened)), None))
+                disk.open(path, self).map(|opened| File(Handle::Sim(Box::new(opened)), None, Resizes::new(0)))
             }
             None => {
                 let mut real = std::fs::OpenOptions::new();
                 real.read(self.read).write(self.write).append(self.append);
                 real.truncate(self.truncate).create(self.create).create_new(self.create_new);
-                opening(|| real.open(path)).map(|file| File(Handle::Real(file), None))
+                opening(|| real.open(path)).map(|file| File(Handle::Real(file), None, Resizes::new(0)))
             }
         }
     }
@@ -211,6 +220,7 @@ impl File {
 
     /// Truncates the file, or extends it with zeros.
     pub fn set_len(&self, len: u64) -> io::Result<()> {
+        self.2.fetch_add(1, Ordering::SeqCst);
         self.1.iter().for_each(|watched| watched.resized(len));
         match &self.0 {
             Handle::Real(file) => file.set_len(len),

@@ -7,9 +7,10 @@ use std::pin::{Pin, pin};
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 
-use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
+use tokio::io::{AsyncRead, AsyncWrite, Interest, ReadBuf};
 use tokio::net::tcp;
 
+use crate::fs::Region;
 use crate::hosted::{self, Direction, Link};
 use crate::sim::{self, World};
 use crate::spare::{self, opening};
@@ -228,6 +229,16 @@ impl AsyncRead for OwnedReadHalf {
             }
             Reading::Sim(read) => read.poll_read(context, to),
         }
+    }
+}
+
+impl OwnedWriteHalf {
+    /// Sends the beginning of a region, and takes that off it.
+    #[doc(hidden)]
+    pub async fn send(&mut self, region: &mut Region) -> io::Result<()> {
+        let Writing::Real(write, link) = &self.0 else { return Err(io::ErrorKind::Unsupported.into()) };
+        poll_fn(|context| poll_open(link.as_deref(), Direction::Out, context)).await;
+        write.as_ref().async_io(Interest::WRITABLE, || region.send_to(write.as_ref())).await
     }
 }
 

@@ -1,6 +1,7 @@
 //! A log in Kafka's file format: a list of segments, of which the last one is active.
 
 mod producers;
+mod unread;
 
 pub(crate) use producers::producers_after;
 

@@ -409,6 +409,18 @@ impl Log {
         Ok(if last.len > 0 { last } else { slice })
     }
 
+    /// Like [`Self::read_bytes`], but the slice holds only the first bytes, and the region has the others. `None` unless
+    /// that is worth it: the read is large, comes from a real file, and has large batches and no empty ones.
+    #[doc(hidden)]
+    pub fn read_lazily(&self, from: i64, below: i64, max_bytes: usize) -> Option<(Slice, bellwether_env::fs::Region)> {
+        match &self.storage {
+            Storage::Files(files) if (self.start..self.end).contains(&from) => {
+                files.read_lazily(from, below, max_bytes)
+            }
+            _ => None,
+        }
+    }
+
     fn read_as(&self, from: i64, below: i64, limit: Limit<'_>) -> Result<Slice, LogError> {
         let (start, end) = (self.start, self.end);
         if from < start || from > end {

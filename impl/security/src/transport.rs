@@ -55,6 +55,14 @@ impl AsyncRead for Reader {
     }
 }
 
+impl Writer {
+    /// The socket, unless the connection is encrypted.
+    #[doc(hidden)]
+    pub fn plain(&mut self) -> Option<&mut OwnedWriteHalf> {
+        if let Half::Plain(write) = &mut self.0 { Some(write) } else { None }
+    }
+}
+
 macro_rules! on_either {
     ($writer:ident.$method:ident($($argument:expr),*)) => {
         match &mut $writer.get_mut().0 {

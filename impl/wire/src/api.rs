@@ -287,7 +287,5 @@ bodies! {
 }
 
 fn encode(body: &impl Encodable, version: i16, out: &mut Vec<u8>) -> Result<(), String> {
-    let size = body.compute_size(version).map_err(|e| e.to_string())?;
-    out.reserve_exact(size);
     body.encode(out, version).map_err(|e| e.to_string())
 }

@@ -61,7 +61,7 @@ fn is_flexible((known, flexible): Versions, version: i16) -> anyhow::Result<bool
 }
 
 pub(crate) fn encoded(value: &impl Value, versions: Versions, version: i16) -> anyhow::Result<Vec<u8>> {
-    let mut out = Output::new(version, is_flexible(versions, version)?, Vec::new());
+    let mut out = Output::new(version, is_flexible(versions, version)?, Vec::with_capacity(256));
     value.put(&mut out).map_err(anyhow::Error::msg)?;
     Ok(out.bytes)
 }

@@ -95,13 +95,25 @@ pub fn encode_fetch(
     lamport: Option<u64>,
     reply: &FetchReply,
 ) -> Result<Vec<Bytes>, WireError> {
+    encode_fetch_with_gaps(version, (correlation_id, lamport), reply, &[])
+}
+
+/// The same, but the caller sends some of the records itself. `gaps` has their size for each partition with records, which
+/// they follow. An empty piece stands for each gap that is not 0.
+#[doc(hidden)]
+pub fn encode_fetch_with_gaps(
+    version: i16,
+    (correlation_id, lamport): (i32, Option<u64>),
+    reply: &FetchReply,
+    gaps: &[usize],
+) -> Result<Vec<Bytes>, WireError> {
     if !served(ApiKey::Fetch, version) {
         return Err(encode_error(ApiKey::Fetch, version, "this version is not served".into()));
     }
     let out = response_header(ApiKey::Fetch, version, correlation_id, lamport);
-    let mut writer = Writer { version, flexible: version >= 12, out, cuts: Vec::new() };
+    let mut writer = Writer { version, flexible: version >= 12, out, cuts: Vec::new(), gaps };
     writer.reply(reply)?;
-    rope(std::mem::take(&mut writer.out), &writer.cuts).ok_or_else(|| writer.too_long())
+    rope(std::mem::take(&mut writer.out), &writer.cuts, gaps).ok_or_else(|| writer.too_long())
 }
 
 /// The same for ShareFetch. `records` has the records of each partition of the body, in their order.
@@ -115,19 +127,21 @@ pub fn encode_share_fetch(
     let mut out = Output::new(version, true, response_header(ApiKey::ShareFetch, version, correlation_id, None));
     out.records = records.iter();
     body.put(&mut out).map_err(failed)?;
-    rope(out.bytes, &out.cuts).ok_or_else(|| failed("too long for a frame".into()))
+    rope(out.bytes, &out.cuts, &[]).ok_or_else(|| failed("too long for a frame".into()))
 }
 
 /// Puts records at their positions in the rest of a frame, and writes its length. `None` if it is too long.
-fn rope(mut out: Vec<u8>, cuts: &[(usize, &[Bytes])]) -> Option<Vec<Bytes>> {
-    let records: usize = cuts.iter().flat_map(|(_, records)| *records).map(Bytes::len).sum();
+fn rope(mut out: Vec<u8>, cuts: &[(usize, &[Bytes])], gaps: &[usize]) -> Option<Vec<Bytes>> {
+    let records: usize =
+        cuts.iter().flat_map(|(_, records)| *records).map(Bytes::len).chain(gaps.iter().copied()).sum();
     *out.first_chunk_mut()? = i32::try_from(out.len() - 4 + records).ok()?.to_be_bytes();
     let head = Bytes::from(out);
     let mut rope = Vec::with_capacity(1 + cuts.iter().map(|(_, r)| r.len() + 1).sum::<usize>());
     let mut from = 0;
-    for (at, records) in cuts {
+    for (nth, (at, records)) in cuts.iter().enumerate() {
         rope.push(head.slice(from..*at));
         rope.extend(records.iter().filter(|r| !r.is_empty()).cloned());
+        rope.extend(gaps.get(nth).filter(|gap| **gap > 0).map(|_| Bytes::new()));
         from = *at;
     }
     rope.push(head.slice(from..));
@@ -141,6 +155,7 @@ struct Writer<'a> {
     out: Vec<u8>,
     /// Positions in `out`, and the records that belong there.
     cuts: Vec<(usize, &'a [Bytes])>,
+    gaps: &'a [usize],
 }
 
 impl<'a> Writer<'a> {
@@ -195,8 +210,8 @@ impl<'a> Writer<'a> {
         if self.version >= 11 {
             self.i32(partition.preferred_read_replica.unwrap_or(-1));
         }
-        let size = partition.records.iter().map(Bytes::len).sum();
-        self.count(size)?;
+        let size: usize = partition.records.iter().map(Bytes::len).sum();
+        self.count(size + self.gaps.get(self.cuts.len()).filter(|_| size > 0).unwrap_or(&0))?;
         if size > 0 {
             self.cuts.push((self.out.len(), &partition.records));
         }

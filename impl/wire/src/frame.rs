@@ -142,7 +142,7 @@ pub fn encode_request(
     lamport: Option<u64>,
     body: &RequestKind,
 ) -> Result<Bytes, WireError> {
-    let mut out = vec![0; 4];
+    let mut out = begin();
     out.extend_from_slice(&(api_key as i16).to_be_bytes());
     out.extend_from_slice(&version.to_be_bytes());
     out.extend_from_slice(&correlation_id.to_be_bytes());
@@ -197,9 +197,16 @@ pub fn decode_response(
     Ok((correlation_id, lamport, body))
 }
 
+/// Four bytes for the length, with room for a small frame.
+fn begin() -> Vec<u8> {
+    let mut out = Vec::with_capacity(256);
+    out.extend_from_slice(&[0; 4]);
+    out
+}
+
 /// Four bytes for the length, and the response header.
 pub(crate) fn response_header(api_key: ApiKey, version: i16, correlation_id: i32, lamport: Option<u64>) -> Vec<u8> {
-    let mut out = vec![0; 4];
+    let mut out = begin();
     out.extend_from_slice(&correlation_id.to_be_bytes());
     if tagged_response_header(api_key, version) {
         put_header_tags(&mut out, lamport);
@@ -220,6 +227,10 @@ fn finish(api_key: ApiKey, version: i16, mut out: Vec<u8>) -> Result<Bytes, Wire
     let failed = |_| encode_error(api_key, version, "too long for a frame".into());
     let length = i32::try_from(out.len() - 4).map_err(failed)?;
     out[..4].copy_from_slice(&length.to_be_bytes());
+    // Budgets count a frame by its length.
+    if out.len() > 4096 {
+        out.shrink_to_fit();
+    }
     Ok(out.into())
 }
 

@@ -162,6 +162,8 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
     }
     let held = waiting.asked.len() * HELD_WAITING;
     let api = api.clone();
+    // A fetch that has waited finds little.
+    answer.context.takes_regions = false;
     let later = async move {
         loop {
             let rung = time::timeout_at(deadline, waiting.bell.heard()).await;
@@ -290,7 +292,7 @@ fn read(api: &Api, answer: &mut FetchResponse, session: &SessionFetch, asked: &[
     let max_bytes = limit.max_bytes;
     let mut held = api.answers.grant(usize::try_from(max_bytes).unwrap_or(0));
     let mut left = max_bytes.min(i32::try_from(held.bytes()).unwrap_or(i32::MAX));
-    let (mut none_yet, mut read) = (true, 0);
+    let (mut none_yet, mut read, mut regions) = (true, 0, Vec::new());
     let mut leaders = Leaders::default();
     let (metadata, version) = (&*api.metadata, answer.context.version);
     let hints = version >= 16;
@@ -319,6 +321,7 @@ fn read(api: &Api, answer: &mut FetchResponse, session: &SessionFetch, asked: &[
             one.committed.as_ref(),
             usize::try_from(one.max_bytes.min(left)).ok(),
             none_yet,
+            answer.context.takes_regions,
         );
         left = left.saturating_sub(i32::try_from(consumed.bytes).unwrap_or(i32::MAX)).max(0);
         read += consumed.bytes;
@@ -332,6 +335,7 @@ fn read(api: &Api, answer: &mut FetchResponse, session: &SessionFetch, asked: &[
         place.diverging = consumed.diverging;
         consumed.bounds.report(place);
         place.records = consumed.records;
+        regions.extend((consumed.bytes > 0 && answer.context.takes_regions).then_some(consumed.region));
     }
     answer.reply.node_endpoints = leaders.endpoints(metadata, answer.context.listener());
     if let Some(quota) = &limit.quota {
@@ -350,7 +354,7 @@ fn read(api: &Api, answer: &mut FetchResponse, session: &SessionFetch, asked: &[
         api.fetch_sessions.lock().answer(session, &mut answer.reply);
     }
     held.set(read);
-    answer.held = Some(held);
+    (answer.held, answer.regions) = (Some(held), regions);
 }
 
 /// Converts an error for the consumer's version. Before version 6, consumers treat KAFKA_STORAGE_ERROR as fatal, and do

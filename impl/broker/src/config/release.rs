@@ -90,6 +90,9 @@ impl Release {
 
     /// The first version of this API that is too new for the release.
     fn first_missing(self, key: ApiKey) -> Option<i16> {
+        if NAMES.last().is_some_and(|(_, newest)| self == *newest) {
+            return None;
+        }
         let missing = ADDED_VERSIONS.iter().filter(|(api, _, since)| *api == key && *since > self);
         missing.map(|(_, version, _)| *version).min()
     }

@@ -1,9 +1,12 @@
 //! The response to a fetch. Its records count against a memory budget until they are written.
 
 use bellwether_core::SessionTopic;
+use bellwether_env::fs::Region;
 use bellwether_sync::Charge;
 use bellwether_wire::messages::ShareFetchResponse;
-use bellwether_wire::{FetchPartition, FetchReply, ResponseError, WireError, encode_fetch, encode_share_fetch};
+use bellwether_wire::{
+    FetchPartition, FetchReply, ResponseError, WireError, encode_fetch_with_gaps, encode_share_fetch,
+};
 use bytes::Bytes;
 
 use super::server::Answer;
@@ -15,6 +18,8 @@ pub(crate) struct FetchResponse {
     pub(crate) reply: FetchReply,
     /// The memory charged for its records.
     pub(crate) held: Option<Charge>,
+    /// For each partition with records, those that are still in their file. Only [`Self::answer`] can send them.
+    pub(crate) regions: Vec<Option<Region>>,
 }
 
 /// Bytes that hold a charge until they are dropped.
@@ -31,17 +36,27 @@ impl AsRef<[u8]> for Held {
 
 impl FetchResponse {
     pub(crate) fn new(context: RequestContext) -> FetchResponse {
-        FetchResponse { context, reply: FetchReply::default(), held: None }
+        FetchResponse { context, reply: FetchReply::default(), held: None, regions: Vec::new() }
     }
 
     pub(crate) fn encode(mut self) -> Option<Vec<Bytes>> {
-        let (correlation_id, lamport) = self.context.stamp();
-        self.reply.throttle_ms = self.context.mute();
-        holding(encode_fetch(self.context.version, correlation_id, lamport, &self.reply), self.held)
+        self.pieces()
     }
 
-    pub(crate) fn answer(self) -> Answer {
-        self.encode().into()
+    fn pieces(&mut self) -> Option<Vec<Bytes>> {
+        let gaps: Vec<usize> = self.regions.iter().map(|region| region.as_ref().map_or(0, Region::left)).collect();
+        self.reply.throttle_ms = self.context.mute();
+        holding(
+            encode_fetch_with_gaps(self.context.version, self.context.stamp(), &self.reply, &gaps),
+            self.held.take(),
+        )
+    }
+
+    pub(crate) fn answer(mut self) -> Answer {
+        match (self.pieces(), Vec::from_iter(self.regions.into_iter().flatten())) {
+            (Some(pieces), regions) if !regions.is_empty() => Answer::FromFiles(pieces, regions),
+            (pieces, _) => pieces.into(),
+        }
     }
 }
 

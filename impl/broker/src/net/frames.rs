@@ -1,11 +1,15 @@
 //! Frames on a socket: size-limited reads and vectored writes, both with timeouts.
 
+use std::future::poll_fn;
 use std::io::{self, IoSlice};
 use std::ops::RangeInclusive;
+use std::pin::Pin;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use bellwether_env::fs::Region;
+use bellwether_env::net::OwnedWriteHalf;
 use bellwether_env::time::{self, Instant};
 use bellwether_sync::Charge;
 use bellwether_wire::frame_len;
@@ -185,6 +189,10 @@ impl<R: AsyncRead + Unpin> FrameReader<R> {
                 read
             }
             None => {
+                if self.buffer.is_empty() {
+                    // The beginning of the buffer is likely to be in the processor's cache.
+                    let _ = self.buffer.try_reclaim(self.buffer.capacity() + 1);
+                }
                 let (length, spare) = (self.buffer.len(), self.buffer.capacity() - self.buffer.len());
                 let missing = match length {
                     // The length is unknown: assume that of the last frame.
@@ -228,27 +236,50 @@ pub(crate) async fn write_all<W: AsyncWrite + Unpin>(
     written.unwrap_or_else(|_| Err(late("timed out writing a response")))
 }
 
-async fn write_pieces<W: AsyncWrite + Unpin>(to: &mut W, pieces: &[Bytes], active: Option<&Active>) -> io::Result<()> {
-    let mut pieces = pieces.iter().filter(|p| !p.is_empty());
-    loop {
-        let mut slices = [IoSlice::new(&[]); PIECES];
-        let mut count = 0;
-        for (slot, piece) in slices.iter_mut().zip(pieces.by_ref()) {
-            *slot = IoSlice::new(piece);
-            count += 1;
-        }
-        let mut rest = slices.get_mut(..count).unwrap_or_default();
-        if rest.is_empty() {
-            return to.flush().await;
-        }
-        while !rest.is_empty() {
-            match to.write_vectored(rest).await? {
-                0 => return Err(io::ErrorKind::WriteZero.into()),
-                n => IoSlice::advance_slices(&mut rest, n),
-            }
-            if let Some(active) = active {
+/// Like [`write_all`], with the next region in place of each empty piece.
+pub(crate) async fn write_with_regions(
+    to: &mut OwnedWriteHalf,
+    pieces: &[Bytes],
+    regions: Vec<Region>,
+    (pace, active): (Pace, &Active),
+) -> io::Result<()> {
+    let within = pace.within(pieces.iter().map(Bytes::len).chain(regions.iter().map(Region::left)).sum());
+    let write = async {
+        let mut between = pieces.split(Bytes::is_empty);
+        for mut region in regions {
+            write_pieces(to, between.next().unwrap_or_default(), Some(active)).await?;
+            while region.left() > 0 {
+                to.send(&mut region).await?;
                 active.now();
             }
+        }
+        write_pieces(to, between.next().unwrap_or_default(), Some(active)).await
+    };
+    time::timeout(within, write).await.unwrap_or_else(|_| Err(late("timed out writing a response")))
+}
+
+async fn write_pieces<W: AsyncWrite + Unpin>(to: &mut W, pieces: &[Bytes], active: Option<&Active>) -> io::Result<()> {
+    // The pieces that are left, and how much of the first has been written.
+    let (mut rest, mut done) = (pieces, 0);
+    loop {
+        while let [first, others @ ..] = rest
+            && done >= first.len()
+        {
+            (rest, done) = (others, done - first.len());
+        }
+        let [first, others @ ..] = rest else { return to.flush().await };
+        // The slices are made for each attempt, so that they take no room in the future.
+        let write = poll_fn(|context| {
+            let mut slices = [IoSlice::new(first.get(done..).unwrap_or_default()); PIECES];
+            slices.iter_mut().skip(1).zip(others).for_each(|(slot, piece)| *slot = IoSlice::new(piece));
+            Pin::new(&mut *to).poll_write_vectored(context, slices.get(..rest.len()).unwrap_or(&slices))
+        });
+        match write.await? {
+            0 => return Err(io::ErrorKind::WriteZero.into()),
+            written => done += written,
+        }
+        if let Some(active) = active {
+            active.now();
         }
     }
 }

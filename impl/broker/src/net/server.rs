@@ -4,6 +4,7 @@
 mod queue;
 #[cfg(test)]
 mod tests;
+mod writing;
 
 use std::future::{Future, poll_fn};
 use std::io;
@@ -14,20 +15,21 @@ use std::task::Poll;
 use std::time::Duration;
 
 use bellwether_core::MetadataImage;
+use bellwether_env::fs::Region;
 use bellwether_env::net::{TcpListener, TcpStream};
 use bellwether_env::task::JoinSet;
 use bellwether_env::{spare, time};
 use bellwether_security::tls::Accepted;
 use bellwether_security::transport;
-use bellwether_sync::{Budget, Charge};
+use bellwether_sync::Budget;
 use bellwether_wire::messages::ApiKey;
 use bellwether_wire::{RequestKind, Uuid, WireError};
 use bytes::Bytes;
 use parking_lot::RwLock;
-use tokio::io::{AsyncRead, AsyncWrite};
+use tokio::io::AsyncRead;
 
 use super::admission::Admission;
-use super::frames::{Active, FrameReader, Pace, write_all};
+use super::frames::{Active, FrameReader};
 use super::limits::{Connections, Limits};
 use super::login::{self, Handled, Login};
 use super::session::{RequestContext, Session};
@@ -38,6 +40,7 @@ use crate::config::release::Release;
 use crate::security::ListenerSecurity;
 use crate::sink::TraceSink;
 use queue::{Answers, Overlap, Queued};
+use writing::{Outlet, write_answers};
 
 /// A response in preparation. `None` closes the connection.
 pub(crate) type Later = Pin<Box<dyn Future<Output = Option<Vec<Bytes>>> + Send>>;
@@ -46,6 +49,8 @@ pub(crate) type Later = Pin<Box<dyn Future<Output = Option<Vec<Bytes>>> + Send>>
 pub(crate) enum Answer {
     /// The response frame, in pieces.
     Now(Vec<Bytes>),
+    /// The same, with the next region of a file in place of each empty piece.
+    FromFiles(Vec<Bytes>, Vec<Region>),
     /// The response frame when it is ready, polled once all earlier responses are written. The number is the memory
     /// that it holds until then, beyond its request's.
     Later(Later, usize),
@@ -94,8 +99,9 @@ pub(crate) trait Service: Send + Sync + 'static {
     }
 }
 
-/// Ready responses are written together, up to about this many bytes.
-const GATHER: usize = 256 << 10;
+/// After this many bytes of requests, their responses are written even if more requests are there. A client that has only
+/// a few in flight can then send the next ones while we work.
+const BURST: usize = 96 << 10;
 /// A client's next request waits while this many bytes of responses are unread.
 const UNTAKEN: usize = 1 << 20;
 /// Time for a client that has closed its side to read the remaining responses. Kafka closes immediately.
@@ -205,7 +211,10 @@ async fn connection<S: Service>(
     let (read, write) = match security.as_ref().and_then(|security| security.tls()) {
         None => transport::plain(stream),
         Some(tls) => {
-            match time::timeout(login::TIMEOUT, tls.accept(stream)).await.unwrap_or_else(|late| Err(late.into())) {
+            match time::timeout(login::TIMEOUT, Box::pin(tls.accept(stream)))
+                .await
+                .unwrap_or_else(|late| Err(late.into()))
+            {
                 Ok(Accepted { halves, user }) => {
                     if let Some(user) = user {
                         session = session.of(Principal::user(&user, peer, Proof::Credential));
@@ -227,14 +236,15 @@ async fn connection<S: Service>(
 /// Reads requests and writes responses until the client closes its side, or an error occurs.
 async fn serve_connection<S: Service>(
     read: impl AsyncRead + Unpin,
-    mut write: impl AsyncWrite + Unpin,
+    mut write: impl Outlet,
     client: (Arc<Session>, Option<Box<Login>>),
     service: Arc<S>,
     limits: &Limits,
     tap: Option<Box<dyn ConnectionTap>>,
 ) -> io::Result<()> {
     let (answers, active) = (Answers::default(), Arc::new(Active::new()));
-    let reading = std::pin::pin!(read_requests(read, client, &service, &answers, limits, &active, tap));
+    let is_plain = write.socket().is_some();
+    let reading = std::pin::pin!(read_requests((read, is_plain), client, &service, &answers, limits, &active, tap));
     let mut writing = std::pin::pin!(write_answers(&mut write, &answers, limits, &active));
     tokio::select! {
         biased;
@@ -252,7 +262,7 @@ async fn serve_connection<S: Service>(
 }
 
 async fn read_requests<S: Service>(
-    read: impl AsyncRead + Unpin,
+    (read, is_plain): (impl AsyncRead + Unpin, bool),
     (mut session, mut login): (Arc<Session>, Option<Box<Login>>),
     service: &Arc<S>,
     answers: &Answers,
@@ -262,6 +272,7 @@ async fn read_requests<S: Service>(
 ) -> io::Result<()> {
     let mut frames = FrameReader::new(read, limits.max_frame).paced(limits.pace, active.clone());
     let (untaken, release) = (Budget::new(UNTAKEN, false), service.release());
+    let mut burst = 0;
     loop {
         let mut request_held = limits.requests.charge();
         let stranger = login.as_ref().and_then(|login| login.limits());
@@ -310,7 +321,8 @@ async fn read_requests<S: Service>(
                 }
                 match tap.as_deref_mut().filter(|_| overlap != Overlap::Peers) {
                     None => {
-                        let (context, body) = RequestContext::new(request, Some(frame), session.clone());
+                        let (mut context, body) = RequestContext::new(request, Some(frame), session.clone());
+                        context.takes_regions = is_plain;
                         service.call(context, body).await
                     }
                     Some(tap) => {
@@ -334,10 +346,17 @@ async fn read_requests<S: Service>(
             Answer::Nothing if next != Next::Never => continue,
             Answer::Nothing | Answer::Close => {}
             Answer::Now(pieces) => answer_held.set(pieces.iter().map(Bytes::len).sum()),
+            Answer::FromFiles(pieces, regions) => {
+                answer_held.set(pieces.iter().map(Bytes::len).chain(regions.iter().map(Region::left)).sum())
+            }
             Answer::Later(_, held) => request_held.set(taken + held),
         }
+        burst = if answers.is_empty() { taken } else { burst + taken };
         let closes = matches!(answer, Answer::Close);
         answers.put(Queued { answer, held: (request_held, answer_held) }, overlap).await;
+        if burst >= BURST {
+            answers.let_writer_run().await;
+        }
         if closes {
             // The writing half first sends the pending responses, and then ends the connection.
             return std::future::pending().await;
@@ -354,70 +373,4 @@ async fn read_requests<S: Service>(
 fn refuse(peer: IpAddr, error: &dyn std::error::Error) -> Answer {
     tracing::debug!(%peer, %error, "invalid request");
     Answer::Close
-}
-
-async fn write_answers<W: AsyncWrite + Unpin>(
-    write: &mut W,
-    answers: &Answers,
-    limits: &Limits,
-    active: &Active,
-) -> io::Result<()> {
-    let mut ready = Ready { write, pieces: Vec::new(), held: Vec::new(), size: 0, pace: limits.pace, active };
-    while let Some(mut next) = answers.take().await {
-        loop {
-            let Queued { answer, held } = next;
-            let pieces = match answer {
-                Answer::Now(pieces) => Some(pieces),
-                Answer::Later(later, _) => {
-                    // Responses that are ready must not wait for one that is not.
-                    ready.write().await?;
-                    let pieces = later.await;
-                    answers.ready();
-                    pieces
-                }
-                Answer::Nothing => Some(Vec::new()),
-                Answer::Close => {
-                    ready.write().await?;
-                    None
-                }
-            };
-            let Some(pieces) = pieces else { return Err(io::Error::other("closed on purpose")) };
-            ready.push(pieces, held);
-            let Some(more) = answers.take_now() else { break };
-            if ready.size >= GATHER {
-                ready.write().await?;
-            }
-            next = more;
-        }
-        ready.write().await?;
-    }
-    Ok(())
-}
-
-/// Responses to be written together.
-struct Ready<'a, W> {
-    write: &'a mut W,
-    pieces: Vec<Bytes>,
-    held: Vec<(Charge, Charge)>,
-    size: usize,
-    pace: Pace,
-    active: &'a Active,
-}
-
-impl<W: AsyncWrite + Unpin> Ready<'_, W> {
-    fn push(&mut self, pieces: Vec<Bytes>, held: (Charge, Charge)) {
-        self.size += pieces.iter().map(Bytes::len).sum::<usize>();
-        self.pieces.extend(pieces);
-        self.held.push(held);
-    }
-
-    async fn write(&mut self) -> io::Result<()> {
-        if !self.pieces.is_empty() {
-            write_all(self.write, &self.pieces, Some((self.pace, self.active))).await?;
-        }
-        self.pieces.clear();
-        self.held.clear();
-        self.size = 0;
-        Ok(())
-    }
 }

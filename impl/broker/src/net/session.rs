@@ -89,6 +89,8 @@ pub(crate) struct RequestContext {
     pub(crate) lamport: Option<u64>,
     /// What it may do. [`RequestContext::authorize`] sets it.
     pub(crate) access: Access,
+    /// Whether it may get [`Answer::FromFiles`]: nothing has to encrypt or watch the response.
+    pub(crate) takes_regions: bool,
     /// The request as it came, until it has been screened.
     frame: Option<Bytes>,
     refusals: Refusals,
@@ -122,6 +124,7 @@ impl RequestContext {
             access,
             frame,
             refusals,
+            takes_regions: false,
             throttle_ms: 0,
         }
     }

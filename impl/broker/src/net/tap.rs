@@ -105,7 +105,7 @@ pub(super) async fn call<S: Service>(
     let mut finishing = match answer {
         Answer::Now(pieces) => finish(Reply::Frame(pieces)),
         Answer::Nothing => finish(Reply::Nothing),
-        Answer::Close => finish(Reply::Close),
+        Answer::Close | Answer::FromFiles(..) => finish(Reply::Close),
         Answer::Later(later, held) => {
             let finishing = async move { pieces_of(finish(later.await.map_or(Reply::Close, Reply::Frame)).await) };
             return (Answer::Later(Box::pin(finishing), held), next);

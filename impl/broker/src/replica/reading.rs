@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use bellwether_core::{ConsumerAnswer, ConsumerFetch, ReadCommitted};
+use bellwether_env::fs::Region;
 use bellwether_sync::Bell;
 use bellwether_trace::NodeId;
 use bellwether_wire::{AbortedTransaction, BatchHeader, FetchPartition, ResponseError, batch};
@@ -18,6 +19,8 @@ pub(crate) struct Consumed {
     pub(crate) bounds: Bounds,
     pub(crate) aborted: Vec<AbortedTransaction>,
     pub(crate) records: Vec<Bytes>,
+    /// Further records, which are still in their file.
+    pub(crate) region: Option<Region>,
     pub(crate) bytes: usize,
 }
 
@@ -89,6 +92,7 @@ impl Replica {
         committed: Option<&ReadCommitted>,
         max: Option<usize>,
         at_least_one: bool,
+        takes_region: bool,
     ) -> Consumed {
         let inner = &mut *self.lock();
         let offset = fetch.offset;
@@ -98,6 +102,7 @@ impl Replica {
             bounds: inner.bounds(),
             aborted: Vec::new(),
             records: Vec::new(),
+            region: None,
             bytes: 0,
         };
         let bound = inner.read_bound(committed);
@@ -117,12 +122,13 @@ impl Replica {
             }
             Ok(None) => {}
             Ok(Some(max)) => {
-                let slice = inner
-                    .log
-                    .read_visible(offset, bound, max, at_least_one, |empty| !inner.kafka_keeps(empty))
-                    .map_err(|error| self.read_failed(inner, &error));
+                let (begun, region) = takes_region.then(|| inner.log.read_lazily(offset, bound, max)).flatten().unzip();
+                let whole =
+                    || inner.log.read_visible(offset, bound, max, at_least_one, |empty| !inner.kafka_keeps(empty));
+                let slice = begun.map_or_else(whole, Ok).map_err(|error| self.read_failed(inner, &error));
                 match slice.and_then(|slice| Ok((self.serve(inner, fetch, committed, slice.end)?, slice))) {
                     Ok((aborted, slice)) => {
+                        consumed.region = region;
                         (consumed.records, consumed.bytes, consumed.aborted) = (slice.bytes, slice.len, aborted)
                     }
                     Err(error) => consumed.error = Some(error),

@@ -221,3 +221,31 @@ async fn a_consumer_ahead_of_the_high_watermark_does_not_wait() {
     assert!(began.elapsed() < LONG / 2, "{:?}", began.elapsed());
     first.shutdown().await;
 }
+
+/// Large reads go from the file to the socket, between the other parts of the response.
+#[tokio::test(flavor = "multi_thread")]
+async fn large_and_small_reads_from_files_equal_those_from_memory() {
+    let dir = tempfile::tempdir().unwrap();
+    let topics = [("small", 10, 2), ("large", 20_000, 30), ("none", 0, 0), ("little", 10, 1), ("larger", 900_000, 8)];
+    let batches = topics
+        .map(|(_, size, count)| Vec::from_iter((0..count).map(|nth| values(&[&format!("{nth}{}", "x".repeat(size))]))));
+    let mut answers = Vec::new();
+    for log_dir in [None, Some(dir.path().to_owned())] {
+        let cluster = start(1, &Config { log_dir, ..config() }).await;
+        let client = Client::connect(cluster.nodes()[0].address()).await;
+        for ((name, ..), batches) in topics.iter().zip(&batches) {
+            assert_eq!(client.create(name, 1, 1).await, 0);
+            let leader = Client::to_leader(&cluster, name, 0).await;
+            for batch in batches {
+                assert_eq!(leader.produce(name, 0, -1, batch.clone()).await.0, 0);
+            }
+        }
+        for (version, max_bytes) in [(4, 8 << 20), (12, 8 << 20), (12, 100_001)] {
+            let asked = topics.map(|(name, ..)| topic(name, 0, max_bytes)).into();
+            answers.push(fetch(&client, version, request(asked, AT_ONCE)).await);
+        }
+        cluster.shutdown().await;
+    }
+    assert_eq!(told(&answers[3]), batches.map(|batches| (0, batches.concat().len())));
+    assert!(answers[..3] == answers[3..], "{:?}", Vec::from_iter(answers.iter().map(told)));
+}

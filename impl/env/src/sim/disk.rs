@@ -20,6 +20,7 @@ mod faults;
 mod folder;
 mod journal;
 mod opened;
+mod page;
 mod pages;
 
 use std::ffi::OsString;

@@ -516,3 +516,35 @@ fn a_deleted_log_is_empty_and_its_directory_is_gone() {
     let (log, recovery) = Log::open(&folder, SMALL).expect("opens");
     assert_eq!((log.end_offset(), recovery.epochs.len()), (0, 0));
 }
+
+#[cfg(target_os = "linux")]
+#[test]
+fn a_lazy_read_covers_what_an_ordinary_one_returns() {
+    let dir = dir();
+    let (mut log, _) = Log::open(dir.path(), LogConfig { segment_bytes: 400_000, ..SMALL }).expect("opens");
+    let (large, small) = (batch(2, 10_000, 5), batch(1, 200, 5));
+    for nth in 0..1040 {
+        if nth == 30 {
+            log.extend_to(log.end_offset() + 1, 0).expect("adds an empty batch");
+        }
+        log.append(if nth < 40 { &large } else { &small }, log.end_offset(), 0).expect("appends");
+    }
+    let five = 5 * large.bytes.len();
+    for from in 0..90 {
+        for below in [from + 1, from + 10, from + 11, i64::MAX] {
+            for max_bytes in [1, five - 1, five, five + 1, five + 100, usize::MAX] {
+                let Some((lazy, rest)) = log.read_lazily(from, below, max_bytes) else { continue };
+                let (whole, begun) =
+                    (log.read_visible(from, below, max_bytes, true, |_| true).expect("reads"), lazy.bytes.concat());
+                assert_eq!(
+                    (lazy.len, begun.len() + rest.left(), lazy.end),
+                    (whole.len, whole.len, whole.end),
+                    "{from} {below} {max_bytes}"
+                );
+                assert!(whole.bytes.concat().starts_with(&begun));
+            }
+        }
+    }
+    let is_lazy = |from| log.read_lazily(from, i64::MAX, five).is_some();
+    assert_eq!([0, 56, 85].map(is_lazy), [true, false, false], "large batches, an empty one, small ones");
+}

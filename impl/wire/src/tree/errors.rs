@@ -136,7 +136,10 @@ impl ResponseTree {
                     Value::Int(code) if code != 0 && is_error(slot.field) && !codes.contains(&(code as i16)) => {
                         codes.push(code as i16);
                     }
-                    _ => slot.value.elements().iter().filter_map(Value::as_struct).for_each(|one| collect(one, codes)),
+                    Value::Array(ref all) => {
+                        all.iter().filter_map(Value::as_struct).for_each(|one| collect(one, codes))
+                    }
+                    _ => {}
                 }
             }
         }

@@ -21,7 +21,15 @@ pub(super) struct Reader<'a> {
 impl Reader<'_> {
     pub(super) fn new(pieces: &[Bytes], elements: usize) -> Reader<'_> {
         let left = pieces.iter().map(Bytes::len).sum();
-        Reader { piece: Bytes::new(), further: pieces.iter(), left, elements, version: 0, flexible: false }
+        let mut further = pieces.iter();
+        Reader {
+            piece: further.next().cloned().unwrap_or_default(),
+            further,
+            left,
+            elements,
+            version: 0,
+            flexible: false,
+        }
     }
 
     /// The number of unread bytes.
@@ -40,14 +48,19 @@ impl Reader<'_> {
 
     /// A signed number of this many bytes.
     pub(super) fn int(&mut self, size: usize) -> Option<i64> {
-        if self.piece.len() >= size {
-            self.left -= size;
-            let unused = 64 - 8 * size;
-            return Some((self.piece.get_uint(size) << unused) as i64 >> unused);
-        }
-        let bytes = self.take(size)?.concat();
-        let (first, rest) = bytes.split_first()?;
-        Some(rest.iter().fold(i64::from(*first as i8), |number, byte| (number << 8) | i64::from(*byte)))
+        self.look(size, |bytes| {
+            let (first, rest) = bytes.split_first()?;
+            Some(rest.iter().fold(i64::from(*first as i8), |number, byte| (number << 8) | i64::from(*byte)))
+        })?
+    }
+
+    /// Takes the next bytes. They are copied only if they span pieces.
+    fn look<T>(&mut self, size: usize, at: impl FnOnce(&[u8]) -> T) -> Option<T> {
+        let Some(bytes) = self.piece.get(..size) else { return Some(at(&self.take(size)?.concat())) };
+        let seen = at(bytes);
+        self.piece.advance(size);
+        self.left -= size;
+        Some(seen)
     }
 
     pub(super) fn value(&mut self, kind: &Kind) -> Option<Value> {
@@ -58,7 +71,7 @@ impl Reader<'_> {
                 None => Value::Null,
                 Some(size) if size > LONGEST_STRING => return None,
                 // A copy, so that a name that is kept does not keep its frame alive.
-                Some(size) => Value::Text(self.take(size)?.concat().into()),
+                Some(size) => Value::Text(self.look(size, Bytes::copy_from_slice)?),
             },
             Kind::Bytes => match self.length(4)? {
                 None => Value::Null,
@@ -68,7 +81,11 @@ impl Reader<'_> {
                 None => Value::Null,
                 Some(count) => {
                     self.elements = self.elements.checked_sub(count)?;
-                    Value::Array((0..count).map(|_| self.value(element)).collect::<Option<_>>()?)
+                    let mut elements = Vec::with_capacity(count.min(128));
+                    for _ in 0..count {
+                        elements.push(self.value(element)?);
+                    }
+                    Value::Array(elements)
                 }
             },
             Kind::NullableStruct(_) if self.int(1)? < 0 => Value::Null,

@@ -103,6 +103,13 @@ impl Answers {
         line.moves += 1;
     }
 
+    /// Gives the other half one turn.
+    pub(super) async fn let_writer_run(&self) {
+        self.0.lock().moves += 1;
+        let mut is_first = true;
+        poll_fn(|_| if std::mem::take(&mut is_first) { Poll::Pending } else { Poll::Ready(()) }).await
+    }
+
     pub(super) fn take_now(&self) -> Option<Queued> {
         let mut line = self.0.lock();
         let next = line.waiting.pop_front()?;

@@ -39,6 +39,8 @@ async fn connect(service: &Arc<Slow>) -> (DuplexStream, bellwether_env::task::Jo
     (client, served)
 }
 
+impl Outlet for tokio::io::WriteHalf<DuplexStream> {}
+
 async fn answer(frames: &mut FrameReader<&mut DuplexStream>) -> Option<(i32, i32)> {
     let frame = frames.next().await.unwrap()?;
     let (id, _, body) = decode_response(ApiKey::Heartbeat, 4, frame).unwrap();

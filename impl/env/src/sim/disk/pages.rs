@@ -2,15 +2,13 @@
 
 use std::ops::Range;
 
+use super::page::{PAGE, Page};
 use crate::memory::Held;
-
-/// A power of two, which allocators do not round up.
-const PAGE: usize = 64 << 10;
 
 /// Every page but the last is full. The first one grows by doubling, because most files are tiny.
 #[derive(Debug)]
 pub(super) struct Pages {
-    pages: Vec<Vec<u8>>,
+    pages: Vec<Page>,
     len: usize,
     held: Held,
 }
@@ -55,15 +53,13 @@ impl Pages {
 
     pub(super) fn append(&mut self, bytes: &[u8]) {
         let start = self.len;
-        self.grow(start + bytes.len(), |page, part| {
-            page.extend_from_slice(&bytes[part.start - start..part.end - start])
-        });
+        self.grow(start + bytes.len(), |page, part| page.append(&bytes[part.start - start..part.end - start]));
     }
 
     /// Truncates the file, or extends it with zeros.
     pub(super) fn resize(&mut self, len: usize) {
         if len >= self.len {
-            return self.grow(len, |page, part| page.resize(page.len() + part.len(), 0));
+            return self.grow(len, |page, part| page.append(&vec![0; part.len()]));
         }
         self.pages.truncate(len.div_ceil(PAGE));
         let full = self.pages.len().saturating_sub(1) * PAGE;
@@ -76,7 +72,8 @@ impl Pages {
 
     /// Truncates the file, and returns what it has lost, in pieces.
     pub(super) fn split_off(&mut self, len: usize) -> Vec<Vec<u8>> {
-        let mut lost = self.pages.split_off(len.div_ceil(PAGE).min(self.pages.len()));
+        let mut lost: Vec<_> =
+            self.pages.drain(len.div_ceil(PAGE).min(self.pages.len())..).map(|page| page.to_vec()).collect();
         if let Some(rest) = self.pages.get(len / PAGE).and_then(|page| page.get(len % PAGE..)) {
             lost.insert(0, rest.to_vec());
         }
@@ -85,15 +82,12 @@ impl Pages {
     }
 
     /// Makes the file longer. `fill` adds a range of the file to the end of its page.
-    fn grow(&mut self, len: usize, fill: impl Fn(&mut Vec<u8>, Range<usize>)) {
+    fn grow(&mut self, len: usize, fill: impl Fn(&mut Page, Range<usize>)) {
         for (number, part) in parts(self.len..len) {
             if number == self.pages.len() {
-                self.pages.push(Vec::new());
+                self.pages.push(if number > 0 { Page::whole() } else { Page::Allocated(Vec::new()) });
             }
-            let page = &mut self.pages[number];
-            let capacity = if number == 0 { part.end.next_power_of_two() } else { PAGE };
-            page.reserve_exact(capacity - page.len());
-            fill(page, number * PAGE + part.start..number * PAGE + part.end);
+            fill(&mut self.pages[number], number * PAGE + part.start..number * PAGE + part.end);
         }
         self.len = len;
         self.count();
@@ -141,7 +135,7 @@ mod tests {
                 assert!(out[..read] == plain[from.min(plain.len())..], "step {step}");
             }
             assert_eq!(pages.len(), plain.len());
-            assert!(pages.pages.iter().map(Vec::capacity).sum::<usize>() < plain.len() + PAGE);
+            assert!(pages.pages.iter().map(Page::capacity).sum::<usize>() < plain.len() + PAGE);
         }
     }
 }
