@@ -30,7 +30,7 @@ def main():
             "revision": revision.stdout.strip(),
             "date": datetime.date.today().isoformat(),
             "command": " ".join(["bellwether", *arguments]),
-            "build": "release",
+            "build": Path(program).parent.name,
             "ok": report["ok"],
         }
         lines = []

@@ -20,13 +20,13 @@ ROOT = HERE.parent.parent
 FIGURES = ["complete", "cut", "distinct", "generated", "depth", "seconds", "peak_bytes", "symmetry", "collision_probability"]
 
 
-def save(model, scope, report, machine):
+def save(model, scope, report, machine, build):
     revision = subprocess.run(["git", "rev-parse", "--short", "HEAD"], cwd=ROOT, check=True, capture_output=True, text=True)
     head = {
         "revision": revision.stdout.strip(),
         "date": datetime.date.today().isoformat(),
         "command": f"bellwether check {model} --scope {scope} --format json",
-        "build": "release",
+        "build": build,
         "machine": machine,
         "ok": report["ok"],
     }
@@ -49,7 +49,7 @@ def main():
     took, used = time.monotonic() - began, resource.getrusage(resource.RUSAGE_CHILDREN)
     cpu, peak = used.ru_utime + used.ru_stime, used.ru_maxrss / 2**20
     machine = f"{os.cpu_count()} cores, nothing beside it; {cpu:.0f} CPU seconds, {peak:.2f} GiB resident at most, {took:.2f} s in all"
-    save(model, scope, json.loads(run.stdout), machine)
+    save(model, scope, json.loads(run.stdout), machine, Path(program).parent.name)
     print(f"{model} {scope}: exit code {run.returncode}, {took:.0f} s")
 
 

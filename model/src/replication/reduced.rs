@@ -48,7 +48,6 @@ impl Replication {
 
     fn is_needless(&self, state: &Packed, outlook: Outlook, action: &Action) -> bool {
         match *action {
-            Action::Reject { .. } => true,
             Action::Apply { broker, index } => !outlook.is_news(state, broker, index, self.config.rules),
             Action::Fetch { follower, .. } => {
                 state.view(follower).is_none_or(|view| !outlook.is_live(view.leader_epoch))

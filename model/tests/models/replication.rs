@@ -158,7 +158,7 @@ fn a_search_continues_until_the_requested_invariant_breaks() {
 
 #[test]
 fn a_search_cut_short_reports_unknown_and_never_holds() {
-    let mut cut = request(&[("elections", "1"), ("shrinks", "1")], Mutants::None);
+    let mut cut = request(&[("elections", "1"), ("shrinks", "1"), ("crashes", "1")], Mutants::None);
     cut.max_memory = 1 << 20;
     let report = run(&cut, None).unwrap();
     let model = &report.models[0];

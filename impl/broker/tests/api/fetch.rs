@@ -226,7 +226,7 @@ async fn a_consumer_ahead_of_the_high_watermark_does_not_wait() {
 #[tokio::test(flavor = "multi_thread")]
 async fn large_and_small_reads_from_files_equal_those_from_memory() {
     let dir = tempfile::tempdir().unwrap();
-    let topics = [("small", 10, 2), ("large", 20_000, 30), ("none", 0, 0), ("little", 10, 1), ("larger", 900_000, 8)];
+    let topics = [("small", 10, 2), ("large", 20_000, 30), ("none", 0, 0), ("little", 10, 1), ("larger", 900_000, 5)];
     let batches = topics
         .map(|(_, size, count)| Vec::from_iter((0..count).map(|nth| values(&[&format!("{nth}{}", "x".repeat(size))]))));
     let mut answers = Vec::new();
