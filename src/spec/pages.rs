@@ -43,6 +43,7 @@ pub(super) const PAGES: &[(&str, &str)] = pages![
     "decisions/0012-brokers-read-committed-metadata.md",
     "decisions/0013-faults-in-the-environment.md",
     "decisions/0014-recorded-searches.md",
+    "decisions/0015-reduction.md",
     "kafka.md",
     "findings/split-fetch.md",
     "findings/share-groups.md",
