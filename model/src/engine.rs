@@ -108,6 +108,7 @@ pub struct Options {
     /// Leave out the states that others stand for, if the model knows how and `symmetry` is set. This is sound for the
     /// model's own properties and those of [`crate::guarantees`], not for any question. Paths are then found by a second
     /// search, to which the limits apply anew.
+    #[doc(hidden)]
     pub reduction: bool,
     /// Check that every state recovers until it is settled.
     pub convergence: bool,
