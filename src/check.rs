@@ -92,7 +92,7 @@ pub(crate) enum Format {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
 enum Scope {
-    /// More than a million states, in seconds
+    /// A few seconds
     Quick,
     /// About a minute
     Standard,

@@ -280,7 +280,7 @@ NOT_IN_TWIN = {
 
 # What is hoped for: so many times less CPU time and memory than TLC, both with symmetry, where TLC's CPU time is not just
 # the start of the JVM.
-HOPED_CPU, HOPED_MEMORY, MEANINGFUL = 50, 20, 10
+HOPED_CPU, HOPED_MEMORY, MEANINGFUL = 250, 20, 50
 
 
 class Trouble(Exception):

@@ -1,0 +1,95 @@
+#!/usr/bin/env python3
+"""Compares the checker and the simulation of two binaries, which take turns. Prints tables in Markdown."""
+
+import argparse
+import json
+import subprocess
+import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from statistics import median
+
+# None of these bounds is among those that `cargo xtask dist` trains with.
+BOUNDS = {
+    "replication": "records=2 crashes=1",
+    "groups": "consumer=true crashes=0 expiries=1 failovers=0 joins=3 late=1 leaves=1 lost=1",
+    "transactions": "aborts=1 crashes=1 failovers=0 inputs=2 late=1 older=true overlaps=1 reads=false timeouts=0",
+    "quorum": "crashes=1 elections=3 lost=1 pre-vote=false records=1",
+}
+DAYS = {"full": ([], 30), "light": (["--light"], 60)}
+
+
+def printed(*command: str) -> str:
+    return subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True).stdout
+
+
+def states_per_second(binary: str, model: str, threads: int = 1) -> float:
+    command = [binary, "check", model, "--threads", str(threads), "--format", "json"]
+    if "--no-reduction" in printed(binary, "check", "--help"):
+        command.append("--no-reduction")
+    explored = json.loads(printed(*command, "--bound", *BOUNDS[model].split()))["models"][0]
+    return float(explored["distinct"] / explored["seconds"])
+
+
+def in_two_processes(binary: str, model: str) -> float:
+    """The most that the machine allows two threads: two searches that share nothing."""
+    with ThreadPoolExecutor(2) as pool:
+        return sum(pool.map(partial(states_per_second, binary), [model, model]))
+
+
+def days_per_minute(binary: str, load: str) -> float:
+    options, days = DAYS[load]
+    began = time.monotonic()
+    printed(binary, "conform", "--level", "sim", "--threads", "1", "--seeds", str(days), *options)
+    return days * 60 / (time.monotonic() - began)
+
+
+def in_turn(repetitions: int, *measures: Callable[[], float]) -> list[list[float]]:
+    """The results of each measure. Every other repetition reverses the order."""
+    results: list[list[float]] = [[] for _ in measures]
+    for repetition in range(repetitions):
+        for at in sorted(range(len(measures)), reverse=repetition % 2 == 1):
+            results[at].append(measures[at]())
+    return results
+
+
+def ratio(above: list[float], below: list[float]) -> str:
+    ratios = [value / below[at] for at, value in enumerate(above)]
+    return f"**{median(ratios):.2f}** ({min(ratios):.2f}\N{EN DASH}{max(ratios):.2f})"
+
+
+def row(name: str, old: list[float], new: list[float], *more: str) -> None:
+    cells = [name, f"{median(old):,.0f}", f"{median(new):,.0f}", ratio(new, old), *more]
+    print(f"| {' | '.join(cells)} |", flush=True)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("old")
+    parser.add_argument("new")
+    parser.add_argument("--repetitions", type=int, default=5)
+    args = parser.parse_args()
+    if args.repetitions < 1:
+        parser.error("--repetitions must be at least 1")
+
+    print("| states per second | old | new | new ÷ old | two threads ÷ one | two processes ÷ one |")
+    print("|---|--:|--:|--:|--:|--:|")
+    for model in BOUNDS:
+        old, new, threads, processes = in_turn(
+            args.repetitions,
+            partial(states_per_second, args.old, model),
+            partial(states_per_second, args.new, model),
+            partial(states_per_second, args.new, model, 2),
+            partial(in_two_processes, args.new, model),
+        )
+        row(model, old, new, ratio(threads, new), ratio(processes, new))
+
+    print("\n| days per minute | old | new | new ÷ old |\n|---|--:|--:|--:|")
+    for load in DAYS:
+        old, new = in_turn(args.repetitions, *(partial(days_per_minute, one, load) for one in (args.old, args.new)))
+        row(f"{load} load", old, new)
+
+
+if __name__ == "__main__":
+    main()
