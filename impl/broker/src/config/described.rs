@@ -26,14 +26,20 @@ pub(crate) struct Described {
     pub(crate) kind: Option<ConfigKind>,
     /// The sources that provide a value, by the constants above, with their values.
     pub(crate) sources: Vec<(i8, Option<String>)>,
-    /// Its purpose.
-    pub(crate) documentation: &'static str,
 }
 
 impl Described {
     /// The effective value.
     pub(crate) fn value(&self) -> Option<&str> {
         self.sources.first().and_then(|(_, value)| value.as_deref())
+    }
+
+    /// Its purpose.
+    pub(crate) fn documentation(&self) -> &'static str {
+        let name = &*self.name;
+        let words = documentation::words(of_listener(name).map_or(name, |base| base.name));
+        let words = words.or_else(|| topic_config_of(name).map(|config| config.documentation));
+        documentation_of(name, words.unwrap_or_default())
     }
 
     /// Whether this is a password, or may be one (`KafkaConfig.maybeSensitive`).
@@ -91,14 +97,10 @@ impl Config {
             _ => row.and_then(|row| row.default),
         };
         sources.extend(default.map(|default| (DEFAULT_CONFIG, Some(default.to_owned()))));
-        let base = of_listener(name).map_or(name, |base| base.name);
-        let documented = documentation::words(base);
-        let documented = documented.or_else(|| topic_config_of(name).map(|config| config.documentation));
         Described {
             name: row.map_or_else(|| Cow::Owned(name.to_owned()), |row| Cow::Borrowed(row.name)),
             kind: row.or_else(|| of_listener(name)).map(|row| row.kind),
             sources,
-            documentation: documentation_of(name, documented.unwrap_or_default()),
         }
     }
 }
@@ -110,7 +112,7 @@ mod tests {
     #[test]
     fn every_configuration_has_documentation() {
         let described = Config::default().described(&Dynamic::default());
-        let mute: Vec<_> = described.iter().filter(|d| d.documentation.is_empty()).map(|d| &d.name).collect();
+        let mute: Vec<_> = described.iter().filter(|d| d.documentation().is_empty()).map(|d| &d.name).collect();
         assert!(mute.is_empty(), "{mute:?}");
     }
 }

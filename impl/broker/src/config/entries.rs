@@ -71,7 +71,7 @@ pub(crate) fn broker_entry(config: &Described, all: &[Described]) -> DescribeCon
     };
     let synonyms = broker_synonyms(&names, &config.name, all);
     let value = config.value().map(str::to_owned);
-    entry(&config.name, value, config.kind, synonyms, config.documentation).with_read_only(!is_dynamic(&config.name))
+    entry(&config.name, value, config.kind, synonyms, config.documentation()).with_read_only(!is_dynamic(&config.name))
 }
 
 /// A broker configuration, with the value set for all brokers.
