@@ -66,6 +66,12 @@ pub trait Explore: Model {
         self.next_state(state, action).map(|after| *next = after).is_some()
     }
 
+    /// Whether an action is always possible, and leads to the same state.
+    #[doc(hidden)]
+    fn stutters(&self, _action: &Self::Action) -> bool {
+        false
+    }
+
     /// A smaller search that stands for the full one, if the model has one in this bound.
     #[doc(hidden)]
     fn reduction(&self) -> Option<&dyn Reduction<Self::State, Self::Action>> {

@@ -24,3 +24,5 @@ pub mod shares;
 #[doc(hidden)]
 pub mod stepper;
 pub mod transactions;
+#[cfg(test)]
+mod walks;

@@ -107,6 +107,10 @@ impl<M: Explore, Q: Ask<M>> Explore for Asked<M, Q> {
         self.model.settled(state)
     }
 
+    fn stutters(&self, action: &M::Action) -> bool {
+        self.model.stutters(action)
+    }
+
     fn is_on_its_way(&self, state: &M::State) -> bool {
         self.model.is_on_its_way(state)
     }

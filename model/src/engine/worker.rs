@@ -86,7 +86,12 @@ impl<'a, M: Explore> Worker<'a, M> {
             self.graph.actions(&state, &mut actions);
             for (nth, action) in actions.drain(..).enumerate() {
                 let (kind, next) = (model.action_kind(&action), &mut self.states[self.reached.len()]);
-                if self.graph.step_into(&state, action, next, &mut self.out.actions) && model.within_boundary(next) {
+                if model.stutters(&action) {
+                    self.out.actions[kind] += 1;
+                    self.out.generated += 1;
+                } else if self.graph.step_into(&state, action, next, &mut self.out.actions)
+                    && model.within_boundary(next)
+                {
                     self.out.actions[kind] += 1;
                     self.reach(node, nth);
                 }

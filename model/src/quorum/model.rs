@@ -180,6 +180,10 @@ impl Explore for Quorum {
         step_into(state, &action, self, next)
     }
 
+    fn stutters(&self, action: &Action) -> bool {
+        matches!(action, Action::Wait)
+    }
+
     fn pack(&self, state: &State, out: &mut Vec<u8>) {
         pack::pack(&mut { *state }, self.nodes().len(), out);
     }

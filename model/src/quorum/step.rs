@@ -1,6 +1,7 @@
 //! The step function. The protocol's conditions are in [`super::guards`] and [`super::standing`].
 
 mod election;
+mod futile;
 mod leader;
 mod network;
 mod replica;
@@ -25,13 +26,24 @@ struct Step<'a> {
 
 /// The state after an action. None if the action is not possible, or has no effect. Budgets are counted, not enforced.
 pub fn step(state: &State, action: &Action, model: &Quorum) -> Option<State> {
+    if futile::is_futile(state, action, model) {
+        return None;
+    }
     let mut next = *state;
-    step_into(state, action, model, &mut next).then_some(next)
+    advance(state, action, model, &mut next).then_some(next)
 }
 
 /// Like [`step`], but overwrites `next`.
 pub(super) fn step_into(state: &State, action: &Action, model: &Quorum, next: &mut State) -> bool {
+    if futile::is_futile(state, action, model) {
+        return false;
+    }
     *next = *state;
+    advance(state, action, model, next)
+}
+
+/// Takes a step in `next`, which is a copy of `state`.
+fn advance(state: &State, action: &Action, model: &Quorum, next: &mut State) -> bool {
     let mut step = Step { state: next, model, rules: model.rules };
     if step.take(*action).is_none() {
         return false;

@@ -502,7 +502,7 @@ impl Explore for Replication {
 
     fn step_into(&self, state: &Packed, action: Action, next: &mut Packed) -> bool {
         next.copy_from(state);
-        step::advance(next, &action, &self.config).map(|()| normal::normalise(next, &self.config)).is_ok()
+        step::advance(next, &action, &self.config).map(|()| normal::restore(next, &action, &self.config)).is_ok()
     }
 
     fn reduction(&self) -> Option<&dyn Reduction<Packed, Action>> {

@@ -2,57 +2,76 @@
 
 use bellwether_trace::{ErrorCode, Rule};
 
-use super::action::Config;
+use super::action::{Action, Config};
 use super::log::PackedLog;
 use super::pack;
-use super::state::{Alter, AlterStatus, Answer, BrokerId, BrokerSet, Flight, Phase, State};
+use super::state::{Alter, AlterStatus, Answer, Broker, BrokerId, BrokerSet, Flight, Phase, State};
 
 /// Brings a state into its normal form.
 pub fn normalise(state: &mut State<PackedLog>, config: &Config) {
-    drop_ineffective_fetches(state, config);
+    for follower in state.ids() {
+        drop_ineffective_fetches(state, follower, config);
+    }
     drop_settled_alters(state, config);
     clear_unused_fields(state, config);
     state.trim_under(config.rules);
     rebase(state);
 }
 
+/// The same after an action in a state that was in normal form. Most actions touch neither metadata nor an ISR.
+pub(super) fn restore(state: &mut State<PackedLog>, action: &Action, config: &Config) {
+    match *action {
+        Action::Produce { broker, .. } | Action::Ack { broker, .. } | Action::HighWatermark { broker, .. } => {
+            clear_progress(&mut state.brokers[usize::from(broker)], config);
+        }
+        Action::Fetch { follower, .. }
+        | Action::Receive { follower, .. }
+        | Action::Respond { follower, .. }
+        | Action::Fetched { follower, .. } => {
+            drop_ineffective_fetches(state, follower, config);
+            clear_progress(&mut state.brokers[usize::from(follower)], config);
+            rebase_incarnation(state, follower.into());
+        }
+        _ => normalise(state, config),
+    }
+}
+
 /// Drops fetches that can only be rejected or ignored. That changes nothing: the follower may fetch again at any time.
-fn drop_ineffective_fetches(state: &mut State<PackedLog>, config: &Config) {
+#[inline(always)]
+fn drop_ineffective_fetches(state: &mut State<PackedLog>, f: BrokerId, config: &Config) {
     let rules = config.rules;
     // The leader epoch in a broker's view never decreases, and a leader that is down returns only with a later epoch.
     let fenced = rules.holds(Rule::FetchLeaderEpoch);
     let reborn = fenced && rules.holds(Rule::ElectionNewEpoch) && rules.holds(Rule::RegistrationCatchUp);
-    for f in state.ids() {
-        let is_dead = |state: &State<PackedLog>, flight: &Flight<PackedLog>| {
-            let theirs = state.view(flight.leader).map(|v| v.leader_epoch);
-            let down = !state.brokers[usize::from(flight.leader)].alive;
-            match &flight.phase {
-                Phase::Requested | Phase::Received => {
-                    fenced && theirs.is_some_and(|e| e > flight.leader_epoch) || reborn && down
-                }
-                Phase::Answered(Answer::Error(_)) => true,
-                Phase::Answered(_) => {
-                    let view = state.view(f).map(|v| (v.leader, v.leader_epoch));
-                    rules.holds(Rule::FetchResponseEpoch) && view != Some((Some(flight.leader), flight.leader_epoch))
-                        || !state.is_assigned(f)
-                }
+    let is_dead = |state: &State<PackedLog>, flight: &Flight<PackedLog>| {
+        let theirs = state.view(flight.leader).map(|v| v.leader_epoch);
+        let down = !state.brokers[usize::from(flight.leader)].alive;
+        match &flight.phase {
+            Phase::Requested | Phase::Received => {
+                fenced && theirs.is_some_and(|e| e > flight.leader_epoch) || reborn && down
             }
-        };
-        let b = &state.brokers[usize::from(f)];
-        if b.stale.is_empty() && !b.fetches.iter().any(|flight| is_dead(state, flight)) {
-            continue;
+            Phase::Answered(Answer::Error(_)) => true,
+            Phase::Answered(_) => {
+                let view = state.view(f).map(|v| (v.leader, v.leader_epoch));
+                rules.holds(Rule::FetchResponseEpoch) && view != Some((Some(flight.leader), flight.leader_epoch))
+                    || !state.is_assigned(f)
+            }
         }
-        let b = &mut state.brokers[usize::from(f)];
-        let (mut fetches, mut stale) = (std::mem::take(&mut b.fetches), std::mem::take(&mut b.stale));
-        fetches.retain(|flight| !is_dead(state, flight));
-        stale.retain(|flight| !is_dead(state, flight));
-        // They can arrive in any order, whatever order they were sent in.
-        if stale.len() > 1 {
-            stale.sort_by_cached_key(pack::flight);
-        }
-        let b = &mut state.brokers[usize::from(f)];
-        (b.fetches, b.stale) = (fetches, stale);
+    };
+    let b = &state.brokers[usize::from(f)];
+    if b.stale.is_empty() && !b.fetches.iter().any(|flight| is_dead(state, flight)) {
+        return;
     }
+    let b = &mut state.brokers[usize::from(f)];
+    let (mut fetches, mut stale) = (std::mem::take(&mut b.fetches), std::mem::take(&mut b.stale));
+    fetches.retain(|flight| !is_dead(state, flight));
+    stale.retain(|flight| !is_dead(state, flight));
+    // They can arrive in any order, whatever order they were sent in.
+    if stale.len() > 1 {
+        stale.sort_by_cached_key(pack::flight);
+    }
+    let b = &mut state.brokers[usize::from(f)];
+    (b.fetches, b.stale) = (fetches, stale);
 }
 
 /// Drops AlterPartition requests whose result is certain, and changes nothing except that the sender may propose again:
@@ -105,16 +124,21 @@ fn clear_unused_fields(state: &mut State<PackedLog>, config: &Config) {
         let known = b.alive && b.incarnation == now.incarnations[i];
         let refused = known && config.rules.holds(Rule::HeartbeatBrokerEpoch);
         b.beats_on &= state.used.beats < config.budget.beats && !refused;
-        b.in_step &= config.follower_reads || !config.rules.holds(Rule::TruncateSameLeader);
         // Only a leader uses the ISR, and every entry that makes a broker the leader has a later partition epoch.
         if let Some(view) = view.filter(|view| view.leader != Some(i as BrokerId)) {
             b.isr = view.isr;
             b.partition_epoch = view.partition_epoch;
         }
-        // Once the high watermark has passed the start of the epoch, reaching it implies reaching that start.
-        if b.high_watermark >= b.epoch_start && config.rules.holds(Rule::IsrExpandHighWatermark) {
-            b.epoch_start = 0;
-        }
+        clear_progress(b, config);
+    }
+}
+
+/// Clears those of the fields that depend on a broker's log.
+fn clear_progress(b: &mut Broker<PackedLog>, config: &Config) {
+    b.in_step &= config.follower_reads || !config.rules.holds(Rule::TruncateSameLeader);
+    // Once the high watermark has passed the start of the epoch, reaching it implies reaching that start.
+    if b.high_watermark >= b.epoch_start && config.rules.holds(Rule::IsrExpandHighWatermark) {
+        b.epoch_start = 0;
     }
 }
 
@@ -188,6 +212,30 @@ fn each_incarnation(state: &mut State<PackedLog>, i: usize, visit: &mut impl FnM
             if i == j {
                 visit(&mut alter.incarnation);
             }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use stateright::Model;
+
+    use super::*;
+    use crate::bound::Scope;
+    use crate::engine::Explore;
+    use crate::replication::{Replication, mutants, scopes};
+    use crate::walks;
+
+    #[test]
+    fn restoring_the_normal_form_after_a_step_misses_nothing() {
+        let mutants =
+            Rule::ALL.iter().filter_map(|rule| Some(Replication::mutant(mutants::mutant(*rule)?.bound, *rule)));
+        for model in scopes::bounds(Scope::Deep).into_iter().map(Replication::new).chain(mutants) {
+            walks::each_action(&model, |state, action| {
+                let mut next = state.clone();
+                let restored = model.step_into(state, action, &mut next).then_some(next);
+                assert_eq!(restored, model.next_state(state, action), "{action:?} in {state:?}");
+            });
         }
     }
 }

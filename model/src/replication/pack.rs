@@ -269,8 +269,10 @@ pub fn unpack(bytes: &[u8], usual: Usual) -> State<PackedLog> {
     };
     let entries = (0..entries & 63).map(|_| r.entry(n)).collect();
     let metadata = Metadata { base: 0, entries };
-    let brokers = (0..n).map(|_| r.broker(n)).collect();
-    State { metadata, brokers, seen, consumer, acked_all, acked_one, sent: Sent { joined, second }, used }
+    let (brokers, sent) = (SmallVec::new(), Sent { joined, second });
+    let mut state = State { metadata, brokers, seen, consumer, acked_all, acked_one, sent, used };
+    (0..n).for_each(|_| state.brokers.push(r.broker(n)));
+    state
 }
 
 struct Reader<'a> {
@@ -287,6 +289,12 @@ impl Reader<'_> {
 
     fn u32(&mut self) -> u32 {
         self.u8().into()
+    }
+
+    /// Most lists are empty, and collecting nothing is not free.
+    #[inline(always)]
+    fn list<T, L: Default + FromIterator<T>>(&mut self, len: u8, read: impl Fn(&mut Self) -> T) -> L {
+        if len == 0 { L::default() } else { (0..len).map(|_| read(self)).collect() }
     }
 
     fn set(&mut self) -> BrokerSet {
@@ -335,6 +343,7 @@ impl Reader<'_> {
         }
     }
 
+    #[inline(always)]
     fn broker(&mut self, n: usize) -> Broker<PackedLog> {
         let flags = self.u8();
         let (fetches, stale) = if flags & STALE == STALE { (self.u8(), self.u8()) } else { (flags >> 5, 0) };
@@ -354,7 +363,7 @@ impl Reader<'_> {
         let partition_epoch = self.u32();
         let epoch_start = self.u32();
         let waits = self.u8();
-        let waiting: SmallVec<[u32; 4]> = (0..waits & 31).map(|_| self.u32()).collect();
+        let waiting: SmallVec<[u32; 4]> = self.list(waits & 31, Self::u32);
         let remembered = if waits & 128 == 0 { PackedLog::default() } else { self.records(0) };
         let pending = (flags & 4 != 0).then(|| self.set());
         let mut remote = [None; MAX_BROKERS];
@@ -366,9 +375,9 @@ impl Reader<'_> {
         }
         let alter = (flags & 8 != 0).then(|| self.alter(n));
         let copies = if waits & 32 == 0 { 0 } else { self.u8() };
-        let copies = (0..copies).map(|_| self.alter(n)).collect();
-        let fetches = (0..fetches).map(|_| self.flight()).collect();
-        let stale = (0..stale).map(|_| self.flight()).collect();
+        let copies = self.list(copies, |r| r.alter(n));
+        let fetches = self.list(fetches, Self::flight);
+        let stale = self.list(stale, Self::flight);
         Broker {
             alive: flags & 1 != 0,
             lossy: flags & 2 != 0,

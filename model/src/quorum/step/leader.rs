@@ -79,9 +79,10 @@ impl Step<'_> {
     /// A leader raises its high watermark as far as it may.
     pub(super) fn commit(&mut self, me: u8) {
         let node = self.state.node(me);
+        let epoch_start = node.epoch_start();
         let allowed = |offset: &u8| {
             let support = self.model.support(self.state, me, |voter| node.matched[usize::from(voter)] >= *offset);
-            guards::may_commit(self.rules, (*offset).into(), node.epoch_start(), node.flushed.into(), support).is_ok()
+            guards::may_commit(self.rules, (*offset).into(), epoch_start, node.flushed.into(), support).is_ok()
         };
         if let Some(offset) = (node.high_watermark + 1..=node.log.end).rfind(allowed) {
             self.state.node_mut(me).high_watermark = offset;
