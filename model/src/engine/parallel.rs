@@ -1,33 +1,54 @@
 //! Divides work among threads.
 
-use std::panic::resume_unwind;
-use std::sync::Mutex;
+use std::sync::{Mutex, OnceLock};
 
-/// Does each job on one of the threads, and returns the results in the order of the jobs. Each thread has a worker of
-/// its own, which gets its jobs in ascending order.
-pub(super) fn map<J: Send, W, R: Send>(
-    threads: usize,
-    jobs: Vec<J>,
-    worker: impl Fn() -> W + Sync,
-    work: impl Fn(&mut W, J) -> R + Sync,
-) -> Vec<R> {
-    let threads = threads.min(jobs.len());
-    let mut results: Vec<Option<R>> = jobs.iter().map(|_| None).collect();
-    let queue = Mutex::new(jobs.into_iter().zip(&mut results));
-    run(threads, &|| {
-        let mut worker = worker();
-        for (job, result) in std::iter::from_fn(|| queue.lock().ok()?.next()) {
-            *result = Some(work(&mut worker, job));
-        }
-    });
-    results.into_iter().flatten().collect()
+use rayon_core::{ThreadPool, ThreadPoolBuilder};
+
+/// The most threads that a search uses.
+pub(super) const MOST_THREADS: usize = 256;
+
+/// The threads of one search. They meet every few milliseconds, which is too often to start them anew.
+pub(super) struct Threads {
+    count: usize,
+    /// All but the caller. A small search never starts them, and if they cannot start, the caller works alone.
+    helpers: OnceLock<Option<ThreadPool>>,
 }
 
-/// Not generic, so that it is compiled once for all models.
-fn run(threads: usize, work: &(dyn Fn() + Sync)) {
-    std::thread::scope(|scope| {
-        let others: Vec<_> = (1..threads).map(|_| scope.spawn(work)).collect();
-        work();
-        others.into_iter().for_each(|other| other.join().unwrap_or_else(|panic| resume_unwind(panic)));
-    });
+impl Threads {
+    pub(super) fn new(count: usize) -> Threads {
+        Threads { count: count.clamp(1, MOST_THREADS), helpers: OnceLock::new() }
+    }
+
+    /// Does each job on one of at `most` this many threads, and returns the results in the order of the jobs. Each
+    /// thread has a worker of its own, which gets its jobs in ascending order.
+    pub(super) fn map<J: Send, W, R: Send>(
+        &self,
+        most: usize,
+        jobs: Vec<J>,
+        worker: impl Fn() -> W + Sync,
+        work: impl Fn(&mut W, J) -> R + Sync,
+    ) -> Vec<R> {
+        let threads = self.count.min(most).min(jobs.len());
+        let mut results: Vec<Option<R>> = jobs.iter().map(|_| None).collect();
+        let queue = Mutex::new(jobs.into_iter().zip(&mut results));
+        self.run(threads, &|| {
+            let mut worker = worker();
+            for (job, result) in std::iter::from_fn(|| queue.lock().ok()?.next()) {
+                *result = Some(work(&mut worker, job));
+            }
+        });
+        results.into_iter().flatten().collect()
+    }
+
+    /// Not generic, so that it is compiled once for all models.
+    fn run(&self, threads: usize, work: &(dyn Fn() + Sync)) {
+        let start = || ThreadPoolBuilder::new().num_threads(self.count - 1).build().ok();
+        match (threads > 1).then(|| self.helpers.get_or_init(start)) {
+            Some(Some(helpers)) => helpers.in_place_scope(|scope| {
+                (1..threads).for_each(|_| scope.spawn(|_| work()));
+                work();
+            }),
+            _ => work(),
+        }
+    }
 }

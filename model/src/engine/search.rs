@@ -8,7 +8,7 @@ use super::nodes::ROOT;
 use super::tables::{Expanded, Tables};
 use super::trail::Ends;
 use super::worker::Worker;
-use super::{Cut, Explore, Level, Options, Outcome, Progress, parallel, reduction, trail};
+use super::{Cut, Explore, Level, Options, Outcome, Progress, reduction, trail};
 
 /// Number of states that a thread expands at a time.
 const JOB: u32 = 256;
@@ -79,7 +79,7 @@ pub(super) fn run<M: Explore + Sync>(
     tables.add(vec![initial]);
     let expand = |tables: &Tables, batch| {
         let worker = || Worker::new(graph, options, &properties, tables);
-        parallel::map(options.threads, split(batch, JOB).collect(), worker, Worker::expand)
+        tables.threads.map(options.threads, split(batch, JOB).collect(), worker, Worker::expand)
     };
     outcome.cut = search(&mut tables, &expand, options, progress, start, &mut outcome);
 

@@ -1,11 +1,11 @@
 //! What a search knows, whatever its model, and how the results of its workers are added to that.
 
 use super::nodes::{Block, Nodes, ROOT};
-use super::parallel;
+use super::parallel::Threads;
 use super::visited::{Offer, Visited};
 
-/// A thread is worth starting for the insertion of this many results.
-const RESULTS_PER_THREAD: usize = 8;
+/// A thread is worth waking for the insertion of this many results.
+const RESULTS_PER_THREAD: usize = 4;
 
 /// A worker's result for some consecutive nodes.
 #[derive(Default)]
@@ -35,20 +35,22 @@ pub(super) struct Tables {
     pub(super) unhealed: Option<u32>,
     /// The only properties to judge, as bits.
     wanted: Option<u64>,
-    threads: usize,
+    pub(super) threads: Threads,
 }
 
 impl Tables {
     pub(super) fn new(properties: usize, wanted: Option<u64>, threads: usize) -> Tables {
         let (visited, healed, found) = (Visited::new(threads), Visited::new(threads), vec![None; properties]);
+        let threads = Threads::new(threads);
         Tables { nodes: Nodes::default(), visited, healed, found, deadlock: None, unhealed: None, wanted, threads }
     }
 
     /// Makes a node of each candidate that is new, in their order.
     pub(super) fn add(&mut self, results: Vec<Expanded>) {
-        let threads = self.threads.min(results.len() / RESULTS_PER_THREAD);
-        self.visited.insert(&results.iter().map(|result| &result.offer).collect::<Vec<_>>(), threads);
-        self.healed.insert(&results.iter().map(|result| &result.healed).collect::<Vec<_>>(), threads);
+        let most = results.len() / RESULTS_PER_THREAD;
+        let (seen, healed): (Vec<_>, Vec<_>) = results.iter().map(|result| (&result.offer, &result.healed)).unzip();
+        let lanes = self.visited.lanes(&seen).chain(self.healed.lanes(&healed));
+        self.threads.map(most, lanes.collect(), || (), |(), lane| lane.insert());
         self.deadlock = self.deadlock.or(results.iter().find_map(|result| result.deadlock));
         self.unhealed = self.unhealed.or(results.iter().find_map(|result| result.unhealed));
         let keep_new = |(): &mut (), result: Expanded| {
@@ -56,7 +58,7 @@ impl Tables {
             let moved = |(property, place)| Some((property, places.binary_search(&place).ok()? as u32));
             (result.candidates.select(&places), result.found.into_iter().filter_map(moved).collect::<Vec<_>>())
         };
-        for (block, found) in parallel::map(threads, results, || (), keep_new) {
+        for (block, found) in self.threads.map(most, results, || (), keep_new) {
             for (property, nth) in found {
                 let node = self.nodes.len().checked_add(nth).filter(|node| *node != ROOT);
                 self.found[property] = self.found[property].or(node);

@@ -4,9 +4,11 @@
 use std::hint::black_box;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use super::parallel;
+use super::parallel::MOST_THREADS;
 
-const SHARDS: usize = 256;
+const SHARDS: usize = MOST_THREADS;
+/// With more lanes than threads, a slow thread holds up the others less.
+const LEAST_LANES: usize = 8;
 /// Number of slots that the processor is asked to load at once. Nearly each lookup misses its caches.
 pub(super) const AT_ONCE: usize = 16;
 
@@ -43,6 +45,28 @@ impl Offer {
             is_new[offered.place as usize] = offered.is_new.load(Ordering::Relaxed);
         }
         (0..is_new.len()).filter(|place| is_new[*place]).collect()
+    }
+}
+
+/// Some consecutive shards, and what is to be inserted.
+pub(super) struct Lane<'a> {
+    number: usize,
+    shards: &'a mut [Shard],
+    offers: &'a [&'a Offer],
+}
+
+impl Lane<'_> {
+    /// Inserts the lane's fingerprints. Of equal ones only the first is new, whatever the number of lanes.
+    pub(super) fn insert(self) {
+        let Lane { number, shards, offers } = self;
+        let first = number * shards.len();
+        let shard = |offered: &Offered| shard_of(offered.fingerprint) - first;
+        for some in offers.iter().flat_map(|offer| offer.lanes[number].chunks(4 * AT_ONCE)) {
+            black_box(some.iter().fold(0, |all, one| all ^ shards[shard(one)].first(one.fingerprint)));
+            for one in some {
+                one.is_new.store(shards[shard(one)].insert(one.fingerprint), Ordering::Relaxed);
+            }
+        }
     }
 }
 
@@ -97,7 +121,7 @@ fn shard_of(fingerprint: u64) -> usize {
 impl Visited {
     /// An empty set, for up to this many threads.
     pub(super) fn new(threads: usize) -> Self {
-        let lane_bits = (SHARDS / threads.clamp(1, SHARDS)).ilog2();
+        let lane_bits = (SHARDS / threads.clamp(LEAST_LANES, SHARDS)).ilog2();
         Visited { shards: vec![Shard { slots: vec![0; 64], len: 0 }; SHARDS], lane_bits }
     }
 
@@ -122,19 +146,9 @@ impl Visited {
         Offer { lanes }
     }
 
-    /// Inserts all fingerprints. Of equal ones only the first is new, whatever the number of threads.
-    pub(super) fn insert(&mut self, offers: &[&Offer], threads: usize) {
-        let width = 1 << self.lane_bits;
-        let insert = |(): &mut (), (lane, shards): (usize, &mut [Shard])| {
-            let shard = |offered: &Offered| shard_of(offered.fingerprint) - lane * width;
-            for some in offers.iter().flat_map(|offer| offer.lanes[lane].chunks(4 * AT_ONCE)) {
-                black_box(some.iter().fold(0, |all, one| all ^ shards[shard(one)].first(one.fingerprint)));
-                for one in some {
-                    one.is_new.store(shards[shard(one)].insert(one.fingerprint), Ordering::Relaxed);
-                }
-            }
-        };
-        parallel::map(threads, self.shards.chunks_mut(width).enumerate().collect(), || (), insert);
+    /// Divides the insertion of these offers into parts that can run side by side.
+    pub(super) fn lanes<'a>(&'a mut self, offers: &'a [&'a Offer]) -> impl Iterator<Item = Lane<'a>> {
+        self.shards.chunks_mut(1 << self.lane_bits).enumerate().map(|(number, shards)| Lane { number, shards, offers })
     }
 
     pub(super) fn bytes(&self) -> u64 {
@@ -153,7 +167,7 @@ mod tests {
             let mut set = Visited::new(threads);
             let first = set.offer(&(0..30_000).chain(0..10).map(nth).collect::<Vec<_>>());
             let second = set.offer(&(20_000..50_000).map(nth).collect::<Vec<_>>());
-            set.insert(&[&first, &second], threads);
+            set.lanes(&[&first, &second]).for_each(Lane::insert);
             assert!(first.new_places().into_iter().eq(0..30_000));
             assert!(second.new_places().into_iter().eq(10_000..30_000));
             assert!((0..60_000).all(|i| set.contains(nth(i)) == (i < 50_000)));
