@@ -12,12 +12,13 @@ const MAX_BYTES: usize = 30_000_000;
 const MAX_GZIP_BYTES: usize = 13_000_000;
 
 /// Only the last crate needs these, so its dependencies can come from any build.
-const STATIC_GLIBC: [&str; 4] = [
+const STATIC_GLIBC: [&str; 5] = [
     "-Ctarget-feature=+crt-static",
     // Loading the program at a random address would take a quarter of a start's page faults.
     "-Crelocation-model=static",
     "-Clink-args=-fPIE -Wl,--wrap=dlsym",
     "-Clink-arg=xtask/src/dist/glibc.c",
+    "-Clink-arg=-Wl,-T,xtask/src/dist/start.ld",
 ];
 
 /// Builds the binary and prints its sizes. False if it is too large.
@@ -77,7 +78,8 @@ pub(crate) fn quick(root: &Path) -> Result<PathBuf, String> {
     let folder = root.join("target/dist/quick");
     let path = folder.join("bellwether");
     let modified = |path: &Path| fs::metadata(path).and_then(|file| file.modified()).ok();
-    let inputs = [&format!("{BUILT}/bellwether"), "xtask/src/dist.rs", "xtask/src/dist/glibc.c"];
+    let inputs =
+        [&format!("{BUILT}/bellwether"), "xtask/src/dist.rs", "xtask/src/dist/glibc.c", "xtask/src/dist/start.ld"];
     if inputs.iter().all(|input| modified(&root.join(input)) < modified(&path)) {
         return Ok(path);
     }

@@ -53,7 +53,7 @@ pub(super) const CPP: [&str; 6] = ["cc", "cpp", "cxx", "hh", "hpp", "hxx"];
 
 /// Extensions of text that is not source code. We list these and not the languages, so that a language that nobody has
 /// thought of fails.
-const DATA: &str = "cfg conf csv dot factories golden ini json jsonl lock log md mmd mod ndjson pem properties \
+const DATA: &str = "cfg conf csv dot factories golden ini json jsonl ld lock log md mmd mod ndjson pem properties \
     proptest-regressions sum svg toml tsv txt typed xml yaml yml";
 /// Source files that have neither an extension nor a `#!` line.
 const BUILD_SCRIPTS: [&str; 7] =
