@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from statistics import median
 
-# None of these bounds is among those that `cargo xtask dist` trains with.
+# The last release has no model of share groups.
 BOUNDS = {
     "replication": "records=2 crashes=1",
     "groups": "consumer=true crashes=0 expiries=1 failovers=0 joins=3 late=1 leaves=1 lost=1",

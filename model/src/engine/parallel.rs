@@ -19,7 +19,7 @@ impl Threads {
         Threads { count: count.clamp(1, MOST_THREADS), helpers: OnceLock::new() }
     }
 
-    /// Does each job on one of at `most` this many threads, and returns the results in the order of the jobs. Each
+    /// Does each job on one of up to `most` threads, and returns the results in the order of the jobs. Each
     /// thread has a worker of its own, which gets its jobs in ascending order.
     pub(super) fn map<J: Send, W, R: Send>(
         &self,

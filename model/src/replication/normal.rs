@@ -18,7 +18,7 @@ pub fn normalise(state: &mut State<PackedLog>, config: &Config) {
     rebase(state);
 }
 
-/// The same after an action in a state that was in normal form. Most actions touch neither metadata nor an ISR.
+/// The same after an action in a state that was in normal form. Fetches and writes touch neither metadata nor an ISR.
 pub(super) fn restore(state: &mut State<PackedLog>, action: &Action, config: &Config) {
     match *action {
         Action::Produce { broker, .. } | Action::Ack { broker, .. } | Action::HighWatermark { broker, .. } => {
