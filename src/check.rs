@@ -58,7 +58,7 @@ pub struct Args {
     /// With --mutant RULE or --as kafka-4.4: continue past other violations until this invariant breaks
     #[arg(long, value_name = "INVARIANT")]
     breaks: Option<Invariant>,
-    /// Number of threads [default: one per processor]
+    /// Number of threads; at most 256 are used [default: one per processor]
     #[arg(long, value_name = "N")]
     threads: Option<std::num::NonZeroUsize>,
     /// Stop an exploration when its tables exceed this size (accepts the suffixes K, M and G)

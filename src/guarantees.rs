@@ -54,7 +54,7 @@ pub struct Args {
     /// Fail if this file, or the witnesses.md that it links to, differs from the generated page
     #[arg(long, value_name = "FILE")]
     check: Option<PathBuf>,
-    /// Number of threads [default: one per processor]
+    /// Number of threads; at most 256 are used [default: one per processor]
     #[arg(long, value_name = "N")]
     threads: Option<std::num::NonZeroUsize>,
     /// Stop an exploration when its tables exceed this size (accepts the suffixes K, M and G)
