@@ -6,7 +6,7 @@ use anyhow::{Context as _, anyhow, bail, ensure};
 
 use crate::connection::PATIENCE;
 use crate::host;
-use crate::nodes::Cluster;
+use crate::nodes::{Cluster, Shape};
 use crate::normal::Kept;
 use crate::script::{Ask, Script, Step, WAIT};
 use crate::session::{Link, Received, Request, Session, codes, fill, has_succeeded};
@@ -36,6 +36,9 @@ const CHANGES: &[&str] = &[
     "RenewDelegationToken",
     "ExpireDelegationToken",
 ];
+
+/// These report a change of the metadata before the broker's partitions have applied it.
+const REPORTS: &[&str] = &["Metadata", "DescribeTopicPartitions", "ListPartitionReassignments"];
 
 /// The answer to a step, in one version.
 #[derive(Clone, PartialEq, Debug)]
@@ -107,7 +110,13 @@ impl<'a> Player<'a> {
         for step in &script.steps {
             match step {
                 Step::Node(what, ms) if what == WAIT => host::sleep(Duration::from_millis(ms.unsigned_abs().into()))?,
-                Step::Node(what, node) => self.cluster.act(what, *node)?,
+                Step::Node(what, node) => {
+                    self.cluster.act(what, *node)?;
+                    // A broker lists itself before it leads its partitions. A controller alone has none.
+                    if what == "start" && Shape::of(&script.name).is_some() {
+                        self.learn()?;
+                    }
+                }
                 Step::Collect(connection) => self.collect(Some(connection))?,
                 Step::Ask(ask) => {
                     for version in &ask.versions {
@@ -143,6 +152,9 @@ impl<'a> Player<'a> {
                 continue;
             }
             if is_awaited {
+                if !ask.until.is_empty() && REPORTS.contains(&ask.api.as_str()) {
+                    self.learn()?;
+                }
                 return Ok(());
             }
             if host::now() - began > UNTIL {
