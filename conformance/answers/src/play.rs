@@ -16,6 +16,8 @@ use crate::value::Value;
 const UNTIL: Duration = Duration::from_secs(40);
 /// How long to retry while a coordinator is not available yet.
 const LOADING: Duration = Duration::from_secs(5);
+/// The pause after a request whose answer is read later. Without it, the next step may overtake on another connection.
+const HEAD_START: Duration = Duration::from_millis(50);
 
 /// After these requests, a broker may answer the next one from outdated metadata.
 const CHANGES: &[&str] = &[
@@ -139,7 +141,7 @@ impl<'a> Player<'a> {
             let request = Request { ask, version, sent_as: version, body, began, place };
             self.session.send(&link, &self.cluster.address(ask.node), request)?;
             if ask.later {
-                return Ok(());
+                return Ok(host::sleep(HEAD_START)?);
             }
             let Received { full: answer, is_awaited, .. } = self.read_all(&link)?.context("no answer was due")?;
             if CHANGES.contains(&ask.api.as_str()) && has_succeeded(&answer) {
