@@ -1,5 +1,5 @@
 //! Reads and writes the message bodies that `cargo xtask schemas` generates. Each generated struct is a list of fields,
-//! and [`structure!`] turns that into the type and its [`Value`].
+//! and `structure!` turns that into the type and its [`Value`].
 
 mod macros;
 mod values;
