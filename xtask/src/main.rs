@@ -18,7 +18,7 @@ cargo xtask test [ARG…]  run the tests, their programs side by side. `--deep` 
                          arguments, such as a filter, go to each program
 cargo xtask build        only build what the tests need, in target/gate
 cargo xtask ci [STEP…]   check everything, or only these steps; never changes the source tree
-cargo xtask deep [STEP…] run the checks that are too slow for ci: an hour or more; needs a JDK, Maven and Python 3
+cargo xtask deep [STEP…] run the checks that are too slow for ci: several hours; needs a JDK, Maven and Python 3
 cargo xtask bench [ARG…] compare our broker with Apache Kafka, kfake and librdkafka's mock cluster under one load;
                          needs a JDK, Maven, Go and Python 3. `--quick` takes a few minutes, `--out docs/benchmarks.md`
                          writes the tables; see `--help`
