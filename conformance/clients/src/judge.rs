@@ -22,9 +22,7 @@ pub(crate) fn judge(records: &Records, written: &Story, read: &Story, expected: 
             return Err(format!("{who} wrote an invalid line: {nonsense}"));
         }
     }
-    if let Some((number, why)) = written.failed.first() {
-        return Err(format!("{} records failed, the first is {number}: {why}", written.failed.len()));
-    }
+    written.none_failed()?;
     let mut settled = vec![None; records.count()];
     for told in &written.acknowledged {
         if told.partition != records.partition(told.number) {

@@ -193,7 +193,9 @@ impl Bench<'_> {
         for pair in pairs {
             if let Some(writer) = &mut pair.writer {
                 let outcome = writer.finish(self.patience).await;
-                pair.note("the producer", outcome);
+                // Otherwise the reader would wait for these records, and get the blame.
+                let written = writer.story().none_failed().map_err(anyhow::Error::msg);
+                pair.note("the producer", outcome.and(written));
             }
         }
     }
@@ -329,6 +331,7 @@ async fn until(
 ) -> anyhow::Result<()> {
     let deadline = Instant::now() + patience;
     while !reached(program) {
+        program.story().none_failed().map_err(anyhow::Error::msg)?;
         if let Some(status) = program.ended()
             && !reached(program)
         {

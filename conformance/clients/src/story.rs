@@ -171,6 +171,14 @@ impl Story {
         }
     }
 
+    /// Fails if the program has given up on a record.
+    pub(crate) fn none_failed(&self) -> Result<(), String> {
+        match self.failed.first() {
+            Some((number, why)) => Err(format!("{} records failed, the first is {number}: {why}", self.failed.len())),
+            None => Ok(()),
+        }
+    }
+
     /// Fails if a line violated the contract.
     pub(crate) fn check_contract(&self) -> anyhow::Result<()> {
         self.nonsense.as_ref().map_or(Ok(()), |line| anyhow::bail!("unexpected line {line}"))
