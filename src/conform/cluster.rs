@@ -89,7 +89,7 @@ async fn drive(
     cluster.start_all().await?;
     run.options.bootstrap = cluster.bootstrap();
     let client = bellwether_client::Client::connect(&run.options.bootstrap, run.options.client.clone()).await?;
-    client.wait_for_brokers(run.options.bootstrap.len()).await?;
+    client.wait_until_all_list(run.options.bootstrap.len()).await?;
     let upgrades = Some(upgrade_to.map(|program| cluster.upgrade_to(program)).is_some());
     let mut nodes = Nodes::new(&mut cluster, vec![NodeFault::Kill, NodeFault::Stop, NodeFault::Pause]);
     (nodes.controllers, nodes.upgrades) = (controllers, upgrades);

@@ -3,6 +3,7 @@
 mod anomalies;
 mod cluster;
 mod days;
+mod late_brokers;
 mod outside;
 mod proxy;
 #[path = "../support/mod.rs"]

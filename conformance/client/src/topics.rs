@@ -88,6 +88,24 @@ impl Client {
         Ok(())
     }
 
+    /// Polls each broker until it lists this many. They learn of each other at different times.
+    pub async fn wait_until_all_list(&self, count: usize) -> Result<(), ClientError> {
+        let deadline = time::now() + self.0.config.patience;
+        self.wait_for_brokers(count).await?;
+        let request = MetadataRequest::default().with_topics(Some(Vec::new()));
+        let is_whole = |answer| matches!(answer, ResponseKind::Metadata(answer) if answer.brokers.len() >= count);
+        for node in self.metadata().brokers.keys() {
+            while !is_whole(self.call_broker(*node, request.clone()).await?) {
+                if time::now() >= deadline {
+                    let what = format!("{count} brokers in the metadata of broker {node}");
+                    return Err(ClientError::Timeout { what, after: self.0.config.patience });
+                }
+                time::sleep(Duration::from_millis(10)).await;
+            }
+        }
+        Ok(())
+    }
+
     /// Polls a topic's metadata until `condition` holds.
     pub async fn wait_for_topic(
         &self,

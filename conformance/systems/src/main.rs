@@ -79,14 +79,11 @@ fn run(args: &Args) -> anyhow::Result<bool> {
 
 /// A broker listens before the others know it, and the suite judges only those that it is told about.
 fn wait_for_brokers(running: &Running) -> anyhow::Result<()> {
-    let (addresses, runtime) = (running.bootstrap(), tokio::runtime::Runtime::new()?);
-    for address in &addresses {
-        runtime.block_on(async {
-            let client = Client::connect(std::slice::from_ref(address), ClientConfig::default()).await?;
-            client.wait_for_brokers(addresses.len()).await
-        })?;
-    }
-    Ok(())
+    let addresses = running.bootstrap();
+    tokio::runtime::Runtime::new()?.block_on(async {
+        let client = Client::connect(&addresses, ClientConfig::default()).await?;
+        Ok(client.wait_until_all_list(addresses.len()).await?)
+    })
 }
 
 fn conform(args: &Args, program: &Path, running: &Running, name: &str) -> anyhow::Result<Value> {

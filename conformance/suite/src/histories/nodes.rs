@@ -93,8 +93,9 @@ impl<'a, 'b, P: Processes> Operator<'a, 'b, P> {
             let led = topic.partitions.values().find(|partition| partition.leader == Some(node));
             let followers =
                 led.filter(|_| can_pause && *fault == NodeFault::Kill).map(|partition| &partition.replicas[..]);
-            let followers: Vec<NodeId> =
-                followers.unwrap_or_default().iter().copied().filter(|other| *other != node).collect();
+            // There are no commands for a broker that has joined since the run began.
+            let is_paused = |other: &NodeId| *other != node && self.target.brokers.contains_key(other);
+            let followers: Vec<NodeId> = followers.unwrap_or_default().iter().copied().filter(is_paused).collect();
             let names = match fault {
                 NodeFault::Kill => ("kills", "is killed"),
                 NodeFault::Stop => ("clean stops", "is stopped"),
