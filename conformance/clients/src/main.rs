@@ -181,7 +181,7 @@ impl Setting<'_> {
                 patience: Duration::from_secs(60 + count as u64 / 200),
                 victim: 1 + i as NodeId % BROKERS,
             };
-            let row = block_on(row(self.args, self.spec(&dir), &bench, client))?;
+            let row = block_on(row(self, &dir, &bench, client))?;
             report(client.name, row.good(), &row.faults(), row.seconds);
             self.clear(&dir);
             Ok(row)
@@ -330,30 +330,28 @@ async fn group_row(spec: ClusterSpec, group: &Group<'_>) -> anyhow::Result<Group
     Ok(GroupRow { client: group.client, protocol: group.protocol, shown, outcome, trace, seconds })
 }
 
-/// Gives each client its own cluster, so that clients do not affect each other.
-async fn row(args: &Args, spec: ClusterSpec, bench: &Bench<'_>, client: &'static Client) -> anyhow::Result<Row> {
+/// Gives each scenario of a client its own cluster, so that they do not affect each other.
+async fn row(setting: &Setting<'_>, dir: &Path, bench: &Bench<'_>, client: &'static Client) -> anyhow::Result<Row> {
     let begun = Instant::now();
     std::fs::create_dir_all(&bench.logs)?;
     let mut row = Row { client, versions: String::new(), cells: BTreeMap::new(), trace: None, seconds: 0.0 };
-    let mut cluster = Cluster::start(spec).await?;
-    let mut broken = None;
-    for scenario in args.scenarios() {
-        match bench.run(&mut cluster, scenario).await {
-            Ok((cells, versions)) => {
-                row.cells.extend(cells.into_iter().map(|(compression, cell)| ((scenario, compression), cell)));
-                row.versions = versions;
-            }
-            Err(error) => {
-                broken = Some(format!("{}: the cluster: {error:#}", scenario.name()));
-                break;
-            }
+    let (mut traces, mut broken) = (Vec::new(), None);
+    for scenario in setting.args.scenarios() {
+        let spec = ClusterSpec { config: scenario.config(), ..setting.spec(&dir.join(scenario.name())) };
+        let mut cluster = Cluster::start(spec).await?;
+        let (outcome, stopped) = (bench.run(&mut cluster, scenario).await, cluster.stop().await);
+        traces.extend_from_slice(cluster.traces());
+        let outcome = outcome.and_then(|(cells, versions)| {
+            row.cells.extend(cells.into_iter().map(|(compression, cell)| ((scenario, compression), cell)));
+            row.versions = versions;
+            Ok(stopped?)
+        });
+        if let Err(error) = outcome {
+            broken = Some(format!("{}: the cluster: {error:#}", scenario.name()));
+            break;
         }
     }
-    let stopped = cluster.stop().await.map_err(|error| error.to_string());
-    row.trace = match broken.map_or(stopped, Err) {
-        Ok(()) => judge_traces_if_small(client.name, cluster.traces()),
-        Err(why) => Some(Err(why)),
-    };
+    row.trace = broken.map(Err).or_else(|| judge_traces_if_small(client.name, &traces));
     row.seconds = begun.elapsed().as_secs_f64();
     Ok(row)
 }

@@ -33,6 +33,15 @@ impl Scenario {
             Scenario::Kill => "kill",
         }
     }
+
+    /// The settings of its cluster, besides `--test-timeouts`.
+    pub(crate) fn config(self) -> Vec<(String, String)> {
+        match self {
+            // If a slow broker were fenced, a producer without idempotence would rightly write records twice.
+            Scenario::Steady => vec![("broker.session.timeout.ms".into(), "60000".into())],
+            Scenario::Kill => Vec::new(),
+        }
+    }
 }
 
 /// The result for one compression type.
