@@ -245,7 +245,7 @@ test("thousands of partitions, then a reset, then no server", async (t) => {
   await see(page, "Page 2 of 60");
   await page.keyboard.press("Enter");
   await see(page, "Page 3 of 60");
-  assert.equal(await page.locator("tbody tr").count(), 50);
+  assert.equal(await page.getByRole("region", { name: "Partitions", exact: true }).locator("tbody tr").count(), 50);
   await page.getByLabel("Filter partitions").fill("2999");
   await see(page, "Partition 2999");
 
