@@ -39,7 +39,10 @@ impl<'a, M: Explore> Recovery<'a, M> {
             return;
         }
         match step(self.graph, state, &mut self.states[1 + self.begun.len()], &mut self.bytes) {
-            Some(next) => self.begun.push((node, next)),
+            Some(next) => {
+                self.known.announce(next);
+                self.begun.push((node, next));
+            }
             None => self.failed = self.follow_all().or(Some(node)),
         }
         if self.begun.len() == AT_ONCE {
@@ -58,7 +61,6 @@ impl<'a, M: Explore> Recovery<'a, M> {
 
     /// Returns the first node that does not recover.
     fn follow_all(&mut self) -> Option<u32> {
-        self.known.preload(self.begun.iter().map(|(_, fingerprint)| *fingerprint));
         let failed = (0..self.begun.len()).find(|nth| !self.follow(*nth)).map(|nth| self.begun[nth].0);
         self.begun.clear();
         failed

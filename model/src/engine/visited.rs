@@ -1,16 +1,19 @@
 //! A set of fingerprints with open addressing. It has shards, so that threads can insert without locks, and only a
 //! small part grows at a time.
 
-use std::hint::black_box;
 use std::sync::atomic::{AtomicBool, Ordering};
+
+use prefetch_index::prefetch_index;
 
 use super::parallel::MOST_THREADS;
 
 const SHARDS: usize = MOST_THREADS;
 /// With more lanes than threads, a slow thread holds up the others less.
 const LEAST_LANES: usize = 8;
-/// Number of slots that the processor is asked to load at once. Nearly each lookup misses its caches.
+/// Number of lookups that are announced before the first is done. Nearly each misses the processor's caches.
 pub(super) const AT_ONCE: usize = 16;
+/// Number of fingerprints in a cache line.
+const SLOTS: usize = 8;
 
 /// A set of non-zero 64-bit fingerprints.
 pub(super) struct Visited {
@@ -21,9 +24,15 @@ pub(super) struct Visited {
 
 #[derive(Clone)]
 struct Shard {
-    slots: Vec<u64>,
+    /// A power of two of them. If a fingerprint's own bucket is full, it goes to the next one.
+    buckets: Vec<Bucket>,
     len: usize,
 }
+
+/// Filled from the front; 0 is a free slot. A lookup compares all slots, which costs less than a mispredicted branch.
+#[derive(Clone, Copy, Default)]
+#[repr(align(64))]
+struct Bucket([u64; SLOTS]);
 
 /// A list of fingerprints that is ready to be inserted.
 #[derive(Default)]
@@ -61,55 +70,75 @@ impl Lane<'_> {
         let Lane { number, shards, offers } = self;
         let first = number * shards.len();
         let shard = |offered: &Offered| shard_of(offered.fingerprint) - first;
-        for some in offers.iter().flat_map(|offer| offer.lanes[number].chunks(4 * AT_ONCE)) {
-            black_box(some.iter().fold(0, |all, one| all ^ shards[shard(one)].first(one.fingerprint)));
-            for one in some {
-                one.is_new.store(shards[shard(one)].insert(one.fingerprint), Ordering::Relaxed);
-            }
+        let all = offers.iter().flat_map(|offer| &offer.lanes[number]);
+        let mut ahead = all.clone().skip(AT_ONCE);
+        for one in all {
+            ahead.next().into_iter().for_each(|later| shards[shard(later)].announce(later.fingerprint));
+            one.is_new.store(shards[shard(one)].insert(one.fingerprint), Ordering::Relaxed);
         }
     }
 }
 
-impl Shard {
-    /// The content of the first slot that a lookup reads.
-    #[inline]
-    fn first(&self, fingerprint: u64) -> u64 {
-        self.slots[fingerprint as usize & (self.slots.len() - 1)]
+impl Bucket {
+    #[inline(always)]
+    fn contains(&self, fingerprint: u64) -> bool {
+        self.0.iter().fold(false, |found, slot| found | (*slot == fingerprint))
     }
 
-    /// The slot of a fingerprint, or the one where it would be inserted.
-    #[inline]
-    fn place(slots: &[u64], fingerprint: u64) -> usize {
-        let mask = slots.len() - 1;
+    #[inline(always)]
+    fn has_room(&self) -> bool {
+        self.0[SLOTS - 1] == 0
+    }
+
+    #[inline(always)]
+    fn push(&mut self, fingerprint: u64) {
+        self.0[self.0.iter().filter(|slot| **slot != 0).count()] = fingerprint;
+    }
+}
+
+impl Shard {
+    #[inline(always)]
+    fn announce(&self, fingerprint: u64) {
+        prefetch_index(&self.buckets, fingerprint as usize & (self.buckets.len() - 1));
+    }
+
+    /// The bucket into which a fingerprint would be inserted. None if it is there.
+    #[inline(always)]
+    fn vacancy(&self, fingerprint: u64) -> Option<usize> {
+        let mask = self.buckets.len() - 1;
         let mut at = fingerprint as usize & mask;
-        while slots[at] != 0 && slots[at] != fingerprint {
+        while !self.buckets[at].contains(fingerprint) {
+            if self.buckets[at].has_room() {
+                return Some(at);
+            }
             at = (at + 1) & mask;
         }
-        at
+        None
     }
 
     /// Adds a fingerprint. Returns false if it was already there.
+    #[inline(always)]
     fn insert(&mut self, fingerprint: u64) -> bool {
-        let at = Shard::place(&self.slots, fingerprint);
-        if self.slots[at] == fingerprint {
-            return false;
-        }
-        self.slots[at] = fingerprint;
+        let Some(at) = self.vacancy(fingerprint) else { return false };
+        self.buckets[at].push(fingerprint);
         self.len += 1;
-        // Keep shards at most two thirds full, so that probing stays short.
-        if self.len * 3 > self.slots.len() * 2 {
+        // Keep shards at most two thirds full, so that few buckets overflow.
+        if self.len * 3 > self.buckets.len() * SLOTS * 2 {
             self.grow();
         }
         true
     }
 
+    #[inline(never)]
     fn grow(&mut self) {
-        let mut slots = vec![0; self.slots.len() * 2];
-        for f in self.slots.iter().copied().filter(|f| *f != 0) {
-            let at = Self::place(&slots, f);
-            slots[at] = f;
+        let larger = vec![Bucket::default(); self.buckets.len() * 2];
+        for bucket in std::mem::replace(&mut self.buckets, larger) {
+            for fingerprint in bucket.0.into_iter().take_while(|slot| *slot != 0) {
+                if let Some(at) = self.vacancy(fingerprint) {
+                    self.buckets[at].push(fingerprint);
+                }
+            }
         }
-        self.slots = slots;
     }
 }
 
@@ -122,18 +151,18 @@ impl Visited {
     /// An empty set, for up to this many threads.
     pub(super) fn new(threads: usize) -> Self {
         let lane_bits = (SHARDS / threads.clamp(LEAST_LANES, SHARDS)).ilog2();
-        Visited { shards: vec![Shard { slots: vec![0; 64], len: 0 }; SHARDS], lane_bits }
+        Visited { shards: vec![Shard { buckets: vec![Bucket::default(); 8], len: 0 }; SHARDS], lane_bits }
     }
 
-    /// Loads the slots of these fingerprints side by side, so that their lookups need not wait one after another.
-    pub(super) fn preload(&self, fingerprints: impl Iterator<Item = u64>) {
-        black_box(fingerprints.fold(0, |all, f| all ^ self.shards[shard_of(f)].first(f)));
+    /// Starts to load what a lookup of this fingerprint will read, and does not wait for that.
+    #[inline(always)]
+    pub(super) fn announce(&self, fingerprint: u64) {
+        self.shards[shard_of(fingerprint)].announce(fingerprint);
     }
 
-    #[inline]
+    #[inline(always)]
     pub(super) fn contains(&self, fingerprint: u64) -> bool {
-        let slots = &self.shards[shard_of(fingerprint)].slots;
-        slots[Shard::place(slots, fingerprint)] == fingerprint
+        self.shards[shard_of(fingerprint)].vacancy(fingerprint).is_none()
     }
 
     /// Sorts fingerprints by the thread that will insert them.
@@ -152,7 +181,7 @@ impl Visited {
     }
 
     pub(super) fn bytes(&self) -> u64 {
-        self.shards.iter().map(|s| s.slots.capacity() as u64 * 8).sum()
+        self.shards.iter().map(|s| (s.buckets.capacity() * size_of::<Bucket>()) as u64).sum()
     }
 }
 

@@ -75,11 +75,12 @@ impl<'a, M: Explore> Worker<'a, M> {
         let mut spare = std::mem::take(&mut self.spare);
         spare.resize_with(Recovery::<M>::STATES, || model.unpack(packed[0].1));
         let mut recovery = Recovery::new(self.graph, &self.tables.healed, &mut spare);
-        self.tables.healed.preload(packed.iter().map(|(fingerprint, _)| *fingerprint));
+        let mut ahead = packed.iter().skip(2).map(|(fingerprint, _)| *fingerprint);
         let mut actions = Vec::new();
-        for (node, (fingerprint, bytes)) in nodes.zip(packed) {
+        for (node, &(fingerprint, bytes)) in nodes.zip(&packed) {
             let state = model.unpack(bytes);
             if self.options.convergence {
+                ahead.next().into_iter().for_each(|later| self.tables.healed.announce(later));
                 recovery.begin(node, &state, fingerprint);
             }
             let before = self.out.generated;
@@ -109,6 +110,7 @@ impl<'a, M: Explore> Worker<'a, M> {
     fn reach(&mut self, parent: u32, action: usize) {
         self.out.generated += 1;
         let fingerprint = self.graph.fingerprint(&self.states[self.reached.len()], &mut self.bytes);
+        self.tables.visited.announce(fingerprint);
         self.reached.push(Reached { fingerprint, parent, action: action as u16 });
         if self.reached.len() == AT_ONCE {
             self.look_up();
@@ -118,14 +120,13 @@ impl<'a, M: Explore> Worker<'a, M> {
     /// Judges and packs the states in `reached` that the tables do not have.
     fn look_up(&mut self) {
         let (visited, Expanded { candidates, found, .. }) = (&self.tables.visited, &mut self.out);
-        // Without a branch, so that the loads overlap.
+        // Without a branch, which would often be mispredicted.
         let (mut places, mut count) = ([0; AT_ONCE], 0);
         for (place, &Reached { fingerprint, .. }) in self.reached.iter().enumerate() {
             let recent = std::mem::replace(&mut self.recent[fingerprint as usize % RECENT], fingerprint);
             places[count] = place;
             count += usize::from(recent != fingerprint);
         }
-        visited.preload(places[..count].iter().map(|place| self.reached[*place].fingerprint));
         for &place in &places[..count] {
             let (Reached { fingerprint, parent, action }, state) = (self.reached[place], &self.states[place]);
             if visited.contains(fingerprint) {
