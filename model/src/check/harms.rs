@@ -2,7 +2,7 @@
 //! look for the states in which it is given up and false.
 
 use bellwether_trace::{Invariant, Kind};
-use stateright::{Expectation, Model, Property};
+use stateright::{Model, Property};
 
 use crate::engine::{Ask, Asked};
 use crate::groups::{self, Groups};
@@ -40,13 +40,6 @@ pub(crate) trait Harms: Model {
     fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool;
 
     fn holds(&self, invariant: Invariant, state: &Self::State) -> bool;
-
-    fn is_harmed(&self, invariant: Invariant, state: &Self::State) -> bool {
-        match invariant.kind() {
-            Kind::Always => self.gives_up(invariant, state) && !self.holds(invariant, state),
-            _ => self.holds(invariant, state),
-        }
-    }
 }
 
 fn chosen<const N: usize>(all: [(Invariant, bool); N]) -> Vec<Invariant> {
@@ -63,10 +56,12 @@ impl Harms for Replication {
         ])
     }
 
+    #[inline(always)]
     fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
         !replication::promised(invariant, state, &self.config)
     }
 
+    #[inline(never)]
     fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
         replication::holds(invariant, state, &self.config)
     }
@@ -77,10 +72,12 @@ impl Harms for KafkaReplication {
         self.shared.harmful()
     }
 
+    #[inline(always)]
     fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
         self.shared.gives_up(invariant, &state.shared)
     }
 
+    #[inline(never)]
     fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
         Harms::holds(&self.shared, invariant, &state.shared)
     }
@@ -92,20 +89,24 @@ impl Harms for Groups {
         chosen([(Invariant::RecordSkipped, first), (Invariant::ProcessedTwice, !first)])
     }
 
+    #[inline(always)]
     fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
         !groups::properties::promised(invariant, state, &self.config)
     }
 
+    #[inline(never)]
     fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
         groups::properties::holds(invariant, state, &self.config)
     }
 }
 
 impl Harms for Transactions {
+    #[inline(always)]
     fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
         !transactions::properties::promised(invariant, state, &self.config)
     }
 
+    #[inline(never)]
     fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
         transactions::properties::holds(invariant, state, &self.config)
     }
@@ -113,10 +114,12 @@ impl Harms for Transactions {
 
 impl Harms for Quorum {
     /// A state of recovery keeps no history, so nothing can be judged in it.
+    #[inline(always)]
     fn gives_up(&self, invariant: Invariant, state: &Self::State) -> bool {
         !state.calm && !quorum::properties::promised(invariant, state, self)
     }
 
+    #[inline(never)]
     fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
         quorum::properties::holds(invariant, state, self)
     }
@@ -132,6 +135,7 @@ impl Harms for Shares {
         false
     }
 
+    #[inline(never)]
     fn holds(&self, invariant: Invariant, state: &Self::State) -> bool {
         shares::properties::holds(invariant, state, &self.config.bound)
     }
@@ -148,22 +152,28 @@ pub(crate) fn watched<M: Harms>(model: M, harms: Vec<Invariant>) -> Asked<M, Wat
     Asked { question: Watch { own: model.properties(), harms }, model }
 }
 
-/// Not inlined, because there are 64 callers for each model.
-#[inline(never)]
-fn judge<M: Harms>(asked: &Asked<M, Watch<M>>, state: &M::State, nth: usize) -> bool {
-    let Watch { own, harms } = &asked.question;
-    match own.get(nth) {
-        Some(property) => (property.condition)(&asked.model, state),
-        None => asked.model.is_harmed(harms[nth - own.len()], state),
+fn own<M: Harms>(asked: &Asked<M, Watch<M>>, state: &M::State, nth: usize) -> bool {
+    (asked.question.own[nth].condition)(&asked.model, state)
+}
+
+/// One copy for each invariant, in which the choice of its promise is already made.
+fn is_harmed<M: Harms, const I: usize>(Asked { model, .. }: &Asked<M, Watch<M>>, state: &M::State) -> bool {
+    let invariant = Invariant::ALL[I];
+    match invariant.kind() {
+        Kind::Always => model.gives_up(invariant, state) && !model.holds(invariant, state),
+        _ => model.holds(invariant, state),
     }
 }
 
 impl<M: Harms> Ask<M> for Watch<M> {
     fn properties(&self) -> Vec<Property<Asked<M, Self>>> {
-        let own = self.own.iter().map(|property| (property.expectation.clone(), property.name));
-        let all = own.chain(self.harms.iter().map(|harm| (Expectation::Sometimes, harm.id())));
-        let conditions = crate::numbered_conditions!(Asked<M, Self>, judge);
-        let property = |(nth, (expectation, name))| Property { expectation, name, condition: conditions[nth] };
-        all.enumerate().map(property).collect()
+        let of_own = crate::numbered_conditions!(Asked<M, Self>, own);
+        let of_harms = crate::engine::conditions!(is_harmed<M>);
+        let own = self.own.iter().enumerate().map(|(nth, own)| Property {
+            expectation: own.expectation.clone(),
+            name: own.name,
+            condition: of_own[nth],
+        });
+        own.chain(self.harms.iter().map(|harm| Property::sometimes(harm.id(), of_harms[*harm as usize]))).collect()
     }
 }

@@ -96,10 +96,7 @@ fn visit(v: &mut impl Visit, s: &mut State, config: &Config) {
         v.number(&mut all);
         (*returns, *loaded, *assigns) = (all >> 2, all & 2 != 0, all & 1 != 0);
     }
-    if config.consumer {
-        // With KIP-848, the coordinator's memory equals the state according to the log.
-        s.group = *s.last();
-    } else {
+    if !config.consumer {
         group(v, &mut s.group, config);
     }
     for c in &mut s.clients[..config.members as usize] {
@@ -131,56 +128,73 @@ fn visit(v: &mut impl Visit, s: &mut State, config: &Config) {
 
 /// Packs a state.
 pub fn pack(state: &State, config: &Config, out: &mut Vec<u8>) {
-    half::write::<NUMBERS>(out, |write| visit(write, &mut { *state }, config));
+    pack_copy(&mut { *state }, config, out);
+}
+
+/// Packs a state, and leaves it unchanged.
+#[inline(never)]
+fn pack_copy(state: &mut State, config: &Config, out: &mut Vec<u8>) {
+    half::write::<NUMBERS>(out, |write| visit(write, state, config));
 }
 
 /// Unpacks a state.
 pub fn unpack(bytes: &[u8], config: &Config) -> State {
-    half::read::<NUMBERS, _>(bytes, |read, state| visit(read, state, config))
+    half::read::<NUMBERS, _>(bytes, |read, state: &mut State| {
+        visit(read, state, config);
+        if config.consumer {
+            // With KIP-848, the coordinator's memory equals the state according to the log.
+            state.group = *state.last();
+        }
+    })
 }
 
 /// Writes the same bytes for a state under any renumbering of its partitions and, with KIP-848, of its
 /// members. (Classic members are not renumbered: the model elects the leader by number, where Kafka takes the first one
 /// in a hash map.) Only the numberings with the least signatures are packed.
 pub fn symmetric(state: &State, config: &Config, out: &mut Vec<u8>) {
-    let swaps: &[bool] = if config.partitions < 2 { &[false] } else { &[false, true] };
-    let numberings = numberings(config);
-    if swaps.len() * numberings.len() == 1 {
+    let (can_swap, numberings) = (config.partitions >= 2, numberings(config));
+    if !can_swap && numberings.len() == 1 {
         return pack(state, config, out);
     }
-    let mut keys = [[u128::MAX; 2]; 6];
-    for &swap in swaps {
-        let signatures = [0, 1, 2].map(|member| signature(state, member, swap, config));
-        for (members, key) in numberings.iter().zip(&mut keys) {
-            key[usize::from(swap)] = (0..MEMBERS).map(|old| u128::from(signatures[old]) << (32 * members[old])).sum();
+    let signatures = [0, 1, 2].map(|member| signatures(state, member, config));
+    let (mut least, mut chosen) = (u64::MAX, 0u16);
+    for (nth, members) in numberings.iter().enumerate() {
+        for swap in [0, 1].into_iter().filter(|swap| *swap == 0 || can_swap) {
+            let key = (0..MEMBERS).map(|old| signatures[old][swap] << (SIGNATURE_BITS * members[old])).sum();
+            chosen = if key < least { 0 } else { chosen } | u16::from(key <= least) << (2 * nth + swap);
+            least = least.min(key);
         }
     }
-    let keys = keys[..numberings.len()].as_flattened();
-    let (start, least) = (out.len(), keys.iter().min());
-    for (nth, _) in keys.iter().enumerate().filter(|(_, key)| Some(*key) == least) {
-        let middle = out.len();
-        match nth {
-            0 => pack(state, config, out),
-            _ => pack(&renumber(state, numberings[nth / 2], nth % 2 == 1), config, out),
+    let start = out.len();
+    while chosen != 0 {
+        let (nth, middle, mut copy) = (chosen.trailing_zeros() as usize, out.len(), *state);
+        if nth > 0 {
+            renumber(&mut copy, state, numberings[nth / 2], nth % 2 == 1, config);
         }
+        pack_copy(&mut copy, config, out);
         half::keep_least(out, start, middle);
+        chosen &= chosen - 1;
     }
 }
 
-/// Some of what is packed about a member, apart from its number.
-fn signature(state: &State, member: MemberId, swap: bool, config: &Config) -> u32 {
+/// The signatures of all members fit into a word.
+const SIGNATURE_BITS: u8 = 21;
+
+/// Some of what is packed about a member, apart from its number: as it is, and with the partitions swapped.
+#[inline(always)]
+fn signatures(state: &State, member: MemberId, config: &Config) -> [u64; 2] {
     let (client, known) = (state.client(member), state.committed.member(member));
-    let mut facts = [client.stage as u8, 0, 0, 0, 0, 0];
-    if client.stage.wants() {
-        facts[1..4].copy_from_slice(&[client.epoch, client.reply.said as u8, swapped(client.owned, swap).0]);
-    }
-    if known.present {
-        facts[4] = 1 + swapped(known.assigned, swap).0;
-    }
-    if config.records > 0 {
-        facts[5] = state.processed[usize::from(swap)].0;
-    }
-    facts.into_iter().fold(0, |all, fact| all << 4 | u32::from(fact.min(15)))
+    let only_if = |condition: bool, fact: u8| u64::from(fact) * u64::from(condition);
+    let wants = client.stage.wants();
+    let both = (client.stage as u64) << 17
+        | only_if(wants, client.epoch.min(15)) << 13
+        | only_if(wants, client.reply.said as u8) << 10
+        | u64::from(known.present) << 7;
+    [false, true].map(|swap| {
+        both | only_if(wants, swapped(client.owned, swap).0) << 8
+            | only_if(known.present, swapped(known.assigned, swap).0) << 4
+            | only_if(config.records > 0, state.processed[usize::from(swap)].0.min(15))
+    })
 }
 
 fn swapped(set: Set, swap: bool) -> Set {
@@ -202,8 +216,8 @@ fn numberings(config: &Config) -> &'static [Numbering] {
     }
 }
 
-fn renumber(state: &State, members: Numbering, swap: bool) -> State {
-    let mut s = *state;
+/// Renumbers what is packed of `s`, which is a copy of `state`.
+fn renumber(s: &mut State, state: &State, members: Numbering, swap: bool, config: &Config) {
     let set = |set: &mut Set| *set = swapped(*set, swap);
     let named = |n: &mut u8| {
         if *n > 0 {
@@ -227,7 +241,9 @@ fn renumber(state: &State, members: Numbering, swap: bool) -> State {
             g.offsets.reverse();
         }
     };
-    group(&mut s.group);
+    if !config.consumer {
+        group(&mut s.group);
+    }
     group(&mut s.committed);
     s.pending[..usize::from(s.appended)].iter_mut().for_each(|b| group(&mut b.group));
     for (m, before) in state.clients.iter().enumerate() {
@@ -250,6 +266,5 @@ fn renumber(state: &State, members: Numbering, swap: bool) -> State {
         s.acked.reverse();
         s.processed.reverse();
     }
-    s
 }
 const _: () = assert!(PARTITIONS == 2, "partitions are renumbered by a swap");

@@ -6,6 +6,7 @@ use std::ops::Deref;
 
 use bellwether_trace::LogEnd;
 
+use crate::label::Label;
 use crate::set::Set;
 
 /// The most records that a log can hold.
@@ -48,17 +49,31 @@ pub struct Record {
     pub entry: Entry,
 }
 
+impl Record {
+    /// The [`Log::outline`] with this record at the end.
+    fn after(self, outline: u64) -> u64 {
+        let kind = match self.entry {
+            Entry::Start => 1,
+            Entry::Decision => 2,
+            Entry::Voters(_) => 3,
+        };
+        Label::EMPTY.with(outline, u64::from(self.epoch) << 2 | kind).0
+    }
+}
+
 /// The records from offset 0 on. A snapshot is represented by the records that it replaces.
 #[derive(Clone, Copy, Eq, Debug, Default)]
 pub struct Log {
     /// Those past the end have the default value, so that equal logs compare equal.
     pub(super) records: [Record; RECORDS],
     pub(super) end: u8,
+    /// A hash of the records, without the voters that they name. The search needs it far more often than a log changes.
+    pub(super) outline: u64,
 }
 
 impl PartialEq for Log {
     fn eq(&self, other: &Log) -> bool {
-        **self == **other
+        self.outline == other.outline && **self == **other
     }
 }
 
@@ -81,15 +96,24 @@ impl Log {
     pub(super) fn push(&mut self, record: Record) -> Option<()> {
         *self.records.get_mut(usize::from(self.end))? = record;
         self.end += 1;
+        self.outline = record.after(self.outline);
         Some(())
     }
 
     /// The records below `offset`.
     #[must_use]
     pub fn prefix(mut self, offset: u8) -> Log {
-        self.end = self.end.min(offset);
-        self.records[usize::from(self.end)..].fill(Record::default());
+        if offset < self.end {
+            self.end = offset;
+            self.records[usize::from(offset)..].fill(Record::default());
+            self.update_outline();
+        }
         self
+    }
+
+    /// After a change of the fields.
+    pub(super) fn update_outline(&mut self) {
+        self.outline = self.iter().fold(0, |outline, record| record.after(outline));
     }
 
     /// The end of the records with this epoch or an earlier one.

@@ -40,7 +40,7 @@ fn voters(v: &mut impl Visit, Voters { nodes, new_disk }: &mut Voters) {
 }
 
 #[inline(always)]
-fn log(v: &mut impl Visit, Log { records, end }: &mut Log) {
+fn log(v: &mut impl Visit, Log { records, end, outline: _ }: &mut Log) {
     v.number(end);
     for record in &mut records[..usize::from(*end)] {
         v.number(&mut record.epoch);
@@ -148,5 +148,10 @@ pub(super) fn pack(state: &mut State, nodes: usize, out: &mut Vec<u8>) {
 
 /// Unpacks a state with this number of nodes.
 pub(super) fn unpack(bytes: &[u8], nodes: usize) -> State {
-    half::read::<NUMBERS, _>(bytes, |read, state| visit(read, state, nodes))
+    half::read::<NUMBERS, _>(bytes, |read, state: &mut State| {
+        visit(read, state, nodes);
+        state.nodes[..nodes].iter_mut().for_each(|node| node.log.update_outline());
+        state.late.iter_mut().flatten().for_each(|message| message.log.update_outline());
+        state.history.committed.update_outline();
+    })
 }

@@ -11,6 +11,10 @@ use crate::set::Set;
 
 /// Whether some nodes can all talk to each other, and include a majority of every running node's voters.
 pub(super) fn majority_talks(state: &State, model: &Quorum) -> bool {
+    // Only recovery has stops and cuts.
+    if !state.calm && !state.is_wiped() {
+        return true;
+    }
     let suffices = |group: Set, node| {
         let voters = model.voters(state, node);
         state.node(node).stopped

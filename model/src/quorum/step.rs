@@ -13,7 +13,7 @@ use super::guards;
 use super::log::Voters;
 use super::model::Quorum;
 use super::standing::Standing;
-use super::state::{LAST_EPOCH, State};
+use super::state::{LAST_EPOCH, Node, State};
 use crate::rules::Rules;
 use crate::set::Set;
 
@@ -48,11 +48,17 @@ fn advance(state: &State, action: &Action, model: &Quorum, next: &mut State) -> 
     if step.take(*action).is_none() {
         return false;
     }
-    step.finish();
+    step.finish(state);
     let used = ..model.nodes().len();
     let changed = || next.nodes[used] != state.nodes[used] || next.late != state.late || next.history != state.history;
     let fits = next.nodes.iter().all(|node| node.standing.epoch <= LAST_EPOCH);
     fits && (matches!(action, Action::Wait | Action::Calm) || changed())
+}
+
+/// A leader has committed all it could in the step that last changed one of these facts.
+fn may_commit_more(before: &Node, now: &Node) -> bool {
+    let progress = |node: &Node| (node.standing.role, node.epoch(), node.flushed, node.high_watermark, node.matched);
+    progress(before) != progress(now) || before.log != now.log
 }
 
 impl Step<'_> {
@@ -91,14 +97,14 @@ impl Step<'_> {
     }
 
     /// Lets leaders commit, and drops distinctions that can make no difference.
-    fn finish(&mut self) {
+    fn finish(&mut self, before: &State) {
         // Only a crash can tell a flushed record from an unflushed one.
         let no_crash = self.state.calm || u32::from(self.state.used.crashes) >= self.model.bound.crashes;
         for node in self.model.nodes() {
             if no_crash {
                 self.flush(node);
             }
-            if self.state.node(node).is(Role::Leader) {
+            if self.state.node(node).is(Role::Leader) && may_commit_more(before.node(node), self.state.node(node)) {
                 self.commit(node);
             }
         }
@@ -120,7 +126,12 @@ impl Quorum {
     }
 
     /// The voters according to a node's log, committed or not.
+    #[inline(always)]
     pub(super) fn voters(&self, state: &State, node: u8) -> Voters {
+        // Most steps ask, and in most bounds no log has to be searched.
+        if self.bound.changes == 0 && state.used.changes == 0 {
+            return self.first_voters();
+        }
         state.node(node).log.changes().next().map_or(self.first_voters(), |(_, voters)| voters)
     }
 
@@ -149,5 +160,30 @@ impl Quorum {
         let voters = self.voters(state, leader);
         let followers = voters.nodes.without(leader).iter().filter(|voter| supports(*voter)).count();
         guards::Support { voters: voters.count(), followers, leader_votes: voters.nodes.contains(leader) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use bellwether_trace::Rule;
+
+    use super::*;
+    use crate::bound::Scope;
+    use crate::quorum::{mutants, scopes};
+    use crate::walks;
+
+    #[test]
+    fn after_each_step_leaders_have_committed_all_they_can_and_outlines_are_current() {
+        let mutants = Rule::ALL.iter().filter_map(|rule| Some(Quorum::mutant(mutants::mutant(*rule)?.bound, *rule)));
+        for model in scopes::bounds(Scope::Deep).into_iter().map(Quorum::new).chain(mutants) {
+            walks::each_action(&model, |state, action| {
+                let Some(next) = step(state, &action, &model) else { return };
+                let mut again = next;
+                again.nodes.iter_mut().for_each(|node| node.log.update_outline());
+                let mut step = Step { state: &mut again, model: &model, rules: model.rules };
+                model.nodes().filter(|node| next.node(*node).is(Role::Leader)).for_each(|node| step.commit(node));
+                assert_eq!(again, next, "{action:?} in {state:?}");
+            });
+        }
     }
 }

@@ -1,7 +1,7 @@
 //! Symmetry: the first voters are interchangeable, and so are the observers. The patterns have no `..`, so that a new
 //! field cannot be forgotten.
 
-use super::log::{Entry, Log, Record};
+use super::log::Log;
 use super::model::Quorum;
 use super::state::{History, Message, NODES, Node, State, Used};
 use crate::label::{Label, Labels, flags, sum, word};
@@ -16,7 +16,7 @@ pub(super) fn hash(state: &State, model: &Quorum) -> u64 {
     let Used { elections, records, changes, snapshots, resigns, crashes, lost, late: delayed } = *used;
     let budgets = u64::from_le_bytes([elections, records, changes, snapshots, resigns, crashes, lost, delayed]);
     let rest = u64::from_le_bytes([*a, *b, *c, *d, *writer, incidents.0, committed_by.new_disk.into(), (*calm).into()]);
-    let whole = with_log(Label::EMPTY, committed).with(budgets, rest).with(u64::from_le_bytes(*first), (*led).into());
+    let whole = outline(committed).with(budgets, rest).with(u64::from_le_bytes(*first), (*led).into());
 
     let mut labels = Labels::new(model.nodes().len());
     for (me, (label, node)) in (0..).zip(labels.all_mut().iter_mut().zip(nodes)) {
@@ -74,7 +74,7 @@ fn own(node: &Node, me: u8, [is_first_voter, has_committed]: [bool; 2]) -> Label
         standing.voted.is_some(),
         standing.voted == Some(me),
     ]);
-    with_log(Label::EMPTY, log).with(u64::from_le_bytes(numbers), flags.into())
+    outline(log).with(u64::from_le_bytes(numbers), flags.into())
 }
 
 #[inline(always)]
@@ -96,20 +96,12 @@ fn with_message(label: Label, message: &Message, labels: &Labels) -> Label {
     let Message { body, from, to, epoch, leader, end, new_disk, log, high_watermark } = *message;
     let numbers =
         word([body as u32, epoch as u32, end.epoch as u32, end.offset as u32, new_disk.into(), high_watermark.into()]);
-    with_log(label, &log).with(labels.of(from), labels.of(to)).with(numbers, labels.of(leader.unwrap_or(NOBODY)))
+    label.with(0, log.outline).with(labels.of(from), labels.of(to)).with(numbers, labels.of(leader.unwrap_or(NOBODY)))
 }
 
-/// The records, without the voters that they name.
 #[inline(always)]
-fn with_log(label: Label, log: &Log) -> Label {
-    let add = |(epochs, kinds): (u64, u64), Record { epoch, entry }: &Record| {
-        (
-            epochs << 5 | u64::from(*epoch),
-            kinds << 2 | u64::from(matches!(entry, Entry::Start)) | u64::from(matches!(entry, Entry::Decision)) << 1,
-        )
-    };
-    let (epochs, kinds) = log.iter().fold((1, 0), add);
-    label.with(epochs, kinds)
+fn outline(log: &Log) -> Label {
+    Label(Label::EMPTY.0 ^ log.outline)
 }
 
 fn with_voters(label: Label, log: &Log, labels: &Labels) -> Label {

@@ -446,7 +446,7 @@ impl Model for Replication {
 }
 
 fn none() -> SmallVec<[Option<BrokerId>; 4]> {
-    smallvec::smallvec![None]
+    SmallVec::from_buf_and_len([None; 4], 1)
 }
 
 /// The order of recovery steps. None for faults, and for steps that clients take on their own initiative. Proposing an

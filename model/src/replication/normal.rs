@@ -5,7 +5,7 @@ use bellwether_trace::{ErrorCode, Rule};
 use super::action::{Action, Config};
 use super::log::PackedLog;
 use super::pack;
-use super::state::{Alter, AlterStatus, Answer, Broker, BrokerId, BrokerSet, Flight, Phase, State};
+use super::state::{Alter, AlterStatus, Answer, Broker, BrokerId, BrokerSet, Flight, MetaEntry, Phase, State};
 
 /// Brings a state into its normal form.
 pub fn normalise(state: &mut State<PackedLog>, config: &Config) {
@@ -32,8 +32,27 @@ pub(super) fn restore(state: &mut State<PackedLog>, action: &Action, config: &Co
             clear_progress(&mut state.brokers[usize::from(follower)], config);
             rebase_incarnation(state, follower.into());
         }
+        Action::Apply { broker, .. } => restore_after_apply(state, broker, config),
         _ => normalise(state, config),
     }
+}
+
+/// Half of all steps apply an entry, which changes only one broker.
+fn restore_after_apply(state: &mut State<PackedLog>, broker: BrokerId, config: &Config) {
+    for follower in state.ids() {
+        let b = &state.brokers[usize::from(follower)];
+        if follower == broker || b.fetches.iter().chain(&b.stale).any(|flight| flight.leader == broker) {
+            drop_ineffective_fetches(state, follower, config);
+        }
+    }
+    let b = &state.brokers[usize::from(broker)];
+    if b.alter.is_some() {
+        drop_settled_alters(state, config);
+    }
+    let view = state.view(broker).copied();
+    clear_by_view(&mut state.brokers[usize::from(broker)], broker, view.as_ref(), config);
+    state.trim_under(config.rules);
+    rebase(state);
 }
 
 /// Drops fetches that can only be rejected or ignored. That changes nothing: the follower may fetch again at any time.
@@ -124,13 +143,19 @@ fn clear_unused_fields(state: &mut State<PackedLog>, config: &Config) {
         let known = b.alive && b.incarnation == now.incarnations[i];
         let refused = known && config.rules.holds(Rule::HeartbeatBrokerEpoch);
         b.beats_on &= state.used.beats < config.budget.beats && !refused;
-        // Only a leader uses the ISR, and every entry that makes a broker the leader has a later partition epoch.
-        if let Some(view) = view.filter(|view| view.leader != Some(i as BrokerId)) {
-            b.isr = view.isr;
-            b.partition_epoch = view.partition_epoch;
-        }
-        clear_progress(b, config);
+        clear_by_view(b, i as BrokerId, view, config);
     }
+}
+
+/// Clears those of the fields that depend on a broker's view.
+#[inline(always)]
+fn clear_by_view(b: &mut Broker<PackedLog>, id: BrokerId, view: Option<&MetaEntry>, config: &Config) {
+    // Only a leader uses the ISR, and every entry that makes a broker the leader has a later partition epoch.
+    if let Some(view) = view.filter(|view| view.leader != Some(id)) {
+        b.isr = view.isr;
+        b.partition_epoch = view.partition_epoch;
+    }
+    clear_progress(b, config);
 }
 
 /// Clears those of the fields that depend on a broker's log.
@@ -180,10 +205,14 @@ fn rebase_metadata(state: &mut State<PackedLog>) {
     }
 }
 
+#[inline(always)]
 fn rebase_incarnation(state: &mut State<PackedLog>, i: usize) {
-    if state.brokers[i].incarnation == 1 || state.metadata.entries[0].incarnations[i] == 1 {
-        return;
+    if state.brokers[i].incarnation != 1 && state.metadata.entries[0].incarnations[i] != 1 {
+        count_from_least(state, i);
     }
+}
+
+fn count_from_least(state: &mut State<PackedLog>, i: usize) {
     let mut least = u16::MAX;
     each_incarnation(state, i, &mut |n| least = least.min(*n));
     if least > 1 {

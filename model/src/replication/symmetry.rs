@@ -102,7 +102,8 @@ fn with_links(own: Label, b: &Broker<PackedLog>, labels: &Labels) -> Label {
         .iter()
         .zip(&b.remote)
         .filter_map(|(label, r)| r.map(|r| label.with(r.end.into(), r.incarnation.into())));
-    let mut label = own.with(sum(known), labels.of_set(b.isr));
+    let fetches = b.fetches.iter().map(|flight| fetch(flight, labels));
+    let mut label = own.with(sum(known).wrapping_add(sum(fetches)), labels.of_set(b.isr));
     if b.pending.is_some() || b.alter.is_some() {
         label = label.with(
             labels.of_set(b.pending.unwrap_or_default()),
@@ -115,7 +116,7 @@ fn with_links(own: Label, b: &Broker<PackedLog>, labels: &Labels) -> Label {
             sum(b.stale.iter().map(|flight| fetch(flight, labels))),
         );
     }
-    label.with(0, sum(b.fetches.iter().map(|flight| fetch(flight, labels))))
+    label
 }
 
 fn request(alter: &Alter, labels: &Labels) -> Label {

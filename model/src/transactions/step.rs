@@ -129,15 +129,28 @@ pub(super) fn tidy(state: &mut State) {
     if state.attempts[1..].iter().all(|attempt| *attempt == Attempt::default()) {
         return;
     }
-    let owner = |at: u8| {
-        let busy = |producer: &super::Producer| producer.is_busy() && producer.attempt == at;
-        state.producers.iter().position(busy).unwrap_or(state.producers.len())
-    };
-    let mut order: [u8; ATTEMPTS] = std::array::from_fn(|at| at as u8);
-    order.sort_by_key(|at| (!state.attempts[usize::from(*at)].used, owner(*at), state.attempts[usize::from(*at)]));
-    if order.is_sorted() {
+    let mut owners = [state.producers.len() as u8; ATTEMPTS];
+    for (nth, producer) in state.producers.iter().enumerate().rev().filter(|(_, producer)| producer.is_busy()) {
+        owners[usize::from(producer.attempt)] = nth as u8;
+    }
+    let mut keys: [u64; ATTEMPTS] = std::array::from_fn(|at| {
+        let Attempt { used, input, records: [first, second], acked, told } = state.attempts[at];
+        u64::from_be_bytes([
+            (!used).into(),
+            owners[at],
+            input,
+            first as u8,
+            second as u8,
+            acked.0,
+            told as u8,
+            at as u8,
+        ])
+    });
+    if keys.is_sorted() {
         return;
     }
+    keys.sort_unstable();
+    let order = keys.map(|key| key as u8);
     let before = state.attempts;
     for (to, from) in order.iter().enumerate() {
         state.attempts[to] = before[usize::from(*from)];
