@@ -159,10 +159,14 @@ impl File {
     #[doc(hidden)]
     pub fn read_new(&self, len: usize, from: u64) -> io::Result<Vec<u8>> {
         let mut bytes = Vec::with_capacity(len);
-        if let Handle::Real(file) = &self.0
-            && len > 0
-        {
-            rustix::io::retry_on_intr(|| rustix::io::pread(file, rustix::buffer::spare_capacity(&mut bytes), from))?;
+        match &self.0 {
+            _ if len == 0 => {}
+            Handle::Real(file) => {
+                rustix::io::retry_on_intr(|| {
+                    rustix::io::pread(file, rustix::buffer::spare_capacity(&mut bytes), from)
+                })?;
+            }
+            Handle::Sim(file) => file.read_onto(&mut bytes, len, from)?,
         }
         let read = bytes.len().min(len);
         bytes.resize(len, 0);

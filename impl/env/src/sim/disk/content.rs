@@ -69,6 +69,13 @@ impl Content {
         usize::try_from(at).map_or(0, |at| self.bytes.read(at, out))
     }
 
+    /// Like [`Content::read`], to the end of a vector.
+    pub(super) fn read_onto(&self, at: u64, len: usize, out: &mut Vec<u8>) {
+        self.bytes
+            .slices(usize::try_from(at).unwrap_or(usize::MAX), len)
+            .for_each(|slice| out.extend_from_slice(slice));
+    }
+
     /// Writes the first `most` bytes of these slices. A gap between the end of the file and `at` is filled with zeros.
     pub(super) fn write(&mut self, at: usize, slices: &[IoSlice<'_>], most: usize) {
         self.keep(at..at + most);

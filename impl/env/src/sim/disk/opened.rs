@@ -46,11 +46,20 @@ impl Opened {
     }
 
     pub(crate) fn read_at(&self, out: &mut [u8], at: u64) -> io::Result<usize> {
+        self.reading(|content| content.read(at, out))
+    }
+
+    /// Appends up to `len` bytes to `out`.
+    pub(crate) fn read_onto(&self, out: &mut Vec<u8>, len: usize, at: u64) -> io::Result<()> {
+        self.reading(|content| content.read_onto(at, len, out))
+    }
+
+    fn reading<T>(&self, read: impl FnOnce(&Content) -> T) -> io::Result<T> {
         if !self.reads {
             return Err(Errno::BADF.into());
         }
         let _state = self.begin()?;
-        Ok(self.content()?.read(at, out))
+        Ok(read(&*self.content()?))
     }
 
     pub(crate) fn read(&self, out: &mut [u8]) -> io::Result<usize> {

@@ -2,26 +2,26 @@
 
 use std::ops::{Deref, DerefMut};
 
-use memmap2::{MmapMut, MmapOptions};
+use memmap2::MmapMut;
 
-/// A power of two, which allocators do not round up.
-pub(super) const PAGE: usize = 256 << 10;
+/// The system provides this many bytes of a mapped page at once, which costs less than a fault for every 4 KiB.
+pub(super) const STEP: usize = 256 << 10;
 
 #[derive(Debug)]
 pub(super) enum Page {
     Allocated(Vec<u8>),
-    /// With the length that is used.
-    Mapped(MmapMut, usize),
+    Mapped {
+        map: MmapMut,
+        len: usize,
+        /// The rest of the mapping is only address space.
+        provided: usize,
+    },
 }
 
 impl Page {
-    /// One that is likely to be filled. The system provides all of it at once, which costs less than a fault for every 4 KiB.
-    pub(super) fn whole() -> Page {
-        MmapOptions::new()
-            .len(PAGE)
-            .populate()
-            .map_anon()
-            .map_or(Page::Allocated(Vec::new()), |map| Page::Mapped(map, 0))
+    /// An empty one for up to this many bytes, a multiple of [`STEP`].
+    pub(super) fn mapped(size: usize) -> Page {
+        MmapMut::map_anon(size).map_or(Page::Allocated(Vec::new()), |map| Page::Mapped { map, len: 0, provided: 0 })
     }
 
     pub(super) fn append(&mut self, bytes: &[u8]) {
@@ -30,9 +30,14 @@ impl Page {
                 all.reserve_exact((all.len() + bytes.len()).next_power_of_two() - all.len());
                 all.extend_from_slice(bytes);
             }
-            Page::Mapped(map, len) => {
-                map[*len..][..bytes.len()].copy_from_slice(bytes);
-                *len += bytes.len();
+            Page::Mapped { map, len, provided } => {
+                let end = *len + bytes.len();
+                if end > *provided {
+                    let before = std::mem::replace(provided, end.next_multiple_of(STEP));
+                    provide(map, before, *provided - before);
+                }
+                map[*len..end].copy_from_slice(bytes);
+                *len = end;
             }
         }
     }
@@ -40,13 +45,24 @@ impl Page {
     pub(super) fn truncate(&mut self, to: usize) {
         match self {
             Page::Allocated(all) => all.truncate(to),
-            Page::Mapped(_, len) => *len = to,
+            Page::Mapped { len, .. } => *len = to,
         }
     }
 
+    /// The memory that it takes.
     pub(super) fn capacity(&self) -> usize {
-        if let Page::Allocated(all) = self { all.capacity() } else { PAGE }
+        match self {
+            Page::Allocated(all) => all.capacity(),
+            Page::Mapped { provided, .. } => *provided,
+        }
     }
+}
+
+/// Where the system cannot do this, the write faults instead.
+#[cfg_attr(not(target_os = "linux"), expect(unused_variables))]
+fn provide(map: &MmapMut, from: usize, len: usize) {
+    #[cfg(target_os = "linux")]
+    let _ = map.advise_range(memmap2::Advice::PopulateWrite, from, len);
 }
 
 impl Deref for Page {
@@ -55,7 +71,7 @@ impl Deref for Page {
     fn deref(&self) -> &[u8] {
         match self {
             Page::Allocated(all) => all,
-            Page::Mapped(map, len) => &map[..*len],
+            Page::Mapped { map, len, .. } => &map[..*len],
         }
     }
 }
@@ -64,7 +80,7 @@ impl DerefMut for Page {
     fn deref_mut(&mut self) -> &mut [u8] {
         match self {
             Page::Allocated(all) => all,
-            Page::Mapped(map, len) => &mut map[..*len],
+            Page::Mapped { map, len, .. } => &mut map[..*len],
         }
     }
 }

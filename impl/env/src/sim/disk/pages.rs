@@ -1,9 +1,15 @@
-//! A file's bytes in pages of one size, so that a growing file is never copied and takes little more than its length.
+//! A file's bytes in pages, so that a growing file is never copied and takes little more than its length.
 
 use std::ops::Range;
 
-use super::page::{PAGE, Page};
+use super::page::{Page, STEP};
 use crate::memory::Held;
+
+/// Each page is as large as all before it, up to this size. Mapping one waits for every other thread that is getting
+/// memory, so it should be rare.
+const LARGEST: usize = 16 * STEP;
+/// Number of the smaller pages.
+const SMALLER: usize = 1 + (LARGEST / STEP).ilog2() as usize;
 
 /// Every page but the last is full. The first one grows by doubling, because most files are tiny.
 #[derive(Debug)]
@@ -19,11 +25,36 @@ impl Default for Pages {
     }
 }
 
+/// Where a page begins in its file.
+fn start_of(number: usize) -> usize {
+    match number {
+        0 => 0,
+        1..SMALLER => STEP << (number - 1),
+        _ => (number + 1 - SMALLER) * LARGEST,
+    }
+}
+
+fn size_of(number: usize) -> usize {
+    start_of(number + 1) - start_of(number)
+}
+
+/// The number of the page with this byte of a file.
+fn page_of(at: usize) -> usize {
+    match at {
+        0..STEP => 0,
+        STEP..LARGEST => 1 + (at / STEP).ilog2() as usize,
+        _ => at / LARGEST + SMALLER - 1,
+    }
+}
+
 /// Splits a range of a file into page numbers and ranges within those pages.
 fn parts(range: Range<usize>) -> impl Iterator<Item = (usize, Range<usize>)> {
     let Range { start, end } = range;
-    let numbers = if start < end { start / PAGE..end.div_ceil(PAGE) } else { 0..0 };
-    numbers.map(move |number| (number, start.saturating_sub(number * PAGE)..(end - number * PAGE).min(PAGE)))
+    let numbers = if start < end { page_of(start)..page_of(end - 1) + 1 } else { 0..0 };
+    numbers.map(move |number| {
+        let from = start_of(number);
+        (number, start.saturating_sub(from)..(end - from).min(size_of(number)))
+    })
 }
 
 impl Pages {
@@ -33,12 +64,15 @@ impl Pages {
 
     /// Copies the bytes from `at` on, as far as there are any. Returns their number.
     pub(super) fn read(&self, at: usize, out: &mut [u8]) -> usize {
-        let mut done = 0;
-        for (number, part) in parts(at..at.saturating_add(out.len()).min(self.len)) {
-            out[done..done + part.len()].copy_from_slice(&self.pages[number][part.clone()]);
-            done += part.len();
-        }
-        done
+        self.slices(at, out.len()).fold(0, |done, slice| {
+            out[done..done + slice.len()].copy_from_slice(slice);
+            done + slice.len()
+        })
+    }
+
+    /// Up to `len` bytes from `at` on.
+    pub(super) fn slices(&self, at: usize, len: usize) -> impl Iterator<Item = &[u8]> {
+        parts(at..at.saturating_add(len).min(self.len)).map(|(number, part)| &self.pages[number][part])
     }
 
     /// Replaces the bytes from `at` on, as far as there are any. Returns their number.
@@ -61,8 +95,8 @@ impl Pages {
         if len >= self.len {
             return self.grow(len, |page, part| page.append(&vec![0; part.len()]));
         }
-        self.pages.truncate(len.div_ceil(PAGE));
-        let full = self.pages.len().saturating_sub(1) * PAGE;
+        self.pages.truncate(len.checked_sub(1).map_or(0, |last| page_of(last) + 1));
+        let full = start_of(self.pages.len().saturating_sub(1));
         if let Some(last) = self.pages.last_mut() {
             last.truncate(len - full);
         }
@@ -72,11 +106,7 @@ impl Pages {
 
     /// Truncates the file, and returns what it has lost, in pieces.
     pub(super) fn split_off(&mut self, len: usize) -> Vec<Vec<u8>> {
-        let mut lost: Vec<_> =
-            self.pages.drain(len.div_ceil(PAGE).min(self.pages.len())..).map(|page| page.to_vec()).collect();
-        if let Some(rest) = self.pages.get(len / PAGE).and_then(|page| page.get(len % PAGE..)) {
-            lost.insert(0, rest.to_vec());
-        }
+        let lost = self.slices(len, usize::MAX).map(<[u8]>::to_vec).collect();
         self.resize(len.min(self.len));
         lost
     }
@@ -85,16 +115,16 @@ impl Pages {
     fn grow(&mut self, len: usize, fill: impl Fn(&mut Page, Range<usize>)) {
         for (number, part) in parts(self.len..len) {
             if number == self.pages.len() {
-                self.pages.push(if number > 0 { Page::whole() } else { Page::Allocated(Vec::new()) });
+                self.pages.push(if number > 0 { Page::mapped(size_of(number)) } else { Page::Allocated(Vec::new()) });
             }
-            fill(&mut self.pages[number], number * PAGE + part.start..number * PAGE + part.end);
+            fill(&mut self.pages[number], start_of(number) + part.start..start_of(number) + part.end);
         }
         self.len = len;
         self.count();
     }
 
     fn count(&mut self) {
-        let bytes = self.pages.last().map_or(0, |last| (self.pages.len() - 1) * PAGE + last.capacity());
+        let bytes = self.pages.last().map_or(0, |last| start_of(self.pages.len() - 1) + last.capacity());
         self.held.set(bytes as u64);
     }
 }
@@ -108,9 +138,9 @@ mod tests {
     fn pages_behave_like_one_vector() {
         let mut chance = Chance::new(1);
         // Mostly at the edges of pages.
-        let mut place = || (chance.below(5) as usize * PAGE / 2 + chance.below(3) as usize).saturating_sub(1);
+        let mut place = || (chance.below(5) as usize * STEP / 2 + chance.below(3) as usize).saturating_sub(1);
         let (mut pages, mut plain) = (Pages::default(), Vec::new());
-        let pattern: Vec<u8> = (0..3 * PAGE).map(|i| (i % 251) as u8).collect();
+        let pattern: Vec<u8> = (0..3 * STEP).map(|i| (i % 251) as u8).collect();
         for step in 0..500 {
             let (at, bytes) = (place(), &pattern[step..step + place()]);
             let inside = at.min(plain.len())..(at + bytes.len()).min(plain.len());
@@ -135,7 +165,19 @@ mod tests {
                 assert!(out[..read] == plain[from.min(plain.len())..], "step {step}");
             }
             assert_eq!(pages.len(), plain.len());
-            assert!(pages.pages.iter().map(Page::capacity).sum::<usize>() < plain.len() + PAGE);
+            assert_eq!(pages.pages.iter().map(Page::capacity).sum::<usize>() as u64, pages.held.bytes());
         }
+    }
+
+    #[test]
+    fn a_growing_file_takes_little_more_memory_than_its_length_and_at_most_twice_the_address_space() {
+        let (mut pages, piece) = (Pages::default(), Vec::from_iter((0..100_000).map(|i| (i % 251) as u8)));
+        while pages.len() < 3 * LARGEST {
+            pages.append(&piece);
+            assert!((pages.len()..pages.len() + STEP).contains(&(pages.held.bytes() as usize)));
+            assert!(start_of(pages.pages.len()) <= STEP.max(2 * pages.len()));
+        }
+        assert!(Vec::from_iter(pages.slices(0, usize::MAX)).concat() == piece.repeat(pages.len() / piece.len()));
+        assert_eq!(pages.pages.len(), SMALLER + 3);
     }
 }
