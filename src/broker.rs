@@ -109,6 +109,9 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     let (config, nodes) = args.serve.configure(|| args.configuration())?;
     match args.serve.control().is_some() || args.verify || !args.topics.is_empty() {
         true => serve::run_on_this_thread(controlled::run(&args, config, nodes, began)),
+        false if nodes == Some(1) && config.log_dir.is_none() => {
+            serve::run_beside_clients(run_plain(&args, config, nodes, began))
+        }
         false => serve::run(run_plain(&args, config, nodes, began)),
     }
 }

@@ -70,11 +70,20 @@ pub(crate) fn log_warnings(door: &Door) {
 
 /// Runs a server to its end.
 pub(crate) fn run(server: impl Future<Output = anyhow::Result<ExitCode>>) -> anyhow::Result<ExitCode> {
-    let threads = std::thread::available_parallelism().map_or(2, |n| n.get().max(2));
-    run_on(Builder::new_multi_thread().worker_threads(threads), server)
+    run_on(Builder::new_multi_thread().worker_threads(cores().max(2)), server)
 }
 
-/// The same for a server whose nodes have their own threads. Its calls are quicker if they stay on one.
+/// The same for one node that never waits for a disk. It leaves a core to its clients, which mostly share the machine:
+/// an idle thread would wake for each packet, and take that core from them.
+pub(crate) fn run_beside_clients(server: impl Future<Output = anyhow::Result<ExitCode>>) -> anyhow::Result<ExitCode> {
+    run_on(Builder::new_multi_thread().worker_threads((cores() - 1).max(1)), server)
+}
+
+fn cores() -> usize {
+    std::thread::available_parallelism().map_or(2, usize::from)
+}
+
+/// Like [`run`], for a server whose nodes have their own threads. Its calls are quicker if they stay on one.
 pub(crate) fn run_on_this_thread(server: impl Future<Output = anyhow::Result<ExitCode>>) -> anyhow::Result<ExitCode> {
     run_on(&mut Builder::new_current_thread(), server)
 }

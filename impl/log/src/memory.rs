@@ -32,6 +32,15 @@ struct Entry {
     next_offset: i64,
     max_timestamp: i64,
     size: u32,
+    /// Other batches do not change the producer state.
+    has_producer: bool,
+}
+
+impl Entry {
+    fn of(header: &BatchHeader, size: usize) -> Entry {
+        let (next_offset, max_timestamp) = (header.next_offset(), time_of(header));
+        Entry { next_offset, max_timestamp, size: size as u32, has_producer: header.is_idempotent() }
+    }
 }
 
 /// The storage of a log in memory, batch by batch. Its segments are only boundaries, so that retention deletes what it
@@ -78,8 +87,7 @@ impl Memory {
         }
         self.stamps.extend_from_slice(stamp);
         self.pieces.push([self.stamps.split().freeze(), batch.bytes.slice(stamp.len().min(batch.bytes.len())..)]);
-        let entry =
-            Entry { next_offset: header.next_offset(), max_timestamp: time_of(header), size: batch.bytes.len() as u32 };
+        let entry = Entry::of(header, batch.bytes.len());
         self.entries.push(entry);
         self.held.add(u64::from(entry.size) + OVERHEAD);
         if let Some((_, active)) = self.segments.last_mut() {
@@ -140,8 +148,7 @@ impl Memory {
         let Some(&(first, kept)) = self.segments.get(gone) else { return };
         self.aborted.drain(..self.aborted_below(kept.base_offset));
         self.segments.drain(..gone);
-        self.entries.drain(..first);
-        replay(&mut self.snapshot, self.pieces.drain(..first).as_slice());
+        replay(&mut self.snapshot, self.entries.drain(..first).as_slice(), self.pieces.drain(..first).as_slice());
         self.segments.iter_mut().for_each(|(n, _)| *n -= first);
         self.count();
     }
@@ -223,11 +230,8 @@ impl Memory {
             self.snapshot = closed.collect();
         }
         let mut fresh = Extent::empty(old.base_offset);
-        let entry = |(pieces, header): &([Bytes; 2], BatchHeader)| Entry {
-            next_offset: header.next_offset(),
-            max_timestamp: time_of(header),
-            size: pieces.iter().map(|p| p.len() as u32).sum(),
-        };
+        let entry =
+            |(pieces, header): &([Bytes; 2], BatchHeader)| Entry::of(header, pieces.iter().map(Bytes::len).sum());
         let entries: Vec<_> = batches.iter().map(entry).collect();
         entries.iter().for_each(|e| fresh.note(e));
         self.entries.splice(first..after, entries);
@@ -273,7 +277,7 @@ impl Memory {
     /// The producer state at the end of the log.
     pub fn producers(&self) -> ProducerStates {
         let mut producers = self.snapshot.clone();
-        replay(&mut producers, &self.pieces);
+        replay(&mut producers, &self.entries, &self.pieces);
         producers
     }
 
@@ -305,8 +309,9 @@ fn header_of([stamp, rest]: &[Bytes; 2]) -> Result<BatchHeader, BatchError> {
 }
 
 /// Updates the producer state with these batches.
-fn replay(producers: &mut ProducerStates, batches: &[[Bytes; 2]]) {
-    for pieces in batches {
+fn replay(producers: &mut ProducerStates, entries: &[Entry], batches: &[[Bytes; 2]]) {
+    // The header of an old batch is in no cache, and producers wait meanwhile.
+    for (_, pieces) in entries.iter().zip(batches).filter(|(entry, _)| entry.has_producer) {
         let Ok(header) = header_of(pieces) else { continue };
         let control = header.is_control().then(|| Batch { header, bytes: pieces.concat().into() });
         aborted::apply(producers, &header, control.as_ref().and_then(marker));

@@ -100,8 +100,8 @@ pub(crate) trait Service: Send + Sync + 'static {
 }
 
 /// After this many bytes of requests, their responses are written even if more requests are there. A client that has only
-/// a few in flight can then send the next ones while we work.
-const BURST: usize = 96 << 10;
+/// a few in flight can then send the next ones while we work. A write costs about as much as receiving 50 KiB.
+const BURST: usize = 256 << 10;
 /// A client's next request waits while this many bytes of responses are unread.
 const UNTAKEN: usize = 1 << 20;
 /// Time for a client that has closed its side to read the remaining responses. Kafka closes immediately.
