@@ -96,7 +96,7 @@ enum Scope {
     Quick,
     /// About a minute
     Standard,
-    /// About ten minutes
+    /// A few minutes
     Deep,
 }
 

@@ -40,7 +40,7 @@ pub enum Scope {
     Quick,
     /// About a minute.
     Standard,
-    /// The longest explorations: about ten minutes, and several gigabytes.
+    /// The longest explorations: a few minutes, and half a gigabyte.
     Deep,
 }
 
