@@ -77,6 +77,9 @@ pub(crate) struct QueueHistory {
     unanswered: i64,
     /// Whether the start offset may have been reset. Records may then be skipped or repeated.
     pub(crate) reset: bool,
+    /// For each partition, the offset below which an operator has asked to delete records. A deposed leader may do that,
+    /// and move the group's start offset there, although its successor keeps the records.
+    deleted: BTreeMap<i32, i64>,
     /// The final log as `read_committed` sees it, and where each partition's part of it starts.
     log: BTreeMap<Position, Bytes>,
     starts: BTreeMap<i32, i64>,
@@ -109,6 +112,12 @@ impl QueueHistory {
         let fate = self.fates.entry(position).or_default();
         fate.twice |= fate.finished.is_some_and(|first| first < asked);
         fate.finished.get_or_insert(Tick(self.now));
+    }
+
+    /// An operator is about to delete the records below this offset.
+    pub(crate) fn deletes(&mut self, (partition, offset): Position) {
+        let below = self.deleted.entry(partition).or_default();
+        *below = offset.max(*below);
     }
 
     /// The committed records of a partition from `start` on, all of which the group has passed.
@@ -150,7 +159,9 @@ impl QueueHistory {
         }
         let is_passed =
             |(partition, offset): &&Position| !self.reset && ends.get(partition).is_some_and(|end| offset < end);
-        for position in self.log.keys().filter(is_passed) {
+        let is_wanted =
+            |(partition, offset): &&Position| self.deleted.get(partition).is_none_or(|below| offset >= below);
+        for position in self.log.keys().filter(is_passed).filter(is_wanted) {
             let (tried, count) = self.fates.get(position).map_or((false, 0), |fate| (fate.tried, fate.highest_count));
             if !tried && i64::from(count) + self.unanswered < limit.into() {
                 note("share-skipped", *position, format!("the group passed it unfinished, after {count} deliveries"));
@@ -219,6 +230,14 @@ mod tests {
             assert_eq!(found, expected, "{count} deliveries, {unanswered} fetches without an answer");
         }
         assert_eq!(kinds(|_| {}), ["share-skipped"]);
+    }
+
+    #[test]
+    fn a_record_may_be_skipped_once_an_operator_has_tried_to_delete_it() {
+        for (below, expected) in [((0, 5), &[][..]), ((0, 4), &["share-skipped"]), ((1, 5), &["share-skipped"])] {
+            let found = kinds(|history| [below, (0, 1)].into_iter().for_each(|below| history.deletes(below)));
+            assert_eq!(found, expected, "{below:?}");
+        }
     }
 
     #[test]

@@ -84,6 +84,7 @@ async fn operate(client: &Client, shared: &Shared, resets: bool, (partition, off
     let what = if resets { "resets the start offset" } else { "deletes records" };
     let operation = || Operation::new("operator", Kind::Other).on(TOPIC, partition).at(offset).with(what);
     if !resets {
+        shared.history().deletes((partition, offset));
         let entry = shared.journal.begin(operation);
         return entry.end(&client.delete_records(TOPIC, partition, offset).await);
     }
