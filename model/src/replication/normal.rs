@@ -37,7 +37,7 @@ pub(super) fn restore(state: &mut State<PackedLog>, action: &Action, config: &Co
     }
 }
 
-/// Half of all steps apply an entry, which changes only one broker.
+/// Many steps apply an entry, which changes only one broker.
 fn restore_after_apply(state: &mut State<PackedLog>, broker: BrokerId, config: &Config) {
     for follower in state.ids() {
         let b = &state.brokers[usize::from(follower)];
