@@ -20,6 +20,14 @@ fn assert_has(text: &str, parts: &[&str]) {
     }
 }
 
+/// The metadata version of a file and these paths, as Kafka's shell shows them. The shell waits until the image is
+/// loaded, but not until it is published (`MetadataShell.waitUntilCaughtUp`). If it shows an empty one, it runs again.
+fn shell_shows(nodes: &Nodes, file: &str, paths: &str) -> String {
+    let command = format!("--snapshot {file} cat /image/features/metadataVersion {paths}");
+    let mut outputs = (0..5).map(|_| nodes.tool(SHELL, &command).unwrap());
+    outputs.find(|shown| shown.lines().all(|line| line != "Optional.empty")).expect("the shell shows only empty images")
+}
+
 /// Asserts that `describe --status` shows these voters, and returns the leader.
 #[track_caller]
 fn leader_of(nodes: &Nodes, route: &str, voters: &[usize]) -> usize {
@@ -135,10 +143,11 @@ fn initial_controllers_write_a_log_and_snapshots_that_the_tools_read() {
         assert!(dump.lines().all(|line| !line.contains(" is followed by ") || line.starts_with("-1 ")), "{dump}");
     }
     let paths = "/image/topics/byName/orders/0 /image/configs/TOPIC:orders/retention.ms /image/cluster/brokers/3";
-    let shown = nodes.tool(SHELL, &format!("--snapshot {snapshot} cat {paths}")).unwrap();
-    assert_has(&shown, &["PartitionRegistration(", "123456", "BrokerRegistration(id=3"]);
+    assert_has(
+        &shell_shows(&nodes, &snapshot, paths),
+        &["PartitionRegistration(", "123456", "BrokerRegistration(id=3"],
+    );
     let first = &nodes.metadata_files(leader, ".log")[0];
-    let shown = nodes.tool(SHELL, &format!("--snapshot {first} cat /image/features/metadataVersion")).unwrap();
-    assert_has(&shown, &["4.1-IV1"]);
+    assert_has(&shell_shows(&nodes, first, ""), &["4.1-IV1"]);
     nodes.finish();
 }
