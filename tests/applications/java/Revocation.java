@@ -18,8 +18,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /** No commit on revocation: the consumer commits every fourth order, so an orderly rebalance repeats those since. */
 final class Revocation {
     public static void main(String[] args) throws InterruptedException {
+        // A heartbeat tells of a rebalance. The first one must come after the first order and before the fourth.
         var settings = Shop.settings(Map.of("group.id", "billing", "auto.offset.reset", "earliest",
-                "enable.auto.commit", false, "max.poll.records", 1, "heartbeat.interval.ms", 10, "fetch.max.wait.ms", 20));
+                "enable.auto.commit", false, "max.poll.records", 1, "heartbeat.interval.ms", 500, "fetch.max.wait.ms", 20));
         var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
         consumer.subscribe(List.of("orders"), new ConsumerRebalanceListener() {
             @Override
@@ -40,7 +41,7 @@ final class Revocation {
         while (true) {
             for (var order : consumer.poll(Duration.ofMillis(100))) {
                 append("charges", order.value());
-                Thread.sleep(50);
+                Thread.sleep(250);
                 if (order.offset() % 4 == 3) {
                     commit(consumer);
                 }
