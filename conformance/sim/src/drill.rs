@@ -17,6 +17,7 @@ mod memory;
 mod observers;
 mod quotas;
 mod reloads;
+mod shares;
 mod shortened;
 mod voters;
 
@@ -115,6 +116,8 @@ drills! {
     "waiting-consumers": serve_waiting_consumers,
     "new-leader": withhold_latest_offset,
     "groups-reload": reload_groups with reloads::SETTINGS,
+    "acknowledgement-not-stored": refuse_acknowledgements with shares::SETTINGS,
+    "removal-not-stored": refuse_removal_of_member,
     "assignors": assign_partitions with groups::SETTINGS,
     "quotas": enforce_quotas,
     "passwords": change_passwords with logins::SETTINGS,
