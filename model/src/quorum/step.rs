@@ -172,10 +172,41 @@ mod tests {
     use crate::quorum::{mutants, scopes};
     use crate::walks;
 
+    fn models() -> impl Iterator<Item = Quorum> {
+        let mutants = Rule::ALL.iter().filter_map(|rule| Some(Quorum::mutant(mutants::mutant(*rule)?.bound, *rule)));
+        scopes::bounds(Scope::Deep).into_iter().map(Quorum::new).chain(mutants)
+    }
+
+    #[test]
+    fn the_voters_are_always_those_of_the_log() {
+        for model in models() {
+            walks::each_action(&model, |state, _| {
+                for node in model.nodes() {
+                    let logged = state.node(node).log.changes().next().map(|(_, voters)| voters);
+                    assert_eq!(model.voters(state, node), logged.unwrap_or(model.first_voters()), "{state:?}");
+                }
+            });
+        }
+    }
+
+    /// `majority_talks` relies on this.
+    #[test]
+    fn before_recovery_all_voters_talk_unless_a_disk_is_lost() {
+        for model in models() {
+            walks::each_action(&model, |state, _| {
+                for node in model.nodes().filter(|_| !state.calm && !state.is_wiped()) {
+                    let voters = model.voters(state, node);
+                    assert!(model.nodes().all(|other| state.talk(node, other)), "{state:?}");
+                    assert!(voters.count() > 0, "{state:?}");
+                    assert!(voters.nodes.iter().all(|voter| model.is_among(state, voter, voters)), "{state:?}");
+                }
+            });
+        }
+    }
+
     #[test]
     fn after_each_step_leaders_have_committed_all_they_can_and_outlines_are_current() {
-        let mutants = Rule::ALL.iter().filter_map(|rule| Some(Quorum::mutant(mutants::mutant(*rule)?.bound, *rule)));
-        for model in scopes::bounds(Scope::Deep).into_iter().map(Quorum::new).chain(mutants) {
+        for model in models() {
             walks::each_action(&model, |state, action| {
                 let Some(next) = step(state, &action, &model) else { return };
                 let mut again = next;

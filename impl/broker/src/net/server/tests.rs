@@ -1,8 +1,11 @@
 //! Tests of a connection with a client and a service of their own.
 
+use std::task::{Context, Waker};
+
 use bellwether_wire::messages::{HeartbeatRequest, HeartbeatResponse, LeaveGroupRequest};
 use bellwether_wire::{ResponseKind, decode_response, encode_request};
-use tokio::io::{AsyncWriteExt, DuplexStream};
+use parking_lot::Mutex;
+use tokio::io::{AsyncWriteExt, DuplexStream, ReadBuf};
 use tokio::sync::Notify;
 
 use super::*;
@@ -23,6 +26,26 @@ impl Service for Slow {
     }
 }
 
+/// Answers at once, and notes for each request whether the client has got more responses since the last one.
+struct Watching {
+    client: Mutex<DuplexStream>,
+    got_more: Mutex<Vec<bool>>,
+}
+
+impl Service for Watching {
+    async fn call(self: &Arc<Self>, context: RequestContext, _: RequestKind) -> Answer {
+        let mut room = [0; 1024];
+        let read = Pin::new(&mut *self.client.lock())
+            .poll_read(&mut Context::from_waker(Waker::noop()), &mut ReadBuf::new(&mut room));
+        self.got_more.lock().push(read.is_ready());
+        context.encode(HeartbeatResponse::default()).into()
+    }
+}
+
+fn session() -> Arc<Session> {
+    Arc::new(Session::new("PLAINTEXT".into(), "127.0.0.1".parse().unwrap(), Arc::new(TraceSink::off()), None))
+}
+
 fn frame(id: i32, client: &str, body: impl Into<RequestKind>) -> Bytes {
     let body = body.into();
     encode_request(body.api_key(), 4, id, Some(client), None, &body).unwrap()
@@ -31,10 +54,9 @@ fn frame(id: i32, client: &str, body: impl Into<RequestKind>) -> Bytes {
 async fn connect(service: &Arc<Slow>) -> (DuplexStream, bellwether_env::task::JoinHandle<io::Result<()>>) {
     let (client, server) = tokio::io::duplex(1 << 16);
     let (read, write) = tokio::io::split(server);
-    let session = Session::new("PLAINTEXT".into(), "127.0.0.1".parse().unwrap(), Arc::new(TraceSink::off()), None);
     let (service, limits) = (service.clone(), Limits::of(&Config::default()).await);
     let served = bellwether_env::task::spawn(async move {
-        serve_connection(read, write, (Arc::new(session), None), service, &limits, None).await
+        serve_connection(read, write, (session(), None), service, &limits, None).await
     });
     (client, served)
 }
@@ -76,4 +98,17 @@ async fn pending_responses_are_written_before_the_connection_closes() {
     assert_eq!(answer(&mut frames).await, Some((1, 1)));
     assert!(served.await.unwrap().is_err());
     assert_eq!(answer(&mut frames).await, None);
+}
+
+#[tokio::test]
+async fn requests_that_keep_coming_are_answered_in_bursts() {
+    let (client, server) = tokio::io::duplex(1 << 16);
+    let service = Arc::new(Watching { client: Mutex::new(client), got_more: Mutex::default() });
+    let request = frame(1, &"a".repeat(BURST / 16), HeartbeatRequest::default());
+    let (requests, limits) = (request.repeat(40), Limits::of(&Config::default()).await);
+    let write = tokio::io::split(server).1;
+    serve_connection(&requests[..], write, (session(), None), service.clone(), &limits, None).await.unwrap();
+    let got_more = service.got_more.lock();
+    let after: Vec<_> = (0..40).filter(|nth| got_more[*nth]).collect();
+    assert_eq!(after, [16, 32]);
 }
