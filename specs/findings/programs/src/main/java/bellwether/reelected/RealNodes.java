@@ -6,7 +6,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
@@ -52,11 +51,19 @@ public final class RealNodes {
 
     /**
      * Prints the steps, what the nodes said of themselves, and one line: confirmed or refuted. With the argument
-     * {@code control}, broker 0 learns of each epoch by itself: then nothing may be lost.
+     * {@code control}, broker 0 learns of each epoch by itself: then nothing may be lost. {@link Trial} has the exit codes.
      */
-    public static void main(String[] args) throws Exception {
+    public static void main(String[] args) {
+        Trial.exitAfter(() -> confirms(List.of(args)));
+    }
+
+    private static boolean confirms(List<String> args) throws Exception {
+        boolean control = args.equals(List.of("control"));
+        if (!control && !args.isEmpty()) {
+            throw new IllegalArgumentException("expected no argument or \"control\", but got " + args);
+        }
         Path root = Files.createTempDirectory("reelected-leader-nodes");
-        int[] ports = freePorts(4);
+        int[] ports = Ports.reserve(4);
         String voters = "3000@127.0.0.1:" + ports[3];
         String clusterId = Uuid.randomUuid().toString();
         String classPath = classPath();
@@ -72,22 +79,19 @@ public final class RealNodes {
                 node.start();
             }
             String bootstrap = Stream.of(ports[0], ports[1], ports[2]).map(p -> "127.0.0.1:" + p).collect(Collectors.joining(","));
-            exchange(nodes.get(0), nodes.get(1), nodes.get(2), nodes.get(3), bootstrap, ports[0], ports[1],
-                args.length > 0 && args[0].equals("control"));
+            boolean lost = exchange(nodes.get(0), nodes.get(1), nodes.get(2), nodes.get(3), bootstrap, ports[0], ports[1], control);
             nodes.forEach(Node::close);
             try (var files = Files.walk(root)) {
                 files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
             }
+            return lost;
         } catch (Exception e) {
-            System.out.println("no verdict: " + e + "; logs and data are in " + root);
-            nodes.forEach(Node::close);
-            System.exit(2);
+            throw new IllegalStateException(e + "; logs and data are in " + root, e);
         }
-        System.exit(0);
     }
 
-    private static void exchange(Node zero, Node one, Node two, Node controller, String bootstrap, int portZero,
-                                 int portOne, boolean control) throws Exception {
+    private static boolean exchange(Node zero, Node one, Node two, Node controller, String bootstrap, int portZero,
+                                    int portOne, boolean control) throws Exception {
         Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
         KafkaProducer<String, String> producer = new KafkaProducer<>(Map.of("bootstrap.servers", bootstrap, "acks", "all"),
             new StringSerializer(), new StringSerializer());
@@ -185,7 +189,14 @@ public final class RealNodes {
             if (noticed != control) {
                 throw new IllegalStateException("not the exchange that was meant: " + told);
             }
+            if (now.equals("nothing")) {
+                throw new IllegalStateException("the last read timed out: " + told);
+            }
+            if (control && lost) {
+                throw new IllegalStateException("the control lost the record: " + told);
+            }
             System.out.println((lost ? "confirmed: the cluster lost an acknowledged record: " : "refuted: nothing was lost: ") + told);
+            return lost;
         }
     }
 
@@ -294,20 +305,6 @@ public final class RealNodes {
 
     private static void quote(String node, List<String> lines) {
         lines.forEach(line -> System.out.println("  " + node + ": " + line.replaceAll(", dir=[^\\]]*|with topic id \\S+ ", "")));
-    }
-
-    static int[] freePorts(int count) throws IOException {
-        int[] ports = new int[count];
-        List<ServerSocket> open = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            ServerSocket socket = new ServerSocket(0);
-            open.add(socket);
-            ports[i] = socket.getLocalPort();
-        }
-        for (ServerSocket socket : open) {
-            socket.close();
-        }
-        return ports;
     }
 
     /** The class path of this program, also when Maven runs it with a class loader of its own. */

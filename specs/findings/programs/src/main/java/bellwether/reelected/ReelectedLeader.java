@@ -22,8 +22,12 @@ public final class ReelectedLeader {
 
     private ReelectedLeader() { }
 
-    /** Prints the steps, then one line: confirmed or refuted. Ends with status 2 if a control did not do as it must. */
-    public static void main(String[] args) throws Exception {
+    /** Prints the steps, then one line: confirmed or refuted. {@link Trial} has the exit codes. */
+    public static void main(String[] args) {
+        Trial.exitAfter(ReelectedLeader::confirms);
+    }
+
+    private static boolean confirms() throws Exception {
         System.out.println("Apache Kafka " + AppInfoParser.getVersion() + ", Java " + Runtime.version().feature());
         End fenced = run("A. epochs 1 and 2 in one delta; the controller has fenced 2, so the ISR of epoch 2 is {0,1}", true, true);
         End fencedControl = run("B. control of A: the same records in two deltas, so 0 follows 2 in between", true, false);
@@ -34,18 +38,19 @@ public final class ReelectedLeader {
             .allMatch(end -> end.highWatermark() == 0 && end.believed() == -1 && !end.produced().startsWith("ack"));
         System.out.println();
         if (!controls) {
-            System.out.println("no verdict: a control run raised the high watermark, or kept a follower's log end");
-            System.exit(2);
+            throw new IllegalStateException("a control run raised the high watermark, or kept a follower's log end");
         }
+        boolean confirmed = true;
         for (var form : List.of(List.of("A", fenced), List.of("C", shrunk))) {
             End end = (End) form.get(1);
-            boolean kept = end.believed() == 1 && end.highWatermark() == 1;
+            boolean kept = end.believed() == 1 && end.highWatermark() == 1 && end.produced().startsWith("ack");
+            confirmed &= kept;
             System.out.printf("%s: in run %s the high watermark is %d after epochs 0 -> 2 in one delta, before any fetch of epoch 2;"
                     + " broker 1's log end is %s; produce with acks=all: %s%n",
                 kept ? "confirmed" : "refuted", form.get(0), end.highWatermark(),
                 end.believed() < 0 ? "unknown" : "still " + end.believed(), end.produced());
         }
-        System.exit(0);
+        return confirmed;
     }
 
     private static End run(String title, boolean fenced, boolean merged) throws Exception {

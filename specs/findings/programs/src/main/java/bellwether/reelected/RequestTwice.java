@@ -24,20 +24,23 @@ public final class RequestTwice {
 
     private RequestTwice() { }
 
-    /** Prints the steps, then one line: confirmed or refuted. Ends with status 2 if the control did not do as it must. */
-    public static void main(String[] args) throws Exception {
+    /** Prints the steps, then one line: confirmed or refuted. {@link Trial} has the exit codes. */
+    public static void main(String[] args) {
+        Trial.exitAfter(RequestTwice::confirms);
+    }
+
+    private static boolean confirms() throws Exception {
         System.out.println("Apache Kafka " + AppInfoParser.getVersion() + ", Java " + Runtime.version().feature());
         End twice = run("A. the request is decided twice", true);
         End once = run("B. control of A: the first copy never arrives", false);
         System.out.println();
         if (once.elected() || !once.produced().startsWith("ack")) {
-            System.out.println("no verdict: in the control 2 was elected, or the record was not acknowledged");
-            System.exit(2);
+            throw new IllegalStateException("in the control 2 was elected, or the record was not acknowledged");
         }
         boolean lost = twice.second() == Errors.NONE && twice.elected() && twice.produced().startsWith("ack");
         System.out.printf("%s: the second decision is %s; produce with acks=all: %s; broker 2, which does not have it, %s%n",
             lost ? "confirmed" : "refuted", twice.second(), twice.produced(), twice.elected() ? "is elected" : "is not elected");
-        System.exit(0);
+        return lost;
     }
 
     private static End run(String title, boolean again) throws Exception {

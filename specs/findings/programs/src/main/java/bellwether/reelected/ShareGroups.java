@@ -33,6 +33,7 @@ public final class ShareGroups {
     private static final Duration PATIENCE = Duration.ofSeconds(40);
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Map<String, String> EARLIEST = Map.of("share.auto.offset.reset", "earliest");
+    private static final List<String> FINDINGS = List.of("abort", "reset", "crash");
 
     private final Node node;
     private final String bootstrap;
@@ -44,34 +45,48 @@ public final class ShareGroups {
         admin = Admin.create(Map.of("bootstrap.servers", bootstrap));
     }
 
-    /** Prints what the members got, and a verdict for each finding. The status is 2 if a control fails. */
-    public static void main(String[] args) throws Exception {
+    /** Tries the findings that the arguments name, or all three, and prints a verdict for each. {@link Trial} has the exit codes. */
+    public static void main(String[] args) {
+        Trial.exitAfter(() -> confirms(args.length == 0 ? FINDINGS : List.of(args)));
+    }
+
+    private static boolean confirms(List<String> findings) throws Exception {
+        if (!FINDINGS.containsAll(findings)) {
+            throw new IllegalArgumentException("expected some of " + FINDINGS + ", but got " + findings);
+        }
+        boolean confirmed = true;
         Path root = Files.createTempDirectory("share-groups");
-        int[] ports = RealNodes.freePorts(2);
+        int[] ports = Ports.reserve(2);
         System.out.println("Apache Kafka " + AppInfoParser.getVersion() + ", one node");
         try (Node node = new Node(root, "node", Uuid.randomUuid().toString(), settings(ports), RealNodes.classPath())) {
             Runtime.getRuntime().addShutdownHook(new Thread(node::close));
             node.start();
             node.waitFor("Kafka Server started");
             ShareGroups runs = new ShareGroups(node, "127.0.0.1:" + ports[0]);
-            verdict(runs.afterAbort(1_000), runs.afterAbort(3_000), "a large aborted transaction stops the partition");
-            verdict(runs.afterReset(true), runs.afterReset(false), "a reset has no effect while a connection stays open");
-            verdict(runs.afterCrash(true), runs.afterCrash(false), "a crash before the first write skips a delivered record");
+            if (findings.contains("abort")) {
+                confirmed &= verdict(runs.afterAbort(1_000), runs.afterAbort(3_000), "a large aborted transaction stops the partition");
+            }
+            if (findings.contains("reset")) {
+                confirmed &= verdict(runs.afterReset(true), runs.afterReset(false), "a reset has no effect while a connection stays open");
+            }
+            if (findings.contains("crash")) {
+                confirmed &= verdict(runs.afterCrash(true), runs.afterCrash(false), "a crash before the first write skips a delivered record");
+            }
         } catch (Exception e) {
-            System.out.println("no verdict: " + e + "; logs and data are in " + root);
-            System.exit(2);
+            throw new IllegalStateException(e + "; logs and data are in " + root, e);
         }
         try (var files = Files.walk(root)) {
             files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
         }
-        System.exit(0);
+        return confirmed;
     }
 
-    private static void verdict(boolean deliveredInControl, boolean delivered, String claim) {
+    private static boolean verdict(boolean deliveredInControl, boolean delivered, String claim) {
         if (!deliveredInControl) {
             throw new IllegalStateException("the control failed: " + claim);
         }
         System.out.println((delivered ? "refuted: " : "confirmed: ") + claim);
+        return !delivered;
     }
 
     /** Whether a member with read_committed gets the record that follows an aborted transaction of this size. */

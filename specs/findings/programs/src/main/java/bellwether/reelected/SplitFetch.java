@@ -46,20 +46,24 @@ public final class SplitFetch {
 
     private SplitFetch() { }
 
-    /** Prints the steps, then one line: confirmed or refuted. Ends with status 2 if the control did not do as it must. */
-    public static void main(String[] args) throws Exception {
+    /** Prints the steps, then one line: confirmed or refuted. {@link Trial} has the exit codes. */
+    public static void main(String[] args) {
+        Trial.exitAfter(SplitFetch::confirms);
+    }
+
+    private static boolean confirms() throws Exception {
         System.out.println("Apache Kafka " + AppInfoParser.getVersion() + ", Java " + Runtime.version().feature());
         End split = run("A. the elections arrive while the leader handles the fetch", true);
         End control = run("B. control: the same fetch arrives after them", false);
         System.out.println();
         if (control.highWatermark() != 0 || control.produced().startsWith("ack")) {
-            System.out.println("no verdict: the control raised the high watermark");
-            System.exit(2);
+            throw new IllegalStateException("the control raised the high watermark");
         }
+        boolean confirmed = split.recordedLast() && split.highWatermark() == 1 && split.produced().startsWith("ack");
         System.out.printf("%s: the fetch of epoch 0 was recorded %s epoch 2 began; high watermark %d; produce with acks=all: %s%n",
-            split.recordedLast() && split.highWatermark() == 1 ? "confirmed" : "refuted",
+            confirmed ? "confirmed" : "refuted",
             split.recordedLast() ? "after" : "before", split.highWatermark(), split.produced());
-        System.exit(0);
+        return confirmed;
     }
 
     private static End run(String title, boolean split) throws Exception {
