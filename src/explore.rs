@@ -1,7 +1,8 @@
 //! `bellwether explore`: serves Stateright's Explorer, in which a person chooses the steps of a model.
 
 use std::fmt;
-use std::net::{SocketAddr, TcpListener, TcpStream, ToSocketAddrs as _};
+use std::hash::{BuildHasher as _, RandomState};
+use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream, ToSocketAddrs as _};
 use std::process::ExitCode;
 use std::sync::OnceLock;
 use std::time::Duration;
@@ -58,14 +59,18 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     let chosen = stepper(&args.model, args.protocol.into(), &args.bound.pairs(), args.mutant);
     let chosen = chosen.map_err(|why| anyhow!(why))?;
     let bound = STEPPER.get_or_init(|| chosen).bound();
-    let address = free_address(&args.listen).with_context(|| format!("--listen {}", args.listen))?;
+    let listener = listen(&args.listen).with_context(|| format!("--listen {}", args.listen))?;
+    let (address, hidden) = (listener.local_addr()?, hidden_address()?);
     // The Explorer would serve a folder `ui` of the working directory in place of its own files.
     std::env::set_current_dir("/")?;
-    let server = std::thread::spawn(move || drop(Bellwether.checker().serve(address)));
-    while TcpStream::connect(address).is_err() {
-        ensure!(!server.is_finished(), "cannot listen on {address}");
+    let server = std::thread::spawn(move || drop(Bellwether.checker().serve(hidden)));
+    while TcpStream::connect(hidden).is_err() {
+        ensure!(!server.is_finished(), "cannot listen on {hidden}");
         std::thread::sleep(Duration::from_millis(5));
     }
+    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
+    let listener = runtime.block_on(async { tokio::net::TcpListener::from_std(listener) })?;
+    runtime.spawn(bellwether_control::guard_explorer(listener, hidden));
     let url = format!("http://{address}/");
     print(&match args.format {
         Format::Human => format!("{}: {bound}\nOpen {url} to explore it. Ctrl-C stops.\n", args.model),
@@ -75,12 +80,21 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// The Explorer cannot report the port that it got, and panics if it gets none.
-fn free_address(listen: &str) -> anyhow::Result<SocketAddr> {
-    let address = listen.to_socket_addrs()?.find(|address| address.ip().is_loopback());
+fn listen(address: &str) -> anyhow::Result<TcpListener> {
+    let address = address.to_socket_addrs()?.find(|address| address.ip().is_loopback());
     let address =
         address.context("not a loopback address: anyone who reaches the Explorer can fill this machine's memory")?;
-    Ok(TcpListener::bind(address)?.local_addr()?)
+    let listener = TcpListener::bind(address)?;
+    listener.set_nonblocking(true)?;
+    Ok(listener)
+}
+
+/// A free address for the Explorer's own server, which cannot report the port that it got. A web page could try every
+/// port, but not every loopback address too. Systems other than Linux may have only one.
+fn hidden_address() -> std::io::Result<SocketAddr> {
+    let [a, b, c, ..] = RandomState::new().hash_one(0).to_le_bytes();
+    let random = TcpListener::bind((Ipv4Addr::new(127, a, b, c.clamp(1, 254)), 0));
+    random.or_else(|_| TcpListener::bind((Ipv4Addr::LOCALHOST, 0)))?.local_addr()
 }
 
 /// The Explorer widens its list to fit the longest step, which would push the state out of the window. The diagram is the

@@ -201,6 +201,24 @@ fn a_directory_of_traces_is_validated_with_its_topics_named() {
 }
 
 #[test]
+fn the_explorer_serves_only_its_own_page() {
+    use std::io::{Read as _, Write as _};
+    let arguments = ["explore", "groups", "--listen", "127.0.0.1:0", "--format", "json"];
+    let mut explorer = support::spawn(std::process::Command::new(support::BELLWETHER).args(arguments));
+    let line = explorer.next_line(support::PROCESS_TIMEOUT).unwrap();
+    let address = line.split("http://").nth(1).unwrap().split('/').next().unwrap();
+    let status = |request: &str, headers: &str| {
+        let (mut stream, mut response) = (std::net::TcpStream::connect(address).unwrap(), String::new());
+        write!(stream, "{request} HTTP/1.1\r\n{headers}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n").unwrap();
+        stream.read_to_string(&mut response).unwrap();
+        response.split(' ').nth(1).unwrap().to_owned()
+    };
+    assert_eq!(status("GET /.status", &format!("Host: {address}")), "200");
+    assert_eq!(status("POST /.runtocompletion", &format!("Host: {address}\r\nOrigin: http://elsewhere.test")), "403");
+    assert_ne!(status("GET /.status", "Host: elsewhere.test"), "200");
+}
+
+#[test]
 fn the_explorer_refuses_a_taken_port_and_a_rule_of_another_model() {
     let taken = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let address = taken.local_addr().unwrap().to_string();

@@ -1,5 +1,6 @@
 //! The routes of the control address.
 
+pub(crate) mod explorer;
 mod guards;
 mod server;
 

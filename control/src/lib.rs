@@ -28,6 +28,8 @@ pub use admin::{Admin, NewTopic};
 pub use application::{Finding, Mishap};
 pub use door::Door;
 pub use error::Error;
+#[doc(hidden)]
+pub use http::explorer::guard_explorer;
 pub use local::Local;
 pub use proxy::{Proxy, ProxySecurity};
 pub use requests::Requests;

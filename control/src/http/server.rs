@@ -57,12 +57,17 @@ struct Server {
 
 /// Serves until the future is dropped.
 pub(crate) async fn serve(listener: TcpListener, routes: Router) {
-    let server = Arc::new(Server { routes: TowerToHyperService::new(routes), guards: Guards::from_environment() });
-    if server.guards.token.is_none() && listener.local_addr().is_ok_and(|own| !own.ip().to_canonical().is_loopback()) {
+    let guards = Guards::from_environment();
+    if guards.token.is_none() && listener.local_addr().is_ok_and(|own| !own.ip().to_canonical().is_loopback()) {
         tracing::warn!(
             "anybody who reaches the control address can read and delete all data, whatever the ACLs say: set {TOKEN_VARIABLE}"
         );
     }
+    serve_with(listener, routes, guards).await;
+}
+
+pub(super) async fn serve_with(listener: TcpListener, routes: Router, guards: Guards) {
+    let server = Arc::new(Server { routes: TowerToHyperService::new(routes), guards });
     let mut open: Vec<Connection> = Vec::new();
     loop {
         let stream = match poll_fn(|context| poll_accept(&listener, context)).await {
