@@ -3,8 +3,6 @@
 pub(crate) mod client;
 pub(crate) mod file;
 
-use std::collections::HashMap;
-
 use anyhow::anyhow;
 
 /// The most characters of a user's text that a message repeats.
@@ -22,6 +20,24 @@ pub(crate) struct Entry {
 impl Entry {
     pub(crate) fn is(&self, name: &str) -> bool {
         same_name(&self.key, name)
+    }
+
+    /// Whether its key looks like this name: misspelt, after a prefix, as a constant of Java, or as a call.
+    pub(crate) fn resembles(&self, name: &str) -> bool {
+        let key = self.key.split('(').next().unwrap_or_default().trim_end_matches("_CONFIG");
+        let [all, name] = [key, name].map(|text| letters(text).collect::<String>());
+        // No other setting of Kafka's has this word, so it counts wherever it is in a key.
+        let word_ends = || key.match_indices(|c: char| !c.is_lowercase()).map(|(at, _)| at);
+        let has_acks = || name == "acks" && word_ends().any(|end| ends_with_word(&key[..end], &name));
+        is_typo(&all, &name) || ends_with_word(key, &name) || has_acks()
+    }
+
+    /// Whether its value sets this name, as a file inside a ConfigMap does, or is the name of a container's variable.
+    pub(crate) fn mentions(&self, name: &str) -> bool {
+        let name: String = letters(name).collect();
+        let is_variable = self.key.ends_with("env.name") && ends_with_word(&self.value, &name);
+        let mut keys = self.value.split_inclusive(['=', ':']).filter(|key| key.ends_with(['=', ':']));
+        is_variable || keys.any(|key| ends_with_word(key, &name))
     }
 
     /// Its value without quotes, in lower case.
@@ -59,6 +75,25 @@ pub(crate) fn printable(text: &str) -> String {
     let shown = |c: char| if c.is_control() { c.escape_default().to_string() } else { c.to_string() };
     let more = if text.chars().nth(MOST_SHOWN).is_some() { "…" } else { "" };
     text.chars().take(MOST_SHOWN).map(shown).collect::<String>() + more
+}
+
+/// What a reader tells the user about the settings.
+#[derive(Default, Debug)]
+pub(crate) struct Notes {
+    pub(crate) all: Vec<String>,
+    /// Those about something that was not read, and may change the answers.
+    pub(crate) unread: Vec<String>,
+}
+
+impl Notes {
+    pub(crate) fn push(&mut self, note: String) {
+        self.all.push(note);
+    }
+
+    pub(crate) fn push_unread(&mut self, note: String) {
+        self.all.push(note.clone());
+        self.unread.push(note);
+    }
 }
 
 /// The entries of one source. Of several with the same name, the last counts.
@@ -114,21 +149,26 @@ impl Settings {
         entry.is_some()
     }
 
-    /// Returns the notes. `misplaced` has names that belong elsewhere, each with its owner.
-    pub(crate) fn finish(mut self, misplaced: &[(&str, String)]) -> Vec<String> {
-        let asked: Vec<(&str, String)> = self.asked.iter().map(|name| (*name, letters(name).collect())).collect();
-        let owners: HashMap<String, &String> =
-            misplaced.iter().rev().map(|(name, owner)| (letters(name).collect(), owner)).collect();
+    /// Adds the notes. `misplaced` has names that belong elsewhere, and `spellings` those that other clients have for these
+    /// settings, each with its owner.
+    pub(crate) fn finish(self, misplaced: &[(&str, String)], spellings: &[(&str, String)], notes: &mut Notes) {
+        notes.all.extend(self.notes);
+        let owner = |of: &[(&str, String)], entry: &Entry| {
+            let (_, owner) = of.iter().find(|(name, _)| entry.is(name))?;
+            Some(entry.note(&format!("was not used: it is a setting of {owner}.")))
+        };
+        let names = || self.asked.iter().copied().chain(spellings.iter().map(|(name, _)| *name));
         for entry in &self.unread {
-            let key: String = letters(&entry.key).collect();
-            let is_near = |known: &str| is_typo(&key, known) || key.ends_with(known) && has_prefix(&entry.key, known);
-            if let Some(owner) = owners.get(&key) {
-                self.notes.push(entry.note(&format!("was not used: it is a setting of {owner}.")));
-            } else if let Some((name, _)) = asked.iter().find(|(_, known)| is_near(known)) {
-                self.notes.push(entry.note(&format!("was not understood. Do you mean {name}?")));
+            if let Some(note) = owner(misplaced, entry) {
+                notes.push(note);
+            } else if let Some(note) = owner(spellings, entry) {
+                notes.push_unread(note);
+            } else if let Some(name) = names().find(|name| entry.resembles(name)) {
+                notes.push_unread(entry.note(&format!("was not understood. Do you mean {name}?")));
+            } else if let Some(name) = names().find(|name| entry.mentions(name)) {
+                notes.push_unread(entry.note(&format!("was not understood: its value seems to set {name}.")));
             }
         }
-        self.notes
     }
 }
 
@@ -137,8 +177,18 @@ fn is_typo(key: &str, known: &str) -> bool {
     key.len().abs_diff(known.len()) <= most && strsim::osa_distance(key, known) <= most
 }
 
-/// Whether punctuation precedes the last letters of a key, as in the names of environment variables and frameworks.
-fn has_prefix(key: &str, last_letters: &str) -> bool {
-    let start = key.char_indices().rev().filter(|(_, c)| c.is_alphanumeric()).nth(last_letters.len() - 1);
-    start.is_some_and(|(start, _)| key[..start].ends_with(|c: char| !c.is_alphanumeric()))
+/// Whether a text ends with these letters as a word of their own, as the names of environment variables and of
+/// frameworks' settings do. Punctuation or a capital letter starts a word.
+fn ends_with_word(text: &str, word: &str) -> bool {
+    let mut backwards = text.char_indices().rev().filter(|(_, c)| c.is_alphanumeric());
+    let mut start = text.len();
+    for wanted in word.chars().rev() {
+        match backwards.next() {
+            Some((at, c)) if c.to_ascii_lowercase() == wanted => start = at,
+            _ => return false,
+        }
+    }
+    let (before, word) = text.split_at(start);
+    !before.ends_with(char::is_alphanumeric)
+        || before.ends_with(char::is_lowercase) && word.starts_with(char::is_uppercase)
 }

@@ -5,7 +5,7 @@ use bellwether_model::guarantees::advice::{Change, Consumer, Idempotence, Produc
 use bellwether_model::replication::Acks;
 
 use super::server;
-use crate::settings::{Entry, Settings, same_name};
+use crate::settings::{Entry, Notes, Settings, same_name};
 
 const ACKS: &str = "acks";
 const IDEMPOTENCE: &str = "enable.idempotence";
@@ -18,6 +18,18 @@ const AUTO_STORE: &str = "enable.auto.offset.store";
 const RESET: &str = "auto.offset.reset";
 const ISOLATION: &str = "isolation.level";
 const PROTOCOL: &str = "group.protocol";
+
+const OF_PRODUCERS: [&str; 5] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT, TRANSACTIONAL_ID];
+const OF_CONSUMERS: [&str; 5] = [AUTO_COMMIT, AUTO_STORE, RESET, ISOLATION, PROTOCOL];
+
+/// How keys begin that show a framework whose clients have defaults of their own.
+const FRAMEWORKS: [(&str, &str); 5] = [
+    ("connector.class", "Kafka Connect"),
+    ("key.converter", "Kafka Connect"),
+    ("mp.messaging.", "SmallRye"),
+    ("processing.guarantee", "Kafka Streams"),
+    ("source.cluster.", "MirrorMaker"),
+];
 
 const OF_SHARE_CONSUMERS: [&str; 2] = ["share.acknowledgement.mode", "share.acquire.mode"];
 const NOT_FOR_SHARES: &str =
@@ -72,6 +84,7 @@ const FRANZ_GO: &[Spelling] = &[
     ("DisableAutoCommit", AUTO_COMMIT, DISABLES),
     ("GreedyAutoCommit", AUTO_STORE, &[("true", "true"), ("", "true")]),
     ("ConsumeResetOffset", RESET, &[("AtStart", "earliest"), ("AtEnd", "latest"), ("NoResetOffset", "none")]),
+    ("ConsumeStartOffset", RESET, &[("AtStart", "earliest"), ("AtEnd", "latest"), ("NoResetOffset", "none")]),
     ("FetchIsolationLevel", ISOLATION, &[("ReadCommitted", "read_committed"), ("ReadUncommitted", "read_uncommitted")]),
 ];
 
@@ -114,6 +127,23 @@ const KAFKAJS: &[Spelling] = &[
     ("readUncommitted", ISOLATION, &[("false", "read_committed"), ("true", "read_uncommitted")]),
 ];
 
+/// Whether an entry may set something that the answers depend on, in any client's spelling.
+pub(super) fn may_matter(entry: &Entry) -> bool {
+    let spellings = <Client as clap::ValueEnum>::value_variants().iter().flat_map(|client| client.spellings());
+    let mut names = OF_PRODUCERS.into_iter().chain(OF_CONSUMERS).chain(spellings.map(|(own, ..)| *own));
+    names.any(|name| entry.resembles(name) || entry.mentions(name))
+}
+
+fn note_frameworks(entries: &[Entry], notes: &mut Notes) {
+    for (start, framework) in FRAMEWORKS {
+        let shows = |entry: &&Entry| entry.key.starts_with(start) || entry.key.contains(&format!(".{start}"));
+        // One that may matter gets a note of its own.
+        if let Some(entry) = entries.iter().filter(shows).find(|entry| !may_matter(entry)) {
+            notes.push_unread(entry.note(&format!("was not understood: it is a setting of {framework}.")));
+        }
+    }
+}
+
 impl Client {
     pub(super) fn name(self) -> String {
         clap::ValueEnum::to_possible_value(&self).map(|value| value.get_name().to_owned()).unwrap_or_default()
@@ -142,7 +172,8 @@ impl Client {
         Producer { acks, idempotence, retries: true, in_flight, idempotent_in_flight, transactional: false }
     }
 
-    pub(super) fn producer(self, entries: Vec<Entry>, notes: &mut Vec<String>) -> anyhow::Result<Producer> {
+    pub(super) fn producer(self, entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Producer> {
+        note_frameworks(&entries, notes);
         let (mut settings, mut producer) = (self.translated(entries), self.default_producer());
         let acks = [("all", Acks::All), ("-1", Acks::All), ("1", Acks::One), ("0", Acks::None)];
         producer.acks = settings.choice(ACKS, &acks)?.unwrap_or(producer.acks);
@@ -155,8 +186,7 @@ impl Client {
             None if producer.transactional => Idempotence::On,
             None => producer.idempotence,
         };
-        settings.warn("processing.guarantee", |_| true, "was not understood: it is a setting of Kafka Streams.");
-        notes.extend(settings.finish(&self.misplaced()));
+        self.finish(settings, &OF_PRODUCERS, notes);
 
         // Java gives up idempotence for acks and retries, but not for the number of requests in flight.
         let too_many = producer.in_flight > producer.idempotent_in_flight && producer.idempotence != Idempotence::Off;
@@ -171,12 +201,13 @@ impl Client {
         Ok(producer)
     }
 
-    pub(super) fn consumer(self, entries: Vec<Entry>, notes: &mut Vec<String>) -> anyhow::Result<Consumer> {
+    pub(super) fn consumer(self, entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Consumer> {
         // A group that starts some time back can miss a record, like one that starts at the end.
         let by_duration = |entry: Entry| match entry.is(RESET) && entry.word().starts_with("by_duration:") {
             true => Entry { value: "latest".to_owned(), ..entry },
             false => entry,
         };
+        note_frameworks(&entries, notes);
         let mut settings = self.translated(entries.into_iter().map(by_duration).collect());
         for name in OF_SHARE_CONSUMERS {
             settings.warn(name, |_| true, NOT_FOR_SHARES);
@@ -190,7 +221,7 @@ impl Client {
         let levels = [("read_committed", true), ("read_uncommitted", false)];
         let read_committed = settings.choice(ISOLATION, &levels)?;
         let new_protocol = settings.choice(PROTOCOL, &[("classic", false), ("consumer", true)])?;
-        notes.extend(settings.finish(&self.misplaced()));
+        self.finish(settings, &OF_CONSUMERS, notes);
         Ok(Consumer {
             commits_first: auto_commit && stores_first,
             resets_to_latest: latest.unwrap_or(self != Client::FranzGo),
@@ -212,16 +243,24 @@ impl Client {
         Settings::new(entries.into_iter().map(translate).collect())
     }
 
-    /// The names of brokers' settings, and of other clients', with their owners.
-    fn misplaced(self) -> Vec<(&'static str, String)> {
-        let mut all: Vec<_> = server::NAMES.iter().map(|name| (*name, "brokers or topics".to_owned())).collect();
-        for other in <Client as clap::ValueEnum>::value_variants().iter().filter(|other| **other != self) {
-            let is_own = |(own, java, _): &&Spelling| !same_name(own, java) || *own == AUTO_STORE;
-            let names = other.spellings().iter().filter(is_own).map(|(own, ..)| *own);
-            let unknown = names.filter(|name| !self.spellings().iter().any(|(own, ..)| own == name));
-            all.extend(unknown.map(|name| (name, format!("another client (--client {})", other.name()))));
+    /// Adds the notes on what was not read. `java` has the settings that were looked for.
+    fn finish(self, settings: Settings, java: &[&str], notes: &mut Notes) {
+        let mut misplaced: Vec<_> = server::NAMES.iter().map(|name| (*name, "brokers or topics".to_owned())).collect();
+        let mut spellings = Vec::new();
+        for client in [self].iter().chain(<Client as clap::ValueEnum>::value_variants()) {
+            for (own, name, _) in
+                client.spellings().iter().filter(|(own, name, _)| !same_name(own, name) || *own == AUTO_STORE)
+            {
+                let is_ours = self.spellings().iter().any(|(ours, ..)| ours == own);
+                let owner = format!("another client (--client {})", client.name());
+                match java.contains(name) {
+                    true => spellings.push((*own, owner)),
+                    false if !is_ours => misplaced.push((*own, owner)),
+                    false => {}
+                }
+            }
         }
-        all
+        settings.finish(&misplaced, &spellings, notes);
     }
 
     /// A setting of Java's, as this client spells it.
@@ -273,7 +312,7 @@ mod tests {
             let written = |changes: &[Change]| {
                 changes.iter().flat_map(|change| entries(&client.word(*change)).into_iter().take(1)).collect()
             };
-            let mut notes = Vec::new();
+            let mut notes = Notes::default();
             let changes =
                 [Change::AcksAll, Change::Retries, Change::InFlight(1), Change::Idempotence, Change::Transactions];
             let producer = client.producer(written(&changes), &mut notes).unwrap();
@@ -281,20 +320,20 @@ mod tests {
             let consumer =
                 client.consumer(written(&[Change::ResetToEarliest, Change::ReadCommitted]), &mut notes).unwrap();
             assert!(!consumer.resets_to_latest && consumer.read_committed, "{client:?}");
-            assert_eq!(notes, [""; 0], "{client:?}");
+            assert_eq!(notes.all, [""; 0], "{client:?}");
         }
     }
 
     #[test]
     fn values_are_read_as_each_language_writes_them() {
-        let producer = |client: Client, text| client.producer(entries(text), &mut Vec::new()).unwrap();
+        let producer = |client: Client, text| client.producer(entries(text), &mut Notes::default()).unwrap();
         assert_eq!(producer(Client::Sarama, "Producer.RequiredAcks=sarama.NoResponse").acks, Acks::None);
         assert_eq!(producer(Client::Kafkajs, "acks=1").acks, Acks::One);
         assert_eq!(producer(Client::FranzGo, "RequiredAcks=kgo.LeaderAck() DisableIdempotentWrite()").acks, Acks::One);
         assert!(!producer(Client::KafkaPython, "enable_idempotence=False acks='all'").is_idempotent());
         assert!(!producer(Client::Librdkafka, "message.send.max.retries=0").retries);
 
-        let consumer = |client: Client, text| client.consumer(entries(text), &mut Vec::new()).unwrap();
+        let consumer = |client: Client, text| client.consumer(entries(text), &mut Notes::default()).unwrap();
         assert!(consumer(Client::FranzGo, "ConsumeResetOffset=kgo.NewOffset().AtEnd()").resets_to_latest);
         assert!(consumer(Client::Java, "auto.offset.reset=by_duration:PT1.5S").resets_to_latest);
         assert!(
@@ -314,7 +353,7 @@ mod tests {
             (Client::FranzGo, "RequiredAcks=LeaderAck", "RequiredAcks=AllISRAcks"),
             (Client::Sarama, "Producer.Idempotent=true", "WaitForAll and Net.MaxOpenRequests=1"),
         ] {
-            let error = client.producer(entries(text), &mut Vec::new()).unwrap_err().to_string();
+            let error = client.producer(entries(text), &mut Notes::default()).unwrap_err().to_string();
             assert!(error.contains("would not start") && error.ends_with(needs), "{error}");
         }
     }

@@ -8,7 +8,7 @@ use bellwether_client::{Client, ClientConfig, ClientError, ResponseError};
 use bellwether_model::guarantees::advice::Topic;
 
 use super::server::{self, CLEANUP, COMPACTED, FEATURES, MIN_ISR, Server, UNCLEAN};
-use crate::settings::{self, Entry, printable};
+use crate::settings::{self, Entry, Notes, printable};
 
 /// What was read of a cluster.
 pub(super) struct Cluster {
@@ -19,11 +19,7 @@ pub(super) struct Cluster {
 }
 
 /// `command_config` has the entries of Kafka's usual client file.
-pub(super) fn read(
-    bootstrap: &[String],
-    command_config: Vec<Entry>,
-    notes: &mut Vec<String>,
-) -> anyhow::Result<Cluster> {
+pub(super) fn read(bootstrap: &[String], command_config: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Cluster> {
     let defaults = ClientConfig {
         client_id: "bellwether-guarantees".to_owned(),
         request_timeout: Duration::from_secs(30),
@@ -45,7 +41,7 @@ fn entries(place: &str, values: impl IntoIterator<Item = (String, String)>) -> V
     values.into_iter().map(|(key, value)| Entry { place: place.to_owned(), key, value }).collect()
 }
 
-async fn read_brokers(client: &Client, notes: &mut Vec<String>) -> anyhow::Result<Server> {
+async fn read_brokers(client: &Client, notes: &mut Notes) -> anyhow::Result<Server> {
     let (levels, brokers) = (client.features().await?, client.broker_configs(&server::NAMES).await?);
     let Some((id, first)) = brokers.first_key_value() else { bail!("the cluster has no broker") };
     for name in server::NAMES {
@@ -58,7 +54,7 @@ async fn read_brokers(client: &Client, notes: &mut Vec<String>) -> anyhow::Resul
     server::server(entries(&format!("broker {id}"), first.clone().into_iter().chain(features)), notes)
 }
 
-async fn read_topics(client: &Client, server: Server, notes: &mut Vec<String>) -> anyhow::Result<Cluster> {
+async fn read_topics(client: &Client, server: Server, notes: &mut Notes) -> anyhow::Result<Cluster> {
     let all = client.all_topics().await?;
     let names: Vec<&str> = all.keys().map(String::as_str).collect();
     let mut configs = client.topic_configs(&names, &[MIN_ISR, UNCLEAN, CLEANUP]).await?;
@@ -85,7 +81,7 @@ async fn read_topics(client: &Client, server: Server, notes: &mut Vec<String>) -
         // A topic is as safe as its weakest partition.
         let fewest = topic.partitions.values().map(|partition| partition.replicas.len()).min().unwrap_or(1);
         let default = Topic { replicas: u32::try_from(fewest)?.max(1), ..server.topic };
-        let read = server::topic(default, entries(&printable(&name), own), &mut Vec::new())?;
+        let read = server::topic(default, entries(&printable(&name), own), &mut Notes::default())?;
         cluster.topics.insert(name, read);
     }
     if !compacted.is_empty() {

@@ -11,7 +11,7 @@ use bellwether_model::kafka::Protocol;
 use super::clients::Client;
 use super::{cluster, server, spring};
 use crate::check::As;
-use crate::settings::{Entry, file};
+use crate::settings::{Entry, Notes, file};
 
 #[derive(clap::Args, PartialEq, Debug, Default)]
 #[group(id = "own", multiple = true, conflicts_with_all = ["models", "write", "check"])]
@@ -107,37 +107,41 @@ pub(super) fn log_of(topic: &str) -> Log {
         .unwrap_or(Log::Topic)
 }
 
-fn documents(path: Option<&Path>) -> anyhow::Result<Vec<Vec<Entry>>> {
-    let Some(path) = path else { return Ok(Vec::new()) };
-    file::read(path)
+fn documents(path: Option<&Path>, notes: &mut Notes) -> anyhow::Result<Vec<Vec<Entry>>> {
+    path.map_or(Ok(Vec::new()), |path| file::read_with_notes(path, notes))
 }
 
 impl OwnArgs {
     pub(super) fn read(&self) -> anyhow::Result<Question> {
-        let (client, mut notes) = (self.client.unwrap_or(Client::Java), Vec::new());
-        let [config, producer, consumer, command_config] =
-            [&self.config, &self.producer, &self.consumer, &self.command_config].map(|path| documents(path.as_deref()));
-        let (config, producer, consumer) = (config?, producer?, consumer?);
+        let (client, [mut notes, mut of_consumer]) = (self.client.unwrap_or(Client::Java), <[Notes; 2]>::default());
+        let config = documents(self.config.as_deref(), &mut notes)?;
+        let producer = documents(self.producer.as_deref(), &mut notes)?;
+        let consumer = documents(self.consumer.as_deref(), &mut of_consumer)?;
 
         let application = [&producer, &consumer, &config].into_iter().find(|file| spring::is_spring(file));
         ensure!(application.is_none() || client == Client::Java, "a Spring application uses --client java");
-        let mut entries = |own: &Vec<Vec<Entry>>, is_given: bool, role| {
+        let entries = |own: &Vec<Vec<Entry>>, is_given: bool, role, notes: &mut Notes| {
             let file = if is_given { own } else { application.unwrap_or(own) };
-            if spring::is_spring(file) { spring::client_entries(file, role, &mut notes) } else { file.concat() }
+            if spring::is_spring(file) { spring::client_entries(file, role, notes) } else { file.concat() }
         };
-        let of_producer = entries(&producer, self.producer.is_some(), "producer");
-        let of_consumer = entries(&consumer, self.consumer.is_some(), "consumer");
+        let producer = entries(&producer, self.producer.is_some(), "producer", &mut notes);
+        let consumer = entries(&consumer, self.consumer.is_some(), "consumer", &mut of_consumer);
         let (producer, consumer) =
-            (client.producer(of_producer, &mut notes)?, client.consumer(of_consumer, &mut notes)?);
+            (client.producer(producer, &mut notes)?, client.consumer(consumer, &mut of_consumer)?);
+        notes.all.append(&mut of_consumer.all);
+        if self.require.iter().any(|promise| matches!(promise, Promise::AtLeastOnce | Promise::ExactlyOnce)) {
+            notes.unread.append(&mut of_consumer.unread);
+        }
 
         let (server, mut topics, unread) = if self.bootstrap.is_empty() {
             (server::server(config.concat(), &mut notes)?, None, BTreeMap::new())
         } else {
             let addresses: Vec<String> = self.bootstrap.iter().map(HostPort::to_string).collect();
-            let cluster = cluster::read(&addresses, command_config?.concat(), &mut notes)?;
+            let login = documents(self.command_config.as_deref(), &mut Notes::default())?.concat();
+            let cluster = cluster::read(&addresses, login, &mut notes)?;
             (cluster.server, Some(cluster.topics), cluster.unread)
         };
-        let with_options = |topic: Topic, notes: &mut Vec<String>| {
+        let with_options = |topic: Topic, notes: &mut Notes| {
             let replicas = self.replicas.unwrap_or(topic.replicas);
             server::topic(Topic { replicas, ..topic }, self.topic_config.clone(), notes)
         };
@@ -153,14 +157,23 @@ impl OwnArgs {
         };
         for (name, topic) in topics.iter_mut().flatten() {
             match log_of(name) {
-                Log::Topic => *topic = with_options(*topic, &mut Vec::new())?,
+                Log::Topic => *topic = with_options(*topic, &mut Notes::default())?,
                 Log::Offsets => setup.offsets = *topic,
                 Log::Transactions => setup.transactions = *topic,
             }
         }
-        // One file may be read for both clients.
-        let mut seen = std::collections::BTreeSet::new();
-        notes.retain(|note| seen.insert(note.clone()));
+        let [notes, not_read] = [notes.all, notes.unread].map(|mut notes| {
+            // One file may be read for both clients.
+            let mut seen = std::collections::BTreeSet::new();
+            notes.retain(|note| seen.insert(note.clone()));
+            notes
+        });
+        ensure!(
+            self.require.is_empty() || not_read.is_empty(),
+            "--require cannot be checked, because the answers may depend on what was not read:\n  {}\nWrite the settings into a \
+             properties file, under the client's own names.",
+            not_read.join("\n  ")
+        );
         let protocol = self.protocol.map_or(Protocol::Design, Protocol::from);
         Ok(Question { protocol, client, setup, has_replicas: self.replicas.is_some(), topics, unread, notes })
     }

@@ -3,7 +3,7 @@
 use bellwether_model::guarantees::advice::{Change, Log, Topic};
 
 use super::clients;
-use crate::settings::{Entry, Settings};
+use crate::settings::{Entry, Notes, Settings};
 
 const REPLICAS: &str = "default.replication.factor";
 pub(super) const MIN_ISR: &str = "min.insync.replicas";
@@ -33,7 +33,7 @@ pub(super) struct Server {
     pub(super) kip_890: bool,
 }
 
-pub(super) fn server(entries: Vec<Entry>, notes: &mut Vec<String>) -> anyhow::Result<Server> {
+pub(super) fn server(entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Server> {
     let mut settings = Settings::new(entries);
     let is_set = |value: &str| !value.is_empty();
     let zookeeper =
@@ -59,12 +59,12 @@ pub(super) fn server(entries: Vec<Entry>, notes: &mut Vec<String>) -> anyhow::Re
         elr: settings.number(elr, 0)?.map_or(!zookeeper, |level| level > 0),
         kip_890: settings.number(transaction_version, 0)?.map_or(!zookeeper, |level| level > 1),
     };
-    notes.extend(settings.finish(&misplaced()));
+    settings.finish(&misplaced(), &[], notes);
     Ok(server)
 }
 
 /// A topic with these settings of its own.
-pub(super) fn topic(default: Topic, entries: Vec<Entry>, notes: &mut Vec<String>) -> anyhow::Result<Topic> {
+pub(super) fn topic(default: Topic, entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Topic> {
     let mut settings = Settings::new(entries);
     settings.warn("flush.messages", |value| value == "1", FLUSHED);
     settings.warn(CLEANUP, is_compacted, &format!("was not explored: {COMPACTED}."));
@@ -72,7 +72,7 @@ pub(super) fn topic(default: Topic, entries: Vec<Entry>, notes: &mut Vec<String>
     let unclean = settings.switch(UNCLEAN)?.unwrap_or(default.unclean);
     let mut misplaced = misplaced();
     misplaced.extend(NAMES.iter().chain(&FEATURES).map(|name| (*name, "brokers (--config)".to_owned())));
-    notes.extend(settings.finish(&misplaced));
+    settings.finish(&misplaced, &[], notes);
     Ok(Topic { min_isr, unclean, ..default })
 }
 

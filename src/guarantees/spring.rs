@@ -1,6 +1,7 @@
 //! Finds the settings of Kafka's Java clients in a Spring Boot application's file.
 
-use crate::settings::{Entry, same_name};
+use super::clients::may_matter;
+use crate::settings::{Entry, Notes, same_name};
 
 /// Spring's own names, below `spring.kafka.producer` or `.consumer`, and the client's setting that each becomes.
 const TYPED: [(&str, &str); 6] = [
@@ -19,6 +20,16 @@ pub(super) fn is_spring(documents: &[Vec<Entry>]) -> bool {
     documents.iter().flatten().any(|entry| below(&entry.key, "spring").is_some())
 }
 
+/// Other libraries have `retries` too.
+fn is_about_kafka(entry: &Entry) -> bool {
+    let key = entry.key.to_lowercase();
+    key.contains("kafka") || key.ends_with(".acks")
+}
+
+fn is_typed(entry: &Entry) -> bool {
+    TYPED.iter().any(|(name, _)| entry.resembles(name))
+}
+
 /// The rest of a key after these parts, in any of the spellings that Spring accepts.
 fn below<'a>(key: &'a str, parts: &str) -> Option<&'a str> {
     let rest = parts.split('.').try_fold(key, |rest, part| {
@@ -29,21 +40,31 @@ fn below<'a>(key: &'a str, parts: &str) -> Option<&'a str> {
 }
 
 /// The settings of the `producer` or the `consumer`, under Java's names. Those that take precedence come last.
-pub(super) fn client_entries(documents: &[Vec<Entry>], role: &str, notes: &mut Vec<String>) -> Vec<Entry> {
+pub(super) fn client_entries(documents: &[Vec<Entry>], role: &str, notes: &mut Notes) -> Vec<Entry> {
     let (own, own_properties) = (format!("spring.kafka.{role}"), format!("spring.kafka.{role}.properties"));
     let mut ranked = Vec::new();
     for document in documents {
         let is_profile =
             |entry: &&Entry| below(&entry.key, "spring.config.activate").is_some() || entry.is("spring.profiles");
         if let Some(profile) = document.iter().find(is_profile) {
-            if document.iter().any(|entry| below(&entry.key, "spring.kafka").is_some()) {
-                notes.push(profile.note("makes its document conditional, so its settings for Kafka were not used."));
+            let is_other = |entry: &Entry| OTHER_CLIENTS.iter().any(|prefix| below(&entry.key, prefix).is_some());
+            let note = profile.note("makes its document conditional, so its settings for Kafka were not used.");
+            if document.iter().any(is_other)
+                || document
+                    .iter()
+                    .filter(|entry| is_about_kafka(entry))
+                    .any(|entry| may_matter(entry) || is_typed(entry))
+            {
+                notes.push_unread(note);
+            } else if document.iter().any(is_about_kafka) {
+                notes.push(note);
             }
             continue;
         }
         for prefix in OTHER_CLIENTS {
-            let first = document.iter().find(|entry| below(&entry.key, prefix).is_some());
-            notes.extend(first.map(|entry| entry.note(&format!("and the rest of {prefix} were not understood."))));
+            if let Some(entry) = document.iter().find(|entry| below(&entry.key, prefix).is_some()) {
+                notes.push_unread(entry.note(&format!("and the rest of {prefix} were not understood.")));
+            }
         }
         for entry in document {
             let (rank, key) = if let Some(key) = below(&entry.key, &own_properties) {
@@ -54,7 +75,7 @@ pub(super) fn client_entries(documents: &[Vec<Entry>], role: &str, notes: &mut V
                 let typed = TYPED.iter().find(|(name, _)| same_name(name, key));
                 // Spring ignores any other name here. The prefix keeps it from being read, and gets it a note.
                 (1, typed.map_or_else(|| format!("{role}.{key}"), |(_, java)| (*java).to_owned()))
-            } else if below(&entry.key, "spring").is_none() && entry.key.to_lowercase().contains("kafka") {
+            } else if below(&entry.key, "spring").is_none() && is_about_kafka(entry) {
                 // The application's own key, which its code may pass to the client. It can only get a note.
                 (0, entry.key.clone())
             } else {

@@ -8,7 +8,7 @@ use anyhow::{Context as _, anyhow, ensure};
 use bellwether_broker::properties::{self, Malformed};
 use saphyr_parser::{Event, Parser};
 
-use super::{Entry, printable};
+use super::{Entry, Notes, printable};
 
 /// The largest file.
 const MOST_BYTES: u64 = 1 << 20;
@@ -18,24 +18,54 @@ const MOST_EXPANDED: usize = 16 << 20;
 /// A setting on its line.
 type Line = (usize, String, String);
 
+/// Endings of files that hold prose or a program. Java's parser would find a key on each of their lines.
+const NO_SETTINGS: [&str; 15] =
+    ["adoc", "cs", "go", "html", "java", "js", "kt", "markdown", "md", "py", "rs", "rst", "tf", "ts", "xml"];
+
 /// The entries of each document in a file.
 pub(crate) fn read(path: &Path) -> anyhow::Result<Vec<Vec<Entry>>> {
+    read_with_notes(path, &mut Notes::default())
+}
+
+/// Like [`read`], with a note if the file seems to hold something else than settings.
+pub(crate) fn read_with_notes(path: &Path, notes: &mut Notes) -> anyhow::Result<Vec<Vec<Entry>>> {
     let name = printable(&path.display().to_string());
     let mut bytes = Vec::new();
     let file = std::fs::File::open(path);
     file.and_then(|file| file.take(MOST_BYTES + 1).read_to_end(&mut bytes)).with_context(|| name.clone())?;
     ensure!(bytes.len() as u64 <= MOST_BYTES, "{name}: a file of settings may have at most 1 MiB");
     let extension = path.extension().unwrap_or_default().to_ascii_lowercase();
-    let parse = if ["yml", "yaml", "json"].iter().any(|known| extension == *known) { yaml } else { java };
-    let documents = properties::decode(&bytes).and_then(|text| parse(&text));
-    let documents = documents.map_err(|(line, why)| anyhow!("{name}: line {line}: {why}"))?;
+    let is_yaml = ["yml", "yaml", "json"].iter().any(|known| extension == *known);
+    let at_line = |(line, why): Malformed| anyhow!("{name}: line {line}: {why}");
+    let text = properties::decode(&bytes).map_err(at_line)?.replace("\r\n", "\n").replace('\r', "\n");
+    let documents = if is_yaml { yaml(&text) } else { java(&text) }.map_err(at_line)?;
+    let lines: Vec<&str> = text.lines().collect();
+    let is_no_setting = |(line, key, value): &&Line| match is_yaml {
+        true => key.is_empty() && !value.is_empty(),
+        false => lines.get(line - 1).is_some_and(|line| is_prose_or_code(line)),
+    };
+    if NO_SETTINGS.iter().any(|other| extension == *other) && !text.trim().is_empty() {
+        notes.push_unread(format!("{name} was not understood: only properties, YAML and JSON are read."));
+    } else if let Some((line, ..)) = documents.iter().flatten().find(is_no_setting) {
+        notes.push_unread(format!("{name}: line {line} was not understood: it is no KEY=VALUE."));
+    }
     let entry = |(line, key, value): Line| Entry { place: format!("{name}: line {line}"), key, value };
     Ok(documents.into_iter().map(|lines| lines.into_iter().map(entry).collect()).collect())
 }
 
+/// Java takes a blank for a separator too, so a sentence is a key with a value.
+fn is_prose_or_code(line: &str) -> bool {
+    let key = line.split(['=', ':']).next().unwrap_or_default();
+    let words: Vec<&str> = key.split_whitespace().collect();
+    let is_go_option = key.trim_start().starts_with("kgo.");
+    !is_go_option
+        && (key.contains(['<', ';'])
+            || key.contains("(\"")
+            || words.len() > 2 && words.iter().take(1).all(|word| !word.contains('.')))
+}
+
 /// In Spring, a line `#---` starts another document.
 fn java(text: &str) -> Result<Vec<Vec<Line>>, Malformed> {
-    let text = text.replace("\r\n", "\n").replace('\r', "\n");
     let lines: Vec<&str> = text.lines().collect();
     let (mut documents, mut before) = (Vec::new(), 0);
     for part in lines.split(|line| matches!(line.trim_end(), "#---" | "!---")) {
@@ -93,7 +123,7 @@ impl Flattener {
             Event::Alias(_) | Event::MappingStart(..) | Event::SequenceStart(..) if wants_key => {
                 return Err("a key must be plain text");
             }
-            Event::Scalar(..) if self.open.is_empty() => {}
+            Event::Scalar(value, ..) if self.open.is_empty() && ["~", "null"].contains(&&*value) => {}
             Event::Scalar(value, _, anchor, _) => {
                 let lines = vec![(line, String::new(), value.into_owned())];
                 self.add(&lines)?;
@@ -169,7 +199,7 @@ mod tests {
 
     #[test]
     fn documents_of_a_properties_file_keep_their_line_numbers() {
-        assert_eq!(flat(java("a=1\r\n#---\r\n\r\na=2")), ["1:a=1", "4:a=2"]);
+        assert_eq!(flat(java("a=1\n#---\n\na=2")), ["1:a=1", "4:a=2"]);
         assert_eq!(java("#---\na=\\u1").unwrap_err().0, 2);
     }
 

@@ -51,6 +51,28 @@ fn no_loss_holds_only_with_safe_settings_in_our_design() {
     may_lose("", "acks=all", "--as kafka-4.4", &Value::Null);
 }
 
+#[test]
+fn nothing_can_be_required_of_a_file_that_was_not_understood() {
+    let code = |name: &str, text: &str| {
+        let files = [("server", SAFE.as_bytes()), (name, text.as_bytes())];
+        run(&files, &format!("--config server --producer {name} --require no-loss {ONLY_READ}")).status.code()
+    };
+    let unread = [
+        ("README.md", "# Orders\n\nThis service writes orders to Kafka, as fast as it can.\n"),
+        ("app.properties", "mp.messaging.outgoing.orders.acks=0\n"),
+        ("app.properties", "KAFKA_PRODUCER_ACKS=0\n"),
+        ("app.properties", "kafka.acksMode=0\n"),
+        ("app.json", r#"{"Kafka": {"Producer": {"Acks": "None"}}}"#),
+    ];
+    for (name, text) in unread {
+        assert_eq!(code(name, text), Some(2), "{text}");
+    }
+    // Without time to search, nothing is refused and nothing is shown.
+    for text in ["", "client.id=orders\nlinger.ms=5\n"] {
+        assert_eq!(code("app.properties", text), Some(3), "{text}");
+    }
+}
+
 /// Asserts that these departures from the safe settings can lose a record, and that the advice is `change`.
 #[track_caller]
 fn may_lose(server: &str, producer: &str, options: &str, change: &Value) {
