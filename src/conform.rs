@@ -9,6 +9,7 @@ mod pages;
 mod parts;
 mod report;
 mod results;
+mod watchdog;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -105,6 +106,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     ensure!(!args.run.are_given(), "--seconds, --patience and --expected-failures need --bootstrap or --level cluster");
     ensure!(args.upgrade_from.is_none(), "--upgrade-from needs --level cluster");
     ensure!(args.sim.seeds != Some(0), "--seeds 0: nothing to run");
+    watchdog::start();
     match &args.mutant {
         Some(mutant) => mutants::run(&args, mutant, &stop),
         None => days::run(&args, &stop),

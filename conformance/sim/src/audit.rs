@@ -91,7 +91,7 @@ pub fn audit(seed: u64, rules: Rules) -> Outcome {
     };
     let settings = [&SETTINGS[..], flushes].concat();
     let shape = Shape { settings, in_memory: storage == Storage::Memory, ..Shape::new(Quorum::default(), rules) };
-    let (outcome, _) = simulate(seed, shape, false, async |cluster| {
+    let (outcome, _) = simulate(("an audit", seed), shape, false, async |cluster| {
         let audited = async { Auditor::start(cluster, storage, seed).await?.run().await };
         let mut findings = Vec::from_iter(audited.await.err().map(|Wrong(why)| why));
         findings.extend(cluster.shut_down_all().await);

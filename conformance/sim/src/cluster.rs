@@ -16,6 +16,7 @@ use bellwether_workload::load::TransactionLoad;
 use bellwether_workload::processes::Processes;
 use tokio::sync::oneshot;
 
+use crate::budget::Budget;
 use crate::day::name;
 use crate::expect::Wrong;
 use crate::inspect::Disk;
@@ -54,11 +55,12 @@ pub(crate) struct Shape {
     pub(crate) settings: Vec<(&'static str, &'static str)>,
     /// Whether the brokers keep their records in memory.
     pub(crate) in_memory: bool,
+    pub(crate) budget: Budget,
 }
 
 impl Shape {
     pub(crate) fn new(quorum: Quorum, rules: Rules) -> Shape {
-        Shape { quorum, rules, settings: Vec::new(), in_memory: false }
+        Shape { quorum, rules, settings: Vec::new(), in_memory: false, budget: Budget::USUAL }
     }
 
     /// All nodes, the brokers first.

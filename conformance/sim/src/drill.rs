@@ -144,7 +144,7 @@ pub fn drill(name: &str, seed: u64, rules: Rules) -> Outcome {
     let quorum = Quorum { controllers: CONTROLLERS.into(), ..Quorum::default() };
     let settings = [&SETTINGS[..], own_settings(name)].concat();
     let shape = Shape { settings, in_memory: name == "memory-limit", ..Shape::new(quorum, rules) };
-    let (outcome, _) = simulate(seed, shape, false, async |cluster| {
+    let (outcome, _) = simulate((&format!("the drill {name}"), seed), shape, false, async |cluster| {
         let drilled = async { Drill::start(cluster, seed).await?.run(name).await };
         let mut findings = Vec::from_iter(drilled.await.err().map(|Wrong(why)| why));
         findings.extend(cluster.shut_down_all().await);

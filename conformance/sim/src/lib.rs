@@ -3,6 +3,7 @@
 mod activity;
 mod audit;
 mod batch;
+mod budget;
 mod cluster;
 mod day;
 mod diagram;
@@ -27,6 +28,10 @@ pub use batch::{
     ENOUGH, ENOUGH_WITH_TRANSACTIONS, SITUATIONS, missing, missing_in_quorum, missing_in_shares,
     missing_in_transactions, run_all, run_days, run_scenarios,
 };
+#[doc(hidden)]
+pub use bellwether_env::memory::resident;
+#[doc(hidden)]
+pub use budget::{Running, running};
 pub use day::{Act, Day, Size, What};
 pub use diagram::diagram;
 pub use drill::{DRILLS, drill};

@@ -17,7 +17,7 @@ const TIMERS: [(&str, &str); 3] =
 pub fn promises(seed: u64, rules: Rules) -> Outcome {
     let shape =
         Shape { settings: TIMERS.into(), in_memory: seed.is_multiple_of(2), ..Shape::new(Quorum::default(), rules) };
-    let (outcome, _) = simulate(seed, shape, false, async |cluster| {
+    let (outcome, _) = simulate(("the promises", seed), shape, false, async |cluster| {
         let mut options = Options::new(cluster.bootstrap());
         (options.only, options.duration) = (vec!["promises".into()], Duration::from_secs(60));
         let connect = async {

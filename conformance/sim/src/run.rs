@@ -20,6 +20,7 @@ use bellwether_workload::load::{self, Load, LoadConfig, QueueLoad, SharedHistory
 use bellwether_workload::verify::{Plan, QuorumPlan, QuorumReport, carry_out_with_quorum};
 
 use crate::activity::{self, Activity};
+use crate::budget::Budget;
 use crate::cluster::{BROKERS, CLIENTS, Cluster, Shape, host};
 use crate::day::Day;
 use crate::faults;
@@ -129,10 +130,11 @@ pub fn replay(scenario: &Scenario, rules: Rules) -> (Outcome, Activity) {
 
 pub(crate) fn run_day(scenario: &Scenario, rules: Rules, keeps_journal: bool) -> (Outcome, Activity) {
     let mut shape = Shape::new(scenario.quorum.clone(), rules);
+    shape.budget = Budget::of_day(scenario.day.lasts_ms);
     if !scenario.queue.is_empty() {
         shape.settings.extend(QueueLoad::BROKER_CONFIG);
     }
-    simulate(scenario.day.seed, shape, keeps_journal, async |cluster| {
+    simulate(("a day", scenario.day.seed), shape, keeps_journal, async |cluster| {
         let mut seen = live(scenario, cluster).await.unwrap_or_else(|stuck| Seen::of(vec![stuck]));
         seen.findings.extend(cluster.shut_down_all().await);
         seen
@@ -145,7 +147,7 @@ pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> Outcome {
     controllers.shares = true;
     let quorum = Quorum { controllers: controllers.controllers.clone(), ..Quorum::default() };
     let shape = Shape { settings: QueueLoad::BROKER_CONFIG.into(), ..Shape::new(quorum, rules) };
-    let (outcome, _) = simulate(seed, shape, false, async |cluster| {
+    let (outcome, _) = simulate(("verify", seed), shape, false, async |cluster| {
         let QuorumReport { cluster: report, transactions, shares, .. } =
             carry_out_with_quorum(cluster, plan, &controllers, |_| {}).await;
         let mut anomalies = BTreeMap::new();
@@ -159,7 +161,7 @@ pub fn verify(seed: u64, plan: &Plan, rules: Rules) -> Outcome {
 
 /// Runs `act` on a cluster in a new simulation, and checks its trace.
 pub(crate) fn simulate(
-    seed: u64,
+    (name, seed): (&str, u64),
     shape: Shape,
     keeps_journal: bool,
     act: impl AsyncFnOnce(&mut Cluster) -> Seen,
@@ -173,7 +175,8 @@ pub(crate) fn simulate(
     // A panic in the broker is a finding like any other.
     let lived = catch_unwind(AssertUnwindSafe(|| {
         World::run(seed, latency, async |world| {
-            let trace = trace.get_or_init(|| Arc::new(Trace::new())).clone();
+            let _listed = shape.budget.apply(&world, format!("{name}, seed {seed}"));
+            let trace = trace.get_or_init(|| Arc::new(Trace::new(shape.budget))).clone();
             let mut cluster = Cluster::new(world.clone(), shape, trace);
             if keeps_journal {
                 journal = Journal::start();

@@ -15,6 +15,7 @@ use tokio::sync::oneshot;
 
 pub use bellwether_answers::simulated::scripts;
 
+use crate::budget::Budget;
 use crate::cluster::host;
 use crate::expect::Wrong;
 use crate::inspect::Disk;
@@ -84,6 +85,7 @@ pub fn play_script(name: &'static str) -> Result<usize, String> {
 fn play_with(name: &'static str, storage: Storage) -> Result<usize, String> {
     let play = || {
         World::run(1, Latency { at_once: 1_000, most_ms: 1 }, async |world| {
+            let _listed = Budget::USUAL.apply(&world, format!("the script {name}"));
             let mut hosts = Hosts { world, running: BTreeMap::new(), dirs: BTreeMap::new(), wrong: Vec::new() };
             let mut verdict = simulated::check(name, storage, &mut hosts).await?;
             verdict.wrong.append(&mut hosts.wrong);

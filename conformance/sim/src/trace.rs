@@ -5,6 +5,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use bellwether_broker::TraceSink;
 use bellwether_trace::{Event, Line, NodeId, ReplicaKey};
 
+use crate::budget::Budget;
+
 /// Most days have fewer, so their trace is never moved.
 const USUAL_EVENTS: usize = 1 << 15;
 
@@ -15,10 +17,18 @@ pub(crate) struct Trace {
 }
 
 impl Trace {
-    pub(crate) fn new() -> Trace {
+    /// Panics in the step that exceeds the budget, and only in that one.
+    pub(crate) fn new(budget: Budget) -> Trace {
         let lines = Arc::new(Mutex::new(Vec::with_capacity(USUAL_EVENTS)));
         let all = lines.clone();
-        let sink = TraceSink::forward(move |step| all.lock().unwrap_or_else(PoisonError::into_inner).extend(step));
+        let sink = TraceSink::forward(move |step| {
+            let mut lines = all.lock().unwrap_or_else(PoisonError::into_inner);
+            let is_within = |lines: &[Line]| lines.len() as u64 <= budget.events;
+            if is_within(&lines) {
+                lines.extend(step);
+                assert!(is_within(&lines), "over budget: the trace has more than {} events", budget.events);
+            }
+        });
         Trace { sink: Arc::new(sink), lines }
     }
 

@@ -42,8 +42,18 @@ pub fn capacity() -> Option<Capacity> {
     (!World::is_here()).then(|| *CAPACITY.get_or_init(look))
 }
 
+/// The bytes of this process that are in memory now. Only Linux tells.
+#[doc(hidden)]
+pub fn resident() -> Option<u64> {
+    bytes_of("VmRSS:", &std::fs::read_to_string("/proc/self/status").ok()?)
+}
+
 fn total_memory(meminfo: &str) -> Option<u64> {
-    let line = meminfo.lines().find_map(|line| line.strip_prefix("MemTotal:"))?;
+    bytes_of("MemTotal:", meminfo)
+}
+
+fn bytes_of(name: &str, text: &str) -> Option<u64> {
+    let line = text.lines().find_map(|line| line.strip_prefix(name))?;
     line.trim().strip_suffix(" kB")?.parse::<u64>().ok()?.checked_mul(1024)
 }
 

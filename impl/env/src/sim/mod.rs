@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use std::future::{Future, poll_fn};
 use std::pin::pin;
 use std::sync::Arc;
-use std::sync::atomic::AtomicU64;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::task::Poll;
 use std::time::Duration;
 
@@ -49,6 +49,8 @@ pub struct World {
     network: Mutex<Network>,
     disks: Mutex<BTreeMap<HostId, Arc<disk::Disk>>>,
     tasks: Tasks,
+    /// How often tasks may run in all.
+    most_polls: AtomicU64,
     pub(crate) held: Arc<AtomicU64>,
     pub(crate) shared: crate::memory::Shared,
 }
@@ -81,6 +83,7 @@ impl World {
                 network: Mutex::new(Network::new(latency)),
                 disks: Mutex::default(),
                 tasks,
+                most_polls: AtomicU64::new(u64::MAX),
                 held: Arc::default(),
                 shared: Default::default(),
             });
@@ -103,6 +106,12 @@ impl World {
         self.tasks.wakes(context.waker());
         // No time passes during a turn.
         let now = Instant::now();
+        let most = self.most_polls.load(Ordering::Relaxed);
+        assert!(
+            self.polls() <= most,
+            "over budget at {} ms: tasks have run more than {most} times",
+            self.elapsed().as_millis()
+        );
         for _ in 0..MOST_AT_ONCE {
             match self.tasks.next() {
                 None => return Poll::Pending,
@@ -152,6 +161,18 @@ impl World {
     /// What has happened so far.
     pub fn counts(&self) -> Counts {
         Counts { polls: self.tasks.polls(), messages: self.network.lock().messages() }
+    }
+
+    /// How often tasks have run. Another thread may ask this while one of them is stuck.
+    #[doc(hidden)]
+    pub fn polls(&self) -> u64 {
+        self.tasks.polls()
+    }
+
+    /// Makes the run panic once tasks have run more often than this.
+    #[doc(hidden)]
+    pub fn limit_polls(&self, most: u64) {
+        self.most_polls.store(most, Ordering::Relaxed);
     }
 
     /// A random number below `n`.
