@@ -257,6 +257,26 @@ fn an_answer_that_can_harm_fails_and_one_with_other_words_does_not() {
 }
 
 #[test]
+fn a_coordinator_that_is_elsewhere_for_a_moment_is_no_failure() {
+    let (moved, now_and_then) = (bellwether_wire::ResponseError::NotCoordinator.code(), every(3));
+    let proxied = proxy::start(move |request, forward| {
+        let mut answer = forward(request)?;
+        match &mut answer {
+            ResponseKind::AddPartitionsToTxn(added) if now_and_then() => {
+                let partitions =
+                    added.results_by_topic_v3_and_below.iter_mut().flat_map(|t| &mut t.results_by_partition);
+                partitions.for_each(|partition| partition.partition_error_code = moved);
+            }
+            ResponseKind::Heartbeat(beat) if beat.error_code != 0 && !now_and_then() => beat.error_code = moved,
+            _ => {}
+        }
+        Some(answer)
+    });
+    let report = judged(0, &["--bootstrap", &proxied.address, "--only", "answers.txn-read,promises.groups.static"]);
+    assert_eq!(["answers.txn-read", "promises.groups.static"].map(|id| &check(&report, id)["result"]), ["passed"; 2]);
+}
+
+#[test]
 fn what_a_cluster_lacks_is_not_offered_and_proves_nothing() {
     let proxied = proxy::start(|request, forward| {
         let mut answer = forward(request)?;

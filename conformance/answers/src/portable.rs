@@ -67,6 +67,8 @@ pub struct Played {
     pub harmful: Vec<Difference>,
     /// Why the script ended early, if it did.
     pub halt: Option<Halt>,
+    /// Whether a coordinator was unavailable, loading or elsewhere. Later differences may be due to that.
+    pub lost_coordinator: bool,
     /// The topics that it may have created.
     pub topics: BTreeSet<String>,
     /// The groups that it may have created.

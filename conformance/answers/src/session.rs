@@ -208,7 +208,8 @@ pub fn codes(answer: &Value) -> Vec<(usize, i64)> {
         match value {
             Value::List(items) => items.iter().for_each(|item| walk(item, depth + 1, found)),
             Value::Map(fields) => {
-                found.extend(value.get("errorCode").and_then(Value::int).map(|code| (depth, code)));
+                let own = value.get("errorCode").or_else(|| value.get("partitionErrorCode"));
+                found.extend(own.and_then(Value::int).map(|code| (depth, code)));
                 fields.iter().for_each(|(_, value)| walk(value, depth, found));
             }
             _ => {}

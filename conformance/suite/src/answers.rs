@@ -19,6 +19,8 @@ use crate::target::Target;
 const AT_ONCE: usize = 8;
 /// After this many scripts have found the cluster broken, no more are started. Each would take the whole patience.
 const MOST_BROKEN: usize = 4;
+/// How often a script is played if it differs after losing its coordinator, as happens on a busy cluster.
+const ATTEMPTS: usize = 3;
 
 fn check(script: &Portable) -> Check {
     let about = format!("The requests of the script `{}` are answered as by Apache Kafka.", script.name);
@@ -71,7 +73,21 @@ async fn play(target: &Target, script: &'static Portable) -> Result<Played, Unme
             _ => drop(target.transactions.clone()?),
         }
     }
-    let (site, (sender, mut receiver)) = (site(target), oneshot::channel());
+    let mut played = play_once(target, script, site(target)).await?;
+    for attempt in 2..=ATTEMPTS {
+        let differs = !played.harmful.is_empty() || matches!(played.halt, Some(Halt::Diverged(_)));
+        if !(differs && played.lost_coordinator) {
+            break;
+        }
+        let mut site = site(target);
+        site.prefix.push_str(&format!("try{attempt}-"));
+        played = play_once(target, script, site).await?;
+    }
+    Ok(played)
+}
+
+async fn play_once(target: &Target, script: &'static Portable, site: Site) -> Result<Played, Unmet> {
+    let (sender, mut receiver) = oneshot::channel();
     let stop = site.stop.clone();
     // The runtime would wait for a blocking task of its own, even if a broker keeps it reading for ever.
     std::thread::spawn(move || drop(sender.send(script.play(&site))));

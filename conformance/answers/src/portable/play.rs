@@ -170,6 +170,8 @@ impl<'a> Player<'a> {
             let Some(received) = received.map_err(|why| Halt::Broken(why.to_string()))? else { return Ok(()) };
             let (api, usage) = self.sent[received.request.place];
             let (effect, what) = self.compare(api, usage, &received);
+            let is_lost = |(_, code): &(_, i64)| OF_COORDINATORS.contains(code);
+            self.played.lost_coordinator |= effect != Effect::Harmless && codes(&received.full).iter().any(is_lost);
             let Some(must_refresh) = self.should_repeat(api, &received, effect) else {
                 self.settle(api, usage, received, effect, what)?;
                 continue;

@@ -207,7 +207,11 @@ pub(super) async fn static_member(probe: Probe) -> Checked {
     group.owned().clear();
     probe.say(new.0, "joins with the same instance id");
     group.settle(&mut new, None, patience).await?;
-    let answer = old.1.beat().await;
+    let (mut answer, deadline) = (old.1.beat().await, time::now() + probe.target.patience());
+    while answer.as_ref().is_err_and(ClientError::is_retriable) && time::now() < deadline {
+        time::sleep(PAUSE).await;
+        answer = old.1.beat().await;
+    }
     probe.say(
         old.0,
         &format!("sends a heartbeat: {}", answer.as_ref().map_or_else(ToString::to_string, |_| "no error".to_owned())),
