@@ -138,6 +138,13 @@ impl Args {
         if self.quick_coordinators {
             quicken_coordinators(&mut config)?;
         }
+        // A value in a file may refer to a config provider that a variable or an option declares.
+        if self.from_env {
+            environment::declare_providers(&mut config, mounted)?;
+        }
+        let declares =
+            |pair: &&String| pair.split_once('=').is_some_and(|(key, _)| Config::declares_providers(key.trim()));
+        self.set.iter().filter(declares).try_for_each(|pair| config.set_pair(pair))?;
         if let Some(mounted) = mounted {
             config.read_file_leniently(&mounted.path)?;
         }

@@ -9,8 +9,8 @@ mod variables;
 
 use std::io::Write as _;
 
-use anyhow::Context as _;
-use bellwether_broker::{Config, HostPort, Listener};
+use anyhow::{Context as _, anyhow};
+use bellwether_broker::{Config, HostPort, Listener, properties};
 use bellwether_trace::NodeId;
 
 pub(crate) use files::{Mounted, choose_directory};
@@ -35,6 +35,25 @@ pub(crate) fn configure(config: &mut Config, mounted: Option<&Mounted>) -> anyho
     apply(config, settings)
 }
 
+/// Applies only the variables that declare config providers.
+pub(crate) fn declare_providers(config: &mut Config, mounted: Option<&Mounted>) -> anyhow::Result<()> {
+    if mounted.is_some_and(|file| file.replaces_variables) {
+        return Ok(());
+    }
+    let declaring = variables::all().filter(|(name, _)| name.contains("_CONFIG_PROVIDERS"));
+    let settings = unescaped(settings(declaring))?;
+    let mut declared = settings.iter().filter(|(key, _)| Config::declares_providers(key));
+    declared.try_for_each(|(key, (variable, value))| set(config, key, variable, value))
+}
+
+/// Kafka's images copy each value into a properties file, from which Java reads it.
+fn unescaped(mut settings: Settings) -> anyhow::Result<Settings> {
+    for (_, (variable, value)) in settings.iter_mut().filter(|(key, _)| !key.starts_with("bellwether.")) {
+        *value = properties::unescape_value(value).map_err(|why| anyhow!("{variable}: {why}"))?;
+    }
+    Ok(settings)
+}
+
 /// Tells the image's health command and Testcontainers that clients can connect.
 pub(crate) fn announce(node: NodeId) {
     if let Some(file) = std::env::var_os("BELLWETHER_READY_FILE")
@@ -48,7 +67,8 @@ pub(crate) fn announce(node: NodeId) {
     let _ = writeln!(std::io::stdout(), "{lines}");
 }
 
-fn apply(config: &mut Config, mut settings: Settings) -> anyhow::Result<()> {
+fn apply(config: &mut Config, settings: Settings) -> anyhow::Result<()> {
+    let mut settings = unescaped(settings)?;
     let has_roles = settings.contains_key("process.roles") || config.given.contains_key("process.roles");
     if settings.contains_key("zookeeper.connect") && !has_roles {
         tracing::warn!(
@@ -164,6 +184,24 @@ mod tests {
     fn the_more_specific_variable_wins() {
         let config = of("KAFKA_CFG_NUM_PARTITIONS=3 KAFKA_NUM_PARTITIONS=2 KAFKA_NODE_ID=5 KAFKA_BROKER_ID=4").unwrap();
         assert_eq!((config.num_partitions, config.node_id), (3, 5));
+    }
+
+    #[test]
+    fn values_have_the_escapes_of_a_properties_file() {
+        let rack = |value: &str| {
+            let mut config = Config::default();
+            apply(&mut config, settings([("KAFKA_BROKER_RACK".into(), value.into())].into_iter()))
+                .map(|()| config.rack.unwrap())
+        };
+        for (written, meant) in [
+            ("a \\\n   b \\\r\n\t#c", "a b #c"),
+            (r#"\"a\" \\w \u00e9"#, r#""a" \w é"#),
+            ("a\\\\\n b", "a\\\n b"),
+            ("a\\", "a"),
+        ] {
+            assert_eq!(rack(written).unwrap(), meant, "{written:?}");
+        }
+        assert!(rack(r"C:\users").unwrap_err().to_string().starts_with("KAFKA_BROKER_RACK: a \\u needs"));
     }
 
     #[test]

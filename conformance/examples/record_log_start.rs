@@ -35,7 +35,7 @@ fn main() -> anyhow::Result<()> {
     // A corpus trace must be valid, and show what it is there for.
     let verdict = judge(&runs_of(&[(PathBuf::from(&file), text.clone())])[0]);
     ensure!(verdict.accepted, "rejected: {:#?}", verdict.rejected_at);
-    for shown in BESIDE.iter().filter(|name| !["delete-topic", "forget-producers"].contains(name)) {
+    for shown in BESIDE.iter().filter(|name| !["delete-topic", "forget-producers", "switch-elr"].contains(name)) {
         ensure!(verdict.coverage.outcomes.contains_key(shown), "no {shown} in {} events", verdict.events());
     }
     let again = |line: &Event| matches!(line, Event::Start { logs, .. } if logs.iter().any(|log| log.log_start > 0));

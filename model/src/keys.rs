@@ -126,6 +126,7 @@ const SHARES: &[Row] = &[
     ("window", "", "most records in flight, from the start offset on: 1 to 4"),
     ("writes", "", "most writes in flight to the share coordinator: 1 to 4"),
     ("latest", "", "the group starts at the end of a log that is still growing"),
+    ("added", "", "with latest: the partition is added to a topic that the group already reads"),
     ("transactional", "", "one record is in a transaction, and the group uses read_committed"),
     ("releases", "released records", "records that members release"),
     ("rejects", "rejected records", "records that members reject"),

@@ -33,6 +33,8 @@ pub use state::{
     Alter, AlterStatus, Answer, Broker, BrokerId, BrokerSet, Consumer, Flight, MAX_BROKERS, MetaEntry, Metadata, Phase,
     Remote, Start, State, Used,
 };
+#[doc(hidden)]
+pub use step::switch_elr;
 pub use step::{
     Departure, advance, alter_decision, altered, decision, departed, electable, fetch_verdict, fetched_outcome,
     high_watermark_limit, keeps_leader, parked_answer, reassigned, step,

@@ -91,7 +91,7 @@ Admits(g, m, epoch, owned) ==
     LET known == g.members[m]
         lags == /\ epoch = known.previous /\ epoch < known.epoch
                 /\ owned \subseteq known.assigned \/ ~MemberPreviousOwned
-    IN IF known.present THEN epoch = known.epoch \/ lags \/ ~MemberEpoch ELSE epoch = 0
+    IN IF known.present THEN epoch \in {known.epoch, 0} \/ lags \/ ~MemberEpoch ELSE epoch = 0
 
 Admitted(g, m) ==
     IF g.members[m].present THEN g

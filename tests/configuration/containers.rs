@@ -243,3 +243,46 @@ fn three_nodes_start_with_the_voters_and_adjacent_ports_of_testcontainers() {
     assert_eq!(cluster.ids(), [1, 2, 3]);
     assert!(!root.path().join("var").exists(), "a whole cluster stays in memory");
 }
+
+#[test]
+fn values_come_from_config_providers() {
+    let root = tempdir().unwrap();
+    let folder = root.path().display();
+    fs::write(root.path().join("values.properties"), "partitions = 7\n").unwrap();
+    fs::write(root.path().join("days"), "9").unwrap();
+    let class = |name, class| {
+        format!("KAFKA_CONFIG_PROVIDERS_{name}_CLASS=org.apache.kafka.common.config.provider.{class}ConfigProvider")
+    };
+    let classes = [class("ENV", "EnvVar"), class("FILE", "File"), class("DIR", "Directory")].join(" ");
+    let broker = start(
+        &root,
+        &format!(
+            "{LISTENER} KAFKA_CONFIG_PROVIDERS=env,file,dir {classes} KAFKA_CONFIG_PROVIDERS_ENV_PARAM_ALLOWLIST_PATTERN=R.* RACK=east OTHER=x \
+             KAFKA_BROKER_RACK=${{env:RACK}}-${{env:OTHER}} KAFKA_NUM_PARTITIONS=${{file:{folder}/values.properties:partitions}} \
+             KAFKA_LOG_RETENTION_HOURS=${{dir:{folder}:days}}0"
+        ),
+    );
+    let values = ["broker.rack", "num.partitions", "log.retention.hours"].map(|name| broker.value(name).0.unwrap());
+    assert_eq!(values, ["east-${env:OTHER}", "7", "90"]);
+    let log = support::stop(broker.0);
+    assert!(log.contains("broker.rack: a reference is taken as it is written, because OTHER does not match"), "{log}");
+}
+
+#[test]
+fn a_broker_says_that_it_waits_for_its_controller_and_then_takes_its_defaults() {
+    let ports = Ports::reserve(1).unwrap();
+    let voters = format!("1@127.0.0.1:{}", ports.numbers().start);
+    let node = |id: &str, more: &[&str]| {
+        let arguments = ["broker", "--node-id", id, "--voters", &voters, "--listen", "127.0.0.1:0"];
+        support::spawn(Command::new(BELLWETHER).args(arguments).args(more))
+    };
+    let broker = node("2", &["--roles", "broker"]);
+    until("the broker names the address that it tries", || {
+        broker.stderr().contains(&format!("keeps trying ({}: ", &voters[2..]))
+    });
+    let _controller = node("1", &["--roles", "controller", "-c", "num.partitions=5"]);
+    let broker = Broker(support::ready(broker));
+    until("a topic has the controller's number of partitions", || {
+        broker.metadata(Some("t")).topics[0].partitions.len() == 5
+    });
+}

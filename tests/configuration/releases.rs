@@ -6,7 +6,7 @@ use bellwether_client::raw::RawConnection;
 use bellwether_wire::messages::update_features_request::FeatureUpdateKey;
 use bellwether_wire::messages::{
     ApiVersionsRequest, ConsumerGroupHeartbeatRequest, FetchRequest, FindCoordinatorRequest, MetadataRequest,
-    UpdateFeaturesRequest,
+    ShareFetchRequest, UpdateFeaturesRequest,
 };
 use bellwether_wire::{ApiKey, RequestKind, ResponseError, ResponseKind, StrBytes, encode_request};
 use tempfile::tempdir;
@@ -173,4 +173,15 @@ fn nodes_of_an_old_release_replicate_and_serve_the_control_address() {
     fault(&["produce", "--topic", "t", "replicated"]);
     assert!(fault(&["records", "--topic", "t"]).contains("replicated"));
     fault(&["verdict"]);
+}
+
+#[test]
+fn share_groups_have_a_switch_in_kafka_4_1() {
+    for (enable, error) in [("false", ResponseError::UnsupportedVersion), ("true", ResponseError::InvalidRequest)] {
+        let broker = start(&["--kafka-version", "4.1", "-c", &format!("group.share.enable={enable}")]);
+        let ResponseKind::ShareFetch(answer) = broker.ask(1, ShareFetchRequest::default().with_group_id(None)) else {
+            panic!()
+        };
+        assert_eq!(answer.error_code, error.code(), "{enable}");
+    }
 }

@@ -101,6 +101,8 @@ pub const EVENTS: &[(&str, &str)] = &[
     ("ShareRefused", "share-refused"),
     ("SharePrune", "share-prune"),
     ("ShareGroup", "share-group"),
+    ("SwitchElr", "switch-elr"),
+    ("ShareInitialize", "share-initialize"),
 ];
 
 /// The index of an event in [`EVENTS`].
@@ -199,6 +201,8 @@ fn listed(event: &Event) -> usize {
         Event::ShareRefused { .. } => 90,
         Event::SharePrune { .. } => 91,
         Event::ShareGroup(_) => 92,
+        Event::SwitchElr { .. } => 93,
+        Event::ShareInitialize { .. } => 94,
     }
 }
 

@@ -85,11 +85,17 @@ pub const OUTCOMES: &[&str] = &[
     "learn-isr NEW_LEADER_ELECTED",
 ];
 
-/// Outcomes outside the model, which no walk produces (the deviations `trace.log-starts`, `trace.deleted-topics` and
-/// `trace.clients`). A fetch is out of range only where a leader has deleted records: its own epoch is the latest of
-/// its log.
-pub const BESIDE: &[&str] =
-    &["delete-topic", "log-start", "receive OFFSET_OUT_OF_RANGE", "fetched begun-anew", "forget-producers"];
+/// Outcomes outside the model, which no walk produces (the deviations `trace.log-starts`, `trace.deleted-topics`,
+/// `trace.clients` and `model.elr-switch`). A fetch is out of range only where a leader has deleted records: its own
+/// epoch is the latest of its log.
+pub const BESIDE: &[&str] = &[
+    "delete-topic",
+    "log-start",
+    "receive OFFSET_OUT_OF_RANGE",
+    "fetched begun-anew",
+    "forget-producers",
+    "switch-elr",
+];
 
 /// Outcomes of group coordinator events.
 pub const OF_GROUPS: &[&str] = &[
@@ -243,10 +249,11 @@ pub const OF_SHARES: &[&str] = &[
     "share-group reset",
     "share-group settled",
     "share-group delete",
+    "share-initialize",
 ];
 
 /// Events that are not actions of the model.
-const NO_ACTIONS: &[&str] = &["create", "delete-topic", "log-start", "forget-producers"];
+const NO_ACTIONS: &[&str] = &["create", "switch-elr", "delete-topic", "log-start", "forget-producers"];
 
 /// How often each action and outcome occurred.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

@@ -103,6 +103,7 @@ pub fn action_of<L: Log>(names: &Names, state: &State<L>, node: NodeId, event: &
         Event::LearnIsr { .. } => one(Action::LearnIsr { broker: at(node)? }),
         Event::End { .. }
         | Event::Create { .. }
+        | Event::SwitchElr { .. }
         | Event::DeleteTopic { .. }
         | Event::LogStart { .. }
         | Event::OutOfOrder { .. }

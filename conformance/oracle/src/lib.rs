@@ -331,6 +331,11 @@ impl Oracle {
                 }
                 partitions
             }
+            Event::SwitchElr { elr, .. } => {
+                self.nodes.decided(node, event).map_err(whole)?;
+                self.partitions.values_mut().for_each(|partition| partition.switch_elr(*elr));
+                Vec::new()
+            }
             Event::DeleteTopic { topic, .. } => {
                 self.nodes.decided(node, event).map_err(whole)?;
                 // Replicas that have not learned of the deletion continue for a while; their events are ignored.

@@ -27,7 +27,7 @@ pub struct LiveOracle {
 pub struct Interim {
     /// The first event that the model does not explain.
     pub rejected_at: Option<RejectedAt>,
-    /// How each existing partition was used, up to that event.
+    /// How each partition was used, up to that event. A deleted one appears only if it had lost records.
     pub partitions: Vec<PartitionUsage>,
 }
 
@@ -77,6 +77,9 @@ impl Judged {
         self.events += 1;
         if self.rejected_at.is_some() {
             return;
+        }
+        if !lost {
+            self.usage.prepare(&self.oracle, line);
         }
         match self.oracle.step_unless_lost(0, line, lost) {
             Ok(()) if lost => {}

@@ -203,9 +203,9 @@ impl Nodes {
                 check(self.topics.contains_key(topic), || "the topic does not exist".into())?;
                 self.append(*metadata_offset, changes.len() + 1)
             }
-            Event::Elect { metadata_offset, .. } | Event::Reassign { metadata_offset, .. } => {
-                self.append(*metadata_offset, 1)
-            }
+            Event::Elect { metadata_offset, .. }
+            | Event::Reassign { metadata_offset, .. }
+            | Event::SwitchElr { metadata_offset, .. } => self.append(*metadata_offset, 1),
             Event::AlterPartition { metadata_offset: Some(offset), .. } => self.append(*offset, 1),
             _ => Ok(()),
         }

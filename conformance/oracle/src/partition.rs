@@ -9,7 +9,7 @@ use std::collections::{BTreeSet, VecDeque};
 
 use bellwether_model::replication::{
     Action, Alter, Answer, BrokerId, Config, EpochRuns, Flight, Log, Offset, Phase, Refusal, Rules, State, advance,
-    violations,
+    switch_elr, violations,
 };
 use bellwether_trace::{Event, FetchEffect, NodeId, PartitionState, RecoveredLog, Rule, TopicPartition};
 
@@ -57,6 +57,8 @@ pub struct PartitionOracle {
     pub(super) tp: TopicPartition,
     pub(super) names: Names,
     pub(super) config: Config,
+    /// Whether the cluster has eligible leader replicas. After a switch, `config` may follow later.
+    cluster_elr: bool,
     pub(super) state: State<EpochRuns>,
     /// Fetches that their followers (the first field) have given up. A leader may still receive or answer them, and the
     /// response may arrive late.
@@ -111,6 +113,7 @@ impl PartialEq for PartitionOracle {
             && self.starts == other.starts
             && self.names == other.names
             && self.config == other.config
+            && self.cluster_elr == other.cluster_elr
     }
 }
 
@@ -131,6 +134,7 @@ impl PartitionOracle {
             tp: *tp,
             names,
             config: Config { rules, ..Config::oracle().with_elr(*elr) },
+            cluster_elr: *elr,
             state,
             given_up: Vec::new(),
             asked: Vec::new(),
@@ -160,6 +164,7 @@ impl PartitionOracle {
             return result;
         }
         self.state.trim_under(self.config.rules);
+        self.switch_elr(self.cluster_elr);
         for (highest, b) in self.highest.iter_mut().zip(&self.state.brokers) {
             *highest = b.high_watermark.max(*highest);
         }
@@ -177,6 +182,12 @@ impl PartitionOracle {
             None => self.batches.settle(&self.state),
         }
         Ok(())
+    }
+
+    /// The cluster has eligible leader replicas from now on, or has none.
+    pub(super) fn switch_elr(&mut self, elr: bool) {
+        self.cluster_elr = elr;
+        switch_elr(&mut self.state, &mut self.config, elr);
     }
 
     /// Checks what an event says about clients, which the model does not include.

@@ -22,7 +22,7 @@ pub struct PartitionUsage {
     pub replicas: u32,
     /// The lowest min.insync.replicas that was in effect.
     pub min_isr: u32,
-    /// Whether it has eligible leader replicas.
+    /// Whether it has always had eligible leader replicas.
     pub elr: bool,
     /// Whether unclean.leader.election.enable was ever true.
     pub unclean_allowed: bool,
@@ -40,7 +40,18 @@ pub struct PartitionUsage {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Usage(BTreeMap<TopicPartition, Written>);
+pub(super) struct Usage {
+    existing: BTreeMap<TopicPartition, Written>,
+    /// The partitions of deleted topics that had lost records by then.
+    deleted: Vec<(TopicPartition, Losses)>,
+}
+
+/// A partition's usage, and the acknowledged records that it lacks, each run with its acks and epoch.
+#[derive(Clone, Debug)]
+struct Losses {
+    usage: PartitionUsage,
+    missing: Vec<(i16, Epoch, Range<Offset>)>,
+}
 
 #[derive(Clone, Debug, Default)]
 struct Written {
@@ -54,22 +65,33 @@ struct Written {
 }
 
 impl Usage {
+    /// Takes an event before the oracle does, which forgets a deleted topic.
+    pub fn prepare(&mut self, oracle: &Oracle, line: &Line) {
+        let Event::DeleteTopic { topic, .. } = line.event else { return };
+        let [first, last] = [0, i32::MAX].map(|partition| TopicPartition { topic, partition });
+        let partitions: Vec<_> = self.existing.range(first..=last).map(|(tp, _)| *tp).collect();
+        for tp in partitions {
+            let losses = self.existing.remove(&tp).and_then(|written| Some(written.losses(oracle.partition(tp)?)));
+            self.deleted.extend(losses.filter(|losses| !losses.missing.is_empty()).map(|losses| (tp, losses)));
+        }
+    }
+
     /// Takes an event that the oracle has just accepted.
     pub fn follow(&mut self, oracle: &Oracle, line: &Line) {
         match &line.event {
             Event::Create { tp, topic, unclean, elr, .. } => {
-                let usage = &mut self.0.entry(*tp).or_default().usage;
+                let usage = &mut self.existing.entry(*tp).or_default().usage;
                 (usage.topic, usage.partition) = (topic.clone(), tp.partition);
                 (usage.unclean_allowed, usage.elr) = (*unclean, *elr);
             }
             Event::Configure { topic, unclean: true, .. } => {
-                let partitions = self.0.iter_mut().filter(|(tp, _)| tp.topic == *topic);
+                let partitions = self.existing.iter_mut().filter(|(tp, _)| tp.topic == *topic);
                 partitions.for_each(|(_, written)| written.usage.unclean_allowed = true);
             }
-            Event::DeleteTopic { topic, .. } => self.0.retain(|tp, _| tp.topic != *topic),
+            Event::SwitchElr { .. } => self.existing.values_mut().for_each(|written| written.usage.elr = false),
             event => {
                 if let Some(tp) = event.partition()
-                    && let (Some(written), Some(partition)) = (self.0.get_mut(&tp), oracle.partition(tp))
+                    && let (Some(written), Some(partition)) = (self.existing.get_mut(&tp), oracle.partition(tp))
                 {
                     written.follow(partition, line);
                 }
@@ -77,10 +99,13 @@ impl Usage {
         }
     }
 
-    /// All partitions, by topic and number.
+    /// All partitions, and the deleted ones that have lost records, by topic and number.
     pub fn partitions(&self, oracle: &Oracle, unwritten: &[(TopicPartition, LogEnd)]) -> Vec<PartitionUsage> {
-        let all = self.0.iter().filter_map(|(tp, written)| Some(written.usage(oracle.partition(*tp)?, unwritten)));
-        let mut all: Vec<_> = all.collect();
+        let existing =
+            self.existing.iter().filter_map(|(tp, written)| Some((tp, written.losses(oracle.partition(*tp)?))));
+        let deleted = self.deleted.iter().map(|(tp, losses)| losses.counted(*tp, unwritten));
+        let mut all: Vec<_> = existing.map(|(tp, losses)| losses.counted(*tp, unwritten)).collect();
+        all.extend(deleted.filter(|usage| !usage.lost.is_empty()));
         all.sort_by(|a, b| (&a.topic, a.partition).cmp(&(&b.topic, b.partition)));
         all
     }
@@ -122,28 +147,39 @@ impl Written {
         }
     }
 
-    fn usage(&self, partition: &PartitionOracle, unwritten: &[(TopicPartition, LogEnd)]) -> PartitionUsage {
-        let PartitionOracle { tp, state, config, .. } = partition;
-        let refused = unwritten.iter().filter(|(other, _)| other == tp);
-        let refused: BTreeMap<_, _> = refused.map(|(_, from)| (from.epoch as Epoch, from.offset as Offset)).into_map();
+    fn losses(&self, partition: &PartitionOracle) -> Losses {
+        let PartitionOracle { state, config, .. } = partition;
         let leader = state.current_leader();
         let holders: Vec<_> =
             state.ids().filter(|b| leader.is_none_or(|l| l == *b)).filter_map(|b| state.broker(b)).collect();
-        let mut lost = BTreeMap::new();
-        for (acks, epoch, run) in &self.acknowledged {
-            let run = run.start..refused.get(epoch).map_or(run.end, |from| run.end.min(*from).max(run.start));
-            if let Some(count @ 1..) = holders.iter().map(|b| missing(&b.log, *epoch, &run)).min() {
-                *lost.entry(*acks).or_default() += u64::from(count);
-            }
-        }
-        PartitionUsage {
+        let lacking = |(acks, epoch, run): &(i16, Epoch, Range<Offset>)| {
+            let count = holders.iter().map(|b| missing(&b.log, *epoch, run)).min().filter(|count| *count > 0)?;
+            Some((*acks, *epoch, run.end - count..run.end))
+        };
+        let usage = PartitionUsage {
             replicas: state.controller().replicas.len(),
             min_isr: state.used.min_isr,
             unclean_elected: state.used.unclean > 0,
             durable: promised(Invariant::AckedAllIsDurable, state, config),
-            lost,
             ..self.usage.clone()
+        };
+        Losses { usage, missing: self.acknowledged.iter().filter_map(lacking).collect() }
+    }
+}
+
+impl Losses {
+    /// Counts the missing records, except those that a leader's disk refused.
+    fn counted(&self, tp: TopicPartition, unwritten: &[(TopicPartition, LogEnd)]) -> PartitionUsage {
+        let refused = unwritten.iter().filter(|(other, _)| *other == tp);
+        let refused: BTreeMap<_, _> = refused.map(|(_, from)| (from.epoch as Epoch, from.offset as Offset)).into_map();
+        let mut lost = BTreeMap::new();
+        for (acks, epoch, run) in &self.missing {
+            let end = refused.get(epoch).map_or(run.end, |from| run.end.min(*from));
+            if end > run.start {
+                *lost.entry(*acks).or_default() += u64::from(end - run.start);
+            }
         }
+        PartitionUsage { lost, ..self.usage.clone() }
     }
 }
 

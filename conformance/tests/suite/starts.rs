@@ -158,7 +158,7 @@ fn a_follower_resets_its_log_to_its_leaders_log_start() {
         .concat(),
     );
     assert!(verdict.accepted, "{verdict:?}");
-    let beside = BESIDE.iter().filter(|name| **name != "delete-topic");
+    let beside = BESIDE.iter().filter(|name| !["delete-topic", "switch-elr"].contains(name));
     for name in beside {
         assert_eq!(verdict.coverage.outcomes.get(name), Some(&1), "{name}");
     }

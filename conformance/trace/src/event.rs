@@ -273,6 +273,13 @@ pub enum Event {
         /// The partitions that changed: all of the topic if min.insync.replicas changed.
         changes: Vec<Change>,
     },
+    /// The controller switches eligible leader replicas on or off (UpdateFeatures).
+    SwitchElr {
+        /// Whether they are on.
+        elr: bool,
+        /// Its offset in the metadata log.
+        metadata_offset: i64,
+    },
     /// The controller deletes a topic. Later events of its partitions are not checked.
     DeleteTopic {
         /// The topic.
@@ -673,4 +680,15 @@ pub enum Event {
     },
     /// A group coordinator changes a share group.
     ShareGroup(ShareGroup),
+    /// After a heartbeat, a group coordinator asks for the states of a topic's partitions to be initialised.
+    ShareInitialize {
+        /// The group.
+        group: String,
+        /// The topic.
+        topic: TopicId,
+        /// The partitions for which the group has had a state initialised before.
+        initialized: Vec<i32>,
+        /// The partitions that it asks for, each with its start offset, or -1 if the leader is to choose one.
+        starts: Vec<(i32, i64)>,
+    },
 }

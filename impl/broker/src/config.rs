@@ -17,6 +17,7 @@ mod listeners;
 mod manual;
 mod neighbours;
 pub mod properties;
+mod providers;
 pub(crate) mod release;
 mod security;
 pub(crate) mod share;
@@ -38,6 +39,7 @@ use effect::{has_effect, warn_of_value};
 use keys::{Key, NOT_YET};
 pub use listeners::Listener;
 pub(crate) use listeners::Listeners;
+use providers::is_of_provider;
 use table::BrokerConfig;
 
 /// A host and a port. Port 0 asks the system for a free one.
@@ -269,14 +271,19 @@ impl Config {
     /// Sets one configuration by its Kafka name. Accepts all of Kafka's names and values, with a warning if they have
     /// no effect. Rejects values that promise something this broker does not do (policies, tiered storage).
     pub fn set(&mut self, key: &str, value: &str) -> Result<(), ConfigError> {
+        let value = &self.resolve(key, value)?;
         self.take(key, value)?;
         warn_without_effect([key]);
         warn_of_value(key, value);
         Ok(())
     }
 
-    /// Like [`Config::set`], without the warning.
+    /// Like [`Config::set`], without warnings and config providers.
     fn take(&mut self, key: &str, value: &str) -> Result<(), ConfigError> {
+        if is_of_provider(key) {
+            self.others.insert(key.to_owned(), value.to_owned());
+            return Ok(());
+        }
         let Some(row) = BrokerConfig::named(key) else {
             let base = of_listener(key).ok_or_else(|| unknown(key))?;
             if let (true, Err(why)) = (has_effect(key) && base.name.starts_with("max."), base.kind.check(value)) {
@@ -360,6 +367,11 @@ impl Config {
         Some(self.text("metadata.log.dir")).filter(|dir| !dir.is_empty()).map(Into::into)
     }
 
+    /// Whether a broker configuration was set, even to its default.
+    pub(crate) fn is_set(&self, name: &str) -> bool {
+        self.set_value(name).is_some()
+    }
+
     /// The value of a broker configuration, if it was set.
     fn set_value(&self, name: &str) -> Option<String> {
         match Key::named(name) {
@@ -395,6 +407,11 @@ fn unknown(key: &str) -> ConfigError {
     let nearest = similar.max_by(|(a, _), (b, _)| a.total_cmp(b)).filter(|(similarity, _)| *similarity > 0.66);
     let hint = nearest.map(|(_, name)| format!(", did you mean {name}?")).unwrap_or_default();
     ConfigError(format!("unknown configuration '{key}'{hint}"))
+}
+
+/// Whether Kafka knows this key.
+fn is_known(key: &str) -> bool {
+    BrokerConfig::named(key).or_else(|| of_listener(key)).is_some() || is_of_provider(key)
 }
 
 /// The configuration that this key sets for a single listener: `listener.name.NAME.KEY`, or for SASL

@@ -63,8 +63,7 @@ impl Node {
         if config.controller && config.voters.len() > 1 && config.log_dir.is_none() && config.metadata_dir().is_none() {
             tracing::warn!("this voter has no data directory: if it is restarted, the cluster may lose metadata");
         }
-        let listeners = OpenListeners::open(&config.listeners()?).await?;
-        Node::start_on(listeners, config, sink, UnderTest::default()).await
+        Node::start_on(OpenListeners::of_node(&config).await?, config, sink, UnderTest::default()).await
     }
 
     /// Starts a node on open listeners. Without the box, each crate that starts one would compile the whole server again.

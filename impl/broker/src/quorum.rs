@@ -3,6 +3,7 @@
 mod calls;
 mod folder;
 mod open;
+mod outage;
 mod replay;
 mod state_file;
 pub(crate) mod wire;
@@ -27,6 +28,7 @@ use calls::Connections;
 pub(crate) use calls::ask;
 use folder::Folder;
 pub(crate) use open::Recovered;
+pub(crate) use outage::Outage;
 pub(crate) use replay::{image_of, replay};
 
 /// How soon a failed write of the election state is retried.

@@ -19,7 +19,7 @@ const fn fixed(name: &'static str, levels: (i16, i16)) -> Feature {
     Feature { name, levels, initial: levels.1, changeable: false }
 }
 
-/// `eligible.leader.replicas.version` is a configuration here, and has no level of its own.
+/// Its level comes from the configuration, until UpdateFeatures changes it.
 pub(crate) const ELR: &str = "eligible.leader.replicas.version";
 /// Level 1 is a quorum whose voters can change (KIP-853). The quorum's control records hold the level.
 pub(crate) const KRAFT: &str = "kraft.version";

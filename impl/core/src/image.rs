@@ -167,6 +167,8 @@ pub struct MetadataImage {
     startup_defaults: TopicDefaults,
     /// The current defaults, which cluster-wide configurations may override.
     defaults: TopicDefaults,
+    /// Whether UpdateFeatures has set `elr` in both. The configuration no longer counts then.
+    is_elr_switched: bool,
     offset: i64,
     /// The last offset that may affect a partition.
     last_partition_offset: i64,
@@ -181,6 +183,8 @@ pub struct MetadataImage {
     metric_names: BTreeMap<String, BTreeSet<String>>,
     /// Deleted topics, whose remaining data a broker may delete. A topic's absence here proves nothing.
     deleted: BTreeSet<TopicId>,
+    /// The names of the topics that were deleted last, each with the next producer id at that time.
+    deleted_names: BTreeMap<String, i64>,
     /// The configurations of everything but topics, under Kafka's names.
     configs: BTreeMap<ConfigResource, BTreeMap<String, String>>,
     /// The levels of features that differ from those of a new cluster.
@@ -200,6 +204,7 @@ impl MetadataImage {
         MetadataImage {
             startup_defaults: defaults,
             defaults,
+            is_elr_switched: false,
             offset: -1,
             last_partition_offset: -1,
             cluster_id: String::new(),
@@ -210,6 +215,7 @@ impl MetadataImage {
             names: BTreeMap::new(),
             metric_names: BTreeMap::new(),
             deleted: BTreeSet::new(),
+            deleted_names: BTreeMap::new(),
             configs: BTreeMap::new(),
             features: BTreeMap::new(),
             kraft_version: 0,
@@ -334,6 +340,16 @@ impl MetadataImage {
         self.defaults.elr
     }
 
+    /// Whether a partition in this state has eligible leader replicas. After a switch, a partition keeps its rules, and
+    /// so its candidates, until it has a leader and an empty ELR.
+    pub(crate) fn has_elr(&self, state: &PartitionState) -> bool {
+        if !self.is_elr_switched {
+            return self.elr();
+        }
+        // Only with an ELR does the last member leave the ISR, and only without one does a fenced member stay.
+        !state.elr.is_empty() || state.isr.is_empty() || state.leader.is_some() && self.elr()
+    }
+
     /// The topic defaults with which this node was started.
     pub(crate) fn startup_defaults(&self) -> TopicDefaults {
         self.startup_defaults
@@ -389,6 +405,18 @@ impl MetadataImage {
     /// The first producer id that has not been handed out.
     pub fn next_producer_id(&self) -> i64 {
         self.next_producer_id
+    }
+
+    /// Producers with an id below this one may have written to an earlier topic of this name.
+    #[doc(hidden)]
+    pub fn first_new_producer_id(&self, topic: &str) -> i64 {
+        self.deleted_names.get(topic).copied().unwrap_or(0)
+    }
+
+    /// The highest [`MetadataImage::first_new_producer_id`] of any topic.
+    #[doc(hidden)]
+    pub fn first_producer_id_after_deletions(&self) -> i64 {
+        self.deleted_names.values().max().copied().unwrap_or(0)
     }
 
     /// The metadata for a replica of `tp` as of this image. None if there is no such partition. Its offset is that of

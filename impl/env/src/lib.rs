@@ -12,6 +12,8 @@ pub mod fs;
 pub mod hosted;
 pub mod memory;
 pub mod net;
+#[doc(hidden)]
+pub mod process;
 pub mod sim;
 pub mod spare;
 pub mod task;

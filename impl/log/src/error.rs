@@ -55,6 +55,17 @@ impl LogError {
         matches!(self, LogError::Io { source, .. } if is_out_of_descriptors(source))
     }
 
+    /// Whether the disk works, but a segment has bytes that are not its batches.
+    #[doc(hidden)]
+    pub fn is_damage(&self) -> bool {
+        match self {
+            LogError::Io { source, .. } => {
+                source.get_ref().is_some_and(|why| why.is::<TailError>() || why.is::<BatchError>())
+            }
+            other => matches!(other, LogError::Corrupt { .. }),
+        }
+    }
+
     /// The old name of [`LogError::is_out_of_descriptors`].
     #[deprecated = "use is_out_of_descriptors"]
     pub fn is_shortage(&self) -> bool {

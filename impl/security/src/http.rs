@@ -77,8 +77,13 @@ impl Url {
             };
             write.write_all(request.as_bytes()).await?;
             write.flush().await?;
-            let mut answer = Vec::new();
-            read.take(MAX_ANSWER).read_to_end(&mut answer).await.map(|_| answer)
+            // Some servers keep the connection open.
+            let (mut read, mut answer) = (read.take(MAX_ANSWER), Vec::new());
+            let mut length = None;
+            while length.is_none_or(|length| answer.len() < length) && read.read_buf(&mut answer).await? > 0 {
+                length = length.or_else(|| stated_length(&answer));
+            }
+            std::io::Result::Ok(answer)
         };
         let failed = |why: &dyn std::fmt::Display| wrong(self.setting, format_args!("{authority}: {why}"));
         let answer = time::timeout(TIMEOUT, exchange).await.map_err(|_| failed(&"no answer within 10 s"))?;
@@ -93,4 +98,13 @@ impl Url {
             _ => Err(failed(&"its answer is not HTTP")),
         }
     }
+}
+
+/// The bytes of a whole response, if its head is complete and has a Content-Length.
+fn stated_length(answer: &[u8]) -> Option<usize> {
+    let mut headers = [httparse::EMPTY_HEADER; 128];
+    let mut head = httparse::Response::new(&mut headers);
+    let httparse::Status::Complete(size) = head.parse(answer).ok()? else { return None };
+    let stated = head.headers.iter().find(|header| header.name.eq_ignore_ascii_case("content-length"))?;
+    size.checked_add(std::str::from_utf8(stated.value).ok()?.trim().parse().ok()?)
 }

@@ -1,7 +1,9 @@
 //! TLS for a listener and for a client, from Kafka's `ssl.*` settings.
 
+mod chain;
 mod mapping;
 mod names;
+mod refusal;
 mod verify;
 
 use std::io;
@@ -14,7 +16,7 @@ use bellwether_env::time;
 use rustls::crypto::{CryptoProvider, ring};
 use rustls::pki_types::{CertificateDer, ServerName};
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
-use rustls::{ClientConfig, ServerConfig, SupportedCipherSuite, SupportedProtocolVersion, version};
+use rustls::{CertificateError, ClientConfig, ServerConfig, SupportedCipherSuite, SupportedProtocolVersion, version};
 use tokio_rustls::{TlsAcceptor, TlsConnector};
 use x509_parser::parse_x509_certificate;
 
@@ -36,6 +38,9 @@ pub struct ServerTls {
     acceptor: TlsAcceptor,
     mapping: MappingRules,
     certificate: CertificateDer<'static>,
+    issuers: Vec<CertificateDer<'static>>,
+    /// Its trust store, if one is configured.
+    trust: Option<Arc<Verifier>>,
 }
 
 /// A connection after its handshake.
@@ -64,7 +69,12 @@ impl ServerTls {
             _ => return Err(wrong("ssl.client.auth", "it must be required, requested or none")),
         };
         let rules = "ssl.principal.mapping.rules";
+        let has_store = settings.first(&["ssl.truststore.certificates", "ssl.truststore.location"]).is_some();
+        let trusted = has_store.then(|| stores::trusted(settings).ok()).flatten();
         Ok(ServerTls {
+            issuers: identity.chain.iter().skip(1).cloned().collect(),
+            trust: trusted
+                .map(|trusted| Verifier::new(trusted, &provider, Checks { chain: true, host: false, mandatory: true })),
             acceptor: Arc::new(builder.with_cert_resolver(resolver(identity, &provider)?)).into(),
             mapping: MappingRules::new(settings.get(rules).unwrap_or("DEFAULT")).map_err(|why| wrong(rules, why))?,
             certificate,
@@ -83,6 +93,23 @@ impl ServerTls {
             return Err(wrong("ssl.keystore.location", "the new certificate lacks a name of the old one"));
         }
         Ok(())
+    }
+
+    /// Whether nodes with `next` and nodes with this would still trust each other (`SslFactory.SslEngineValidator`).
+    #[doc(hidden)]
+    pub fn check_trust(&self, next: &ServerTls) -> Result<()> {
+        let trusts = |one: &ServerTls, other: &ServerTls| {
+            one.trust.as_ref().is_some_and(|trust| trust.accepts_server(&other.certificate, &other.issuers))
+        };
+        match trusts(self, self) {
+            true if !trusts(self, next) => {
+                Err(wrong("ssl.keystore.location", "other brokers would not trust the new certificate"))
+            }
+            true if !trusts(next, self) => {
+                Err(wrong("ssl.truststore.location", "it would not trust the brokers' certificates"))
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Answers a client's handshake.
@@ -109,6 +136,16 @@ impl ServerTls {
             };
             Ok(Accepted { halves: transport::encrypted(stream), user })
         })
+    }
+}
+
+/// What is wrong with a client's certificate, if a listener's handshake failed because of it.
+#[doc(hidden)]
+pub fn certificate_problem(error: &io::Error) -> Option<String> {
+    match error.get_ref()?.downcast_ref()? {
+        rustls::Error::InvalidCertificate(CertificateError::Other(refusal)) => Some(refusal.to_string()),
+        rustls::Error::InvalidCertificate(other) => Some(format!("its certificate is refused: {other}")),
+        _ => None,
     }
 }
 

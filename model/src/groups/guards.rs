@@ -185,9 +185,21 @@ pub fn admit<P: Partitions>(
             && *epoch < known.epoch
             && require(rules, Rule::MemberPreviousOwned, has_no_more).is_ok()
     };
-    let valid = *epoch == known.epoch || *epoch == AWAY || lags();
+    // With epoch 0 it has given up its partitions, and joins again.
+    let valid = [known.epoch, AWAY, 0].contains(epoch) || lags();
     refuse_unless(rules, Rule::MemberEpoch, valid, ErrorCode::FencedMemberEpoch)?;
     Ok(Admission::Known)
+}
+
+/// Whether a coordinator may fence a member that [`admit`] lets in. Up to Kafka 4.1, a member could not join again.
+pub fn may_fence<P>(heartbeat: &Heartbeat<P>, admission: Admission, known: &Progress<P>) -> bool {
+    admission == Admission::Known && heartbeat.epoch == 0 && known.epoch > 0
+}
+
+/// The member epoch in which a member got a partition that it has after a step (KIP-1251). `before` is that epoch
+/// before the step, if it had the partition. One that it was to revoke, and gets back, begins anew.
+pub fn assignment_epoch(before: Option<i32>, is_given_back: bool, member_epoch: i32) -> i32 {
+    before.filter(|_| !is_given_back).unwrap_or(member_epoch).min(member_epoch).max(0)
 }
 
 /// A static member leaves temporarily: it keeps its assignment, and has nothing left to revoke.
@@ -323,6 +335,12 @@ pub fn check_consumer_commit(rules: Rules, member_epoch: Option<i32>, epoch: i32
     refuse_unless(rules, Rule::OffsetsCommitMember, member_epoch.is_some(), ErrorCode::UnknownMemberId)?;
     let current = member_epoch.is_none_or(|known| known == epoch);
     refuse_unless(rules, Rule::OffsetsCommitEpoch, current, ErrorCode::StaleMemberEpoch)
+}
+
+/// Whether a member may commit for a partition with an earlier epoch than its own (KIP-1251). `since` is the
+/// [`assignment_epoch`], if it has the partition. A coordinator may also refuse, as Kafka does up to 4.2.
+pub fn may_commit_late(member_epoch: i32, since: Option<i32>, epoch: i32) -> bool {
+    since.is_some_and(|since| (since..member_epoch).contains(&epoch))
 }
 
 /// Whether a classic group accepts a commit. `sender` is the holder of its id and its generation, or None if it names

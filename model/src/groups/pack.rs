@@ -36,6 +36,9 @@ fn group(v: &mut impl Visit, g: &mut Group, config: &Config) {
     v.number(&mut g.epoch);
     for m in &mut g.members[..config.members as usize] {
         member(v, m, config.consumer);
+        if config.consumer && config.records > 0 && m.present {
+            m.since.iter_mut().for_each(|epoch| v.number(epoch));
+        }
     }
     if config.consumer {
         v.number(&mut g.target_epoch);
@@ -230,6 +233,9 @@ fn renumber(s: &mut State, state: &State, members: Numbering, swap: bool, config
             let mut known = *known;
             set(&mut known.assigned);
             set(&mut known.revoking);
+            if swap {
+                known.since.reverse();
+            }
             g.members[usize::from(members[m])] = known;
         }
         g.target.iter_mut().for_each(named);

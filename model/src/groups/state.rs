@@ -75,6 +75,8 @@ pub struct Member {
     pub assigned: Set,
     /// KIP-848: the partitions it must revoke first.
     pub revoking: Set,
+    /// KIP-848, if there are records: the member epoch in which it got each partition that it holds, and otherwise 0.
+    pub since: [u8; PARTITIONS],
     /// KIP-848: whether it is a static member that has left temporarily (epoch -2).
     pub away: bool,
     /// Classic: whether its JoinGroup is waiting for a response.
@@ -87,6 +89,11 @@ impl Member {
     /// KIP-848: the partitions that no other member may have.
     pub fn holds(&self) -> Set {
         self.assigned.union(self.revoking)
+    }
+
+    /// KIP-848: the member epoch in which it got this partition, if it holds it.
+    pub(super) fn since(&self, partition: u8) -> Option<i32> {
+        self.holds().contains(partition).then(|| self.since[usize::from(partition)].into())
     }
 
     /// KIP-848: the member as the guards see it.

@@ -233,7 +233,7 @@ fn arrive(state: &mut State, member: MemberId, target: Option<Target>, config: &
         }
         Late::Commit => {
             let partition = letter.set.iter().next()?;
-            if accepts(&state.group, member, letter.epoch, config) {
+            if offsets::check_offset(&state.group, member, letter.epoch, partition, config).is_ok() {
                 offsets::write(state, member, letter.epoch, partition, letter.offset, config)?;
             }
             Some(())

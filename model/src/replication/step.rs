@@ -18,6 +18,8 @@ use bellwether_trace::Rule;
 
 pub use alter::{alter_decision, altered, decision};
 pub use consumer::reset;
+#[doc(hidden)]
+pub use controller::switch_elr;
 pub use controller::{Departure, departed, electable};
 pub use fetch::{compared_epoch, fetch_verdict, fetched_outcome, parked_answer, read_late};
 pub use leader::high_watermark_limit;

@@ -57,11 +57,13 @@ pub enum Action {
     Reset { to: u8 },
     /// A copy of the last InitializeShareGroupState arrives.
     InitializeAgain,
+    /// The group coordinator finds a partition that was added to the topic, and has its state initialised.
+    InitializeAdded,
 }
 
 impl Action {
     /// The names of all kinds of actions, in the order of [`Action::kind`].
-    pub const NAMES: [&str; 24] = [
+    pub const NAMES: [&str; 25] = [
         "produce",
         "end-transaction",
         "delete",
@@ -86,6 +88,7 @@ impl Action {
         "repeat",
         "reset",
         "initialize-again",
+        "initialize-added",
     ];
 
     /// The index of its kind in [`Action::NAMES`].
@@ -112,6 +115,7 @@ impl Action {
             Action::Repeat { .. } => 21,
             Action::Reset { .. } => 22,
             Action::InitializeAgain => 23,
+            Action::InitializeAdded => 24,
         }
     }
 }

@@ -16,6 +16,7 @@ pub struct Bound {
     pub window: u32,
     pub writes: u32,
     pub latest: bool,
+    pub added: bool,
     pub transactional: bool,
     pub releases: u32,
     pub rejects: u32,
@@ -42,6 +43,7 @@ pub const NOTHING: Bound = Bound {
     window: RECORDS as u32,
     writes: 3,
     latest: false,
+    added: false,
     transactional: false,
     releases: 0,
     rejects: 0,
@@ -67,6 +69,7 @@ fields! {
     "window" window Count;
     "writes" writes Count;
     "latest" latest Switch;
+    "added" added Switch;
     "transactional" transactional Switch;
     "releases" releases Count;
     "rejects" rejects Count;
@@ -105,6 +108,9 @@ impl Bound {
             self.values().into_iter().find(|(_, value)| matches!(value, Value::Count(n) if *n > MOST))
         {
             return Err(format!("{key}: at most {MOST}"));
+        }
+        if self.added && !self.latest {
+            return Err("added needs latest: otherwise every partition starts at its first record".to_owned());
         }
         if self.transactional && self.batch > 1 {
             return Err("transactional needs batch=1: a transaction has batches of its own".to_owned());

@@ -131,6 +131,10 @@ pub fn describe(before: &State, action: Action, after: &State) -> String {
         Action::Reset { to } => {
             format!("{COORDINATOR}: the start offset is reset to {to} in state epoch {}", after.stored.state_epoch)
         }
+        Action::InitializeAdded => {
+            let stored = contents(after.stored.start, after.stored.entries);
+            format!("{COORDINATOR}: the added partition is initialised; it has {stored}")
+        }
         Action::InitializeAgain => {
             let stored = contents(after.stored.start, after.stored.entries);
             format!("{COORDINATOR}: the last initialisation arrives again; it has {stored}")

@@ -124,6 +124,11 @@ pub fn stores_first_start(rules: Rules) -> bool {
     rules.holds(Rule::ShareStartStored)
 }
 
+/// The first start offset of a partition that is added to a topic of the group. None leaves the choice to the leader.
+pub fn added_start(rules: Rules) -> Option<u8> {
+    rules.holds(Rule::ShareAddedFromStart).then_some(0)
+}
+
 /// The leader epoch of a read or a write at the share coordinator.
 pub fn leader_epoch<Epoch: Ord>(rules: Rules, stored: Epoch, sent: Epoch) -> Verdict {
     require(rules, Rule::ShareLeaderEpoch, sent >= stored)

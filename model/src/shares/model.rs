@@ -36,6 +36,7 @@ impl Shares {
         for (nth, write) in (0..).zip(&state.writes).filter(|(_, write)| write.progress != Progress::Free) {
             out.push(if write.progress == Progress::Sent { Action::Store { nth } } else { Action::Answer { nth } });
         }
+        out.extend(state.stored.is_missing.then_some(Action::InitializeAdded));
         let (leader, former) = (state.leader(), state.leader() ^ 1);
         if state.broker(former).role != Role::Follower {
             out.push(Action::Resign { broker: former });
@@ -111,7 +112,8 @@ impl Shares {
         }
         out.extend(left(used.elections, bound.elections).then_some(Action::Elect));
         out.extend((state.log.transaction == Transaction::Open).then_some(Action::EndTransaction { commit: false }));
-        out.extend((bound.late_initialize && !used.initialized_again).then_some(Action::InitializeAgain));
+        let may_repeat = bound.late_initialize && !used.initialized_again && !state.stored.is_missing;
+        out.extend(may_repeat.then_some(Action::InitializeAgain));
         if left(used.resets, bound.resets) {
             out.extend((0..=state.log.end).map(|to| Action::Reset { to }));
         }

@@ -41,6 +41,7 @@ pub fn mutant(rule: Rule) -> Option<Mutant<Bound>> {
         Rule::ShareArchiveAdvances => (Bound { window: 1, transactional: true, ..TWO }, ShareConvergence),
         Rule::ShareFollowsLogStart => (Bound { deletions: 1, ..TWO }, ShareConvergence),
         Rule::ShareStartStored => (Bound { latest: true, elections: 1, ..ONE }, ShareNothingSkipped),
+        Rule::ShareAddedFromStart => (Bound { latest: true, added: true, ..ONE }, ShareNothingSkipped),
         Rule::ShareLeaderEpoch | Rule::ShareReadStoresEpoch => (Bound { elections: 1, ..RIVALS }, ShareConfirmedFinal),
         Rule::ShareStoredStart => (Bound { late: 1, ..TWO }, ShareStartForward),
         Rule::ShareFinalStays => (Bound { limit: 3, expiries: 1, closes: 2, reloads: 2, ..ONE }, ShareConfirmedFinal),

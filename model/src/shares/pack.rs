@@ -8,7 +8,7 @@ use super::step::tidy;
 use crate::half::{self, Visit, code};
 
 /// No state has more.
-const NUMBERS: usize = 176;
+const NUMBERS: usize = 192;
 
 #[inline(always)]
 fn optional(v: &mut impl Visit, value: &mut Option<u8>) {
@@ -78,7 +78,8 @@ fn visit(v: &mut impl Visit, state: &mut State) {
     brokers.iter_mut().for_each(|each| broker(v, each));
     writes.iter_mut().for_each(|each| write(v, each));
 
-    let Stored { leader_epoch, state_epoch, start, entries } = stored;
+    let Stored { is_missing, leader_epoch, state_epoch, start, entries } = stored;
+    v.flag(is_missing);
     v.number(leader_epoch);
     v.number(state_epoch);
     optional(v, start);

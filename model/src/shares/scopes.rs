@@ -22,6 +22,7 @@ pub fn bounds(scope: Scope) -> Vec<Bound> {
         Bound { records: 1, limit: 3, expiries: 1, closes: 2, reloads: 2, ..ALONE },
         // The start offset is chosen, reset, and overtaken by the log's.
         Bound { latest: true, elections: 1, closes: 1, reloads: 1, ..ALONE },
+        Bound { latest: true, added: true, elections: 1, ..ALONE },
         Bound { closes: 2, resets: 1, late_initialize: true, ..ALONE },
         Bound { window: 1, deletions: 1, expiries: 1, failures: 1, ..ALONE },
         // read_committed.

@@ -190,6 +190,8 @@ impl Write {
 /// What the share coordinator has committed to `__share_group_state`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Stored {
+    /// With `added`: the state is not initialised yet, so no leader can read it.
+    pub is_missing: bool,
     pub leader_epoch: u8,
     pub state_epoch: u8,
     /// None until a leader has chosen one by `share.auto.offset.reset`.
@@ -220,7 +222,8 @@ pub struct Log {
 /// What has happened since the last reset. Only the properties read it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct History {
-    /// The first offset that is owed to the group: that of the reset or, with `latest`, the first that was delivered.
+    /// The first offset that is owed to the group: that of the reset or, with `latest` but not `added`, the first that was
+    /// delivered.
     pub owed: u8,
     /// The offsets that were stored as final, have reached the delivery limit, or were found aborted.
     pub finished: Set,
@@ -268,14 +271,16 @@ pub struct State {
 }
 
 impl State {
-    /// The group is initialised, and broker 0 leads. With `latest` the log is empty, and otherwise complete.
+    /// The group is initialised unless the partition is `added`, and broker 0 leads. With `latest` the log is empty, and otherwise complete.
     pub fn new(bound: &Bound) -> State {
         let mut state = State::default();
         state.brokers[0] = Broker::unloaded(0);
         if bound.transactional {
             state.log.transaction = Transaction::Open;
         }
-        if bound.latest {
+        if bound.added {
+            state.stored.is_missing = true;
+        } else if bound.latest {
             state.history.owed = bound.records as u8;
         } else {
             (state.log.end, state.stored.start) = (bound.records as u8, Some(0));

@@ -67,6 +67,7 @@ fn apply(state: &mut State, action: Action, config: &Config) -> Option<()> {
         Action::Repeat { nth } => leader::repeat(state, nth, config)?,
         Action::Reset { to } => coordinator::reset(state, to, config)?,
         Action::InitializeAgain => coordinator::initialize_again(state, config),
+        Action::InitializeAdded => coordinator::initialize_added(state, config)?,
     }
     Some(())
 }

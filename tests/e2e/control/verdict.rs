@@ -60,6 +60,8 @@ fn a_power_cut_loses_only_what_was_not_promised() {
     let verdict = good_verdict(&kafka);
     assert_eq!(verdict["lost"], json!([{"topic": "t", "partition": 0, "acks": -1, "records": 3}]));
     assert_eq!(each(&verdict["not_promised"], "/topic"), json!(["t", "t"]));
+    app.runtime.block_on(app.client.delete_topic("t")).unwrap();
+    assert_eq!(good_verdict(&kafka)["lost"], verdict["lost"], "deleting the topic does not undo the loss");
 }
 
 #[test]
@@ -112,6 +114,43 @@ fn an_empty_log_takes_a_later_batch_only_from_a_producer_that_outlived_a_reset()
     assert_eq!(send_sequence(&kafka, new_producer(), 1), refused);
     assert_eq!([2, 2, 3, 5].map(|sequence| send_sequence(&kafka, old, sequence)), [Ok(()), Ok(()), Ok(()), refused]);
     good_verdict(&kafka);
+}
+
+#[test]
+fn an_empty_log_takes_a_later_batch_from_a_producer_that_outlived_a_topic_of_its_name() {
+    let kafka = cluster(1, LONG, "--verify --topic t");
+    let app = Application::new(&kafka, "app");
+    let new_producer = || {
+        kafka.wait(json!({"until": "leader", "topic": "t"}));
+        app.runtime.block_on(app.client.init_producer_id()).unwrap().0
+    };
+    let old = new_producer();
+    send_sequence(&kafka, old, 0).unwrap();
+    app.runtime.block_on(app.client.delete_topic("t")).unwrap();
+    kafka.post("/topics", json!({"name": "t"}));
+    assert_eq!(send_sequence(&kafka, new_producer(), 1), Err(Some(ResponseError::OutOfOrderSequenceNumber)));
+    assert_eq!([1, 2].map(|sequence| send_sequence(&kafka, old, sequence)), [Ok(()), Ok(())]);
+    good_verdict(&kafka);
+}
+
+#[test]
+fn the_model_explains_a_cluster_whose_eligible_leader_replicas_are_switched() {
+    let kafka = cluster(3, 1000, "--verify -c min.insync.replicas=2 --topic t");
+    let app = Application::new(&kafka, "app");
+    for level in [0, 1] {
+        let feature = "eligible.leader.replicas.version";
+        app.runtime.block_on(async {
+            match level {
+                0 => app.client.downgrade_feature(feature, level).await.unwrap(),
+                _ => app.client.upgrade_feature(feature, level).await.unwrap(),
+            }
+        });
+        let stops = [2, 3].map(|node| kafka.fault(json!({"kind": "stop", "node": node})));
+        stops.iter().for_each(|stop| _ = kafka.clear(stop));
+        kafka.wait(json!({"until": "in-sync", "topic": "t"}));
+        app.write("t", Acks::All, &["a"]);
+    }
+    assert_eq!(good_verdict(&kafka)["lost"], json!([]));
 }
 
 #[cfg(feature = "mutants")]

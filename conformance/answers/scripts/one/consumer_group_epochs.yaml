@@ -20,12 +20,10 @@
   ConsumerGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: 2, serverAssignor: range}
 - step: It commits with its earlier epoch
   OffsetCommit 10: {groupId: g, memberId: a, generationIdOrMemberEpoch: 2, topics: [{topicId: $t, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
-  deviation: broker.exact-member-epoch
 - step: It does so for a partition that it does not have
   OffsetCommit 10: {groupId: g, memberId: a, generationIdOrMemberEpoch: 2, topics: [{topicId: $u, partitions: [{partitionIndex: 0, committedOffset: 1}]}]}
 - step: It joins again
   ConsumerGroupHeartbeat 1: {groupId: g, memberId: a, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: [t], topicPartitions: []}
-  deviation: broker.exact-member-epoch
 - step: A member of another group
   ConsumerGroupHeartbeat 1: {groupId: h, memberId: a, memberEpoch: 0, rebalanceTimeoutMs: 60000, subscribedTopicNames: [t], topicPartitions: []}
 - step: It drops its topic for a pattern

@@ -91,3 +91,7 @@
   DeleteShareGroupState 0: {groupId: s, topics: [{topicId: $t, partitions: [{partition: 0}]}]}
   at: 0
   on: app
+- step: A read of a state, with a topic id of zeros
+  ReadShareGroupState 0: {groupId: g, topics: [{partitions: [{partition: 0}]}]}
+  at: 0
+  on: app

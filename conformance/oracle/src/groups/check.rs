@@ -8,8 +8,8 @@ use bellwether_model::groups::Phase;
 use bellwether_model::groups::guards::{self, AWAY, Admission, Heartbeat, Holder, Progress, Return};
 use bellwether_model::rules::Rules;
 use bellwether_trace::{
-    ErrorCode, Event, GroupGeneration, GroupHeartbeat, GroupJoin, GroupMember, GroupUpgrade, Invariant, Joining,
-    LoadedMember, OffsetCommit, TopicPartition,
+    ErrorCode, Event, GroupGeneration, GroupHeartbeat, GroupJoin, GroupMember, GroupOffset, GroupUpgrade, Invariant,
+    Joining, LoadedMember, OffsetCommit, TopicPartition,
 };
 
 use super::super::partition::Why;
@@ -158,7 +158,8 @@ fn consumer_heartbeat(group: Option<&Group>, e: &GroupHeartbeat, rules: Rules) -
     };
     let admitted = guards::admit(rules, &heartbeat, Holder::of(bearer, e.member.as_str()), &known);
     if e.error != ErrorCode::None {
-        same_error(admitted.map(|_| ()), e.error)?;
+        let may_fence = admitted.is_ok_and(|admission| guards::may_fence(&heartbeat, admission, &known));
+        same_error(if may_fence { Err(ErrorCode::FencedMemberEpoch) } else { admitted.map(|_| ()) }, e.error)?;
         let nothing = e.state.is_none() && e.group_epoch.is_none() && e.target.is_none() && !e.unsubscribed && !e.about;
         return need(nothing, || "a rejected heartbeat must not change anything".into());
     }
@@ -324,6 +325,15 @@ fn accepts(group: Option<&Group>, e: &OffsetCommit, rules: Rules) -> Result<(), 
     }
     if group.consumer {
         let known = group.members.get(&e.member);
+        // A refused commit has no offsets in the trace.
+        let is_valid = |m: &Member| {
+            let valid =
+                |o: &GroupOffset| guards::may_commit_late(m.state.epoch, m.since.get(&o.partition).copied(), e.epoch);
+            !e.offsets.is_empty() && e.offsets.iter().all(valid)
+        };
+        if known.is_some_and(is_valid) {
+            return Ok(());
+        }
         return match guards::check_consumer_commit(rules, known.map(|m| m.state.epoch), e.epoch) {
             Err(_) if known.is_some_and(|m| m.state.classic) => Err(ErrorCode::IllegalGeneration),
             answer => answer,

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
 use bellwether_model::groups::Phase;
-use bellwether_model::groups::guards::{Holder, Round};
+use bellwether_model::groups::guards::{self, Holder, Round};
 use bellwether_trace::{
     GroupMember, GroupOffset, IntoMap as _, LoadedGroup, LoadedMember, Status, Target, TopicId, TopicPartition,
 };
@@ -20,6 +20,8 @@ pub(super) struct Member {
     pub instance: Option<String>,
     /// KIP-848.
     pub state: GroupMember,
+    /// KIP-848: the member epoch in which it got each partition that it has, or has yet to revoke.
+    pub since: BTreeMap<TopicPartition, i32>,
     /// Classic: whether its JoinGroup is waiting for a response.
     pub joined: bool,
 }
@@ -218,6 +220,11 @@ impl Group {
     fn put(&mut self, member: &str, instance: Option<&String>, state: &GroupMember) {
         let known = self.members.entry(member.to_owned()).or_default();
         let before = std::mem::replace(&mut known.state, state.clone());
+        let since = |p: &TopicPartition| {
+            let is_given_back = before.revoking.binary_search(p).is_ok() && state.revoking.binary_search(p).is_err();
+            (*p, guards::assignment_epoch(known.since.get(p).copied(), is_given_back, state.epoch))
+        };
+        known.since = state.assigned.iter().chain(&state.revoking).map(since).into_map();
         if instance.is_some() {
             known.instance = instance.cloned();
         }

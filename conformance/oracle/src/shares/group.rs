@@ -1,4 +1,5 @@
-//! The steps of a group coordinator that concern a share group: who is a member, and when it may be reset.
+//! The steps of a group coordinator that concern a share group: who is a member, when it may be reset, and where an
+//! added partition starts.
 
 use std::collections::BTreeSet;
 
@@ -36,4 +37,11 @@ pub(super) fn next(rules: Rules, before: Option<&Group>, e: &ShareGroup) -> Resu
     }
     need(epoch == group.epoch, &format!("the group epoch must be {}", group.epoch))?;
     Ok((e.change != ShareGroupChange::Delete).then_some(group))
+}
+
+/// Checks the start offsets of a topic's partitions, of which the group already reads those that are `initialized`.
+pub(super) fn initialize(rules: Rules, initialized: &[i32], starts: &[(i32, i64)]) -> Result<(), Why> {
+    let (read, due) = (BTreeSet::from_iter(initialized), guards::added_start(rules).map_or(-1, i64::from));
+    let mut added = starts.iter().filter(|(partition, _)| !read.is_empty() && !read.contains(partition));
+    need(added.all(|(_, start)| *start == due), "an added partition starts at offset 0")
 }

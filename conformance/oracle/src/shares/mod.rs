@@ -95,6 +95,7 @@ pub(super) fn judges(event: &Event) -> bool {
             | Event::ShareStore(_)
             | Event::ShareRefused { .. }
             | Event::SharePrune { .. }
+            | Event::ShareInitialize { .. }
     )
 }
 
@@ -201,6 +202,9 @@ impl Shares {
             }
             Event::ShareStep(e) => self.lead(rules, &LogFacts::of(partition, node, e).unwrap_or_default(), node, e),
             Event::ShareStore(e) => self.store(rules, node, e),
+            Event::ShareInitialize { initialized, starts, .. } => {
+                blamed(rules, |rules| group::initialize(rules, initialized, starts))
+            }
             _ => {
                 let journal = event.partition().and_then(|tp| self.states.get_mut(&tp));
                 let (journal, partition) = journal.zip(partition).ok_or_else(|| Why::new(NO_STATE_PARTITION))?;
@@ -284,6 +288,9 @@ impl Shares {
         let group = event.group()?.to_owned();
         Some(match event {
             Event::ShareGroup(e) => format!("share group {group}: {:?}\n", self.groups.get(&e.tp)?.get(node, &group)?),
+            Event::ShareInitialize { initialized, .. } => {
+                format!("share group {group} reads the partitions {initialized:?}\n")
+            }
             Event::ShareStore(e) => format!("stored: {}\n", self.states.get(&e.tp)?.get(node, &(group, e.of))?),
             Event::ShareLoad(e) => {
                 format!("read: {}\n", self.reads.get(&((group, e.tp), e.state.leader_epoch))?.front()?.1)

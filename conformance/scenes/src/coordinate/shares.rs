@@ -11,7 +11,11 @@ use super::World;
 type Scene = fn(&mut World);
 
 /// For each rule of the group coordinator, a scene in which a broker without it takes a forbidden step.
-pub const SCENES: [(Rule, Scene); 2] = [(Rule::ShareResetEmpty, reset_in_use), (Rule::ShareResetNewEpoch, reset_twice)];
+pub const SCENES: [(Rule, Scene); 3] = [
+    (Rule::ShareResetEmpty, reset_in_use),
+    (Rule::ShareResetNewEpoch, reset_twice),
+    (Rule::ShareAddedFromStart, add_partition),
+];
 
 /// The first partition of the topic `t`.
 pub fn first_partition() -> Assignment {
@@ -61,9 +65,18 @@ fn reset_twice(w: &mut World) {
     w.reset();
 }
 
+fn add_partition(w: &mut World) {
+    let joined = w.share_heartbeat("a", 0);
+    w.initialize(joined);
+    w.topics.0.entry("t".to_owned()).and_modify(|(_, partitions)| *partitions += 1);
+    let rejoined = w.share_heartbeat("a", 0);
+    w.initialize(rejoined);
+}
+
 /// Members come and go across a failover and a refused append. Then the group is reset and deleted.
 pub fn life(w: &mut World) {
     reset_in_use(w);
+    add_partition(w);
     w.refuses = true;
     let _ = w.share_heartbeat("b", 0);
     w.refuses = false;

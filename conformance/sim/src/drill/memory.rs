@@ -52,7 +52,14 @@ impl Drill<'_> {
         // All records have one key, and two segments of ten batches are full.
         self.set(TOPIC, "cleanup.policy", Some("compact")).await?;
         self.rest(16).await?;
-        self.expect_room("after compaction", TOPIC, Acks::One, 19).await
+        self.expect_room("after compaction", TOPIC, Acks::One, 19).await?;
+        // No periodic check of retention comes in time.
+        self.client.delete_topic(TOPIC).await?;
+        self.client.create_topic("bounded", 1, 1, &[("retention.bytes", "500000")]).await?;
+        for _ in 0..100 {
+            self.write("bounded", Acks::All, BATCH).await?;
+        }
+        Ok(())
     }
 
     async fn delete_all(&self, topic: &str) -> Checked {

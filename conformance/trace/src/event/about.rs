@@ -15,6 +15,7 @@ impl Event {
             Event::ShutDown { .. } => "shut-down",
             Event::Reassign { .. } => "reassign",
             Event::Configure { .. } => "configure",
+            Event::SwitchElr { .. } => "switch-elr",
             Event::DeleteTopic { .. } => "delete-topic",
             Event::Elect { .. } => "elect",
             Event::AlterPartition { .. } => "alter-partition",
@@ -99,6 +100,7 @@ impl Event {
             Event::ShareRefused { .. } => "share-refused",
             Event::SharePrune { .. } => "share-prune",
             Event::ShareGroup(_) => "share-group",
+            Event::ShareInitialize { .. } => "share-initialize",
         }
     }
 
@@ -112,6 +114,7 @@ impl Event {
             | Event::Unfence { .. }
             | Event::ShutDown { .. }
             | Event::Configure { .. }
+            | Event::SwitchElr { .. }
             | Event::DeleteTopic { .. } => None,
             Event::Elect { change, .. } | Event::Reassign { change, .. } => Some(change.tp),
             Event::Create { tp, .. }
@@ -205,7 +208,7 @@ impl Event {
             Event::TxnOffsetCommit(e) => Some(&e.commit.group),
             Event::ShareOpen(e) | Event::ShareClose(e) => Some(&e.group),
             Event::ShareLoad(e) => Some(&e.group),
-            Event::ShareUnload { group, .. } => Some(group),
+            Event::ShareUnload { group, .. } | Event::ShareInitialize { group, .. } => Some(group),
             Event::ShareStep(e) => Some(&e.group),
             Event::ShareStore(e) => Some(&e.group),
             Event::ShareGroup(e) => Some(&e.group),

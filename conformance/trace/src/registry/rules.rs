@@ -372,6 +372,8 @@ registry! {
         ShareSessionReloads = "share.session-reloads", Judge::Model, "SharePartitionManager.java";
         /// A second initialisation in the same state epoch changes nothing.
         ShareInitializeOnce = "share.initialize-once", Judge::Model, "ShareCoordinatorShard.java";
+        /// A partition that is added to a topic which the group already reads starts at offset 0.
+        ShareAddedFromStart = "share.added-from-start", Judge::Model, "KAFKA-20742";
     }
     judge: Judge
 }

@@ -14,7 +14,7 @@ use crate::host::CoordinatorTopic;
 const TIMEOUT_MS: i32 = 1_000;
 
 /// Starts to create topics whose metadata a client has requested. As in Kafka, the client does not wait: it is told
-/// that they are unknown, and retries. The defaults are this broker's, not the controller's
+/// that they are unknown, and retries. The defaults are the controller's, unless this broker sets its own
 /// (`AutoTopicCreationManager`).
 pub(super) fn auto_create(api: &Arc<Api>, names: BTreeSet<TopicName>) {
     if names.is_empty() {
@@ -32,8 +32,10 @@ pub(super) fn auto_create(api: &Arc<Api>, names: BTreeSet<TopicName>) {
         let topic = |name: &TopicName| {
             let mut topic = CreatableTopic::default();
             topic.name = name.clone();
-            (topic.num_partitions, topic.replication_factor) =
-                (creator.runtime.config.num_partitions, creator.runtime.config.replication_factor);
+            let config = &creator.runtime.config;
+            topic.num_partitions = if config.is_set("num.partitions") { config.num_partitions } else { -1 };
+            topic.replication_factor =
+                if config.is_set("default.replication.factor") { config.replication_factor } else { -1 };
             topic
         };
         let mut request = CreateTopicsRequest::default();

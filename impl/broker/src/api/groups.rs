@@ -162,8 +162,8 @@ impl Asking<'_> {
 
     /// Sends one request for each distinct group.
     fn each(&mut self, groups: &[GroupId], request: impl Fn(Vec<String>) -> GroupRequest) {
-        let groups: BTreeSet<&GroupId> = groups.iter().collect();
-        for group in groups {
+        let mut seen = BTreeSet::new();
+        for group in groups.iter().filter(|group| seen.insert(*group)) {
             self.ask(group, request(vec![group.to_string()]));
         }
     }

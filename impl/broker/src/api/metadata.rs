@@ -188,7 +188,7 @@ fn describe(image: &MetadataImage, listener: &str, topic: &Topic, version: i16) 
             error = ResponseError::LeaderNotAvailable.code();
         }
         (partition.error_code, partition.leader_id, partition.leader_epoch) = (error, leader, state.leader_epoch);
-        let (replicas, isr) = (ids(&state.replicas), ids(&state.isr));
+        let (replicas, isr) = (ids(&state.replicas), in_replica_order(state, &state.isr));
         partition.offline_replicas = offline(image, listener, state);
         if version == 0 {
             // The earliest clients reject replicas that are not among the brokers, so they get an error instead.
@@ -210,6 +210,13 @@ fn describe(image: &MetadataImage, listener: &str, topic: &Topic, version: i16) 
 
 fn ids(nodes: &[NodeId]) -> Vec<BrokerId> {
     nodes.iter().copied().map(BrokerId).collect()
+}
+
+/// Kafka's ISR starts out in the order of the replicas, and tests compare the two lists. Ours is stored as a set.
+fn in_replica_order(state: &PartitionState, members: &[NodeId]) -> Vec<BrokerId> {
+    let mut members = ids(members);
+    members.sort_by_key(|member| state.replicas.iter().position(|replica| *replica == member.0));
+    members
 }
 
 /// LEADER_NOT_AVAILABLE if there is no leader or it is unreachable, LISTENER_NOT_FOUND if it lacks this listener only.
@@ -344,8 +351,8 @@ fn described_partitions(
         partition.partition_index = *index;
         // Unlike in Metadata, a missing leader is not an error.
         (partition.leader_id, partition.leader_epoch) = (leader_of(image, listener, state).1, state.leader_epoch);
-        (partition.replica_nodes, partition.isr_nodes) = (ids(&state.replicas), ids(&state.isr));
-        partition.eligible_leader_replicas = Some(ids(&state.elr));
+        (partition.replica_nodes, partition.isr_nodes) = (ids(&state.replicas), in_replica_order(state, &state.isr));
+        partition.eligible_leader_replicas = Some(in_replica_order(state, &state.elr));
         // Kafka stores the last known leader under this name.
         partition.last_known_elr = Some(state.last_known_leader.map(BrokerId).into_iter().collect());
         partition.offline_replicas = offline(image, listener, state);

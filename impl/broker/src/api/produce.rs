@@ -66,6 +66,8 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
     let (spoiled, mut permits) = (checked.as_ref().err().copied(), checked.unwrap_or_default());
     let (now, wall, acks) = (api.runtime.clock.now(), wall_ms(), request.acks);
     let in_memory = api.runtime.config.log_dir.is_none();
+    // Freeing memory visits every replica, so a request tries it in vain only once.
+    let mut stays_full = false;
     let mut slot = 0;
     for (place, topic) in topics.into_iter().enumerate() {
         let denied = denials.get(place).copied().flatten();
@@ -83,6 +85,10 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
                     let settings = replica.settings();
                     let limit = settings.memory;
                     let batch = admitted(api, wall, settings, records).await;
+                    if !stays_full && batch.is_ok() && replica.is_memory_full(limit) {
+                        Box::pin(replica.free_memory(limit)).await;
+                        stays_full = replica.is_memory_full(limit);
+                    }
                     let outcome = match batch.and_then(|batch| replica.check_memory(limit, batch)) {
                         Ok(batch) => replica
                             .produce(now, acks, batch, permit.as_ref(), call, slot)

@@ -54,7 +54,8 @@ pub(super) fn answer(api: &Arc<Api>, context: RequestContext, body: RequestKind)
 impl Api {
     /// Fails if `share.version` is 0.
     fn check_share_groups(&self) -> Result<(), ResponseError> {
-        let is_on = !self.release.lacks_feature(SHARE_VERSION) && self.metadata.image.read().share_version() > 0;
+        let is_on = !self.release.lacks_feature(SHARE_VERSION) && self.metadata.image.read().share_version() > 0
+            || self.release.has_share_switch() && self.runtime.config.text("group.share.enable") == "true";
         if is_on { Ok(()) } else { Err(ResponseError::UnsupportedVersion) }
     }
 

@@ -25,7 +25,6 @@ const CONSEQUENCES: &[(&str, &[&str])] = &[
         ],
     ),
     ("a node gets its token with a client id and a secret", &["sasl.oauthbearer.assertion."]),
-    ("an audience and an issuer are checked if they are configured", &["sasl.oauthbearer.allow."]),
     (
         "a node asks the identity provider when a login needs it",
         &["sasl.login.", "sasl.oauthbearer.jwks.endpoint.retry."],
@@ -35,7 +34,6 @@ const CONSEQUENCES: &[(&str, &[&str])] = &[
         "no policy refuses a topic or a configuration",
         &["alter.config.policy.class.name", "create.topic.policy.class.name"],
     ),
-    ("variables in values are not replaced", &["config.providers"]),
     ("quotas are those that Kafka's own callback finds", &["client.quota.callback.class"]),
     (
         "a share group is assigned at once, by the assignor simple",
@@ -49,7 +47,6 @@ const CONSEQUENCES: &[(&str, &[&str])] = &[
             "share.assignor.",
         ],
     ),
-    ("share groups are on unless the feature share.version is 0", &["group.share.enable"]),
     (
         "there is no JVM, so share groups use the built-in coordinator and dead letters",
         &["group.share.dlq.", "group.share.persister."],

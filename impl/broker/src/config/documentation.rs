@@ -45,6 +45,7 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
         "broker.session.timeout.ms",
         "How long the controller waits for a broker's heartbeat before it fences the broker, in milliseconds.",
     ),
+    ("config.providers", "The names of the config providers that values may refer to."),
     ("connections.max.idle.ms", "How long a connection may be idle before it is closed, in milliseconds."),
     ("controlled.shutdown.enable", "Whether a broker hands its leaderships over before it stops."),
     ("controller.listener.names", "Which listeners belong to the controller."),
@@ -70,7 +71,10 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
     ("controller.quorum.voters", "The controllers that vote, as id@host:port."),
     ("default.replication.factor", "How many replicas a new topic has, unless the request sets a number."),
     ("delete.topic.enable", "Whether topics can be deleted."),
-    ("eligible.leader.replicas.version", "Whether partitions have eligible leader replicas (KIP-966): 0 or 1."),
+    (
+        "eligible.leader.replicas.version",
+        "Whether partitions have eligible leader replicas (KIP-966): 0 or 1. UpdateFeatures overrides it for good.",
+    ),
     ("fetch.max.bytes", "The largest response to a consumer's fetch, in bytes."),
     ("log.cleaner.backoff.ms", "How long the cleaner sleeps when no log needs cleaning, in milliseconds."),
     (
@@ -146,6 +150,7 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
     ),
     ("errors.deadletterqueue.topic.name.prefix", "What the name of every dead-letter topic must begin with."),
     ("group.share.delivery.count.limit", "How often a share group delivers a record before it archives it."),
+    ("group.share.enable", "With `--kafka-version` 4.1 or 4.2, turns share groups on although `share.version` is 0."),
     ("group.share.heartbeat.interval.ms", "How often members of share groups send heartbeats, in milliseconds."),
     (
         "group.share.initialize.retry.interval.ms",

@@ -8,7 +8,7 @@ use bellwether_wire::ResponseError;
 
 use super::listeners::PROTOCOLS;
 use super::table::BrokerConfig;
-use super::{Config, of_listener};
+use super::{Config, is_known, of_listener};
 
 /// Configurations that can be changed for one broker or for all, apart from the defaults of topic configurations.
 /// Sorted by name.
@@ -165,10 +165,11 @@ impl Config {
     /// The effective configuration: `self`, from the start, overridden by `dynamic`.
     pub(crate) fn under(&self, dynamic: &Dynamic) -> Config {
         let mut config = self.clone();
-        let set = dynamic.all.iter().chain(&dynamic.own);
-        for (name, value) in set.filter(|(name, _)| BrokerConfig::named(name).or_else(|| of_listener(name)).is_some()) {
+        let mut set: Vec<_> = dynamic.all.iter().chain(&dynamic.own).filter(|(name, _)| is_known(name)).collect();
+        set.sort_by_key(|(name, _)| !Config::declares_providers(name));
+        for (name, value) in set {
             // Already validated when it was set.
-            if let Err(error) = config.take(name, value) {
+            if let Err(error) = config.substitute(name, value).and_then(|resolved| config.take(name, &resolved.value)) {
                 tracing::error!(%error, "ignoring an invalid configuration from the metadata log");
             }
         }

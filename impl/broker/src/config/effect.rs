@@ -6,7 +6,7 @@ use bellwether_core::{GroupConfig, TopicConfig};
 
 use super::consequences::consequence;
 use super::keys::{Key, items};
-use super::{group, listeners, of_listener, security, topic_config_of};
+use super::{group, is_of_provider, listeners, of_listener, security, topic_config_of};
 
 /// Topic configurations without an effect.
 pub(super) const WITHOUT_EFFECT: &[&str] = &[
@@ -28,6 +28,7 @@ const BY_NAME: &[&str] = &[
     "bellwether.cluster.id",
     "bellwether.initial.controllers",
     "bellwether.memory.max.bytes",
+    "config.providers",
     "controlled.shutdown.enable",
     "controller.quorum.auto.join.enable",
     "controller.quorum.election.backoff.max.ms",
@@ -53,6 +54,7 @@ const BY_NAME: &[&str] = &[
     "group.max.size",
     "group.min.session.timeout.ms",
     "group.share.delivery.count.limit",
+    "group.share.enable",
     "group.share.heartbeat.interval.ms",
     "group.share.initialize.retry.interval.ms",
     "group.share.max.delivery.count.limit",
@@ -157,6 +159,7 @@ pub(super) fn has_effect(name: &str) -> bool {
     Key::named(name).is_some()
         || others.iter().any(|configs| configs.contains(&name))
         || security::words(name).is_some()
+        || is_of_provider(name)
         || of_listener(name).is_some_and(|base| {
             ["max.connection.creation.rate", "max.connections"].contains(&base.name)
                 || security::is_per_listener(base.name)

@@ -6,10 +6,10 @@ use bellwether_core::{ConfigKind, ConfigType, TOPIC_CONFIGS, TopicConfig};
 use bellwether_wire::StrBytes;
 use bellwether_wire::messages::describe_configs_response::{DescribeConfigsResourceResult, DescribeConfigsSynonym};
 
-use super::Config;
 use super::described::{DEFAULT_CONFIG, DYNAMIC_DEFAULT_BROKER_CONFIG, Described, documentation_of};
 use super::dynamic::is_dynamic;
 use super::group::GroupSetting;
+use super::{Config, of_listener};
 
 /// `ConfigSource` values other than those of broker configurations.
 const DYNAMIC_TOPIC_CONFIG: i8 = 1;
@@ -21,7 +21,9 @@ pub(crate) fn topic_entries(
     described: &[Described],
     own: &BTreeMap<String, String>,
 ) -> Vec<DescribeConfigsResourceResult> {
-    TOPIC_CONFIGS.iter().map(|topic| topic_entry(config, topic, own, described)).collect()
+    let is_internal = |name: &&String| TOPIC_CONFIGS.binary_search_by(|topic| topic.name.cmp(name)).is_err();
+    let internal = own.keys().filter(is_internal).filter_map(|name| TopicConfig::named(name));
+    TOPIC_CONFIGS.iter().chain(internal).map(|topic| topic_entry(config, topic, own, described)).collect()
 }
 
 /// A topic configuration: the topic's own value, or the broker's, or the default.
@@ -67,7 +69,7 @@ pub(crate) fn broker_entry(config: &Described, all: &[Described]) -> DescribeCon
     let family = TOPIC_CONFIGS.iter().find(|topic| topic.synonyms.iter().any(|(name, _)| *name == config.name));
     let names: Vec<_> = match family {
         Some(topic) => topic.synonyms.iter().map(|(name, _)| *name).collect(),
-        None => vec![&*config.name],
+        None => [&*config.name].into_iter().chain(of_listener(&config.name).map(|base| base.name)).collect(),
     };
     let synonyms = broker_synonyms(&names, &config.name, all);
     let value = config.value().map(str::to_owned);

@@ -6,7 +6,7 @@ use super::consequences::consequence;
 use super::effect::{warn_in, warn_of_value};
 use super::properties::{self, Entry, Malformed};
 use super::table::BrokerConfig;
-use super::{Config, ConfigError, alias, of_listener, unknown};
+use super::{Config, ConfigError, alias, is_known, unknown};
 
 /// What to do about a configuration whose value is refused.
 type Refused<'a> = &'a dyn Fn(&str, ConfigError) -> Result<(), ConfigError>;
@@ -49,7 +49,8 @@ impl Config {
         refused: Refused<'_>,
     ) -> Result<(), ConfigError> {
         let at = |line: usize| format!("{file}line {line}");
-        let entries = entries.map_err(|(line, why)| ConfigError(format!("{}: {why}", at(line))))?;
+        let mut entries = entries.map_err(|(line, why)| ConfigError(format!("{}: {why}", at(line))))?;
+        entries.sort_by_key(|entry| !Config::declares_providers(&entry.key));
         let named = |name: &str| entries.iter().find(|entry| entry.key == name);
         let mut taken = Vec::new();
         for Entry { line, key, value } in &entries {
@@ -70,7 +71,7 @@ impl Config {
                 }
                 _ => {}
             }
-            if BrokerConfig::named(key).is_none() && of_listener(key).is_none() {
+            if !is_known(key) {
                 match key.starts_with("zookeeper.") && named("process.roles").is_none() {
                     true => taken.push(key.as_str()),
                     false => tracing::warn!("{}: {}; it is ignored", at(*line), unknown(key)),
@@ -78,7 +79,7 @@ impl Config {
                 self.others.insert(key.clone(), value.clone());
                 continue;
             }
-            if let Err(error) = self.take(key, value) {
+            if let Err(error) = self.resolve(key, value).and_then(|value| self.take(key, &value)) {
                 refused(key, wrong(error.0))?;
                 continue;
             }

@@ -229,7 +229,6 @@ pub(super) const KEYS: &[Key] = &[
 pub(super) const NOT_YET: &[&str] = &[
     "alter.config.policy.class.name",
     "client.quota.callback.class",
-    "config.providers",
     "create.topic.policy.class.name",
     "remote.log.storage.system.enable",
 ];

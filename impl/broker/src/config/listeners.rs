@@ -18,6 +18,8 @@ const INTER_BROKER: &str = "security.inter.broker.protocol";
 
 /// The default name of a listener.
 const PLAINTEXT: &str = "PLAINTEXT";
+/// The name of a controller's listener that is not configured.
+const CONTROLLER: &str = "CONTROLLER";
 
 /// A listener's name with the address that it binds or advertises. An empty host stands for all interfaces.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -147,6 +149,16 @@ impl Config {
         Ok(Listeners { broker, controller, inter_broker })
     }
 
+    /// The listener that a node which is only a controller lacks, because it listens at the address for clients and not at
+    /// the port in controller.quorum.voters. A configuration that names its listeners is taken at its word.
+    pub(crate) fn missing_voter_listener(&self) -> Option<Listener> {
+        let own = self.voters.iter().find(|voter| voter.id == self.node_id && voter.address.port != 0)?;
+        let is_named = ["listeners", "controller.listener.names"].iter().any(|name| self.given.contains_key(name));
+        let listens = self.listeners.iter().any(|listener| listener.address.port == own.address.port);
+        (!self.broker && !is_named && !listens)
+            .then(|| Listener { name: CONTROLLER.to_owned(), address: own.address.clone() })
+    }
+
     /// The broker's and the controller's listeners. Unlike in Kafka, a controller without a configured listener gets
     /// one: at its address in controller.quorum.voters, or on a free port of the loopback interface.
     fn by_role(&self, of_controllers: &BTreeSet<String>) -> Result<(Vec<Listener>, Vec<Listener>), ConfigError> {
@@ -177,7 +189,7 @@ impl Config {
                 let why = format!("clients connect to {}, so the controller needs another port", taken.address);
                 return fail(format!("controller.quorum.voters: {why}"));
             }
-            controller.push(Listener { name: "CONTROLLER".to_owned(), address });
+            controller.push(Listener { name: CONTROLLER.to_owned(), address });
         }
         Ok((broker, controller))
     }

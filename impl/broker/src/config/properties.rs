@@ -56,6 +56,26 @@ pub fn decode(bytes: &[u8]) -> Result<String, Malformed> {
     }
 }
 
+/// A value as Java reads it after `key=`. A line that does not end with a backslash would end the value in Java. Here
+/// the next line belongs to it too, so that a certificate can be pasted.
+#[doc(hidden)]
+pub fn unescape_value(value: &str) -> Result<String, String> {
+    let (mut joined, mut continues) = (String::new(), false);
+    for line in value.split_inclusive('\n') {
+        let line = if continues { line.trim_start_matches(is_blank) } else { line };
+        let continued = without_continuation(line.trim_end_matches(['\r', '\n']));
+        continues = continued.is_some();
+        joined.push_str(continued.unwrap_or(line));
+    }
+    unescape(&joined)
+}
+
+/// A line without its last backslash, if that is not escaped.
+fn without_continuation(line: &str) -> Option<&str> {
+    let backslashes = line.chars().rev().take_while(|c| *c == '\\').count();
+    line.strip_suffix('\\').filter(|_| backslashes % 2 == 1)
+}
+
 fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> String {
     let units = bytes.chunks(2).map(|pair| match pair {
         [a, b] => unit([*a, *b]),
@@ -88,8 +108,7 @@ fn logical_lines(text: &str) -> Vec<(usize, String)> {
             continue;
         }
         let (first, mut line) = open.take().unwrap_or((number, String::new()));
-        let backslashes = content.chars().rev().take_while(|c| *c == '\\').count();
-        if let Some(continued) = content.strip_suffix('\\').filter(|_| backslashes % 2 == 1) {
+        if let Some(continued) = without_continuation(content) {
             line.push_str(continued);
             open = Some((first, line));
         } else {

@@ -113,6 +113,16 @@ impl Release {
         ADDED_FEATURES.iter().any(|(feature, since)| *feature == name && *since > self)
     }
 
+    /// Whether group.share.enable turns share groups on, whatever `share.version` is.
+    pub(crate) fn has_share_switch(self) -> bool {
+        matches!(self, V4_1 | V4_2)
+    }
+
+    /// Whether a listener that checks signed tokens must be told their issuer and audience.
+    pub(crate) fn demands_token_claims(self) -> bool {
+        self >= V4_4
+    }
+
     /// The highest level of a feature that both we and the release have. Tools take `metadata.version` for the
     /// version of a cluster, so that is the release's own. deviation[broker.bootstrap-features]
     pub(crate) fn highest_level(self, feature: &Feature) -> i16 {

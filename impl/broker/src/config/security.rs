@@ -37,6 +37,8 @@ const SETTINGS: &[(&str, bool, &str)] = &[
     ("sasl.jaas.config", true, "The JAAS entry of a mechanism. It counts only after `listener.name.NAME.MECHANISM.`."),
     ("sasl.mechanism.controller.protocol", false, "The mechanism with which this node logs in to controllers."),
     ("sasl.mechanism.inter.broker.protocol", false, "The mechanism with which this broker logs in to others."),
+    ("sasl.oauthbearer.allow.unverified.audience", true, "Accepts signed tokens of any audience if none is expected."),
+    ("sasl.oauthbearer.allow.unverified.issuer", true, "Accepts signed tokens of any issuer if none is expected."),
     ("sasl.oauthbearer.client.credentials.client.id", true, "The id with which this node asks for a token."),
     ("sasl.oauthbearer.client.credentials.client.secret", true, "The secret with which this node asks for a token."),
     ("sasl.oauthbearer.clock.skew.seconds", true, "How far the times in a signed token may be off."),

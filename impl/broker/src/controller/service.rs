@@ -156,7 +156,7 @@ impl ControllerNode {
             RequestKind::AllocateProducerIds(request) => self.allocate_producer_ids(decisions, request).into(),
             RequestKind::AssignReplicasToDirs(request) => self.assign_replicas_to_dirs(decisions, request).into(),
             RequestKind::CreateTopics(request) => self.create_topics(decisions, request).into(),
-            RequestKind::DeleteTopics(request) => self.delete_topics(decisions, request).into(),
+            RequestKind::DeleteTopics(request) => self.delete_topics(decisions, version, request).into(),
             RequestKind::CreatePartitions(request) => self.create_partitions(decisions, request).into(),
             RequestKind::UpdateFeatures(request) => self.update_features(decisions, version, request).into(),
             RequestKind::UnregisterBroker(request) => self.unregister_broker(decisions, request).into(),

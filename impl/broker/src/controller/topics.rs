@@ -94,6 +94,7 @@ impl ControllerNode {
     pub(crate) fn delete_topics(
         &self,
         decisions: &mut Decisions<'_>,
+        version: i16,
         request: &DeleteTopicsRequest,
     ) -> DeleteTopicsResponse {
         let mut response = DeleteTopicsResponse::default();
@@ -111,6 +112,10 @@ impl ControllerNode {
         let (mut names, mut ids) = (BTreeMap::new(), BTreeMap::new());
         for (name, id) in topics {
             match name {
+                // These clients do not know the next error.
+                _ if !self.runtime.config.delete_topics && version < 3 => {
+                    answer(name, id, Err((ResponseError::InvalidRequest, None)))
+                }
                 _ if !self.runtime.config.delete_topics => {
                     answer(name, id, Err((ResponseError::TopicDeletionDisabled, None)))
                 }

@@ -121,6 +121,8 @@ fn config_of(config: &Config) -> GroupConfig {
         consumer_assignors: config.list("group.consumer.assignors").map(String::from).collect(),
         consumer_migration_policy: MigrationPolicy::of(config.text("group.consumer.migration.policy")),
         consumer_counts_creation: config.release() >= Release::V4_3,
+        consumer_allows_rejoin: config.release() >= Release::V4_2,
+        consumer_allows_earlier_commits: config.release() >= Release::V4_3,
         share_session_timeout_ms: time("group.share.session.timeout.ms"),
         share_heartbeat_interval_ms: small("group.share.heartbeat.interval.ms"),
         share_max_size: size("group.share.max.size"),

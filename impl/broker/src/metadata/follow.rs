@@ -11,8 +11,8 @@ use bellwether_wire::{ResponseError, batch};
 use super::{Metadata, apply};
 use crate::config::HostPort;
 use crate::net::{Peer, PeerError};
-use crate::quorum::ask;
 use crate::quorum::wire::Sender;
+use crate::quorum::{Outage, ask};
 
 /// The first pause after all controllers have been asked in vain. It doubles up to the second value.
 const PAUSES: (Duration, Duration) = (Duration::from_millis(5), Duration::from_millis(50));
@@ -29,19 +29,22 @@ struct Follower {
     named: Option<HostPort>,
     /// Controllers asked since the last answer of a leader.
     misses: usize,
+    outage: Outage,
 }
 
 /// Runs until the broker stops.
 pub(crate) async fn follow_metadata(metadata: Arc<Metadata>) {
-    let (log, voters) = Default::default();
-    let mut follower = Follower { metadata: metadata.clone(), log, epoch: -1, voters, named: None, misses: 0 };
+    let (log, voters, outage) = Default::default();
+    let mut follower = Follower { metadata: metadata.clone(), log, epoch: -1, voters, named: None, misses: 0, outage };
     let (node, mut turn, mut reported) = (metadata.runtime.node(), 0, String::new());
     loop {
         let all = follower.controllers();
         let Some(next) = all.iter().cycle().nth(turn % all.len().max(1)) else { return };
         turn += usize::from(follower.named.is_none());
         let address = follower.named.take().unwrap_or_else(|| next.clone());
-        match follower.follow(&address).await {
+        let outcome = follower.follow(&address).await;
+        follower.outage.missed(node, &address, outcome.as_ref().err());
+        match outcome {
             Err(PeerError::Malformed(why)) if why != reported => {
                 tracing::error!(node, %address, why, "cannot follow the metadata log");
                 reported = why;
@@ -89,6 +92,7 @@ impl Follower {
             self.epoch = known.epoch;
             if answer.is_ok() {
                 metadata.controller.found(known.epoch, address);
+                self.outage.end();
             }
             match (answer, &mut download) {
                 (Ok(QuorumAnswer::Records { records, high_watermark: committed }), _) => {

@@ -9,10 +9,8 @@ use bellwether_env::time::{self, Instant};
 use crate::config::Config;
 
 const RATE: &str = "max.connection.creation.rate";
-/// Kafka measures a rate over ten seconds at least, so the connections of that time may come at once.
-const BURST: Duration = Duration::from_secs(10);
-/// Kafka holds a connection back for at most one quota window.
-const LONGEST_DELAY: Duration = Duration::from_secs(1);
+/// Keeps absurd settings from overflowing a point in time.
+const LONGEST_BURST: Duration = Duration::from_secs(u32::MAX as u64);
 
 /// The configured limits. Listeners are named in upper case.
 #[derive(PartialEq, Eq, Debug)]
@@ -21,12 +19,25 @@ pub(super) struct ListenerQuota {
     rates: BTreeMap<String, u32>,
     /// The rate of all listeners together.
     rate: Option<u32>,
+    /// Kafka measures a rate over all quota windows but one at least, so the connections of that time may come at once.
+    burst: Duration,
+    /// It holds a connection back for at most one window.
+    window: Duration,
 }
 
 impl ListenerQuota {
     pub(super) fn of(config: &Config) -> ListenerQuota {
         let rate = config.given.get(RATE).and_then(|rate| rate.parse().ok());
-        ListenerQuota { connections: config.by_listener("max.connections"), rates: config.by_listener(RATE), rate }
+        let number = |name| u32::try_from(config.number(name)).unwrap_or(1);
+        let window = Duration::from_secs(number("quota.window.size.seconds").into());
+        let burst = window.saturating_mul(number("quota.window.num").saturating_sub(1)).min(LONGEST_BURST);
+        ListenerQuota {
+            connections: config.by_listener("max.connections"),
+            rates: config.by_listener(RATE),
+            rate,
+            burst,
+            window,
+        }
     }
 }
 
@@ -72,8 +83,8 @@ impl Admission {
         let listener = self.listeners.entry(name.clone()).or_default();
         // Kafka takes a listener's connections one by one, so their delays add up.
         let reached = listener.held.map_or(now, |held| held.max(now));
-        let own = quota.rates.get(&**name).map(|rate| listener.rate.delay(reached, *rate));
-        let shared = quota.rate.filter(|_| !protected).map(|rate| self.all.delay(reached, rate));
+        let own = quota.rates.get(&**name).map(|rate| listener.rate.delay(reached, *rate, quota));
+        let shared = quota.rate.filter(|_| !protected).map(|rate| self.all.delay(reached, rate, quota));
         listener.held = own.max(shared).map(|delay| reached + delay).filter(|start| *start > now);
         Ticket { _open: listener.open.clone(), start: listener.held }
     }
@@ -84,10 +95,10 @@ impl Admission {
 struct Rate(Option<Instant>);
 
 impl Rate {
-    fn delay(&mut self, now: Instant, per_second: u32) -> Duration {
-        let Some(interval) = Duration::from_secs(1).checked_div(per_second) else { return LONGEST_DELAY };
+    fn delay(&mut self, now: Instant, per_second: u32, quota: &ListenerQuota) -> Duration {
+        let Some(interval) = Duration::from_secs(1).checked_div(per_second) else { return quota.window };
         let due = self.0.insert(self.0.map_or(now, |due| due.max(now)) + interval);
-        due.saturating_duration_since(now + BURST).min(LONGEST_DELAY)
+        due.saturating_duration_since(now + quota.burst).min(quota.window)
     }
 }
 
@@ -98,7 +109,7 @@ mod tests {
     /// How many milliseconds each of a number of simultaneous connections to listener A waits.
     fn delays(setting: &str, protected: bool, connections: usize) -> Vec<u128> {
         let mut config = Config::default();
-        config.set_pair(setting).unwrap();
+        setting.split(' ').for_each(|pair| config.set_pair(pair).unwrap());
         let (quota, mut admission, now) = (ListenerQuota::of(&config), Admission::default(), Instant::now());
         let starts = (0..connections).map(|_| admission.admit(&"A".into(), protected, &quota, now).start);
         starts.map(|start| start.map_or(0, |start| (start - now).as_millis())).collect()
@@ -109,6 +120,7 @@ mod tests {
         let (all, own) = (format!("{RATE}=2"), format!("listener.name.a.{RATE}=2"));
         assert_eq!(delays(&all, false, 23)[19..], [0, 500, 1_000, 1_500]);
         assert_eq!(delays(&own, true, 23)[19..], [0, 500, 1_000, 1_500]);
+        assert_eq!(delays(&format!("{all} quota.window.num=2"), false, 4), [0, 0, 500, 1_000]);
         assert_eq!(delays(&all, true, 23), [0; 23]);
         assert_eq!(delays(&format!("listener.name.b.{RATE}=0"), false, 2), [0, 0]);
         assert_eq!(delays(&format!("{RATE}=0"), false, 2), [1_000, 2_000]);

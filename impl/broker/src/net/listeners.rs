@@ -29,6 +29,21 @@ pub(crate) struct OpenListeners {
 }
 
 impl OpenListeners {
+    /// Opens the listeners of a node that runs alone in its process.
+    pub(crate) async fn of_node(config: &Config) -> Result<OpenListeners, StartError> {
+        let mut open = OpenListeners::open(&config.listeners()?).await?;
+        if let Some(listener) = config.missing_voter_listener() {
+            match OpenListener::open(&listener, Some(listener.address.clone())).await {
+                Ok(of_voter) => open.controller.insert(0, of_voter),
+                // Something else may forward that address to this node.
+                Err(error) => {
+                    tracing::warn!("other nodes look for this controller at its address among the voters: {error}")
+                }
+            }
+        }
+        Ok(open)
+    }
+
     /// Opens all configured listeners.
     pub(crate) async fn open(listeners: &Listeners) -> Result<OpenListeners, StartError> {
         let mut open = OpenListeners {

@@ -222,7 +222,11 @@ async fn connection<S: Service>(
                     halves
                 }
                 Err(error) => {
-                    return tracing::info!(%peer, listener = &*session.listener, "a TLS handshake has failed: {error}");
+                    let listener = &*session.listener;
+                    return match bellwether_security::tls::certificate_problem(&error) {
+                        Some(problem) => tracing::warn!(%peer, listener, "a TLS handshake has failed: {problem}"),
+                        None => tracing::info!(%peer, listener, "a TLS handshake has failed: {error}"),
+                    };
                 }
             }
         }

@@ -10,8 +10,8 @@ use bellwether_wire::messages::ApiVersionsRequest;
 use bellwether_wire::{ResponseKind, StrBytes};
 use parking_lot::Mutex;
 
-use super::QuorumNode;
 use super::wire::{self, Sender};
+use super::{Outage, QuorumNode};
 use crate::config::HostPort;
 use crate::net::{Peer, PeerError};
 use crate::security::Callee;
@@ -22,6 +22,7 @@ pub(super) struct Connections {
     idle: Mutex<Vec<(HostPort, Peer)>>,
     /// An unusable response has been reported. It would repeat many times a second.
     warned: AtomicBool,
+    outage: Mutex<Outage>,
 }
 
 impl Connections {
@@ -51,6 +52,16 @@ impl QuorumNode {
             }
             _ => tracing::debug!(node, %to, %error, "no response from a controller"),
         });
+        let knows_leader = self.look(|machine| machine.known().leader.is_some());
+        match &response {
+            // A follower still names its leader for a moment after it has lost it.
+            Ok(_) if knows_leader == Some(true) => self.connections.outage.lock().end(),
+            // The broker of a node with both roles says so itself.
+            Err(error) if knows_leader == Some(false) && !self.runtime.config.broker => {
+                self.connections.outage.lock().missed(node, &to, Some(error));
+            }
+            _ => {}
+        }
         if response.is_err() {
             // They are probably dead too.
             self.connections.idle.lock().retain(|(other, _)| *other != to);

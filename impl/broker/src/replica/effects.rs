@@ -170,6 +170,10 @@ impl Replica {
         tracing::error!(tp = %self.tp, %error, "read failed");
         match error {
             LogError::Corrupt { .. } => ResponseError::CorruptMessage,
+            // No other replica could take over, and DeleteRecords can still remove the damage.
+            error if error.is_damage() && inner.partition.isr() == [self.runtime.node()] => {
+                ResponseError::CorruptMessage
+            }
             LogError::OutOfRange { .. } => ResponseError::OffsetOutOfRange,
             // Clients retry, and a descriptor may be free by then.
             error if error.is_out_of_descriptors() => ResponseError::KafkaStorageError,

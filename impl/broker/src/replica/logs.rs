@@ -25,6 +25,11 @@ impl Replica {
         inner.log.set_config(settings.log_of(random()));
     }
 
+    /// Producers with a lower id, as the controller counts them, may have written to an earlier topic of this name.
+    pub(super) fn set_first_producer_id(&self, first: i64) {
+        self.lock_to_look().partition.set_first_producer_id(first.saturating_add(self.runtime.first_producer_id()));
+    }
+
     /// The topic's effective settings.
     pub(crate) fn settings(&self) -> Arc<TopicSettings> {
         self.settings.lock().clone()

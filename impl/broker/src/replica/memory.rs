@@ -7,14 +7,17 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::time::Duration;
 
-use bellwether_core::Partition;
+use bellwether_core::{Partition, Retention};
 use bellwether_env::memory::{self, Capacity};
+use bellwether_env::time;
 use bellwether_log::{Log, ProducerCheck};
 use bellwether_trace::{NodeId, TopicPartition};
 use bellwether_wire::batch::NotAdmitted;
 use bellwether_wire::{Batch, ResponseError};
 use parking_lot::Mutex;
+use tokio::sync::mpsc;
 
 use super::{Replica, plain};
 use crate::config::Config;
@@ -27,6 +30,11 @@ const LARGE_SEGMENT: u64 = 1 << 20;
 /// A growing claim is published in steps of this size, because all nodes share the lock.
 const STEP: u64 = 64 << 10;
 
+/// How long a producer waits for a node to free memory. A paused node never does.
+const FREE_WITHIN: Duration = Duration::from_secs(5);
+/// How often it looks whether the other nodes have freed enough.
+const RECHECK: Duration = Duration::from_millis(10);
+
 /// The claims of all nodes that share a memory.
 #[derive(Default)]
 pub(super) struct Claims {
@@ -35,13 +43,27 @@ pub(super) struct Claims {
     sum: AtomicU64,
     /// The log has said that the limit is reached.
     warned: AtomicBool,
+    /// Where to ask each node to free memory.
+    nodes: Mutex<Vec<mpsc::UnboundedSender<Freed>>>,
 }
+
+/// A request to free memory. A node drops it when it has done what it can.
+pub(super) type Freed = mpsc::Sender<()>;
 
 /// How many bytes the logs in this process's memory may take.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct MemoryLimit(u64);
 
 impl Claims {
+    /// Adds a node that frees memory on request.
+    pub(super) fn requests(&self) -> mpsc::UnboundedReceiver<Freed> {
+        let (node, requests) = mpsc::unbounded_channel();
+        let nodes = &mut *self.nodes.lock();
+        nodes.retain(|node| !node.is_closed());
+        nodes.push(node);
+        requests
+    }
+
     fn used(&self) -> u64 {
         memory::held().max(self.sum.load(Ordering::Relaxed))
     }
@@ -64,8 +86,9 @@ impl MemoryLimit {
     }
 
     /// The largest segment. Retention and compaction free only whole, inactive segments, and the cleaner copies one.
-    pub(super) fn segment_bytes(self) -> u64 {
-        (self.0 / 8).max(LARGE_SEGMENT)
+    pub(super) fn segment_bytes(self, retention: Retention) -> u64 {
+        let retained = u64::try_from(retention.bytes).ok().filter(|_| retention.delete).unwrap_or(u64::MAX);
+        (self.0 / 8).min(retained).max(LARGE_SEGMENT)
     }
 
     /// Whether to end the active segment before the log start moves to `start`, so that deleted records can be freed.
@@ -86,6 +109,24 @@ impl MemoryLimit {
 }
 
 impl Replica {
+    /// Whether producers are refused at the moment.
+    pub(crate) fn is_memory_full(&self, limit: Option<MemoryLimit>) -> bool {
+        limit.is_some_and(|limit| limit.is_reached(&self.claims))
+    }
+
+    /// Has all nodes apply retention and compact their logs now. Kafka has a disk, and can wait for its next check.
+    pub(crate) async fn free_memory(&self, limit: Option<MemoryLimit>) {
+        let (freed, mut all_done) = mpsc::channel(1);
+        self.claims.nodes.lock().retain(|node| node.send(freed.clone()).is_ok());
+        drop(freed);
+        let deadline = time::now() + FREE_WITHIN;
+        while self.is_memory_full(limit) && time::now() < deadline {
+            if time::timeout(RECHECK, all_done.recv()).await.is_ok() {
+                return;
+            }
+        }
+    }
+
     /// Refuses a producer's batch while the limit is reached. Clients retry KAFKA_STORAGE_ERROR until their delivery
     /// timeout, but report POLICY_VIOLATION immediately.
     pub(crate) fn check_memory(&self, limit: Option<MemoryLimit>, batch: Batch) -> Result<Batch, NotAdmitted> {

@@ -9,6 +9,7 @@ use bellwether_trace::{IsrMember, NodeId, TopicPartition};
 use parking_lot::Mutex;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 
+use super::memory::Freed;
 use super::{INTERNAL_TOPICS, Replica};
 
 /// Requests to other nodes.
@@ -37,6 +38,8 @@ pub(crate) enum Upkeep {
     Checkpoint,
     /// Remove deleted files after this many ms (file.delete.delay.ms).
     Remove(Leftovers, Millis),
+    /// End these requests to free memory, now that what they have deleted is removed.
+    Freed(Vec<Freed>),
 }
 
 /// The sending ends of the queues, for replicas.

@@ -120,16 +120,18 @@ impl Replicas {
                 let delta = image.delta(tp)?;
                 let topic = image.topic(tp.topic)?;
                 let concerned = delta.state.replicas.contains(&node) || self.get(tp).is_some();
-                concerned.then(|| (tp, (topic.name.clone(), self.settings_of(topic), delta)))
+                let first_producer_id = image.first_new_producer_id(&topic.name);
+                concerned.then(|| (tp, (topic.name.clone(), self.settings_of(topic), first_producer_id, delta)))
             };
             among.iter().copied().filter_map(delta).into_map()
         };
         let now = self.runtime.clock.now();
-        for (tp, (topic, settings, delta)) in deltas {
+        for (tp, (topic, settings, first_producer_id, delta)) in deltas {
             self.set_stray_aside(image, &topic, tp);
             match self.get_or_create(&topic, tp, &settings) {
                 Ok(replica) => {
                     replica.set_topic(&settings);
+                    replica.set_first_producer_id(first_producer_id);
                     let removed = replica.apply(now, &delta);
                     replica.announce();
                     if removed {

@@ -53,9 +53,10 @@ impl TopicSettings {
             segment_ms = segment_ms.min(number("max.compaction.lag.ms"));
         }
         let memory = MemoryLimit::of(config);
+        let internal_bytes = text("internal.segment.bytes").parse::<i64>().ok();
         TopicSettings {
             log: LogConfig {
-                segment_bytes: unsigned("segment.bytes"),
+                segment_bytes: internal_bytes.map_or(unsigned("segment.bytes"), |bytes| bytes.max(1).unsigned_abs()),
                 segment_ms,
                 index_interval_bytes: unsigned("index.interval.bytes"),
             },
@@ -99,7 +100,8 @@ impl TopicSettings {
         let most = self.jitter_ms.min(self.log.segment_ms).max(0);
         let less = random.checked_rem(most.unsigned_abs().into()).unwrap_or(0);
         let segment_ms = self.log.segment_ms.saturating_sub(i64::try_from(less).unwrap_or(0));
-        let segment_bytes = self.log.segment_bytes.min(self.memory.map_or(u64::MAX, MemoryLimit::segment_bytes));
+        let in_memory = self.memory.map_or(u64::MAX, |limit| limit.segment_bytes(self.retention));
+        let segment_bytes = self.log.segment_bytes.min(in_memory);
         LogConfig { segment_ms, segment_bytes, ..self.log }
     }
 }
@@ -169,6 +171,11 @@ mod tests {
         assert_eq!([0, 299, 300, 7].map(|random| settings.log_of(random).segment_ms), [1000, 701, 1000, 993]);
         assert_eq!(of(&[("segment.ms", "1000")], &[]).log_of(77).segment_ms, 1000);
         assert_eq!(of(&[("segment.ms", "10"), ("segment.jitter.ms", "300")], &[]).log_of(19).segment_ms, 1);
+    }
+
+    #[test]
+    fn the_internal_segment_size_overrides_the_public_one() {
+        assert_eq!(of(&[("internal.segment.bytes", "200"), ("segment.bytes", "2000000")], &[]).log.segment_bytes, 200);
     }
 
     #[test]

@@ -5,9 +5,10 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use bellwether_env::{task, time};
+use bellwether_env::{memory, task, time};
 use tokio::sync::mpsc::UnboundedReceiver;
 
+use super::memory::{Claims, Freed, MemoryLimit};
 use super::outbox::Upkeep;
 use super::{Replicas, TopicSettings, cleaner};
 use crate::clock::{clients_ms, wall_ms};
@@ -24,6 +25,9 @@ impl Replicas {
         cleaner::start(self);
         if runtime.config.log_dir.is_some() {
             runtime.spawn(flush(self.clone()));
+        }
+        if MemoryLimit::of(&runtime.config).is_some() {
+            runtime.spawn(free_memory(self.clone(), memory::shared::<Claims>().requests()));
         }
     }
 
@@ -47,12 +51,15 @@ impl Replicas {
 }
 
 async fn carry_out(replicas: Arc<Replicas>, mut queue: UnboundedReceiver<Upkeep>) {
+    let is_limited = MemoryLimit::of(&replicas.runtime.config).is_some();
     while let Some(upkeep) = queue.recv().await {
         match upkeep {
             Upkeep::Flush(replica) => {
                 task::spawn_blocking(move || replica.flush(false));
             }
             Upkeep::Checkpoint => replicas.checkpoint_due.notify_one(),
+            Upkeep::Remove(leftovers, 0) if is_limited => _ = task::spawn_blocking(move || leftovers.remove()).await,
+            Upkeep::Freed(requests) => drop(requests),
             Upkeep::Remove(leftovers, after) => replicas.runtime.spawn(async move {
                 time::sleep(Duration::from_millis(after)).await;
                 let _ = task::spawn_blocking(move || leftovers.remove()).await;
@@ -89,6 +96,21 @@ async fn apply_retention(replicas: Arc<Replicas>) {
         let replicas = replicas.clone();
         // Deletes files, so it gets a thread of its own.
         let _ = task::spawn_blocking(move || replicas.apply_retention(clients_ms())).await;
+    }
+}
+
+/// Applies retention and compacts logs whenever a producer meets the limit on memory.
+async fn free_memory(replicas: Arc<Replicas>, mut requests: UnboundedReceiver<Freed>) {
+    let mut waiting = Vec::new();
+    while requests.recv_many(&mut waiting, usize::MAX).await > 0 {
+        let own = replicas.clone();
+        let free = move || {
+            let now = clients_ms();
+            own.apply_retention(now);
+            own.cleaner.catch_up(&own, now);
+        };
+        let _ = task::spawn_blocking(free).await;
+        replicas.outbox.upkeep(Upkeep::Freed(std::mem::take(&mut waiting)));
     }
 }
 

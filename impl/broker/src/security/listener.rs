@@ -49,7 +49,11 @@ impl ListenerSecurity {
                 return Err(format!("PLAIN has no users: set {inline}, or name a JAAS file in KAFKA_OPTS").into());
             }
             let longest = u64::try_from(settings.number("connections.max.reauth.ms", 0)?).ok().filter(|ms| *ms > 0);
-            listener.mechanisms.push((Server::new(mechanism, &settings, &modules, users)?, longest));
+            let server = Server::new(mechanism, &settings, &modules, users)?;
+            if sources.config.release().demands_token_claims() {
+                server.check_expected_claims(&settings)?;
+            }
+            listener.mechanisms.push((server, longest));
         }
         Ok(listener)
     }
@@ -92,6 +96,9 @@ impl ListenerSecurity {
         let Some(current) = self.tls() else { return Ok(None) };
         let settings = sources.settings(name, None);
         let next = ServerTls::new(&settings)?;
+        if sources.config.broker && sources.config.inter_broker() == name {
+            current.check_trust(&next)?;
+        }
         current.check_successor(&next, &settings).map(|()| Some(next))
     }
 

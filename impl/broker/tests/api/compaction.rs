@@ -211,6 +211,19 @@ async fn a_damaged_log_is_not_cleaned_but_stays_online() {
     assert_eq!(client.list("t", 0, -1).await, (0, 61));
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn the_only_replica_reports_a_damaged_header_and_stays_online() {
+    let dir = tempfile::tempdir().unwrap();
+    let (_cluster, client) = one_node(&quick(Some(dir.path()))).await;
+    create(&client, "t", &[COMPACT[1]]).await;
+    write(&client, "t", 0..60).await;
+    let path = dir.path().join("t-0/00000000000000000000.log");
+    std::fs::write(&path, vec![0; std::fs::read(&path).unwrap().len()]).unwrap();
+    let fetched = client.fetch("t", 0, 0, Duration::ZERO).await;
+    assert_eq!(fetched.error, bellwether_wire::ResponseError::CorruptMessage.code());
+    write(&client, "t", 60..61).await;
+}
+
 /// Lowers the limit, so that the topic is dirty enough.
 async fn let_it_be_dirty(client: &Client, topic: &str) {
     use bellwether_wire::messages::IncrementalAlterConfigsRequest;

@@ -188,6 +188,17 @@ fn copy(from: &Path, to: &Path) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_isr_is_in_the_order_of_the_replicas() {
+    let cluster = start(3, &config()).await;
+    let client = Client::connect(cluster.nodes()[0].address()).await;
+    assert_eq!(client.create("t", 3, 3).await, 0);
+    let partitions = client.metadata("t", false).await.topics.remove(0).partitions;
+    assert!(partitions.iter().any(|partition| !partition.replica_nodes.is_sorted()), "{partitions:?}");
+    assert!(partitions.iter().all(|partition| partition.isr_nodes == partition.replica_nodes), "{partitions:?}");
+    cluster.shutdown().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn topic_deletion_can_be_disabled() {
     let mut forbidding = config();
     forbidding.set("delete.topic.enable", "false").unwrap();

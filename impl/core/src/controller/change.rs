@@ -52,7 +52,7 @@ impl Controller {
         min_isr: i32,
         unclean: Option<NodeId>,
     ) -> Vec<NodeId> {
-        if !self.image.elr() {
+        if !self.image.has_elr(state) {
             return Vec::new();
         }
         let Target { replicas, isr, .. } = target;

@@ -298,10 +298,19 @@ pub const TOPIC_CONFIGS: &[TopicConfig] = &[
     ),
 ];
 
+/// Those that Kafka has for its own tests (`defineInternal`). DescribeConfigs lists them only if they are set.
+const INTERNAL: &[TopicConfig] = &[topic_config(
+    "internal.segment.bytes",
+    Int(i32::MIN, i32::MAX),
+    "",
+    &[],
+    "The size at which a segment ends, in bytes. It overrides segment.bytes.",
+)];
+
 impl TopicConfig {
     /// The configuration of this name.
     pub fn named(name: &str) -> Option<&'static TopicConfig> {
-        TOPIC_CONFIGS.iter().find(|config| config.name == name)
+        TOPIC_CONFIGS.iter().chain(INTERNAL).find(|config| config.name == name)
     }
 }
 

@@ -139,7 +139,7 @@ impl Controller {
             }
             let mut target = Target::of(state);
             // Without an ELR the last member stays: no other replica is known to have all records.
-            if leaves_isr && (target.isr.len() > 1 || self.image.elr()) {
+            if leaves_isr && (target.isr.len() > 1 || self.image.has_elr(state)) {
                 target.isr.retain(|member| *member != broker);
             }
             if leaves_isr {
@@ -147,7 +147,7 @@ impl Controller {
                 target.elr = self.elr_below(state, &target, min_isr, unclean.then_some(broker));
             }
             // A partition without a leader may get one when its last candidate drops out.
-            let orphan = state.leader.is_none() && self.image.elr();
+            let orphan = state.leader.is_none() && self.image.has_elr(state);
             let (leader, target) = if leads || orphan {
                 self.best_leader(tp, state, Some(broker), target)
             } else {
@@ -213,7 +213,7 @@ impl Controller {
         if !found.is_empty() {
             return found;
         }
-        if self.image.elr() && isr.is_empty() && elr.is_empty() {
+        if self.image.has_elr(state) && isr.is_empty() && elr.is_empty() {
             let last = state.last_known_leader;
             let found = those(&|r| self.rules.holds(Rule::ElectionLastKnownLeader, last == Some(*r)));
             if !found.is_empty() {

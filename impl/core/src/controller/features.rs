@@ -1,5 +1,6 @@
 //! UpdateFeatures: changes the levels of the cluster's features (`FeatureControlManager`).
 
+use bellwether_trace::Event;
 use bellwether_wire::ResponseError;
 
 use super::create::{TopicError, refuse};
@@ -30,7 +31,8 @@ pub struct FeatureUpdate {
 impl Controller {
     /// UpdateFeatures: applies all updates or none. INVALID_UPDATE_VERSION for a level that a feature cannot have.
     ///
-    /// An upgrade of `kraft.version` is only validated: the quorum writes it, together with its voters.
+    /// An upgrade of `kraft.version` is only validated: the quorum writes it, together with its voters. Event
+    /// `switch-elr` if eligible leader replicas are switched on or off.
     pub fn update_features(
         &mut self,
         updates: &[FeatureUpdate],
@@ -51,7 +53,15 @@ impl Controller {
         if validate_only || records.is_empty() {
             return self.reply(Ok(()));
         }
-        self.commit(records, |_| (Vec::new(), Ok(())))
+        let first_offset = self.image.offset() + 1;
+        let switch = |(metadata_offset, record): (i64, &MetadataRecord)| match record {
+            MetadataRecord::Feature { name, level } if name == ELR => {
+                Some(Event::SwitchElr { elr: *level > 0, metadata_offset })
+            }
+            _ => None,
+        };
+        let events = (first_offset..).zip(&records).filter_map(switch).collect();
+        self.commit(records, |_| (events, Ok(())))
     }
 
     /// Whether this update needs a record. The error says why it is invalid.
@@ -88,8 +98,7 @@ impl Controller {
             UpgradeType::Downgrade if update.level > current => refuse("Can't downgrade to a newer version."),
             UpgradeType::Upgrade if feature.name == KRAFT => Ok(false),
             UpgradeType::Downgrade if feature.name == KRAFT => refuse("Can't downgrade the version of this feature."),
-            _ if feature.changeable => Ok(true),
-            _ if feature.name == ELR => refuse("It is a configuration of the brokers here, and set when they start."),
+            _ if feature.changeable || feature.name == ELR => Ok(true),
             _ => refuse("Refusing to perform the requested downgrade because it might delete metadata information."),
         }
     }

@@ -38,7 +38,8 @@ impl Place<'_> {
 
 /// Places `replicas` replicas for each partition. Partition p starts at rack and broker number `start` + p; each
 /// further replica goes to the next rack, and no rack gets a second replica before all have one. The first replica is
-/// unfenced; fenced brokers are used when a rack has no others, brokers in controlled shutdown never.
+/// unfenced; fenced brokers are used when a rack has no others, brokers in controlled shutdown only once they
+/// are fenced.
 /// INVALID_REPLICATION_FACTOR if there are too few brokers.
 ///
 /// Kafka reshuffles once each broker has come first. This does not: the rows repeat.
@@ -53,7 +54,7 @@ pub(super) fn place(
         refuse(ResponseError::InvalidReplicationFactor, message)
     };
     let mut racks: BTreeMap<Option<&str>, Rack> = BTreeMap::new();
-    for (id, broker) in image.brokers().iter().filter(|(_, b)| b.shutting_down.is_none()) {
+    for (id, broker) in image.brokers().iter().filter(|(_, b)| b.fenced || b.shutting_down.is_none()) {
         let rack = racks.entry(broker.rack.as_deref()).or_insert_with(|| Rack { turn: start, ..Rack::default() });
         if broker.fenced { rack.fenced.push(*id) } else { rack.unfenced.push(*id) }
     }

@@ -59,6 +59,9 @@ pub(super) struct ConsumerMember {
     pub(super) state: MemberState,
     pub(super) assigned: Assignment,
     pub(super) pending_revocation: Assignment,
+    /// The member epoch in which it got each of these partitions (KIP-1251). No record says so: it follows from the
+    /// records one after the other. deviation[broker.assignment-epochs]
+    pub(super) assignment_epochs: BTreeMap<(Uuid, i32), i32>,
 }
 
 impl ConsumerMember {
@@ -103,7 +106,26 @@ impl ConsumerMember {
         GroupRecord::MemberMetadata { group: group.to_string(), member: self.id.clone(), value }
     }
 
+    /// Whether it has had this partition ever since this member epoch.
+    pub(super) fn has_had_since(&self, topic: Uuid, partition: i32, epoch: i32) -> bool {
+        self.assignment_epochs.get(&(topic, partition)).is_some_and(|since| (*since..=self.epoch).contains(&epoch))
+    }
+
     pub(super) fn set_current(&mut self, value: CurrentAssignmentValue) {
+        // Compaction may have removed records in between, and a partition may have been elsewhere then.
+        let follows = [value.member_epoch, value.previous_member_epoch].contains(&self.epoch);
+        let kept = value.assigned.iter().map(|topic| (topic, Some(&self.assigned)));
+        let revoked = value.pending_revocation.iter().map(|topic| (topic, None));
+        let mut epochs = BTreeMap::new();
+        for ((topic, partitions), before) in kept.chain(revoked) {
+            for partition in partitions {
+                // A partition that it was to give up, and gets back, begins anew.
+                let stays = before.is_none_or(|before| before.get(topic).is_some_and(|p| p.contains(partition)));
+                let since = self.assignment_epochs.get(&(*topic, *partition)).filter(|_| follows && stays);
+                epochs.insert((*topic, *partition), since.copied().unwrap_or(value.member_epoch));
+            }
+        }
+        self.assignment_epochs = epochs;
         (self.epoch, self.previous_epoch) = (value.member_epoch, value.previous_member_epoch);
         self.state = MemberState::of(value.state);
         (self.assigned, self.pending_revocation) = (value.assigned, value.pending_revocation);

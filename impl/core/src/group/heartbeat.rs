@@ -117,7 +117,13 @@ impl GroupCoordinator {
         let owned = request.topic_partitions.as_ref().map(|owned| assignment_of(owned));
         let mut event = self.heartbeat_event(&id, &member_id, request.instance_id.as_deref(), request.member_epoch);
         event.owned = owned.as_ref().map(traced);
-        let found = find_member(&mut group, &id, &member_id, request, owned.as_ref(), self.rules, &mut records);
+        let found = match group.members.get(&member_id) {
+            // It has given up its partitions, after an error or because it lost an answer.
+            Some(member) if joins && request.instance_id.is_none() && self.config.consumer_allows_rejoin => {
+                Ok(member.clone())
+            }
+            _ => find_member(&mut group, &id, &member_id, request, owned.as_ref(), self.rules, &mut records),
+        };
         let before = found.inspect_err(|refused| {
             if let Some(error) = refusal(refused.0).filter(|_| upgraded.is_none()) {
                 event.error = error;

@@ -38,6 +38,12 @@ pub struct GroupConfig {
     /// Whether the creation of a consumer group is an epoch of its own, as it is since Kafka 4.3. A first member with
     /// topics then gets epoch 2. No configuration of Kafka, and off by default.
     pub consumer_counts_creation: bool,
+    /// Whether a member of a consumer group may join again with epoch 0, as it may since Kafka 4.2. No configuration
+    /// of Kafka, and on by default.
+    pub consumer_allows_rejoin: bool,
+    /// Whether a member may commit with an earlier epoch for partitions that it has had since then, as it may since
+    /// Kafka 4.3 (KIP-1251). No configuration of Kafka, and on by default.
+    pub consumer_allows_earlier_commits: bool,
     pub share_session_timeout_ms: Millis,
     pub share_heartbeat_interval_ms: i32,
     pub share_max_size: usize,
@@ -62,6 +68,8 @@ impl Default for GroupConfig {
             consumer_assignors: ASSIGNORS.map(String::from).into(),
             consumer_migration_policy: MigrationPolicy::Bidirectional,
             consumer_counts_creation: false,
+            consumer_allows_rejoin: true,
+            consumer_allows_earlier_commits: true,
             share_session_timeout_ms: 45_000,
             share_heartbeat_interval_ms: 5_000,
             share_max_size: 200,

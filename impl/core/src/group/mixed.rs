@@ -13,7 +13,7 @@ use super::classic::{CONSUMER, not_joined};
 use super::consumer::{ConsumerGroup, ConsumerMember, MemberState};
 use super::heartbeat::{Beat, Written, replace_static};
 use super::join::{KNOWS_MEMBER_IDS, protocols, rebalance_timeout};
-use super::messages::{Caller, GroupEffect, GroupResponse, Moment};
+use super::messages::{Caller, GroupEffect, GroupResponse, MigrationPolicy, Moment};
 use super::migrate::{by_id, encode_assignment};
 use super::timers::Timer;
 use super::trace::partitions as traced;
@@ -38,6 +38,9 @@ impl GroupCoordinator {
         let comes = request.member_id.is_empty();
         let member_id = if comes { caller.fresh.to_string() } else { request.member_id.to_string() };
         let refuse = |error| Err((error, String::new()));
+        if self.config.consumer_migration_policy == MigrationPolicy::Disabled {
+            return refuse(ResponseError::InconsistentGroupProtocol);
+        }
         if !group.has_room(self.config.consumer_max_size, &member_id, request.group_instance_id.as_deref()) {
             return refuse(ResponseError::GroupMaxSizeReached);
         }

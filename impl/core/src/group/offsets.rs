@@ -7,6 +7,7 @@ use bellwether_trace::{
     TxnOffsetCommit,
 };
 use bellwether_wire::coordinator::{GroupRecord, OffsetValue};
+use bellwether_wire::messages::offset_commit_request::OffsetCommitRequestTopic;
 use bellwether_wire::messages::offset_commit_response::{OffsetCommitResponsePartition, OffsetCommitResponseTopic};
 use bellwether_wire::messages::offset_delete_response::{OffsetDeleteResponsePartition, OffsetDeleteResponseTopic};
 use bellwether_wire::messages::offset_fetch_request::{OffsetFetchRequestGroup, OffsetFetchRequestTopics};
@@ -130,7 +131,7 @@ impl GroupCoordinator {
             Some(producer) => Event::TxnOffsetCommit(TxnOffsetCommit { producer, commit }),
             None => Event::OffsetCommit(commit),
         };
-        self.check_commit(caller, request, producer.is_some()).inspect_err(|error| {
+        self.check_commit(at, caller, request, producer.is_some()).inspect_err(|error| {
             if let Some(error) = refusal(*error).filter(|_| self.groups.contains_key(&event.group)) {
                 fx.push(GroupEffect::Trace(traced(OffsetCommit { error, ..event.clone() })));
             }
@@ -203,6 +204,7 @@ impl GroupCoordinator {
     /// Whether this member may commit for the group with its generation or epoch.
     fn check_commit(
         &self,
+        at: &Moment<'_>,
         caller: &Caller,
         request: &OffsetCommitRequest,
         transactional: bool,
@@ -238,7 +240,16 @@ impl GroupCoordinator {
                 if !transactional && !knows_epochs && known.about.classic.is_none() {
                     return Err(ResponseError::UnsupportedVersion);
                 }
-                match self.rules.holds(Rule::OffsetsCommitEpoch, known.epoch == epoch) {
+                let has_had = |topic: &OffsetCommitRequestTopic| {
+                    let id = at.topics.topic(&topic.name).map_or(topic.topic_id, |(id, _)| id);
+                    topic.partitions.iter().all(|partition| known.has_had_since(id, partition.partition_index, epoch))
+                };
+                let is_still_valid = || {
+                    self.config.consumer_allows_earlier_commits
+                        && epoch < known.epoch
+                        && request.topics.iter().all(has_had)
+                };
+                match self.rules.holds(Rule::OffsetsCommitEpoch, known.epoch == epoch || is_still_valid()) {
                     true => Ok(()),
                     false if !knows_epochs => Err(ResponseError::IllegalGeneration),
                     false => Err(known.epoch_error()),
@@ -304,11 +315,11 @@ impl GroupCoordinator {
         };
         match asked.topics {
             Some(topics) => {
-                let mut seen = BTreeSet::new();
+                let (mut seen, mut unknown) = (BTreeSet::new(), Vec::new());
                 for mut asked in topics.into_iter().filter(|t| seen.insert((t.name.clone(), t.topic_id))) {
                     if caller.version >= FETCH_BY_ID {
                         let Some(name) = at.topics.name(asked.topic_id) else {
-                            response.topics.push(unknown_id(&asked));
+                            unknown.push(unknown_id(&asked));
                             continue;
                         };
                         asked.name = StrBytes::from(name).into();
@@ -325,6 +336,7 @@ impl GroupCoordinator {
                     (topic.name, topic.topic_id) = (asked.name, asked.topic_id);
                     response.topics.push(topic);
                 }
+                response.topics.append(&mut unknown);
             }
             None => {
                 for (name, partition, value) in

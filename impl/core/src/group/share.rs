@@ -12,7 +12,7 @@ mod records;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::{Event, ShareGroupChange};
+use bellwether_trace::{Event, ShareGroupChange, TopicId};
 use bellwether_wire::coordinator::{Assignment, GroupRecord, ShareAssignmentValue, ShareMemberValue};
 use bellwether_wire::messages::{HeartbeatResponse, ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse};
 use bellwether_wire::{ResponseError, Uuid};
@@ -65,6 +65,13 @@ impl States {
         self.initialized.get(&topic).into_iter().flatten().copied().filter(move |partition| !is_waiting(partition))
     }
 
+    /// Whether a partition without a state was added to a topic that the group already reads (KAFKA-20742). If the
+    /// topic's first initialisation has failed altogether, the next one is still the first.
+    fn is_added(&self, topic: &Uuid, partition: i32) -> bool {
+        let lacks = |partitions: &BTreeSet<i32>| !partitions.contains(&partition);
+        self.initialized.get(topic).or(self.initializing.get(topic)).is_some_and(lacks)
+    }
+
     fn begin(&mut self, partitions: &Assignment) {
         for (topic, partitions) in partitions {
             self.deleting.remove(topic);
@@ -76,7 +83,7 @@ impl States {
 /// A request about one share group.
 #[derive(Clone, PartialEq, Debug)]
 pub enum ShareGroupRequest {
-    /// ShareGroupHeartbeat. It may begin an errand: to initialise partitions without a start offset.
+    /// ShareGroupHeartbeat. It may begin an errand: to initialise partitions that have no state.
     Heartbeat(ShareGroupHeartbeatRequest),
     /// Begins the errand to give these partitions new start offsets. It creates the group if there is none.
     Reset(Assignment),
@@ -109,6 +116,8 @@ pub struct Errand {
     pub state_epoch: i32,
     /// The partitions.
     pub partitions: Assignment,
+    /// Those of them that start at offset 0, whatever `share.auto.offset.reset` says.
+    pub added: BTreeSet<(Uuid, i32)>,
 }
 
 /// An error, and its message.
@@ -134,6 +143,7 @@ impl GroupCoordinator {
         (id, request): (&str, ShareGroupRequest),
         fx: &mut Vec<GroupEffect>,
     ) -> Result<ShareGroupAnswer, ShareRefusal> {
+        let is_heartbeat = matches!(request, ShareGroupRequest::Heartbeat(_));
         let step = self.check_loaded().map_err(|error| (error, String::new())).and_then(|()| match request {
             ShareGroupRequest::Heartbeat(request) => self.share_heartbeat(at, token, caller, &request),
             ShareGroupRequest::Reset(partitions) => self.reset_states(at, token, id, partitions),
@@ -147,6 +157,9 @@ impl GroupCoordinator {
             step.inspect_err(|_| fx.push(GroupEffect::Reply { token, response: done.clone() }))?;
         if answer.errand.is_some() {
             self.errands.insert(id.to_owned(), (token, at.now + self.config.share_initialize_retry_ms));
+        }
+        if let Some(errand) = answer.errand.as_ref().filter(|_| is_heartbeat) {
+            self.trace_initialize(id, errand, fx);
         }
         if !records.is_empty() {
             self.trace_share_group(id, change, epoch, fx);
@@ -168,6 +181,20 @@ impl GroupCoordinator {
     fn trace_share_group(&self, id: &str, change: ShareGroupChange, epoch: i32, fx: &mut Vec<GroupEffect>) {
         let event = bellwether_trace::ShareGroup { tp: self.tp, group: id.to_owned(), change, epoch };
         self.trace(Event::ShareGroup(event), fx);
+    }
+
+    fn trace_initialize(&self, id: &str, errand: &Errand, fx: &mut Vec<GroupEffect>) {
+        for (topic, partitions) in &errand.partitions {
+            let initialized = self.shares.get(id).and_then(|group| group.states.initialized.get(topic));
+            let start = |partition| if errand.added.contains(&(*topic, partition)) { 0 } else { -1 };
+            let event = Event::ShareInitialize {
+                group: id.to_owned(),
+                topic: TopicId(topic.as_u128()),
+                initialized: initialized.into_iter().flatten().copied().collect(),
+                starts: partitions.iter().map(|partition| (*partition, start(*partition))).collect(),
+            };
+            self.trace(event, fx);
+        }
     }
 
     fn share_group(&self, id: &str) -> Result<&ShareGroup, ShareRefusal> {

@@ -9,6 +9,9 @@ use super::{Broker, MetadataImage, ReplayError, Topic, Touched, metric_name, onl
 use crate::features::ELR;
 use crate::{BrokerStatus, ConfigResource, Feature, MetadataRecord};
 
+/// The number of deleted topics whose names are remembered. They share one record of a snapshot.
+const MOST_DELETED_NAMES: usize = 1000;
+
 impl MetadataImage {
     /// Applies a whole batch of records at consecutive offsets from `first_offset`. After an error the image contains
     /// the records before the invalid one.
@@ -76,7 +79,12 @@ impl MetadataImage {
                 self.unregistered.insert(*broker, gone.broker_epoch);
                 self.cache_statuses();
             }
-            // The level of eligible leader replicas is in the log only for Kafka's tools.
+            MetadataRecord::Feature { name, level } if name == ELR && !self.cluster_id.is_empty() => {
+                self.is_elr_switched = true;
+                (self.startup_defaults.elr, self.defaults.elr) = (*level > 0, *level > 0);
+                touched.resources.insert(ConfigResource::Brokers);
+            }
+            // The level of eligible leader replicas that precedes the cluster's id is only for Kafka's tools.
             MetadataRecord::Feature { name, level } if name == ELR || *level == Feature::initial_level(name) => {
                 self.features.remove(name);
             }
@@ -112,6 +120,7 @@ impl MetadataImage {
                     }
                 }
                 self.deleted.insert(*id);
+                self.remember_deleted(&removed.name);
                 let tp = |partition: &i32| TopicPartition { topic: *id, partition: *partition };
                 touched.partitions.extend(removed.partitions.keys().map(tp));
             }
@@ -181,6 +190,17 @@ impl MetadataImage {
         }
         self.offset = offset;
         Ok(())
+    }
+
+    fn remember_deleted(&mut self, name: &str) {
+        if self.next_producer_id > 0 {
+            self.deleted_names.insert(name.to_owned(), self.next_producer_id);
+        }
+        if self.deleted_names.len() > MOST_DELETED_NAMES
+            && let Some((oldest, _)) = self.deleted_names.iter().min_by_key(|(_, next)| **next)
+        {
+            self.deleted_names.remove(&oldest.clone());
+        }
     }
 
     pub(super) fn registered(&mut self, broker: NodeId, touched: &mut Touched) -> Result<&mut Broker, ReplayError> {

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::encode::{Encoder, no_op_with, registration, split};
 use super::replay::{Outcome, decode};
 use super::{Broker, MetadataImage, ReplayError, TopicDefaults, Touched, only_reordered};
+use crate::features::ELR;
 use crate::{ConfigResource, MetadataRecord};
 
 /// The number of deleted topics in one record, which limits its size.
@@ -35,6 +36,9 @@ enum State {
     End {
         last_partition_offset: i64,
         kraft_version: i16,
+        /// A field instead of a record of its own, because earlier releases skip unknown fields.
+        #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+        deleted_names: BTreeMap<String, i64>,
     },
 }
 
@@ -77,11 +81,15 @@ impl MetadataImage {
             add(MetadataRecord::ProducerIds { next: self.next_producer_id });
         }
         add(MetadataRecord::Cluster { id: self.cluster_id.clone() });
+        if self.is_elr_switched {
+            add(MetadataRecord::Feature { name: ELR.to_owned(), level: self.elr().into() });
+        }
         values.extend(self.unregistered.iter().map(|(&id, &epoch)| State::Unregistered { id, epoch }.encode()));
         let deleted: Vec<_> = self.deleted.iter().map(ToString::to_string).collect();
         values.extend(deleted.chunks(DELETED_PER_RECORD).map(|ids| State::DeletedTopics(ids.to_vec()).encode()));
         let MetadataImage { last_partition_offset, kraft_version, .. } = *self;
-        values.push(State::End { last_partition_offset, kraft_version }.encode());
+        let deleted_names = self.deleted_names.clone();
+        values.push(State::End { last_partition_offset, kraft_version, deleted_names }.encode());
         values
     }
 
@@ -111,6 +119,9 @@ impl MetadataImage {
         brokers.append(&mut differing(&self.unregistered, &older.unregistered));
         let mut touched =
             Touched { brokers, resources: differing(&self.configs, &older.configs), ..Touched::default() };
+        if self.elr() != older.elr() {
+            touched.resources.insert(ConfigResource::Brokers);
+        }
         for topic in self.topics() {
             let before = older.topic(topic.id);
             if before.is_some_and(|before| before.configs != topic.configs) {
@@ -143,7 +154,8 @@ impl MetadataImage {
                     self.deleted.insert(id.parse().map_err(|_| format!("'{id}' is no topic id"))?);
                 }
             }
-            State::End { last_partition_offset, kraft_version } => {
+            State::End { last_partition_offset, kraft_version, deleted_names } => {
+                self.deleted_names = deleted_names;
                 (self.last_partition_offset, self.kraft_version) = (last_partition_offset, kraft_version);
             }
         }

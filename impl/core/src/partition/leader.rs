@@ -100,8 +100,9 @@ impl Partition {
         if self.rules.holds(Rule::IdempotenceFirstSequence, self.log_end > 0 || batch.base_sequence == 0) {
             return Ok(());
         }
-        // Its earlier batches went with the previous cluster, and librdkafka would take a refusal as fatal.
-        if batch.producer_id < self.first_producer_id && !batch.is_transactional() {
+        // Its earlier batches may have gone with the previous cluster, or with a deleted topic of this name. librdkafka
+        // would take a refusal as fatal.
+        if batch.producer_id < self.first_producer_id {
             fx.trace(Event::ForgetProducers { tp: self.tp, producers: vec![batch.producer_id] });
             return Ok(());
         }

@@ -137,6 +137,12 @@ impl Partition {
         Partition { first_producer_id, ..self }
     }
 
+    /// Like [`Partition::with_first_producer_id`], for producers that have outlived an earlier topic of the same name.
+    #[doc(hidden)]
+    pub fn set_first_producer_id(&mut self, first_producer_id: i64) {
+        self.first_producer_id = first_producer_id;
+    }
+
     /// The partition's topic and index.
     pub fn tp(&self) -> TopicPartition {
         self.tp

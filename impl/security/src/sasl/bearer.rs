@@ -9,6 +9,8 @@ use super::{Exchange, Reply, User};
 use crate::settings::{Result, Settings, wrong};
 
 const KEYS: &str = "sasl.oauthbearer.jwks.endpoint.url";
+const AUDIENCE: &str = "sasl.oauthbearer.expected.audience";
+const ISSUER: &str = "sasl.oauthbearer.expected.issuer";
 
 /// What a listener demands of a token.
 pub(super) struct Validator {
@@ -17,7 +19,8 @@ pub(super) struct Validator {
     name_claim: String,
     scope_claim: String,
     scopes: Vec<String>,
-    audiences: Vec<String>,
+    /// `None` accepts any audience.
+    audiences: Option<Vec<String>>,
     issuer: Option<String>,
     skew_ms: f64,
 }
@@ -39,22 +42,36 @@ impl Validator {
                 name_claim: text(options, "unsecuredValidatorPrincipalClaimName", "sub"),
                 scope_claim: text(options, "unsecuredValidatorScopeClaimName", "scope"),
                 scopes: scopes.split_whitespace().map(String::from).collect(),
-                audiences: Vec::new(),
+                audiences: None,
                 issuer: None,
                 skew_ms: options.number("unsecuredValidatorAllowableClockSkewMs", 0)? as f64,
             });
         }
         let url = settings.get(KEYS).ok_or_else(|| wrong(KEYS, "signed tokens need the address of their keys"))?;
         let refresh = settings.number("sasl.oauthbearer.jwks.endpoint.refresh.ms", 3_600_000)?;
+        let audiences: Vec<_> = settings.list(AUDIENCE).map(String::from).collect();
+        let any_audience = audiences.is_empty() && allows(settings, "audience");
         Ok(Validator {
             keys: Some(KeySet::new(crate::http::Url::new(KEYS, url, options)?, refresh)?),
             name_claim: text(settings, "sasl.oauthbearer.sub.claim.name", "sub"),
             scope_claim: text(settings, "sasl.oauthbearer.scope.claim.name", "scope"),
             scopes: Vec::new(),
-            audiences: settings.list("sasl.oauthbearer.expected.audience").map(String::from).collect(),
-            issuer: settings.get("sasl.oauthbearer.expected.issuer").map(String::from),
+            audiences: (!any_audience).then_some(audiences),
+            issuer: settings.get(ISSUER).map(String::from),
             skew_ms: settings.number("sasl.oauthbearer.clock.skew.seconds", 30)? as f64 * 1000.0,
         })
+    }
+
+    /// The check with which Kafka's `BrokerJwtValidator` starts.
+    pub(super) fn check_expected_claims(&self, settings: &Settings) -> Result<()> {
+        for (setting, claim) in [(AUDIENCE, "audience"), (ISSUER, "issuer")] {
+            if self.keys.is_some() && settings.list(setting).next().is_none() && !allows(settings, claim) {
+                let remedy =
+                    format!("set it, or set sasl.oauthbearer.allow.unverified.{claim}=true to accept any {claim}");
+                return Err(wrong(setting, format!("signed tokens need it: {remedy}")));
+            }
+        }
+        Ok(())
     }
 
     /// Answers a client's first message. A refusal is a challenge in JSON.
@@ -112,9 +129,11 @@ impl Validator {
         if self.keys.is_some() {
             issued.ok_or("it has no iat")?;
             let audiences = words(claims.get("aud"), false);
-            // As in Kafka, a token with an audience is refused if none is expected.
-            let is_for_us = audiences.iter().any(|audience| self.audiences.iter().any(|ours| ours == audience));
-            if !(is_for_us || audiences.is_empty() && self.audiences.is_empty()) {
+            // As in Kafka before 4.4, a token with an audience is refused if none is expected.
+            let is_for_us = |ours: &Vec<String>| {
+                ours.iter().any(|one| audiences.contains(&one.as_str())) || audiences.is_empty() && ours.is_empty()
+            };
+            if !self.audiences.as_ref().is_none_or(is_for_us) {
                 return Err("its audience is not in sasl.oauthbearer.expected.audience");
             }
             if self.issuer.as_ref().is_some_and(|issuer| claims.get("iss").and_then(Value::as_str) != Some(issuer)) {
@@ -129,6 +148,13 @@ impl Validator {
         let granted = words(claims.get(&self.scope_claim), true);
         self.scopes.iter().all(|scope| granted.contains(&scope.as_str()))
     }
+}
+
+/// Whether tokens may have any value in this claim, if none is expected.
+fn allows(settings: &Settings, claim: &str) -> bool {
+    settings
+        .get(&format!("sasl.oauthbearer.allow.unverified.{claim}"))
+        .is_some_and(|on| on.eq_ignore_ascii_case("true"))
 }
 
 /// A claim that is one string or a list of them.

@@ -1,5 +1,5 @@
-//! Verifies a peer's certificate. webpki does that, except for three things that Java accepts and it does not: a
-//! certificate that is itself in the trust store, one of version 1, and a host name in the common name.
+//! Verifies a peer's certificate. webpki does that, except for what Java accepts and it does not: a certificate that
+//! is itself in the trust store, a host name in the common name, and the certificates of [`chain`].
 
 use std::sync::Arc;
 
@@ -8,8 +8,11 @@ use rustls::crypto::{CryptoProvider, WebPkiSupportedAlgorithms, verify_tls13_sig
 use rustls::pki_types::{CertificateDer, ServerName, SubjectPublicKeyInfoDer, TrustAnchor, UnixTime};
 use rustls::server::danger::{ClientCertVerified, ClientCertVerifier};
 use rustls::{CertificateError, DigitallySignedStruct, DistinguishedName, Error, OtherError, SignatureScheme};
-use webpki::{EndEntityCert, KeyUsage, RawPublicKeyEntity};
-use x509_parser::prelude::{GeneralName, X509Certificate, X509Version};
+use webpki::{EndEntityCert, RawPublicKeyEntity};
+use x509_parser::prelude::{GeneralName, X509Certificate};
+
+use super::chain::{self, Purpose};
+use super::refusal::{Refusal, has_unsupported_key};
 
 /// A larger list of issuers does not fit into the message that asks for a certificate.
 const MAX_HINTS: usize = 64;
@@ -32,7 +35,7 @@ pub(super) struct Verifier {
     checks: Checks,
 }
 
-fn parse<'a>(der: &'a [u8]) -> Result<X509Certificate<'a>, CertificateError> {
+pub(super) fn parse<'a>(der: &'a [u8]) -> Result<X509Certificate<'a>, CertificateError> {
     x509_parser::parse_x509_certificate(der).map(|(_, parsed)| parsed).map_err(|_| CertificateError::BadEncoding)
 }
 
@@ -49,12 +52,17 @@ impl Verifier {
         Arc::new(Verifier { trusted, anchors, issuers, algorithms, checks })
     }
 
+    pub(super) fn accepts_server(&self, own: &CertificateDer<'_>, issuers: &[CertificateDer<'_>]) -> bool {
+        let now = UnixTime::since_unix_epoch(bellwether_env::time::wall());
+        self.check_chain(own, issuers, now, Purpose::Server).is_ok()
+    }
+
     fn check_chain(
         &self,
         own: &CertificateDer<'_>,
         issuers: &[CertificateDer<'_>],
         now: UnixTime,
-        usage: KeyUsage,
+        purpose: Purpose,
     ) -> Result<(), CertificateError> {
         let (parsed, seconds) = (parse(own)?, i64::try_from(now.as_secs()).unwrap_or(i64::MAX));
         if seconds > parsed.validity().not_after.timestamp() {
@@ -66,22 +74,18 @@ impl Verifier {
         if self.trusted.contains(own) {
             return Ok(());
         }
-        if parsed.version() == X509Version::V1 {
-            // It has no extensions to check. Only a trusted issuer counts, and only one that does not restrict names.
-            let has_signed = |issuer: X509Certificate<'_>| {
-                issuer.subject().as_raw() == parsed.issuer().as_raw()
-                    && matches!(issuer.name_constraints(), Ok(None))
-                    && parsed.verify_signature(Some(issuer.public_key())).is_ok()
-            };
-            let is_trusted = self.trusted.iter().filter_map(|issuer| parse(issuer).ok()).any(has_signed);
-            return if is_trusted { Ok(()) } else { Err(CertificateError::UnknownIssuer) };
-        }
-        let own = EndEntityCert::try_from(own).map_err(|_| CertificateError::BadEncoding)?;
-        match own.verify_for_usage(self.algorithms.all, &self.anchors, issuers, now, usage, None, None) {
-            Ok(_) => Ok(()),
-            Err(webpki::Error::UnknownIssuer | webpki::Error::CaUsedAsEndEntity) => {
-                Err(CertificateError::UnknownIssuer)
+        let strictly = EndEntityCert::try_from(own).and_then(|own| {
+            own.verify_for_usage(self.algorithms.all, &self.anchors, issuers, now, purpose.usage(), None, None)
+                .map(drop)
+        });
+        match strictly {
+            Ok(()) => Ok(()),
+            Err(webpki::Error::UnsupportedCertVersion | webpki::Error::CaUsedAsEndEntity) => {
+                let [issuers, trusted] =
+                    [issuers, &self.trusted].map(|all| all.iter().flat_map(|one| parse(one)).collect::<Vec<_>>());
+                chain::check(&parsed, &issuers, &trusted, seconds, purpose)
             }
+            Err(webpki::Error::UnknownIssuer) => Err(CertificateError::UnknownIssuer),
             Err(webpki::Error::CertExpired { .. }) => Err(CertificateError::Expired),
             Err(other) => Err(CertificateError::Other(OtherError(Arc::new(other)))),
         }
@@ -168,7 +172,7 @@ impl ServerCertVerifier for Verifier {
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
         if self.checks.chain {
-            self.check_chain(own, issuers, now, KeyUsage::server_auth())?;
+            self.check_chain(own, issuers, now, Purpose::Server)?;
         }
         if self.checks.host {
             self.check_host(own, host)?;
@@ -195,8 +199,12 @@ impl ClientCertVerifier for Verifier {
         now: UnixTime,
     ) -> Result<ClientCertVerified, Error> {
         // Whatever is wrong with it, Java sends the alert certificate_unknown, and clients show that word.
-        let unknown = |why| CertificateError::Other(OtherError(Arc::new(Error::InvalidCertificate(why))));
-        self.check_chain(own, issuers, now, KeyUsage::client_auth()).map_err(unknown)?;
+        let unknown = |why| CertificateError::Other(OtherError(Arc::new(Refusal::new(own, issuers, &why))));
+        self.check_chain(own, issuers, now, Purpose::Client).map_err(unknown)?;
+        // The handshake would fail in its next step, with a bad signature.
+        if parse(own).is_ok_and(|own| has_unsupported_key(&own)) {
+            return Err(unknown(CertificateError::BadSignature).into());
+        }
         Ok(ClientCertVerified::assertion())
     }
 

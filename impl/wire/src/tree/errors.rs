@@ -197,13 +197,11 @@ fn fail_within<'a>(exchange: Exchange, fields: &mut Struct, failures: Vec<&'a (P
 /// What tells a part's result from the others in its list. A topic's name is enough where the list has names.
 fn identity(part: &Part, roles: &[Role]) -> Option<Vec<Name>> {
     let by_name = roles.contains(&Role::Topic) && part.text(Role::Topic).is_some_and(|name| !name.is_empty());
+    // An id of zeros names nothing, unless the list has only ids.
+    let is_absent = |name: &Name| *name == Name::Id(Uuid::nil()) && roles != [Role::TopicId];
     let roles = roles.iter().filter(|role| !by_name || **role != Role::TopicId);
-    Some(
-        roles
-            .filter_map(|role| part.get(*role).filter(|name| **name != Name::Id(Uuid::nil())).cloned())
-            .collect::<Vec<_>>(),
-    )
-    .filter(|names| !names.is_empty())
+    Some(roles.filter_map(|role| part.get(*role).filter(|name| !is_absent(name)).cloned()).collect::<Vec<_>>())
+        .filter(|names| !names.is_empty())
 }
 
 /// A result that only names the part.

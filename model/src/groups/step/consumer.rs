@@ -90,7 +90,7 @@ pub fn remove(group: &mut Group, member: MemberId, config: &Config) {
 /// A static member leaves temporarily.
 pub fn leave_for_now(group: &mut Group, member: MemberId) {
     let known = *group.member(member);
-    let after = known.with(guards::go_away(known.progress()));
+    let after = Member { since: Default::default(), ..known.with(guards::go_away(known.progress())) };
     free(group, known.holds().minus(after.holds()));
     group.members[usize::from(member)] = after;
 }
@@ -118,8 +118,16 @@ fn occupy(group: &mut Group, partitions: Set, epoch: u8) {
 }
 
 /// Replaces a member's state, and updates the epochs of its partitions.
-fn update(group: &mut Group, member: MemberId, after: Member, config: &Config) {
-    let before = std::mem::replace(&mut group.members[usize::from(member)], after);
+fn update(group: &mut Group, member: MemberId, mut after: Member, config: &Config) {
+    let before = *group.member(member);
+    after.since = Default::default();
+    // Only commits depend on these epochs.
+    for p in after.holds().iter().filter(|_| config.records > 0) {
+        let is_given_back = before.revoking.both(after.assigned).contains(p);
+        after.since[usize::from(p)] =
+            guards::assignment_epoch(before.since(p), is_given_back, after.epoch.into()) as u8;
+    }
+    group.members[usize::from(member)] = after;
     if config.holds(Rule::AssignmentPartitionEpoch) {
         free(group, before.holds());
         occupy(group, after.holds(), after.epoch);

@@ -8,13 +8,27 @@ use crate::groups::action::Config;
 use crate::groups::guards;
 use crate::groups::state::{Committed, Group, MemberId, Reply, Said, Set, Stage, State};
 
-/// Whether an OffsetCommit from a member is accepted.
+/// Whether an OffsetCommit from a member is accepted, whatever its partition.
 pub fn accepts(group: &Group, member: MemberId, epoch: u8, config: &Config) -> bool {
     check_commit(group, member, epoch, config).is_ok()
 }
 
-/// The answer to an OffsetCommit from a member.
-pub(super) fn check_commit(group: &Group, member: MemberId, epoch: u8, config: &Config) -> Result<(), ErrorCode> {
+/// The answer to an OffsetCommit from a member for this partition.
+pub(super) fn check_offset(
+    group: &Group,
+    member: MemberId,
+    epoch: u8,
+    partition: u8,
+    config: &Config,
+) -> Result<(), ErrorCode> {
+    let known = group.member(member);
+    if config.consumer && guards::may_commit_late(known.progress().epoch, known.since(partition), epoch.into()) {
+        return Ok(());
+    }
+    check_commit(group, member, epoch, config)
+}
+
+fn check_commit(group: &Group, member: MemberId, epoch: u8, config: &Config) -> Result<(), ErrorCode> {
     if config.consumer {
         let known = group.member(member);
         return guards::check_consumer_commit(
@@ -38,15 +52,16 @@ pub(super) fn write(
     let i = usize::from(partition);
     let before = state.group.offsets[i];
     let after = Committed { offset, by: member + 1, epoch };
+    let known = *state.group.member(member);
     if after.offset < before.offset {
-        if (after.by, after.epoch) == (before.by, before.epoch) {
+        let has_had = |since| config.consumer && since <= i32::from(before.epoch.min(epoch));
+        if after.by == before.by && (epoch == before.epoch || known.since(partition).is_some_and(has_had)) {
             // The owner moves its own offset back.
             state.acked[i] = state.acked[i].min(offset);
         } else {
             state.went_back = true;
         }
     }
-    let known = state.group.member(member);
     state.stolen |= !known.holds().contains(partition);
     state.group.offsets[i] = after;
     let mut group = if config.consumer { state.group } else { *state.last() };
@@ -75,7 +90,7 @@ pub(super) fn commit(state: &mut State, member: MemberId, partition: u8, config:
         position > 0 && state.group.offsets[usize::from(partition)].offset != position
     };
     // A refused commit changes nothing: the client learns from its next heartbeat that it was removed.
-    if !able || !due || !accepts(&state.group, member, client.epoch, config) {
+    if !able || !due || check_offset(&state.group, member, client.epoch, partition, config).is_err() {
         return None;
     }
     let offset = position + u8::from(config.commit_first);

@@ -32,7 +32,7 @@ pub fn request(state: &State, action: &Action, config: &Config) -> Option<(Lette
         Late::Heartbeat if config.consumer => consumer::admit(group, member, letter.epoch, letter.set, config).err(),
         Late::Heartbeat => guards::check_heartbeat(config.rules, group.round(), holder, letter.epoch.into()).err(),
         Late::Sync => guards::check_sync(config.rules, group.round(), holder, letter.epoch.into()).err(),
-        Late::Commit => offsets::check_commit(group, member, letter.epoch, config).err(),
+        Late::Commit => offsets::check_offset(group, member, letter.epoch, letter.set.iter().next()?, config).err(),
     };
     Some((letter, error.unwrap_or(ErrorCode::None)))
 }

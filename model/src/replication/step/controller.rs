@@ -34,6 +34,18 @@ pub fn electable(entry: &MetaEntry, config: &Config) -> (BrokerSet, bool) {
     if clean.is_empty() && entry.unclean { (active, false) } else { (clean, true) }
 }
 
+/// Has a partition follow the cluster's switch of eligible leader replicas, if its state exists both with and without
+/// them: it has a leader, and its ELR is empty. Until then it keeps its rules, and so its candidates.
+pub fn switch_elr<L: Log>(state: &mut State<L>, config: &mut Config, elr: bool) {
+    let entry = state.controller();
+    if config.elr != elr && entry.leader.is_some() && entry.elr.is_empty() {
+        config.elr = elr;
+        // Nobody has kept track of the replicas that left the ISR while the ELR was off. So this partition can no longer
+        // count on surviving fewer crashes than min.insync.replicas.
+        state.used.crashes = state.used.crashes.max(state.used.min_isr);
+    }
+}
+
 /// The guarantees that an election gave up.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 pub(super) struct ElectionCost {

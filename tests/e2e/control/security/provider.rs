@@ -53,6 +53,28 @@ fn a_signed_token_needs_the_providers_key_and_the_right_claims() {
     }
 }
 
+#[test]
+fn since_kafka_4_4_signed_tokens_need_an_expected_issuer_and_audience() {
+    let dir = tempfile::tempdir().unwrap();
+    let keys = json!({"keys": [{"kty": "OKP", "kid": "k", "x": BASE64_URL_SAFE_NO_PAD.encode([1; 32])}]});
+    std::fs::write(dir.path().join("keys.json"), keys.to_string()).unwrap();
+    let flags = format!(
+        "--sasl OAUTHBEARER {VALIDATOR} -c sasl.oauthbearer.jwks.endpoint.url=file:{}/keys.json",
+        dir.path().display()
+    );
+    for (given, lacking) in [("audience", "issuer"), ("issuer", "audience")] {
+        let command =
+            format!("broker --listen 127.0.0.1:0 --until-stdin-closes {flags} -c sasl.oauthbearer.expected.{given}=x");
+        let output = crate::support::bellwether(command.split_whitespace());
+        let said = String::from_utf8_lossy(&output.stderr);
+        assert!(
+            output.status.code() == Some(2) && said.contains(&format!("allow.unverified.{lacking}=true")),
+            "{said}"
+        );
+    }
+    broker(&format!("{flags} --kafka-version 4.3"));
+}
+
 /// Serves its RSA key at `/keys`, and a token to the client "id" with the secret "hunter2".
 struct Provider {
     key: RsaKeyPair,
@@ -75,7 +97,7 @@ impl Provider {
             let RsaPublicKeyComponents::<Vec<u8>> { n, e } = self.key.public().into();
             return Some(json!({"keys": [{"kty": "RSA", "kid": "k", "use": "sig", "n": encode(&n), "e": encode(&e)}]}));
         }
-        let claims = json!({"sub": "app", "iat": 1, "exp": 4_102_444_800u64});
+        let claims = json!({"sub": "app", "aud": "any", "iat": 1, "exp": 4_102_444_800u64});
         let signed =
             [json!({"alg": "RS256", "kid": "k"}), claims].map(|part| encode(part.to_string().as_bytes())).join(".");
         let mut signature = vec![0; self.key.public().modulus_len()];
@@ -93,8 +115,16 @@ impl Provider {
         while !request.ends_with(if request.starts_with("POST") { "=client_credentials" } else { "\r\n\r\n" }) {
             request.push(read.read_u8().await?.into());
         }
-        let answer = self.body(&request).map_or("401 No\r\n\r\n".into(), |body| format!("200 OK\r\n\r\n{body}"));
-        write.write_all(format!("HTTP/1.0 {answer}").as_bytes()).await?;
+        let (status, body) = self.body(&request).map_or(("401 No", String::new()), |body| ("200 OK", body.to_string()));
+        // The keys come with their length on a connection that stays open, and a token ends with its connection.
+        if request.starts_with("GET") {
+            write
+                .write_all(format!("HTTP/1.1 {status}\r\ncontent-length: {}\r\n\r\n{body}", body.len()).as_bytes())
+                .await?;
+            write.flush().await?;
+            return read.read_u8().await.map(drop);
+        }
+        write.write_all(format!("HTTP/1.0 {status}\r\n\r\n{body}").as_bytes()).await?;
         write.shutdown().await
     }
 }
@@ -115,6 +145,7 @@ fn keys_and_tokens_come_from_a_providers_server() {
         let trust = format!("ssl.truststore.location=\"{STORES}/ca.pem\"");
         let broker = broker(&format!(
             "--sasl OAUTHBEARER {VALIDATOR} -c sasl.oauthbearer.jwks.endpoint.url={url}/keys \
+             -c sasl.oauthbearer.allow.unverified.audience=true -c sasl.oauthbearer.allow.unverified.issuer=true \
              -c listener.name.sasl_plaintext.oauthbearer.sasl.jaas.config={module}~{trust}~unsecuredLoginStringClaim_sub=a;"
         ));
         let client = |secret: &str, trust: &str| {

@@ -5,6 +5,7 @@ use bellwether_wire::messages::IncrementalAlterConfigsRequest;
 use bellwether_wire::messages::incremental_alter_configs_request::{AlterConfigsResource, AlterableConfig};
 use serde_json::json;
 
+use super::super::client::Client;
 use super::{STORES, broker, connect, eventually, refusal, write};
 use crate::support::bellwether;
 
@@ -73,6 +74,55 @@ fn a_client_certificate_must_be_current_and_of_the_trusted_authority() {
 }
 
 #[test]
+fn certificates_that_java_accepts_are_accepted_and_the_log_explains_the_others() {
+    let stores = format!("-c ssl.keystore.location={STORES}/keys.p12 -c ssl.keystore.password=store-secret");
+    let broker = broker(&format!(
+        "{SSL} {stores} -c ssl.truststore.location={STORES}/chains/root.pem -c ssl.client.auth=required"
+    ));
+    let with = |name: &str| {
+        format!(
+            "security.protocol=SSL ssl.ca.location={STORES}/ca.pem ssl.key.location={STORES}/key.pem \
+             ssl.certificate.location={STORES}/chains/{name}.pem"
+        )
+    };
+    for name in ["version-1", "authority"] {
+        connect(&broker.bootstrap, &with(name)).expect(name);
+    }
+    let refused =
+        [("by-no-authority", "no valid chain"), ("for-servers", "lacks clientAuth"), ("sha-1", "is signed with SHA-1")];
+    refused.iter().for_each(|(name, _)| _ = refusal(&broker.bootstrap, &with(name)));
+    let log = broker.finish();
+    for (name, why) in refused {
+        assert!(log.lines().any(|line| line.contains(&format!("CN={name}")) && line.contains(why)), "{name}: {log}");
+    }
+}
+
+/// The error code.
+fn set_store(client: &mut Client, store: &str, path: &str) -> i64 {
+    let config = AlterableConfig::default().with_name(format!("listener.name.plaintext.ssl.{store}.location").into());
+    let resource = AlterConfigsResource::default().with_resource_type(4).with_resource_name("1".into());
+    let resource = resource.with_configs(vec![config.with_value(Some(path.to_owned().into()))]);
+    let response = client.call(1, IncrementalAlterConfigsRequest::default().with_resources(vec![resource]));
+    response.structs("responses").next().unwrap().int("error_code").unwrap()
+}
+
+#[test]
+fn the_stores_of_the_inter_broker_listener_must_go_on_trusting_each_other() {
+    let dir = tempfile::tempdir().unwrap();
+    let path = dir.path().display();
+    for (store, authority) in [("first", "ours"), ("second", "ours"), ("foreign", "theirs")] {
+        let (certificate, key) = Authority::open(&dir.path().join(authority)).unwrap().for_nodes([]).unwrap();
+        std::fs::write(dir.path().join(store), key + &certificate).unwrap();
+    }
+    let broker =
+        broker(&format!("{SSL} -c ssl.keystore.location={path}/first -c ssl.truststore.location={path}/ours/ca.pem"));
+    let mut client =
+        connect(&broker.bootstrap, &format!("security.protocol=SSL ssl.ca.location={path}/ours/ca.pem")).unwrap();
+    let changes = [("keystore", "foreign"), ("truststore", "theirs/ca.pem"), ("keystore", "second")];
+    assert_eq!(changes.map(|(store, file)| set_store(&mut client, store, &format!("{path}/{file}"))), [42, 42, 0]);
+}
+
+#[test]
 fn a_store_is_replaced_while_the_broker_runs_unless_it_is_unusable() {
     let dir = tempfile::tempdir().unwrap();
     let (path, store) = (dir.path().display(), dir.path().join("store.pem"));
@@ -84,13 +134,7 @@ fn a_store_is_replaced_while_the_broker_runs_unless_it_is_unusable() {
     renew("old");
     let broker = broker(&format!("{SSL} -c ssl.keystore.location={path}/store.pem"));
     let mut client = connect(&broker.bootstrap, &trusting("old")).unwrap();
-    let mut reload = || {
-        let config = AlterableConfig::default().with_name("listener.name.plaintext.ssl.keystore.location".into());
-        let resource = AlterConfigsResource::default().with_resource_type(4).with_resource_name("1".into());
-        let resource = resource.with_configs(vec![config.with_value(Some(store.display().to_string().into()))]);
-        let response = client.call(1, IncrementalAlterConfigsRequest::default().with_resources(vec![resource]));
-        response.structs("responses").next().unwrap().int("error_code").unwrap()
-    };
+    let mut reload = || set_store(&mut client, "keystore", &store.display().to_string());
     std::fs::write(&store, "nothing").unwrap();
     assert_ne!(reload(), 0);
     connect(&broker.bootstrap, &trusting("old")).unwrap();

@@ -62,3 +62,5 @@
   0-1: {results: [{topicId: $t, partitions: [{errorCode: CLUSTER_AUTHORIZATION_FAILED, errorMessage: <text>}]}]}
 - step: A deletion of a state
   0: {results: [{topicId: $t, partitions: [{errorCode: CLUSTER_AUTHORIZATION_FAILED, errorMessage: <text>}]}]}
+- step: "A read of a state, with a topic id of zeros"
+  0: {results: [{partitions: [{errorCode: CLUSTER_AUTHORIZATION_FAILED, errorMessage: <text>}]}]}

@@ -10,7 +10,7 @@ use bellwether_core::share::{
 };
 use bellwether_core::{Rules, Token};
 use bellwether_model::set::Set;
-use bellwether_model::shares::state::{BROKERS, Log, MEMBERS, Progress, Sequel, State, Transaction, Write};
+use bellwether_model::shares::state::{BROKERS, Log, MEMBERS, Progress, Sequel, State, Stored, Transaction, Write};
 use bellwether_model::shares::{Acknowledgement, Action, Bound};
 use bellwether_trace::{Line, NodeId, TopicPartition};
 use bellwether_wire::ResponseError;
@@ -128,7 +128,9 @@ impl World {
             locks: BTreeMap::new(),
         };
         world.leaders[0].lead(world.tp, 0, &mut Vec::new());
-        world.send_initialize().expect("the first initialisation works");
+        if !bound.added {
+            world.send_initialize().expect("the first initialisation works");
+        }
         world
     }
 
@@ -206,6 +208,11 @@ impl World {
                 let state_epoch = after.stored.state_epoch.into();
                 self.initialize = (ShareRequest::Initialize { state_epoch, start: Some(to.into()) }, state_epoch);
                 self.confirmed = Set::default();
+                self.send_initialize()?;
+            }
+            Action::InitializeAdded => {
+                self.initialize =
+                    (ShareRequest::Initialize { state_epoch: 0, start: after.stored.start.map(i64::from) }, 0);
                 self.send_initialize()?;
             }
             Action::InitializeAgain => self.send_initialize()?,
@@ -395,12 +402,12 @@ impl World {
     }
 
     fn view(&mut self) -> View {
-        let stored = self.coordinator.ask(ShareRequest::Summary).ok().flatten().expect("the state is initialised");
+        let stored = self.coordinator.ask(ShareRequest::Summary).expect("a summary is never refused");
         let mut writes: Vec<Write> = self.flights.iter().map(|flight| self.write_of(flight)).collect();
         writes.sort_unstable();
         View {
             leaders: self.leaders.each_ref().map(|leader| leader.partition(self.tp).map(view::loaded)),
-            stored: view::stored(&stored),
+            stored: stored.as_ref().map_or(Stored { is_missing: true, ..Stored::default() }, view::stored),
             writes,
             given: self.members.map(|member| member.given),
             confirmed: self.confirmed,

@@ -15,6 +15,7 @@ pub fn any_bound(seed: u64) -> Bound {
         window: 1 + choice(9, 4),
         writes: 4,
         latest: choice(36, 3) == 0,
+        added: choice(36, 3) == 0 && choice(108, 2) == 0,
         transactional,
         releases: 6,
         rejects: 1,

@@ -79,6 +79,7 @@ pub(super) fn loaded(partition: &SharePartition) -> Loaded {
 
 pub(super) fn stored(state: &ShareState) -> Stored {
     Stored {
+        is_missing: false,
         // The model begins with the first leader's epoch, and the core without one.
         leader_epoch: state.leader_epoch.max(0) as u8,
         state_epoch: state.state_epoch as u8,

@@ -26,10 +26,10 @@ const VERSION: i16 = 11;
 /// How often a batch is sent, and the pause after the first failure, which then doubles.
 const ATTEMPTS: u32 = 6;
 const PAUSE: Duration = Duration::from_millis(100);
-/// A batch ends before it exceeds this many bytes, which is half of what a topic takes by default.
+/// A batch ends before it exceeds this many bytes, or the topic's max.message.bytes.
 const BATCH_BYTES: usize = 512 << 10;
-/// The most that a letter's headers take, without the names of the topic and the group.
-const HEADER_BYTES: usize = 256;
+/// The most that a letter takes without its copy and the names of the topic and the group, and with a batch's header.
+const HEADER_BYTES: usize = 384;
 
 /// Records to report.
 pub(super) struct Dead {
@@ -56,13 +56,21 @@ impl Shares {
     }
 
     async fn send_letters(&self, dead: &Dead) -> Result<(), String> {
-        self.prepare_topic(&dead.to).await?;
+        let max_bytes = self.prepare_topic(&dead.to).await?;
         let source = self.metadata.image.read().topic(dead.tp.topic).map(|topic| topic.name.clone());
         let (source, mut next) = (source.ok_or("the records' topic is deleted")?, dead.records.offsets.start);
         while next < dead.records.offsets.end {
-            let letters = self.letters(dead, next, HEADER_BYTES + source.len() + dead.group.len());
+            let overhead = HEADER_BYTES + source.len() + dead.group.len();
+            let letters = self.letters(dead, next, overhead, max_bytes.min(BATCH_BYTES));
+            let first = next;
             next = letters.last().map_or(dead.records.offsets.end, |(offset, ..)| offset + 1);
-            let bytes = batch_of(dead, &source, letters);
+            let mut bytes = batch_of(dead, &source, letters);
+            // Only a batch of one letter can be too large.
+            if bytes.len() > max_bytes {
+                let (group, tp) = (&dead.group, dead.tp);
+                tracing::warn!(?group, %tp, offset = first, "a dead letter has no copy: {:?} takes only {max_bytes} bytes", dead.to);
+                bytes = batch_of(dead, &source, vec![(first, None, None)]);
+            }
             let mut pauses = (0..ATTEMPTS - 1).map(|failures| PAUSE * (1 << failures));
             while let Err(error) = self.produce(&dead.to, dead.tp.partition, bytes.clone()).await {
                 time::sleep(pauses.next().filter(|_| error.is_retriable()).ok_or_else(|| error.to_string())?).await;
@@ -71,8 +79,8 @@ impl Shares {
         Ok(())
     }
 
-    /// Checks that the topic takes dead letters, and creates it if that is allowed.
-    async fn prepare_topic(&self, name: &str) -> Result<(), String> {
+    /// Checks that the topic takes dead letters, and creates it if that is allowed. Returns its max.message.bytes.
+    async fn prepare_topic(&self, name: &str) -> Result<usize, String> {
         let config = self.metadata.runtime.live();
         let prefix = config.text("errors.deadletterqueue.topic.name.prefix");
         if !name.starts_with(prefix) {
@@ -88,14 +96,17 @@ impl Shares {
             self.metadata.create_topics(&CreateTopicsRequest::default().with_topics(vec![topic])).await;
         }
         let image = self.metadata.image.read();
-        match image.topic_named(name).ok_or("it cannot be created")?.configs.get(ENABLE) {
-            Some(enabled) if enabled.eq_ignore_ascii_case("true") => Ok(()),
+        let own = &image.topic_named(name).ok_or("it cannot be created")?.configs;
+        match own.get(ENABLE) {
+            Some(enabled) if enabled.eq_ignore_ascii_case("true") => {
+                Ok(config.topic_value(own, "max.message.bytes").parse().unwrap_or(usize::MAX))
+            }
             _ => Err(format!("it does not have {ENABLE}=true")),
         }
     }
 
     /// The letters of one batch, from this offset on. A record that cannot be read any more is reported without a copy.
-    fn letters(&self, dead: &Dead, from: i64, overhead: usize) -> Vec<Letter> {
+    fn letters(&self, dead: &Dead, from: i64, overhead: usize, room: usize) -> Vec<Letter> {
         let copies = dead.copies.then(|| self.read(dead, from)).flatten();
         let end = copies.as_ref().map_or(i64::MAX, |(_, end)| *end).min(dead.records.offsets.end);
         let mut copies = copies.into_iter().flat_map(|(records, _)| records).filter(|r| r.offset >= from).peekable();
@@ -104,7 +115,7 @@ impl Shares {
             let (key, value) =
                 copies.next_if(|record| record.offset == offset).map(|r| (r.key, r.value)).unwrap_or_default();
             bytes += overhead + key.iter().chain(&value).map(Bytes::len).sum::<usize>();
-            if bytes > BATCH_BYTES && !letters.is_empty() {
+            if bytes > room && !letters.is_empty() {
                 break;
             }
             letters.push((offset, key, value));

@@ -172,7 +172,10 @@ impl Shares {
         errand: &Errand,
         starts: &BTreeMap<TopicPartition, i64>,
     ) -> Outcome {
-        let start = |tp| starts.get(&tp).copied().filter(|start| *start >= 0);
+        let start = |tp: TopicPartition| match errand.added.contains(&(Uuid::from_u128(tp.topic.0), tp.partition)) {
+            true => Some(0),
+            false => starts.get(&tp).copied().filter(|start| *start >= 0),
+        };
         let call = |tp| (tp, ShareRequest::Initialize { state_epoch: errand.state_epoch, start: start(tp) });
         let answers =
             self.call_all(&group.id, partitions_of(errand).filter(|_| committed.is_ok()).map(call).collect()).await;

@@ -156,3 +156,44 @@ fn each_rule_of_the_elr_makes_a_difference() {
         f.heartbeat(2).unwrap();
     });
 }
+
+fn switch(fixture: &mut Fixture, level: i16) {
+    let upgrade = Some(if level == 0 { UpgradeType::Downgrade } else { UpgradeType::Upgrade });
+    let update = FeatureUpdate { name: crate::features::ELR.to_owned(), level, upgrade };
+    let decision = fixture.run(|c, _| c.update_features(&[update], false));
+    assert!(decision.reply.is_ok() && matches!(decision.events[..], [Event::SwitchElr { .. }]), "{decision:?}");
+}
+
+/// Only a cluster with an id takes the feature's record as a switch.
+fn founded(mut fixture: Fixture) -> Fixture {
+    let record = MetadataRecord::Cluster { id: "cluster".into() };
+    fixture.controller.image.apply_batch(fixture.log.len() as i64, std::slice::from_ref(&record)).unwrap();
+    fixture.log.push(record);
+    fixture
+}
+
+#[test]
+fn update_features_switches_the_elr_off_and_on_and_a_snapshot_keeps_that() {
+    let mut fixture = founded(Fixture::new(Rules::all()));
+    switch(&mut fixture, 0);
+    fence(&mut fixture, &[3, 2, 1]);
+    assert_eq!(fixture.candidates(), (None, vec![1], vec![], None), "the last member stays in the ISR");
+    let image = fixture.controller.image();
+    let restored = MetadataImage::restore(TopicDefaults::default(), image.offset() + 1, &image.snapshot()).unwrap();
+    assert!(TopicDefaults::default().elr && !restored.elr());
+
+    switch(&mut fixture, 1);
+    fixture.heartbeat(1).unwrap();
+    assert_eq!(fixture.candidates(), (Some(1), vec![1], vec![], None));
+    fence(&mut fixture, &[1]);
+    assert_eq!(fixture.candidates(), (None, vec![], vec![1], Some(1)));
+}
+
+#[test]
+fn a_partition_without_a_leader_keeps_its_candidates_when_the_elr_is_switched_off() {
+    let mut fixture = founded(Fixture::new(Rules::all()));
+    fence(&mut fixture, &[3, 2, 1]);
+    switch(&mut fixture, 0);
+    fixture.heartbeat(2).unwrap();
+    assert_eq!(fixture.state().leader, Some(2));
+}

@@ -56,7 +56,6 @@ fn one_invalid_update_fails_the_whole_request() {
         ("share.version", 3, up, "Local controller 0 only supports versions 0-2"),
         ("nonsense", 1, up, "Local controller 0 does not support this feature."),
         ("nonsense", 0, up, "Feature nonsense not found."),
-        ("eligible.leader.replicas.version", 0, down, "It is a configuration of the brokers"),
     ] {
         let updates = [update("group.version", 0, down), update(name, level, upgrade)];
         let decision = fixture.run(|c, _| c.update_features(&updates, false));

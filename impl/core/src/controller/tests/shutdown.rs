@@ -118,3 +118,14 @@ fn without_shutdown_leaves_isr_the_broker_keeps_leading() {
     fixture.heartbeat(3).unwrap();
     assert_eq!(told(&wants_to_stop(&mut fixture, 1)), (false, false));
 }
+
+#[test]
+fn a_broker_that_has_shut_down_gets_replicas_like_any_fenced_one() {
+    let mut fixture = Fixture::new(Rules::all());
+    wants_to_stop(&mut fixture, 1).reply.unwrap();
+    let _ = fixture.fence(1);
+    let wanted = CreateTopic { id: TopicId(8), num_partitions: 1, replication_factor: 3, ..topic("other") };
+    fixture.run(|c, _| c.create_topics(vec![wanted], false)).reply.remove(0).unwrap();
+    let state = &fixture.controller.image().topic(TopicId(8)).unwrap().partitions[&0];
+    assert_eq!((state.replicas.last(), &state.isr[..]), (Some(&1), &[2, 3][..]));
+}

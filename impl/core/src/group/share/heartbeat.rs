@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::ShareGroupChange;
+use bellwether_trace::{Rule, ShareGroupChange};
 use bellwether_wire::coordinator::{Assignment, GroupRecord, ShareAssignmentValue, ShareMemberValue};
 use bellwether_wire::messages::share_group_heartbeat_response::{self as response, TopicPartitions};
 use bellwether_wire::messages::{ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse, TopicName};
@@ -60,7 +60,11 @@ impl GroupCoordinator {
         let mut states = group.states.clone();
         states.begin(&missing);
         records.extend(group.states_record(at, id, &states));
-        let errand = (!missing.is_empty()).then_some(Errand { token, state_epoch: epoch, partitions: missing });
+        let all =
+            missing.iter().flat_map(|(topic, partitions)| partitions.iter().map(|partition| (*topic, *partition)));
+        let from_start = self.rules.on(Rule::ShareAddedFromStart);
+        let added = all.filter(|(topic, partition)| from_start && group.states.is_added(topic, *partition)).collect();
+        let errand = (!missing.is_empty()).then_some(Errand { token, state_epoch: epoch, partitions: missing, added });
 
         let tells = request.subscribed_topic_names.is_some() || current.assigned != before.current.assigned;
         heartbeat.assignment = tells.then(|| assigned(&current.assigned));

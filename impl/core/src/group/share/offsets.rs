@@ -69,7 +69,7 @@ impl GroupCoordinator {
         };
         let mut records = vec![GroupRecord::ShareGroupMetadata { group: id.to_owned(), value: Some((epoch, 0)) }];
         records.extend(group.states_record(at, id, states));
-        let errand = Some(Errand { token, state_epoch: epoch, partitions });
+        let errand = Some(Errand { token, state_epoch: epoch, partitions, added: BTreeSet::new() });
         let answer = ShareGroupAnswer { errand, ..ShareGroupAnswer::default() };
         Ok(Step { records, change: ShareGroupChange::Reset, epoch, answer })
     }

@@ -301,6 +301,8 @@ fn an_empty_group_can_change_its_protocol() {
     let mut a = Client::new("a");
     assert_eq!(a.join(&mut w, &["t"]), None);
     assert_eq!(w.beat("a", 1), Some(UnknownMemberId), "it does not use the classic protocol");
+    let token = w.join("");
+    assert_eq!(error(w.joined(token).error_code), Some(InconsistentGroupProtocol), "the group has a member");
     let token = w.sync("a", 1, &[]);
     assert_eq!(error(w.synced(token).error_code), Some(UnknownMemberId));
     w.commit("a", 1, "t", 8);

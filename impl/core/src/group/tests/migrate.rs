@@ -137,7 +137,7 @@ fn members_migrate_one_by_one_to_the_newer_protocol_and_back() {
     assert_eq!((a.generation, b.generation, c.epoch), (3, 3, 3));
     // Commits name the generation, in any version.
     w.version = 7;
-    let outcomes = [2, 3].map(|generation| {
+    let outcomes = [1, 3].map(|generation| {
         let token = w.commit(&a.id, generation, "t", 6);
         w.committed(token)[0]
     });
