@@ -5,6 +5,7 @@ mod dist;
 mod fuzz;
 mod gate;
 mod image;
+mod kafka_tests;
 mod lint;
 mod packages;
 mod schemas;
@@ -30,6 +31,8 @@ cargo xtask applications …
                          sweep applications that have one bug each, and their repaired twins; see `--help`
 cargo xtask answers …    compare our broker's answers with Apache Kafka's; `--record` records Kafka's again; see
                          `--help`
+cargo xtask kafka-tests …
+                         run Apache Kafka's own integration tests against our broker; see `--help`. Needs a JDK and Maven
 cargo xtask systems …    run the conformance suite on Apache Kafka and other systems, and write docs/systems.md; see
                          `--help`. Needs a JDK, Maven, Go and Python 3
 cargo xtask power …      put mistakes into a copy of the broker, and count those that `conform` catches; see `--help`
@@ -68,6 +71,7 @@ fn dispatch() -> Result<bool, String> {
         ["clients", options @ ..] => clients(options),
         [name @ ("recipes" | "applications"), options @ ..] => with_clients(name, options),
         ["answers", options @ ..] => answers(options),
+        ["kafka-tests", options @ ..] => kafka_tests::kafka_tests(&root(), options),
         ["systems", options @ ..] => systems(options),
         ["power", options @ ..] => power(options),
         ["dist", options @ ..] => dist::dist(&root(), options),

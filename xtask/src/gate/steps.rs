@@ -29,6 +29,10 @@ const RUSTDOC: Variables = &[("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_i
 /// Three that are quick to sweep: a consumer, a transactional processor and a producer.
 const APPLICATIONS: &str = "cargo xtask applications charge_twice slow_accept read_uncommitted batch_again";
 
+/// Quick classes of Apache Kafka's tests: one for each of its two test kits, and one of its tools.
+const KAFKA_TESTS: &str =
+    "cargo xtask kafka-tests --jobs 1 OffsetCommitRequestTest CreateTopicsRequestTest DeleteRecordsCommandTest";
+
 const LOOM: Variables = &[("RUSTFLAGS", "--cfg loom")];
 const EXPLORE: &str = "cargo test -p bellwether-sync --test loom --target-dir target/loom";
 
@@ -85,6 +89,7 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         step("recipes", "cargo xtask recipes --client confluent-kafka --client franz-go").needs_build().after("image"),
         step("clients", "cargo xtask clients --ci").needs_build().after("test"),
         step("applications", APPLICATIONS).needs_build().after("clients"),
+        step("kafka-tests", KAFKA_TESTS).needs_build().after("applications"),
     ])
 }
 
@@ -147,6 +152,7 @@ pub(super) fn deep() -> Vec<Step> {
             .with(&[("BELLWETHER_GROWTH", "full")]),
         step("tools", "cargo test --release --test kafka_tools"),
         step("clients", "cargo xtask clients --kafka"),
+        step("kafka-tests", "cargo xtask kafka-tests"),
         step("kafka-go", "sh tests/clients/kafka_go/run.sh"),
         step("kafka-python", "sh tests/clients/kafka_python/own_tests/run.sh"),
         step("recipes", "cargo xtask recipes"),
@@ -158,17 +164,17 @@ pub(super) fn deep() -> Vec<Step> {
         step("packages-git", "cargo xtask packages --quick --git"),
         step("page", "npm --prefix tests/page run deep"),
         step("fuzz", "cargo xtask fuzz 10000000"),
-        // Prints `confirmed:` or `refuted:`; both are answers, so only a run without a verdict fails.
-        step("leader", "mvn -q -f specs/findings/programs/pom.xml compile exec:java"),
-        step(
-            "split-fetch",
-            "mvn -q -f specs/findings/programs/pom.xml compile exec:java -Dexec.mainClass=bellwether.reelected.SplitFetch",
-        ),
-        step(
-            "share-groups",
-            "mvn -q -f specs/findings/programs/pom.xml compile exec:java -Dexec.mainClass=bellwether.reelected.ShareGroups",
-        ),
+        finding("leader", "ReelectedLeader"),
+        finding("split-fetch", "SplitFetch"),
+        finding("request-twice", "RequestTwice"),
+        finding("share-groups", "ShareGroups"),
     ]
+}
+
+/// Tries findings on Apache Kafka. The step fails if one is refuted, or without a verdict.
+fn finding(name: &'static str, program: &str) -> Step {
+    let maven = "mvn -q -f specs/findings/programs/pom.xml compile exec:java";
+    Step::new(name, &format!("{maven} -Dexec.mainClass=bellwether.reelected.{program}"))
 }
 
 /// The README's command that begins like this, word for word: the gate runs what is documented.
