@@ -28,6 +28,8 @@ pub(crate) struct Runtime {
     /// Limits concurrent long-running work.
     long_running: Arc<Semaphore>,
     tasks: Mutex<JoinSet<()>>,
+    /// Held while the stores are read. A reload with an earlier configuration must not end after a later one.
+    reloading: Mutex<()>,
 }
 
 impl Runtime {
@@ -46,6 +48,7 @@ impl Runtime {
             first_producer_id: AtomicI64::new(0),
             long_running: Arc::new(Semaphore::new(task::parallelism().div_ceil(2))),
             tasks: Mutex::new(JoinSet::new()),
+            reloading: Mutex::new(()),
         })
     }
 
@@ -81,6 +84,7 @@ impl Runtime {
 
     /// Reads the key stores and trust stores again, with the configuration in effect.
     pub(crate) fn reload_stores(&self) {
+        let _alone = self.reloading.lock();
         if let Err(error) = self.security.reload(&self.live(), false) {
             tracing::warn!("the listeners keep their certificates: {error}");
         }
