@@ -31,7 +31,7 @@ const APPLICATIONS: &str = "cargo xtask applications charge_twice slow_accept re
 
 /// Quick classes of Apache Kafka's tests: one for each of its two test kits, and one of its tools.
 const KAFKA_TESTS: &str =
-    "cargo xtask kafka-tests --jobs 1 OffsetCommitRequestTest CreateTopicsRequestTest DeleteRecordsCommandTest";
+    "cargo xtask kafka-tests --jobs 1 OffsetCommitRequestTest DeleteTopicsRequestTest DeleteRecordsCommandTest";
 
 const LOOM: Variables = &[("RUSTFLAGS", "--cfg loom")];
 const EXPLORE: &str = "cargo test -p bellwether-sync --test loom --target-dir target/loom";

@@ -52,8 +52,13 @@ impl Drill<'_> {
         // All records have one key, and two segments of ten batches are full.
         self.set(TOPIC, "cleanup.policy", Some("compact")).await?;
         self.rest(16).await?;
+        self.set(TOPIC, "cleanup.policy", Some("delete")).await?;
         self.expect_room("after compaction", TOPIC, Acks::One, 19).await?;
-        // No periodic check of retention comes in time.
+        // Neither the cleaner's next round nor a periodic check of retention comes in time.
+        self.set(TOPIC, "cleanup.policy", Some("compact")).await?;
+        for _ in 0..50 {
+            self.client.produce_batch(TOPIC, 0, Acks::One, batch_with_one_key()).await?;
+        }
         self.client.delete_topic(TOPIC).await?;
         self.client.create_topic("bounded", 1, 1, &[("retention.bytes", "500000")]).await?;
         for _ in 0..100 {
@@ -69,8 +74,7 @@ impl Drill<'_> {
 
     /// Writes until the broker refuses a batch.
     async fn expect_room(&self, when: &str, topic: &str, acks: Acks, batches: usize) -> Checked {
-        let bytes =
-            batch::build(&[(Some(Bytes::new()), Some(vec![0; BATCH].into()), now_ms())], batch::NO_PRODUCER_ID, -1, -1);
+        let bytes = batch_with_one_key();
         for written in 0..=batches {
             match self.client.produce_batch(topic, 0, acks, bytes.clone()).await {
                 Ok(_) => {}
@@ -82,4 +86,8 @@ impl Drill<'_> {
         }
         Err(Wrong(format!("more than {batches} batches fit {when}")))
     }
+}
+
+fn batch_with_one_key() -> Bytes {
+    batch::build(&[(Some(Bytes::new()), Some(vec![0; BATCH].into()), now_ms())], batch::NO_PRODUCER_ID, -1, -1)
 }
