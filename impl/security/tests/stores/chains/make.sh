@@ -13,7 +13,7 @@ cp root.pem "$work"
 
 issue() { # issue NAME KEY ISSUER EXTENSIONS [OPTION…]
     name=$1 key=$2 issuer=$3
-    printf "$4" >"$work/extensions"
+    printf %b "$4" >"$work/extensions"
     shift 4
     [ -s "$work/extensions" ] && set -- "$@" -extfile "$work/extensions"
     openssl req -new -key "$work/$key.key" -subj "/CN=$name" |
