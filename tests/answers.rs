@@ -4,7 +4,7 @@ mod support;
 
 use std::path::Path;
 
-use bellwether_answers::{check, scripts, summary};
+use bellwether_responses::{check, scripts, summary};
 use bellwether_wire::{INTERNAL, SUPPORTED};
 
 use crate::support::BELLWETHER;

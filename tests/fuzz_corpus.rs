@@ -1,8 +1,8 @@
 //! Replays the corpus of each fuzz target in the ordinary build. `cargo xtask fuzz` looks for new inputs.
 
-#[path = "../fuzz/fuzz_targets/security.rs"]
+#[path = "../dev/fuzz/fuzz_targets/security.rs"]
 mod security;
-#[path = "../fuzz/src/lib.rs"]
+#[path = "../dev/fuzz/src/lib.rs"]
 mod targets;
 
 use std::fs;
@@ -24,7 +24,7 @@ const TARGETS: [(&str, Target); 8] = [
 
 #[test]
 fn no_input_of_the_corpus_causes_a_panic() {
-    let corpus = Path::new(env!("CARGO_MANIFEST_DIR")).join("fuzz/corpus");
+    let corpus = Path::new(env!("CARGO_MANIFEST_DIR")).join("dev/fuzz/corpus");
     assert_eq!(fs::read_dir(&corpus).unwrap().count(), TARGETS.len(), "each folder of the corpus needs a target");
     let mut failed = Vec::new();
     for (name, target) in TARGETS {

@@ -278,9 +278,7 @@ fn wrong_dependencies(crates: &Crates) -> Vec<String> {
         let others = crates[name].iter().filter(|used| !allowed.contains(&used.as_str()));
         wrong.extend(others.map(|used| format!("{name} uses {used}, but may use only {allowed:?}")));
     }
-    for (name, banned) in
-        [("control", &["workload", "scenes", "conformance"][..]), ("bellwether", &["scenes", "conformance"])]
-    {
+    for (name, banned) in [("control", &["workload", "model-tests"][..]), ("bellwether", &["model-tests"])] {
         let (mut reached, mut users) = (BTreeSet::new(), vec![name]);
         while let Some(user) = users.pop() {
             for used in crates[user].iter().map(String::as_str) {
@@ -398,8 +396,8 @@ fn each_check_finds_its_kind_of_problem() {
     assert_eq!(with("oracle", "[dependencies]\nbellwether-core.workspace = true"), 1);
     assert_eq!(with("client", "[target.'cfg(unix)'.dependencies.bellwether-model]"), 1);
     assert_eq!(with("control", "[dependencies]\nload = { package = \"bellwether-workload\" }"), 1);
-    assert_eq!(with("sim", "[dependencies]\nbellwether-scenes.workspace = true"), 1, "the binary uses it");
-    assert_eq!(with("sim", "[dev-dependencies]\nbellwether-scenes.workspace = true"), 0);
+    assert_eq!(with("sim", "[dependencies]\nbellwether-model-tests.workspace = true"), 1, "the binary uses it");
+    assert_eq!(with("sim", "[dev-dependencies]\nbellwether-model-tests.workspace = true"), 0);
 
     let long = "x".repeat(MAX_PROSE + 1);
     assert_eq!(prose_is_broken_into_lines("a.md", &long).len(), 1);

@@ -178,7 +178,7 @@ fn commands_pause_a_node_and_a_failing_one_is_not_the_clusters_fault() {
 fn the_manual_names_every_promise_and_the_number_of_answers() {
     let page = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/your-cluster.md")).unwrap();
     let (steps, scripts) =
-        (bellwether_answers::portable::steps().unwrap(), bellwether_answers::portable::SCRIPTS.len());
+        (bellwether_responses::portable::steps().unwrap(), bellwether_responses::portable::SCRIPTS.len());
     assert!(page.contains(&format!("{steps} steps of {scripts} scripts")), "{steps} steps of {scripts} scripts");
     for check in bellwether_suite::checks().iter().filter(|check| check.id.starts_with("promises.")) {
         let row = page

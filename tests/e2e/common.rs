@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use bellwether_scenes::venv;
+use bellwether_model_tests::venv;
 use bellwether_workload::history::{History, Judgement, Outcome, Promise, SentIndex};
 use bellwether_workload::launcher::Process;
 use serde_json::Value;

@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 
 use bellwether_client::{self as client, Acks, Client, ClientConfig, Delivery, Producer, ProducerConfig};
 use bellwether_env::sim::Chance;
-use bellwether_scenes::disk::{Found, check_partition};
+use bellwether_model_tests::disk::{Found, check_partition};
 use bellwether_workload::history::{History, Outcome, Promise};
 use bellwether_workload::launcher::Process;
 use bellwether_workload::ports::Ports;

@@ -21,7 +21,7 @@ def run(*command: str | Path) -> None:
 
 
 def confluent() -> list[str]:
-    """Shares the environment, its lock and its stamp with conformance/scenes/src/venv.rs."""
+    """Shares the environment, its lock and its stamp with dev/model-tests/src/venv.rs."""
     folder, requirements = BUILD / "confluent-kafka", SOURCES / "confluent/requirements.txt"
     python, stamp = folder / "bin/python", folder / "made-for.txt"
     BUILD.mkdir(parents=True, exist_ok=True)
@@ -52,7 +52,7 @@ def kafka() -> list[str]:
     jars = ROOT / f"target/kafka-{KAFKA_VERSION}"
     if not (jars / f"kafka_2.13-{KAFKA_VERSION}.jar").exists():
         options = ["-DincludeScope=runtime", f"-Dkafka.version={KAFKA_VERSION}", f"-DoutputDirectory={jars}"]
-        run("mvn", "-q", "-B", "-f", ROOT / "conformance/kafka/pom.xml", "dependency:copy-dependencies", *options)
+        run("mvn", "-q", "-B", "-f", ROOT / "dev/kafka/pom.xml", "dependency:copy-dependencies", *options)
     return [*JAVA, "-cp", str(jars / "*")]
 
 

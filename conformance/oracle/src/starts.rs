@@ -280,7 +280,7 @@ impl Starts {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use bellwether_scenes::walk::{Plan, Walk};
+    use bellwether_model_tests::walk::{Plan, Walk};
     use bellwether_trace::EpochStart;
 
     fn plan() -> Plan {

@@ -6,14 +6,14 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use bellwether_answers::simulated::{self, Nodes, SILENT_PORT, Storage};
 use bellwether_broker::{Config, Node, StartError, TraceSink};
 use bellwether_env::net::TcpListener;
 use bellwether_env::sim::{Latency, World};
 use bellwether_env::task::JoinHandle;
+use bellwether_responses::simulated::{self, Nodes, SILENT_PORT, Storage};
 use tokio::sync::oneshot;
 
-pub use bellwether_answers::simulated::scripts;
+pub use bellwether_responses::simulated::scripts;
 
 use crate::budget::Budget;
 use crate::cluster::host;

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-use bellwether_answers::portable::{Difference, Halt, Need, Played, Portable, SCRIPTS, Site};
 use bellwether_client::TransactionProtocol;
 use bellwether_env::task::JoinSet;
 use bellwether_env::time;
+use bellwether_responses::portable::{Difference, Halt, Need, Played, Portable, SCRIPTS, Site};
 use bellwether_wire::ApiKey;
 use bellwether_workload::journal::{Kind, Operation};
 use tokio::sync::{Semaphore, oneshot};

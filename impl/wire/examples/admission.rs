@@ -1,5 +1,5 @@
 //! Measures how long a leader takes to check every record of a producer's batch:
-//! `cargo run --profile profiling -p bellwether-wire --example admission`.
+//! `cargo run --release -p bellwether-wire --example admission`.
 
 use std::hint::black_box;
 use std::time::{Duration, Instant};

@@ -1,0 +1,98 @@
+//! The systems of the table, and how each is installed and started.
+
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use bellwether_kafka::Kafka;
+use bellwether_model_tests::venv;
+use bellwether_workload::launcher::Process;
+
+use crate::nodes::{Nodes, Software};
+
+pub struct System {
+    /// Its name on the command line.
+    pub name: &'static str,
+    /// Its name in the table.
+    pub title: &'static str,
+    kind: Kind,
+    /// The checks that it fails, if any other failure is a finding or a fault of the suite.
+    pub known_failures: Option<&'static [&'static str]>,
+}
+
+enum Kind {
+    Kafka(&'static str),
+    Ours,
+    Kfake,
+    Mock,
+}
+
+pub const SYSTEMS: &[System] = &[
+    System {
+        name: "kafka-3.9.1",
+        title: "Apache Kafka 3.9.1",
+        kind: Kind::Kafka("3.9.1"),
+        known_failures: Some(&["promises.transactions.late-end"]),
+    },
+    System { name: "kafka-4.1.2", title: "Apache Kafka 4.1.2", kind: Kind::Kafka("4.1.2"), known_failures: Some(&[]) },
+    System { name: "kafka-4.4.0", title: "Apache Kafka 4.4.0", kind: Kind::Kafka("4.4.0"), known_failures: Some(&[]) },
+    System { name: "bellwether", title: "Bellwether", kind: Kind::Ours, known_failures: Some(&[]) },
+    System { name: "kfake", title: "kfake 2026-09-18", kind: Kind::Kfake, known_failures: None },
+    System { name: "mock", title: "librdkafka's mock 2.16.2", kind: Kind::Mock, known_failures: None },
+];
+
+/// A running system. Dropping it kills it.
+pub enum Running {
+    /// A process for each node.
+    Nodes(Nodes),
+    /// All nodes in one process, so none can fail.
+    Single(Process),
+}
+
+impl System {
+    /// Downloads and builds what is missing, below `target`.
+    pub fn start(&self, ours: &Path, target: &Path, nodes: i32) -> anyhow::Result<Running> {
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
+        let mut command = match self.kind {
+            Kind::Kafka(version) => {
+                return Nodes::start(&Software::Kafka(Kafka::get(version, &target.join("kafka"))?), nodes)
+                    .map(Running::Nodes);
+            }
+            Kind::Ours => return Nodes::start(&Software::Ours(ours.to_owned()), nodes).map(Running::Nodes),
+            Kind::Kfake => {
+                let program = target.join("systems").join("kfake");
+                let built =
+                    Command::new("go").args(["build", "-o"]).arg(&program).current_dir(folder.join("kfake")).status();
+                ensure!(built.context("go")?.success(), "kfake does not build");
+                Command::new(program)
+            }
+            Kind::Mock => {
+                let mut python =
+                    Command::new(venv::python(&target.join("systems").join("venv"), &folder.join("requirements.txt"))?);
+                python.arg(folder.join("mock.py"));
+                python
+            }
+        };
+        let mut process = Process::spawn(command.stdin(Stdio::null()))?;
+        process.wait_ready(Duration::from_secs(60)).with_context(|| process.tail())?;
+        Ok(Running::Single(process))
+    }
+}
+
+impl Running {
+    pub fn bootstrap(&self) -> Vec<String> {
+        match self {
+            Running::Nodes(nodes) => nodes.bootstrap.clone(),
+            Running::Single(process) => process.addresses(),
+        }
+    }
+
+    /// The options that let the suite kill and pause its nodes.
+    pub fn commands(&self) -> Vec<String> {
+        match self {
+            Running::Nodes(nodes) => nodes.commands(),
+            Running::Single(_) => Vec::new(),
+        }
+    }
+}

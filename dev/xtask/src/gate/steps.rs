@@ -1,0 +1,216 @@
+//! The checks of the gate and of `deep`, and what each waits for.
+
+use crate::build::BUILT;
+
+type Variables = &'static [(&'static str, &'static str)];
+
+/// One check: its name, and the command line that it runs.
+pub(super) struct Step {
+    pub(super) name: &'static str,
+    pub(super) command: String,
+    pub(super) env: Variables,
+    /// The earlier step that must have ended before this one starts.
+    pub(super) after: Option<&'static str>,
+    /// Whether it uses the programs in [`BUILT`].
+    pub(super) needs_build: bool,
+    /// Whether it only computes. It then gets the lowest priority, and so the time in which other steps wait.
+    pub(super) background: bool,
+}
+
+/// The name of the step that builds them.
+pub(super) const BUILD_STEP: &str = "build";
+
+/// The gate must judge a change, not chance, so it draws the same inputs each time. Runs by hand draw new ones.
+const IN_THE_GATE: Variables = &[("PROPTEST_RNG_SEED", "1")];
+
+/// The documentation is for people who work on this code, so it includes private items, which may be linked to.
+const RUSTDOC: Variables = &[("RUSTDOCFLAGS", "-D warnings -A rustdoc::private_intra_doc_links")];
+
+/// Three that are quick to sweep: a consumer, a transactional processor and a producer.
+const APPLICATIONS: &str = "cargo xtask applications charge_twice slow_accept read_uncommitted batch_again";
+
+/// Quick classes of Apache Kafka's tests: one for each of its two test kits, and one of its tools.
+const KAFKA_TESTS: &str =
+    "cargo xtask kafka-tests --jobs 1 OffsetCommitRequestTest DeleteTopicsRequestTest DeleteRecordsCommandTest";
+
+const LOOM: Variables = &[("RUSTFLAGS", "--cfg loom")];
+const EXPLORE: &str = "cargo test -p bellwether-sync --test loom --target-dir target/loom";
+
+impl Step {
+    pub(super) fn new(name: &'static str, command: &str) -> Step {
+        Step { name, command: command.to_string(), env: &[], after: None, needs_build: false, background: false }
+    }
+
+    pub(super) fn with(self, env: Variables) -> Step {
+        Step { env, ..self }
+    }
+
+    pub(super) fn after(self, step: &'static str) -> Step {
+        Step { after: Some(step), ..self }
+    }
+
+    pub(super) fn needs_build(self) -> Step {
+        Step { needs_build: true, ..self }
+    }
+
+    pub(super) fn background(self) -> Step {
+        Step { background: true, ..self }
+    }
+}
+
+/// A step that runs our own binary.
+fn ours(name: &'static str, arguments: &str) -> Step {
+    Step::new(name, &format!("{BUILT}/bellwether {arguments}")).needs_build()
+}
+
+/// The gate. Each step starts as soon as what it waits for has ended.
+pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
+    let step = Step::new;
+    let verify = command_of(readme, "cargo run --release -- verify")?;
+    Ok(vec![
+        step("fmt", "cargo fmt --all --check"),
+        step("lint", "cargo xtask lint").background(),
+        step("schemas", "cargo xtask schemas --check"),
+        // The fuzz targets are not built here, so nothing else would notice that their lock file is out of date.
+        step("fuzz-lock", "cargo update --workspace --locked --manifest-path dev/fuzz/Cargo.toml"),
+        // These share the build's directory, so that macros and C libraries are compiled once.
+        step("clippy", "cargo clippy --profile gate --workspace --all-targets --features mutants -- -D warnings"),
+        step("clippy-shipped", "cargo clippy --profile gate --package bellwether -- -D warnings").after("clippy"),
+        step(BUILD_STEP, "cargo xtask build").after("clippy-shipped"),
+        step("test", &command_of(readme, "cargo xtask test")?).with(IN_THE_GATE).needs_build(),
+        ours("verify", verify.trim_start_matches("cargo run --release -- ")),
+        ours("sim", "conform --level sim --seeds 10 --twice --lasts 4000").background(),
+        ours("sim-parts", "conform --only answers,promises,drills,focused --seeds 1").background(),
+        ours("sim-audits", "conform --only audits --seeds 8").background(),
+        // The tests keep both cores busy. These mostly wait for clusters, so two run at a time.
+        step("static", "cargo xtask dist --quick").needs_build().after("test"),
+        step("packages", "cargo xtask packages --quick --test python node go").needs_build().after("static"),
+        step("image", "cargo xtask image --quick --test").needs_build().after("packages"),
+        step("recipes", "cargo xtask recipes --client confluent-kafka --client franz-go").needs_build().after("image"),
+        step("clients", "cargo xtask clients --ci").needs_build().after("test"),
+        step("applications", APPLICATIONS).needs_build().after("clients"),
+        step("kafka-tests", KAFKA_TESTS).needs_build().after("applications"),
+    ])
+}
+
+/// Steps that `ci` runs only if they are named. `verify` explores the same bounds as `check`, and the tests replay the
+/// fuzz corpus. `deep` fuzzes, and runs rustdoc and loom.
+pub(super) fn on_request() -> Vec<Step> {
+    let [loom, seeded] = loom();
+    vec![
+        ours("check", "check --scope quick"),
+        doc(),
+        loom,
+        seeded,
+        Step::new("fuzz-build", "cargo xtask fuzz --build"),
+        Step::new("fuzz", "cargo xtask fuzz 3s"),
+    ]
+}
+
+fn doc() -> Step {
+    let command = "cargo doc --profile gate --workspace --no-deps --document-private-items --features mutants";
+    Step::new("doc", command).with(RUSTDOC)
+}
+
+/// Tests every interleaving of the state that threads share, then again with a bug in each part, which must be found.
+fn loom() -> [Step; 2] {
+    [Step::new("loom", EXPLORE).with(LOOM), Step::new("seeded", &format!("{EXPLORE} --features seeded")).with(LOOM)]
+}
+
+/// The slow checks: larger bounds, TLC besides the engine, all clients, and Kafka's own code.
+pub(super) fn deep() -> Vec<Step> {
+    let (step, [loom, seeded]) = (Step::new, loom());
+    vec![
+        step("tests", "cargo xtask test --deep"),
+        doc(),
+        loom,
+        seeded,
+        step("conform", "cargo run --release -- conform"),
+        step("power", "cargo xtask power"),
+        step("days", "cargo run --release -- conform --level sim --seeds 1000 --twice"),
+        step("restarts", "cargo run --release -- conform --level sim --restarts --seeds 1000"),
+        step("shares", "cargo run --release -- conform --level sim --shares --seeds 1000"),
+        step("audits", "cargo run --release -- conform --only audits --seeds 1000"),
+        step("drills", "cargo run --release -- conform --only drills --seeds 30"),
+        step(
+            "cluster",
+            "cargo run --release -- conform --level cluster --seconds 120 --only answers,promises,histories",
+        ),
+        step("systems", "cargo xtask systems"),
+        step("standard", "cargo run --release -- check --scope standard"),
+        step("scope", "cargo run --release -- check --scope deep"),
+        step("guarantees", "cargo run --release -- guarantees --check specs/guarantees.md"),
+        step("oracle", "cargo run --release -p bellwether-model-tests --example million"),
+        step("twin", "python3 specs/tla/compare.py"),
+        step("twin-of-groups", "python3 specs/tla/compare.py --model groups"),
+        step("twin-of-transactions", "python3 specs/tla/compare.py --model transactions"),
+        step("twin-of-quorum", "python3 specs/tla/compare.py --model quorum"),
+        step("sigkill", "cargo test --release --test e2e sigkill -- --nocapture").with(&[("BELLWETHER_KILLS", "1000")]),
+        step("hostile", "cargo test --release --test hostile -- --nocapture")
+            .with(&[("BELLWETHER_HOSTILE_SECONDS", "60")]),
+        step("growth", "cargo test --release --test e2e control::growth -- --nocapture")
+            .with(&[("BELLWETHER_GROWTH", "full")]),
+        step("tools", "cargo test --release --test kafka_tools"),
+        step("clients", "cargo xtask clients --kafka"),
+        step("kafka-tests", "cargo xtask kafka-tests"),
+        step("kafka-go", "sh tests/clients/kafka_go/run.sh"),
+        step("kafka-python", "sh tests/clients/kafka_python/own_tests/run.sh"),
+        step("recipes", "cargo xtask recipes"),
+        step("recipes-without", "cargo xtask recipes --without-faults"),
+        step("recipes-kafka", "cargo xtask recipes --kafka"),
+        step("applications", "cargo xtask applications --repeats 10"),
+        step("packages", "cargo xtask packages --quick --test"),
+        step("packages-lint", "cargo xtask packages --lint"),
+        step("packages-git", "cargo xtask packages --quick --git"),
+        step("page", "npm --prefix tests/page run deep"),
+        step("fuzz", "cargo xtask fuzz 10000000"),
+        finding("leader", "ReelectedLeader"),
+        finding("split-fetch", "SplitFetch"),
+        finding("request-twice", "RequestTwice"),
+        finding("share-groups", "ShareGroups"),
+    ]
+}
+
+/// Tries findings on Apache Kafka. The step fails if one is refuted, or without a verdict.
+fn finding(name: &'static str, program: &str) -> Step {
+    let maven = "mvn -q -f specs/findings/programs/pom.xml compile exec:java";
+    Step::new(name, &format!("{maven} -Dexec.mainClass=bellwether.reelected.{program}"))
+}
+
+/// The README's command that begins like this, word for word: the gate runs what is documented.
+fn command_of(readme: &str, begin: &str) -> Result<String, String> {
+    let mut found = Vec::new();
+    let mut in_shell = false;
+    for line in readme.lines() {
+        match line {
+            "```sh" => in_shell = true,
+            "```" => in_shell = false,
+            _ if in_shell && line.starts_with(begin) => found.push(line),
+            _ => {}
+        }
+    }
+    match found.as_slice() {
+        [one] => Ok(one.to_string()),
+        _ => Err(format!("README.md has {} commands '{begin}…' in its sh blocks, expected one", found.len())),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_gate_runs_the_commands_of_the_readme() {
+        let steps = gate(&std::fs::read_to_string(crate::root().join("README.md")).unwrap()).unwrap();
+        let command = |name| steps.iter().find(|s| s.name == name).map(|s| s.command.as_str());
+        assert_eq!(command("test"), Some("cargo xtask test"));
+        assert_eq!(command("verify"), Some("target/gate/bellwether verify"));
+    }
+
+    #[test]
+    fn a_command_must_occur_exactly_once_in_a_shell_block() {
+        assert!(command_of("cargo test --all\n", "cargo test").is_err());
+        assert!(command_of("```sh\ncargo test a\ncargo test b\n```\n", "cargo test").is_err());
+        assert_eq!(command_of("```sh\ncargo test a\n```\ncargo test b\n", "cargo test").as_deref(), Ok("cargo test a"));
+    }
+}

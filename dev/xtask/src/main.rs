@@ -1,0 +1,209 @@
+//! The project's own commands, run as `cargo xtask …`: [`USAGE`] lists them.
+
+mod build;
+mod dist;
+mod fuzz;
+mod gate;
+mod image;
+mod kafka_tests;
+mod lint;
+mod packages;
+mod schemas;
+mod test;
+
+use std::path::{Path, PathBuf};
+use std::process::{Command, ExitCode};
+
+const USAGE: &str = "\
+cargo xtask test [ARG…]  run the tests, their programs side by side. `--deep` runs the long ones instead; other
+                         arguments, such as a filter, go to each program
+cargo xtask build        only build what the tests need, in target/gate
+cargo xtask ci [STEP…]   check everything, or only these steps; never changes the source tree
+cargo xtask deep [STEP…] run the checks that are too slow for ci: several hours; needs a JDK, Maven and Python 3
+cargo xtask bench [ARG…] compare our broker with Apache Kafka, kfake and librdkafka's mock cluster under one load;
+                         needs a JDK, Maven, Go and Python 3. `--quick` takes a few minutes, `--out docs/benchmarks.md`
+                         writes the tables; see `--help`
+cargo xtask bench --baseline FILE
+                         compare our broker only with an older build of it; exit code 1 if it is slower
+cargo xtask clients …    test all clients against the broker, and print a table; see `--help`
+cargo xtask recipes …    run the recipes of docs/recipes.md with real clients, and print a table; see `--help`
+cargo xtask applications …
+                         sweep applications that have one bug each, and their repaired twins; see `--help`
+cargo xtask answers …    compare our broker's answers with Apache Kafka's; `--record` records Kafka's again; see
+                         `--help`
+cargo xtask kafka-tests …
+                         run Apache Kafka's own integration tests against our broker; see `--help`. Needs a JDK and Maven
+cargo xtask systems …    run the conformance suite on Apache Kafka and other systems, and write docs/systems.md; see
+                         `--help`. Needs a JDK, Maven, Go and Python 3
+cargo xtask power …      put mistakes into a copy of the broker, and count those that `conform` catches; see `--help`
+cargo xtask dist         build the static binary target/dist/bellwether and check its size; `--target TARGET` builds for
+                         another platform, `--quick` links a larger one from the tests' build
+cargo xtask image        write the container image, from that binary, from `--quick` or from each `--binary FILE`;
+                         `--test` tests it. Needs apt-get
+cargo xtask packages …   write the packages for Python, Node.js, Java, Go and Rust; `--test` tests them; see `--help`
+cargo xtask lint …       run the linters and type checkers of all languages but the workspace's Rust; see `--help`
+cargo xtask fix          format the code and apply clippy's suggestions
+cargo xtask fuzz 30s     run each fuzz target for this long; a plain number is a total number of inputs; `--build` only
+                         builds them
+cargo xtask schemas      regenerate the code for Kafka's messages and records from Kafka's definitions; `--check` only
+                         compares it. Needs a JDK, and Maven for the first run";
+
+fn main() -> ExitCode {
+    match build::become_rustc_if_asked().and_then(|()| build::forget_own_package()).and_then(|()| dispatch()) {
+        Ok(true) => ExitCode::SUCCESS,
+        Ok(false) => ExitCode::from(1),
+        Err(why) => {
+            eprintln!("{why}");
+            ExitCode::from(2)
+        }
+    }
+}
+
+fn dispatch() -> Result<bool, String> {
+    let args: Vec<String> = std::env::args().skip(1).collect();
+    let args: Vec<&str> = args.iter().map(String::as_str).collect();
+    match args.as_slice() {
+        ["build"] => build::everything(),
+        ["test", arguments @ ..] => test::test(arguments),
+        ["ci", wanted @ ..] => gate::ci(&root(), wanted),
+        ["deep", wanted @ ..] => gate::deep(&root(), wanted),
+        ["bench", args @ ..] => bench(args),
+        ["clients", options @ ..] => clients(options),
+        [name @ ("recipes" | "applications"), options @ ..] => with_clients(name, options),
+        ["answers", options @ ..] => answers(options),
+        ["kafka-tests", options @ ..] => kafka_tests::kafka_tests(&root(), options),
+        ["systems", options @ ..] => systems(options),
+        ["power", options @ ..] => power(options),
+        ["dist", options @ ..] => dist::dist(&root(), options),
+        ["image", options @ ..] => image::image(&root(), options),
+        ["packages", options @ ..] => packages::packages(&root(), options),
+        ["lint", options @ ..] => lint::lint(&root(), options),
+        ["fix"] => fix(),
+        ["fuzz", "--build"] => fuzz::build(&root(), fuzz::Amount::Seconds(0)),
+        ["fuzz", amount] => match fuzz::Amount::parse(amount) {
+            Some(amount) => fuzz::fuzz(&root(), amount),
+            None => Err(usage()),
+        },
+        ["schemas"] => schemas::schemas(&root(), false),
+        ["schemas", "--check"] => schemas::schemas(&root(), true),
+        _ => Err(usage()),
+    }
+}
+
+/// The workspace: two directories above this package.
+fn root() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).map(Path::to_path_buf).unwrap_or_default()
+}
+
+fn this_program() -> Result<PathBuf, String> {
+    std::env::current_exe().map_err(|e| format!("cannot find this program: {e}"))
+}
+
+fn usage() -> String {
+    format!("usage:\n{USAGE}\n\n{}", gate::step_names(&root()))
+}
+
+/// Builds the broker as users do, unless one is named, and measures it. With `--baseline`, exit code 1
+/// means that a figure is slower, and 2 any failure.
+fn bench(args: &[&str]) -> Result<bool, String> {
+    let compares = args.iter().any(|arg| arg.starts_with("--baseline"));
+    let broker = if args.iter().any(|arg| arg.starts_with("--bellwether")) { "" } else { "--package bellwether" };
+    if !run(&format!("cargo build --release --package bellwether-bench {broker}"))? {
+        return if compares { Err("the broker could not be built".into()) } else { Ok(false) };
+    }
+    let mut measure = Command::new("cargo");
+    measure.args(["run", "--quiet", "--release", "--package", "bellwether-bench", "--"]).args(args);
+    match measure.current_dir(root()).status().map_err(|e| format!("cargo: {e}"))?.code() {
+        Some(0) => Ok(true),
+        Some(1) => Ok(false),
+        _ if compares => Err("the binaries were not compared".into()),
+        _ => Ok(false),
+    }
+}
+
+/// Builds the broker, and compares its answers with Apache Kafka's. Exit code 1 means a difference, 2 that something is
+/// missing.
+fn answers(options: &[&str]) -> Result<bool, String> {
+    let build = "cargo build --quiet --package bellwether --package bellwether-responses --target-dir target";
+    Ok(run(build)? && told("bellwether-responses", "target/debug", options)?)
+}
+
+/// Builds the broker, and runs its conformance suite on other systems. Exit code 1 means a failure that is not known.
+fn systems(options: &[&str]) -> Result<bool, String> {
+    Ok(build::everything()? && told("bellwether-systems", build::BUILT, options)?)
+}
+
+/// Exit code 1 means that too few mistakes were caught.
+fn power(options: &[&str]) -> Result<bool, String> {
+    Ok(run("cargo build --quiet --package bellwether-power --target-dir target")?
+        && told("bellwether-power", "target/debug", options)?)
+}
+
+/// Builds the broker, then tests all clients against it. Exit code 1 means that a client failed, 2 that something is
+/// missing.
+fn clients(options: &[&str]) -> Result<bool, String> {
+    let release = "cargo build --release --package bellwether --package bellwether-clients --target-dir target";
+    let (compiles, built) = match options.contains(&"--ci") {
+        true => (build::everything()?, build::BUILT),
+        false => (run(release)?, "target/release"),
+    };
+    if !compiles {
+        return Ok(false);
+    }
+    told("bellwether-clients", built, options)
+}
+
+/// Builds the broker unless a binary is named, then runs the recipes or sweeps the applications. Exit code 1 means that one
+/// failed, 2 that something is missing.
+fn with_clients(name: &str, options: &[&str]) -> Result<bool, String> {
+    let builds = !options.iter().any(|option| option.starts_with("--binary") || ["--help", "-h"].contains(option));
+    if builds && !build::everything()? {
+        return Ok(false);
+    }
+    // -B keeps compiled files out of the source tree.
+    let mut runner = Command::new("python3");
+    runner.arg("-B").arg(root().join(format!("tests/{name}/run.py"))).args(options);
+    if builds {
+        runner.arg("--binary").arg(root().join(build::BUILT).join("bellwether"));
+    }
+    match runner.status().map_err(|e| format!("python3: {e}"))?.code() {
+        Some(0) => Ok(true),
+        Some(1) => Ok(false),
+        _ => Err(format!("the {name} were not run")),
+    }
+}
+
+/// Runs one of our programs, whose exit code 1 reports a difference.
+fn told(program: &str, built: &str, options: &[&str]) -> Result<bool, String> {
+    let path = root().join(built).join(program);
+    let status = Command::new(&path).args(options).current_dir(root()).status();
+    match status.map_err(|e| format!("{}: {e}", path.display()))?.code() {
+        Some(0) => Ok(true),
+        Some(1) => Ok(false),
+        code => Err(format!("{program} failed ({code:?})")),
+    }
+}
+
+fn fix() -> Result<bool, String> {
+    let clippy = "cargo clippy --workspace --all-targets --features mutants --fix --allow-dirty --allow-staged";
+    // Clippy's changes are formatted too; all three run even if one fails.
+    let outcomes = ["cargo fmt --all", clippy, "cargo fmt --all"].map(run);
+    outcomes.into_iter().try_fold(true, |all, ok| Ok(all & ok?))
+}
+
+/// A command in the workspace. Our command lines have no quotes and no expansions, so spaces separate the words.
+fn command(line: &str) -> Command {
+    let mut words = line.split_whitespace();
+    let mut command = Command::new(words.next().unwrap_or_default());
+    command.args(words).current_dir(root());
+    command
+}
+
+/// Runs a command, and returns whether it succeeded.
+fn passes(mut command: Command) -> Result<bool, String> {
+    command.status().map(|status| status.success()).map_err(|e| format!("{}: {e}", command.get_program().display()))
+}
+
+fn run(line: &str) -> Result<bool, String> {
+    passes(command(line))
+}
