@@ -9,6 +9,7 @@ mod java;
 mod native;
 mod node;
 mod older;
+mod project;
 mod python;
 mod rust;
 mod tools;
@@ -113,6 +114,8 @@ fn check(linter: Linter, tools: &Tools, files: &[&str]) -> Findings {
         Linter::Ruff => python::ruff(tools, files),
         Linter::Shellcheck => native::shellcheck(tools, files),
         Linter::Cc => native::compiler(tools, files),
+        Linter::CargoDeny => project::cargo_deny(tools),
+        Linter::Actionlint => project::actionlint(tools, files),
     }
 }
 

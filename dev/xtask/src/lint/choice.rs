@@ -15,12 +15,14 @@ pub(super) enum Linter {
     Ruff,
     Shellcheck,
     Cc,
+    CargoDeny,
+    Actionlint,
 }
 
 impl Linter {
-    pub(super) const ALL: [Linter; 10] = {
+    pub(super) const ALL: [Linter; 12] = {
         use Linter::*;
-        [Staticcheck, Tsc, Mypy, Clippy, Javac, Eslint, GoVet, Ruff, Shellcheck, Cc]
+        [Staticcheck, Tsc, Mypy, Clippy, Javac, Eslint, GoVet, Ruff, Shellcheck, Cc, CargoDeny, Actionlint]
     };
 
     pub(super) fn name(self) -> &'static str {
@@ -35,6 +37,8 @@ impl Linter {
             Linter::Ruff => "ruff",
             Linter::Shellcheck => "shellcheck",
             Linter::Cc => "cc",
+            Linter::CargoDeny => "cargo-deny",
+            Linter::Actionlint => "actionlint",
         }
     }
 }
@@ -53,7 +57,7 @@ pub(super) const CPP: [&str; 6] = ["cc", "cpp", "cxx", "hh", "hpp", "hxx"];
 
 /// Extensions of text that is not source code. We list these and not the languages, so that a language that nobody has
 /// thought of fails.
-const DATA: &str = "cfg conf csv dot factories golden ini json jsonl ld lock log md mmd mod ndjson pem properties \
+const DATA: &str = "cfg conf csv dot factories golden ini json jsonl lock log md mmd mod ndjson pem properties \
     proptest-regressions sum svg toml tsv txt typed xml yaml yml";
 /// Source files that have neither an extension nor a `#!` line.
 const BUILD_SCRIPTS: [&str; 7] =
@@ -72,6 +76,11 @@ const NO_CLIPPY: &str = "clippy does not see this file. Make it a target or a mo
 pub(super) fn choose(path: &str, head: &[u8], in_workspace: impl FnOnce() -> bool) -> Choice {
     if Path::new(path).starts_with(CORPUS) || path == LINTED_WHEN_BUILT {
         return Choice::Nothing;
+    }
+    if path == "deny.toml" {
+        return Choice::Run(vec![Linter::CargoDeny]);
+    } else if Path::new(path).starts_with(".github/workflows") {
+        return Choice::Run(vec![Linter::Actionlint]);
     }
     let name = path.rsplit('/').next().unwrap_or(path).to_lowercase();
     let typed = |linter, checker, always| match always || !is_test(path) {
@@ -161,6 +170,8 @@ mod tests {
             (".ci/setup.sh", &[Shellcheck]),
             ("scripts/start.sh.in", &[Shellcheck]),
             ("shim.c", &[Cc]),
+            ("deny.toml", &[CargoDeny]),
+            (".github/workflows/release.yml", &[Actionlint]),
             ("include/shim.hpp", &[Cc]),
             ("packages/rust/tests/user/src/main.rs", &[Clippy]),
         ] {

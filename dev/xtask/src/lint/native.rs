@@ -16,7 +16,7 @@ pub(super) fn shellcheck(tools: &Tools, files: &[&str]) -> Findings {
 }
 
 /// The pinned version from conda-forge, or else the system's, or else Debian's package, which is only unpacked.
-fn install_shellcheck(tools: &Tools) -> Result<PathBuf, String> {
+pub(super) fn install_shellcheck(tools: &Tools) -> Result<PathBuf, String> {
     if let Some(program) = tools.prebuilt("shellcheck", SHELLCHECK) {
         return Ok(program);
     }

@@ -79,7 +79,7 @@ impl Tools {
                 let settings = env::home_dir().map(|home| home.join(file)).filter(|path| path.exists());
                 create.envs(settings.filter(|_| env::var_os(variable).is_none()).map(|path| (variable, path)));
             }
-            // Both programs run without their dependencies, and one of those is a whole Go toolchain.
+            // These programs run without their dependencies, and one of those is a whole Go toolchain.
             create
                 .arg("--no-deps")
                 .arg("--prefix")
