@@ -1,14 +1,14 @@
-"""Writes `crates/` from rustdoc's JSON of the releases. `main.rs` says how to run it."""
+"""Turns rustdoc's JSON of the releases into Rust statements that compile only while each item keeps its shape."""
 
 import re
 import sys
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
-from pathlib import Path
 
-from rustdoc import Json, Key, Printer, Release, Unnameable, angled, marked, named_parameters, variant
+from rustdoc import Json, Key, Printer, Release, Unnameable, angled, named_parameters, variant
+from shapes import MACROS
 
 #: The lists of rules, invariants, events, records and actions, which may gain variants.
 GROWING = re.compile(r"::(Rule|Invariant|\w*Event|\w*Record|\w*Action)$")
@@ -22,15 +22,6 @@ IGNORED_TRAITS = {
     "UnsafeUnpin",
     "UnwindSafe",
 }
-#: Names that are not imported: the prelude has them.
-PRELUDE = {
-    "std::boxed::Box", "std::clone::Clone", "std::cmp::Eq", "std::cmp::Ord", "std::cmp::PartialEq",
-    "std::cmp::PartialOrd", "std::convert::From", "std::convert::Into", "std::default::Default", "std::iter::Iterator",
-    "std::marker::Copy", "std::marker::Send", "std::marker::Sync", "std::option::Option", "std::result::Result",
-    "std::string::String", "std::vec::Vec",
-}  # fmt: skip
-#: Leaves room for the imports within the limit of `tests/tidy.rs`.
-MAX_LINES = 560
 NO_GENERICS: Json = {"params": [], "where_predicates": []}
 
 
@@ -179,7 +170,7 @@ def impls(out: Printer, blocks: list[Json]) -> Iterator[str]:
             continue
         name = block["trait"]["path"].split("::")[-1]
         if name == "Deserialize" and len(generics["params"]) == 1:
-            traits[own.this].add(marked("serde::de::DeserializeOwned"))
+            traits[own.this].add("serde::de::DeserializeOwned")
         elif name in IGNORED_TRAITS or name == "Drop" or block["is_negative"]:
             continue
         elif generics["params"] or "'_" in own.this:
@@ -232,7 +223,7 @@ def stub(out: Printer, member: Json) -> str:
 def checks(release: Release, key: Key) -> Iterator[str]:
     """The statements that check an item under its first path, and that its other paths lead to it."""
     first, *others = release.paths[key]
-    item, out, path = release.item(key), Printer(release, key[0]), marked(first)
+    item, out, path = release.item(key), Printer(release, key[0]), first
     kind, inner = variant(item["inner"] if item else "foreign")
     is_plain_type = kind in ("struct", "enum") and not inner["generics"]["params"]
     if is_plain_type:
@@ -271,58 +262,17 @@ def subject(statement: str) -> str:
     return closed[0] if closed else statement
 
 
-def block(statements: list[str]) -> list[str]:
-    if len(" ".join(statements)) < 300 or len(statements) == 1:
-        return [f"const _: fn() = || {{ {' '.join(statements)} }};"]
-    return ["const _: fn() = || {", *(f"    {statement}" for statement in statements), "};"]
-
-
-def source(crate: str, lines: list[str]) -> str:
-    """A file's text. A path that is used often is imported, unless another one ends with the same name."""
-    text = "\n".join(lines)
-    by_name: dict[str, set[str]] = defaultdict(set)
-    counts = Counter(re.findall("«(.*?)»", text))
-    for path in {*counts, *PRELUDE}:
-        by_name[path.rpartition("::")[2]].add(path)
-    imported = {path for path, *others in by_name.values() if not others and counts[path] > 2}
-    modules: dict[str, list[str]] = defaultdict(list)
-    for path in sorted(imported - PRELUDE):
-        module, _, name = path.rpartition("::")
-        modules[module].append(name)
-    text = re.sub("«(.*?)»", lambda m: m[1].rpartition("::")[2] if m[1] in imported | PRELUDE else m[1], text)
-    uses = "".join(f"use {module}::{{{', '.join(found)}}};\n" for module, found in sorted(modules.items()))
-    return f"//! Released items of `{crate}`. Written by `generate.py`.\n\n{uses}\n{text}\n"
-
-
-def main() -> None:
+def source(releases: list[Release]) -> str:
+    """One function for each public item of any release, oldest release first. The functions are never called."""
     by_path: dict[str, dict[str, str]] = defaultdict(dict)
-    for folder in sys.argv[1:]:
-        release = Release(Path(folder), set(by_path))
+    for release in releases:
         for key, paths in release.paths.items():
             known = by_path[paths[0]]
             for statement in checks(release, key):
                 if known.get(subject(statement), statement) != statement:
-                    print(f"{folder} changed the shape of {paths[0]}", file=sys.stderr)
+                    print(f"{release.commit} changed the shape of {paths[0]}", file=sys.stderr)
                 known[subject(statement)] = statement
-    files: dict[str, list[list[str]]] = defaultdict(lambda: [[]])
+    lines = [MACROS]
     for path, statements in sorted(by_path.items()):
-        parts, lines = files[path.split("::")[0]], block(list(statements.values()))
-        if len(parts[-1]) + len(lines) > MAX_LINES:
-            parts.append([])
-        parts[-1] += lines
-    target = Path(__file__).parent / "crates"
-    target.mkdir(exist_ok=True)
-    for old in target.glob("*.rs"):
-        old.unlink()
-    modules = ""
-    for crate, parts in files.items():
-        for number, lines in enumerate(parts, 1):
-            name = crate.removeprefix("bellwether_") + (f"_{number}" if number > 1 else "")
-            (target / f"{name}.rs").write_text(source(crate, lines))
-            modules += f"mod {name};\n"
-    purpose = "//! One module for each crate, or several for a large one. Written by `generate.py`."
-    (target / "mod.rs").write_text(f"{purpose}\n\n{modules}")
-
-
-if __name__ == "__main__":
-    main()
+        lines += [f"// {path}", "const _: fn() = || {", *(f"    {one}" for one in statements.values()), "};"]
+    return "\n".join(lines) + "\n"

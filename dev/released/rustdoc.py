@@ -43,16 +43,12 @@ def angled(parts: Iterable[str]) -> str:
     return f"<{joined}>" if joined else ""
 
 
-def marked(path: str) -> str:
-    """Marks a path, so that the writer of a file can import it."""
-    return f"«{path}»"
-
-
 class Release:
     """The library crates of one commit."""
 
     def __init__(self, folder: Path, preferred: set[str]) -> None:
         """Of several paths to an item, one in `preferred` is used: then releases give the same text for it."""
+        self.commit = folder.name
         self.crates: dict[str, Json] = {file.stem: json.loads(file.read_text()) for file in folder.glob("*.json")}
         self.defined: dict[tuple[str, ...], Key] = {
             (entry["kind"], *entry["path"]): (name, int(number))
@@ -100,7 +96,8 @@ class Release:
                 use = item["inner"].get("use")
                 key = self.resolve(crate, use["id"]) if use else (crate, item["id"])
                 if use and use["is_glob"]:
-                    modules.append((prefix, key))
+                    # rustdoc does not list the items of another project's module.
+                    modules.extend([(prefix, key)] if self.item(key) else [])
                     continue
                 path = f"{prefix}::{use['name'] if use else item['name']}"
                 self.paths.setdefault(key, []).append(path)
@@ -160,7 +157,7 @@ class Printer:
         return self.elided if name == "'_" else name
 
     def path(self, path: Json, more: Iterable[str] = ()) -> str:
-        return marked(self.release.name(self.crate, path["id"])) + self.arguments(path["args"], more)
+        return self.release.name(self.crate, path["id"]) + self.arguments(path["args"], more)
 
     def arguments(self, arguments: Json | None, more: Iterable[str] = ()) -> str:
         if arguments is None:

@@ -1,4 +1,7 @@
-//! Statements that compile only if an item has a certain shape. None of them does anything.
+"""The Rust macros that the generated statements use. Each compiles only if an item has a certain shape."""
+
+MACROS = """\
+#![allow(warnings)]
 
 /// Both paths name the same type.
 macro_rules! same {
@@ -18,10 +21,10 @@ macro_rules! implements {
 /// A struct or a variant can be written with exactly these fields or, after `..`, with defaults for any others.
 macro_rules! literal {
     ($this:ty = $path:path { $($name:tt: $field:ty),* }) => {
-        let _ = || -> $this { $path { $($name: $crate::shapes::any::<$field>()),* } };
+        let _ = || -> $this { $path { $($name: any::<$field>()),* } };
     };
     ($this:ty = $path:path { $($name:tt: $field:ty),* }, ..) => {
-        let _ = || -> $this { $path { $($name: $crate::shapes::any::<$field>(),)* ..Default::default() } };
+        let _ = || -> $this { $path { $($name: any::<$field>(),)* ..Default::default() } };
     };
 }
 
@@ -48,6 +51,7 @@ macro_rules! exhaustive {
 }
 
 /// Stands for a value of any type.
-pub fn any<T>() -> T {
+fn any<T>() -> T {
     unreachable!("the checks are never run")
 }
+"""
