@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares the checker and the simulation of two binaries, which take turns. Prints tables in Markdown."""
+"""Measures the checker and the simulation of a binary, or of two that take turns. Prints tables in Markdown."""
 
 import argparse
 import json
@@ -10,14 +10,14 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from statistics import median
 
-# The last release has no model of share groups.
+# The first releases have no model of share groups.
 BOUNDS = {
     "replication": "records=2 crashes=1",
     "groups": "consumer=true crashes=0 expiries=1 failovers=0 joins=3 late=1 leaves=1 lost=1",
     "transactions": "aborts=1 crashes=1 failovers=0 inputs=2 late=1 older=true overlaps=1 reads=false timeouts=0",
     "quorum": "crashes=1 elections=3 lost=1 pre-vote=false records=1",
 }
-DAYS = {"full": ([], 30), "light": (["--light"], 60)}
+LOADS = {"full": ([], 30), "light": (["--light"], 60)}
 
 
 def printed(*command: str) -> str:
@@ -38,11 +38,11 @@ def in_two_processes(binary: str, model: str) -> float:
         return sum(pool.map(partial(states_per_second, binary), [model, model]))
 
 
-def days_per_minute(binary: str, load: str) -> float:
-    options, days = DAYS[load]
+def simulations_per_minute(binary: str, load: str) -> float:
+    options, seeds = LOADS[load]
     began = time.monotonic()
-    printed(binary, "conform", "--level", "sim", "--threads", "1", "--seeds", str(days), *options)
-    return days * 60 / (time.monotonic() - began)
+    printed(binary, "conform", "--level", "sim", "--threads", "1", "--seeds", str(seeds), *options)
+    return seeds * 60 / (time.monotonic() - began)
 
 
 def in_turn(repetitions: int, *measures: Callable[[], float]) -> list[list[float]]:
@@ -59,36 +59,39 @@ def ratio(above: list[float], below: list[float]) -> str:
     return f"**{median(ratios):.2f}** ({min(ratios):.2f}\N{EN DASH}{max(ratios):.2f})"
 
 
-def row(name: str, old: list[float], new: list[float], *more: str) -> None:
-    cells = [name, f"{median(old):,.0f}", f"{median(new):,.0f}", ratio(new, old), *more]
-    print(f"| {' | '.join(cells)} |", flush=True)
+def row(name: str, measured: list[list[float]], *more: str) -> None:
+    """The median of each binary and, if there are two, their ratio."""
+    cells = [name, *(f"{median(values):,.0f}" for values in measured)]
+    cells += [ratio(measured[1], measured[0])] if len(measured) == 2 else []
+    print(f"| {' | '.join([*cells, *more])} |", flush=True)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("old")
-    parser.add_argument("new")
+    parser.add_argument("old", nargs="?", help="a binary to compare with")
+    parser.add_argument("new", help="the binary to measure")
     parser.add_argument("--repetitions", type=int, default=5)
     args = parser.parse_args()
     if args.repetitions < 1:
         parser.error("--repetitions must be at least 1")
+    binaries = [args.old, args.new] if args.old else [args.new]
+    columns = ["old", "new", "new ÷ old"] if args.old else ["one thread"]
 
-    print("| states per second | old | new | new ÷ old | two threads ÷ one | two processes ÷ one |")
-    print("|---|--:|--:|--:|--:|--:|")
+    print(f"| states per second | {' | '.join(columns)} | two threads ÷ one | two processes ÷ one |")
+    print("|---|" + "--:|" * (len(columns) + 2))
     for model in BOUNDS:
-        old, new, threads, processes = in_turn(
+        *measured, threads, processes = in_turn(
             args.repetitions,
-            partial(states_per_second, args.old, model),
-            partial(states_per_second, args.new, model),
+            *(partial(states_per_second, binary, model) for binary in binaries),
             partial(states_per_second, args.new, model, 2),
             partial(in_two_processes, args.new, model),
         )
-        row(model, old, new, ratio(threads, new), ratio(processes, new))
+        row(model, measured, ratio(threads, measured[-1]), ratio(processes, measured[-1]))
 
-    print("\n| days per minute | old | new | new ÷ old |\n|---|--:|--:|--:|")
-    for load in DAYS:
-        old, new = in_turn(args.repetitions, *(partial(days_per_minute, one, load) for one in (args.old, args.new)))
-        row(f"{load} load", old, new)
+    print(f"\n| simulations per minute | {' | '.join(columns)} |\n|---|" + "--:|" * len(columns))
+    for load in LOADS:
+        measures = (partial(simulations_per_minute, binary, load) for binary in binaries)
+        row(f"{load} load", in_turn(args.repetitions, *measures))
 
 
 if __name__ == "__main__":

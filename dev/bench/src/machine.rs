@@ -43,8 +43,8 @@ pub(crate) fn prepare(places: &Places, plan: &Plan) -> anyhow::Result<()> {
 
 /// The revision of the checkout.
 pub(crate) fn revision(root: &Path) -> String {
-    let changed = !said(Command::new("git").args(["status", "--porcelain"]).current_dir(root)).is_empty();
-    let revision = said(Command::new("git").args(["rev-parse", "--short", "HEAD"]).current_dir(root));
+    let changed = !output_of(Command::new("git").args(["status", "--porcelain"]).current_dir(root)).is_empty();
+    let revision = output_of(Command::new("git").args(["rev-parse", "--short", "HEAD"]).current_dir(root));
     if changed { format!("{revision} with changes") } else { revision }
 }
 
@@ -60,7 +60,7 @@ pub(crate) fn describe(revision: &str, places: &Places, plan: &Plan, took: Durat
     let memory = memory.split_whitespace().next().and_then(|n| n.parse::<f64>().ok()).map_or(0.0, |n| n / 1048576.0);
     let mock =
         if plan.has(System::Mock) { format!("; librdkafka {CONFLUENT_KAFKA}'s mock cluster") } else { String::new() };
-    let java = said(Command::new("java").arg("--version"));
+    let java = output_of(Command::new("java").arg("--version"));
     let load = read("/proc/loadavg");
     // The folder tells the build, such as `release` or `dist`. The rest of the path is this machine's own.
     let folder = places.bellwether.parent().and_then(Path::file_name).unwrap_or_default();
@@ -83,7 +83,7 @@ pub(crate) fn describe(revision: &str, places: &Places, plan: &Plan, took: Durat
 }
 
 /// The output of a command, trimmed.
-fn said(command: &mut Command) -> String {
+fn output_of(command: &mut Command) -> String {
     let output = command.output().map(|o| o.stdout).unwrap_or_default();
     String::from_utf8_lossy(&output).trim().to_string()
 }

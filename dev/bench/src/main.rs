@@ -9,6 +9,7 @@
 
 mod baseline;
 mod connection;
+mod data;
 mod frames;
 mod judgement;
 mod kafka;
@@ -63,14 +64,14 @@ struct Args {
     /// nothing is slower; 1: something is; 2: it could not be measured.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["without", "out"])]
     baseline: Option<PathBuf>,
-    /// Also write the tables to this file: between the marks, if it has them. Transactions and shares have their own.
-    /// If it has the marks of a summary, that is rewritten too, with its chart in the folder images.
+    /// Also rewrite the summary in this page, with its chart in the folder `images` and every measured value in the
+    /// folder `data`. Transactions, share groups and TLS are stored apart from the rest, and can be measured alone.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
     /// Use TLS between all clients and brokers. Leaves out control, verify, mock, kfake and the whole test.
-    #[arg(long, conflicts_with_all = ["baseline", "out"])]
+    #[arg(long, conflicts_with_all = ["baseline"])]
     tls: bool,
-    /// Measure nothing: only rewrite the summary and the chart from the tables in the file of --out.
+    /// Measure nothing: only rewrite the summary and the chart of --out from its data file.
     #[arg(long, requires = "out")]
     redraw: bool,
     /// The binary to measure. [default: target/release/bellwether]
@@ -81,9 +82,9 @@ struct Args {
 fn main() -> anyhow::Result<ExitCode> {
     let args = Args::parse();
     if let Some(out) = args.out.as_ref().filter(|_| args.redraw) {
-        let page = std::fs::read_to_string(out).with_context(|| out.display().to_string())?;
-        ensure!(summary::is_in(&page), "{} lacks the marks of a summary", out.display());
-        return summary::update(out, &page).map(|()| ExitCode::SUCCESS);
+        let file = summary::data_file(out);
+        let data = std::fs::read_to_string(&file).with_context(|| file.display().to_string())?;
+        return summary::write(out, &data).map(|()| ExitCode::SUCCESS);
     }
     let Some(old) = &args.baseline else { return measure(&args).map(|()| ExitCode::SUCCESS) };
     Ok(match compare(&args, old) {
@@ -148,19 +149,17 @@ fn measure(args: &Args) -> anyhow::Result<()> {
     let revision = machine::revision(root);
     for part in [Part::General, Part::Transactions, Part::Shares] {
         let began = std::time::Instant::now();
-        let tables = plan.run(part, &places)?.markdown();
+        let report = plan.run(part, &places)?;
+        let tables = report.markdown();
         if tables.is_empty() {
             continue;
         }
-        let text = machine::describe(&revision, &places, &plan, began.elapsed()) + &tables;
-        println!("{text}");
+        let conditions = machine::describe(&revision, &places, &plan, began.elapsed());
+        println!("{conditions}{tables}");
         if let Some(out) = &args.out {
-            let before = std::fs::read_to_string(out).unwrap_or_default();
-            let page = report::put_into(&before, part, &text);
-            std::fs::write(out, &page).with_context(|| out.display().to_string())?;
-            if summary::is_in(&page) {
-                summary::update(out, &page)?;
-            }
+            let name = format!("{}{}", part.name(), if args.tls { " over TLS" } else { "" });
+            let before = summary::read_if_there(&summary::data_file(out))?;
+            summary::write(out, &data::replace(&before, &name, &conditions, &report))?;
         }
     }
     Ok(())

@@ -15,7 +15,7 @@ const RATIOS: [(System, System); 7] = [
     (System::Memory, System::Kfake),
 ];
 
-/// A set of tables with its own place in a file. Measuring one leaves the other as it is.
+/// A set of figures that is measured and stored together. Measuring one leaves the others as they are.
 #[derive(Clone, Copy)]
 pub(crate) enum Part {
     General,
@@ -24,19 +24,14 @@ pub(crate) enum Part {
 }
 
 impl Part {
-    /// Its name in the marks.
-    fn name(self) -> &'static str {
+    /// Its name in the data file.
+    pub(crate) fn name(self) -> &'static str {
         match self {
-            Part::General => "measured",
+            Part::General => "general",
             Part::Transactions => "transactions",
             Part::Shares => "shares",
         }
     }
-}
-
-/// Where the generated text of this name begins and ends. Everything around it stays.
-pub(crate) fn marks(name: &str) -> (String, String) {
-    (format!("<!-- {name}: cargo xtask bench writes from here -->"), format!("<!-- {name}: to here -->"))
 }
 
 /// All figures of a run.
@@ -69,6 +64,13 @@ impl Report {
                 table.rows.push(Row { scenario: scenario.to_string(), values });
             }
         }
+    }
+
+    /// Every figure: its title, its scenario, the system, and the value of each repetition.
+    pub(crate) fn figures(&self) -> impl Iterator<Item = (&str, &str, System, Vec<f64>)> {
+        let rows = self.0.iter().flat_map(|table| table.rows.iter().map(move |row| (table, row)));
+        let all = rows.flat_map(|(table, row)| System::ALL.map(|s| (&*table.title, &*row.scenario, s, row.of(s))));
+        all.filter(|(.., values)| !values.is_empty())
     }
 
     /// All tables in Markdown.
@@ -149,21 +151,6 @@ pub(crate) fn number(value: f64) -> String {
     }
 }
 
-/// The text with one generated part replaced. Without marks, that part is added at the end.
-pub(crate) fn put_into(text: &str, part: Part, measured: &str) -> String {
-    put_between(text, part.name(), measured)
-}
-
-/// The same for the marks of any name.
-pub(crate) fn put_between(text: &str, name: &str, measured: &str) -> String {
-    let (begin, end) = marks(name);
-    let marked = format!("{begin}\n\n{}\n\n{end}", measured.trim());
-    match text.split_once(&begin).and_then(|(before, rest)| Some((before, rest.split_once(&end)?.1))) {
-        Some((before, after)) => format!("{before}{marked}{after}"),
-        None => format!("{}\n\n{marked}\n", text.trim_end()),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -197,18 +184,5 @@ mod tests {
     fn an_even_number_of_values_has_its_median_between_them() {
         assert_eq!(median(&mut [4.0, 1.0, 9.0, 2.0]), 3.0);
         assert_eq!(median(&mut [7.0]), 7.0);
-    }
-
-    #[test]
-    fn only_the_measured_part_of_a_file_is_replaced() {
-        let first = put_into("# Title\n\nWords.\n", Part::General, "old");
-        assert!(first.starts_with("# Title\n\nWords.\n\n<!--") && first.contains("old"));
-        let second = put_into(&format!("{first}\nAfter.\n"), Part::General, "new");
-        assert!(second.contains("new") && !second.contains("old"));
-        assert!(second.starts_with("# Title\n\nWords.\n") && second.ends_with("\nAfter.\n"));
-        assert_eq!(put_into(&second, Part::General, "new"), second);
-        let both = put_into(&second, Part::Transactions, "commits");
-        assert!(both.starts_with(&second) && both.contains("commits"));
-        assert_eq!(put_into(&both, Part::General, "new"), both);
     }
 }

@@ -58,7 +58,7 @@ impl Scenario {
         }
     }
 
-    /// The mock also answers requests with acks=0, so there is nothing to compare. Retention matters only to producers.
+    /// The mock also responds to requests with acks=0, so there is nothing to compare. Retention matters only to producers.
     /// Transactions and share groups are compared with Kafka alone.
     pub(crate) fn fits(&self, system: System) -> bool {
         match system {

@@ -1,20 +1,21 @@
 //! The summary at the top of the page of benchmarks, and its chart.
 //!
-//! Both are read from the page's own tables. So they agree with the tables even if a run has measured only a part.
+//! Both are made from the data file, so they stay complete when a run measures only a part.
 
 mod chart;
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 
-use crate::report::{marks, number, put_between};
+use crate::report::{median, number};
 use crate::scenario::Better::{self, Less, More};
 use crate::system::System;
-use crate::whole_test;
+use crate::{data, whole_test};
 
-const MARKS: &str = "summary";
+/// Where the summary begins and ends in the page. Everything around it stays.
+const MARKS: [&str; 2] = ["<!-- summary: cargo xtask bench writes from here -->", "<!-- summary: to here -->"];
 
 /// The columns, with their names for people.
 const SYSTEMS: [(System, &str); 5] = [
@@ -25,28 +26,48 @@ const SYSTEMS: [(System, &str); 5] = [
     (System::Kfake, "kfake"),
 ];
 
-/// A row of the summary: its label, which way is better, and the title and row of its table.
-type Source = (&'static str, Better, &'static str, &'static str);
+/// A row of the summary: its label, which way is better, and the part, title and scenario of its figure.
+type Source = (&'static str, Better, [&'static str; 3]);
 
+const GENERAL: &str = "general";
 const START: &str = "Start: to Metadata with all brokers, ms";
 const PRODUCE: &str = "Produce: MB/s";
+const PRODUCE_CPU: &str = "Produce: broker CPU seconds per GB";
 const ONE_PRODUCER: &str = "1 node, acks=1, 1 KiB";
 const ONE_PARTITION: &str = "1 node, 1 partition a transaction";
 
 /// The chart shows the first six.
-const SOURCES: [Source; 12] = [
-    ("start, ms", Less, START, "1 node"),
-    ("idle memory, MiB", Less, "Idle: resident memory after the start, MiB per node", "1 node"),
-    ("produce, MB/s", More, PRODUCE, ONE_PRODUCER),
-    ("consume, MB/s", More, "Consume: MB/s", "1 node, 1 KiB"),
-    ("end to end, p99, ms", Less, "End to end: p99, ms", "1 node, acks=1, 1000 a second"),
-    ("transactions, records/s", More, "Transactions: records a second", ONE_PARTITION),
-    ("commit of a transaction, p50, ms", Less, "Transactions: time of a commit, p50, ms", ONE_PARTITION),
-    ("produce request, p99, ms", Less, "Produce: latency of a request under that load, p99, ms", ONE_PRODUCER),
-    ("the first test with the start, ms", Less, whole_test::TITLE, whole_test::FIRST),
-    ("each later test, ms", Less, whole_test::TITLE, whole_test::LATER),
-    ("start of 3 nodes, ms", Less, START, "3 nodes"),
-    ("produce on 3 nodes, acks=all, MB/s", More, PRODUCE, "3 nodes, acks=all, 1 KiB"),
+const SOURCES: [Source; 14] = [
+    ("start, ms", Less, [GENERAL, START, "1 node"]),
+    ("idle memory, MiB", Less, [GENERAL, "Idle: resident memory after the start, MiB per node", "1 node"]),
+    ("produce, MB/s", More, [GENERAL, PRODUCE, ONE_PRODUCER]),
+    ("consume, MB/s", More, [GENERAL, "Consume: MB/s", "1 node, 1 KiB"]),
+    ("end to end, p99, ms", Less, [GENERAL, "End to end: p99, ms", "1 node, acks=1, 1000 a second"]),
+    ("transactions, records/s", More, ["transactions", "Transactions: records a second", ONE_PARTITION]),
+    ("commit, p50, ms", Less, ["transactions", "Transactions: time of a commit, p50, ms", ONE_PARTITION]),
+    ("share group, records/s", More, ["shares", "Share group: accepted records a second", "1 node, 100 B"]),
+    ("produce, CPU seconds per GB", Less, [GENERAL, PRODUCE_CPU, ONE_PRODUCER]),
+    ("produce over TLS, MB/s", More, ["general over TLS", PRODUCE, ONE_PRODUCER]),
+    ("the first test with the start, ms", Less, [GENERAL, whole_test::TITLE, whole_test::FIRST]),
+    ("each later test, ms", Less, [GENERAL, whole_test::TITLE, whole_test::LATER]),
+    ("start of 3 nodes, ms", Less, [GENERAL, START, "3 nodes"]),
+    ("produce on 3 nodes, acks=all, MB/s", More, [GENERAL, PRODUCE, "3 nodes, acks=all, 1 KiB"]),
+];
+
+/// The sentences below the table. Each gives the range of a ratio over all scenarios of a figure, in place of `{}`.
+const RATIOS: [(&str, &str, [System; 2]); 4] = [
+    (
+        "In memory, Bellwether accepts records {} times as fast as Apache Kafka.",
+        PRODUCE,
+        [System::Memory, System::Kafka],
+    ),
+    ("With files, it accepts them {} times as fast.", PRODUCE, [System::Files, System::Kafka]),
+    (
+        "With `--control`, a write takes {} times the CPU time that it takes without.",
+        PRODUCE_CPU,
+        [System::Control, System::Memory],
+    ),
+    ("With `--verify`, it takes {} times that CPU time.", PRODUCE_CPU, [System::Verify, System::Memory]),
 ];
 
 /// One figure of all systems.
@@ -58,17 +79,13 @@ struct Line {
 }
 
 impl Line {
-    /// None if the page lacks the figure.
-    fn read(page: &str, (label, better, title, scenario): Source) -> Option<Line> {
-        let (_, table) = page.split_once(&format!("\n### {title}\n\n"))?;
-        let mut rows = table.lines().take_while(|line| line.starts_with('|')).map(cells);
-        let head = rows.next()?;
-        let row = rows.find(|row| row.first() == Some(&scenario))?;
-        let median = |(system, _): (System, &str)| {
-            let cell = row.get(head.iter().position(|name| *name == system.name())?)?;
-            cell.split(' ').next()?.trim_matches('*').parse().ok()
-        };
-        Some(Line { label, better, values: SYSTEMS.map(median) })
+    /// None if the data lack the figure.
+    fn read(data: &str, (label, better, figure): Source) -> Option<Line> {
+        let values = SYSTEMS.map(|(system, _)| {
+            let mut values = data::values(data, figure, system);
+            (!values.is_empty()).then(|| median(&mut values))
+        });
+        values.iter().any(Option::is_some).then_some(Line { label, better, values })
     }
 
     fn markdown(&self) -> String {
@@ -80,20 +97,10 @@ impl Line {
         };
         format!("| {} | {} |\n", self.label, self.values.map(cell).join(" | "))
     }
-
-    /// Whether the system in this column is better than our broker in memory.
-    fn wins(&self, column: usize) -> bool {
-        let ([Some(ours), ..], Some(&Some(theirs))) = (self.values, self.values.get(column)) else { return false };
-        if self.better == More { theirs > ours } else { theirs < ours }
-    }
 }
 
-fn cells(row: &str) -> Vec<&str> {
-    row.split('|').skip(1).map(str::trim).collect()
-}
-
-fn lines(page: &str) -> Vec<Line> {
-    SOURCES.into_iter().filter_map(|source| Line::read(page, source)).collect()
+fn lines(data: &str) -> Vec<Line> {
+    SOURCES.into_iter().filter_map(|source| Line::read(data, source)).collect()
 }
 
 fn table(lines: &[Line]) -> String {
@@ -102,36 +109,56 @@ fn table(lines: &[Line]) -> String {
     format!("| | {head} |\n|---|{}\n{rows}", "--:|".repeat(SYSTEMS.len()))
 }
 
-/// The page with a new summary, and the chart to which it refers as `image`.
-fn summarise(page: &str, image: &str) -> (String, String) {
-    let lines = lines(page);
-    let mut text = table(&lines);
-    for (column, (_, name)) in SYSTEMS.iter().enumerate().filter(|(_, (system, _))| *system != System::Files) {
-        let lost: Vec<_> =
-            lines.iter().filter(|line| line.wins(column)).map(|line| format!("*{}*", line.label)).collect();
-        if !lost.is_empty() {
-            text += &format!("\nWhere {name} does better than Bellwether in memory:\n{}.\n", lost.join(";\n"));
-        }
+/// The smallest and the largest median ratio of two systems, among the scenarios of a figure. None if no scenario ran on
+/// both. Each ratio divides two values of the same repetition.
+fn range_of_ratios(data: &str, title: &str, systems: [System; 2]) -> Option<String> {
+    let medians = data::scenarios(data, GENERAL, title).into_iter().filter_map(|scenario| {
+        let [above, below] = systems.map(|system| data::values(data, [GENERAL, title, scenario], system));
+        let mut ratios: Vec<f64> = above.iter().zip(below).map(|(above, below)| above / below).collect();
+        (!ratios.is_empty()).then(|| median(&mut ratios))
+    });
+    let (least, most) = medians.map(|ratio| (ratio, ratio)).reduce(|a, b| (a.0.min(b.0), a.1.max(b.1)))?;
+    Some(format!("{} to {}", number(least), number(most)))
+}
+
+/// The page with a new summary, and the chart to which it refers as `image`. A page without marks gets them at its end.
+fn summarise(page: &str, data: &str, image: &str) -> (String, String) {
+    let lines = lines(data);
+    let mut text = table(&lines) + "\n";
+    for (sentence, title, systems) in RATIOS {
+        text.extend(range_of_ratios(data, title, systems).map(|range| sentence.replace("{}", &range) + "\n"));
     }
-    text += &format!("\n![The first rows of the summary as bars]({image})\n");
-    (put_between(page, MARKS, &text), chart::draw(&lines))
+    text += &format!("\n![The first rows of the summary as bars]({image})\n\n");
+    text.extend(data::conditions(data, GENERAL).iter().map(|line| format!("- {line}\n")));
+
+    let [begin, end] = MARKS;
+    let around = page.split_once(begin).and_then(|(before, rest)| Some((before, rest.split_once(end)?.1)));
+    let (before, after) = around.unwrap_or((page, "\n"));
+    (format!("{before}{begin}\n\n{text}\n{end}{after}"), chart::draw(&lines))
 }
 
-/// Whether a page has the marks of a summary.
-pub(crate) fn is_in(page: &str) -> bool {
-    page.contains(&marks(MARKS).0)
+/// Where the measured values of a page are kept: `data/NAME.tsv` beside it.
+pub(crate) fn data_file(page: &Path) -> PathBuf {
+    page.with_file_name("data").join(page.file_name().unwrap_or_default()).with_extension("tsv")
 }
 
-/// Writes the page to `path` with a new summary, and its chart to `images/NAME.svg` beside it.
-pub(crate) fn update(path: &Path, page: &str) -> anyhow::Result<()> {
+/// Writes a page's data file, its summary, and its chart, which is `images/NAME.svg` beside it.
+pub(crate) fn write(path: &Path, data: &str) -> anyhow::Result<()> {
     let image = format!("images/{}.svg", path.file_stem().unwrap_or_default().display());
-    let (page, chart) = summarise(page, &image);
-    let write = || {
-        fs::write(path, page)?;
-        fs::create_dir_all(path.with_file_name("images"))?;
-        fs::write(path.with_file_name(&image), chart)
-    };
-    write().with_context(|| format!("{}, {image}", path.display()))
+    let (page, chart) = summarise(&read_if_there(path)?, data, &image);
+    for (file, text) in [(data_file(path), data), (path.to_owned(), &page), (path.with_file_name(&image), &chart)] {
+        let written = file.parent().map_or(Ok(()), fs::create_dir_all).and_then(|()| fs::write(&file, text));
+        written.with_context(|| file.display().to_string())?;
+    }
+    Ok(())
+}
+
+/// A file's text, which is empty if there is no such file.
+pub(crate) fn read_if_there(path: &Path) -> anyhow::Result<String> {
+    match fs::read_to_string(path) {
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(String::new()),
+        read => read.with_context(|| path.display().to_string()),
+    }
 }
 
 #[cfg(test)]
@@ -139,41 +166,44 @@ mod tests {
     use super::*;
     use crate::report::Report;
 
+    const DATA: &str = "docs/data/benchmarks.tsv";
+
     fn read(path: &str) -> String {
         fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)).unwrap()
     }
 
     #[test]
-    fn the_summary_has_the_medians_and_says_where_the_mock_is_better() {
+    fn the_summary_has_the_medians_and_the_range_of_the_ratios() {
         let mut report = Report::default();
         for (repetition, ours) in [10.0, 90.0, 20.0].into_iter().enumerate() {
-            for (title, scenario) in [(START, "1 node"), (PRODUCE, ONE_PRODUCER)] {
+            for (title, scenario, kafka) in
+                [(START, "1 node", 30.0), (PRODUCE, ONE_PRODUCER, 40.0), (PRODUCE, "b", 5.0)]
+            {
                 report.add(title, scenario, System::Memory, repetition, ours);
-                report.add(title, scenario, System::Recent, repetition, 1.0);
-                report.add(title, scenario, System::Mock, repetition, 30.0);
+                report.add(title, scenario, System::Kafka, repetition, kafka);
             }
         }
-        let (page, chart) = summarise(&report.markdown(), "a.svg");
-        let rows = "| start, ms | **20.0** | – | – | 30.0 | – |\n| produce, MB/s | 20.0 | – | – | **30.0** | – |\n\n";
-        assert!(
-            page.contains(rows) && page.contains("cluster does better than Bellwether in memory:\n*produce, MB/s*.\n"),
-            "{page}"
-        );
-        assert_eq!(chart.matches(">30.0<").count(), 2, "{chart}");
+        let data = data::replace("", GENERAL, "- 2 cores", &report);
+        let (page, chart) = summarise("# Title\n", &data, "a.svg");
+        let rows = "| start, ms | **20.0** | – | 30.0 | – | – |\n| produce, MB/s | 20.0 | – | **40.0** | – | – |\n\n";
+        assert!(page.contains(rows) && page.contains("0.500 to 4.00 times as fast as Apache Kafka.\n\n"), "{page}");
+        assert!(page.starts_with("# Title\n<!--") && page.contains("\n- 2 cores\n"), "{page}");
+        assert_eq!(chart.matches(">20.0<").count(), 2, "{chart}");
+        let longer = page + "After.\n";
+        assert_eq!(summarise(&longer, &data, "a.svg").0, longer, "only the summary is replaced");
     }
 
     #[test]
-    fn the_summary_and_the_chart_of_the_manual_agree_with_its_tables() {
-        let page = read("docs/benchmarks.md");
-        assert_eq!(lines(&page).len(), SOURCES.len(), "docs/benchmarks.md lacks a figure of the summary");
-        let written = (page.clone(), read("docs/images/benchmarks.svg"));
-        let agree = summarise(&page, "images/benchmarks.svg") == written;
+    fn the_summary_and_the_chart_of_the_manual_agree_with_the_data() {
+        let (page, data) = (read("docs/benchmarks.md"), read(DATA));
+        assert_eq!(lines(&data).len(), SOURCES.len(), "{DATA} lacks a figure of the summary");
+        let agree = summarise(&page, &data, "images/benchmarks.svg") == (page, read("docs/images/benchmarks.svg"));
         assert!(agree, "the summary is stale. To rewrite it, run: cargo xtask bench --redraw --out docs/benchmarks.md");
     }
 
     #[test]
     fn the_readme_repeats_the_first_rows_of_the_summary() {
-        let rows = table(&lines(&read("docs/benchmarks.md"))[..3]);
+        let rows = table(&lines(&read(DATA))[..3]);
         assert!(read("README.md").contains(&rows), "README.md should have this table:\n{rows}");
     }
 }

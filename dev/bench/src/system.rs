@@ -51,7 +51,7 @@ pub(crate) struct Places {
     pub(crate) bellwether: PathBuf,
     /// Files that only the benchmarks use.
     pub(crate) target: PathBuf,
-    /// The jars of Apache Kafka, shared with the recorded answers.
+    /// The jars of Apache Kafka, shared with the recorded responses.
     pub(crate) kafka: PathBuf,
     /// This crate's directory, with the mock's script.
     pub(crate) sources: PathBuf,
@@ -98,7 +98,7 @@ impl System {
         }
     }
 
-    /// Starts a cluster and waits until it answers for all of its nodes. Brokers also get these `key=value` settings.
+    /// Starts a cluster and waits until its metadata lists all of its nodes. Brokers also get these `key=value` settings.
     pub(crate) fn start(self, places: &Places, nodes: usize, settings: &[String]) -> anyhow::Result<Cluster> {
         let data = places.target.join(format!("data-{}", self.name()));
         let _ = fs::remove_dir_all(&data);

@@ -22,26 +22,27 @@ cargo xtask ci [STEP…]   check everything, or only these steps; never changes 
 cargo xtask deep [STEP…] run the checks that are too slow for ci: several hours; needs a JDK, Maven and Python 3
 cargo xtask bench [ARG…] compare our broker with Apache Kafka, kfake and librdkafka's mock cluster under one load;
                          needs a JDK, Maven, Go and Python 3. `--quick` takes a few minutes, `--out docs/benchmarks.md`
-                         writes the tables; see `--help`
+                         rewrites the results; see `--help`
 cargo xtask bench --baseline FILE
                          compare our broker only with an older build of it; exit code 1 if it is slower
 cargo xtask clients …    test all clients against the broker, and print a table; see `--help`
 cargo xtask recipes …    run the recipes of docs/recipes.md with real clients, and print a table; see `--help`
 cargo xtask applications …
-                         sweep applications that have one bug each, and their repaired twins; see `--help`
-cargo xtask answers …    compare our broker's answers with Apache Kafka's; `--record` records Kafka's again; see
+                         sweep applications that have one bug each, and their fixed versions; see `--help`
+cargo xtask responses …  compare our broker's responses with Apache Kafka's; `--record` records Kafka's again; see
                          `--help`
 cargo xtask kafka-tests …
                          run Apache Kafka's own integration tests against our broker; see `--help`. Needs a JDK and Maven
 cargo xtask systems …    run the conformance suite on Apache Kafka and other systems, and write docs/systems.md; see
                          `--help`. Needs a JDK, Maven, Go and Python 3
 cargo xtask power …      put mistakes into a copy of the broker, and count those that `conform` catches; see `--help`
-cargo xtask dist         build the static binary target/dist/bellwether and check its size; `--target TARGET` builds for
+cargo xtask dist         build the static binary target/dist/bellwether and print its size; `--target TARGET` builds for
                          another platform, `--quick` links a larger one from the tests' build
 cargo xtask image        write the container image, from that binary, from `--quick` or from each `--binary FILE`;
                          `--test` tests it. Needs apt-get
 cargo xtask packages …   write the packages for Python, Node.js, Java, Go and Rust; `--test` tests them; see `--help`
-cargo xtask lint …       run the linters and type checkers of all languages but the workspace's Rust; see `--help`
+cargo xtask lint …       run the linters and type checkers of all languages but the workspace's Rust, cargo deny and
+                         actionlint; see `--help`
 cargo xtask fix          format the code and apply clippy's suggestions
 cargo xtask fuzz 30s     run each fuzz target for this long; a plain number is a total number of inputs; `--build` only
                          builds them
@@ -70,7 +71,7 @@ fn dispatch() -> Result<bool, String> {
         ["bench", args @ ..] => bench(args),
         ["clients", options @ ..] => clients(options),
         [name @ ("recipes" | "applications"), options @ ..] => with_clients(name, options),
-        ["answers", options @ ..] => answers(options),
+        ["responses" | "answers", options @ ..] => responses(options),
         ["kafka-tests", options @ ..] => kafka_tests::kafka_tests(&root(), options),
         ["systems", options @ ..] => systems(options),
         ["power", options @ ..] => power(options),
@@ -121,22 +122,22 @@ fn bench(args: &[&str]) -> Result<bool, String> {
     }
 }
 
-/// Builds the broker, and compares its answers with Apache Kafka's. Exit code 1 means a difference, 2 that something is
+/// Builds the broker, and compares its responses with Apache Kafka's. Exit code 1 means a difference, 2 that something is
 /// missing.
-fn answers(options: &[&str]) -> Result<bool, String> {
+fn responses(options: &[&str]) -> Result<bool, String> {
     let build = "cargo build --quiet --package bellwether --package bellwether-responses --target-dir target";
-    Ok(run(build)? && told("bellwether-responses", "target/debug", options)?)
+    Ok(run(build)? && run_tool("bellwether-responses", "target/debug", options)?)
 }
 
 /// Builds the broker, and runs its conformance suite on other systems. Exit code 1 means a failure that is not known.
 fn systems(options: &[&str]) -> Result<bool, String> {
-    Ok(build::everything()? && told("bellwether-systems", build::BUILT, options)?)
+    Ok(build::everything()? && run_tool("bellwether-systems", build::BUILT, options)?)
 }
 
 /// Exit code 1 means that too few mistakes were caught.
 fn power(options: &[&str]) -> Result<bool, String> {
     Ok(run("cargo build --quiet --package bellwether-power --target-dir target")?
-        && told("bellwether-power", "target/debug", options)?)
+        && run_tool("bellwether-power", "target/debug", options)?)
 }
 
 /// Builds the broker, then tests all clients against it. Exit code 1 means that a client failed, 2 that something is
@@ -150,7 +151,7 @@ fn clients(options: &[&str]) -> Result<bool, String> {
     if !compiles {
         return Ok(false);
     }
-    told("bellwether-clients", built, options)
+    run_tool("bellwether-clients", built, options)
 }
 
 /// Builds the broker unless a binary is named, then runs the recipes or sweeps the applications. Exit code 1 means that one
@@ -174,7 +175,7 @@ fn with_clients(name: &str, options: &[&str]) -> Result<bool, String> {
 }
 
 /// Runs one of our programs, whose exit code 1 reports a difference.
-fn told(program: &str, built: &str, options: &[&str]) -> Result<bool, String> {
+fn run_tool(program: &str, built: &str, options: &[&str]) -> Result<bool, String> {
     let path = root().join(built).join(program);
     let status = Command::new(&path).args(options).current_dir(root()).status();
     match status.map_err(|e| format!("{}: {e}", path.display()))?.code() {

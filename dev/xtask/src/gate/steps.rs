@@ -20,7 +20,7 @@ pub(super) struct Step {
 /// The name of the step that builds them.
 pub(super) const BUILD_STEP: &str = "build";
 
-/// The gate must judge a change, not chance, so it draws the same inputs each time. Runs by hand draw new ones.
+/// The gate must judge a change, not luck, so it draws the same inputs each time. Runs by hand draw new ones.
 const IN_THE_GATE: Variables = &[("PROPTEST_RNG_SEED", "1")];
 
 /// The documentation is for people who work on this code, so it includes private items, which may be linked to.
@@ -80,8 +80,8 @@ pub(super) fn gate(readme: &str) -> Result<Vec<Step>, String> {
         step("test", &command_of(readme, "cargo xtask test")?).with(IN_THE_GATE).needs_build(),
         ours("verify", verify.trim_start_matches("cargo run --release -- ")),
         ours("sim", "conform --level sim --seeds 10 --twice --lasts 4000").background(),
-        ours("sim-parts", "conform --only answers,promises,drills,focused --seeds 1").background(),
-        ours("sim-audits", "conform --only audits --seeds 8").background(),
+        ours("sim-parts", "conform --only responses,guarantees,timed,focused --seeds 1").background(),
+        ours("sim-differential", "conform --only differential --seeds 8").background(),
         // The tests keep both cores busy. These mostly wait for clusters, so two run at a time.
         step("static", "cargo xtask dist --quick").needs_build().after("test"),
         step("packages", "cargo xtask packages --quick --test python node go").needs_build().after("static"),
@@ -117,6 +117,18 @@ fn loom() -> [Step; 2] {
     [Step::new("loom", EXPLORE).with(LOOM), Step::new("seeded", &format!("{EXPLORE} --features seeded")).with(LOOM)]
 }
 
+/// The released names of steps, each with today's name.
+pub(super) const RENAMED: [(&str, &str); 8] = [
+    ("days", "simulations"),
+    ("audits", "differential"),
+    ("drills", "timed"),
+    ("twin", "tla"),
+    ("twin-of-groups", "tla-groups"),
+    ("twin-of-transactions", "tla-transactions"),
+    ("twin-of-quorum", "tla-quorum"),
+    ("sim-audits", "sim-differential"),
+];
+
 /// The slow checks: larger bounds, TLC besides the engine, all clients, and Kafka's own code.
 pub(super) fn deep() -> Vec<Step> {
     let (step, [loom, seeded]) = (Step::new, loom());
@@ -125,26 +137,27 @@ pub(super) fn deep() -> Vec<Step> {
         doc(),
         loom,
         seeded,
+        step("released", "python3 -B dev/released/check.py"),
         step("conform", "cargo run --release -- conform"),
         step("power", "cargo xtask power"),
-        step("days", "cargo run --release -- conform --level sim --seeds 1000 --twice"),
+        step("simulations", "cargo run --release -- conform --level sim --seeds 1000 --twice"),
         step("restarts", "cargo run --release -- conform --level sim --restarts --seeds 1000"),
         step("shares", "cargo run --release -- conform --level sim --shares --seeds 1000"),
-        step("audits", "cargo run --release -- conform --only audits --seeds 1000"),
-        step("drills", "cargo run --release -- conform --only drills --seeds 30"),
+        step("differential", "cargo run --release -- conform --only differential --seeds 1000"),
+        step("timed", "cargo run --release -- conform --only timed --seeds 30"),
         step(
             "cluster",
-            "cargo run --release -- conform --level cluster --seconds 120 --only answers,promises,histories",
+            "cargo run --release -- conform --level cluster --seconds 120 --only responses,guarantees,histories",
         ),
         step("systems", "cargo xtask systems"),
         step("standard", "cargo run --release -- check --scope standard"),
         step("scope", "cargo run --release -- check --scope deep"),
         step("guarantees", "cargo run --release -- guarantees --check specs/guarantees.md"),
         step("oracle", "cargo run --release -p bellwether-model-tests --example million"),
-        step("twin", "python3 specs/tla/compare.py"),
-        step("twin-of-groups", "python3 specs/tla/compare.py --model groups"),
-        step("twin-of-transactions", "python3 specs/tla/compare.py --model transactions"),
-        step("twin-of-quorum", "python3 specs/tla/compare.py --model quorum"),
+        step("tla", "python3 specs/tla/compare.py"),
+        step("tla-groups", "python3 specs/tla/compare.py --model groups"),
+        step("tla-transactions", "python3 specs/tla/compare.py --model transactions"),
+        step("tla-quorum", "python3 specs/tla/compare.py --model quorum"),
         step("sigkill", "cargo test --release --test e2e sigkill -- --nocapture").with(&[("BELLWETHER_KILLS", "1000")]),
         step("hostile", "cargo test --release --test hostile -- --nocapture")
             .with(&[("BELLWETHER_HOSTILE_SECONDS", "60")]),
