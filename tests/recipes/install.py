@@ -1,4 +1,4 @@
-"""Installs the clients and Apache Kafka below target/, in the folders that the project's other tests use for them."""
+"""Installs the clients below target/, in the folders that the project's other tests use for them."""
 
 import fcntl
 import subprocess
@@ -12,7 +12,7 @@ SOURCES = ROOT / "tests/clients"
 BUILD = ROOT / "target/clients"
 KAFKA_VERSION = "4.4.0"
 # Many JVMs run at once, each for a short time.
-JAVA = ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
+JVM_FLAGS = ["-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
 
 
 def run(*command: str | Path) -> None:
@@ -44,16 +44,8 @@ def java() -> list[str]:
     jars, classes = BUILD / "java/lib/*", BUILD / "java/recipes"
     run("mvn", "-q", "-B", "-f", SOURCES / "java/pom.xml", "dependency:copy-dependencies@libraries")
     run("javac", "-Xlint:all", "-Werror", "-cp", jars, "-d", classes, HERE / "clients/Application.java")
-    return [*JAVA, "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", f"{classes}:{jars}", "Application"]
-
-
-def kafka() -> list[str]:
-    """Returns a JVM command with Apache Kafka's class path."""
-    jars = ROOT / f"target/kafka-{KAFKA_VERSION}"
-    if not (jars / f"kafka_2.13-{KAFKA_VERSION}.jar").exists():
-        options = ["-DincludeScope=runtime", f"-Dkafka.version={KAFKA_VERSION}", f"-DoutputDirectory={jars}"]
-        run("mvn", "-q", "-B", "-f", ROOT / "dev/kafka/pom.xml", "dependency:copy-dependencies", *options)
-    return [*JAVA, "-cp", str(jars / "*")]
+    quiet = "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn"
+    return ["java", *JVM_FLAGS, quiet, "-cp", f"{classes}:{jars}", "Application"]
 
 
 # Each returns the command that starts the client's program.

@@ -11,7 +11,7 @@ use crate::value::Value;
 use crate::{codec, schema};
 
 /// Maximum time to wait for a response from a cluster that we have started.
-pub const PATIENCE: Duration = Duration::from_secs(60);
+pub const RESPONSE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A connection.
 #[derive(Debug)]
@@ -23,7 +23,7 @@ pub struct Connection {
 #[derive(Debug)]
 enum Transport {
     Real(RawConnection),
-    /// Its number in the world, and the timeout.
+    /// The connection's number in the simulation, and the timeout.
     Simulated(usize, Duration),
 }
 
@@ -51,6 +51,7 @@ impl Connection {
         let mut frame = key.to_be_bytes().to_vec();
         frame.extend(version.to_be_bytes());
         frame.extend(self.sent.to_be_bytes());
+        // The client id, after its length. Some recorded responses contain it.
         frame.extend(b"\0\x07answers");
         frame.extend(flexible.then_some(0));
         frame.extend(body);
@@ -69,9 +70,9 @@ impl Connection {
         let bytes = codec::encode(request, version, body)?;
         let flexible = request.flexible.contains(&version);
         self.send(request.key, version, flexible, &bytes).map_err(|e| e.to_string())?;
-        let answer = self.receive().map_err(|e| e.to_string())?.ok_or("the connection was closed")?.1;
+        let frame = self.receive().map_err(|e| e.to_string())?.ok_or("the connection was closed")?.1;
         let tagged = usize::from(flexible && api != "ApiVersions");
-        codec::decode(response, version, answer.get(tagged..).unwrap_or_default())
+        codec::decode(response, version, frame.get(tagged..).unwrap_or_default())
     }
 
     /// Reads the next response: its correlation id, and the remaining bytes. None if the broker has closed the

@@ -1,4 +1,4 @@
-//! Normalises answers for recording and comparison: values that differ between runs become names in angle brackets, and
+//! Normalises responses for recording and comparison: values that differ between runs become names in angle brackets, and
 //! defaults are omitted.
 
 use std::collections::BTreeMap;
@@ -160,13 +160,13 @@ mod tests {
     #[test]
     fn values_that_differ_between_runs_are_replaced_by_names() {
         let fields = &messages()["MetadataResponse"].fields;
-        let answer = Value::parse(
+        let response = Value::parse(
             "{throttleTimeMs: 0, clusterId: abc, brokers: [{nodeId: 2, host: b, port: 5, rack: null}, {nodeId: 1, host: a, port: 9, rack: r}],
               topics: [{errorCode: 3, name: t, topicId: AAAAAAAAAAAAAAAAAAAAAQ}, {errorCode: 0, name: u, topicId: AAAAAAAAAAAAAAAAAAAAAw}]}",
         );
         let kept = Kept::from([("id".into(), ("topicId".into(), Value::Text("AAAAAAAAAAAAAAAAAAAAAw".into())))]);
         assert_eq!(
-            normal(fields, &answer.unwrap(), &kept).to_string(),
+            normal(fields, &response.unwrap(), &kept).to_string(),
             "{clusterId: <cluster>, brokers: [{nodeId: 1, host: <host>, port: <port>, rack: r}, {nodeId: 2, host: <host>, port: <port>}], \
              topics: [{errorCode: UNKNOWN_TOPIC_OR_PARTITION, name: t, topicId: <id>}, {name: u, topicId: $id}]}"
         );
@@ -175,7 +175,7 @@ mod tests {
     #[test]
     fn a_small_kept_number_is_only_recognised_in_its_own_field() {
         let kept = Kept::from([("producer".into(), ("producerId".into(), Value::Int(7)))]);
-        let told = |name: &str| plain(name, &Kind::Int(8), &Value::Int(7), &kept).to_string();
-        assert_eq!((told("producerId"), told("baseOffset")), ("$producer".into(), "7".into()));
+        let shown = |name: &str| plain(name, &Kind::Int(8), &Value::Int(7), &kept).to_string();
+        assert_eq!((shown("producerId"), shown("baseOffset")), ("$producer".into(), "7".into()));
     }
 }

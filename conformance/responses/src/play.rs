@@ -1,14 +1,13 @@
-//! Plays a script to a fresh cluster, and collects the answers.
+//! Plays a script to a fresh cluster, and collects the responses.
 
 use std::time::Duration;
 
 use anyhow::{Context as _, anyhow, bail, ensure};
 
-use crate::connection::PATIENCE;
+use crate::cluster::{TestCluster, Topology};
+use crate::connection::RESPONSE_TIMEOUT;
 use crate::host;
-use crate::nodes::{Cluster, Shape};
-use crate::normal::Kept;
-use crate::script::{Ask, Script, Step, WAIT};
+use crate::script::{RequestStep, Script, Step, WAIT};
 use crate::session::{Link, Received, Request, Session, codes, fill, has_succeeded};
 use crate::value::Value;
 
@@ -16,10 +15,11 @@ use crate::value::Value;
 const UNTIL: Duration = Duration::from_secs(40);
 /// How long to retry while a coordinator is not available yet.
 const LOADING: Duration = Duration::from_secs(5);
-/// The pause after a request whose answer is read later. Without it, the next step may overtake on another connection.
+/// The pause after a request whose response is read later. Without it, the next step may overtake the request on
+/// another connection.
 const HEAD_START: Duration = Duration::from_millis(50);
 
-/// After these requests, a broker may answer the next one from outdated metadata.
+/// After these requests, a broker may respond to the next request from outdated metadata.
 const CHANGES: &[&str] = &[
     "CreateTopics",
     "DeleteTopics",
@@ -39,72 +39,41 @@ const CHANGES: &[&str] = &[
     "ExpireDelegationToken",
 ];
 
-/// These report a change of the metadata before the broker's partitions have applied it.
+/// These APIs report a change of the metadata before the broker's partitions have applied it.
 const REPORTS: &[&str] = &["Metadata", "DescribeTopicPartitions", "ListPartitionReassignments"];
 
-/// The answer to a step, in one version.
+/// The response to a step, in one version.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Answer {
+pub struct Response {
     /// The step's sentence.
     pub sentence: String,
     /// The request's version.
     pub version: i16,
-    /// The answer, or `closed`, or `nothing`.
+    /// The normalised body of the response. It is `closed` if the broker closed the connection, and `nothing` if no
+    /// response was due.
     pub said: Value,
 }
 
-/// A fresh cluster, of real processes or of simulated ones. [`Cluster`] describes these functions.
-pub(crate) trait Stage {
-    fn given(&self) -> anyhow::Result<Kept>;
-    fn address(&self, node: i32) -> String;
-    fn running(&self) -> Vec<i32>;
-    fn pause_after_changes(&self) -> Duration;
-    fn act(&mut self, what: &str, node: i32) -> anyhow::Result<()>;
-}
-
-impl Stage for Cluster {
-    fn given(&self) -> anyhow::Result<Kept> {
-        self.given()
-    }
-
-    fn address(&self, node: i32) -> String {
-        self.address(node)
-    }
-
-    fn running(&self) -> Vec<i32> {
-        self.running()
-    }
-
-    fn pause_after_changes(&self) -> Duration {
-        self.pause_after_changes()
-    }
-
-    fn act(&mut self, what: &str, node: i32) -> anyhow::Result<()> {
-        self.act(what, node)
-    }
-}
-
 struct Player<'a> {
-    cluster: &'a mut dyn Stage,
+    cluster: &'a mut dyn TestCluster,
     session: Session<'a>,
-    answers: Vec<Option<Answer>>,
+    responses: Vec<Option<Response>>,
 }
 
-/// Plays all steps. An error means that the environment or the script is at fault, and includes the last answers.
-pub fn play(script: &Script, cluster: &mut Cluster) -> anyhow::Result<Vec<Answer>> {
-    play_on(script, cluster)
-}
-
-pub(crate) fn play_on(script: &Script, cluster: &mut dyn Stage) -> anyhow::Result<Vec<Answer>> {
-    let mut player =
-        Player { session: Session::new(cluster.given()?, Default::default(), PATIENCE), cluster, answers: Vec::new() };
+/// Plays all steps. An error means that the environment or the script is at fault, and includes the last responses.
+pub fn play_on(script: &Script, cluster: &mut dyn TestCluster) -> anyhow::Result<Vec<Response>> {
+    let mut player = Player {
+        session: Session::new(cluster.initial_values()?, Default::default(), RESPONSE_TIMEOUT),
+        cluster,
+        responses: Vec::new(),
+    };
     let played = player.play(script);
-    let answers: Vec<_> = player.answers.into_iter().flatten().collect();
+    let responses: Vec<_> = player.responses.into_iter().flatten().collect();
     played.with_context(|| {
-        let last = answers.iter().rev().take(5).map(|a| format!("\n  '{}' {}: {}", a.sentence, a.version, a.said));
-        format!("cannot play {}; the last answers, newest first:{}", script.name, last.collect::<String>())
+        let last = responses.iter().rev().take(5).map(|a| format!("\n  '{}' {}: {}", a.sentence, a.version, a.said));
+        format!("cannot play {}; the last responses, newest first:{}", script.name, last.collect::<String>())
     })?;
-    Ok(answers)
+    Ok(responses)
 }
 
 impl<'a> Player<'a> {
@@ -114,9 +83,10 @@ impl<'a> Player<'a> {
                 Step::Node(what, ms) if what == WAIT => host::sleep(Duration::from_millis(ms.unsigned_abs().into()))?,
                 Step::Node(what, node) => {
                     self.cluster.act(what, *node)?;
-                    // A broker lists itself before it leads its partitions. A controller alone has none.
-                    if what == "start" && Shape::of(&script.name).is_some() {
-                        self.learn()?;
+                    // A broker lists itself before it leads its partitions. A controller without brokers has no
+                    // partitions.
+                    if what == "start" && Topology::of(&script.name).is_some() {
+                        self.wait_for_metadata()?;
                     }
                 }
                 Step::Collect(connection) => self.collect(Some(connection))?,
@@ -130,10 +100,10 @@ impl<'a> Player<'a> {
         self.collect(None)
     }
 
-    fn ask(&mut self, ask: &'a Ask, version: i16) -> anyhow::Result<()> {
+    fn ask(&mut self, ask: &'a RequestStep, version: i16) -> anyhow::Result<()> {
         let began = host::now();
-        let place = self.answers.len();
-        self.answers.push(None);
+        let place = self.responses.len();
+        self.responses.push(None);
         loop {
             let filled = |value| fill(value, version, &self.session.kept);
             let connection = Value::Text(ask.connection.clone());
@@ -143,35 +113,35 @@ impl<'a> Player<'a> {
             if ask.later {
                 return Ok(host::sleep(HEAD_START)?);
             }
-            let Received { full: answer, is_awaited, .. } = self.read_all(&link)?.context("no answer was due")?;
-            if CHANGES.contains(&ask.api.as_str()) && has_succeeded(&answer) {
-                self.learn()?;
+            let Received { full: response, is_awaited, .. } = self.read_all(&link)?.context("no response was due")?;
+            if CHANGES.contains(&ask.api.as_str()) && has_succeeded(&response) {
+                self.wait_for_metadata()?;
             }
             // COORDINATOR_LOAD_IN_PROGRESS and COORDINATOR_NOT_AVAILABLE; for a single node also NOT_COORDINATOR.
             let loading = if self.cluster.running().len() == 1 { 14..=16 } else { 14..=15 };
-            if codes(&answer).iter().any(|(_, code)| loading.contains(code)) && host::now() - began < LOADING {
+            if codes(&response).iter().any(|(_, code)| loading.contains(code)) && host::now() - began < LOADING {
                 host::sleep(Duration::from_millis(20))?;
                 continue;
             }
             if is_awaited {
                 if !ask.until.is_empty() && REPORTS.contains(&ask.api.as_str()) {
-                    self.learn()?;
+                    self.wait_for_metadata()?;
                 }
                 return Ok(());
             }
             if host::now() - began > UNTIL {
-                bail!("expected an answer with {:?}, but the last one was {answer}", ask.until);
+                bail!("expected a response with {:?}, but the last one was {response}", ask.until);
             }
             host::sleep(Duration::from_millis(20))?;
         }
     }
 
-    /// Reads all pending answers on connections with this name, to any node; without a name, on all connections.
+    /// Reads all pending responses on connections with this name, to any node; without a name, on all connections.
     fn collect(&mut self, connection: Option<&str>) -> anyhow::Result<()> {
         self.session.links(connection).iter().try_for_each(|link| self.read_all(link).map(drop))
     }
 
-    /// Reads all pending answers of a connection, and returns the last one.
+    /// Reads all pending responses of a connection, and returns the last one.
     fn read_all(&mut self, link: &Link) -> anyhow::Result<Option<Received<'a>>> {
         let mut last = None;
         while let Some(received) = self.session.receive(link, |_| {})? {
@@ -179,14 +149,15 @@ impl<'a> Player<'a> {
                 bail!(missing);
             }
             let Request { ask, version, place, .. } = received.request;
-            self.answers[place] = Some(Answer { sentence: ask.sentence.clone(), version, said: received.said.clone() });
+            self.responses[place] =
+                Some(Response { sentence: ask.sentence.clone(), version, said: received.normalised.clone() });
             last = Some(received);
         }
         Ok(last)
     }
 
     /// Waits until each running broker has applied the metadata that is committed.
-    fn learn(&self) -> anyhow::Result<()> {
+    fn wait_for_metadata(&self) -> anyhow::Result<()> {
         let number = |node, api, version, body: &Value, path| {
             crate::ask(&self.cluster.address(node), api, version, body).ok()?.at(path)?.int()
         };

@@ -1,5 +1,5 @@
-//! The recorded answers for anybody's cluster: those steps that touch only names with our prefix, and do not depend on
-//! the cluster's nodes or configuration. Scripts and recordings are built into the program.
+//! The scripts for any cluster: those steps that touch only names with our prefix, and do not depend on the cluster's
+//! nodes or configuration. Scripts and recordings are built into the program.
 
 mod apis;
 mod harm;
@@ -15,17 +15,21 @@ use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use bellwether_client::ClientSecurity;
-pub use table::{Portable, SCRIPTS};
+pub use table::{PortableScript, SCRIPTS};
+
+/// The names that `bellwether-suite` uses.
+#[doc(hidden)]
+pub use self::{ClusterInfo as Site, PortableScript as Portable, Requirement as Need, ScriptResult as Played};
 
 /// A cluster that scripts can be played to.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
-pub struct Site {
+pub struct ClusterInfo {
     /// `host:port` of each broker.
     pub brokers: BTreeMap<i32, String>,
     /// The broker that creates and deletes topics.
     pub controller: i32,
-    /// The first and last version of each API that it offers, by key.
+    /// The first and last version of each API that the cluster offers, by key.
     pub versions: BTreeMap<i16, (i16, i16)>,
     /// The beginning of every name of a topic, a group or a transactional id.
     pub prefix: String,
@@ -33,9 +37,9 @@ pub struct Site {
     pub topic_configs: Vec<(String, String)>,
     /// Whether CreateTopics can put all partitions of a topic on one broker.
     pub assigns_replicas: bool,
-    /// How long to wait for an answer, or for a state.
+    /// The timeout for a response, or for the cluster to reach an expected state.
     pub patience: Duration,
-    /// TLS and SASL of its listener.
+    /// The TLS and SASL settings for the cluster's listener.
     pub security: ClientSecurity,
     /// Set to make all scripts end after their current request.
     pub stop: Arc<AtomicBool>,
@@ -44,7 +48,7 @@ pub struct Site {
 /// What a script needs besides topics.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub enum Need {
+pub enum Requirement {
     /// A group coordinator.
     Groups,
     /// The group protocol of KIP-848.
@@ -58,26 +62,26 @@ pub enum Need {
 /// The result of a script.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
-pub struct Played {
-    /// The number of its steps that any cluster can be judged by. Each version of a request is a step.
+pub struct ScriptResult {
+    /// The number of the script's steps that apply to any cluster. Each version of a request is a step.
     pub steps: usize,
-    /// How many of them were compared.
+    /// The number of those steps whose responses were compared.
     pub compared: usize,
     /// The differences that can harm a client.
     pub harmful: Vec<Difference>,
     /// Why the script ended early, if it did.
     pub halt: Option<Halt>,
-    /// Whether a coordinator was unavailable, loading or elsewhere. Later differences may be due to that.
+    /// Whether a coordinator was unavailable, was loading or had moved. Later differences may be due to that.
     pub lost_coordinator: bool,
-    /// The topics that it may have created.
+    /// The topics that the script may have created.
     pub topics: BTreeSet<String>,
-    /// The groups that it may have created.
+    /// The groups that the script may have created.
     pub groups: BTreeSet<String>,
-    /// The transactional ids that it has used.
+    /// The transactional ids that the script has used.
     pub transactional_ids: BTreeSet<String>,
 }
 
-/// An answer that differs from Apache Kafka's.
+/// A response that differs from Apache Kafka's.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Difference {
@@ -89,7 +93,7 @@ pub struct Difference {
     pub request: String,
     /// The field, and both values.
     pub what: String,
-    /// The whole answer.
+    /// The whole response.
     pub answer: String,
 }
 
@@ -101,13 +105,13 @@ pub enum Halt {
     NotOffered(String),
     /// The cluster did nothing wrong, but its state is not the one that later steps expect.
     Diverged(String),
-    /// It did not answer, or not in Kafka's protocol.
+    /// The cluster did not respond, or not in Kafka's protocol.
     Broken(String),
-    /// [`Site::stop`] was set.
+    /// [`ClusterInfo::stop`] was set.
     Stopped,
 }
 
-/// The number of steps in all scripts that any cluster can be judged by.
+/// The number of steps in all scripts that apply to any cluster.
 pub fn steps() -> Result<usize, String> {
     SCRIPTS.iter().map(|portable| Ok(plan::Plan::of(portable, &portable.script()?)?.compared())).sum()
 }

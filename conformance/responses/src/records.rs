@@ -1,4 +1,4 @@
-//! Encodes record batches from scripts, valid and damaged ones, and decodes those in answers into readable values.
+//! Encodes record batches from scripts, valid and damaged ones, and decodes those in responses into readable values.
 //!
 //! A batch in a script: `{records: [a, {key: k, value: v, headers: {h: x}, time: 5}], codec: lz4, time: 1000, producer:
 //! [7, 0, 0]}`. Bytes can be changed before the checksum is computed (`patch: {21: "00ff"}`) or afterwards (`damage`),
@@ -213,7 +213,7 @@ fn old_messages(records: &[Value], magic: u8, time: i64) -> Result<Vec<u8>, Stri
     Ok(out)
 }
 
-/// Decodes the batches in an answer; the last one may be cut off. Default values are omitted.
+/// Decodes the batches in a response; the last one may be cut off. Default values are omitted.
 pub fn decode(mut bytes: &[u8]) -> Value {
     let mut batches = Vec::new();
     while !bytes.is_empty() {

@@ -2,17 +2,13 @@
 //!
 //! They are defined in `schemas.txt`, one field per line: name, type, versions, then the versions in which it may be
 //! null, its tag, its default. The file is generated from the definitions in Kafka's own jar
-//! (`cargo xtask answers --schemas`), so this codec is independent of the broker's.
-
-mod generate;
+//! (`cargo xtask responses --schemas`), so this codec is independent of the broker's.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::sync::LazyLock;
 
 use crate::value::Value;
-
-pub use generate::generate;
 
 /// A range of versions, both ends included.
 pub type Versions = RangeInclusive<i16>;

@@ -20,16 +20,16 @@ pub struct Script {
 #[derive(Debug)]
 pub enum Step {
     /// A request, in one or more versions.
-    Ask(Box<Ask>),
+    Ask(Box<RequestStep>),
     /// An action on a node: `stop`, `kill`, `start`, `pause`, `resume`. Or `wait`, with a time in ms.
     Node(String, i32),
-    /// Reads the pending answers on the connections with this name.
+    /// Reads the pending responses on the connections with this name.
     Collect(String),
 }
 
-/// A request, and what to do with its answer.
+/// A request, and what to do with its response.
 #[derive(Debug)]
-pub struct Ask {
+pub struct RequestStep {
     /// A sentence that describes the step; unique within a script.
     pub sentence: String,
     /// The API, such as `Fetch`.
@@ -42,17 +42,17 @@ pub struct Ask {
     pub node: i32,
     /// The connection. A new name opens a new one.
     pub connection: String,
-    /// Whether a later step reads the answer.
+    /// Whether a later step reads the response.
     pub later: bool,
-    /// Names for values in the answer, each with its path.
+    /// Names for values in the response, each with its path.
     pub keep: Vec<(String, String)>,
-    /// Repeat the request until the answer has these values.
+    /// Repeat the request until the response has these values.
     pub until: Vec<(String, Value)>,
     /// The id of the declared deviation shown by this step.
     pub deviation: Option<String>,
 }
 
-impl Ask {
+impl RequestStep {
     /// The request's schema; None for `Raw`.
     pub fn request(&self) -> Option<&'static Message> {
         messages().get(&format!("{}Request", self.api))
@@ -83,13 +83,14 @@ impl Script {
         Ok(script)
     }
 
-    /// Whether its answers depend on when a request arrives. On a busy machine they could differ.
-    pub(crate) fn is_timed(&self) -> bool {
+    /// Whether the script's responses depend on when a request arrives. On a busy machine they could differ.
+    #[doc(hidden)]
+    pub fn is_timed(&self) -> bool {
         self.steps.iter().any(|step| matches!(step, Step::Node(what, _) if what == WAIT))
     }
 
-    /// The script's requests.
-    pub fn asks(&self) -> impl Iterator<Item = &Ask> {
+    /// The steps that send a request.
+    pub fn asks(&self) -> impl Iterator<Item = &RequestStep> {
         self.steps.iter().filter_map(|step| match step {
             Step::Ask(ask) => Some(&**ask),
             _ => None,
@@ -110,7 +111,7 @@ fn step_of(step: &Value) -> Result<Step, String> {
     }
     let sentence = step.get("step").and_then(Value::text).ok_or_else(|| format!("{step} has no sentence"))?.to_owned();
     let failed = |why: String| format!("'{sentence}': {why}");
-    let mut ask = Ask {
+    let mut ask = RequestStep {
         sentence: sentence.clone(),
         api: String::new(),
         versions: Vec::new(),

@@ -1,4 +1,4 @@
-//! The connections of one script: sends its requests, reads their answers, and keeps the values that it names.
+//! The connections of one script: sends its requests, reads their responses, and keeps the values that it names.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::time::{Duration, Instant};
@@ -10,10 +10,11 @@ use crate::codec::{bytes_of, decode, encode, text_of};
 use crate::connection::Connection;
 use crate::host;
 use crate::normal::{Kept, normal};
-use crate::script::Ask;
+use crate::script::RequestStep;
 use crate::value::Value;
 
-/// If a request allows at least this much time, in ms, the answer states whether all of it was used.
+/// If a request allows the broker to wait at least this many ms, the normalised response states whether the broker
+/// waited that long.
 const LONG_WAIT: i64 = 1_000;
 
 /// A node, and the name of a connection to it.
@@ -22,33 +23,33 @@ pub type Link = (i32, String);
 /// A step in one of its versions.
 #[derive(Clone)]
 pub struct Request<'a> {
-    pub ask: &'a Ask,
+    pub ask: &'a RequestStep,
     /// The version that the script names.
     pub version: i16,
-    /// The version in which it is sent. It differs if the cluster lacks that one.
+    /// The version in which the request is sent. It differs from `version` if the cluster lacks that version.
     pub sent_as: i16,
     /// The body, with the kept values.
     pub body: Value,
-    /// When it was first sent.
+    /// When the request was first sent.
     pub began: Instant,
-    /// The number of requests of the script before it.
+    /// The request's index in the script.
     pub place: usize,
 }
 
-/// An answer.
+/// A response.
 pub struct Received<'a> {
     pub request: Request<'a>,
-    /// With all fields.
+    /// The body with all fields.
     pub full: Value,
-    /// Normalised for recording.
-    pub said: Value,
-    /// Whether it has the values of the step's `until`.
+    /// The body, normalised for recording.
+    pub normalised: Value,
+    /// Whether the response has the values of the step's `until`.
     pub is_awaited: bool,
-    /// Describes a value that the step wants to keep, and that is missing.
+    /// An error message, if the response lacks a value that the step wants to keep.
     pub lacks: Option<String>,
 }
 
-/// A request whose answer has not been read yet.
+/// A request whose response has not been read yet.
 struct Open<'a> {
     request: Request<'a>,
     id: i32,
@@ -58,7 +59,7 @@ struct Open<'a> {
 pub struct Session<'a> {
     connections: BTreeMap<Link, (Connection, VecDeque<Open<'a>>)>,
     pub kept: Kept,
-    /// How long to wait for an answer.
+    /// How long to wait for a response.
     timeout: Duration,
     security: ClientSecurity,
 }
@@ -99,17 +100,18 @@ impl<'a> Session<'a> {
         Ok(())
     }
 
-    /// Reads the oldest pending answer of a connection, if there is one. `adapt` sees it first.
+    /// Reads the oldest pending response of a connection, if there is one. `adapt` may change the body before it is
+    /// normalised.
     pub fn receive(&mut self, link: &Link, adapt: impl Fn(&mut Value)) -> anyhow::Result<Option<Received<'a>>> {
         let Some((connection, waiting)) = self.connections.get_mut(link) else { return Ok(None) };
         let Some(open) = waiting.pop_front() else { return Ok(None) };
         let ask = open.request.ask;
-        // A request with acks=0 has no answer; the next request shows whether the connection is still open.
+        // A request with acks=0 has no response; the next request shows whether the connection is still open.
         let silent = ask.api == "Produce" && ask.body.get("acks") == Some(&Value::Int(0));
         let id = if silent { connection.send(18, 0, false, &[])? } else { open.id };
         let frame = match connection.receive() {
             Err(error) if error.kind() == std::io::ErrorKind::WouldBlock => {
-                bail!("'{}' gets no answer in time", ask.sentence)
+                bail!("'{}' gets no response in time", ask.sentence)
             }
             frame => frame?,
         };
@@ -118,15 +120,15 @@ impl<'a> Session<'a> {
                 self.connections.remove(link);
                 "closed".to_owned()
             }
-            Some((answered, _)) if answered != id => {
-                bail!("expected the answer to request {id}, but got that to {answered}")
+            Some((received_id, _)) if received_id != id => {
+                bail!("expected the response to request {id}, but got the response to request {received_id}")
             }
             Some(_) if silent => "nothing".to_owned(),
             Some((_, bytes)) if ask.response().is_none() => text_of(&bytes),
             Some((_, bytes)) => return self.decode(open, &bytes, adapt).map(Some),
         };
-        let (full, said) = (Value::Text(text.clone()), Value::Text(text));
-        Ok(Some(Received { request: open.request, full, said, is_awaited: ask.until.is_empty(), lacks: None }))
+        let (full, normalised) = (Value::Text(text.clone()), Value::Text(text));
+        Ok(Some(Received { request: open.request, full, normalised, is_awaited: ask.until.is_empty(), lacks: None }))
     }
 
     fn decode(&mut self, open: Open<'a>, bytes: &[u8], adapt: impl Fn(&mut Value)) -> anyhow::Result<Received<'a>> {
@@ -145,13 +147,13 @@ impl<'a> Session<'a> {
             Err(_) if ask.api == "ApiVersions" => decode(message, 0, rest),
             decoded => decoded,
         };
-        let mut full = decoded.map_err(|why| anyhow!("cannot decode the answer: {why}: {}", text_of(bytes)))?;
+        let mut full = decoded.map_err(|why| anyhow!("cannot decode the response: {why}: {}", text_of(bytes)))?;
         adapt(&mut full);
         let (mut is_awaited, mut lacks) = (true, None);
         for (path, value) in &ask.until {
             is_awaited &= same(full.at(path), &fill(value, version, &self.kept)?);
         }
-        // An answer that `until` does not accept may lack the values.
+        // A response that `until` does not accept may lack the values.
         for (name, path) in ask.keep.iter().filter(|_| is_awaited) {
             let Some(value) = full.at(path) else {
                 lacks = Some(format!("no value at {path} in {full}"));
@@ -160,13 +162,13 @@ impl<'a> Session<'a> {
             let field = path.rsplit('.').next().unwrap_or_default().to_owned();
             self.kept.insert(name.replace("$v", &version.to_string()), (field, value.clone()));
         }
-        let mut said = normal(&message.fields, &full, &self.kept);
-        if let Value::Map(fields) = &mut said
+        let mut normalised = normal(&message.fields, &full, &self.kept);
+        if let Value::Map(fields) = &mut normalised
             && waited
         {
             fields.insert(0, ("waited".into(), Value::Bool(true)));
         }
-        Ok(Received { request: open.request, full, said, is_awaited, lacks })
+        Ok(Received { request: open.request, full, normalised, is_awaited, lacks })
     }
 }
 
@@ -202,8 +204,8 @@ pub fn fill(value: &Value, version: i16, kept: &Kept) -> anyhow::Result<Value> {
     })
 }
 
-/// The error codes in an answer, each with its list depth.
-pub fn codes(answer: &Value) -> Vec<(usize, i64)> {
+/// The error codes in a response, each with its list depth.
+pub fn codes(response: &Value) -> Vec<(usize, i64)> {
     fn walk(value: &Value, depth: usize, found: &mut Vec<(usize, i64)>) {
         match value {
             Value::List(items) => items.iter().for_each(|item| walk(item, depth + 1, found)),
@@ -216,21 +218,21 @@ pub fn codes(answer: &Value) -> Vec<(usize, i64)> {
         }
     }
     let mut found = Vec::new();
-    walk(answer, 0, &mut found);
+    walk(response, 0, &mut found);
     found
 }
 
-/// Whether any part of an answer succeeded. Errors of single items take precedence over those of the whole request.
-pub fn has_succeeded(answer: &Value) -> bool {
-    let found = codes(answer);
+/// Whether any part of a response succeeded. Errors of single items take precedence over those of the whole request.
+pub fn has_succeeded(response: &Value) -> bool {
+    let found = codes(response);
     let deepest = found.iter().map(|(depth, _)| *depth).max();
     found.iter().any(|(depth, code)| Some(*depth) == deepest && *code == 0)
 }
 
 /// Compares two values, ignoring the order of plain lists: the order of an ISR means nothing. A missing value is null.
-fn same(answered: Option<&Value>, wanted: &Value) -> bool {
-    match (answered, wanted) {
+fn same(actual: Option<&Value>, wanted: &Value) -> bool {
+    match (actual, wanted) {
         (Some(Value::List(a)), Value::List(b)) => a.len() == b.len() && b.iter().all(|item| a.contains(item)),
-        (answered, wanted) => answered.unwrap_or(&Value::Null) == wanted,
+        (actual, wanted) => actual.unwrap_or(&Value::Null) == wanted,
     }
 }

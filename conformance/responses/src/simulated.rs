@@ -12,17 +12,16 @@ use bellwether_env::net::{OwnedReadHalf, OwnedWriteHalf, TcpStream};
 use bellwether_env::time;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 
-use crate::host::{self, Call, Line, Outcome};
-use crate::nodes::{self, Shape};
+use crate::cluster::{self, TestCluster, Topology};
+use crate::host::{self, Call, CallResult, Channel};
 use crate::normal::Kept;
-use crate::play::{Stage, play_on};
-use crate::recording::{Verdict, judge};
-use crate::suite::{DECIDES, OURS};
-use crate::{archive, census};
+use crate::play::play_on;
+use crate::recording::{Comparison, judge};
+use crate::{OURS, REFERENCE, archive, restarts};
 
 const PORT: u16 = 9092;
 const CONTROLLER_PORT: u16 = 9093;
-/// On each node's host, this port must accept connections and never answer.
+/// On each node's host, this port must accept connections and never respond.
 pub const SILENT_PORT: u16 = 9094;
 const SECOND_PORT: u16 = 9095;
 const LOGS: &str = "/logs";
@@ -45,8 +44,8 @@ const ABOUT_RECORDS: [&str; 11] = [
 /// This script leaves the broker unregistered.
 const UNREGISTERS: &str = "one/unregister_broker";
 
-/// The nodes of a world.
-#[expect(async_fn_in_trait, reason = "a world has one thread")]
+/// The nodes of a simulation.
+#[expect(async_fn_in_trait, reason = "a simulation has one thread")]
 pub trait Nodes {
     /// The name of a node's host.
     fn host(&self, node: i32) -> String;
@@ -67,14 +66,14 @@ pub fn scripts() -> Vec<&'static str> {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Storage {
-    /// In files. A single broker is restarted after the script, and must still have all that the script has left.
+    /// In files. A single broker is restarted after the script, and must still have the state that the script has left.
     Files,
     /// In memory.
     Memory,
 }
 
 impl Storage {
-    /// The kinds for a script. The answers of those that are about records must not depend on it.
+    /// The kinds of storage to play a script with. For scripts about records, the responses must be the same with both.
     pub fn all_for(name: &str) -> &'static [Storage] {
         let is_about_records = ABOUT_RECORDS.iter().any(|start| name.starts_with(start));
         if is_about_records { &[Storage::Files, Storage::Memory] } else { &[Storage::Files] }
@@ -84,14 +83,14 @@ impl Storage {
 /// The player's view of the nodes.
 struct Simulated {
     /// None for a controller without brokers.
-    shape: Option<Shape>,
+    topology: Option<Topology>,
     addresses: Vec<(i32, String)>,
     running: BTreeSet<i32>,
 }
 
-impl Stage for Simulated {
-    fn given(&self) -> anyhow::Result<Kept> {
-        Ok(if self.shape.is_none() { nodes::kept_ports((CONTROLLER_PORT, SILENT_PORT)) } else { Kept::new() })
+impl TestCluster for Simulated {
+    fn initial_values(&self) -> anyhow::Result<Kept> {
+        Ok(if self.topology.is_none() { cluster::kept_ports((CONTROLLER_PORT, SILENT_PORT)) } else { Kept::new() })
     }
 
     fn address(&self, node: i32) -> String {
@@ -99,7 +98,13 @@ impl Stage for Simulated {
     }
 
     fn running(&self) -> Vec<i32> {
-        self.shape.unwrap_or(Shape::One).brokers().iter().copied().filter(|node| self.running.contains(node)).collect()
+        self.topology
+            .unwrap_or(Topology::One)
+            .brokers()
+            .iter()
+            .copied()
+            .filter(|node| self.running.contains(node))
+            .collect()
     }
 
     fn pause_after_changes(&self) -> Duration {
@@ -119,9 +124,9 @@ impl Stage for Simulated {
 impl Simulated {
     fn settle(&self) -> anyhow::Result<()> {
         let (began, running) = (host::now(), self.running());
-        let is_ready = |node: &i32| match self.shape {
-            Some(_) => nodes::knows_all(&self.address(*node), &running),
-            None => nodes::answers(&self.address(*node)),
+        let is_ready = |node: &i32| match self.topology {
+            Some(_) => cluster::knows_all(&self.address(*node), &running),
+            None => cluster::responds(&self.address(*node)),
         };
         while !running.iter().all(is_ready) {
             ensure!(host::now() - began < Duration::from_secs(60), "the nodes did not become ready");
@@ -130,38 +135,40 @@ impl Simulated {
         Ok(())
     }
 
-    fn play(&mut self, name: &str, storage: Storage) -> Result<Verdict, String> {
+    fn play(&mut self, name: &str, storage: Storage) -> Result<Comparison, String> {
         let script = archive::script(name)?;
-        let answers = self.settle().and_then(|()| play_on(&script, self)).map_err(|error| format!("{error:#}"))?;
-        let mut verdict =
-            judge(&script, &answers, &archive::recording(DECIDES, name)?, &archive::recording(OURS, name)?);
+        let responses = self.settle().and_then(|()| play_on(&script, self)).map_err(|error| format!("{error:#}"))?;
+        let mut comparison =
+            judge(&script, &responses, &archive::recording(REFERENCE, name)?, &archive::recording(OURS, name)?);
         // The logger belongs to a process, which a simulated node does not have.
-        verdict.wrong.retain(|wrong| !wrong.contains("root logger"));
-        if (self.shape, storage) == (Some(Shape::One), Storage::Files) && name != UNREGISTERS {
-            verdict.wrong.extend(census::survives_restarts(self).err().map(|error| format!("{name}: {error:#}")));
+        comparison.wrong.retain(|wrong| !wrong.contains("root logger"));
+        if (self.topology, storage) == (Some(Topology::One), Storage::Files) && name != UNREGISTERS {
+            comparison.wrong.extend(restarts::survives_restarts(self).err().map(|error| format!("{name}: {error:#}")));
         }
-        Ok(verdict)
+        Ok(comparison)
     }
 }
 
-/// Starts a cluster in the current world, plays a script to it, and compares its answers with the recorded ones.
-pub async fn check(name: &'static str, storage: Storage, nodes: &mut impl Nodes) -> Result<Verdict, String> {
-    let shape = Shape::of(name);
+/// Starts a cluster in the current simulation, plays a script to it, and compares its responses with the recorded ones.
+pub async fn check(name: &'static str, storage: Storage, nodes: &mut impl Nodes) -> Result<Comparison, String> {
+    let topology = Topology::of(name);
     let own = archive::names(".properties").filter(|start| name.starts_with(start));
     let mut properties: String =
         own.map(|start| archive::text(&format!("scripts/{start}.properties")) + "\n").collect();
-    // A start then reads a snapshot, and the records after it.
-    if shape == Some(Shape::One) && !archive::text(&format!("scripts/{name}.yaml")).contains(SNAPSHOT_BYTES) {
+    // With frequent snapshots, a restart reads both a snapshot and the records after it.
+    if topology == Some(Topology::One) && !archive::text(&format!("scripts/{name}.yaml")).contains(SNAPSHOT_BYTES) {
         properties += &format!("{SNAPSHOT_BYTES}=1000\n");
     }
-    let (ids, port) = shape.map_or((&[1][..], CONTROLLER_PORT), |shape| (shape.nodes(), PORT));
+    let (ids, port) = topology.map_or((&[1][..], CONTROLLER_PORT), |topology| (topology.nodes(), PORT));
     let addresses: Vec<_> = ids.iter().map(|node| (*node, format!("{}:{port}", nodes.host(*node)))).collect();
     let controller = format!("{}:{CONTROLLER_PORT}", nodes.host(ids[0]));
     let second = format!("{}:{SECOND_PORT}", nodes.host(ids[0]));
     let configuration = |node, address: &str| {
-        let text = match shape {
-            Some(shape) => nodes::configuration(shape, node, (address, &controller, &second), LOGS, &properties),
-            None => nodes::controller_configuration((CONTROLLER_PORT, SILENT_PORT), LOGS, &properties),
+        let text = match topology {
+            Some(topology) => {
+                cluster::configuration(topology, node, (address, &controller, &second), LOGS, &properties)
+            }
+            None => cluster::controller_configuration((CONTROLLER_PORT, SILENT_PORT), LOGS, &properties),
         };
         if storage == Storage::Memory { text.replace(&format!("log.dirs={LOGS}\n"), "") } else { text }
     };
@@ -170,38 +177,41 @@ pub async fn check(name: &'static str, storage: Storage, nodes: &mut impl Nodes)
     }
 
     let clocks = || (time::now().into_std(), time::wall());
-    let ((calls, called), (answer, outcomes)) = (mpsc::channel(), mpsc::channel());
-    let line = Line { calls, outcomes, clocks: clocks() };
-    let mut stage = Simulated {
-        shape,
-        addresses: [addresses.clone(), vec![(nodes::SECOND, second.clone())]].concat(),
+    let ((calls, called), (results, outcomes)) = (mpsc::channel(), mpsc::channel());
+    let channel = Channel { calls, outcomes, clocks: clocks() };
+    let mut cluster = Simulated {
+        topology,
+        addresses: [addresses.clone(), vec![(cluster::SECOND, second.clone())]].concat(),
         running: ids.iter().copied().collect(),
     };
     let player = std::thread::spawn(move || {
-        host::enter(line);
-        stage.play(name, storage)
+        host::enter(channel);
+        cluster.play(name, storage)
     });
     let mut connections = Vec::new();
-    // The line closes when the player's thread ends.
+    // The channel closes when the player's thread ends.
     while let Ok(call) = called.recv() {
         let outcome = match call {
             Call::Act(what, node) if what == "start" => {
                 let address = addresses.iter().find(|(own, _)| *own == node).map_or("", |(_, address)| address);
-                nodes.start(node, &configuration(node, address)).map(|()| Outcome::default())
+                nodes.start(node, &configuration(node, address)).map(|()| CallResult::default())
             }
             Call::Act(what, node) => {
                 nodes.act(&what, node).await;
-                Ok(Outcome::default())
+                Ok(CallResult::default())
             }
             call => carry_out(call, &mut connections).await,
         };
-        let _ = answer.send((clocks(), outcome));
+        let _ = results.send((clocks(), outcome));
     }
     player.join().unwrap_or_else(|_| Err("the player has panicked".into()))
 }
 
-async fn carry_out(call: Call, connections: &mut Vec<Option<(OwnedReadHalf, OwnedWriteHalf)>>) -> io::Result<Outcome> {
-    let mut outcome = Outcome::default();
+async fn carry_out(
+    call: Call,
+    connections: &mut Vec<Option<(OwnedReadHalf, OwnedWriteHalf)>>,
+) -> io::Result<CallResult> {
+    let mut outcome = CallResult::default();
     match call {
         Call::Connect(address) => {
             let stream = TcpStream::connect(host_and_port(&address).map_err(io::Error::other)?).await?;

@@ -1,4 +1,4 @@
-//! Values of requests and answers, parsed from YAML and formatted as readable YAML.
+//! Values of requests and responses, parsed from YAML and formatted as readable YAML.
 
 use std::fmt::Write as _;
 
@@ -179,15 +179,15 @@ impl Value {
 }
 
 /// Lists the differences between two values: the path, and both sides.
-pub fn differences(expected: &Value, answered: &Value) -> Vec<String> {
-    fn walk(path: &str, expected: Option<&Value>, answered: Option<&Value>, out: &mut Vec<String>) {
-        match (expected, answered) {
+pub fn differences(expected: &Value, actual: &Value) -> Vec<String> {
+    fn walk(path: &str, expected: Option<&Value>, actual: Option<&Value>, out: &mut Vec<String>) {
+        match (expected, actual) {
             (Some(a), Some(b)) if a == b => {}
             (Some(Value::Map(a)), Some(Value::Map(b))) => {
                 let more = b.iter().filter(|(name, _)| a.iter().all(|(known, _)| known != name));
                 for (name, _) in a.iter().chain(more) {
                     let path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
-                    walk(&path, expected.and_then(|v| v.get(name)), answered.and_then(|v| v.get(name)), out);
+                    walk(&path, expected.and_then(|v| v.get(name)), actual.and_then(|v| v.get(name)), out);
                 }
             }
             (Some(Value::List(a)), Some(Value::List(b))) if a.len() == b.len() => {
@@ -195,12 +195,12 @@ pub fn differences(expected: &Value, answered: &Value) -> Vec<String> {
             }
             _ => {
                 let side = |value: Option<&Value>| value.map_or("nothing".into(), Value::to_string);
-                out.push(format!("{path}: expected {}, answered {}", side(expected), side(answered)));
+                out.push(format!("{path}: expected {}, actual {}", side(expected), side(actual)));
             }
         }
     }
     let mut out = Vec::new();
-    walk("", Some(expected), Some(answered), &mut out);
+    walk("", Some(expected), Some(actual), &mut out);
     out
 }
 
@@ -268,11 +268,8 @@ mod tests {
     fn differences_include_their_paths() {
         let (a, b) = ("{t: [{n: a, e: X}, {n: b}], v: 1}", "{t: [{n: a}, {n: c}], v: 1, w: []}");
         let found = differences(&Value::parse(a).unwrap(), &Value::parse(b).unwrap());
-        let wanted = [
-            "t.0.e: expected X, answered nothing",
-            "t.1.n: expected b, answered c",
-            "w: expected nothing, answered []",
-        ];
+        let wanted =
+            ["t.0.e: expected X, actual nothing", "t.1.n: expected b, actual c", "w: expected nothing, actual []"];
         assert_eq!(found, wanted);
     }
 

@@ -1,11 +1,10 @@
 //! Apache Kafka, with the JVM flags of its own scripts and a process for each node.
 
-use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, ensure};
-use bellwether_kafka::Kafka;
+use bellwether_kafka::{Kafka, Launcher, Software};
 
 use crate::system::{Places, in_sync};
 
@@ -30,53 +29,35 @@ pub(crate) fn get(places: &Places) -> anyhow::Result<Kafka> {
     Kafka::get(VERSION, &places.kafka)
 }
 
-/// Writes each node's configuration and formats its directory. Node i listens on `ports + i`. The controllers' ports
-/// follow those of all nodes.
+/// Writes each node's configuration and formats its directory. The brokers listen on the ports from `ports` on, and the
+/// controllers on the ports after those.
 pub(crate) fn format(kafka: &Kafka, data: &Path, nodes: usize, ports: u16, settings: &[String]) -> anyhow::Result<()> {
-    fs::create_dir_all(data)?;
-    let port = |i: usize| ports + i as u16;
-    let voters: Vec<_> = (0..nodes).map(|i| format!("{}@127.0.0.1:{}", i + 1, port(nodes + i))).collect();
-    let mut formats = Vec::new();
-    for i in 0..nodes {
-        let properties = format!(
-            "process.roles=broker,controller\nnode.id={}\ncontroller.quorum.voters={}\n\
-             listeners=PLAINTEXT://127.0.0.1:{},CONTROLLER://127.0.0.1:{}\n\
-             controller.listener.names=CONTROLLER\nlog.dirs={}\nmin.insync.replicas={}\n\
-             default.replication.factor={nodes}\noffsets.topic.replication.factor={nodes}\n\
-             log.segment.delete.delay.ms=1000\n{}\n",
-            i + 1,
-            voters.join(","),
-            port(i),
-            port(nodes + i),
-            data.join(format!("logs-{}", i + 1)).display(),
-            in_sync(nodes),
-            settings.join("\n"),
-        );
-        let file = properties_of(data, i);
-        fs::write(&file, properties)?;
-        formats.push(kafka.format(JVM, &file)?);
-    }
-    for mut format in formats {
-        ensure!(format.wait()?.success(), "StorageTool failed in {}", data.display());
-    }
+    let settings = format!(
+        "min.insync.replicas={}\ndefault.replication.factor={nodes}\noffsets.topic.replication.factor={nodes}\n\
+         log.segment.delete.delay.ms=1000\n{}\n",
+        in_sync(nodes),
+        settings.join("\n"),
+    );
+    launcher(kafka, data).configure_combined(nodes as u16, ports, |_| settings.clone())?;
     Ok(())
 }
 
-/// The command of each node.
+/// The command of each node. The benchmark starts the processes itself, to measure their time and memory.
 pub(crate) fn commands(kafka: &Kafka, data: &Path, nodes: usize) -> Vec<Command> {
-    let node = |i| {
-        let mut command = kafka.node(JVM, &properties_of(data, i));
+    let launcher = launcher(kafka, data);
+    let command = |node| {
+        let mut command = launcher.command(node);
         command.stdout(Stdio::null()).stderr(Stdio::null());
         command
     };
-    (0..nodes).map(node).collect()
+    (1..=nodes as i32).map(command).collect()
 }
 
-fn properties_of(data: &Path, node: usize) -> PathBuf {
-    data.join(format!("server-{}.properties", node + 1))
+fn launcher(kafka: &Kafka, data: &Path) -> Launcher {
+    Launcher::new(&Software::Kafka(kafka.clone()), JVM, data)
 }
 
-/// Runs a command and waits until it succeeds.
+/// Runs a command to its end, and fails unless it succeeds.
 pub(crate) fn run(command: &mut Command) -> anyhow::Result<()> {
     let status = command.status().with_context(|| format!("{command:?}"))?;
     ensure!(status.success(), "{command:?}: {status}");

@@ -47,8 +47,8 @@ impl Protocol {
         }
     }
 
-    /// The protocol of the n-th member, counted from 1. The first one is killed; until the fourth joins, it is the only
-    /// one with the newer protocol.
+    /// The protocol of the n-th member, counted from 1. The first member is the one that is killed. Until the fourth
+    /// joins, it is the only member with the newer protocol.
     pub(crate) fn of_member(self, number: usize) -> Protocol {
         match (self, number) {
             (Protocol::Changing, 2 | 3) => Protocol::Classic,
@@ -85,7 +85,7 @@ pub(crate) struct Client {
     /// The group protocols that it supports.
     pub(crate) groups: &'static [Protocol],
     /// Whether it reports acknowledged commits.
-    pub(crate) tells_commits: bool,
+    pub(crate) reports_commits: bool,
     /// How it is tested with transactions, if it is.
     pub(crate) transactions: Option<Processing>,
     /// Whether it repeats its own nonce in SCRAM's last message, as old versions of librdkafka do. Kafka refuses that.
@@ -98,7 +98,7 @@ pub(crate) const WRITER: &str = "confluent-kafka";
 /// The clients of the gate: librdkafka, and one written in each of Java, Python, Go and JavaScript.
 pub(crate) const CLIENTS_GATE: [&str; 5] = ["confluent-kafka", "java", "aiokafka", "franz-go", "kafkajs"];
 
-/// The groups run in CI, which has no time for all: each protocol, and a client in each language.
+/// The groups that CI runs. It has no time for all, so these cover each protocol, and a client in each language.
 pub(crate) const GATE: &[(&str, Protocol)] = &[
     ("confluent-kafka", Protocol::Changing),
     ("aiokafka", Protocol::Classic),
@@ -113,7 +113,7 @@ pub(crate) const TRANSACTIONS_GATE: &str = "franz-go";
 /// The clients that have share consumers.
 pub(crate) const SHARING: [&str; 3] = ["confluent-kafka", "java", "franz-go"];
 
-/// The client whose logins CI tests. It starts quickly, which counts: it is started 18 times.
+/// The client whose logins CI tests. It starts quickly, which matters because it is started 18 times.
 pub(crate) const SECURITY_GATE: &str = "franz-go";
 
 /// All compression types, in column order.
@@ -134,7 +134,7 @@ const fn client(name: &'static str, kind: Kind) -> Client {
         headers: true,
         read_by: None,
         groups: CLASSIC,
-        tells_commits: true,
+        reports_commits: true,
         transactions: None,
         repeats_nonce: false,
     }
@@ -167,7 +167,7 @@ pub(crate) const CLIENTS: &[Client] = &[
         ..client("kafka-streams", Kind::Streams)
     },
     Client { groups: ALL, transactions: PER_MEMBER, ..client("franz-go", Kind::Go { package: "franz" }) },
-    Client { tells_commits: false, transactions: PER_MEMBER, ..client("sarama", Kind::Go { package: "sarama" }) },
+    Client { reports_commits: false, transactions: PER_MEMBER, ..client("sarama", Kind::Go { package: "sarama" }) },
     // Its lz4 and zstd plugins need Node.js headers that their installers download.
     Client {
         compressions: &["none", "gzip", "snappy"],

@@ -106,7 +106,7 @@ impl Suite {
     }
 }
 
-/// Go also reports success if tests are skipped or do not exist; that fails here.
+/// Checks that a test has passed. Go also reports success for tests that are skipped or do not exist; here, those fail.
 fn check(test: &str, success: bool, output: &str) -> Result<(), String> {
     let lines = || output.lines().map(str::trim);
     let is_bad = |line: &&str| ["--- FAIL", "--- SKIP", "panic:"].iter().any(|start| line.starts_with(start));

@@ -2,23 +2,23 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::story::{Records, Story};
+use crate::report::{Records, Report};
 
 /// The committed offsets of a group, as polled from outside.
 #[derive(Debug, Default)]
-pub(crate) struct Watched {
+pub(crate) struct PolledOffsets {
     /// Number of polls.
-    pub(crate) looks: u64,
+    pub(crate) polls: u64,
     /// The committed offsets at the last poll.
     pub(crate) committed: BTreeMap<i32, i64>,
     /// The first error.
     pub(crate) wrong: Option<String>,
 }
 
-impl Watched {
+impl PolledOffsets {
     /// Adds the result of an OffsetFetch. The commits in `acknowledged` were acknowledged before the request.
     pub(crate) fn see(&mut self, acknowledged: &BTreeMap<i32, i64>, found: BTreeMap<i32, i64>) {
-        self.looks += 1;
+        self.polls += 1;
         for (who, due) in [("a member", acknowledged), ("somebody", &self.committed)] {
             for (partition, offset) in due {
                 let now = found.get(partition).copied();
@@ -33,10 +33,10 @@ impl Watched {
     }
 }
 
-/// The story of a member, and whether it was killed.
-pub(crate) struct Told<'a> {
+/// The report of a member, and whether it was killed.
+pub(crate) struct MemberReport<'a> {
     pub(crate) name: &'a str,
-    pub(crate) story: &'a Story,
+    pub(crate) report: &'a Report,
     pub(crate) killed: bool,
 }
 
@@ -51,25 +51,25 @@ pub(crate) struct Counts {
     pub(crate) commits: u64,
 }
 
-/// Checks the members' stories against the log end offsets. The last poll in `watched` must be from after all members
+/// Checks the members' reports against the log end offsets. The last poll in `polled` must be from after all members
 /// have finished.
 pub(crate) fn judge(
     records: &Records,
     ends: &BTreeMap<i32, i64>,
-    members: &[Told<'_>],
-    watched: &Watched,
+    members: &[MemberReport<'_>],
+    polled: &PolledOffsets,
 ) -> Result<Counts, String> {
-    if let Some(wrong) = &watched.wrong {
+    if let Some(wrong) = &polled.wrong {
         return Err(wrong.clone());
     }
     let mut counts = Counts::default();
     let mut places: BTreeMap<(i32, i64), usize> = BTreeMap::new();
-    for Told { name, story, killed } in members {
-        if let Some(wrong) = story.nonsense.as_ref().or(story.went_back.as_ref()) {
+    for MemberReport { name, report, killed } in members {
+        if let Some(wrong) = report.invalid_line.as_ref().or(report.went_back.as_ref()) {
             return Err(format!("{name}: {wrong}"));
         }
-        counts.commits += story.commits;
-        for read in &story.reads {
+        counts.commits += report.commits;
+        for read in &report.reads {
             let place = format!("{}@{}", read.partition, read.offset);
             let number =
                 read.number.as_ref().map_err(|differs| format!("{name}: wrong record at {place}: {differs}"))?;
@@ -81,11 +81,11 @@ pub(crate) fn judge(
                 }
             }
         }
-        if let Some((partition, offset)) = story.committed.iter().find(|(p, offset)| ends.get(p) < Some(offset)) {
+        if let Some((partition, offset)) = report.committed.iter().find(|(p, offset)| ends.get(p) < Some(offset)) {
             return Err(format!("{name} committed {partition}@{offset}, beyond the end"));
         }
         for (partition, end) in ends.iter().filter(|_| !killed) {
-            match story.lags.get(partition) {
+            match report.lags.get(partition) {
                 Some(found) if *found == (*end, *end) => {}
                 found => {
                     return Err(format!(
@@ -105,8 +105,8 @@ pub(crate) fn judge(
     if let Some(number) = (0..records.count()).find(|number| !distinct.contains(number)) {
         return Err(format!("record {number} was never processed"));
     }
-    if watched.looks == 0 || watched.committed != *ends {
-        return Err(format!("the last committed offsets are {:?}, but the log ends are {ends:?}", watched.committed));
+    if polled.polls == 0 || polled.committed != *ends {
+        return Err(format!("the last committed offsets are {:?}, but the log ends are {ends:?}", polled.committed));
     }
     Ok(counts)
 }
@@ -114,10 +114,10 @@ pub(crate) fn judge(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::story::Read;
+    use crate::report::Read;
 
     /// Two group members that read four records in two partitions; the first one was killed.
-    fn good() -> (Records, BTreeMap<i32, i64>, [Story; 2], Watched) {
+    fn good() -> (Records, BTreeMap<i32, i64>, [Report; 2], PolledOffsets) {
         let records = Records::new(b"aaaabbbbccccdddd", 4, 2);
         let ends = BTreeMap::from([(0, 2), (1, 2)]);
         let read = |number: usize| Read {
@@ -125,23 +125,23 @@ mod tests {
             offset: (number / 2) as i64,
             number: Ok(number),
         };
-        let killed = Story { reads: [0, 1].map(read).into(), commits: 1, ..Story::default() };
+        let killed = Report { reads: [0, 1].map(read).into(), commits: 1, ..Report::default() };
         let lags = BTreeMap::from([(0, (2, 2)), (1, (2, 2))]);
-        let alive = Story { reads: [1, 2, 3].map(read).into(), commits: 2, lags, ..Story::default() };
-        let watched = Watched { looks: 1, committed: ends.clone(), wrong: None };
-        (records, ends, [killed, alive], watched)
+        let alive = Report { reads: [1, 2, 3].map(read).into(), commits: 2, lags, ..Report::default() };
+        let polled = PolledOffsets { polls: 1, committed: ends.clone(), wrong: None };
+        (records, ends, [killed, alive], polled)
     }
 
-    fn after(harm: impl FnOnce(&mut [Story; 2], &mut Watched)) -> Result<Counts, String> {
-        let (records, ends, mut stories, mut watched) = good();
-        harm(&mut stories, &mut watched);
-        let [killed, alive] = &stories;
-        let told = [("a", killed, true), ("b", alive, false)];
-        let told = told.map(|(name, story, killed)| Told { name, story, killed });
-        judge(&records, &ends, &told, &watched)
+    fn after(harm: impl FnOnce(&mut [Report; 2], &mut PolledOffsets)) -> Result<Counts, String> {
+        let (records, ends, mut reports, mut polled) = good();
+        harm(&mut reports, &mut polled);
+        let [killed, alive] = &reports;
+        let members = [("a", killed, true), ("b", alive, false)];
+        let members = members.map(|(name, report, killed)| MemberReport { name, report, killed });
+        judge(&records, &ends, &members, &polled)
     }
 
-    fn refused(needle: &str, harm: impl FnOnce(&mut [Story; 2], &mut Watched)) {
+    fn refused(needle: &str, harm: impl FnOnce(&mut [Report; 2], &mut PolledOffsets)) {
         let why = after(harm).unwrap_err();
         assert!(why.contains(needle), "{why}");
     }
@@ -158,7 +158,7 @@ mod tests {
         refused("b: record 3 is at 1@0, but it was 1 before", |[_, alive], _| alive.reads[0].number = Ok(3));
         refused("record 3 was never", |[_, alive], _| alive.reads[2].number = Ok(0));
         refused("back", |[killed, _], _| killed.went_back = Some("back".into()));
-        refused("nonsense", |[_, alive], _| alive.nonsense = Some("nonsense".into()));
+        refused("nonsense", |[_, alive], _| alive.invalid_line = Some("nonsense".into()));
         refused("beyond the end", |[killed, _], _| killed.committed = [(1, 3)].into());
         refused("b found committed offset and end Some((1, 2)) in partition 1", |[_, alive], _| {
             alive.lags.extend([(1, (1, 2))])
@@ -168,14 +168,14 @@ mod tests {
 
     #[test]
     fn lost_and_decreasing_committed_offsets_are_detected() {
-        refused("last committed", |_, watched| watched.committed = [(0, 2)].into());
-        refused("last committed", |_, watched| watched.looks = 0);
-        refused("wrong", |_, watched| watched.wrong = Some("wrong".into()));
+        refused("last committed", |_, polled| polled.committed = [(0, 2)].into());
+        refused("last committed", |_, polled| polled.polls = 0);
+        refused("wrong", |_, polled| polled.wrong = Some("wrong".into()));
         let see = |acknowledged: &[(i32, i64)], found: &[(i32, i64)]| {
             let map = |pairs: &[(i32, i64)]| pairs.iter().copied().collect();
-            let mut watched = Watched { looks: 1, committed: map(&[(0, 2)]), wrong: None };
-            watched.see(&map(acknowledged), map(found));
-            watched.wrong
+            let mut polled = PolledOffsets { polls: 1, committed: map(&[(0, 2)]), wrong: None };
+            polled.see(&map(acknowledged), map(found));
+            polled.wrong
         };
         assert_eq!(see(&[(0, 3), (1, 1)], &[(0, 3), (1, 2)]), None);
         assert_eq!(see(&[], &[]).unwrap(), "somebody had committed 0@2, but OffsetFetch returned nothing");

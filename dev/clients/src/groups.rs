@@ -7,15 +7,15 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
-use bellwether_client::{Client as Looker, ClientConfig, LATEST};
+use bellwether_client::{Client as Admin, ClientConfig, LATEST};
 use bellwether_workload::cluster::Cluster;
 use tokio::task::JoinHandle;
 
 use crate::catalog::{Client, Protocol};
-use crate::group_judge::{Counts, Told, Watched, judge};
+use crate::group_judge::{Counts, MemberReport, PolledOffsets, judge};
 use crate::install::Installed;
 use crate::program::Program;
-use crate::story::{Records, Story};
+use crate::report::{Records, Report};
 
 /// The session timeout. Kafka's default is 45 s, and a killed member is only detected after that.
 pub(crate) const SESSION: Duration = Duration::from_secs(3);
@@ -36,21 +36,21 @@ pub(crate) struct Group<'a> {
     pub(crate) size: usize,
     /// Directory for the programs' standard error.
     pub(crate) logs: PathBuf,
-    /// Duration in seconds for writing the first two thirds of the records. Whatever is left of them is written at once
-    /// when the coordinator is about to be killed.
+    /// Duration in seconds for writing the first two thirds of the records. Those that remain are written at once, just
+    /// before the coordinator is killed.
     pub(crate) before: f64,
     /// Duration in seconds for writing the last third.
     pub(crate) seconds: f64,
     /// Maximum time to wait for anything.
-    pub(crate) patience: Duration,
+    pub(crate) timeout: Duration,
 }
 
 /// Results collected so far, useful even if the run ends early.
 #[derive(Debug, Default)]
-pub(crate) struct Shown {
+pub(crate) struct Progress {
     pub(crate) versions: String,
-    /// The time that each of [`STEPS`] took until the members reported that they share all partitions or, for the last
-    /// one, until every partition had a newer committed offset.
+    /// For each of [`STEPS`], the time until the members reported that they share all partitions. For the last step, it
+    /// is the time until every partition had a newer committed offset.
     pub(crate) took: Vec<Duration>,
 }
 
@@ -59,12 +59,12 @@ const GROUP: &str = "readers";
 
 impl Group<'_> {
     /// Runs all steps on this cluster.
-    pub(crate) async fn run(&self, cluster: &mut Cluster, shown: &mut Shown) -> anyhow::Result<Counts> {
-        let looker = Looker::connect(&cluster.bootstrap(), ClientConfig::default()).await?;
+    pub(crate) async fn run(&self, cluster: &mut Cluster, progress: &mut Progress) -> anyhow::Result<Counts> {
+        let admin = Admin::connect(&cluster.bootstrap(), ClientConfig::default()).await?;
         let config = [("min.insync.replicas", "2")];
-        looker.create_topic(TOPIC, self.records.partitions, 3, &config).await?;
+        admin.create_topic(TOPIC, self.records.partitions, 3, &config).await?;
         let whole = |t: &bellwether_client::Topic| t.partitions.values().all(|p| p.isr.len() == 3);
-        looker.wait_for_topic(TOPIC, self.patience, whole).await?;
+        admin.wait_for_topic(TOPIC, self.timeout, whole).await?;
         let mut members = Members {
             group: self,
             bootstrap: cluster.bootstrap().join(","),
@@ -75,42 +75,42 @@ impl Group<'_> {
 
         members.join()?;
         members.join()?;
-        shown.took.push(members.shared().await?);
+        progress.took.push(members.shared().await?);
         // Start writing only now, since some clients take long to start.
         let mut writer = self.write(&members.bootstrap)?;
-        shown.versions = members.alive.first().map(|(_, m)| m.story().versions.clone()).unwrap_or_default();
-        members.check_protocol(&looker).await?;
+        progress.versions = members.alive.first().map(|(_, m)| m.report().versions.clone()).unwrap_or_default();
+        members.check_protocol(&admin).await?;
         members.join()?;
-        shown.took.push(members.shared().await?);
+        progress.took.push(members.shared().await?);
         members.kill_one().await?;
-        shown.took.push(members.shared().await?);
-        members.check_protocol(&looker).await?;
+        progress.took.push(members.shared().await?);
+        members.check_protocol(&admin).await?;
         members.join()?;
-        shown.took.push(members.shared().await?);
-        members.check_protocol(&looker).await?;
+        progress.took.push(members.shared().await?);
+        members.check_protocol(&admin).await?;
 
         writer.open_gate();
-        let written = writer.story().acknowledged.len();
-        let coordinator = looker.coordinator(GROUP).await?;
+        let written = writer.report().acknowledged.len();
+        let coordinator = admin.coordinator(GROUP).await?;
         let before = members.watch.see().committed.clone();
         cluster.kill(coordinator)?;
         ensure!(written < self.records.count(), "all was written before the coordinator was killed");
         let on = |m: &mut Members<'_>| {
-            let watched = m.watch.see();
-            (0..m.group.records.partitions).all(|p| watched.committed.get(&p) > before.get(&p))
+            let polled = m.watch.see();
+            (0..m.group.records.partitions).all(|p| polled.committed.get(&p) > before.get(&p))
         };
-        shown.took.push(members.wait("the next coordinator accepts no commits", on).await?);
+        progress.took.push(members.wait("the next coordinator accepts no commits", on).await?);
         cluster.restart(coordinator).await?;
 
-        writer.finish(self.patience).await.context("the producer")?;
-        ensure!(writer.story().failed.is_empty(), "the producer: {:?}", writer.story().failed);
+        writer.finish(self.timeout).await.context("the producer")?;
+        ensure!(writer.report().failed.is_empty(), "the producer: {:?}", writer.report().failed);
         let mut ends = BTreeMap::new();
         for partition in 0..self.records.partitions {
-            ends.insert(partition, looker.list_offset(TOPIC, partition, LATEST).await?);
+            ends.insert(partition, admin.list_offset(TOPIC, partition, LATEST).await?);
         }
         let expected = ends.clone();
         members.wait("not all is committed", |m| m.watch.see().committed == expected).await?;
-        members.finish(&looker, &ends).await
+        members.finish(&admin, &ends).await
     }
 
     fn start(&self, installed: &Installed, name: &str, more: Vec<(&str, String)>, to: &str) -> anyhow::Result<Program> {
@@ -164,16 +164,16 @@ impl Members<'_> {
             ("session", SESSION.as_millis().to_string()),
         ];
         let member = group.start(group.member, &format!("member-{number}"), more, &self.bootstrap)?;
-        self.watch.listen_to(member.told());
+        self.watch.listen_to(member.shared_report());
         self.alive.push((number, member));
         Ok(())
     }
 
     /// Checks the group's protocol: KIP-848 if any of its members uses that.
-    async fn check_protocol(&self, looker: &Looker) -> anyhow::Result<()> {
+    async fn check_protocol(&self, admin: &Admin) -> anyhow::Result<()> {
         let newer = self.alive.iter().any(|(n, _)| self.group.protocol.of_member(*n) == Protocol::Consumer);
         let due = if newer { Protocol::Consumer } else { Protocol::Classic };
-        let protocol = looker.group_type(GROUP).await?;
+        let protocol = admin.group_type(GROUP).await?;
         let as_due = protocol.as_ref().is_some_and(|found| found.eq_ignore_ascii_case(due.name()));
         ensure!(as_due, "the group's protocol is {protocol:?}");
         Ok(())
@@ -186,25 +186,25 @@ impl Members<'_> {
             let most = partitions.div_ceil(m.alive.len());
             let mut owned: Vec<i32> = Vec::new();
             for (_, member) in &m.alive {
-                let story = member.story();
-                if story.assigned.len() > most {
+                let report = member.report();
+                if report.assigned.len() > most {
                     return false;
                 }
-                owned.extend(&story.assigned);
+                owned.extend(&report.assigned);
             }
             owned.sort_unstable();
             owned.into_iter().eq(0..m.group.records.partitions)
         };
         let took = self.wait("the partitions are not shared", shared).await;
         took.with_context(|| {
-            let has = |(number, member): &(usize, Program)| format!("{number}: {:?}", member.story().assigned);
+            let has = |(number, member): &(usize, Program)| format!("{number}: {:?}", member.report().assigned);
             self.alive.iter().map(has).collect::<Vec<_>>().join(", ")
         })
     }
 
     /// Kills the first member while it is working: just after it has processed a record.
     async fn kill_one(&mut self) -> anyhow::Result<()> {
-        let read = |m: &Members<'_>| m.alive.first().map_or(0, |(_, member)| member.story().reads.len());
+        let read = |m: &Members<'_>| m.alive.first().map_or(0, |(_, member)| member.report().reads.len());
         let before = read(self);
         self.wait("the member to be killed processes nothing", |m| read(m) > before).await?;
         let (number, mut member) = self.alive.remove(0);
@@ -222,45 +222,45 @@ impl Members<'_> {
                     bail!("member {number} exited with {status}: {}", member.stderr_tail());
                 }
             }
-            if began.elapsed() > self.group.patience {
-                let said = |(n, m): &(usize, Program)| format!("{n}: {}", m.stderr_tail());
-                let said: Vec<String> = self.alive.iter().map(said).collect();
-                bail!("{why} after {} s; {}", began.elapsed().as_secs(), said.join("; "));
+            if began.elapsed() > self.group.timeout {
+                let tail = |(n, m): &(usize, Program)| format!("{n}: {}", m.stderr_tail());
+                let tails: Vec<String> = self.alive.iter().map(tail).collect();
+                bail!("{why} after {} s; {}", began.elapsed().as_secs(), tails.join("; "));
             }
             tokio::time::sleep(Duration::from_millis(2)).await;
         }
         Ok(began.elapsed())
     }
 
-    /// Stops all members, and checks their stories.
-    async fn finish(mut self, looker: &Looker, ends: &BTreeMap<i32, i64>) -> anyhow::Result<Counts> {
+    /// Stops all members, and checks their reports.
+    async fn finish(mut self, admin: &Admin, ends: &BTreeMap<i32, i64>) -> anyhow::Result<Counts> {
         for (_, member) in &mut self.alive {
             member.release();
         }
         for (number, member) in &mut self.alive {
-            member.finish(self.group.patience).await.with_context(|| format!("member {number}"))?;
+            member.finish(self.group.timeout).await.with_context(|| format!("member {number}"))?;
         }
-        self.watch.look(looker, self.group.records.partitions).await?;
-        let watched = self.watch.see();
-        let all: Vec<(String, bool, MutexGuard<'_, Story>)> = (self.killed.iter().map(|member| (member, true)))
+        self.watch.poll(admin, self.group.records.partitions).await?;
+        let polled = self.watch.see();
+        let all: Vec<(String, bool, MutexGuard<'_, Report>)> = (self.killed.iter().map(|member| (member, true)))
             .chain(self.alive.iter().map(|member| (member, false)))
-            .map(|((number, member), killed)| (format!("member {number}"), killed, member.story()))
+            .map(|((number, member), killed)| (format!("member {number}"), killed, member.report()))
             .collect();
-        let told: Vec<Told<'_>> =
-            all.iter().map(|(name, killed, story)| Told { name, story, killed: *killed }).collect();
-        let counts = judge(&self.group.records, ends, &told, &watched).map_err(anyhow::Error::msg)?;
-        let tells = self.group.client.tells_commits;
+        let members: Vec<MemberReport<'_>> =
+            all.iter().map(|(name, killed, report)| MemberReport { name, report, killed: *killed }).collect();
+        let counts = judge(&self.group.records, ends, &members, &polled).map_err(anyhow::Error::msg)?;
+        let tells = self.group.client.reports_commits;
         ensure!(tells == (counts.commits > 0), "unexpected number of reported commits: {}", counts.commits);
         Ok(counts)
     }
 }
 
-type Stories = Arc<Mutex<Vec<Arc<Mutex<Story>>>>>;
+type Stories = Arc<Mutex<Vec<Arc<Mutex<Report>>>>>;
 
 /// Polls the committed offsets continuously, from outside the group.
 struct Watch {
-    watched: Arc<Mutex<Watched>>,
-    stories: Stories,
+    polled: Arc<Mutex<PolledOffsets>>,
+    reports: Stories,
     task: JoinHandle<()>,
 }
 
@@ -277,13 +277,13 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 impl Watch {
     async fn start(bootstrap: &[String], partitions: i32) -> anyhow::Result<Watch> {
         let config = ClientConfig { patience: Duration::from_secs(1), ..ClientConfig::default() };
-        let looker = Looker::connect(bootstrap, config).await?;
-        let (watched, stories) = (Arc::new(Mutex::new(Watched::default())), Stories::default());
-        let (into, of) = (watched.clone(), stories.clone());
+        let admin = Admin::connect(bootstrap, config).await?;
+        let (polled, reports) = (Arc::new(Mutex::new(PolledOffsets::default())), Stories::default());
+        let (into, of) = (polled.clone(), reports.clone());
         let task = tokio::spawn(async move {
             loop {
                 // Retry while the coordinator is down or still loading.
-                if let Err(why) = look(&looker, partitions, &of, &into).await
+                if let Err(why) = poll(&admin, partitions, &of, &into).await
                     && !why.is_retriable()
                 {
                     lock(&into).wrong.get_or_insert(format!("{why}"));
@@ -291,38 +291,38 @@ impl Watch {
                 tokio::time::sleep(Duration::from_millis(50)).await;
             }
         });
-        Ok(Watch { watched, stories, task })
+        Ok(Watch { polled, reports, task })
     }
 
-    fn listen_to(&self, story: Arc<Mutex<Story>>) {
-        lock(&self.stories).push(story);
+    fn listen_to(&self, report: Arc<Mutex<Report>>) {
+        lock(&self.reports).push(report);
     }
 
-    fn see(&self) -> MutexGuard<'_, Watched> {
-        lock(&self.watched)
+    fn see(&self) -> MutexGuard<'_, PolledOffsets> {
+        lock(&self.polled)
     }
 
     /// Stops polling, and polls one last time.
-    async fn look(&self, looker: &Looker, partitions: i32) -> anyhow::Result<()> {
+    async fn poll(&self, admin: &Admin, partitions: i32) -> anyhow::Result<()> {
         self.task.abort();
-        Ok(look(looker, partitions, &self.stories, &self.watched).await?)
+        Ok(poll(admin, partitions, &self.reports, &self.polled).await?)
     }
 }
 
-async fn look(
-    looker: &Looker,
+async fn poll(
+    admin: &Admin,
     partitions: i32,
-    stories: &Stories,
-    watched: &Mutex<Watched>,
+    reports: &Stories,
+    polled: &Mutex<PolledOffsets>,
 ) -> Result<(), bellwether_client::ClientError> {
     let mut acknowledged = BTreeMap::new();
-    for story in lock(stories).iter() {
-        for (partition, offset) in &lock(story).committed {
+    for report in lock(reports).iter() {
+        for (partition, offset) in &lock(report).committed {
             let highest = acknowledged.entry(*partition).or_insert(*offset);
             *highest = (*highest).max(*offset);
         }
     }
-    let found = looker.committed(GROUP, TOPIC, partitions).await?;
-    lock(watched).see(&acknowledged, found);
+    let found = admin.committed(GROUP, TOPIC, partitions).await?;
+    lock(polled).see(&acknowledged, found);
     Ok(())
 }

@@ -221,9 +221,9 @@ fn need(what: &str, program: &str, arguments: &[&str]) -> anyhow::Result<()> {
 fn run(command: &mut Command) -> anyhow::Result<()> {
     let output = command.output().with_context(|| format!("{command:?}"))?;
     if !output.status.success() {
-        let said = [output.stdout, output.stderr].concat();
-        let said = String::from_utf8_lossy(&said);
-        let lines: Vec<&str> = said.lines().collect();
+        let text = [output.stdout, output.stderr].concat();
+        let text = String::from_utf8_lossy(&text);
+        let lines: Vec<&str> = text.lines().collect();
         bail!("{command:?} failed ({}):\n{}", output.status, lines[lines.len().saturating_sub(20)..].join("\n"));
     }
     Ok(())

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use bellwether_workload::history::{History, Outcome, Promise};
 
-use crate::story::{Records, Story};
+use crate::report::{Records, Report};
 
 /// The guarantees for a topic.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -16,20 +16,20 @@ pub(crate) struct Expected {
 }
 
 /// Returns the number of duplicate records, if they are allowed, or the first error.
-pub(crate) fn judge(records: &Records, written: &Story, read: &Story, expected: Expected) -> Result<u64, String> {
-    for (who, story) in [("the producer", written), ("the consumer", read)] {
-        if let Some(nonsense) = &story.nonsense {
-            return Err(format!("{who} wrote an invalid line: {nonsense}"));
+pub(crate) fn judge(records: &Records, written: &Report, read: &Report, expected: Expected) -> Result<u64, String> {
+    for (who, report) in [("the producer", written), ("the consumer", read)] {
+        if let Some(invalid_line) = &report.invalid_line {
+            return Err(format!("{who} wrote an invalid line: {invalid_line}"));
         }
     }
     written.none_failed()?;
     let mut settled = vec![None; records.count()];
-    for told in &written.acknowledged {
-        if told.partition != records.partition(told.number) {
-            return Err(format!("record {} went to partition {}", told.number, told.partition));
+    for ack in &written.acknowledged {
+        if ack.partition != records.partition(ack.number) {
+            return Err(format!("record {} went to partition {}", ack.number, ack.partition));
         }
-        if settled[told.number].replace(told.offset).is_some() {
-            return Err(format!("record {} was acknowledged twice", told.number));
+        if settled[ack.number].replace(ack.offset).is_some() {
+            return Err(format!("record {} was acknowledged twice", ack.number));
         }
     }
     if let Some(number) = settled.iter().position(Option::is_none) {
@@ -71,7 +71,7 @@ pub(crate) fn judge(records: &Records, written: &Story, read: &Story, expected: 
 }
 
 /// Checks the offset ranges that the client got from ListOffsets.
-fn check_ranges(records: &Records, read: &Story, expected: Expected) -> Result<(), String> {
+fn check_ranges(records: &Records, read: &Report, expected: Expected) -> Result<(), String> {
     for partition in 0..records.partitions {
         let Some((beginning, end)) = read.ranges.get(&partition).copied() else {
             return Err(format!("the consumer reported no offset range for partition {partition}"));
@@ -87,14 +87,14 @@ fn check_ranges(records: &Records, read: &Story, expected: Expected) -> Result<(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::story::{Acknowledged, Read};
+    use crate::report::{Acknowledged, Read};
 
     const ONCE: Expected = Expected { once: true, read_after: true };
     const AT_LEAST_ONCE: Expected = Expected { once: false, read_after: true };
 
-    fn good() -> (Records, Story, Story) {
+    fn good() -> (Records, Report, Report) {
         let records = Records::new(b"aaaabbbbccccddddeeeeffff", 4, 2);
-        let (mut written, mut read) = (Story::default(), Story::default());
+        let (mut written, mut read) = (Report::default(), Report::default());
         for number in 0..records.count() {
             let (partition, offset) = (records.partition(number), (number / 2) as i64);
             written.acknowledged.push(Acknowledged { number, partition, offset: Some(offset) });
@@ -105,13 +105,13 @@ mod tests {
     }
 
     /// The result of checking a good run after `harm` has modified it.
-    fn after(expected: Expected, harm: impl FnOnce(&mut Story, &mut Story)) -> Result<u64, String> {
+    fn after(expected: Expected, harm: impl FnOnce(&mut Report, &mut Report)) -> Result<u64, String> {
         let (records, mut written, mut read) = good();
         harm(&mut written, &mut read);
         judge(&records, &written, &read, expected)
     }
 
-    fn refused(needle: &str, harm: impl FnOnce(&mut Story, &mut Story)) {
+    fn refused(needle: &str, harm: impl FnOnce(&mut Report, &mut Report)) {
         let why = after(ONCE, harm).unwrap_err();
         assert!(why.contains(needle), "{why}");
     }
@@ -129,7 +129,7 @@ mod tests {
         refused("acknowledged twice", |written, _| written.acknowledged.push(written.acknowledged[0]));
         refused("went to partition 0", |written, _| written.acknowledged[1].partition = 0);
         refused("records failed", |written, _| written.failed.push((1, "no".into())));
-        refused("the producer wrote an invalid line", |written, _| written.nonsense = Some("x".into()));
+        refused("the producer wrote an invalid line", |written, _| written.invalid_line = Some("x".into()));
         refused("misplaced", |written, _| written.acknowledged[0].offset = Some(2));
     }
 
@@ -140,7 +140,7 @@ mod tests {
         refused("wrong record at 0@0: other", |_, read| read.reads[0].number = Err("other".into()));
         refused("reported no offset range", |_, read| read.ranges.retain(|partition, _| *partition == 0));
         refused("0 to 2, not 0 to 3", |_, read| read.ranges.extend([(1, (0, 2))]));
-        refused("the consumer wrote an invalid line", |_, read| read.nonsense = Some("x".into()));
+        refused("the consumer wrote an invalid line", |_, read| read.invalid_line = Some("x".into()));
         // Records 0 and 2 are swapped, and were acknowledged that way.
         refused("reordered", |written, read| {
             (read.reads[0].number, read.reads[2].number) = (Ok(2), Ok(0));
@@ -152,7 +152,7 @@ mod tests {
 
     #[test]
     fn duplicates_are_allowed_only_without_idempotence() {
-        let again = |_: &mut Story, read: &mut Story| {
+        let again = |_: &mut Report, read: &mut Report| {
             read.reads.push(Read { partition: 0, offset: 3, number: Ok(4) });
             read.ranges.insert(0, (0, 4));
         };

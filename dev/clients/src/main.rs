@@ -9,10 +9,10 @@ mod install;
 mod judge;
 mod plan;
 mod program;
+mod report;
 mod scenario;
 mod security;
 mod shares;
-mod story;
 mod table;
 mod transactions;
 
@@ -32,12 +32,12 @@ use bellwether_workload::cluster::{Cluster, ClusterSpec};
 use clap::Parser as _;
 
 use catalog::{Client, Processing, Protocol};
-use groups::{Group, Shown};
+use groups::{Group, Progress};
 use install::{Installed, Places, install};
 use plan::{Args, Plan};
+use report::Records;
 use scenario::Bench;
 use security::{Certificates, Node};
-use story::Records;
 use table::{GroupRow, Row, Summary, markdown, markdown_of_groups, versions_and_faults};
 
 const PARTITIONS: i32 = 6;
@@ -45,7 +45,7 @@ const PARTITIONS: i32 = 6;
 const SIZE: usize = 1024;
 const BROKERS: NodeId = 3;
 /// Larger traces are not checked: the oracle keeps the whole trace in memory, where it takes several times the space.
-const JUDGED: u64 = 1 << 30;
+const MAX_TRACE_BYTES: u64 = 1 << 30;
 
 fn main() -> ExitCode {
     match run(&Args::parse()) {
@@ -86,22 +86,22 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     eprintln!("{} clients are ready after {:.0} s", clients.len(), begun.elapsed().as_secs_f64());
 
     let scratch = tempfile::tempdir_in(&places.build)?;
-    let setting = Setting {
+    let harness = Harness {
         args,
         program: &program,
         installed: &installed,
         dir: args.keep.as_ref().map_or(scratch.path(), PathBuf::as_path),
     };
     let count = if args.ci { 5_000 } else { args.records };
-    let rows = if plan.alone.is_empty() { Vec::new() } else { setting.rows(&plan.alone, count)? };
-    let groups = if plan.groups.is_empty() { Vec::new() } else { setting.group_rows(plan.groups)? };
-    let transactions = setting.transaction_rows(plan.transactions)?;
-    let shares = setting.share_rows(plan.shares)?;
+    let rows = if plan.alone.is_empty() { Vec::new() } else { harness.rows(&plan.alone, count)? };
+    let groups = if plan.groups.is_empty() { Vec::new() } else { harness.group_rows(plan.groups)? };
+    let transactions = harness.transaction_rows(plan.transactions)?;
+    let shares = harness.share_rows(plan.shares)?;
     let tests = [(plan.franz_tests, &franz_tests::TESTS[..]), (plan.franz_shares, &franz_tests::SHARES)];
     let tests = tests.into_iter().filter(|(is_wanted, _)| *is_wanted).flat_map(|(_, tests)| tests).copied();
-    let mut franz = suite.as_ref().map_or(Ok(Vec::new()), |suite| setting.franz_rows(suite, tests))?;
+    let mut franz = suite.as_ref().map_or(Ok(Vec::new()), |suite| harness.franz_rows(suite, tests))?;
     let logins = suite.as_ref().filter(|_| plan.franz_logins);
-    let (secured, logins) = setting.security_rows(&plan.security, kafka.as_ref(), logins)?;
+    let (secured, logins) = harness.security_rows(&plan.security, kafka.as_ref(), logins)?;
     franz.extend(logins);
     let others: Vec<Summary> = transactions
         .iter()
@@ -125,7 +125,7 @@ fn run(args: &Args) -> anyhow::Result<bool> {
 }
 
 /// Settings shared by all runs.
-struct Setting<'a> {
+struct Harness<'a> {
     args: &'a Args,
     program: &'a Path,
     installed: &'a BTreeMap<&'static str, Installed>,
@@ -133,7 +133,7 @@ struct Setting<'a> {
     dir: &'a Path,
 }
 
-impl Setting<'_> {
+impl Harness<'_> {
     /// Creates this many records, and a file with their values.
     fn records(&self, count: usize) -> anyhow::Result<(Arc<Records>, PathBuf)> {
         std::fs::create_dir_all(self.dir)?;
@@ -149,8 +149,8 @@ impl Setting<'_> {
         spec
     }
 
-    /// Deletes a run's files unless `--keep` is set: a hundred thousand records, five times, on three brokers, are too
-    /// much to keep until the end.
+    /// Deletes a run's files unless `--keep` is set. They hold a hundred thousand records, five times, on three
+    /// brokers, which is too much to keep until the end.
     fn clear(&self, dir: &Path) {
         if self.args.keep.is_none() {
             let _ = std::fs::remove_dir_all(dir);
@@ -178,11 +178,11 @@ impl Setting<'_> {
                 size: SIZE,
                 logs: dir.join("clients"),
                 seconds: 2.5 + count as f64 / 10_000.0,
-                patience: Duration::from_secs(60 + count as u64 / 200),
+                timeout: Duration::from_secs(60 + count as u64 / 200),
                 victim: 1 + i as NodeId % BROKERS,
             };
             let row = block_on(row(self, &dir, &bench, client))?;
-            report(client.name, row.good(), &row.faults(), row.seconds);
+            print_result(client.name, row.good(), &row.faults(), row.seconds);
             self.clear(&dir);
             Ok(row)
         });
@@ -206,12 +206,12 @@ impl Setting<'_> {
                 logs: dir.join("clients"),
                 before,
                 seconds,
-                patience: Duration::from_secs(60),
+                timeout: Duration::from_secs(60),
             };
             let mut spec = self.spec(&dir);
             spec.config = group_config();
             let row = block_on(group_row(spec, &group))?;
-            report(&row.name(), row.good(), &row.faults(), row.seconds);
+            print_result(&row.name(), row.good(), &row.faults(), row.seconds);
             self.clear(&dir);
             Ok(row)
         });
@@ -232,7 +232,7 @@ impl Setting<'_> {
             };
             let row = block_on(run.row(self.spec(&dir)))?;
             let summary = row.summary();
-            report(&summary.name, summary.good(), &summary.faults(), summary.seconds);
+            print_result(&summary.name, summary.good(), &summary.faults(), summary.seconds);
             self.clear(&dir);
             Ok(row)
         });
@@ -245,7 +245,7 @@ impl Setting<'_> {
             let dir = self.dir.join(format!("{}-shares", client.name));
             let run = shares::Run::new(client.name, &self.installed[client.name], dir.join("clients"));
             let row = block_on(run.row(self.spec(&dir), if self.args.ci { 2 } else { self.args.kills }))?;
-            report(&row.summary.name, row.summary.good(), &row.summary.faults(), row.summary.seconds);
+            print_result(&row.summary.name, row.summary.good(), &row.summary.faults(), row.summary.seconds);
             self.clear(&dir);
             Ok(row)
         };
@@ -285,7 +285,7 @@ impl Setting<'_> {
         let run = |test| {
             let dir = self.dir.join(test);
             let row = block_on(suite.row(test, self.spec(&dir)))?;
-            report(&row.summary.name, row.summary.good(), &row.summary.faults(), row.summary.seconds);
+            print_result(&row.summary.name, row.summary.good(), &row.summary.faults(), row.summary.seconds);
             self.clear(&dir);
             Ok(row)
         };
@@ -298,7 +298,7 @@ fn block_on<T>(run: impl Future<Output = anyhow::Result<T>>) -> anyhow::Result<T
 }
 
 /// Prints the result of a run as soon as it is known.
-fn report(name: &str, good: bool, faults: &[String], seconds: f64) {
+fn print_result(name: &str, good: bool, faults: &[String], seconds: f64) {
     for fault in faults {
         eprintln!("FAILED: {fault}");
     }
@@ -322,22 +322,22 @@ async fn group_row(spec: ClusterSpec, group: &Group<'_>) -> anyhow::Result<Group
     let begun = Instant::now();
     std::fs::create_dir_all(&group.logs)?;
     let mut cluster = Cluster::start(spec).await?;
-    let mut shown = Shown::default();
-    let outcome = group.run(&mut cluster, &mut shown).await.map_err(|error| format!("{error:#}"));
+    let mut progress = Progress::default();
+    let outcome = group.run(&mut cluster, &mut progress).await.map_err(|error| format!("{error:#}"));
     let stopped = cluster.stop().await.map_err(|error| error.to_string());
     let trace = stopped.and_then(|()| judge_traces(cluster.traces()));
     let seconds = begun.elapsed().as_secs_f64();
-    Ok(GroupRow { client: group.client, protocol: group.protocol, shown, outcome, trace, seconds })
+    Ok(GroupRow { client: group.client, protocol: group.protocol, progress, outcome, trace, seconds })
 }
 
 /// Gives each scenario of a client its own cluster, so that they do not affect each other.
-async fn row(setting: &Setting<'_>, dir: &Path, bench: &Bench<'_>, client: &'static Client) -> anyhow::Result<Row> {
+async fn row(harness: &Harness<'_>, dir: &Path, bench: &Bench<'_>, client: &'static Client) -> anyhow::Result<Row> {
     let begun = Instant::now();
     std::fs::create_dir_all(&bench.logs)?;
     let mut row = Row { client, versions: String::new(), cells: BTreeMap::new(), trace: None, seconds: 0.0 };
     let (mut traces, mut broken) = (Vec::new(), None);
-    for scenario in setting.args.scenarios() {
-        let spec = ClusterSpec { config: scenario.config(), ..setting.spec(&dir.join(scenario.name())) };
+    for scenario in harness.args.scenarios() {
+        let spec = ClusterSpec { config: scenario.config(), ..harness.spec(&dir.join(scenario.name())) };
         let mut cluster = Cluster::start(spec).await?;
         let (outcome, stopped) = (bench.run(&mut cluster, scenario).await, cluster.stop().await);
         traces.extend_from_slice(cluster.traces());
@@ -356,10 +356,10 @@ async fn row(setting: &Setting<'_>, dir: &Path, bench: &Bench<'_>, client: &'sta
     Ok(row)
 }
 
-/// Like [`judge_traces`], but None if the traces are larger than [`JUDGED`].
+/// Like [`judge_traces`], but None if the traces are larger than [`MAX_TRACE_BYTES`].
 fn judge_traces_if_small(name: &str, traces: &[PathBuf]) -> Option<Result<u64, String>> {
     let bytes: u64 = traces.iter().filter_map(|path| path.metadata().ok()).map(|file| file.len()).sum();
-    if bytes > JUDGED {
+    if bytes > MAX_TRACE_BYTES {
         eprintln!("{name}: the traces have {bytes} bytes, and are not checked");
         return None;
     }
@@ -411,8 +411,8 @@ fn run_parallel<T: Send, R: Send>(items: Vec<T>, at_a_time: usize, work: impl Fn
     done.into_inner().unwrap_or_else(PoisonError::into_inner).into_values().collect()
 }
 
-/// Concatenated unique values. Half of each compresses well, the other half does not. They only have letters, digits
-/// and `-`, since kcat reads lines.
+/// Concatenated unique values. Half of each value compresses well, and the other half does not. The values have only
+/// letters, digits and `-`, since kcat reads lines.
 fn values_of(count: usize, size: usize) -> Vec<u8> {
     const LETTERS: &[u8] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789--";
     let mut bytes = Vec::with_capacity(count * size);
@@ -433,7 +433,7 @@ fn values_of(count: usize, size: usize) -> Vec<u8> {
 
 /// The head of the file: date, machine and number of records.
 fn heading(count: usize, took: Duration) -> anyhow::Result<String> {
-    let said = |program: &str, arguments: &[&str]| -> anyhow::Result<String> {
+    let output_of = |program: &str, arguments: &[&str]| -> anyhow::Result<String> {
         let output = Command::new(program).args(arguments).output().with_context(|| program.to_string())?;
         Ok(String::from_utf8_lossy(&output.stdout).trim().to_string())
     };
@@ -450,10 +450,10 @@ fn heading(count: usize, took: Duration) -> anyhow::Result<String> {
          `cargo xtask clients {}` generated this page on {} at revision {},\n\
          on {} {} with {cores} cores, in {:.0} s.\n",
         std::env::args().skip(1).collect::<Vec<_>>().join(" "),
-        said("date", &["-u", "+%Y-%m-%d"])?,
-        said("git", &["-C", env!("CARGO_MANIFEST_DIR"), "rev-parse", "--short", "HEAD"])?,
-        said("uname", &["-s"])?,
-        said("uname", &["-m"])?,
+        output_of("date", &["-u", "+%Y-%m-%d"])?,
+        output_of("git", &["-C", env!("CARGO_MANIFEST_DIR"), "rev-parse", "--short", "HEAD"])?,
+        output_of("uname", &["-s"])?,
+        output_of("uname", &["-m"])?,
         took.as_secs_f64(),
     );
     Ok(text)

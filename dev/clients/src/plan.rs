@@ -14,7 +14,7 @@ use crate::scenario::Scenario;
 /// members of a group, in every protocol that it supports, while a member and the coordinator are killed: every record
 /// must be processed, and no committed offset may go back. Finally it reads, transforms and writes in transactions,
 /// while members, leaders and coordinators are killed: the output must hold each input exactly once. Share
-/// consumers meet the same kills, and must accept every record. A client also logs in over TLS with each mechanism, and
+/// consumers go through the same kills, and must accept every record. A client also logs in over TLS with each mechanism, and
 /// must be refused with wrong credentials or without permission.
 ///
 /// Exit codes: 0 all tests pass; 1 a test fails; 2 something is missing.

@@ -1,4 +1,5 @@
-//! A running client program. Its output is parsed into a story as it arrives, and the process is killed when dropped.
+//! A running client program. Its output is parsed into a [`Report`] as it arrives, and the process is killed when
+//! dropped.
 
 use std::fs;
 use std::io::{BufRead as _, BufReader, Write as _};
@@ -11,21 +12,21 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, bail, ensure};
 
 use crate::install::Installed;
-use crate::story::{Records, Story};
+use crate::report::{Records, Report};
 
-/// A client process and its story so far.
+/// A client process and its report so far.
 #[derive(Debug)]
 pub(crate) struct Program {
     child: Child,
     stdin: Option<ChildStdin>,
-    story: Arc<Mutex<Story>>,
+    report: Arc<Mutex<Report>>,
     reader: Option<JoinHandle<()>>,
     log: PathBuf,
 }
 
 impl Drop for Program {
     fn drop(&mut self) {
-        // Both fail only if the process has already exited.
+        // These two calls fail only if the process has already exited.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
@@ -45,24 +46,24 @@ impl Program {
         command.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(stderr);
         let mut child = command.spawn().with_context(|| format!("{command:?}"))?;
         let (stdin, stdout) = (child.stdin.take(), child.stdout.take().context("cannot read its standard output")?);
-        let story = Arc::new(Mutex::new(Story::default()));
-        let (records, told) = (records.clone(), story.clone());
+        let report = Arc::new(Mutex::new(Report::default()));
+        let (records, shared) = (records.clone(), report.clone());
         let reader = std::thread::spawn(move || {
             for line in BufReader::new(stdout).lines().map_while(Result::ok) {
-                told.lock().unwrap_or_else(PoisonError::into_inner).hear(&line, &records, headers);
+                shared.lock().unwrap_or_else(PoisonError::into_inner).parse_line(&line, &records, headers);
             }
         });
-        Ok(Program { child, stdin, story, reader: Some(reader), log: log.to_path_buf() })
+        Ok(Program { child, stdin, report, reader: Some(reader), log: log.to_path_buf() })
     }
 
-    /// The story so far.
-    pub(crate) fn story(&self) -> MutexGuard<'_, Story> {
-        self.story.lock().unwrap_or_else(PoisonError::into_inner)
+    /// The report so far.
+    pub(crate) fn report(&self) -> MutexGuard<'_, Report> {
+        self.report.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The story, for sharing with another task.
-    pub(crate) fn told(&self) -> Arc<Mutex<Story>> {
-        self.story.clone()
+    /// The report, for sharing with another task.
+    pub(crate) fn shared_report(&self) -> Arc<Mutex<Report>> {
+        self.report.clone()
     }
 
     /// Kills the process with SIGKILL, and reads the rest of its output.
@@ -113,7 +114,7 @@ impl Program {
         if !status.success() {
             bail!("it exited with {status}: {}", self.stderr_tail());
         }
-        if !self.story().done {
+        if !self.report().done {
             bail!("it exited before it was done: {}", self.stderr_tail());
         }
         Ok(())
@@ -140,16 +141,16 @@ mod tests {
         let mut program = Program::start(&installed, &[], &dir.path().join("log"), &records, true).unwrap();
         program.release();
         let outcome = program.finish(Duration::from_secs(20)).await;
-        let acknowledged = program.story().acknowledged.len();
+        let acknowledged = program.report().acknowledged.len();
         (outcome, acknowledged)
     }
 
     #[tokio::test]
     async fn only_a_successful_exit_after_done_passes() {
-        let said = r#"echo '["acknowledged",0,0,0]';"#;
-        let (outcome, acknowledged) = run(&format!(r#"{said} read x; echo '["done"]'"#)).await;
+        let acknowledge = r#"echo '["acknowledged",0,0,0]';"#;
+        let (outcome, acknowledged) = run(&format!(r#"{acknowledge} read x; echo '["done"]'"#)).await;
         assert_eq!((outcome.is_ok(), acknowledged), (true, 1));
-        let (outcome, acknowledged) = run(&format!("{said} exit 0")).await;
+        let (outcome, acknowledged) = run(&format!("{acknowledge} exit 0")).await;
         assert_eq!((outcome.is_err(), acknowledged), (true, 1));
         let (outcome, _) = run(r#"echo '["done"]'; echo no luck >&2; exit 3"#).await;
         let why = outcome.unwrap_err().to_string();

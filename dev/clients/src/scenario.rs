@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::{bail, ensure};
-use bellwether_client::{Client as Looker, ClientConfig, LATEST};
+use bellwether_client::{Client as Admin, ClientConfig, LATEST};
 use bellwether_trace::NodeId;
 use bellwether_workload::cluster::Cluster;
 
@@ -14,7 +14,7 @@ use crate::catalog::{Client, Sends};
 use crate::install::Installed;
 use crate::judge::{Expected, judge};
 use crate::program::Program;
-use crate::story::Records;
+use crate::report::Records;
 
 /// What happens while a client writes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, clap::ValueEnum)]
@@ -68,7 +68,7 @@ pub(crate) struct Bench<'a> {
     /// Minimum duration in seconds for writing the second half while a leader is killed.
     pub(crate) seconds: f64,
     /// Maximum time to wait for anything.
-    pub(crate) patience: Duration,
+    pub(crate) timeout: Duration,
     /// The broker to kill, if it leads a partition of every topic.
     pub(crate) victim: NodeId,
 }
@@ -95,43 +95,43 @@ impl Pair {
     }
 
     fn acknowledged(&self) -> usize {
-        self.writer.as_ref().map_or(0, |writer| writer.story().acknowledged.len())
+        self.writer.as_ref().map_or(0, |writer| writer.report().acknowledged.len())
     }
 }
 
 impl Bench<'_> {
     /// Runs a scenario. An error means that the cluster failed, not the client.
     pub(crate) async fn run(&self, cluster: &mut Cluster, scenario: Scenario) -> anyhow::Result<Outcome> {
-        let looker = Looker::connect(&cluster.bootstrap(), ClientConfig::default()).await?;
+        let admin = Admin::connect(&cluster.bootstrap(), ClientConfig::default()).await?;
         let mut pairs = Vec::new();
         for compression in self.compressions.iter().copied() {
             let topic = format!("{}-{}-{compression}", self.client.name, scenario.name());
             let config = [("min.insync.replicas", "2")];
-            looker.create_topic(&topic, self.records.partitions, 3, &config).await?;
+            admin.create_topic(&topic, self.records.partitions, 3, &config).await?;
             pairs.push(Pair { compression, topic, writer: None, reader: None, wrong: None });
         }
         for pair in &pairs {
             let whole = |t: &bellwether_client::Topic| t.partitions.values().all(|p| p.isr.len() == 3);
-            looker.wait_for_topic(&pair.topic, self.patience, whole).await?;
+            admin.wait_for_topic(&pair.topic, self.timeout, whole).await?;
         }
         let bootstrap = cluster.bootstrap().join(",");
         match scenario {
             Scenario::Steady => self.steady(&bootstrap, &mut pairs).await,
-            Scenario::Kill => self.kill(&bootstrap, cluster, &looker, &mut pairs).await?,
+            Scenario::Kill => self.kill(&bootstrap, cluster, &admin, &mut pairs).await?,
         }
         cluster.check_alive()?;
-        let mut told = Vec::new();
+        let mut all_versions = Vec::new();
         let mut cells = BTreeMap::new();
         for pair in pairs {
             for program in [&pair.writer, &pair.reader].into_iter().flatten() {
-                let versions = program.story().versions.clone();
-                if !versions.is_empty() && !told.contains(&versions) {
-                    told.push(versions);
+                let versions = program.report().versions.clone();
+                if !versions.is_empty() && !all_versions.contains(&versions) {
+                    all_versions.push(versions);
                 }
             }
             cells.insert(pair.compression, self.cell(&pair, scenario));
         }
-        Ok((cells, told.join("; read by ")))
+        Ok((cells, all_versions.join("; read by ")))
     }
 
     /// Writes an existing topic without compression, and then reads it.
@@ -147,7 +147,7 @@ impl Bench<'_> {
         };
         let once = scenario == Scenario::Steady || self.client.sends == Sends::Idempotent;
         let expected = Expected { once, read_after: scenario == Scenario::Steady };
-        match judge(&self.records, &writer.story(), &reader.story(), expected) {
+        match judge(&self.records, &writer.report(), &reader.report(), expected) {
             Ok(again) => Cell::Good { again },
             Err(why) => Cell::Bad(why),
         }
@@ -201,9 +201,10 @@ impl Bench<'_> {
     async fn finish_writers(&self, pairs: &mut [Pair]) {
         for pair in pairs {
             if let Some(writer) = &mut pair.writer {
-                let outcome = writer.finish(self.patience).await;
-                // Otherwise the reader would wait for these records, and get the blame.
-                let written = writer.story().none_failed().map_err(anyhow::Error::msg);
+                let outcome = writer.finish(self.timeout).await;
+                // Check this first: otherwise the reader would wait for the failed records, and the error would name
+                // the reader.
+                let written = writer.report().none_failed().map_err(anyhow::Error::msg);
                 pair.note("the producer", outcome.and(written));
             }
         }
@@ -213,18 +214,18 @@ impl Bench<'_> {
     async fn finish_reader(&self, pair: &mut Pair, ends: &BTreeMap<i32, i64>) {
         let Some(reader) = &mut pair.reader else { return };
         let read_all = |reader: &mut Program| {
-            let story = reader.story();
-            ends.iter().all(|(partition, end)| *end == 0 || story.read_to.get(partition) >= Some(end))
+            let report = reader.report();
+            ends.iter().all(|(partition, end)| *end == 0 || report.read_to.get(partition) >= Some(end))
         };
-        let read = until(self.patience, reader, "it did not read to the end", read_all).await;
+        let read = until(self.timeout, reader, "it did not read to the end", read_all).await;
         if read.is_err() {
-            let read = reader.story().reads.len();
+            let read = reader.report().reads.len();
             let why = read_error(read, ends.values().sum(), reader);
             pair.note("the consumer", read_failed(why));
             return;
         }
         reader.release();
-        let outcome = reader.finish(self.patience).await;
+        let outcome = reader.finish(self.timeout).await;
         pair.note("the consumer", outcome);
     }
 
@@ -232,28 +233,28 @@ impl Bench<'_> {
         &self,
         bootstrap: &str,
         cluster: &mut Cluster,
-        looker: &Looker,
+        admin: &Admin,
         pairs: &mut [Pair],
     ) -> anyhow::Result<()> {
         self.start_all("consume", Scenario::Kill, bootstrap, pairs);
         for pair in pairs.iter_mut() {
             if let Some(reader) = &mut pair.reader {
                 let partitions = self.records.partitions as usize;
-                let knows = |reader: &mut Program| reader.story().ranges.len() == partitions;
-                let ready = until(self.patience, reader, "it did not start reading", knows).await;
+                let knows = |reader: &mut Program| reader.report().ranges.len() == partitions;
+                let ready = until(self.timeout, reader, "it did not start reading", knows).await;
                 pair.note("the consumer", ready);
             }
         }
         self.start_all("produce", Scenario::Kill, bootstrap, pairs);
         let count = self.records.count();
         self.wait_for_writers(pairs, |_, acknowledged| acknowledged >= count * 2 / 5).await;
-        // All writers are at their gates or soon will be. From here on they write in step.
+        // All writers are at their gates, or soon will be. After the gates, they write at the same pace.
         for writer in pairs.iter_mut().filter_map(|pair| pair.writer.as_mut()) {
             writer.open_gate();
         }
         self.wait_for_writers(pairs, |_, acknowledged| acknowledged >= count / 2 + count / 50).await;
 
-        let (victim, led) = self.leader(looker, pairs).await?;
+        let (victim, led) = self.leader(admin, pairs).await?;
         cluster.kill(victim)?;
         for (pair, led) in pairs.iter_mut().zip(&led) {
             let middle = self.in_the_middle(pair, led);
@@ -264,7 +265,7 @@ impl Bench<'_> {
             let moved = |t: &bellwether_client::Topic| {
                 t.partitions.values().all(|p| p.leader.is_some_and(|leader| leader != victim))
             };
-            looker.wait_for_topic(&pair.topic, self.patience, moved).await?;
+            admin.wait_for_topic(&pair.topic, self.timeout, moved).await?;
         }
         // Let the clients continue without the broker for a while.
         self.wait_for_writers(pairs, |i, acknowledged| acknowledged >= (at_kill[i] + count / 8).min(count)).await;
@@ -273,7 +274,7 @@ impl Bench<'_> {
         for pair in pairs.iter_mut() {
             let mut ends = BTreeMap::new();
             for partition in 0..self.records.partitions {
-                ends.insert(partition, looker.list_offset(&pair.topic, partition, LATEST).await?);
+                ends.insert(partition, admin.list_offset(&pair.topic, partition, LATEST).await?);
             }
             self.finish_reader(pair, &ends).await;
         }
@@ -284,8 +285,8 @@ impl Bench<'_> {
     async fn wait_for_writers(&self, pairs: &mut [Pair], enough: impl Fn(usize, usize) -> bool) {
         for (i, pair) in pairs.iter_mut().enumerate() {
             if let Some(writer) = &mut pair.writer {
-                let far = |writer: &mut Program| enough(i, writer.story().acknowledged.len());
-                let outcome = until(self.patience, writer, "it made no progress", far).await;
+                let far = |writer: &mut Program| enough(i, writer.report().acknowledged.len());
+                let outcome = until(self.timeout, writer, "it made no progress", far).await;
                 pair.note("the producer", outcome);
             }
         }
@@ -293,9 +294,9 @@ impl Bench<'_> {
 
     /// Finds a broker that leads a partition of every topic, and these partitions. Prefers the chosen victim, but
     /// leaders may have changed.
-    async fn leader(&self, looker: &Looker, pairs: &[Pair]) -> anyhow::Result<(NodeId, Vec<Vec<i32>>)> {
+    async fn leader(&self, admin: &Admin, pairs: &[Pair]) -> anyhow::Result<(NodeId, Vec<Vec<i32>>)> {
         let names: Vec<&str> = pairs.iter().map(|pair| pair.topic.as_str()).collect();
-        let metadata = looker.refresh(&names).await?;
+        let metadata = admin.refresh(&names).await?;
         for node in std::iter::once(self.victim).chain(metadata.brokers.keys().copied()) {
             let led = |name: &&str| {
                 let partitions = metadata.topics.get(*name).map(|topic| &topic.partitions).into_iter().flatten();
@@ -312,9 +313,9 @@ impl Bench<'_> {
     /// Checks that the writer had started but not finished writing to a partition led by the killed broker.
     fn in_the_middle(&self, pair: &Pair, led: &[i32]) -> anyhow::Result<()> {
         let Some(writer) = pair.writer.as_ref().filter(|_| pair.wrong.is_none()) else { return Ok(()) };
-        let story = writer.story();
+        let report = writer.report();
         for partition in led {
-            let there = story.acknowledged.iter().filter(|told| told.partition == *partition).count() as i64;
+            let there = report.acknowledged.iter().filter(|ack| ack.partition == *partition).count() as i64;
             if 0 < there && there < self.records.in_partition(*partition) {
                 return Ok(());
             }
@@ -333,14 +334,14 @@ fn read_error(read: usize, due: i64, reader: &Program) -> String {
 
 /// Waits for a condition of a running program.
 async fn until(
-    patience: Duration,
+    timeout: Duration,
     program: &mut Program,
     why: &str,
     mut reached: impl FnMut(&mut Program) -> bool,
 ) -> anyhow::Result<()> {
-    let deadline = Instant::now() + patience;
+    let deadline = Instant::now() + timeout;
     while !reached(program) {
-        program.story().none_failed().map_err(anyhow::Error::msg)?;
+        program.report().none_failed().map_err(anyhow::Error::msg)?;
         if let Some(status) = program.ended()
             && !reached(program)
         {
@@ -348,7 +349,7 @@ async fn until(
             tokio::time::sleep(Duration::from_millis(100)).await;
             ensure!(reached(program), "it exited with {status}: {}", program.stderr_tail());
         }
-        ensure!(Instant::now() < deadline, "{why} within {} s: {}", patience.as_secs(), program.stderr_tail());
+        ensure!(Instant::now() < deadline, "{why} within {} s: {}", timeout.as_secs(), program.stderr_tail());
         tokio::time::sleep(Duration::from_millis(5)).await;
     }
     Ok(())

@@ -1,4 +1,5 @@
-//! Each client logs in over TLS in every way, and is refused in every way. Apache Kafka may judge its errors.
+//! Tests each client with every kind of login over TLS, and with every kind of refusal. Its errors can be compared with
+//! those that it gets from Apache Kafka.
 
 mod node;
 mod table;
@@ -17,14 +18,14 @@ use regex_automata::meta::Regex;
 use crate::catalog::Client;
 use crate::install::Installed;
 use crate::program::Program;
+use crate::report::{Records, Refusal};
 use crate::scenario::{Bench, Cell};
-use crate::story::{Records, Refusal};
 use crate::{SIZE, block_on, run_parallel, values_of};
 
 pub(crate) use node::{Certificates, Listener, Node, PASSWORD, USER};
 pub(crate) use table::{Row, markdown};
 
-/// The version of Apache Kafka that judges.
+/// The version of Apache Kafka to compare with.
 pub(crate) const KAFKA: &str = "4.4.0";
 const PARTITIONS: i32 = 2;
 const RECORDS: usize = 100;
@@ -152,7 +153,7 @@ fn flags(named: Vec<(&str, String)>) -> Vec<String> {
 enum Outcome {
     Worked,
     Refused(Refusal),
-    /// It should have worked and did not, it should have been refused and was not, or the program failed.
+    /// A valid login was refused, an invalid one was accepted, or the program failed.
     Failed(String),
 }
 
@@ -198,14 +199,14 @@ impl Run<'_> {
             row.seconds = begun.elapsed().as_secs_f64();
             std::fs::write(self.dir.join(format!("{}.errors", client.name)), row.errors())?;
             let summary = row.summary();
-            crate::report(&summary.name, summary.good(), &summary.faults(), summary.seconds);
+            crate::print_result(&summary.name, summary.good(), &summary.faults(), summary.seconds);
             Ok(row)
         };
         clients.iter().copied().map(row).collect()
     }
 
     /// Runs a case at each broker, and again if the errors differ: some depend on timing. For example, librdkafka
-    /// reports a failed TLS handshake differently if the broker has answered before its first read.
+    /// reports a failed TLS handshake differently if the broker has responded before librdkafka's first read.
     async fn compare(
         &self,
         client: &Client,
@@ -253,7 +254,7 @@ impl Run<'_> {
                 size: SIZE,
                 logs,
                 seconds: 0.0,
-                patience: TIMEOUT,
+                timeout: TIMEOUT,
                 victim: 1,
             };
             let outcome = match bench.write_and_read(&address, topic).await {
@@ -272,15 +273,15 @@ impl Run<'_> {
         let log = logs.join(format!("{}.log", case.name().replace(',', "").replace(' ', "-")));
         let mut program = Program::start(&installed, &arguments, &log, records, false)?;
         let finished = program.finish(TIMEOUT).await;
-        let story = program.story();
-        let outcome = match (finished.and_then(|()| story.check_contract()), &story.refusal) {
+        let report = program.report();
+        let outcome = match (finished.and_then(|()| report.check_contract()), &report.refusal) {
             (Err(error), _) => Outcome::Failed(format!("{error:#}")),
             (Ok(()), None) => Outcome::Failed("it was not refused".into()),
             (Ok(()), Some(Refusal { kind, message })) => {
                 Outcome::Refused(Refusal { kind: kind.clone(), message: without_addresses_and_times(message) })
             }
         };
-        Ok((outcome, story.versions.clone()))
+        Ok((outcome, report.versions.clone()))
     }
 }
 

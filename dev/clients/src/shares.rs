@@ -8,20 +8,21 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
-use bellwether_client::{Client as Looker, ClientConfig, LATEST, Topic};
+use bellwether_client::{Client as Admin, ClientConfig, LATEST, Topic};
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 
 use crate::install::Installed;
 use crate::program::Program;
-use crate::story::{Records, Story};
+use crate::report::{Records, Report};
 use crate::table::Summary;
-use crate::transactions::{INPUT, Input, PATIENCE, leader};
+use crate::transactions::{INPUT, Input, WAIT_TIMEOUT, leader};
 use crate::{PARTITIONS, judge_traces};
 use judge::{Counts, judge};
 
 const GROUP: &str = "workers";
 const STATE: &str = "__share_group_state";
-/// A record that reaches the delivery limit ends here. So if it stays empty, the group has accepted what it has passed.
+/// A record that reaches the delivery limit goes to this topic. So if the topic stays empty, the group has accepted
+/// every record below its start offsets.
 const DEAD_LETTERS: &str = "dlq.workers";
 const MEMBERS: usize = 3;
 
@@ -54,26 +55,26 @@ pub(crate) struct Run<'a> {
     /// Directory for the programs' standard error.
     dir: PathBuf,
     members: Vec<Program>,
-    /// Those of all members so far.
-    stories: Vec<Arc<Mutex<Story>>>,
+    /// The reports of all members so far.
+    reports: Vec<Arc<Mutex<Report>>>,
     kills: usize,
     /// Members that exited with an error, and were replaced.
     exits: usize,
-    /// The longest time from a kill until the group had passed a later record in every partition.
+    /// The longest time from a kill until the group's start offset had passed a later record in every partition.
     longest_pause: Duration,
 }
 
 /// The results of a client.
 pub(crate) struct Row {
-    /// Its line in the table.
+    /// The client's line in the table.
     line: String,
     pub(crate) summary: Summary,
 }
 
 impl<'a> Run<'a> {
     pub(crate) fn new(client: &'static str, program: &'a Installed, dir: PathBuf) -> Run<'a> {
-        let (members, stories, longest_pause) = Default::default();
-        Run { client, program, dir, members, stories, kills: 0, exits: 0, longest_pause }
+        let (members, reports, longest_pause) = Default::default();
+        Run { client, program, dir, members, reports, kills: 0, exits: 0, longest_pause }
     }
 
     /// Starts a cluster, kills this many processes, and checks what the members saw and the traces.
@@ -83,7 +84,7 @@ impl<'a> Run<'a> {
         spec.config = BROKER_CONFIG.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
         let mut cluster = Cluster::start(spec).await?;
         let outcome = self.run(&mut cluster, kills).await.map_err(|error| format!("{error:#}"));
-        let versions = self.members.first().map(|member| member.story().versions.clone()).unwrap_or_default();
+        let versions = self.members.first().map(|member| member.report().versions.clone()).unwrap_or_default();
         self.members.clear();
         let stopped = cluster.stop().await.map_err(|error| error.to_string());
         let trace = Some(stopped.and_then(|()| judge_traces(cluster.traces())));
@@ -98,31 +99,31 @@ impl<'a> Run<'a> {
     }
 
     async fn run(&mut self, cluster: &mut Cluster, kills: usize) -> anyhow::Result<Counts> {
-        let looker = Looker::connect(&cluster.bootstrap(), ClientConfig::default()).await?;
+        let admin = Admin::connect(&cluster.bootstrap(), ClientConfig::default()).await?;
         let bootstrap = cluster.bootstrap().join(",");
-        looker.create_topic(DEAD_LETTERS, 1, 3, &[("errors.deadletterqueue.group.enable", "true")]).await?;
+        admin.create_topic(DEAD_LETTERS, 1, 3, &[("errors.deadletterqueue.group.enable", "true")]).await?;
         for (name, value) in
             [("share.auto.offset.reset", "earliest"), ("errors.deadletterqueue.topic.name", DEAD_LETTERS)]
         {
-            looker.alter_group_config(GROUP, name, Some(value)).await?;
+            admin.alter_group_config(GROUP, name, Some(value)).await?;
         }
-        looker.create_topic(INPUT, PARTITIONS, 3, &[]).await?;
+        admin.create_topic(INPUT, PARTITIONS, 3, &[]).await?;
         self.members = (0..MEMBERS).map(|_| self.spawn(&bootstrap)).collect::<Result<_, _>>()?;
-        let input = Input::start(&looker);
+        let input = Input::start(&admin);
         let mut passed = 1;
-        self.wait_for_start(&looker, &bootstrap, passed).await.context("before the first kill")?;
+        self.wait_for_start(&admin, &bootstrap, passed).await.context("before the first kill")?;
         for (step, victim) in ROUND.into_iter().cycle().take(kills).enumerate() {
             for topic in [INPUT, STATE, "__consumer_offsets"] {
-                looker
-                    .wait_for_topic(topic, PATIENCE, |t: &Topic| t.partitions.values().all(|p| p.isr.len() == 3))
+                admin
+                    .wait_for_topic(topic, WAIT_TIMEOUT, |t: &Topic| t.partitions.values().all(|p| p.isr.len() == 3))
                     .await?;
             }
             let round = step / ROUND.len();
             let broker = match victim {
                 Victim::Member => None,
-                Victim::ShareCoordinator => Some(leader(&looker, STATE, 0).await?),
-                Victim::Leader => Some(leader(&looker, INPUT, round as i32 % PARTITIONS).await?),
-                Victim::GroupCoordinator => Some(looker.coordinator(GROUP).await?),
+                Victim::ShareCoordinator => Some(leader(&admin, STATE, 0).await?),
+                Victim::Leader => Some(leader(&admin, INPUT, round as i32 % PARTITIONS).await?),
+                Victim::GroupCoordinator => Some(admin.coordinator(GROUP).await?),
             };
             let slot = self.wait_for_delivery().await?;
             // A member holds its records for 50 ms: early rounds kill before that, later ones around the accept.
@@ -136,7 +137,7 @@ impl<'a> Run<'a> {
             }
             let killed = Instant::now();
             (self.kills, passed) = (self.kills + 1, input.end() + 1);
-            let went_on = self.wait_for_start(&looker, &bootstrap, passed).await;
+            let went_on = self.wait_for_start(&admin, &bootstrap, passed).await;
             input.check()?;
             went_on.with_context(|| format!("kill {} ({victim:?})", step + 1))?;
             self.longest_pause = self.longest_pause.max(killed.elapsed());
@@ -147,33 +148,33 @@ impl<'a> Run<'a> {
         input.stop().await?;
         self.members.iter_mut().for_each(Program::release);
         for member in &mut self.members {
-            member.finish(PATIENCE).await.context("a member, at the end")?;
+            member.finish(WAIT_TIMEOUT).await.context("a member, at the end")?;
         }
-        let dead = looker.list_offset(DEAD_LETTERS, 0, LATEST).await?;
+        let dead = admin.list_offset(DEAD_LETTERS, 0, LATEST).await?;
         ensure!(dead == 0, "{dead} records reached the delivery limit");
-        let stories: Vec<_> =
-            self.stories.iter().map(|story| story.lock().unwrap_or_else(PoisonError::into_inner)).collect();
-        stories.iter().try_for_each(|story| story.check_contract())?;
-        judge(stories.iter().map(|story| &story.shared), passed).map_err(anyhow::Error::msg)
+        let reports: Vec<_> =
+            self.reports.iter().map(|report| report.lock().unwrap_or_else(PoisonError::into_inner)).collect();
+        reports.iter().try_for_each(|report| report.check_contract())?;
+        judge(reports.iter().map(|report| &report.shared), passed).map_err(anyhow::Error::msg)
     }
 
     /// Waits until a member has just got records, and returns its slot.
     async fn wait_for_delivery(&self) -> anyhow::Result<usize> {
         let began = Instant::now();
         loop {
-            if let Some(slot) = self.members.iter().position(|member| member.story().opened > Some(began)) {
+            if let Some(slot) = self.members.iter().position(|member| member.report().opened > Some(began)) {
                 return Ok(slot);
             }
-            ensure!(began.elapsed() < PATIENCE, "no member gets records");
+            ensure!(began.elapsed() < WAIT_TIMEOUT, "no member has received records");
             tokio::time::sleep(Duration::from_millis(2)).await;
         }
     }
 
     /// Waits until the stored start offset of every partition has reached `offset`, and replaces members that exit.
-    async fn wait_for_start(&mut self, looker: &Looker, bootstrap: &str, offset: i64) -> anyhow::Result<()> {
+    async fn wait_for_start(&mut self, admin: &Admin, bootstrap: &str, offset: i64) -> anyhow::Result<()> {
         let began = Instant::now();
         loop {
-            let starts = looker.share_starts(GROUP, INPUT, PARTITIONS).await;
+            let starts = admin.share_starts(GROUP, INPUT, PARTITIONS).await;
             if starts.as_ref().is_ok_and(|starts| (0..PARTITIONS).all(|p| starts.get(&p) >= Some(&offset))) {
                 return Ok(());
             }
@@ -185,7 +186,7 @@ impl<'a> Run<'a> {
                 eprintln!("{}, after kill {}: {reason}", self.client, self.kills);
                 self.members[slot] = self.spawn(bootstrap)?;
             }
-            if began.elapsed() > PATIENCE {
+            if began.elapsed() > WAIT_TIMEOUT {
                 let tails: Vec<String> = self.members.iter().map(Program::stderr_tail).collect();
                 bail!("the start offsets {starts:?} are below {offset}; {}", tails.join("; "));
             }
@@ -204,10 +205,10 @@ impl<'a> Run<'a> {
         ];
         let arguments: Vec<String> =
             named.iter().flat_map(|(name, value)| [format!("--{name}"), value.to_string()]).collect();
-        let log = self.dir.join(format!("member-{}.log", self.stories.len() + 1));
+        let log = self.dir.join(format!("member-{}.log", self.reports.len() + 1));
         let member =
             Program::start(self.program, &arguments, &log, &Arc::new(Records::new(&[], 1, PARTITIONS)), false)?;
-        self.stories.push(member.told());
+        self.reports.push(member.shared_report());
         Ok(member)
     }
 }

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 
 use crate::catalog::{COMPRESSIONS, Client, Protocol, Sends};
 use crate::group_judge::Counts;
-use crate::groups::{STEPS, Shown};
+use crate::groups::{Progress, STEPS};
 use crate::scenario::{Cell, Scenario};
 
 /// The results of a client.
@@ -49,7 +49,7 @@ impl Row {
 pub(crate) struct GroupRow {
     pub(crate) client: &'static Client,
     pub(crate) protocol: Protocol,
-    pub(crate) shown: Shown,
+    pub(crate) progress: Progress,
     pub(crate) outcome: Result<Counts, String>,
     /// The number of events in the brokers' traces if the model explains them all, or the reason for rejection.
     pub(crate) trace: Result<u64, String>,
@@ -74,7 +74,7 @@ impl GroupRow {
     }
 }
 
-/// What a run with a table of its own adds to the versions, traces and failures.
+/// The contribution of a run that has its own table to the common list of versions, traces and failures.
 #[derive(Clone, Debug)]
 pub(crate) struct Summary {
     pub(crate) name: String,
@@ -118,7 +118,7 @@ pub(crate) fn markdown_of_groups(rows: &[GroupRow]) -> String {
             Ok(Counts { processed, again, .. }) => format!("{processed}, {again} of them twice"),
             Err(_) => "**FAILED**".into(),
         };
-        let took = |step: usize| match row.shown.took.get(step) {
+        let took = |step: usize| match row.progress.took.get(step) {
             Some(took) => format!("{:.1}", took.as_secs_f64()),
             None => "not reached".into(),
         };
@@ -142,7 +142,7 @@ pub(crate) fn markdown(rows: &[Row]) -> String {
         let _ = writeln!(text, "## {title}\n\n| client | {} |", COMPRESSIONS.join(" | "));
         let _ = writeln!(text, "|---|{}", "---|".repeat(COMPRESSIONS.len()));
         for row in rows {
-            let cells: Vec<String> = COMPRESSIONS.iter().map(|c| shown(row, scenario, c)).collect();
+            let cells: Vec<String> = COMPRESSIONS.iter().map(|c| progress(row, scenario, c)).collect();
             let promise = match (scenario, row.client.sends) {
                 (Scenario::Kill, Sends::Idempotent) => ", idempotent",
                 (Scenario::Kill, Sends::AtLeastOnce) => ", at least once",
@@ -171,7 +171,7 @@ pub(crate) fn versions_and_faults(rows: &[Row], groups: &[GroupRow], others: &[S
         line(row.client.name, &row.versions, row.trace.as_ref(), row.seconds);
     }
     for row in groups {
-        line(&row.name(), &row.shown.versions, Some(&row.trace), row.seconds);
+        line(&row.name(), &row.progress.versions, Some(&row.trace), row.seconds);
     }
     for run in others {
         line(&run.name, &run.versions, run.trace.as_ref(), run.seconds);
@@ -205,7 +205,7 @@ fn item(fault: &str) -> String {
     text + "\n"
 }
 
-fn shown(row: &Row, scenario: Scenario, compression: &str) -> String {
+fn progress(row: &Row, scenario: Scenario, compression: &str) -> String {
     let found = row.cells.iter().find(|((of, name), _)| *of == scenario && *name == compression);
     match found.map(|(_, cell)| cell) {
         Some(Cell::Good { again: 0 }) => "ok".into(),
@@ -242,8 +242,8 @@ mod tests {
 
     fn group(outcome: Result<Counts, String>, trace: Result<u64, String>) -> GroupRow {
         let client = named("java").unwrap();
-        let shown = Shown { versions: "1".into(), took: vec![std::time::Duration::from_millis(1_234)] };
-        GroupRow { client, protocol: Protocol::Consumer, shown, outcome, trace, seconds: 2.0 }
+        let progress = Progress { versions: "1".into(), took: vec![std::time::Duration::from_millis(1_234)] };
+        GroupRow { client, protocol: Protocol::Consumer, progress, outcome, trace, seconds: 2.0 }
     }
 
     #[test]

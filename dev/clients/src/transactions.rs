@@ -11,14 +11,14 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
-use bellwether_client::{Client as Looker, ClientConfig, LATEST, Topic};
+use bellwether_client::{Client as Admin, ClientConfig, LATEST, Topic};
 use bellwether_trace::NodeId;
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
 
 use crate::catalog::{Client, Processing};
 use crate::install::Installed;
 use crate::program::Program;
-use crate::story::{Output, Records};
+use crate::report::{Output, Records};
 use crate::{PARTITIONS, group_config, judge_traces};
 pub(crate) use input::{Input, line};
 use judge::{Counts, Expected, Readings, judge};
@@ -30,7 +30,7 @@ const OUTPUT: &str = "output";
 const GROUP: &str = "processors";
 const TRANSACTION_STATE: &str = "__transaction_state";
 /// Maximum time to wait for anything.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
+pub(crate) const WAIT_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The process that a step kills.
 #[derive(Clone, Copy, Debug)]
@@ -93,32 +93,32 @@ impl Run<'_> {
     }
 
     async fn run(&self, cluster: &mut Cluster, progress: &mut Progress) -> anyhow::Result<Counts> {
-        let looker = Looker::connect(&cluster.bootstrap(), ClientConfig::default()).await?;
+        let admin = Admin::connect(&cluster.bootstrap(), ClientConfig::default()).await?;
         let bootstrap = cluster.bootstrap().join(",");
         for topic in [INPUT, OUTPUT] {
-            looker.create_topic(topic, PARTITIONS, 3, &[]).await?;
+            admin.create_topic(topic, PARTITIONS, 3, &[]).await?;
         }
         let live = self.follow("live", "read_committed", &bootstrap)?;
         let mut processors = Processors::start(self, &bootstrap, progress)?;
-        let input = Input::start(&looker);
-        processors.wait_for_commits(&looker, 1).await.context("before the first kill")?;
+        let input = Input::start(&admin);
+        processors.wait_for_commits(&admin, 1).await.context("before the first kill")?;
         for (step, victim) in ROUND.into_iter().cycle().take(self.kills).enumerate() {
-            let killed = self.kill(victim, step / ROUND.len(), cluster, &looker, &mut processors, &input).await;
+            let killed = self.kill(victim, step / ROUND.len(), cluster, &admin, &mut processors, &input).await;
             input.check()?;
             killed.with_context(|| format!("kill {} ({victim:?})", step + 1))?;
         }
 
         let end = input.stop().await?;
-        processors.wait_for_commits(&looker, end).await.context("after the last input")?;
+        processors.wait_for_commits(&admin, end).await.context("after the last input")?;
         let expected = Expected::new(self.processing, end);
         // Kafka Streams commits an input before it has counted its words.
-        let complete = processors.wait("the output is incomplete", |_| live.story().outputs.len() >= expected.count());
+        let complete = processors.wait("the output is incomplete", |_| live.report().outputs.len() >= expected.count());
         let complete = complete.await;
         processors.finish().await?;
 
         let mut ends = BTreeMap::new();
         for partition in 0..PARTITIONS {
-            ends.insert(partition, looker.list_offset(OUTPUT, partition, LATEST).await?);
+            ends.insert(partition, admin.list_offset(OUTPUT, partition, LATEST).await?);
         }
         let committed = self.follow("committed", "read_committed", &bootstrap)?;
         let uncommitted = self.follow("uncommitted", "read_uncommitted", &bootstrap)?;
@@ -127,27 +127,27 @@ impl Run<'_> {
             committed: read_to(committed, &ends).await.context("read_committed after the run")?,
             uncommitted: read_to(uncommitted, &ends).await.context("read_uncommitted")?,
         };
-        // The judge's error comes first, since it names the missing output.
+        // Report the error of `judge` first, since it names the missing output.
         let counts = judge(&expected, &readings).map_err(anyhow::Error::msg)?;
         complete.map(|()| counts)
     }
 
-    /// Kills a process during a transaction, and waits for new commits. A broker is restarted only after them.
+    /// Kills a process during a transaction, and waits for new commits. A broker is restarted only after those commits.
     async fn kill(
         &self,
         victim: Victim,
         round: usize,
         cluster: &mut Cluster,
-        looker: &Looker,
+        admin: &Admin,
         processors: &mut Processors<'_>,
         input: &Input,
     ) -> anyhow::Result<()> {
-        self.wait_for_replicas(looker).await?;
+        self.wait_for_replicas(admin).await?;
         let broker = match victim {
             Victim::Member => None,
-            Victim::Leader => Some(leader(looker, OUTPUT, round as i32 % PARTITIONS).await?),
-            Victim::TransactionCoordinator => Some(leader(looker, TRANSACTION_STATE, 0).await?),
-            Victim::GroupCoordinator => Some(looker.coordinator(GROUP).await?),
+            Victim::Leader => Some(leader(admin, OUTPUT, round as i32 % PARTITIONS).await?),
+            Victim::TransactionCoordinator => Some(leader(admin, TRANSACTION_STATE, 0).await?),
+            Victim::GroupCoordinator => Some(admin.coordinator(GROUP).await?),
         };
         let slot = round % processors::COUNT;
         processors.wait_for_transaction(slot).await?;
@@ -159,7 +159,7 @@ impl Run<'_> {
         }
         let killed = Instant::now();
         processors.progress.kills += 1;
-        processors.wait_for_commits(looker, input.end() + 1).await?;
+        processors.wait_for_commits(admin, input.end() + 1).await?;
         processors.progress.longest_pause = processors.progress.longest_pause.max(killed.elapsed());
         if let Some(node) = broker {
             cluster.restart(node).await?;
@@ -167,14 +167,16 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// Waits until all replicas are in sync, so that the next kill leaves two.
-    async fn wait_for_replicas(&self, looker: &Looker) -> anyhow::Result<()> {
+    /// Waits until all three replicas are in sync, so that two remain after the next kill.
+    async fn wait_for_replicas(&self, admin: &Admin) -> anyhow::Result<()> {
         let mut topics = [INPUT, OUTPUT, TRANSACTION_STATE, "__consumer_offsets"].map(String::from).to_vec();
         if self.processing == Processing::WordCount {
             topics.extend(["repartition", "changelog"].map(|kind| format!("{GROUP}-counts-{kind}")));
         }
         for topic in &topics {
-            looker.wait_for_topic(topic, PATIENCE, |t: &Topic| t.partitions.values().all(|p| p.isr.len() == 3)).await?;
+            admin
+                .wait_for_topic(topic, WAIT_TIMEOUT, |t: &Topic| t.partitions.values().all(|p| p.isr.len() == 3))
+                .await?;
         }
         Ok(())
     }
@@ -194,17 +196,18 @@ impl Run<'_> {
     }
 }
 
-pub(crate) async fn leader(looker: &Looker, topic: &str, partition: i32) -> anyhow::Result<NodeId> {
-    let metadata = looker.refresh(&[topic]).await?;
+pub(crate) async fn leader(admin: &Admin, topic: &str, partition: i32) -> anyhow::Result<NodeId> {
+    let metadata = admin.refresh(&[topic]).await?;
     let leader = metadata.topics.get(topic).and_then(|topic| topic.partitions.get(&partition)?.leader);
     leader.with_context(|| format!("{topic}-{partition} has no leader"))
 }
 
-/// Waits until a reader has reached these offsets, and returns what it read. A hanging transaction stops it earlier.
+/// Waits until a reader has reached these offsets, and returns what it read. A hanging transaction keeps the reader
+/// from getting there.
 async fn read_to(mut reader: Program, ends: &BTreeMap<i32, i64>) -> anyhow::Result<Vec<Output>> {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + WAIT_TIMEOUT;
     loop {
-        let reached = reader.story().read_to.clone();
+        let reached = reader.report().read_to.clone();
         if ends.iter().all(|(partition, end)| reached.get(partition) >= Some(end)) {
             break;
         }
@@ -213,8 +216,8 @@ async fn read_to(mut reader: Program, ends: &BTreeMap<i32, i64>) -> anyhow::Resu
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
     reader.release();
-    reader.finish(PATIENCE).await?;
-    let mut story = reader.story();
-    story.check_contract()?;
-    Ok(std::mem::take(&mut story.outputs))
+    reader.finish(WAIT_TIMEOUT).await?;
+    let mut report = reader.report();
+    report.check_contract()?;
+    Ok(std::mem::take(&mut report.outputs))
 }

@@ -1,12 +1,17 @@
-//! Runs Apache Kafka for comparison: downloads its jars from Maven Central, formats its storage and starts its nodes.
+//! Runs Apache Kafka for comparison. [`Kafka`] downloads the jars from Maven Central, and a `Launcher` configures,
+//! formats, starts and stops nodes. Scripts in other languages use the program `bellwether-kafka`.
 //!
-//! This needs a JDK and Maven, and is only used for benchmarks, recordings and comparisons; no ordinary test
-//! depends on it.
+//! Apache Kafka needs a JDK and Maven. Only benchmarks, recordings and comparisons run it; no ordinary test does.
+
+mod launcher;
 
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context as _, ensure};
+
+#[doc(hidden)]
+pub use launcher::{Launcher, Software};
 
 /// A cluster id is any 128 bits in base64.
 const CLUSTER: &str = "YmVsbHdldGhlci1rYWZrYQ";
@@ -51,7 +56,7 @@ impl Kafka {
         command
     }
 
-    /// Formats the storage configured in a `server.properties` file. Finished when the returned process exits.
+    /// Starts to format the storage that a `server.properties` file names. Wait for the returned process to exit.
     pub fn format(&self, flags: &[&str], properties: &Path) -> anyhow::Result<Child> {
         self.format_with_users(flags, properties, &[])
     }

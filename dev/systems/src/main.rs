@@ -14,10 +14,11 @@ use serde_json::Value;
 
 use system::{Running, SYSTEMS, System};
 
-/// Run the conformance suite on each system, with its defaults. Nodes are killed and paused where they are processes.
+/// Run the conformance suite on each system, with its defaults. Nodes that have a process of their own are killed
+/// and paused.
 ///
-/// Exit codes: 0 Apache Kafka and our broker fail exactly the checks that they are known to; 1 they do not; 2 a system
-/// could not be run.
+/// Exit codes: 0 Apache Kafka and our broker fail exactly their known checks; 1 they fail other checks, or pass a known
+/// failure; 2 a system could not be run.
 #[derive(Parser)]
 #[command(max_term_width = 120, after_help = "Example: cargo xtask systems --out docs/systems.md")]
 struct Args {
@@ -77,7 +78,7 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     Ok(as_known)
 }
 
-/// A broker listens before the others know it, and the suite judges only those that it is told about.
+/// A broker listens before the other brokers know of it, and the suite checks only the brokers in the metadata.
 fn wait_for_brokers(running: &Running) -> anyhow::Result<()> {
     let addresses = running.bootstrap();
     tokio::runtime::Runtime::new()?.block_on(async {
@@ -112,14 +113,15 @@ fn conform(args: &Args, program: &Path, running: &Running, name: &str) -> anyhow
     Ok(report)
 }
 
-/// For a system whose failures are known, also checks with another client that the run has left no topic.
+/// Whether the run has failed exactly the known checks. Also checks with another client that the run has left no topic
+/// behind.
 fn is_as_known(system: &System, running: &Running, report: &Value) -> anyhow::Result<bool> {
     let Some(known) = system.known_failures else { return Ok(true) };
     let topics = tokio::runtime::Runtime::new()?
         .block_on(async { Client::connect(&running.bootstrap(), ClientConfig::default()).await?.all_topics().await })?;
     let left: Vec<&String> = topics.keys().filter(|name| !name.starts_with("__")).collect();
     if !left.is_empty() {
-        println!("  topics are left: {left:?}");
+        println!("  the run has left topics behind:  {left:?}");
     }
     let failed: Vec<&str> = page::with_result(report, "failed").map(|check| page::text(&check["id"])).collect();
     if failed != known {

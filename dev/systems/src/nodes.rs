@@ -1,31 +1,26 @@
-//! Nodes that are both broker and controller, with default settings. Shell commands start and kill them, as a user's would.
+//! Nodes that are both broker and controller, with default settings. Shell commands start and kill them, so that
+//! `conform` can do the same with `--start-cmd` and `--kill-cmd`.
 
 use std::fs;
-use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
 use bellwether_client::{Client, ClientConfig};
-use bellwether_kafka::Kafka;
+use bellwether_kafka::{Launcher, Software};
 use bellwether_workload::ports::Ports;
 use tempfile::TempDir;
 
 /// Three JVMs must start and work on two cores.
 const JVM: &[&str] = &["-Xmx768M", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
-/// What Kafka's own `server.properties` sets for a single node.
-const SMALL: [&str; 3] =
+/// The settings that Kafka's own `server.properties` sets to 1 for a single node.
+const SINGLE_NODE: [&str; 3] =
     ["offsets.topic.replication.factor", "transaction.state.log.replication.factor", "transaction.state.log.min.isr"];
 
-pub enum Software {
-    Kafka(Kafka),
-    Ours(PathBuf),
-}
-
-/// Dropping it kills the nodes.
+/// A running cluster. Dropping it kills the nodes.
 pub struct Nodes {
     pub bootstrap: Vec<String>,
-    /// Has `N.properties`, `N.sh`, `N.pid`, `N.log` and the data of each node.
+    /// Holds each node's configuration and data, its start script `N.sh`, and `N.pid` and `N.log`.
     folder: TempDir,
     _ports: Ports,
 }
@@ -37,32 +32,12 @@ fn quoted(word: &std::ffi::OsStr) -> String {
 impl Nodes {
     pub fn start(software: &Software, count: i32) -> anyhow::Result<Nodes> {
         let (reserved, folder) = (Ports::reserve(2 * count as usize)?, tempfile::tempdir()?);
-        let addresses: Vec<String> = reserved.numbers().map(|port| format!("127.0.0.1:{port}")).collect();
-        let (bootstrap, controllers) = addresses.split_at(count as usize);
-        let voters: Vec<String> = (1..).zip(controllers).map(|(node, address)| format!("{node}@{address}")).collect();
-        let small: String = SMALL.iter().filter(|_| count < 3).map(|name| format!("{name}=1\n")).collect();
-        let mut formats = Vec::new();
-        for (node, (own, controller)) in (1..).zip(bootstrap.iter().zip(controllers)) {
-            let properties = folder.path().join(format!("{node}.properties"));
-            let text = format!(
-                "node.id={node}\nprocess.roles=broker,controller\ncontroller.quorum.voters={}\n\
-                 listeners=PLAINTEXT://{own},CONTROLLER://{controller}\nadvertised.listeners=PLAINTEXT://{own}\n\
-                 controller.listener.names=CONTROLLER\nlog.dirs={}\n{small}",
-                voters.join(","),
-                folder.path().join(format!("data-{node}")).display(),
-            );
-            fs::write(&properties, text)?;
-            let command = match software {
-                Software::Kafka(kafka) => {
-                    formats.push(kafka.format(JVM, &properties)?);
-                    kafka.node(JVM, &properties)
-                }
-                Software::Ours(program) => {
-                    let mut command = Command::new(program);
-                    command.args(["broker", "--config"]).arg(&properties);
-                    command
-                }
-            };
+        let launcher = Launcher::new(software, JVM, folder.path());
+        let small: String = SINGLE_NODE.iter().filter(|_| count < 3).map(|name| format!("{name}=1\n")).collect();
+        let settings = |address: &str| format!("advertised.listeners=PLAINTEXT://{address}\n{small}");
+        let bootstrap = launcher.configure_combined(count as u16, reserved.numbers().start, settings)?;
+        for node in 1..=count {
+            let command = launcher.command(node);
             let words: Vec<String> =
                 [command.get_program()].into_iter().chain(command.get_args()).map(quoted).collect();
             fs::write(
@@ -70,10 +45,7 @@ impl Nodes {
                 format!("{} >>{node}.log 2>&1 &\necho $! >{node}.pid\n", words.join(" ")),
             )?;
         }
-        for mut format in formats {
-            ensure!(format.wait()?.success(), "Kafka's storage tool failed");
-        }
-        let nodes = Nodes { bootstrap: bootstrap.to_vec(), folder, _ports: reserved };
+        let nodes = Nodes { bootstrap, folder, _ports: reserved };
         nodes.on_each(&nodes.line("sh {node}.sh"))?;
         let config = ClientConfig {
             patience: Duration::from_secs(120),
@@ -102,7 +74,7 @@ impl Nodes {
         self.line(&format!("kill -s {signal} $(cat {{node}}.pid)"))
     }
 
-    /// Runs a line for every node, whether it fails for some or not.
+    /// Runs a shell command for every node, even if it fails for an earlier node.
     fn on_each(&self, line: &str) -> anyhow::Result<()> {
         let run = |node: usize| Command::new("sh").arg("-c").arg(line.replace("{node}", &node.to_string())).status();
         for status in (1..=self.bootstrap.len()).map(run).collect::<Vec<_>>() {
@@ -114,7 +86,7 @@ impl Nodes {
 
 impl Drop for Nodes {
     fn drop(&mut self) {
-        // It fails only for a node that is already down.
+        // The command fails only for a node that is already down.
         let _ = self.on_each(&self.signal("KILL"));
     }
 }

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::system::System;
 
-/// A history shows at most this many characters of a line.
+/// The most characters that the page shows of one line of a history.
 const WIDTH: usize = 260;
 
 const HEAD: &str = "\
@@ -21,7 +21,7 @@ cargo xtask systems --out docs/systems.md
 
 Each system runs once, with three brokers on one machine and its default settings. Apache Kafka and Bellwether have a process for each
 node, and their nodes are killed and paused. kfake and librdkafka's mock cluster are test doubles in one process, and do not claim to
-keep all of Kafka's promises. A check that passes shows nothing beyond that run. Nisshi is missing: its version 0.8.1 needs Rust 1.96,
+keep all of Kafka's guarantees. A check that passes shows nothing beyond that run. Nisshi is missing: its version 0.8.1 needs Rust 1.96,
 and the table was made with 1.95.
 ";
 

@@ -5,11 +5,11 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-use bellwether_kafka::Kafka;
+use bellwether_kafka::{Kafka, Software};
 use bellwether_model_tests::venv;
 use bellwether_workload::launcher::Process;
 
-use crate::nodes::{Nodes, Software};
+use crate::nodes::Nodes;
 
 pub struct System {
     /// Its name on the command line.
@@ -17,7 +17,8 @@ pub struct System {
     /// Its name in the table.
     pub title: &'static str,
     kind: Kind,
-    /// The checks that it fails, if any other failure is a finding or a fault of the suite.
+    /// The checks that the system is known to fail. Any other failure is a new finding, or a bug in the suite. `None`
+    /// if the system may fail any check.
     pub known_failures: Option<&'static [&'static str]>,
 }
 
@@ -46,12 +47,12 @@ pub const SYSTEMS: &[System] = &[
 pub enum Running {
     /// A process for each node.
     Nodes(Nodes),
-    /// All nodes in one process, so none can fail.
+    /// All nodes in one process, so the suite cannot kill or pause a node.
     Single(Process),
 }
 
 impl System {
-    /// Downloads and builds what is missing, below `target`.
+    /// Starts the system. First downloads and builds what is missing, below `target`.
     pub fn start(&self, ours: &Path, target: &Path, nodes: i32) -> anyhow::Result<Running> {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
         let mut command = match self.kind {
@@ -59,7 +60,7 @@ impl System {
                 return Nodes::start(&Software::Kafka(Kafka::get(version, &target.join("kafka"))?), nodes)
                     .map(Running::Nodes);
             }
-            Kind::Ours => return Nodes::start(&Software::Ours(ours.to_owned()), nodes).map(Running::Nodes),
+            Kind::Ours => return Nodes::start(&Software::Program(ours.to_owned()), nodes).map(Running::Nodes),
             Kind::Kfake => {
                 let program = target.join("systems").join("kfake");
                 let built =

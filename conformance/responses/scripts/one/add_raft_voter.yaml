@@ -1,4 +1,4 @@
-# A controller joins the voters (KIP-853): not in a quorum that the configuration fixes.
+# Adding a voter (KIP-853), which a static quorum refuses.
 - step: A new voter
   AddRaftVoter all: {timeoutMs: 900, voterId: 2, voterDirectoryId: AAAAAAAAAAAAAAAAAAAABQ, listeners: [{name: CONTROLLER, host: 127.0.0.1, port: 1}]}
 - step: A voter of another cluster

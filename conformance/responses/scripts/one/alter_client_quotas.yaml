@@ -1,4 +1,4 @@
-# Quotas of users, clients and addresses (KIP-546, KIP-612): which there may be, and what they may be.
+# Quotas of users, clients and addresses (KIP-546, KIP-612): the valid kinds, and their valid values.
 - step: Nothing is asked
   AlterClientQuotas all: {entries: []}
 - step: A user gets a quota

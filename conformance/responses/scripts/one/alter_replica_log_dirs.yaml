@@ -1,4 +1,4 @@
-# Replicas move to other folders of their broker (KIP-113), of which there is one.
+# Moving replicas between log directories (KIP-113), on a broker that has only one.
 - step: A topic
   CreateTopics 4: {topics: [{name: t, numPartitions: 2, replicationFactor: 1}]}
 - step: The folder that there is

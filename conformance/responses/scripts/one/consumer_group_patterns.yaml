@@ -1,4 +1,4 @@
-# Subscriptions by pattern (KIP-848): a pattern that is new to its group is resolved after the answer.
+# Subscriptions by pattern (KIP-848): a pattern that is new to its group is resolved after the response.
 - step: A topic
   CreateTopics 4: {topics: [{name: t, numPartitions: 1, replicationFactor: 1}], timeoutMs: 10000}
 - step: The id of t

@@ -1,4 +1,4 @@
-# Nobody gets a delegation token on a listener without authentication.
+# A delegation token cannot be created on a listener without authentication.
 - step: A token for oneself
   CreateDelegationToken all: {renewers: [], maxLifetimeMs: -1}
 - step: A token that others may renew

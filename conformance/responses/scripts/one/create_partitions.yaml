@@ -45,7 +45,7 @@
   CreatePartitions all: {topics: [{name: t, count: 2, assignments: []}, {name: g0, count: 5, assignments: [{brokerIds: [1]}]}], timeoutMs: 10000}
 - step: One of two new partitions is wrong, and none is created
   CreatePartitions all: {topics: [{name: t, count: 4, assignments: [{brokerIds: [1]}, {brokerIds: [2]}]}], timeoutMs: 10000}
-# Only asked whether it would do.
+# With validateOnly.
 - step: Growth that is only checked
   CreatePartitions all: {topics: [{name: t, count: 5, assignments: null}, {name: g1, count: 1, assignments: null}, {name: none, count: 1, assignments: null}], validateOnly: true, timeoutMs: 10000}
 - step: Growth that was only checked did not happen

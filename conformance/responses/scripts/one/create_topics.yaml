@@ -115,7 +115,7 @@
     - {name: w8, numPartitions: -1, replicationFactor: -1, assignments: [{partitionIndex: 0, brokerIds: [-1]}]}
 - step: An assignment without brokers in a list of brokers
   CreateTopics all: {topics: [{name: w9, numPartitions: -1, replicationFactor: -1, assignments: [{partitionIndex: 0, brokerIds: null}]}]}
-# Only asked whether it would do.
+# With validateOnly.
 - step: A topic that is only checked
   CreateTopics 2-4: {topics: [{name: only, numPartitions: 2, replicationFactor: 1}], validateOnly: true}
 - step: A topic that was only checked is not there

@@ -1,4 +1,4 @@
-# Who belongs to the cluster.
+# DescribeCluster: the nodes of the cluster.
 - step: The brokers
   DescribeCluster all: {}
 - step: What may be done with the cluster

@@ -1,4 +1,4 @@
-# Nobody sees delegation tokens on a listener without authentication.
+# Delegation tokens cannot be described on a listener without authentication.
 - step: All
   DescribeDelegationToken all: {owners: null}
 - step: Those of nobody

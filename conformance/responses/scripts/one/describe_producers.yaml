@@ -1,4 +1,4 @@
-# Who writes to a partition with an id (KIP-664).
+# DescribeProducers: the producer ids that write to a partition (KIP-664).
 - step: A topic
   CreateTopics 4: {topics: [{name: t, numPartitions: 2, replicationFactor: 1}]}
 - step: Nobody has written

@@ -1,4 +1,4 @@
-# The quorum of the metadata log: who leads, who votes, who only reads (KIP-595, KIP-836).
+# The quorum of the metadata log: its leader, voters and observers (KIP-595, KIP-836).
 - step: The metadata log
   DescribeQuorum 0-1: {topics: [{topicName: __cluster_metadata, partitions: [{partitionIndex: 0}]}]}
   keep: {end$v: topics.0.partitions.0.currentVoters.0.logEndOffset, committed$v: topics.0.partitions.0.highWatermark}

@@ -1,4 +1,4 @@
-# Who can log in with SCRAM (KIP-554): nobody, unless somebody says so.
+# Describing SCRAM credentials (KIP-554). A new cluster has none.
 - step: All users of a new cluster
   DescribeUserScramCredentials all: {users: null}
 - step: An empty list means all, too

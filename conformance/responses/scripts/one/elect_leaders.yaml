@@ -1,4 +1,4 @@
-# Leaders are to be elected, where the only replica leads.
+# Leader elections for partitions whose only replica already leads.
 - step: Topics
   CreateTopics 4: {topics: [{name: a, numPartitions: 2, replicationFactor: 1}, {name: b, numPartitions: 1, replicationFactor: 1}]}
 - step: The preferred replica leads already

@@ -1,4 +1,4 @@
-# Nobody ends a delegation token on a listener without authentication.
+# A delegation token cannot be expired on a listener without authentication.
 - step: A token that there is not
   ExpireDelegationToken all: {hmac: token, expiryTimePeriodMs: 1000}
 - step: At once

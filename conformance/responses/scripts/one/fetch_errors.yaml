@@ -1,4 +1,4 @@
-# What a fetch is told of partitions that it cannot have.
+# The errors of a fetch for partitions that it cannot read.
 - step: A topic
   CreateTopics 4: {topics: [{name: t, numPartitions: 1, replicationFactor: 1}], timeoutMs: 10000}
 - step: Its id

@@ -1,4 +1,4 @@
-# Where a fetch begins, and what comes of it.
+# The offset at which a fetch begins, and the records that it returns.
 - step: A topic with two partitions
   CreateTopics 4: {topics: [{name: t, numPartitions: 2, replicationFactor: 1}], timeoutMs: 10000}
 - step: Its id

@@ -1,4 +1,4 @@
-# Who coordinates what. The topics behind coordinators are created when somebody asks for the first time.
+# FindCoordinator. The first request for a kind of coordinator creates its internal topic.
 - step: The coordinator of a group is found
   FindCoordinator 0: {key: g}
 - step: It is found in every version

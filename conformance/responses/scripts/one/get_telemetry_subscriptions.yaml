@@ -1,4 +1,4 @@
-# Metrics that clients push (KIP-714), where nothing receives them.
+# Client telemetry (KIP-714) on a broker without a receiver for it.
 - step: A new client
   GetTelemetrySubscriptions 0: {}
   keep: {subscription: subscriptionId}

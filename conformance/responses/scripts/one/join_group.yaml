@@ -1,4 +1,4 @@
-# JoinGroup: what is refused, and how a group of one comes to be.
+# JoinGroup: the requests that are refused, and how a group with one member forms.
 - step: The coordinator is found
   FindCoordinator 4: {coordinatorKeys: [g]}
 - step: A group needs a name

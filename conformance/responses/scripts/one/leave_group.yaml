@@ -1,4 +1,4 @@
-# LeaveGroup: by oneself, or taken out by others.
+# LeaveGroup: sent by the member itself, or by another client that removes it.
 - step: The coordinator is found
   FindCoordinator 4: {coordinatorKeys: [g]}
 - step: A member joins, or gets an id

@@ -1,4 +1,4 @@
-# What has configurations, or may have some (KIP-1142).
+# The resources that have configurations, or can have them (KIP-1142).
 - step: A new cluster
   ListConfigResources all: {}
 - step: Something of each kind

@@ -1,4 +1,4 @@
-# Offsets by time. Below zero, a time has a meaning of its own.
+# Offsets by timestamp. Negative timestamps have special meanings.
 - step: A topic with two partitions
   CreateTopics 4: {topics: [{name: t, numPartitions: 2, replicationFactor: 1}], timeoutMs: 10000}
 - step: Its leader is ready

@@ -1,4 +1,4 @@
-# What brokers say of topics and of each other.
+# Metadata of topics and brokers.
 - step: A cluster without topics
   Metadata all: {topics: null}
 - step: An empty list is no topic, in version 0 all of them

@@ -1,4 +1,4 @@
-# OffsetCommit: by members, and by those who are none.
+# OffsetCommit: by members, and by clients that are not members.
 - step: A topic with two partitions
   CreateTopics 4: {topics: [{name: t, numPartitions: 2, replicationFactor: 1}], timeoutMs: 900}
 - step: The coordinator is found

@@ -1,4 +1,4 @@
-# Batches that are cut off, damaged, old, too large, or say of themselves what cannot be.
+# Batches that are truncated, damaged, in an old format or too large, or whose headers are impossible.
 # A batch of one record with the value a has 69 bytes: its length is at 8, the format at 16, the checksum at 17, the record at 61.
 - step: A topic, t
   CreateTopics 4: {topics: [{name: t, numPartitions: 1, replicationFactor: 1}], timeoutMs: 900}

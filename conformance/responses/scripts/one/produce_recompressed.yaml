@@ -1,4 +1,4 @@
-# Topics that keep all records under a codec of their own, whatever they came under.
+# Topics that store all records with their own compression type, whichever type the producer used.
 - step: A topic, uncompressed
   CreateTopics 4: {topics: [{name: uncompressed, numPartitions: 1, replicationFactor: 1, configs: [{name: compression.type, value: "uncompressed"}]}], timeoutMs: 900}
 - step: The id of uncompressed

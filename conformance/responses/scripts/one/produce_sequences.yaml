@@ -1,5 +1,5 @@
-# Producers with an id: what is next, what is a duplicate, and what is neither.
-# A producer is its id, its epoch and the sequence number of the first record.
+# Idempotent producers: the next sequence number, duplicates, and batches that are out of order.
+# `producer` has the producer id, its epoch, and the sequence number of the first record.
 - step: A topic, t
   CreateTopics 4: {topics: [{name: t, numPartitions: 2, replicationFactor: 1}], timeoutMs: 900}
 - step: The id of t

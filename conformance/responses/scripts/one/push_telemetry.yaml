@@ -1,4 +1,4 @@
-# Metrics that clients push (KIP-714), where nothing receives them.
+# Client telemetry (KIP-714) on a broker without a receiver for it.
 - step: A client is told what to push
   GetTelemetrySubscriptions 0: {clientInstanceId: AAAAAAAAAAAAAAAAAAAABQ}
   keep: {subscription: subscriptionId}

@@ -1,4 +1,4 @@
-# Partitions are to have other replicas, where there is one broker.
+# Partition reassignments in a cluster with one broker.
 - step: Topics
   CreateTopics 4: {topics: [{name: a, numPartitions: 2, replicationFactor: 1}, {name: b, numPartitions: 1, replicationFactor: 1}]}
 - step: The replicas that a partition has

@@ -1,4 +1,4 @@
-# A controller leaves the voters (KIP-853): not in a quorum that the configuration fixes.
+# Removing a voter (KIP-853), which a static quorum refuses.
 - step: The voter that there is
   RemoveRaftVoter 0: {voterId: 1, voterDirectoryId: AAAAAAAAAAAAAAAAAAAABQ}
 - step: A voter that there is not

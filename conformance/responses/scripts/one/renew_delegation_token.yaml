@@ -1,4 +1,4 @@
-# Nobody renews a delegation token on a listener without authentication.
+# A delegation token cannot be renewed on a listener without authentication.
 - step: A token that there is not
   RenewDelegationToken all: {hmac: token, renewPeriodMs: 1000}
 - step: No token

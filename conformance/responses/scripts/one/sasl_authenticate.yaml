@@ -1,4 +1,4 @@
-# SASL on a listener without it, from the second request on.
+# SaslAuthenticate on a listener without SASL.
 - step: The name and password of PLAIN
   SaslAuthenticate all: {authBytes: "hex:006100 62"}
 - step: Nothing at all

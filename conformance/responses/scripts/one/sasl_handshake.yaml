@@ -1,4 +1,4 @@
-# SASL on a listener without it: whoever is there already is who it is.
+# SaslHandshake on a listener without SASL, where a client counts as authenticated already.
 - step: A mechanism that Kafka knows
   SaslHandshake all: {mechanism: PLAIN}
 - step: One that nobody knows

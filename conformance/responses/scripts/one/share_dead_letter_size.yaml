@@ -1,4 +1,4 @@
-# Dead letters are divided to fit max.message.bytes. One whose copy cannot fit goes without it.
+# Dead letters are split to fit max.message.bytes. If the copy of a record cannot fit, its dead letter has no copy.
 - step: The topics
   CreateTopics 4: {topics: [{name: t, numPartitions: 1, replicationFactor: 1}], timeoutMs: 10000}
 - step: Their ids

@@ -1,4 +1,4 @@
-# Each configuration of a topic with values that Kafka takes and such that it refuses: one of eight topics has one of them.
+# Each topic configuration, with valid and invalid values. Each of eight topics gets one of the values.
 - step: Eight topics
   CreateTopics 7:
     timeoutMs: 10000

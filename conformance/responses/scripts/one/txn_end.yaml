@@ -1,4 +1,4 @@
-# EndTxn in each state that lasts; three/txn_prepared has the others. Version 5 raises the epoch (KIP-890).
+# EndTxn in each stable state; three/txn_prepared has the other states. Version 5 raises the epoch (KIP-890).
 - step: A topic
   CreateTopics 4: {topics: [{name: t, numPartitions: 3, replicationFactor: 1}], timeoutMs: 10000}
 - step: The coordinator of transactions is found

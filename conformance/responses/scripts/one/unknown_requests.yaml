@@ -1,4 +1,4 @@
-# Requests that nobody serves, or not in this version: the connection is closed, whatever else was asked on it.
+# Unknown APIs, unsupported versions and malformed requests. For most of them, the broker closes the connection.
 - step: An API that nobody knows
   Raw: {key: 999, version: 0, bytes: "hex:00"}
 - step: A negative one

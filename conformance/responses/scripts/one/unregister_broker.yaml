@@ -1,4 +1,4 @@
-# A broker is taken off the list of the cluster (KIP-631).
+# UnregisterBroker (KIP-631).
 - step: A broker that nobody knows
   UnregisterBroker 0: {brokerId: 7}
 - step: A broker with a negative id

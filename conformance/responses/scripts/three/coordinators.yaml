@@ -1,4 +1,4 @@
-# Groups on three brokers: only the coordinator of a group answers for it.
+# Groups on three brokers: only a group's coordinator serves its requests.
 - step: The topic of the offsets has a leader for each partition
   CreateTopics 4: {topics: [{name: __consumer_offsets, numPartitions: -1, replicationFactor: -1, assignments: [{partitionIndex: 0, brokerIds: [1, 2, 3]}, {partitionIndex: 1, brokerIds: [2, 3, 1]}, {partitionIndex: 2, brokerIds: [3, 1, 2]}], configs: [{name: cleanup.policy, value: compact}]}], timeoutMs: 5000}
 - step: A topic

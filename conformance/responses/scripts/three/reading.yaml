@@ -1,4 +1,4 @@
-# What replicas that do not lead give to read, and what they say of the leader.
+# Reads from followers, and what their responses say about the leader.
 - step: A topic that node 2 leads
   CreateTopics 4: {topics: [{name: t, numPartitions: -1, replicationFactor: -1, assignments: [{partitionIndex: 0, brokerIds: [2, 3]}]}], timeoutMs: 10000}
 - step: Its replicas are in sync

@@ -1,4 +1,4 @@
-# A broker that has gone for good is taken off the list of the cluster (KIP-631).
+# A broker that is permanently gone is unregistered (KIP-631).
 - step: The three of them
   DescribeCluster 2: {includeFencedBrokers: true}
 - kill: 3

@@ -1,4 +1,4 @@
-# Requests that wait are answered when their leader or coordinator moves.
+# Waiting requests get their responses when their leader or coordinator moves.
 - step: Two topics that node 1 leads
   CreateTopics 4:
     timeoutMs: 10000

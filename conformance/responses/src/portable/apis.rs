@@ -21,7 +21,7 @@ pub(super) enum Receiver {
 pub(super) struct Api {
     pub name: &'static str,
     pub receiver: Receiver,
-    /// Whether it changes anything.
+    /// Whether the request changes anything in the cluster.
     pub writes: bool,
     /// The paths of the names in a request.
     pub names: &'static [(&'static str, Named)],

@@ -1,13 +1,14 @@
-//! Decides whether the difference between an answer and Apache Kafka's can harm a client.
+//! Decides whether the difference between a response and Apache Kafka's can harm a client.
 //!
-//! Both are normalised, so a field with its default is missing, and so is the error of a success.
+//! Both responses are normalised, so fields with their default value are missing. That includes the error code of a
+//! success.
 
 use std::collections::BTreeSet;
 
 use super::apis::{Api, Receiver};
 use crate::value::Value;
 
-/// What follows from a difference, from the mildest to the worst.
+/// The effect of a difference, from the mildest to the worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Effect {
     Harmless,
@@ -16,7 +17,7 @@ pub(super) enum Effect {
     Harmful,
 }
 
-/// An effect, and the difference that has it.
+/// The effect of a difference, and a description of the difference.
 type Found = (Effect, String);
 const SAME: Found = (Effect::Harmless, String::new());
 
@@ -58,7 +59,7 @@ const IGNORED: &[&str] = &[
 ];
 /// Fields whose values are the broker's choice.
 const CHOSEN: &[&str] = &["sessionId", "generationId", "memberEpoch", "producerEpoch", "leader", "targetAssignment"];
-/// Fields that say which element of a list this is.
+/// Fields that identify an element of a list.
 const KEYS: &[&str] = &[
     "name",
     "topic",
@@ -72,15 +73,16 @@ const KEYS: &[&str] = &[
     "memberId",
     "producerId",
 ];
-/// Keys of a batch that no producer would send.
+/// The keys with which a script describes a batch that no producer would send.
 const ALTERED: &[&str] = &["patch", "damage", "cut", "count", "lastOffsetDelta", "baseOffset", "maxTime", "magic"];
 
-/// Kafka's answers to requests that no correct client sends. Another broker may make sense of them.
+/// Kafka's errors for requests that no correct client sends. Another broker may accept such a request.
 const MALFORMED: &[&str] =
     &["closed", "INVALID_REQUEST", "UNKNOWN_SERVER_ERROR", "UNSUPPORTED_VERSION", "INVALID_REQUIRED_ACKS"];
-/// Kafka's ways to say "ask again", where another broker may do the work at once.
+/// Errors with which Kafka tells a client to retry, where another broker may do the work at once.
 const NOT_YET: &[&str] = &["CONCURRENT_TRANSACTIONS", "MEMBER_ID_REQUIRED"];
-/// Errors after which a client asks again, or believes in a success. They must not replace a refusal.
+/// Errors after which a client retries, or assumes success. A broker must not return one of them where Kafka refuses
+/// the request.
 const NO_REFUSAL: &[&str] = &[
     "REQUEST_TIMED_OUT",
     "NETWORK_EXCEPTION",
@@ -93,7 +95,7 @@ const NO_REFUSAL: &[&str] = &[
     "CONCURRENT_TRANSACTIONS",
     "DUPLICATE_SEQUENCE_NUMBER",
 ];
-/// Errors from which a client recovers, grouped by what it does. Any other error is a refusal.
+/// Errors from which a client recovers, grouped by how it recovers. Any other error is a refusal.
 const REACTIONS: &[&[&str]] = &[
     &[
         "UNKNOWN_TOPIC_OR_PARTITION",
@@ -116,40 +118,38 @@ const REACTIONS: &[&[&str]] = &[
     &["TOPIC_ALREADY_EXISTS"],
 ];
 
-struct Comparison<'a> {
+struct Context<'a> {
     api: &'a Api,
     request: &'a Value,
     read_committed: bool,
     has_altered_batch: bool,
-    /// Whether the answer has any records, so that a consumer makes progress.
+    /// Whether the response has any records, so that a consumer makes progress.
     has_records: bool,
 }
 
-/// The worst difference between two answers to a request.
-pub(super) fn compare(api: &Api, request: &Value, recorded: &Value, answered: &Value) -> Found {
-    if recorded == answered {
+/// The worst difference between two responses to a request.
+pub(super) fn compare(api: &Api, request: &Value, recorded: &Value, actual: &Value) -> Found {
+    if recorded == actual {
         return SAME;
     }
     let (mut has_altered_batch, mut has_records) = (false, false);
     request.clone().walk_mut("", &mut |field, _| has_altered_batch |= ALTERED.contains(&field));
-    answered
-        .clone()
-        .walk_mut("", &mut |field, batch| has_records |= field == "records" && batch.get("offset").is_some());
+    actual.clone().walk_mut("", &mut |field, batch| has_records |= field == "records" && batch.get("offset").is_some());
     let read_committed = request.get("isolationLevel") == Some(&Value::Int(1));
-    Comparison { api, request, read_committed, has_altered_batch, has_records }.structs("", recorded, answered)
+    Context { api, request, read_committed, has_altered_batch, has_records }.structs("", recorded, actual)
 }
 
-/// For answers in different versions: compares only whether the request took effect.
-pub(super) fn compare_effects(recorded: &Value, answered: &Value) -> Found {
-    match (first_error(recorded), first_error(answered)) {
-        (Some(error), None) | (None, Some(error)) => (Effect::Diverges, format!("only one answer has {error}")),
+/// For responses in different versions: compares only whether the request took effect.
+pub(super) fn compare_effects(recorded: &Value, actual: &Value) -> Found {
+    match (first_error(recorded), first_error(actual)) {
+        (Some(error), None) | (None, Some(error)) => (Effect::Diverges, format!("only one response has {error}")),
         _ => SAME,
     }
 }
 
-/// Whether an answer refuses the whole request, which then has had no effect.
-pub(super) fn is_refused_whole(answer: &Value) -> bool {
-    own_error(answer).is_some_and(|error| !NOT_YET.contains(&error))
+/// Whether a response refuses the whole request, which then has had no effect.
+pub(super) fn is_refused_whole(response: &Value) -> bool {
+    own_error(response).is_some_and(|error| !NOT_YET.contains(&error))
 }
 
 /// The error of a struct itself. A closed connection counts as one.
@@ -163,7 +163,7 @@ fn own_error(value: &Value) -> Option<&str> {
     }
 }
 
-/// The first error in an answer, at any depth.
+/// The first error in a response, at any depth.
 pub(super) fn first_error(value: &Value) -> Option<&str> {
     let inner = || match value {
         Value::List(items) => items.iter().filter(|item| item.text().is_none()).find_map(first_error),
@@ -175,42 +175,42 @@ pub(super) fn first_error(value: &Value) -> Option<&str> {
     own_error(value).or_else(inner)
 }
 
-fn differs(effect: Effect, path: &str, recorded: Option<&Value>, answered: Option<&Value>) -> Found {
+fn differs(effect: Effect, path: &str, recorded: Option<&Value>, actual: Option<&Value>) -> Found {
     let shown = |value: Option<&Value>| value.map_or("the default".into(), Value::to_string);
-    (effect, format!("{path} is {}, but Kafka answers {}", shown(answered), shown(recorded)))
+    (effect, format!("{path} is {}, but Kafka returns {}", shown(actual), shown(recorded)))
 }
 
 fn worst(found: impl Iterator<Item = Found>) -> Found {
     found.fold(SAME, |worst, next| if next.0 > worst.0 { next } else { worst })
 }
 
-impl Comparison<'_> {
-    fn structs(&self, path: &str, recorded: &Value, answered: &Value) -> Found {
-        if own_error(recorded).or(own_error(answered)).is_some() {
-            return self.errors(path, recorded, answered);
+impl Context<'_> {
+    fn structs(&self, path: &str, recorded: &Value, actual: &Value) -> Found {
+        if own_error(recorded).or(own_error(actual)).is_some() {
+            return self.errors(path, recorded, actual);
         }
-        let names = [recorded, answered].into_iter().flat_map(|value| match value {
+        let names = [recorded, actual].into_iter().flat_map(|value| match value {
             Value::Map(fields) => &fields[..],
             _ => &[],
         });
         let names: BTreeSet<&str> = names.map(|(name, _)| name.as_str()).collect();
         worst(names.into_iter().map(|name| {
             let path = if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") };
-            self.field(&path, name, recorded, answered)
+            self.field(&path, name, recorded, actual)
         }))
     }
 
-    fn field(&self, path: &str, name: &str, recorded_in: &Value, answered_in: &Value) -> Found {
-        let (recorded, answered) = (recorded_in.get(name), answered_in.get(name));
+    fn field(&self, path: &str, name: &str, recorded_in: &Value, actual_in: &Value) -> Found {
+        let (recorded, actual) = (recorded_in.get(name), actual_in.get(name));
         let is_assignment = name == "assignment" && self.api.name.starts_with("ConsumerGroup");
-        match (name, recorded, answered) {
-            ("records" | "abortedTransactions", ..) => self.records(path, recorded_in, answered_in),
-            _ if recorded == answered || IGNORED.contains(&name) || name.starts_with("tag ") => SAME,
-            // Which of its partitions has a group depends on the group's name.
+        match (name, recorded, actual) {
+            ("records" | "abortedTransactions", ..) => self.records(path, recorded_in, actual_in),
+            _ if recorded == actual || IGNORED.contains(&name) || name.starts_with("tag ") => SAME,
+            // Which partition of the offsets topic holds a group depends on the group's name.
             ("partitions", ..) if recorded_in.get("topic").and_then(Value::text) == Some("__consumer_offsets") => SAME,
             ("logStartOffset", ..) if self.api.name == "Produce" => SAME,
             ("lastStableOffset", ..) if !self.read_committed => SAME,
-            // For a duplicate, Kafka answers with the time of the batch, even if that is the producer's.
+            // For a duplicate, Kafka returns the timestamp of the batch, even if the producer set it.
             ("logAppendTimeMs", Some(Value::Int(_)), _) => SAME,
             // Between two transactions, these states are the same to a producer.
             ("transactionState", Some(Value::Text(ended)), Some(Value::Text(state)))
@@ -223,34 +223,30 @@ impl Comparison<'_> {
             ("groupState", ..) if self.api.name == "ConsumerGroupDescribe" => SAME,
             ("members", None, _) if self.api.name == "JoinGroup" => SAME,
             ("waited", Some(_), _) => SAME,
-            ("waited", None, _) => (Effect::Harmful, "the answer took all the time that the request allowed".into()),
+            ("waited", None, _) => (Effect::Harmful, "the response took all the time that the request allowed".into()),
             _ if CHOSEN.contains(&name) || is_assignment => {
                 let effect = if self.api.writes || name == "sessionId" { Effect::Diverges } else { Effect::Harmless };
-                differs(effect, path, recorded, answered)
+                differs(effect, path, recorded, actual)
             }
-            (_, Some(recorded @ Value::Map(_)), Some(answered @ Value::Map(_))) => {
-                self.structs(path, recorded, answered)
-            }
+            (_, Some(recorded @ Value::Map(_)), Some(actual @ Value::Map(_))) => self.structs(path, recorded, actual),
             (_, Some(Value::List(_)), _) | (_, _, Some(Value::List(_))) => {
-                self.lists(path, recorded_in.list(name), answered_in.list(name))
+                self.lists(path, recorded_in.list(name), actual_in.list(name))
             }
             // Clients treat null like an empty text.
-            _ if [recorded, answered].iter().all(|v| v.is_none_or(|v| *v == Value::Null || v.text() == Some(""))) => {
-                SAME
-            }
-            _ => differs(Effect::Harmful, path, recorded, answered),
+            _ if [recorded, actual].iter().all(|v| v.is_none_or(|v| *v == Value::Null || v.text() == Some(""))) => SAME,
+            _ => differs(Effect::Harmful, path, recorded, actual),
         }
     }
 
-    /// The order means nothing, and neither does an element that is repeated.
-    fn lists(&self, path: &str, recorded: &[Value], answered: &[Value]) -> Found {
+    /// Compares two lists, ignoring their order and repeated elements.
+    fn lists(&self, path: &str, recorded: &[Value], actual: &[Value]) -> Found {
         let is_same = |one: &Value, other: &Value| match one {
             Value::Map(_) => KEYS.iter().all(|key| one.get(key) == other.get(key) || self.may_lack(key, one, other)),
             _ => one == other,
         };
         let missing = recorded.iter().map(|wanted| {
             let candidates =
-                answered.iter().filter(|other| is_same(wanted, other)).map(|other| self.structs(path, wanted, other));
+                actual.iter().filter(|other| is_same(wanted, other)).map(|other| self.structs(path, wanted, other));
             candidates.min_by_key(|(effect, _)| *effect).unwrap_or_else(|| {
                 let is_malformed = first_error(wanted).is_some_and(|error| MALFORMED.contains(&error));
                 if self.says_nothing(wanted) || is_malformed {
@@ -261,14 +257,14 @@ impl Comparison<'_> {
             })
         });
         // A fetch session may repeat what has not changed, and more metadata does no harm.
-        let extra = answered.iter().filter(|item| {
+        let extra = actual.iter().filter(|item| {
             !["Fetch", "Metadata"].contains(&self.api.name) && !recorded.iter().any(|other| is_same(other, item))
         });
         let extra = extra.filter(|item| first_error(item).is_none() && !self.says_nothing(item));
         worst(missing.chain(extra.map(|item| (Effect::Harmful, format!("{path} also has {item}")))))
     }
 
-    /// Whether an element is a topic without any of the partitions that its answer is about.
+    /// Whether an element only names a topic, without any partitions, in a response that is about partitions.
     fn says_nothing(&self, item: &Value) -> bool {
         let is_bare = matches!(item, Value::Map(fields) if fields.len() == 1);
         is_bare
@@ -283,28 +279,28 @@ impl Comparison<'_> {
             && (key == "topicId" && has_name || key == "producerId" || key == "name" && !has_name)
     }
 
-    /// A broker may put an error on the request or on its parts.
-    fn errors(&self, path: &str, recorded_in: &Value, answered_in: &Value) -> Found {
-        let (recorded, answered) = (first_error(recorded_in), first_error(answered_in));
+    /// Compares the errors of two structs. A broker may report an error for the whole request, or for its parts.
+    fn errors(&self, path: &str, recorded_in: &Value, actual_in: &Value) -> Found {
+        let (recorded, actual) = (first_error(recorded_in), first_error(actual_in));
         let changed = if self.api.writes { Effect::Diverges } else { Effect::Harmless };
         let reaction = |error| REACTIONS.iter().position(|errors| errors.contains(&error));
-        let effect = match (recorded, answered) {
+        let effect = match (recorded, actual) {
             (Some(recorded), None) if MALFORMED.contains(&recorded) || NOT_YET.contains(&recorded) => changed,
             (None, Some(_)) if self.has_altered_batch => changed,
-            (Some(recorded), Some(answered)) => match reaction(recorded) {
-                // A member that leaves goes whatever the error is.
-                _ if recorded == answered || MALFORMED.contains(&recorded) || self.api.name == "LeaveGroup" => {
+            (Some(recorded), Some(actual)) => match reaction(recorded) {
+                // A member leaves its group whatever the error is.
+                _ if recorded == actual || MALFORMED.contains(&recorded) || self.api.name == "LeaveGroup" => {
                     Effect::Harmless
                 }
-                None if !NO_REFUSAL.contains(&answered) || NO_REFUSAL.contains(&recorded) => Effect::Harmless,
-                Some(expected) if Some(expected) == reaction(answered) => Effect::Harmless,
+                None if !NO_REFUSAL.contains(&actual) || NO_REFUSAL.contains(&recorded) => Effect::Harmless,
+                Some(expected) if Some(expected) == reaction(actual) => Effect::Harmless,
                 _ => Effect::Harmful,
             },
             _ => Effect::Harmful,
         };
-        // Kafka's producer reports the offset in the answer, even after some errors.
-        let offsets = [recorded_in, answered_in].map(|answer| answer.get("baseOffset"));
-        let is_partition = path.ends_with("partitionResponses") && answered.is_some();
+        // Kafka's producer reports the offset in the response, even after some errors.
+        let offsets = [recorded_in, actual_in].map(|response| response.get("baseOffset"));
+        let is_partition = path.ends_with("partitionResponses") && actual.is_some();
         if effect == Effect::Harmless && is_partition && offsets[0] == Some(&Value::Int(-1)) && offsets[0] != offsets[1]
         {
             return differs(
@@ -314,42 +310,42 @@ impl Comparison<'_> {
                 offsets[1].or(Some(&Value::Int(0))),
             );
         }
-        let (recorded, answered) = (recorded.unwrap_or("a success"), answered.unwrap_or("a success"));
+        let (recorded, actual) = (recorded.unwrap_or("a success"), actual.unwrap_or("a success"));
         (
             effect,
             format!(
-                "{} is {answered}, but Kafka answers {recorded}",
-                if path.is_empty() { "the answer" } else { path }
+                "{} is {actual}, but Kafka returns {recorded}",
+                if path.is_empty() { "the response" } else { path }
             ),
         )
     }
 
     /// Compares what a consumer gets. A broker may send more or fewer records than Kafka, in other batches.
-    fn records(&self, path: &str, recorded: &Value, answered: &Value) -> Found {
+    fn records(&self, path: &str, recorded: &Value, actual: &Value) -> Found {
         let end = recorded.get("lastStableOffset").and_then(Value::int).filter(|_| self.read_committed);
         // A batch that begins before the requested offset need not come whole.
         let index = recorded.get("partitionIndex");
         let asked = self.request.list("topics").iter().flat_map(|topic| topic.list("partitions"));
         let asked = asked.filter(|asked| asked.get("partition").filter(|index| index.int() != Some(0)) == index);
         let from = asked.map(|asked| asked.get("fetchOffset").and_then(Value::int).unwrap_or(0)).min().unwrap_or(0);
-        let [recorded, answered] = [recorded, answered].map(|partition| {
+        let [recorded, actual] = [recorded, actual].map(|partition| {
             delivered(partition).into_iter().filter(|(offset, _)| *offset >= from).collect::<Vec<_>>()
         });
-        let makes_progress = recorded.is_empty() || !answered.is_empty() || self.has_records;
-        let is_stable = answered.iter().all(|(offset, record)| record.is_none() || end.is_none_or(|end| *offset < end));
-        if makes_progress && is_stable && recorded.iter().zip(&answered).all(|(one, other)| one == other) {
+        let makes_progress = recorded.is_empty() || !actual.is_empty() || self.has_records;
+        let is_stable = actual.iter().all(|(offset, record)| record.is_none() || end.is_none_or(|end| *offset < end));
+        if makes_progress && is_stable && recorded.iter().zip(&actual).all(|(one, other)| one == other) {
             return SAME;
         }
-        let [recorded, answered] = [recorded, answered].map(|records| {
+        let [recorded, actual] = [recorded, actual].map(|records| {
             let delivered = records.into_iter().filter_map(|(offset, record)| Some(format!("{offset}: {}", record?)));
             delivered.collect::<Vec<_>>().join(", ")
         });
-        (Effect::Harmful, format!("{path} gives a consumer [{answered}], but Kafka gives [{recorded}]"))
+        (Effect::Harmful, format!("{path} gives a consumer [{actual}], but Kafka gives [{recorded}]"))
     }
 }
 
-/// The offsets in a partition's answer, each with the record that a consumer gets there: none for markers and for
-/// records of the aborted transactions in the answer.
+/// The offsets in a partition's response, each with the record that a consumer gets at that offset. There is no record
+/// for a marker, or within a transaction that the response lists as aborted.
 fn delivered(partition: &Value) -> Vec<(i64, Option<Value>)> {
     let number = |of: &Value, field: &str| of.get(field).and_then(Value::int);
     let (mut aborted, mut records) = (partition.list("abortedTransactions").to_vec(), Vec::new());
@@ -393,41 +389,41 @@ mod tests {
     use super::Effect::{Diverges, Harmful, Harmless};
     use super::*;
 
-    fn effect(api: &str, request: &str, recorded: &str, answered: &str) -> Effect {
-        let [request, recorded, answered] = [request, recorded, answered].map(|text| Value::parse(text).unwrap());
-        compare(Api::of(api).unwrap(), &request, &recorded, &answered).0
+    fn effect(api: &str, request: &str, recorded: &str, actual: &str) -> Effect {
+        let [request, recorded, actual] = [request, recorded, actual].map(|text| Value::parse(text).unwrap());
+        compare(Api::of(api).unwrap(), &request, &recorded, &actual).0
     }
 
     #[test]
     fn errors_differ_harmlessly_only_if_a_client_reacts_to_them_alike() {
-        let answer = |fields: &str| format!("{{responses: [{{name: t, partitionResponses: [{{{fields}}}]}}]}}");
-        let error = |name: &str| answer(&format!("errorCode: {name}, baseOffset: -1"));
-        for (recorded, answered, expected) in [
+        let response = |fields: &str| format!("{{responses: [{{name: t, partitionResponses: [{{{fields}}}]}}]}}");
+        let error = |name: &str| response(&format!("errorCode: {name}, baseOffset: -1"));
+        for (recorded, actual, expected) in [
             (
                 error("CORRUPT_MESSAGE"),
-                answer("errorCode: INVALID_RECORD, baseOffset: -1, errorMessage: <text>"),
+                response("errorCode: INVALID_RECORD, baseOffset: -1, errorMessage: <text>"),
                 Harmless,
             ),
             (error("UNKNOWN_TOPIC_ID"), error("NOT_LEADER_OR_FOLLOWER"), Harmless),
-            (error("INVALID_REQUIRED_ACKS"), answer(""), Diverges),
-            (error("CORRUPT_MESSAGE"), answer(""), Harmful),
+            (error("INVALID_REQUIRED_ACKS"), response(""), Diverges),
+            (error("CORRUPT_MESSAGE"), response(""), Harmful),
             (error("INVALID_RECORD"), error("REQUEST_TIMED_OUT"), Harmful),
             (error("OUT_OF_ORDER_SEQUENCE_NUMBER"), error("INVALID_RECORD"), Harmful),
-            (error("INVALID_RECORD"), answer("errorCode: INVALID_RECORD"), Harmful),
-            (answer("baseOffset: 2"), answer("baseOffset: 3"), Harmful),
-            (answer("baseOffset: 2"), "closed".to_owned(), Harmful),
-            (answer("baseOffset: 2"), "{}".to_owned(), Harmful),
+            (error("INVALID_RECORD"), response("errorCode: INVALID_RECORD"), Harmful),
+            (response("baseOffset: 2"), response("baseOffset: 3"), Harmful),
+            (response("baseOffset: 2"), "closed".to_owned(), Harmful),
+            (response("baseOffset: 2"), "{}".to_owned(), Harmful),
         ] {
-            assert_eq!(effect("Produce", "{}", &recorded, &answered), expected, "{recorded} and {answered}");
+            assert_eq!(effect("Produce", "{}", &recorded, &actual), expected, "{recorded} and {actual}");
         }
     }
 
     #[test]
     fn a_fetch_is_judged_by_what_a_consumer_gets() {
-        let answer = |fields: &str| format!("{{responses: [{{topic: t, partitions: [{{{fields}}}]}}]}}");
+        let response = |fields: &str| format!("{{responses: [{{topic: t, partitions: [{{{fields}}}]}}]}}");
         let batches = "{offset: 0, records: [a, b]}, {offset: 2, attributes: 16, producerId: $p, records: [c]}";
         let aborted = "abortedTransactions: [{producerId: $p, firstOffset: 2}]";
-        for (answered, expected) in [
+        for (actual, expected) in [
             ("records: [{offset: 0, codec: gzip, records: [a]}, {offset: 1, records: [b]}, {cutAfter: 9}]", Harmless),
             ("records: [{offset: 1, records: [b]}]", Harmless),
             ("records: [{offset: 0, records: [a, x]}]", Harmful),
@@ -437,8 +433,8 @@ mod tests {
             (&format!("records: [{batches}]"), Harmful),
         ] {
             let request = "{isolationLevel: 1, topics: [{topic: t, partitions: [{fetchOffset: 1}]}]}";
-            let recorded = answer(&format!("{aborted}, records: [{batches}]"));
-            assert_eq!(effect("Fetch", request, &recorded, &answer(answered)), expected, "{answered}");
+            let recorded = response(&format!("{aborted}, records: [{batches}]"));
+            assert_eq!(effect("Fetch", request, &recorded, &response(actual)), expected, "{actual}");
         }
     }
 

@@ -4,13 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::apis::{Api, Named};
 use super::routes::Routes;
-use super::{Halt, Site};
+use super::{ClusterInfo, Halt};
 use crate::codec::text_of;
 use crate::value::Value;
 
-/// Added to the producer ids that a script makes up, so that the cluster has not given them to anybody.
+/// Added to the producer ids that a script makes up, so that they differ from all ids that the cluster has given out.
 const UNUSED_PRODUCERS: i64 = 1 << 40;
-/// The scripts allow an idle cluster less than a second. This one may be busy.
+/// The least timeout of a request. The scripts give the idle, recorded cluster less than a second, but this cluster may
+/// be busy.
 const TIMEOUT_MS: i64 = 15_000;
 
 pub(super) struct Names {
@@ -47,8 +48,8 @@ impl Names {
         outcome
     }
 
-    /// One request may name several groups, or several transactional ids. So each gets a number that gives it the
-    /// coordinator of the others.
+    /// Gives a name its prefix. One request may name several groups, or several transactional ids, so these must have
+    /// the same coordinator. A number in the name is varied until they do.
     fn translate(&mut self, kind: Named, name: &str, routes: &mut Routes<'_>) -> Result<String, Halt> {
         let key = (kind, name.to_owned());
         if let Some(known) = self.on_cluster.get(&key) {
@@ -60,15 +61,15 @@ impl Names {
                 routes.with_same_coordinator(kind, (0..100).map(|number| format!("{}{number}-{name}", self.prefix)))?
             }
         };
-        // An answer shows a name with unusual characters as bytes.
+        // A response shows a name with unusual characters as bytes.
         self.in_script.insert(text_of(translated.as_bytes()), text_of(name.as_bytes()));
         self.on_cluster.insert(key, translated.clone());
         Ok(translated)
     }
 
-    /// Restores the names in an answer, and removes other people's groups and transactions from lists.
-    pub(super) fn incoming(&self, answer: &mut Value) {
-        answer.walk_mut("", &mut |field, value| match (field, value) {
+    /// Restores the names in a response, and removes other people's groups and transactions from lists.
+    pub(super) fn incoming(&self, response: &mut Value) {
+        response.walk_mut("", &mut |field, value| match (field, value) {
             ("groups" | "transactionStates", Value::List(items)) => items.retain(|item| {
                 let name = item.get("groupId").or(item.get("transactionalId")).and_then(Value::text);
                 name.is_none_or(|name| self.in_script.contains_key(name))
@@ -84,7 +85,7 @@ impl Names {
 }
 
 /// Adapts the constants in a request, before kept values are filled in. New topics go to the broker `home`.
-pub(super) fn adapted(api: &Api, body: &Value, site: &Site, home: i32) -> Value {
+pub(super) fn adapted(api: &Api, body: &Value, cluster: &ClusterInfo, home: i32) -> Value {
     let mut body = body.clone();
     let shift = |id: &mut Value| {
         if let Value::Int(id @ 0..UNUSED_PRODUCERS) = id {
@@ -98,25 +99,25 @@ pub(super) fn adapted(api: &Api, body: &Value, site: &Site, home: i32) -> Value 
         _ => {}
     });
     if api.name == "CreateTopics" {
-        body.each_mut("topics", &mut |topic| adapt_topic(topic, site, home));
+        body.each_mut("topics", &mut |topic| adapt_topic(topic, cluster, home));
     }
     body
 }
 
-fn adapt_topic(topic: &mut Value, site: &Site, home: i32) {
+fn adapt_topic(topic: &mut Value, cluster: &ClusterInfo, home: i32) {
     let text = |text: &str| Value::Text(text.to_owned());
     let pair = |one: (&str, Value), other: (&str, Value)| {
         Value::Map([one, other].map(|(name, value)| (name.to_owned(), value)).into())
     };
     let mut configs = topic.list("configs").to_vec();
-    for (name, value) in &site.topic_configs {
+    for (name, value) in &cluster.topic_configs {
         if configs.iter().all(|config| config.get("name") != Some(&text(name))) {
             configs.push(pair(("name", text(name)), ("value", text(value))));
         }
     }
     topic.set("configs", Value::List(configs));
     // A request may name any partitions of the script, so they should have one leader.
-    if let Some(count @ 1..) = topic.get("numPartitions").and_then(Value::int).filter(|_| site.assigns_replicas) {
+    if let Some(count @ 1..) = topic.get("numPartitions").and_then(Value::int).filter(|_| cluster.assigns_replicas) {
         let at_home = |index| {
             pair(("partitionIndex", Value::Int(index)), ("brokerIds", Value::List(vec![Value::Int(home.into())])))
         };

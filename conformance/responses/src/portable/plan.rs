@@ -1,14 +1,14 @@
-//! Decides for each step whether it is safe on a shared cluster, and whether its answer says anything about it.
+//! Decides for each step whether it is safe to send to a shared cluster, and whether its response is compared.
 
 use super::apis::Api;
-use super::table::Portable;
+use super::table::PortableScript;
 use crate::normal::Kept;
 use crate::schema::{Field, Kind};
-use crate::script::{Ask, Script, Step};
+use crate::script::{RequestStep, Script, Step};
 use crate::session::fill;
 use crate::value::Value;
 
-/// A script's name must leave room for the prefix.
+/// A name in a script must leave room for the prefix.
 const LONGEST_NAME: usize = 100;
 /// The most partitions that a step may ask for.
 const MOST_PARTITIONS: i64 = 20;
@@ -19,7 +19,7 @@ const KEPT: &str = "kept";
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Use {
     Compare,
-    /// Send it only because later steps depend on its effect.
+    /// Send the request only because later steps depend on its effect.
     Effect,
 }
 
@@ -27,19 +27,20 @@ pub(super) enum Use {
 pub(super) struct Version {
     pub number: i16,
     pub usage: Use,
-    /// All versions in which its request is safe. A script may omit the names that only other versions have.
+    /// All versions in which the request is safe. A script may omit names that only other versions have, which makes
+    /// those versions unsafe.
     pub safe_in: Vec<i16>,
 }
 
 pub(super) enum Planned<'a> {
-    Ask(&'a Ask, &'static Api, Vec<Version>),
+    Request(&'a RequestStep, &'static Api, Vec<Version>),
     Collect(&'a str),
 }
 
 pub(super) struct Plan<'a>(pub Vec<Planned<'a>>);
 
 impl<'a> Plan<'a> {
-    pub(super) fn of(portable: &Portable, script: &'a Script) -> Result<Plan<'a>, String> {
+    pub(super) fn of(portable: &PortableScript, script: &'a Script) -> Result<Plan<'a>, String> {
         let (mut planned, mut kept) = (Vec::new(), Kept::new());
         for step in &script.steps {
             let ask = match step {
@@ -58,15 +59,15 @@ impl<'a> Plan<'a> {
             for ((name, _), version) in ask.keep.iter().flat_map(|keep| versions.iter().map(move |v| (keep, v))) {
                 kept.insert(name.replace("$v", &version.number.to_string()), (String::new(), Value::Text(KEPT.into())));
             }
-            planned.push(Planned::Ask(ask, api, versions));
+            planned.push(Planned::Request(ask, api, versions));
         }
         Ok(Plan(planned))
     }
 
-    /// The number of answers to compare.
+    /// The number of responses to compare.
     pub(super) fn compared(&self) -> usize {
         let count = |planned: &Planned<'_>| match planned {
-            Planned::Ask(_, _, versions) => versions.iter().filter(|version| version.usage == Use::Compare).count(),
+            Planned::Request(_, _, versions) => versions.iter().filter(|version| version.usage == Use::Compare).count(),
             Planned::Collect(_) => 0,
         };
         self.0.iter().map(count).sum()
@@ -74,12 +75,12 @@ impl<'a> Plan<'a> {
 }
 
 impl Version {
-    fn of(ask: &Ask, api: &Api, number: i16, kept: &Kept) -> Option<Version> {
+    fn of(ask: &RequestStep, api: &Api, number: i16, kept: &Kept) -> Option<Version> {
         let (body, message) = (fill(&ask.body, number, kept).ok()?, ask.request()?);
         let is_safe_in =
             |version: &i16| *version <= api.last_version() && is_safe(api, &message.fields, &body, *version);
         let safe_in: Vec<i16> = message.versions.clone().filter(is_safe_in).collect();
-        // Where we differ from Kafka on purpose, others may too.
+        // Where our broker differs from Kafka on purpose, other brokers may differ too.
         let usage = match ask.deviation.is_none() && number <= api.last_version() {
             true => Use::Compare,
             false => api.writes.then_some(Use::Effect)?,
@@ -96,7 +97,7 @@ fn is_safe(api: &Api, fields: &[Field], body: &Value, version: i16) -> bool {
         Some(name) => !["", ".", ".."].contains(&name) && !name.starts_with("__") && name.len() <= LONGEST_NAME,
         None => is_null(value),
     };
-    // Small ids are made up. The second of them is that of the cluster's metadata.
+    // Scripts make up small topic ids. But the id 1, which ends in `AQ`, belongs to the cluster's metadata topic.
     let is_own_id = |id: &Value| {
         id.text().is_some_and(|id| id == KEPT || id.strip_prefix("AAAAAAAAAAAAAAAAAAAA").is_some_and(|end| end != "AQ"))
     };
@@ -111,7 +112,7 @@ fn is_safe(api: &Api, fields: &[Field], body: &Value, version: i16) -> bool {
         && ["subscribedTopicRegex", "transactionalIdPattern", "topics.assignments"].iter().all(|path| all(path, &is_null))
         && ["topics.numPartitions", "topics.count"].iter().all(|path| all(path, &is_few))
         && all("topics.replicationFactor", &|replicas| *replicas == Value::Int(1))
-        // These ask for all topics.
+        // A null list asks for all topics, and so does an empty list in version 0.
         && (api.name != "Metadata" || body.get("topics") != Some(&Value::Null) && (version > 0 || !body.list("topics").is_empty()))
 }
 

@@ -1,4 +1,4 @@
-//! Plays a script to someone else's cluster, and judges each answer as it arrives.
+//! Plays a script to someone else's cluster, and judges each response as it arrives.
 
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
@@ -8,18 +8,18 @@ use super::harm::{self, Effect};
 use super::names::{Names, adapted};
 use super::plan::{Plan, Planned, Use, Version};
 use super::routes::{PAUSE, Routes, offered};
-use super::table::{Portable, SCRIPTS};
-use super::{Difference, Halt, Played, Site};
+use super::table::{PortableScript, SCRIPTS};
+use super::{ClusterInfo, Difference, Halt, ScriptResult};
 use crate::normal::Kept;
-use crate::play::Answer;
+use crate::play::Response;
 use crate::recording::Recording;
-use crate::script::Ask;
+use crate::script::RequestStep;
 use crate::session::{Link, Received, Request, Session, codes, fill, has_succeeded};
 use crate::value::Value;
 
 /// A script ends after this many harmful differences.
 const MOST_HARMFUL: usize = 5;
-/// The longest that a request of a script asks the broker to wait.
+/// The longest time that a script's request asks the broker to wait.
 const LONGEST_WAIT: Duration = Duration::from_secs(20);
 /// How long to repeat a request while the broker's metadata seems to be behind.
 const BEHIND: Duration = Duration::from_secs(2);
@@ -32,39 +32,39 @@ const OF_METADATA: [i64; 6] = [3, 5, 6, 51, 88, 100];
 const OF_COORDINATORS: [i64; 3] = [14, 15, 16];
 
 struct Player<'a> {
-    site: &'a Site,
+    cluster: &'a ClusterInfo,
     recordings: &'a [Recording; 2],
     session: Session<'a>,
     routes: Routes<'a>,
     names: Names,
-    /// What to do with the answer to each request so far.
+    /// What to do with the response to each request so far.
     sent: Vec<(&'static Api, Use)>,
-    /// Whether a topic has been deleted. Each coordinator then removes its offsets in its own time.
+    /// Whether a topic has been deleted. Coordinators then remove the topic's offsets in the background.
     has_deleted: bool,
-    played: Played,
+    played: ScriptResult,
 }
 
-impl Portable {
-    /// Plays the script. It blocks, and leaves its topics and groups behind.
-    pub fn play(&self, site: &Site) -> Result<Played, String> {
+impl PortableScript {
+    /// Plays the script, and blocks until it ends. The script's topics and groups stay in the cluster.
+    pub fn play(&self, cluster: &ClusterInfo) -> Result<ScriptResult, String> {
         let (script, recordings) = (self.script()?, self.recordings()?);
         let plan = Plan::of(self, &script)?;
         let number = SCRIPTS.iter().position(|other| other.name == self.name).unwrap_or(0);
-        let home = site.brokers.keys().cycle().nth(number).ok_or("the cluster has no broker")?;
+        let home = cluster.brokers.keys().cycle().nth(number).ok_or("the cluster has no broker")?;
         let mut player = Player {
-            site,
+            cluster,
             recordings: &recordings,
-            session: Session::new(Kept::new(), site.security.clone(), site.patience.max(LONGEST_WAIT + BEHIND)),
-            routes: Routes::new(site, *home),
-            names: Names::new(format!("{}a{number}-", site.prefix)),
+            session: Session::new(Kept::new(), cluster.security.clone(), cluster.patience.max(LONGEST_WAIT + BEHIND)),
+            routes: Routes::new(cluster, *home),
+            names: Names::new(format!("{}a{number}-", cluster.prefix)),
             sent: Vec::new(),
             has_deleted: false,
-            played: Played { steps: plan.compared(), ..Played::default() },
+            played: ScriptResult { steps: plan.compared(), ..ScriptResult::default() },
         };
         let halt = player.play(&plan, self.reassigning).err();
         let [topics, groups, transactional_ids] =
             [Named::Topic, Named::Group, Named::TransactionalId].map(|kind| player.names.used(kind));
-        Ok(Played { halt, topics, groups, transactional_ids, ..player.played })
+        Ok(ScriptResult { halt, topics, groups, transactional_ids, ..player.played })
     }
 }
 
@@ -72,7 +72,7 @@ impl<'a> Player<'a> {
     fn play(&mut self, plan: &Plan<'a>, reassigning: &[&str]) -> Result<(), Halt> {
         for planned in &plan.0 {
             match planned {
-                Planned::Ask(ask, api, versions) => {
+                Planned::Request(ask, api, versions) => {
                     if reassigning.iter().any(|start| ask.sentence.starts_with(start)) {
                         std::thread::sleep(ASSIGNMENT_INTERVAL);
                     }
@@ -88,8 +88,9 @@ impl<'a> Player<'a> {
         self.session.links(name).iter().try_for_each(|link| self.read_all(link))
     }
 
-    fn ask(&mut self, ask: &'a Ask, api: &'static Api, versions: &[Version]) -> Result<(), Halt> {
-        // These wait for seconds in each version, and the versions do not affect each other.
+    fn ask(&mut self, ask: &'a RequestStep, api: &'static Api, versions: &[Version]) -> Result<(), Halt> {
+        // These requests wait for seconds in each version. The versions do not affect each other, so they are sent in
+        // parallel.
         let own_groups = ask.body.get("groupId").and_then(Value::text).is_some_and(|group| group.contains("$v"));
         let waits = api.name == "JoinGroup" && own_groups || ask.body.get("maxWaitMs") == Some(&Value::Int(1_000));
         let side_by_side = waits && !ask.later;
@@ -109,26 +110,27 @@ impl<'a> Player<'a> {
         open.iter().try_for_each(|link| self.read_all(link))
     }
 
-    /// Returns None for a request that this cluster cannot take, if nothing depends on it.
+    /// Adapts a step to the cluster. Returns None if the cluster cannot take the request, and no later step depends on
+    /// it.
     fn prepare(
         &mut self,
-        ask: &'a Ask,
+        ask: &'a RequestStep,
         api: &'static Api,
         planned: &Version,
     ) -> Result<Option<(Link, Request<'a>)>, Halt> {
         let Version { number: version, usage, .. } = *planned;
-        let key = Answer { sentence: ask.sentence.clone(), version, said: Value::Null };
+        let key = Response { sentence: ask.sentence.clone(), version, said: Value::Null };
         let has_effect = api.writes && !self.recordings[0].get(&key).is_some_and(harm::is_refused_whole);
         // New topics are known to be ready, so a script need not wait for them.
         let waits = !ask.until.is_empty() && api.name != "ListOffsets";
         // Values of one version, such as a fetch session, matter only to steps in that version.
         let is_needed = has_effect || waits || ask.keep.iter().any(|(name, _)| !name.contains("$v"));
         let lacking = |halt: Halt| if is_needed { Err(halt) } else { Ok(None) };
-        let Some(offered) = offered(self.site, api.name).filter(|offered| *offered.start() <= api.last_version())
+        let Some(offered) = offered(self.cluster, api.name).filter(|offered| *offered.start() <= api.last_version())
         else {
             return lacking(Halt::NotOffered(api.name.to_owned()));
         };
-        // The nearest version has the same effect, which the answer must confirm.
+        // The nearest version has the same effect, which the response must confirm.
         let sent_as = version.clamp(*offered.start(), api.last_version().min(*offered.end()));
         if sent_as != version && !(is_needed && planned.safe_in.contains(&sent_as)) {
             return lacking(Halt::NotOffered(format!("{} {version}", api.name)));
@@ -137,7 +139,7 @@ impl<'a> Player<'a> {
             return lacking(Halt::Diverged("its partitions are not in leader epoch 0".into()));
         }
         let filled = |value: &Value| fill(value, version, &self.session.kept);
-        let body = filled(&adapted(api, &ask.body, self.site, self.routes.home));
+        let body = filled(&adapted(api, &ask.body, self.cluster, self.routes.home));
         let (Ok(mut body), Ok(connection)) = (body, filled(&Value::Text(ask.connection.clone()))) else {
             return lacking(Halt::NotOffered(format!(
                 "the version of an earlier step that '{}' depends on",
@@ -154,7 +156,7 @@ impl<'a> Player<'a> {
     }
 
     fn send(&mut self, link: &Link, request: Request<'a>) -> Result<(), Halt> {
-        if self.site.stop.load(Ordering::Relaxed) {
+        if self.cluster.stop.load(Ordering::Relaxed) {
             return Err(Halt::Stopped);
         }
         let sentence = &request.ask.sentence;
@@ -166,7 +168,7 @@ impl<'a> Player<'a> {
     fn read_all(&mut self, link: &Link) -> Result<(), Halt> {
         let mut link = link.clone();
         loop {
-            let received = self.session.receive(&link, |answer| self.names.incoming(answer));
+            let received = self.session.receive(&link, |response| self.names.incoming(response));
             let Some(received) = received.map_err(|why| Halt::Broken(why.to_string()))? else { return Ok(()) };
             let (api, usage) = self.sent[received.request.place];
             let (effect, what) = self.compare(api, usage, &received);
@@ -185,32 +187,32 @@ impl<'a> Player<'a> {
         }
     }
 
-    /// Compares an answer with the recording that it is closer to.
+    /// Compares a response with the recording that it is closer to.
     fn compare(&self, api: &Api, usage: Use, received: &Received<'_>) -> (Effect, String) {
         let Request { ask, version, body, .. } = &received.request;
-        let key = Answer { sentence: ask.sentence.clone(), version: *version, said: Value::Null };
+        let key = Response { sentence: ask.sentence.clone(), version: *version, said: Value::Null };
         let compare = |recorded| match usage {
-            Use::Compare => harm::compare(api, body, recorded, &received.said),
-            Use::Effect => harm::compare_effects(recorded, &received.said),
+            Use::Compare => harm::compare(api, body, recorded, &received.normalised),
+            Use::Effect => harm::compare_effects(recorded, &received.normalised),
         };
         let compared = self.recordings.iter().filter_map(|recording| recording.get(&key)).map(compare);
         let closest = compared.min_by_key(|(effect, _)| *effect);
         match closest.unwrap_or((Effect::Diverges, "it was not recorded".into())) {
-            // The recorded answer is the awaited one, so an answer like it will do.
+            // The recorded response satisfies `until`, so a response that differs harmlessly from it is good enough.
             (Effect::Harmless, what) if ask.keep.is_empty() && usage == Use::Compare => (Effect::Harmless, what),
             (effect, _) if !received.is_awaited && effect != Effect::Harmful => {
                 let awaited = ask.until.iter().map(|(path, value)| format!("{path} {value}")).collect::<Vec<_>>();
-                (Effect::Harmful, format!("no answer had {}", awaited.join(" and ")))
+                (Effect::Harmful, format!("no response had {}", awaited.join(" and ")))
             }
             compared => compared,
         }
     }
 
-    /// A client repeats a request after some errors, so these do no harm unless they last. Returns whether the
-    /// receiver may have changed.
+    /// A client retries after some errors, so those errors do no harm unless they persist. Returns None if the request
+    /// must not be repeated, and otherwise whether its receiver may have changed.
     fn should_repeat(&self, api: &Api, received: &Received<'_>, effect: Effect) -> Option<bool> {
         let elapsed = received.request.began.elapsed();
-        if effect == Effect::Harmless || received.request.ask.later || elapsed > self.site.patience {
+        if effect == Effect::Harmless || received.request.ask.later || elapsed > self.cluster.patience {
             return None;
         }
         let has = |errors: &[i64]| codes(&received.full).iter().any(|(_, code)| errors.contains(code));
@@ -242,12 +244,13 @@ impl<'a> Player<'a> {
                 if self.played.harmful.iter().all(|known| known.step != ask.sentence) {
                     self.names.incoming(&mut body);
                     let (step, api) = (ask.sentence.clone(), format!("{} {sent_as}", api.name));
-                    let (request, answer) = (body.to_string(), received.said.to_string());
-                    self.played.harmful.push(Difference { step, api, request, what, answer });
+                    let (request, response) = (body.to_string(), received.normalised.to_string());
+                    self.played.harmful.push(Difference { step, api, request, what, answer: response });
                 }
-                let key = Answer { sentence: ask.sentence.clone(), version, said: Value::Null };
-                let is_refused = |answer| harm::first_error(answer).is_some();
-                let both_refuse = is_refused(&received.said) && self.recordings[0].get(&key).is_some_and(is_refused);
+                let key = Response { sentence: ask.sentence.clone(), version, said: Value::Null };
+                let is_refused = |response| harm::first_error(response).is_some();
+                let both_refuse =
+                    is_refused(&received.normalised) && self.recordings[0].get(&key).is_some_and(is_refused);
                 let goes_on =
                     (!api.writes || both_refuse) && received.is_awaited && self.played.harmful.len() < MOST_HARMFUL;
                 return if goes_on { Ok(()) } else { Err(halt) };
@@ -260,12 +263,12 @@ impl<'a> Player<'a> {
         }
     }
 
-    /// Waits until all brokers know the topics that a request has changed. The recorded cluster had only one.
-    fn follow_topics(&mut self, api: &Api, request: Value, answer: &Value) -> Result<(), Halt> {
+    /// Waits until all brokers know the topics that a request has changed. The recorded cluster had only one broker.
+    fn follow_topics(&mut self, api: &Api, request: Value, response: &Value) -> Result<(), Halt> {
         let results = match api.name {
-            "CreateTopics" => answer.list("topics"),
-            "CreatePartitions" => answer.list("results"),
-            "DeleteTopics" => answer.list("responses"),
+            "CreateTopics" => response.list("topics"),
+            "CreatePartitions" => response.list("results"),
+            "DeleteTopics" => response.list("responses"),
             _ => return Ok(()),
         };
         if request.get("validateOnly") == Some(&Value::Bool(true)) {

@@ -1,4 +1,4 @@
-//! The scripts were recorded with one node. On a larger cluster, this finds the broker for each request.
+//! Finds the broker for each request. The scripts were recorded with one node, but the cluster may be larger.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
@@ -6,7 +6,7 @@ use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use super::apis::{Api, Named, Receiver};
-use super::{Halt, Site};
+use super::{ClusterInfo, Halt};
 use crate::connection::Connection;
 use crate::schema::messages;
 use crate::session::codes;
@@ -22,10 +22,10 @@ struct Topic {
 }
 
 pub(super) struct Routes<'a> {
-    site: &'a Site,
+    cluster: &'a ClusterInfo,
     /// The broker for requests that any broker takes.
     pub home: i32,
-    /// The leader that was asked last. It has the script's fetch sessions.
+    /// The leader that received the last request. It has the script's fetch sessions.
     leader: i32,
     topics: BTreeMap<String, Topic>,
     /// For groups and for transactional ids, the first name and its coordinator.
@@ -36,32 +36,32 @@ pub(super) struct Routes<'a> {
 }
 
 /// The versions of an API that both we and the cluster have.
-pub(super) fn offered(site: &Site, api: &str) -> Option<RangeInclusive<i16>> {
+pub(super) fn offered(cluster: &ClusterInfo, api: &str) -> Option<RangeInclusive<i16>> {
     let message = messages().get(&format!("{api}Request"))?;
-    let (first, last) = site.versions.get(&message.key)?;
+    let (first, last) = cluster.versions.get(&message.key)?;
     Some(*first.max(message.versions.start())..=*last.min(message.versions.end())).filter(|both| !both.is_empty())
 }
 
-fn succeeded(answer: &Value) -> bool {
-    codes(answer).iter().all(|(_, code)| *code == 0)
+fn succeeded(response: &Value) -> bool {
+    codes(response).iter().all(|(_, code)| *code == 0)
 }
 
 impl<'a> Routes<'a> {
-    pub(super) fn new(site: &'a Site, home: i32) -> Routes<'a> {
+    pub(super) fn new(cluster: &'a ClusterInfo, home: i32) -> Routes<'a> {
         let (topics, coordinators, connections) = Default::default();
-        Routes { site, home, leader: home, topics, coordinators, in_first_epoch: true, connections }
+        Routes { cluster, home, leader: home, topics, coordinators, in_first_epoch: true, connections }
     }
 
     pub(super) fn address(&self, node: i32) -> Result<&'a str, Halt> {
         let unknown = || Halt::Diverged(format!("broker {node} has joined the cluster during the run"));
-        self.site.brokers.get(&node).map(String::as_str).ok_or_else(unknown)
+        self.cluster.brokers.get(&node).map(String::as_str).ok_or_else(unknown)
     }
 
     /// The broker for a request. None if its partitions have different leaders.
     pub(super) fn receiver(&mut self, api: &Api, body: &Value) -> Option<i32> {
         match api.receiver {
             Receiver::Any => Some(self.home),
-            Receiver::Controller => Some(self.site.controller),
+            Receiver::Controller => Some(self.cluster.controller),
             Receiver::Coordinator(kind) => Some(self.coordinators.get(&kind).map_or(self.home, |(_, node)| *node)),
             Receiver::Leader => {
                 let leaders = self.leaders(body);
@@ -105,19 +105,19 @@ impl<'a> Routes<'a> {
 
     fn find_coordinator(&mut self, kind: Named, name: &str) -> Result<i32, Halt> {
         let body = format!("{{key: {}, keyType: {}}}", Value::Text(name.into()), u8::from(kind != Named::Group));
-        let answer = self.until("a coordinator", self.home, ("FindCoordinator", 3), &body, succeeded)?;
-        Ok(answer.get("nodeId").and_then(Value::int).unwrap_or(-1) as i32)
+        let response = self.until("a coordinator", self.home, ("FindCoordinator", 3), &body, succeeded)?;
+        Ok(response.get("nodeId").and_then(Value::int).unwrap_or(-1) as i32)
     }
 
-    /// Looks up leaders and coordinators again, after an answer which says that they have moved.
+    /// Looks up leaders and coordinators again, after a response which says that they have moved.
     pub(super) fn refresh(&mut self) -> Result<(), Halt> {
         for (kind, (name, _)) in self.coordinators.clone() {
             let node = self.find_coordinator(kind, &name)?;
             self.coordinators.insert(kind, (name, node));
         }
         for name in self.topics.keys().cloned().collect::<Vec<_>>() {
-            let answer = self.ask(self.home, ("Metadata", 12), &metadata(&name))?;
-            self.learn(&name, &answer);
+            let response = self.ask(self.home, ("Metadata", 12), &metadata(&name))?;
+            self.learn(&name, &response);
         }
         Ok(())
     }
@@ -125,14 +125,14 @@ impl<'a> Routes<'a> {
     /// Waits until every broker knows a topic with this many partitions, and their leaders serve them.
     pub(super) fn wait_for(&mut self, name: &str, partitions: usize) -> Result<(), Halt> {
         let is_led = |partition: &Value| partition.get("leaderId").and_then(Value::int) >= Some(0);
-        let is_there = |answer: &Value| {
-            let known = answer.at("topics.0").map_or(&[][..], |topic| topic.list("partitions"));
+        let is_there = |response: &Value| {
+            let known = response.at("topics.0").map_or(&[][..], |topic| topic.list("partitions"));
             known.len() >= partitions && known.iter().all(is_led)
         };
-        for node in self.site.brokers.keys() {
-            let answer =
+        for node in self.cluster.brokers.keys() {
+            let response =
                 self.until("a new topic with its leaders", *node, ("Metadata", 12), &metadata(name), is_there)?;
-            self.learn(name, &answer);
+            self.learn(name, &response);
         }
         for (partition, leader) in self.topics.get(name).map(|topic| topic.leaders.clone()).unwrap_or_default() {
             let name = Value::Text(name.into());
@@ -148,8 +148,8 @@ impl<'a> Routes<'a> {
     /// Waits until no broker knows a topic.
     pub(super) fn wait_until_gone(&mut self, name: &str) -> Result<(), Halt> {
         self.topics.remove(name);
-        let is_gone = |answer: &Value| answer.at("topics.0.partitions.0").is_none();
-        let mut nodes = self.site.brokers.keys();
+        let is_gone = |response: &Value| response.at("topics.0.partitions.0").is_none();
+        let mut nodes = self.cluster.brokers.keys();
         nodes.try_for_each(|node| self.until("a deletion", *node, ("Metadata", 12), &metadata(name), is_gone).map(drop))
     }
 
@@ -179,12 +179,12 @@ impl<'a> Routes<'a> {
     ) -> Result<Value, Halt> {
         let began = Instant::now();
         loop {
-            let answer = self.ask(node, api, body)?;
-            if is_done(&answer) {
-                return Ok(answer);
+            let response = self.ask(node, api, body)?;
+            if is_done(&response) {
+                return Ok(response);
             }
-            if began.elapsed() > self.site.patience {
-                return Err(Halt::Broken(format!("broker {node} does not report {what}: {answer}")));
+            if began.elapsed() > self.cluster.patience {
+                return Err(Halt::Broken(format!("broker {node} does not report {what}: {response}")));
             }
             std::thread::sleep(PAUSE);
         }
@@ -192,21 +192,21 @@ impl<'a> Routes<'a> {
 
     /// Sends a request of our own, in the latest version up to the given one.
     fn ask(&mut self, node: i32, (api, latest): (&str, i16), body: &str) -> Result<Value, Halt> {
-        if self.site.stop.load(Ordering::Relaxed) {
+        if self.cluster.stop.load(Ordering::Relaxed) {
             return Err(Halt::Stopped);
         }
-        let version = offered(self.site, api).filter(|offered| *offered.start() <= latest);
+        let version = offered(self.cluster, api).filter(|offered| *offered.start() <= latest);
         let version = version.ok_or_else(|| Halt::NotOffered(api.to_owned()))?;
         let broken = |why: String| Halt::Broken(format!("{api} to broker {node}: {why}"));
         let mut connection = match self.connections.remove(&node) {
             Some(connection) => connection,
-            None => Connection::open(self.address(node)?, &self.site.security, self.site.patience)
+            None => Connection::open(self.address(node)?, &self.cluster.security, self.cluster.patience)
                 .map_err(|e| broken(e.to_string()))?,
         };
-        let answer =
+        let response =
             connection.ask(api, latest.min(*version.end()), &Value::parse(body).map_err(broken)?).map_err(broken)?;
         self.connections.insert(node, connection);
-        Ok(answer)
+        Ok(response)
     }
 }
 

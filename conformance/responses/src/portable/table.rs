@@ -1,21 +1,20 @@
-//! Which scripts can be played to any cluster, and which of their steps depend on the recorded one.
+//! The scripts that can be played to any cluster, and their steps that depend on the recorded cluster.
 //!
 //! Steps that name anything outside the script are not listed here: [`super::plan`] leaves them out by itself.
 
-use super::Need;
-use crate::archive;
+use super::Requirement;
 use crate::recording::Recording;
 use crate::script::Script;
-use crate::suite::{DECIDES, EARLIER};
+use crate::{EARLIER, REFERENCE, archive};
 
 /// A script of `scripts/one/`, with its recordings.
 #[derive(Debug)]
 #[non_exhaustive]
-pub struct Portable {
+pub struct PortableScript {
     /// The file's name, such as `fetch_limits`.
     pub name: &'static str,
     /// What the cluster must offer.
-    pub needs: &'static [Need],
+    pub needs: &'static [Requirement],
     /// The beginnings of the sentences of steps that are not sent.
     pub(super) without: &'static [&'static str],
     /// The script ends before this step.
@@ -24,29 +23,29 @@ pub struct Portable {
     pub(super) reassigning: &'static [&'static str],
 }
 
-impl Portable {
-    const fn needs(self, needs: &'static [Need]) -> Portable {
-        Portable { needs, ..self }
+impl PortableScript {
+    const fn needs(self, needs: &'static [Requirement]) -> PortableScript {
+        PortableScript { needs, ..self }
     }
 
-    const fn without(self, without: &'static [&'static str]) -> Portable {
-        Portable { without, ..self }
+    const fn without(self, without: &'static [&'static str]) -> PortableScript {
+        PortableScript { without, ..self }
     }
 
-    const fn before(self, step: &'static str) -> Portable {
-        Portable { before: Some(step), ..self }
+    const fn before(self, step: &'static str) -> PortableScript {
+        PortableScript { before: Some(step), ..self }
     }
 
-    const fn reassigning(self, reassigning: &'static [&'static str]) -> Portable {
-        Portable { reassigning, ..self }
+    const fn reassigning(self, reassigning: &'static [&'static str]) -> PortableScript {
+        PortableScript { reassigning, ..self }
     }
 
-    /// Whether it needs CreateTopics.
+    /// Whether the script needs CreateTopics.
     pub fn creates_topics(&self) -> bool {
         archive::text(&format!("scripts/one/{}.yaml", self.name)).contains("CreateTopics")
     }
 
-    /// Whether it deletes topics.
+    /// Whether the script deletes topics.
     pub fn deletes_topics(&self) -> bool {
         archive::text(&format!("scripts/one/{}.yaml", self.name)).contains("DeleteTopics")
     }
@@ -55,24 +54,24 @@ impl Portable {
         archive::script(&format!("one/{}", self.name))
     }
 
-    /// The answers of the reference version, and those of an earlier one where they differ.
+    /// The responses of the reference version, and those of an earlier one where they differ.
     pub(super) fn recordings(&self) -> Result<[Recording; 2], String> {
         let name = format!("one/{}", self.name);
-        Ok([archive::recording(DECIDES, &name)?, archive::recording(EARLIER, &name)?])
+        Ok([archive::recording(REFERENCE, &name)?, archive::recording(EARLIER, &name)?])
     }
 }
 
-const fn script(name: &'static str) -> Portable {
-    Portable { name, needs: &[], without: &[], before: None, reassigning: &[] }
+const fn script(name: &'static str) -> PortableScript {
+    PortableScript { name, needs: &[], without: &[], before: None, reassigning: &[] }
 }
 
-const GROUPS: &[Need] = &[Need::Groups];
-const CONSUMERS: &[Need] = &[Need::Groups, Need::ConsumerProtocol];
-const KIP_890: &[Need] = &[Need::Transactions, Need::Kip890];
+const GROUPS: &[Requirement] = &[Requirement::Groups];
+const CONSUMERS: &[Requirement] = &[Requirement::Groups, Requirement::ConsumerProtocol];
+const KIP_890: &[Requirement] = &[Requirement::Transactions, Requirement::Kip890];
 
-/// The scripts. Those that wait longest come first. Unless a comment gives another reason, a step is left out because
-/// no answer to it can harm a client: none sends that request, or none depends on Kafka's choice.
-pub const SCRIPTS: &[Portable] = &[
+/// The scripts, with the longest waits first. Unless a comment gives another reason, a step is left out because no
+/// response to it can harm a client: no client sends that request, or no client depends on Kafka's choice.
+pub const SCRIPTS: &[PortableScript] = &[
     // The limits of a session are settings, and Kafka does not always keep the group of a refused member. By default,
     // each of the other steps takes 3 s to form a group.
     script("join_group").needs(GROUPS).without(&[
@@ -111,13 +110,15 @@ pub const SCRIPTS: &[Portable] = &[
     script("consumer_group_describe").needs(CONSUMERS),
     script("txn_init").needs(KIP_890).without(&["A timeout above the maximum"]).before("The level that it has"),
     script("txn_end").needs(KIP_890).before("Two producers"),
-    script("txn_late").needs(&[Need::Transactions]),
+    script("txn_late").needs(&[Requirement::Transactions]),
     script("txn_read").needs(KIP_890),
     script("txn_produce")
         .needs(KIP_890)
         .without(&["A record cannot be verified without"])
         .before("Verification is switched off"),
-    script("txn_offsets").needs(&[Need::Groups, Need::Transactions, Need::Kip890]).without(&["Too much metadata"]),
+    script("txn_offsets")
+        .needs(&[Requirement::Groups, Requirement::Transactions, Requirement::Kip890])
+        .without(&["Too much metadata"]),
     script("fetch_order"),
     script("fetch_errors").without(&["A leader epoch below all others", "What was read last"]),
     script("fetch_limits"),

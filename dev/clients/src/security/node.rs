@@ -1,20 +1,18 @@
-//! One node with TLS, SASL and ACLs. Our broker and Apache Kafka start from the same `server.properties`.
+//! One node with TLS, SASL and ACLs. Our broker and Apache Kafka start from the same configuration.
 
 use std::fs;
 use std::net::TcpStream;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, bail, ensure};
+use anyhow::{bail, ensure};
 use bellwether_client::raw::RawConnection;
 use bellwether_client::{Client, ClientConfig};
-use bellwether_kafka::Kafka;
+use bellwether_kafka::{Kafka, Launcher, Software};
 use bellwether_security::authority::Authority;
 use bellwether_wire::messages::CreateAclsRequest;
 use bellwether_wire::messages::create_acls_request::AclCreation;
 use bellwether_wire::{ResponseKind, StrBytes};
-use bellwether_workload::launcher::Process;
 use bellwether_workload::ports::Ports;
 
 pub(crate) const USER: &str = "app";
@@ -48,7 +46,7 @@ pub(crate) enum Listener {
     /// SASL without TLS.
     Clear,
     Sasl,
-    /// Like `Sasl`, but its certificate has expired.
+    /// Like `Sasl`, but the listener's certificate has expired.
     Expired,
     /// Demands a certificate.
     Mutual,
@@ -64,7 +62,7 @@ const LISTENERS: [(&str, &str); 6] = [
     ("MUTUAL", "SSL"),
 ];
 
-/// PEM files. Except for the authority's, each has a key and its certificate.
+/// The PEM files of a run. Each has a key and its certificate, except that the authority's file has no key.
 pub(crate) struct Certificates {
     pub(super) authority: PathBuf,
     pub(super) client: PathBuf,
@@ -94,7 +92,7 @@ impl Certificates {
 
 /// A running node. Dropping it kills the process.
 pub(crate) struct Node {
-    process: Process,
+    _launcher: Launcher,
     ports: Ports,
     pub(crate) dir: PathBuf,
 }
@@ -107,43 +105,30 @@ impl Node {
         certificates: &Certificates,
         dir: &Path,
     ) -> anyhow::Result<Node> {
-        Node::start(certificates, dir, |properties| {
-            let mut command = Command::new(program);
-            command.arg("broker").arg("--config").arg(properties).args(arguments);
-            Ok(command)
-        })
+        Node::start(&Software::Program(program.to_owned()), arguments, certificates, dir)
     }
 
     /// Starts Apache Kafka.
     pub(crate) fn kafka(kafka: &Kafka, certificates: &Certificates, dir: &Path) -> anyhow::Result<Node> {
-        Node::start(certificates, dir, |properties| {
-            let status = kafka.format_with_users(JVM, properties, &scram_users())?.wait()?;
-            ensure!(status.success(), "Kafka's storage tool failed: {status}");
-            Ok(kafka.node(JVM, properties))
-        })
+        Node::start(&Software::Kafka(kafka.clone()), &[], certificates, dir)
     }
 
     fn start(
+        software: &Software,
+        arguments: &[String],
         certificates: &Certificates,
         dir: &Path,
-        command: impl FnOnce(&Path) -> anyhow::Result<Command>,
     ) -> anyhow::Result<Node> {
         ensure!(!dir.exists(), "{} is left from an earlier run", dir.display());
-        fs::create_dir_all(dir)?;
-        let (ports, file) = (Ports::reserve(LISTENERS.len())?, dir.join("server.properties"));
-        fs::write(&file, properties(&ports, certificates, &dir.join("data")))?;
-        let mut command = command(&file)?;
-        let process = Process::spawn(command.stdin(Stdio::null())).with_context(|| format!("{command:?}"))?;
-        let mut node = Node { process, ports, dir: dir.to_owned() };
-        let deadline = Instant::now() + START_TIMEOUT;
-        while node.ports.numbers().any(|port| TcpStream::connect(("127.0.0.1", port)).is_err()) {
-            if let Some(status) = node.process.exited() {
-                bail!("the broker in {} exited: {status}\n{}", dir.display(), node.process.tail());
-            }
-            ensure!(Instant::now() < deadline, "the broker in {} did not start", dir.display());
-            std::thread::sleep(Duration::from_millis(20));
-        }
-        Ok(node)
+        let ports = Ports::reserve(LISTENERS.len())?;
+        let mut launcher = Launcher::new(software, JVM, dir);
+        launcher.scram_users = scram_users().into();
+        launcher.arguments = arguments.into();
+        launcher.configure([(1, properties(&ports, certificates, &launcher.log_dir(1)))])?;
+        launcher.start(1)?;
+        let listens = || ports.numbers().all(|port| TcpStream::connect(("127.0.0.1", port)).is_ok());
+        launcher.wait_until(1, Instant::now() + START_TIMEOUT, listens)?;
+        Ok(Node { _launcher: launcher, ports, dir: dir.to_owned() })
     }
 
     pub(crate) fn address(&self, listener: Listener) -> String {

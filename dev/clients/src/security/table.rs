@@ -114,7 +114,7 @@ fn table(rows: &[Row], cases: &[Case]) -> String {
 mod tests {
     use super::*;
     use crate::catalog::named;
-    use crate::story::Refusal;
+    use crate::report::Refusal;
 
     fn refused(kind: &str, message: &str) -> Outcome {
         Outcome::Refused(Refusal { kind: kind.into(), message: message.into() })

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Instant;
 
 use crate::PARTITIONS;
-use crate::story::Shared;
+use crate::report::Shared;
 use crate::transactions::line;
 
-/// What happened to the records that the group has passed.
+/// What happened to the records below the group's start offsets.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Counts {
     pub(super) records: usize,
@@ -16,7 +16,7 @@ pub(super) struct Counts {
     pub(super) confirmed: usize,
 }
 
-/// The group has passed the offsets below `passed` in every partition.
+/// Checks the members' reports. The group's start offset has reached `passed` in every partition.
 pub(super) fn judge<'a>(members: impl Iterator<Item = &'a Shared> + Clone, passed: i64) -> Result<Counts, String> {
     let mut confirmed: BTreeMap<(i32, i64), Instant> = BTreeMap::new();
     for (position, at) in members.clone().flat_map(|member| &member.accepted) {
@@ -51,7 +51,7 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
-    use crate::story::Output;
+    use crate::report::Output;
 
     #[test]
     fn skipped_invented_and_repeated_records_fail() {

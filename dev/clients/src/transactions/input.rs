@@ -8,14 +8,15 @@ use anyhow::bail;
 use bellwether_client::{Client, ClientError, Producer, ProducerConfig};
 use tokio::task::JoinHandle;
 
-use super::{INPUT, PATIENCE};
+use super::{INPUT, WAIT_TIMEOUT};
 use crate::PARTITIONS;
 
 /// Number of inputs that each partition gets at a time.
 const BATCH: i64 = 3;
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// The input at this position: a word that no other input has, and one that many inputs of all partitions share.
+/// The input at this position. It has a word that no other input has, and a word that many inputs of all partitions
+/// share.
 pub(crate) fn line(partition: i32, offset: i64) -> String {
     format!("input-{partition}-{offset} word-{}", offset % 17)
 }
@@ -41,7 +42,7 @@ impl Drop for Input {
 
 impl Input {
     pub(crate) fn start(client: &Client) -> Input {
-        let config = ProducerConfig { delivery_timeout: PATIENCE, ..ProducerConfig::idempotent() };
+        let config = ProducerConfig { delivery_timeout: WAIT_TIMEOUT, ..ProducerConfig::idempotent() };
         let producer = Producer::new(&client.sibling(), config);
         let shared = Arc::new(Shared::default());
         let state = shared.clone();

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::input::line;
 use crate::PARTITIONS;
 use crate::catalog::Processing;
-use crate::story::Output;
+use crate::report::Output;
 
 /// The outputs that the inputs must produce.
 pub(super) struct Expected {

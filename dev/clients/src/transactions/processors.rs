@@ -3,9 +3,9 @@
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, bail, ensure};
-use bellwether_client::Client as Looker;
+use bellwether_client::Client as Admin;
 
-use super::{GROUP, INPUT, OUTPUT, PATIENCE, Progress, Run};
+use super::{GROUP, INPUT, OUTPUT, Progress, Run, WAIT_TIMEOUT};
 use crate::PARTITIONS;
 use crate::catalog::Processing;
 use crate::groups::SESSION;
@@ -41,16 +41,16 @@ impl<'a> Processors<'a> {
     /// Waits until a processor reports an open transaction.
     pub(super) async fn wait_for_transaction(&mut self, slot: usize) -> anyhow::Result<()> {
         let now = Some(Instant::now());
-        self.wait("a processor begins no transaction", |slots| slots[slot].story().opened > now).await?;
-        self.progress.versions.clone_from(&self.slots[slot].story().versions);
+        self.wait("a processor begins no transaction", |slots| slots[slot].report().opened > now).await?;
+        self.progress.versions.clone_from(&self.slots[slot].report().versions);
         Ok(())
     }
 
     /// Waits until the committed offset of every input partition has reached `offset`.
-    pub(super) async fn wait_for_commits(&mut self, looker: &Looker, offset: i64) -> anyhow::Result<()> {
+    pub(super) async fn wait_for_commits(&mut self, admin: &Admin, offset: i64) -> anyhow::Result<()> {
         let began = Instant::now();
         loop {
-            let committed = looker.committed(GROUP, INPUT, PARTITIONS).await?;
+            let committed = admin.committed(GROUP, INPUT, PARTITIONS).await?;
             if (0..PARTITIONS).all(|partition| committed.get(&partition) >= Some(&offset)) {
                 return Ok(());
             }
@@ -73,8 +73,8 @@ impl<'a> Processors<'a> {
     pub(super) async fn finish(mut self) -> anyhow::Result<()> {
         self.slots.iter_mut().for_each(Program::release);
         for processor in &mut self.slots {
-            processor.finish(PATIENCE).await.context("a processor, at the end")?;
-            processor.story().check_contract()?;
+            processor.finish(WAIT_TIMEOUT).await.context("a processor, at the end")?;
+            processor.report().check_contract()?;
         }
         Ok(())
     }
@@ -90,9 +90,9 @@ impl<'a> Processors<'a> {
             eprintln!("{}, after kill {}: {reason}", self.run.client.name, self.progress.kills);
             self.replace(slot)?;
         }
-        if waiting_since.elapsed() > PATIENCE {
+        if waiting_since.elapsed() > WAIT_TIMEOUT {
             let tails: Vec<String> = self.slots.iter().map(Program::stderr_tail).collect();
-            bail!("gave up after {} s; {}", PATIENCE.as_secs(), tails.join("; "));
+            bail!("gave up after {} s; {}", WAIT_TIMEOUT.as_secs(), tails.join("; "));
         }
         Ok(())
     }

@@ -4,20 +4,20 @@ mod support;
 
 use std::path::Path;
 
-use bellwether_responses::{check, scripts, summary};
+use bellwether_recorder::{check, scripts, summary};
 use bellwether_wire::{INTERNAL, SUPPORTED};
 
 use crate::support::BELLWETHER;
 
-/// With more than this, deviations would no longer be exceptions.
+/// The most deviations that may be declared. They must remain exceptions.
 const DEVIATIONS: usize = 20;
 
 #[test]
 fn every_response_matches_apache_kafka_or_is_declared_and_the_readme_has_the_figure() {
     let scripts = scripts(&[]).unwrap();
-    let verdict = check(Path::new(BELLWETHER), &scripts);
-    assert!(verdict.wrong.is_empty(), "{}", verdict.wrong.join("\n\n"));
-    let (summary, readme) = (summary(&verdict, &scripts).unwrap(), include_str!("../README.md"));
+    let comparison = check(Path::new(BELLWETHER), &scripts);
+    assert!(comparison.wrong.is_empty(), "{}", comparison.wrong.join("\n\n"));
+    let (summary, readme) = (summary(&comparison, &scripts).unwrap(), include_str!("../README.md"));
     let words = |text: &str| text.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(words(readme).contains(&summary), "README.md should say: {summary}");
 }

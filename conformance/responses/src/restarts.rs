@@ -1,37 +1,37 @@
-//! Reads back what a script has left in a broker, and checks that restarts change none of it.
+//! Reads back the state that a script has left in a broker, and checks that restarts do not change it.
 
 use std::time::Duration;
 
 use anyhow::{anyhow, bail};
 
+use crate::cluster::TestCluster;
 use crate::host;
-use crate::play::Stage;
 use crate::value::{Value, differences};
 
 /// After this time the broker has written its checkpoints, and the short timeouts of a script are over.
-const SETTLES: Duration = Duration::from_secs(11);
-/// After this time its coordinators have loaded their partitions.
-const LOADS: Duration = Duration::from_secs(1);
+const SETTLE_TIME: Duration = Duration::from_secs(11);
+/// After this time the broker's coordinators have loaded their partitions.
+const LOAD_TIME: Duration = Duration::from_secs(1);
 /// A restart may change these fields.
 const VOLATILE: [&str; 3] = ["leaderEpoch", "finalizedFeaturesEpoch", "throttleTimeMs"];
 
 /// A request: its API, its version and its body.
-struct Question(&'static str, i16, Value);
+struct Query(&'static str, i16, Value);
 
-impl Question {
-    fn new(api: &'static str, version: i16, body: &str) -> anyhow::Result<Question> {
-        Ok(Question(api, version, Value::parse(body).map_err(|why| anyhow!("{why}"))?))
+impl Query {
+    fn new(api: &'static str, version: i16, body: &str) -> anyhow::Result<Query> {
+        Ok(Query(api, version, Value::parse(body).map_err(|why| anyhow!("{why}"))?))
     }
 
     fn ask(&self, address: &str) -> anyhow::Result<Value> {
         crate::ask(address, self.0, self.1, &self.2).map_err(|why| anyhow!("{}: {why}", self.0))
     }
 
-    /// The part of the answer that must not change.
-    fn lasting_answer(&self, address: &str) -> anyhow::Result<Value> {
-        let mut answer = self.ask(address)?;
-        sort_and_strip(&mut answer);
-        Ok(answer)
+    /// The part of the response that must not change.
+    fn stable_response(&self, address: &str) -> anyhow::Result<Value> {
+        let mut response = self.ask(address)?;
+        sort_and_strip(&mut response);
+        Ok(response)
     }
 }
 
@@ -61,18 +61,18 @@ fn field(value: &Value, name: &str) -> String {
     value.get(name).map(Value::to_string).unwrap_or_default()
 }
 
-/// The requests that describe all that the broker has now.
-fn questions(address: &str) -> anyhow::Result<Vec<Question>> {
+/// The requests that together describe the broker's current state.
+fn queries(address: &str) -> anyhow::Result<Vec<Query>> {
     let mut all = vec![
-        Question("ApiVersions", 3, crate::software()),
-        Question::new("DescribeClientQuotas", 1, "{components: []}")?,
-        Question::new("DescribeUserScramCredentials", 0, "{users: null}")?,
+        Query("ApiVersions", 3, crate::software()),
+        Query::new("DescribeClientQuotas", 1, "{components: []}")?,
+        Query::new("DescribeUserScramCredentials", 0, "{users: null}")?,
     ];
     let mut add = |api, version, body: &str| {
-        let question = Question::new(api, version, body)?;
-        let answer = question.ask(address);
-        all.push(question);
-        answer
+        let query = Query::new(api, version, body)?;
+        let response = query.ask(address);
+        all.push(query);
+        response
     };
     for topic in items(&add("Metadata", 12, "{topics: null}")?, "topics") {
         // Coordinators write to their topics when they load.
@@ -84,8 +84,8 @@ fn questions(address: &str) -> anyhow::Result<Vec<Question>> {
             for timestamp in [-1, -3, 0, -2] {
                 let partition = format!("{{partitionIndex: {index}, timestamp: {timestamp}}}");
                 let body = format!("{{replicaId: -1, topics: [{{name: {name}, partitions: [{partition}]}}]}}");
-                let answer = add("ListOffsets", 7, &body)?;
-                start = answer.at("topics.0.partitions.0").map(|found| field(found, "offset")).unwrap_or_default();
+                let response = add("ListOffsets", 7, &body)?;
+                start = response.at("topics.0.partitions.0").map(|found| field(found, "offset")).unwrap_or_default();
             }
             let partition = format!("{{partition: {index}, fetchOffset: {start}, partitionMaxBytes: 5000}}");
             add(
@@ -105,7 +105,7 @@ fn questions(address: &str) -> anyhow::Result<Vec<Question>> {
     for transaction in items(&add("ListTransactions", 1, "{}")?, "transactionStates") {
         add("DescribeTransactions", 0, &format!("{{transactionalIds: [{}]}}", field(transaction, "transactionalId")))?;
     }
-    for group in items(&Question::new("ListGroups", 5, "{}")?.ask(address)?, "groups") {
+    for group in items(&Query::new("ListGroups", 5, "{}")?.ask(address)?, "groups") {
         let id = field(group, "groupId");
         add("OffsetFetch", 8, &format!("{{groups: [{{groupId: {id}, topics: null}}]}}"))?;
         // A classic group is stored only at the end of a rebalance.
@@ -118,19 +118,19 @@ fn questions(address: &str) -> anyhow::Result<Vec<Question>> {
     Ok(all)
 }
 
-/// Kills node 1 and then stops it cleanly. Fails if it answers differently after either.
-pub(crate) fn survives_restarts(stage: &mut dyn Stage) -> anyhow::Result<()> {
-    host::sleep(SETTLES)?;
-    let address = stage.address(1);
-    let questions = questions(&address)?;
-    let before = questions.iter().map(|question| question.lasting_answer(&address)).collect::<Result<Vec<_>, _>>()?;
+/// Kills and restarts node 1, then stops it cleanly and restarts it. Fails if a response differs after either restart.
+pub(crate) fn survives_restarts(cluster: &mut dyn TestCluster) -> anyhow::Result<()> {
+    host::sleep(SETTLE_TIME)?;
+    let address = cluster.address(1);
+    let queries = queries(&address)?;
+    let before = queries.iter().map(|query| query.stable_response(&address)).collect::<Result<Vec<_>, _>>()?;
     for how in ["kill", "stop"] {
-        stage.act(how, 1)?;
-        stage.act("start", 1)?;
-        host::sleep(LOADS)?;
-        for (question, before) in questions.iter().zip(&before) {
-            if let Some(difference) = differences(before, &question.lasting_answer(&address)?).first() {
-                bail!("after a {how} and a start, {} {} has a different answer: {difference}", question.0, question.2);
+        cluster.act(how, 1)?;
+        cluster.act("start", 1)?;
+        host::sleep(LOAD_TIME)?;
+        for (query, before) in queries.iter().zip(&before) {
+            if let Some(difference) = differences(before, &query.stable_response(&address)?).first() {
+                bail!("after a {how} and a start, {} {} has a different response: {difference}", query.0, query.2);
             }
         }
     }

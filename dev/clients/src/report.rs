@@ -1,4 +1,4 @@
-//! Parses the output of client programs line by line, and compares each record read with the one written.
+//! What a client program reports on its standard output. Each record that it has read is compared with the one written.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -112,7 +112,7 @@ impl fmt::Display for Output {
 /// The error that a client gave its application.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Refusal {
-    /// Its type or code.
+    /// The error's type or code.
     pub(crate) kind: String,
     pub(crate) message: String,
 }
@@ -120,7 +120,7 @@ pub(crate) struct Refusal {
 /// What a member of a share group has reported.
 #[derive(Debug, Default)]
 pub(crate) struct Shared {
-    /// When its previous poll began, and its latest one.
+    /// When the member's previous poll and its latest poll began.
     pub(crate) polls: [Option<Instant>; 2],
     /// Each record, with the start of the poll before the one that returned it: libraries fetch that far ahead.
     pub(crate) delivered: Vec<(Output, Option<Instant>)>,
@@ -130,7 +130,7 @@ pub(crate) struct Shared {
 
 /// Everything that a program has reported so far.
 #[derive(Debug, Default)]
-pub(crate) struct Story {
+pub(crate) struct Report {
     /// The client's version, and other relevant versions.
     pub(crate) versions: String,
     pub(crate) acknowledged: Vec<Acknowledged>,
@@ -151,7 +151,8 @@ pub(crate) struct Story {
     pub(crate) went_back: Option<String>,
     /// For each partition, the committed offset and the end offset found by a member before it left.
     pub(crate) lags: BTreeMap<i32, (i64, i64)>,
-    /// When a processor last reported an open transaction, or a member of a share group the records that it holds.
+    /// When a processor last reported an open transaction, or a member of a share group last reported that it holds
+    /// records.
     pub(crate) opened: Option<Instant>,
     pub(crate) outputs: Vec<Output>,
     pub(crate) shared: Shared,
@@ -160,14 +161,14 @@ pub(crate) struct Story {
     /// Whether the program has reported that it is done.
     pub(crate) done: bool,
     /// The first line that violates the contract.
-    pub(crate) nonsense: Option<String>,
+    pub(crate) invalid_line: Option<String>,
 }
 
-impl Story {
+impl Report {
     /// Parses the next line.
-    pub(crate) fn hear(&mut self, line: &str, records: &Records, headers: bool) {
+    pub(crate) fn parse_line(&mut self, line: &str, records: &Records, headers: bool) {
         if let Err(why) = self.take(line, records, headers) {
-            self.nonsense.get_or_insert_with(|| format!("'{line}': {why}"));
+            self.invalid_line.get_or_insert_with(|| format!("'{line}': {why}"));
         }
     }
 
@@ -181,7 +182,7 @@ impl Story {
 
     /// Fails if a line violated the contract.
     pub(crate) fn check_contract(&self) -> anyhow::Result<()> {
-        self.nonsense.as_ref().map_or(Ok(()), |line| anyhow::bail!("unexpected line {line}"))
+        self.invalid_line.as_ref().map_or(Ok(()), |line| anyhow::bail!("unexpected line {line}"))
     }
 
     fn take(&mut self, line: &str, records: &Records, headers: bool) -> Result<(), String> {
@@ -257,22 +258,22 @@ impl Story {
 mod tests {
     use super::*;
 
-    fn told(lines: &[&str]) -> Story {
+    fn parsed(lines: &[&str]) -> Report {
         let records = Records::new(b"aaaabbbb", 4, 2);
-        let mut story = Story::default();
+        let mut report = Report::default();
         for line in lines {
-            story.hear(line, &records, true);
+            report.parse_line(line, &records, true);
         }
-        story
+        report
     }
 
     fn read(key: &str, value: &str, headers: &str) -> Result<usize, String> {
         let crc = crc32fast::hash(value.as_bytes());
         let line = format!("[\"read\",1,0,\"{key}\",{crc},{},{headers}]", value.len());
-        let story = told(&[&line]);
-        assert_eq!(story.nonsense, None);
-        assert_eq!((story.reads.len(), story.read_to[&1]), (1, 1));
-        story.reads[0].number.clone()
+        let report = parsed(&[&line]);
+        assert_eq!(report.invalid_line, None);
+        assert_eq!((report.reads.len(), report.read_to[&1]), (1, 1));
+        report.reads[0].number.clone()
     }
 
     #[test]
@@ -290,24 +291,25 @@ mod tests {
 
     #[test]
     fn the_first_invalid_line_is_kept() {
-        assert!(told(&["hello"]).nonsense.is_some());
-        assert!(told(&[r#"["acknowledged",2,0,0]"#]).nonsense.is_some());
-        assert!(told(&[r#"["read",0]"#]).nonsense.is_some());
-        let story = told(&[r#"["versions","x 1"]"#, r#"["acknowledged",1,1,-1]"#, r#"["range",0,0,1]"#, r#"["done"]"#]);
-        assert_eq!((story.versions.as_str(), story.done, story.nonsense), ("x 1", true, None));
-        assert_eq!(story.acknowledged, [Acknowledged { number: 1, partition: 1, offset: None }]);
-        assert_eq!(story.ranges[&0], (0, 1));
+        assert!(parsed(&["hello"]).invalid_line.is_some());
+        assert!(parsed(&[r#"["acknowledged",2,0,0]"#]).invalid_line.is_some());
+        assert!(parsed(&[r#"["read",0]"#]).invalid_line.is_some());
+        let report =
+            parsed(&[r#"["versions","x 1"]"#, r#"["acknowledged",1,1,-1]"#, r#"["range",0,0,1]"#, r#"["done"]"#]);
+        assert_eq!((report.versions.as_str(), report.done, report.invalid_line), ("x 1", true, None));
+        assert_eq!(report.acknowledged, [Acknowledged { number: 1, partition: 1, offset: None }]);
+        assert_eq!(report.ranges[&0], (0, 1));
     }
 
     #[test]
     fn a_member_keeps_its_last_assignment_and_decreasing_commits_are_reported() {
         let mut lines = vec![r#"["assigned",[0,1]]"#, r#"["assigned",[1]]"#, r#"["committed",0,5]"#];
         lines.extend([r#"["committed",1,3]"#, r#"["committed",0,5]"#, r#"["lag",0,5,7]"#]);
-        let story = told(&lines);
-        assert_eq!((story.assigned, story.lags, story.nonsense), ([1].into(), [(0, (5, 7))].into(), None));
-        assert_eq!((story.committed, story.commits, story.went_back), ([(0, 5), (1, 3)].into(), 3, None));
+        let report = parsed(&lines);
+        assert_eq!((report.assigned, report.lags, report.invalid_line), ([1].into(), [(0, (5, 7))].into(), None));
+        assert_eq!((report.committed, report.commits, report.went_back), ([(0, 5), (1, 3)].into(), 3, None));
         lines.push(r#"["committed",0,4]"#);
-        assert_eq!(told(&lines).went_back.as_deref(), Some("it committed 0@5, and then 0@4"));
-        assert!(told(&[r#"["assigned",["a"]]"#]).nonsense.is_some());
+        assert_eq!(parsed(&lines).went_back.as_deref(), Some("it committed 0@5, and then 0@4"));
+        assert!(parsed(&[r#"["assigned",["a"]]"#]).invalid_line.is_some());
     }
 }

@@ -55,7 +55,7 @@ fn none() -> String {
 }
 
 /// Generates the text of `schemas.txt` from the `kafka-clients` jar.
-pub fn generate(jar: &Path) -> anyhow::Result<String> {
+pub fn generate_schemas(jar: &Path) -> anyhow::Result<String> {
     // A jar is a zip file. Unpack it with the JDK, which Apache Kafka needs anyway.
     let folder = tempfile::tempdir()?;
     let jar = std::path::absolute(jar)?;
@@ -81,7 +81,7 @@ pub fn generate(jar: &Path) -> anyhow::Result<String> {
     }
     let name = jar.file_stem().unwrap_or_default().to_string_lossy();
     let mut out = format!(
-        "# The messages of {name}, made by `cargo xtask answers --schemas`.\n\
+        "# The messages of {name}, made by `cargo xtask responses --schemas`.\n\
          # Message: name, API key, versions, flexible versions. Field: name, type, versions; null VERSIONS; tag NUMBER VERSIONS; =default.\n"
     );
     for message in messages.values() {
