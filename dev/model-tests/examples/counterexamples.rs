@@ -1,13 +1,13 @@
-//! Writes the bad traces of the corpus. Each is from a broker that lacks one rule: the shortest counterexample if the
-//! model check catches the mutant, otherwise a walk up to the first step that the rule forbids. `cargo run --release -p
-//! bellwether-model-tests --example counterexamples DIR [RULE…]`.
+//! Writes the bad traces of replication. Each is from a broker that lacks one rule: the shortest counterexample if the
+//! model check catches the mutant, otherwise a path up to the first step that the rule forbids. Run it as `cargo run
+//! --release -p bellwether-model-tests --example counterexamples DIR [RULE…]`.
 
 use std::path::PathBuf;
 
 use bellwether_model::engine::{Explore, Options, Trail, explore};
 use bellwether_model::replication::mutants::{Fate, Mutant, mutant};
 use bellwether_model::replication::{Acks, Action, Batch, BrokerId, Log, Packed, Replication, Rules};
-use bellwether_model_tests::walk::{Plan, Walk, late_messages};
+use bellwether_model_tests::model_based::replication::{Path, Plan, late_messages};
 use bellwether_oracle::reader::runs_of;
 use bellwether_oracle::{judge, untold};
 use bellwether_trace::{Event, Invariant, Kind, ProducerBatch, Rule};
@@ -67,50 +67,37 @@ fn trace(mutant: &Mutant) -> Result<(Vec<u8>, String), String> {
 
 /// The line at which a trace is rejected, and the id.
 fn rejected_for(text: &[u8]) -> Option<(u64, Option<String>)> {
-    let verdict = judge(&runs_of(&[("walk".into(), text.to_vec())])[0]);
+    let verdict = judge(&runs_of(&[("path".into(), text.to_vec())])[0]);
     verdict.rejected_at.map(|at| (at.line, at.id))
 }
 
-/// A trace without the rule that ends with the first step that the rule forbids; the shortest one from many walks.
+/// A trace without the rule that ends with the first step that the rule forbids; the shortest one from many random walks.
 fn forbidden(rule: Rule) -> Option<Vec<u8>> {
     let rules = Rules::ALL.without(rule);
-    let mut shortest: Option<(usize, Walk)> = None;
-    let mut consider = |mut walk: Walk| {
-        let rejected = rejected_for(&walk.one_file()).filter(|(_, id)| id.as_deref() == Some(rule.id()));
+    let mut shortest: Option<(usize, Path)> = None;
+    let mut consider = |mut path: Path| {
+        let rejected = rejected_for(&path.one_file()).filter(|(_, id)| id.as_deref() == Some(rule.id()));
         let at = rejected.map(|(line, _)| line as usize - 1);
         if let Some(lines) = at.filter(|at| shortest.as_ref().is_none_or(|(s, _)| at < s)) {
-            walk.truncate(lines);
-            shortest = Some((lines, walk));
+            path.truncate(lines);
+            shortest = Some((lines, path));
         }
     };
     let plan = Plan { rules, brokers: 2, partitions: 1, min_isr: 2, lossy: true, drivable: true, ..PLAN };
     for script in late_messages() {
-        let mut walk = Walk::scripted(rule.id(), plan.clone());
-        if script.into_iter().all(|action| walk.try_take(action, None)) {
-            consider(walk);
+        let mut path = Path::scripted(rule.id(), plan.clone());
+        if script.into_iter().all(|action| path.try_take(action, None)) {
+            consider(path);
         }
     }
     for seed in 0..200 {
         let min_isr = 1 + (seed % 2) as u32;
-        consider(Walk::new(seed, Plan { brokers: 2 + (seed % 2) as i32, min_isr, steps: 150, ..plan.clone() }));
+        consider(Path::new(seed, Plan { brokers: 2 + (seed % 2) as i32, min_isr, steps: 150, ..plan.clone() }));
     }
-    shortest.map(|(_, walk)| walk.one_file())
+    shortest.map(|(_, path)| path.one_file())
 }
 
-const PLAN: Plan = Plan {
-    brokers: 3,
-    combined: false,
-    partitions: 1,
-    min_isr: 2,
-    unclean: false,
-    elr: false,
-    spares: 0,
-    operators: false,
-    lossy: true,
-    rules: Rules::ALL,
-    drivable: true,
-    steps: 0,
-};
+const PLAN: Plan = Plan { lossy: true, ..Plan::BASE };
 
 fn counterexample(mutant: &Mutant, wanted: Option<Invariant>) -> Option<(Invariant, Trail)> {
     let model = Replication::mutant(mutant.bound, mutant.rule);
@@ -127,17 +114,17 @@ fn counterexample(mutant: &Mutant, wanted: Option<Invariant>) -> Option<(Invaria
     found.chain(unhealed).min_by_key(|(_, t)| t.depth)
 }
 
-/// Converts the path of a search to a trace. The search leaves out messages that change nothing; where one is in the
-/// way, it is delivered first.
+/// Converts the path of a search to a trace. The search leaves out messages that change nothing. If such a message
+/// blocks the next step, it is delivered first.
 fn written(mutant: &Mutant, trail: &Trail) -> Result<Vec<u8>, String> {
     let model = Replication::mutant(mutant.bound, mutant.rule);
     let (bound, rules) = (&mutant.bound, Rules::ALL.without(mutant.rule));
     let (spares, min_isr, unclean, elr) = (bound.spares as i32, bound.min_isr, bound.unclean, bound.elr);
     let brokers = bound.brokers as i32 + spares;
     let plan = Plan { brokers, spares, min_isr, unclean, elr, rules, ..PLAN };
-    let mut walk = Walk::scripted(mutant.rule.id(), plan);
+    let mut path = Path::scripted(mutant.rule.id(), plan);
     let mut state = model.init_states().into_iter().next().ok_or("no initial state")?;
-    let take = |walk: &mut Walk, state: &Packed, action: Action| -> Result<(), String> {
+    let take = |path: &mut Path, state: &Packed, action: Action| -> Result<(), String> {
         let behind = match action {
             Action::Apply { index, .. } => Some(state.metadata.last_index() - index),
             _ => None,
@@ -149,17 +136,17 @@ fn written(mutant: &Mutant, trail: &Trail) -> Result<Vec<u8>, String> {
             && (0..mutant.bound.brokers as u8)
                 .map(Some)
                 .chain([None])
-                .any(|leader| walk.try_take(Action::Register { broker, leader, clean: false }, None))
+                .any(|leader| path.try_take(Action::Register { broker, leader, clean: false }, None))
         {
             behind = behind.map(|n| n + 1);
         }
-        if !walk.try_take(action, behind) {
-            let brokers: Vec<u8> = walk.state().ids().collect();
+        if !path.try_take(action, behind) {
+            let brokers: Vec<u8> = path.state().ids().collect();
             for broker in brokers {
-                walk.try_take(Action::AlterPartition { broker, leader: None }, None);
-                walk.try_take(Action::LearnIsr { broker }, None);
+                path.try_take(Action::AlterPartition { broker, leader: None }, None);
+                path.try_take(Action::LearnIsr { broker }, None);
             }
-            if !walk.try_take(action, behind) {
+            if !path.try_take(action, behind) {
                 return Err(format!("{action:?} is not possible"));
             }
         }
@@ -173,24 +160,24 @@ fn written(mutant: &Mutant, trail: &Trail) -> Result<Vec<u8>, String> {
         let after = model.next_state(&state, action).ok_or("the search took a different step")?;
         let sent = |batch: Batch| named(&after, batch);
         match action {
-            Action::Validate { broker } if last => read_on(&mut walk, broker, &after)?,
+            Action::Validate { broker } if last => read_on(&mut path, broker, &after)?,
             Action::Validate { .. } => {}
             Action::OutOfOrder { broker, batch } => {
-                walk.say(broker, |tp| Event::OutOfOrder { tp, producer: sent(batch) });
+                path.say(broker, |tp| Event::OutOfOrder { tp, producer: sent(batch) });
             }
             // The batch may no longer be in the log.
             Action::Duplicate { broker, batch: Some(batch), end } => {
-                walk.say(broker, |tp| Event::Duplicate { tp, end: end.into(), producer: sent(batch) });
+                path.say(broker, |tp| Event::Duplicate { tp, end: end.into(), producer: sent(batch) });
             }
             Action::Produce { broker, acks, batch } => {
-                let first = walk.state().used.records;
+                let first = path.state().used.records;
                 take(
-                    &mut walk,
+                    &mut path,
                     &state,
                     Action::Produce { broker, acks, batch: Batch { producer: 0, first, ..batch } },
                 )?;
                 if mutant.bound.idempotent {
-                    walk.amend(|event| {
+                    path.amend(|event| {
                         if let Event::Produce { producer, .. } = event {
                             *producer = Some(sent(batch))
                         }
@@ -198,8 +185,8 @@ fn written(mutant: &Mutant, trail: &Trail) -> Result<Vec<u8>, String> {
                 }
             }
             _ => {
-                take(&mut walk, &state, action)?;
-                asks(&mut walk, &state);
+                take(&mut path, &state, action)?;
+                asks(&mut path, &state);
             }
         }
         state = after;
@@ -208,10 +195,10 @@ fn written(mutant: &Mutant, trail: &Trail) -> Result<Vec<u8>, String> {
     let healing = if trail.steps.len() > trail.choices.len() { 30 } else { 0 };
     for _ in 0..healing {
         let Some(action) = model.heal(&state) else { break };
-        take(&mut walk, &state, action)?;
+        take(&mut path, &state, action)?;
         state = model.next_state(&state, action).ok_or("the search took a different step")?;
     }
-    Ok(walk.one_file())
+    Ok(path.one_file())
 }
 
 /// A batch of the search, in the form used in traces.
@@ -222,11 +209,11 @@ fn named(state: &Packed, batch: Batch) -> ProducerBatch {
 }
 
 /// Adds the fetch fields of the search's consumer to the last event, if it answers that consumer.
-fn asks(walk: &mut Walk, state: &Packed) {
+fn asks(path: &mut Path, state: &Packed) {
     let Some(consumer) = &state.consumer else { return };
     let position = consumer.log.end();
     let last = position.checked_sub(1).and_then(|at| consumer.log.record(at));
-    walk.amend(|event| {
+    path.amend(|event| {
         if let Event::Read { fetch_offset, leader_epoch, last_fetched_epoch, .. } = event {
             (*fetch_offset, *leader_epoch) = (position.into(), consumer.epoch as i32);
             *last_fetched_epoch = last.map_or(-1, |record| record.epoch as i32);
@@ -234,21 +221,22 @@ fn asks(walk: &mut Walk, state: &Packed) {
     });
 }
 
-/// Makes a consumer that should have been told that its records are gone continue reading, once there are more records.
-fn read_on(walk: &mut Walk, broker: BrokerId, state: &Packed) -> Result<(), String> {
+/// Lets a consumer read on, although it should have been told that its records are gone. First appends records beyond
+/// the consumer's position.
+fn read_on(path: &mut Path, broker: BrokerId, state: &Packed) -> Result<(), String> {
     let position = state.consumer.as_ref().map_or(0, |consumer| consumer.log.end());
-    let end = |walk: &Walk| walk.state().broker(broker).map_or(0, |b| b.log.end());
-    while end(walk) <= position {
-        let batch = Batch { producer: 0, first: walk.state().used.records, count: 1 };
-        if !walk.try_take(Action::Produce { broker, acks: Acks::One, batch }, None) {
+    let end = |path: &Path| path.state().broker(broker).map_or(0, |b| b.log.end());
+    while end(path) <= position {
+        let batch = Batch { producer: 0, first: path.state().used.records, count: 1 };
+        if !path.try_take(Action::Produce { broker, acks: Acks::One, batch }, None) {
             return Err("its leader cannot append more records".into());
         }
     }
-    let end = end(walk);
-    walk.try_take(Action::HighWatermark { broker, to: end }, None);
-    if !walk.try_take(Action::Read { broker, end }, None) {
+    let end = end(path);
+    path.try_take(Action::HighWatermark { broker, to: end }, None);
+    if !path.try_take(Action::Read { broker, end }, None) {
         return Err("no more records are committed".into());
     }
-    asks(walk, state);
+    asks(path, state);
     Ok(())
 }

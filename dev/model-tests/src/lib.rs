@@ -1,11 +1,19 @@
-//! What only tests use: scenes, walks of the models, drivers of the core, and mutations of traces. The binary does not
-//! link it.
+//! The tests that link the models, the oracle and the core. The binary does not link this crate.
+//!
+//! - [`model_based`]: paths of a model, which the oracle must accept as traces, and which the core must follow.
+//! - [`scenarios`]: scripted runs of the core, whose traces the oracle must accept, or reject for a given rule.
+//! - [`mutate`]: small changes to a valid trace, which the oracle must reject.
+//!
+//! The end-to-end tests also use [`disk`], which checks a partition's files, and [`venv`], which installs Python clients.
 
-pub mod coordinate;
 pub mod disk;
-pub mod drive;
+pub mod model_based;
 pub mod mutate;
-#[doc(hidden)]
-pub mod paths;
+pub mod scenarios;
 pub mod venv;
-pub mod walk;
+
+/// The names that the tests of `bellwether-oracle` use.
+#[doc(hidden)]
+pub mod walk {
+    pub use crate::model_based::replication::{Path as Walk, Plan};
+}

@@ -16,8 +16,8 @@ pub struct Mutant {
     pub edit: Edit,
 }
 
-/// A change to a line. Lines are then renumbered and the count in `end` is corrected, so that these do not give it
-/// away.
+/// A change to a line. Lines are then renumbered and the count in `end` is corrected, so that the numbers do not reveal
+/// the change.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Edit {
     /// Replaces the line.

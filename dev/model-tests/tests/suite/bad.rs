@@ -120,7 +120,7 @@ mod deep {
 /// Tries every `nth` extreme number in the bad traces.
 fn reject_extremes(nth: usize) {
     let mut judged = 0;
-    // These repeat each other, and the next tests cover their events.
+    // These traces repeat each other's events, and the next tests cover those events.
     let is_covered = |id: &str| ["txn.", "quorum.", "share."].iter().any(|start| id.starts_with(start));
     for (id, text) in corpus().into_iter().filter(|(id, _)| !is_covered(id)) {
         let lines: Vec<&str> = std::str::from_utf8(&text).unwrap().lines().collect();

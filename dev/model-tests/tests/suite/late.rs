@@ -2,27 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use bellwether_model::replication::{Action, BrokerSet, Rules};
-use bellwether_model_tests::walk::{Plan, Walk, late_messages};
+use bellwether_model::replication::{Action, BrokerSet};
+use bellwether_model_tests::model_based::replication::{Path, Plan, late_messages};
 use bellwether_oracle::Oracle;
 use bellwether_trace::{
     Change, ErrorCode, Event, FetchAnswer, FetchEffect, IsrMember, Line, NodeId, PartitionState, TopicPartition,
 };
 
-const PLAN: Plan = Plan {
-    brokers: 2,
-    combined: false,
-    partitions: 1,
-    min_isr: 1,
-    unclean: false,
-    elr: false,
-    lossy: false,
-    spares: 0,
-    operators: false,
-    rules: Rules::ALL,
-    drivable: true,
-    steps: 0,
-};
+const PLAN: Plan = Plan { brokers: 2, min_isr: 1, ..Plan::BASE };
 
 /// The controller.
 const CONTROLLER: NodeId = 100;
@@ -34,12 +21,12 @@ fn rejected(lines: &[Line]) -> Option<String> {
     first.map(|(line, why)| format!("line {}, {:?}: {}", line.s, line.event, why.why))
 }
 
-fn script(actions: &[Action]) -> Walk {
-    let mut walk = Walk::scripted("late", PLAN);
+fn script(actions: &[Action]) -> Path {
+    let mut path = Path::scripted("late", PLAN);
     for action in actions {
-        assert!(walk.try_take(*action, None), "{action:?}");
+        assert!(path.try_take(*action, None), "{action:?}");
     }
-    walk
+    path
 }
 
 fn push(lines: &mut Vec<Line>, n: NodeId, event: Event) {
@@ -51,14 +38,14 @@ fn push(lines: &mut Vec<Line>, n: NodeId, event: Event) {
 fn a_late_fetch_response_is_dropped() {
     let mut dropped = 0;
     for actions in late_messages() {
-        let walk = script(&actions);
-        assert_eq!(rejected(walk.lines()), None);
-        let Some(last) = walk.lines().last().cloned() else { panic!("nothing happened") };
+        let path = script(&actions);
+        assert_eq!(rejected(path.lines()), None);
+        let Some(last) = path.lines().last().cloned() else { panic!("nothing happened") };
         if let Event::Fetched { request, effect, .. } = last.event {
             assert!(request.is_some() && effect == FetchEffect::Ignored);
             dropped += 1;
             // A second response to the same fetch is invalid.
-            let mut lines = walk.lines().to_vec();
+            let mut lines = path.lines().to_vec();
             push(&mut lines, last.n, last.event);
             assert!(rejected(&lines).is_some());
         }
@@ -71,7 +58,7 @@ fn a_late_fetch_response_is_dropped() {
 fn a_returning_leader_may_propose_an_isr_while_its_old_request_is_undecided() {
     let set = |brokers: &[u8]| -> BrokerSet { brokers.iter().copied().collect() };
     let apply = |broker, index| Action::Apply { broker, index };
-    let walk = script(&[
+    let path = script(&[
         Action::ProposeIsr { broker: 0, isr: set(&[0]) },
         Action::Reassign { target: Some(set(&[1])), leader: Some(1) },
         apply(0, 1),
@@ -86,14 +73,14 @@ fn a_returning_leader_may_propose_an_isr_while_its_old_request_is_undecided() {
         Action::Elect { leader: 0, unclean: false },
         apply(0, 4),
     ]);
-    let decided = |walk: &Walk| walk.lines().last().map(|line| line.event.clone()).expect("the controller decides");
-    let mut old = walk.clone();
+    let decided = |path: &Path| path.lines().last().map(|line| line.event.clone()).expect("the controller decides");
+    let mut old = path.clone();
     assert!(old.try_take(Action::AlterPartition { broker: 0, leader: None }, None));
     let old = decided(&old);
     assert!(matches!(old, Event::AlterPartition { error: ErrorCode::FencedLeaderEpoch, .. }), "{old:?}");
 
-    let mut lines = walk.lines().to_vec();
-    let Event::Apply { tp, state, .. } = decided(&walk) else { panic!("the leader has learned that it leads") };
+    let mut lines = path.lines().to_vec();
+    let Event::Apply { tp, state, .. } = decided(&path) else { panic!("the leader has learned that it leads") };
     let (leader_epoch, partition_epoch) = (state.leader_epoch, state.partition_epoch);
     let isr = vec![IsrMember { broker: 1, broker_epoch: 0 }];
     push(&mut lines, 1, Event::ProposeIsr { tp, leader_epoch, partition_epoch, isr: isr.clone() });
@@ -126,7 +113,8 @@ fn a_returning_leader_may_propose_an_isr_while_its_old_request_is_undecided() {
     assert!(rejected(&lines).is_some());
 }
 
-/// The leader has repeated its request at the next controller, and the first copy arrives when the earlier one is back.
+/// The leader has repeated its request at the next controller, and the first copy arrives when the earlier controller
+/// is active again.
 #[test]
 fn many_isr_changes_may_overtake_a_request() {
     let change = |isr: &[u8]| {
@@ -143,19 +131,19 @@ fn many_isr_changes_may_overtake_a_request() {
     assert_eq!(rejected(&lines), None);
 }
 
-/// Judges a walk that reassigns a partition again and again. Returns how many brokers ever were replicas.
+/// Checks a path that reassigns a partition again and again. Returns how many brokers ever were replicas.
 fn brokers_moved_across(seed: u64) -> usize {
     let plan = Plan { brokers: 14, spares: 12, operators: true, steps: 1200, drivable: false, ..PLAN };
-    let walk = Walk::new(seed, plan);
-    assert_eq!(rejected(walk.lines()), None, "seed {seed}");
+    let path = Path::new(seed, plan);
+    assert_eq!(rejected(path.lines()), None, "seed {seed}");
     let target = |line: &Line| match &line.event {
         Event::Reassign { target, .. } => target.clone(),
         _ => None,
     };
-    walk.lines().iter().filter_map(target).flatten().collect::<BTreeSet<NodeId>>().len()
+    path.lines().iter().filter_map(target).flatten().collect::<BTreeSet<NodeId>>().len()
 }
 
-/// The model has places for eight brokers.
+/// The model holds at most eight brokers at a time.
 #[test]
 fn a_partition_can_move_across_any_number_of_brokers() {
     assert!((2..12).any(|seed| brokers_moved_across(seed) > 8));
@@ -172,8 +160,8 @@ mod deep {
 /// start.
 #[test]
 fn a_process_may_register_twice() {
-    let walk = script(&[]);
-    let Some(Event::Apply { tp, state, .. }) = walk.lines().last().map(|line| line.event.clone()) else {
+    let path = script(&[]);
+    let Some(Event::Apply { tp, state, .. }) = path.lines().last().map(|line| line.event.clone()) else {
         panic!("every replica has learned of the partition")
     };
     let fetch = |leader_epoch, broker_epoch| {
@@ -193,7 +181,7 @@ fn a_process_may_register_twice() {
         log_end: 0,
         high_watermark: 0,
     };
-    let mut lines = walk.lines().to_vec();
+    let mut lines = path.lines().to_vec();
     let register = Event::Register { broker: 2, broker_epoch: 51, clean: false, metadata_offset: 51, changes };
     push(&mut lines, CONTROLLER, register);
     // Neither the broker nor the leader knows yet.
@@ -213,7 +201,7 @@ fn a_process_may_register_twice() {
     assert_eq!(rejected(&lines), None);
 }
 
-/// Its disk is full, so it catches up with the metadata log but cannot create the replica.
+/// The broker's disk is full, so it catches up with the metadata log but cannot create the replica.
 #[test]
 fn a_process_without_a_log_is_unfenced_after_its_second_registration() {
     let crash = Action::Crash { broker: 1, keep: 0, high_watermark: 0 };
@@ -238,19 +226,19 @@ fn a_late_heartbeat_unfences_a_restarted_broker_only_until_it_registers() {
     let fence = Action::Fence { broker: 1, leader: None };
     let unfence = Action::Unfence { broker: 1 };
     let register = Action::Register { broker: 1, leader: None, clean: false };
-    let mut walk = script(&[stop, Action::Restart { broker: 1 }, fence, unfence]);
-    assert_eq!(rejected(walk.lines()), None);
+    let mut path = script(&[stop, Action::Restart { broker: 1 }, fence, unfence]);
+    assert_eq!(rejected(path.lines()), None);
     // The controller may also start a controlled shutdown, if the previous process asked for one.
-    let mut stops = walk.clone();
+    let mut stops = path.clone();
     assert!(stops.try_take(Action::ShutDown { broker: 1, leader: None }, None));
     assert_eq!(rejected(stops.lines()), None);
 
-    let Some(Event::Unfence { broker, metadata_offset, .. }) = walk.lines().last().map(|line| line.event.clone())
+    let Some(Event::Unfence { broker, metadata_offset, .. }) = path.lines().last().map(|line| line.event.clone())
     else {
         panic!("the broker is unfenced")
     };
-    assert!(walk.try_take(register, None));
-    assert_eq!(rejected(walk.lines()), None);
+    assert!(path.try_take(register, None));
+    assert_eq!(rejected(path.lines()), None);
     let again = |lines: &[Line], after| {
         let mut lines = lines.to_vec();
         push(
@@ -261,20 +249,20 @@ fn a_late_heartbeat_unfences_a_restarted_broker_only_until_it_registers() {
         rejected(&lines)
     };
     // From then on it is rejected, because the new process has not caught up yet.
-    assert!(again(walk.lines(), 3).is_some_and(|why| why.contains("registered again")));
+    assert!(again(path.lines(), 3).is_some_and(|why| why.contains("registered again")));
     // The same applies when this process stops too, because it never asked to be unfenced.
     for action in [stop, Action::Restart { broker: 1 }] {
-        assert!(walk.try_take(action, None));
+        assert!(path.try_take(action, None));
     }
-    assert_eq!(rejected(walk.lines()), None);
-    assert!(again(walk.lines(), 3).is_some_and(|why| why.contains("has not registered")));
+    assert_eq!(rejected(path.lines()), None);
+    assert!(again(path.lines(), 3).is_some_and(|why| why.contains("has not registered")));
 }
 
 /// The leader was paused while its follower was killed and restarted, and then finds a fetch from the previous process.
 #[test]
-fn a_late_fetch_is_answered_while_the_leader_does_not_know_of_the_restart() {
+fn a_late_fetch_gets_a_response_while_the_leader_does_not_know_of_the_restart() {
     let fetch = Action::Fetch { follower: 1, leader: 0 };
-    let mut walk = script(&[
+    let mut path = script(&[
         fetch,
         Action::Crash { broker: 1, keep: 0, high_watermark: 0 },
         Action::Restart { broker: 1 },
@@ -282,22 +270,22 @@ fn a_late_fetch_is_answered_while_the_leader_does_not_know_of_the_restart() {
         Action::Apply { broker: 1, index: 1 },
         fetch,
     ]);
-    let mut knows = walk.clone();
+    let mut knows = path.clone();
     let (receive, respond) = (
         Action::Receive { follower: 1, leader: 0, nth: 1 },
         Action::Respond { follower: 1, leader: 0, nth: 1, end: 0 },
     );
-    assert!(walk.try_take(receive, None) && walk.try_take(respond, None));
-    assert_eq!(rejected(walk.lines()), None);
-    // It answers only once.
-    let mut twice = walk.lines().to_vec();
+    assert!(path.try_take(receive, None) && path.try_take(respond, None));
+    assert_eq!(rejected(path.lines()), None);
+    // The leader responds only once.
+    let mut twice = path.lines().to_vec();
     let Some(answer) = twice.last().cloned() else { panic!("the leader answers") };
     assert!(matches!(answer.event, Event::Respond { .. }));
     push(&mut twice, answer.n, answer.event);
     assert!(rejected(&twice).is_some());
     // The new process must not accept the response.
     let Event::Respond { tp, .. } = twice.last().map(|line| line.event.clone()).expect("it is there") else { return };
-    let mut heard = walk.lines().to_vec();
+    let mut heard = path.lines().to_vec();
     let fetched = |effect| Event::Fetched { tp, leader: 1, request: None, effect, log_end: 0, high_watermark: 0 };
     push(&mut heard, 2, fetched(FetchEffect::Appended));
     assert!(rejected(&heard).is_some());
@@ -323,13 +311,13 @@ fn a_late_fetch_is_answered_while_the_leader_does_not_know_of_the_restart() {
 fn a_late_copy_of_an_isr_request_is_always_decided() {
     let set = |brokers: &[u8]| -> BrokerSet { brokers.iter().copied().collect() };
     let decide = Action::AlterPartition { broker: 0, leader: None };
-    let mut walk = script(&[Action::ProposeIsr { broker: 0, isr: set(&[0]) }, decide]);
-    let first = walk.lines().last().map(|line| line.event.clone()).expect("it is decided");
-    let late = |walk: &Walk, error| {
+    let mut path = script(&[Action::ProposeIsr { broker: 0, isr: set(&[0]) }, decide]);
+    let first = path.lines().last().map(|line| line.event.clone()).expect("the request is decided");
+    let late = |path: &Path, error| {
         let mut copy = first.clone();
         let Event::AlterPartition { error: is, metadata_offset, .. } = &mut copy else { panic!("a decision") };
         (*is, *metadata_offset) = (error, None);
-        let mut lines = walk.lines().to_vec();
+        let mut lines = path.lines().to_vec();
         push(&mut lines, CONTROLLER, copy);
         rejected(&lines)
     };
@@ -343,37 +331,37 @@ fn a_late_copy_of_an_isr_request_is_always_decided() {
         vec![decide, Action::LearnIsr { broker: 0 }],
     ] {
         for action in actions {
-            assert!(walk.try_take(action, None), "{action:?}");
+            assert!(path.try_take(action, None), "{action:?}");
         }
-        assert_eq!(late(&walk, ErrorCode::InvalidUpdateVersion), None);
+        assert_eq!(late(&path, ErrorCode::InvalidUpdateVersion), None);
         // The partition epoch shows that the request was already decided.
-        assert!(late(&walk, ErrorCode::None).is_some() && late(&walk, ErrorCode::IneligibleReplica).is_some());
+        assert!(late(&path, ErrorCode::None).is_some() && late(&path, ErrorCode::IneligibleReplica).is_some());
     }
     for action in [Action::Elect { leader: 1, unclean: false }, Action::Elect { leader: 0, unclean: false }] {
-        assert!(walk.try_take(action, None));
+        assert!(path.try_take(action, None));
     }
-    assert_eq!(late(&walk, ErrorCode::FencedLeaderEpoch), None);
+    assert_eq!(late(&path, ErrorCode::FencedLeaderEpoch), None);
     for action in [
         Action::Crash { broker: 0, keep: 0, high_watermark: 0 },
         Action::Restart { broker: 0 },
         Action::Register { broker: 0, leader: Some(1), clean: false },
     ] {
-        assert!(walk.try_take(action, None));
+        assert!(path.try_take(action, None));
     }
-    assert_eq!(late(&walk, ErrorCode::StaleBrokerEpoch), None);
-    assert!(late(&walk, ErrorCode::FencedLeaderEpoch).is_some());
+    assert_eq!(late(&path, ErrorCode::StaleBrokerEpoch), None);
+    assert!(late(&path, ErrorCode::FencedLeaderEpoch).is_some());
 }
 
 /// Both copies are decided before the leader receives a response. It may receive either one, but not both.
 #[test]
 fn an_isr_request_decided_twice_has_two_responses_and_its_sender_accepts_one() {
     let decide = Action::AlterPartition { broker: 0, leader: None };
-    let walk = script(&[Action::ProposeIsr { broker: 0, isr: [0].into_iter().collect() }, decide]);
-    let mut first = walk.clone();
+    let path = script(&[Action::ProposeIsr { broker: 0, isr: [0].into_iter().collect() }, decide]);
+    let mut first = path.clone();
     assert!(first.try_take(Action::LearnIsr { broker: 0 }, None));
     let Some(accepted) = first.lines().last().cloned() else { panic!("it learns") };
-    let mut lines = walk.lines().to_vec();
-    let mut copy = lines.last().map(|line| line.event.clone()).expect("it is decided");
+    let mut lines = path.lines().to_vec();
+    let mut copy = lines.last().map(|line| line.event.clone()).expect("the request is decided");
     let Event::AlterPartition { tp, error, metadata_offset, .. } = &mut copy else { panic!("a decision") };
     (*error, *metadata_offset) = (ErrorCode::InvalidUpdateVersion, None);
     let tp = *tp;

@@ -1,4 +1,5 @@
-//! The oracle that follows a run must agree with the one that sees all of it, wherever the run is cut.
+//! The oracle that follows a run event by event must agree with the oracle that sees the whole run, wherever the run is
+//! cut.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,20 +1,13 @@
-//! Tests of the oracle and its drivers. They form one program, so that short tests run beside the long ones.
+//! Tests of the oracle, and of its links to the models and the core. They form one program, so that short tests run
+//! beside the long ones.
 
 mod bad;
 mod deleted;
-mod drive;
-mod groups;
 mod guards;
 mod late;
 mod live;
 mod load;
+mod model_based;
 mod mutations;
-mod paths_groups;
-mod paths_quorum;
-mod paths_shares;
-mod paths_transactions;
-mod quorum;
-mod shares;
+mod scenarios;
 mod starts;
-mod transactions;
-mod walks;

@@ -5,9 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use bellwether_model::replication::Rules;
+use bellwether_model_tests::model_based::replication::{self, Plan};
 use bellwether_model_tests::mutate::{Edit, Mutant, apply, mutants, swap};
-use bellwether_model_tests::walk::{Plan, Walk};
 use bellwether_oracle::reader::runs_of;
 use bellwether_oracle::{Oracle, judge};
 use bellwether_trace::{Event, Header, Line, NodeId, write_header, write_line};
@@ -34,7 +33,8 @@ impl Good {
         Good { name, header: file.header, lines: file.lines, snapshots }
     }
 
-    /// The lines to mutate. In a trace of transactions or the quorum only their own events: others cover the rest.
+    /// The lines to mutate. In a trace of transactions or the quorum, these are only the events of that protocol: other
+    /// traces cover the rest.
     fn places(&self) -> Vec<usize> {
         let all = 0..self.lines.len();
         let is_own = |name: &str| name.starts_with("txn-") || name.starts_with("quorum-");
@@ -107,21 +107,8 @@ fn goods() -> Vec<Good> {
         out.push(Good::new(path.file_name().unwrap().to_string_lossy().into(), fs::read(&path).unwrap()));
     }
     assert!(out.len() >= 4, "the corpus is gone");
-    let plan = Plan {
-        brokers: 3,
-        combined: false,
-        partitions: 1,
-        min_isr: 2,
-        unclean: false,
-        elr: false,
-        spares: 0,
-        operators: false,
-        lossy: true,
-        rules: Rules::ALL,
-        drivable: false,
-        steps: 200,
-    };
-    out.push(Good::new("fresh".into(), Walk::new(99, plan).one_file()));
+    let plan = Plan { lossy: true, drivable: false, steps: 200, ..Plan::BASE };
+    out.push(Good::new("fresh".into(), replication::Path::new(99, plan).one_file()));
     out
 }
 
@@ -192,8 +179,8 @@ mod deep {
     #[test]
     fn exactly_the_declared_kinds_of_mutations_are_missed() {
         let tally = mutate_every(1);
-        // These kinds only occur in the trace with advancing log starts: declaring a miss must not hide that others of
-        // the kind are detected.
+        // These kinds of mutation occur only in the trace with advancing log starts. Declaring that some are missed
+        // must not hide whether others of the same kind are detected.
         for kind in ["log-start.*:drop", "log-start.*:double", "log-start.log_start:+1", "start.logs.log_start:+1"] {
             assert!(tally.get(kind).is_some_and(|(of, accepted, _)| of > accepted), "{kind} is never detected");
         }

@@ -277,8 +277,8 @@ fn invalid_events_about_log_starts_are_rejected() {
     }
 }
 
-/// In the model, whichever of two leaders appends first gets the lower record numbers. They also appear in what a
-/// follower was told.
+/// In the model, whichever of two leaders appends first gets the lower record numbers. Those numbers also appear in the
+/// log start that a follower was told.
 #[test]
 fn the_order_of_appends_by_two_leaders_does_not_matter_for_log_starts_told_to_followers() {
     let all = |appended: [At; 2]| {

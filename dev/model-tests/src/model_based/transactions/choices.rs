@@ -1,0 +1,87 @@
+//! Chooses paths: at random, or up to a step that a rule forbids.
+
+use bellwether_model::transactions::facts::{Appended, Fact};
+use bellwether_model::transactions::scopes::BASE;
+use bellwether_model::transactions::{Action, Bound, Call, Fate, Guard, Late, OFFSETS, Transactions};
+use bellwether_trace::Rule;
+
+use super::{Path, Step, messages};
+use crate::model_based::walker::{InFullModel, Protocol};
+
+/// The most steps of a random path.
+const LENGTH: usize = 60;
+
+/// The bound for a seed. Together these bounds allow every fault; a single bound with all faults would have too many
+/// epochs.
+pub fn bound(seed: u64) -> Bound {
+    let base = Bound { older: seed % 2 == 1, inputs: 3, aborts: 2, failovers: 2, expiries: 1, reads: true, ..BASE };
+    match seed / 2 % 4 {
+        0 => Bound { overlaps: 2, crashes: 1, timeouts: 1, ..base },
+        1 => Bound { late: 2, overlaps: 1, timeouts: 1, ..base },
+        2 => Bound { late: 2, crashes: 1, reads: false, ..base },
+        _ => Bound { late: 2, ..base },
+    }
+}
+
+/// A random path that is replayable.
+pub fn random(model: Transactions, seed: u64) -> Path {
+    Path::weighted_walk(model, seed, LENGTH, is_replayable, weight)
+}
+
+/// The paths of the model without a rule that end with the first step that the rule forbids, shortest first.
+pub fn forbidden(bound: Bound, rule: Rule) -> impl Iterator<Item = Path> {
+    let full = Transactions::new(bound);
+    Path::search(Transactions::mutant(bound, rule), move |path, state, next| {
+        let sent = messages(&path.model, next);
+        let is_allowed = full.after(state, next.action) == Some(next.after) && messages(&full, next) == sent;
+        match is_allowed {
+            true if is_replayable(path, next) => InFullModel::Allowed(next.after),
+            false if !may_wait(next, &sent) => InFullModel::Forbidden,
+            _ => InFullModel::Skipped,
+        }
+    })
+}
+
+/// Whether the core can take a step. deviation[trace.transaction-paths]
+fn is_replayable(path: &Path, next: &Step) -> bool {
+    let (model, before) = (&path.model, &next.before);
+    // A record that has to wait leaves a verification open at its leader, which the model does not keep.
+    if matches!(next.action, Action::Produce { .. }) && next.after == *before {
+        return false;
+    }
+    let Some(Fact::Append { partition: OFFSETS, input, outcome: Ok(appended), .. }) = messages(model, next).pop()
+    else {
+        return true;
+    };
+    // In the older protocol, a late offset can join a later transaction. Kafka then treats the offset as new, and the
+    // last offset counts. The model recognises the copy, and the highest offset counts.
+    // deviation[model.txn-late-offsets]
+    let open = before.attempts.iter().filter(|attempt| attempt.records[usize::from(OFFSETS)] == Fate::Open);
+    let highest = open.map(|attempt| attempt.input + 1).fold(before.offset, u8::max);
+    !model.config.older || appended != Appended::Duplicate { open: false } && input + 1 >= highest
+}
+
+/// The relative frequency of a step. Faults are rare enough to be spread over a path, and late messages stay in flight
+/// for a while.
+fn weight(next: &Step) -> usize {
+    let before = &next.before;
+    match next.action {
+        _ if next.after == *before => 2,
+        Action::Crash { .. } | Action::Failover | Action::Delay { call: Call::Init(_) | Call::Add(..) } => 1,
+        Action::Start { .. } if before.running() > 0 => 1,
+        Action::Timeout | Action::Look => 2,
+        Action::Arrive { nth } => match before.late[usize::from(nth)] {
+            letter if letter.kind == Late::Asked && letter.guard != Guard::Spent => 2,
+            _ => 4,
+        },
+        Action::Delay { .. } | Action::Forget { .. } | Action::End { commit: false, .. } => 4,
+        Action::Read | Action::Replicate => 6,
+        _ => 20,
+    }
+}
+
+/// Whether the core may tell the step's request to wait, so that the model's response does not show.
+fn may_wait(next: &Step, messages: &[Fact]) -> bool {
+    let is_request = matches!(messages.last(), Some(Fact::Add { .. } | Fact::End { .. }));
+    is_request && next.before.txn.phase.is_prepared() && next.after.txn == next.before.txn
+}

@@ -1,0 +1,309 @@
+//! Writes a path as a trace. Every event of transactions and offsets comes from the model's states and facts. The model
+//! takes replication for granted, so its events come from [`Logs`], which sees only plain batches here.
+
+use std::collections::BTreeMap;
+
+use bellwether_core::Rules;
+use bellwether_model::transactions::facts::{Appended, Fact};
+use bellwether_model::transactions::guards::{Marker, Reply, outlives_marker};
+use bellwether_model::transactions::{Action, OFFSETS, OUTPUT, PARTITIONS, Txn};
+use bellwether_trace::{
+    AbortedTxn, ErrorCode, Event, GroupLoad, GroupOffset, GroupReply, Line, LoadedTxn, MarkerOutcome, OffsetCommit,
+    OffsetFetch, ProducerBatch, TxnAdd, TxnAppend, TxnAsk, TxnChange, TxnEnd, TxnError, TxnForget, TxnInit, TxnLoad,
+    TxnMarker, TxnName, TxnOffsetCommit, TxnOutcome, TxnRead, TxnState, TxnVerify,
+};
+
+use super::{DetailedStep, ID, PRODUCER_ID, Path, detailed_steps, producer, topic};
+use crate::scenarios::transactions::GROUP;
+use crate::scenarios::transactions::logs::{Batch, Logs, Topic};
+
+/// A path as a trace.
+pub(super) struct Trace {
+    logs: Logs,
+    /// The number of lines before the first step, and after each step.
+    ends: Vec<usize>,
+    older: bool,
+    leaders: [Leader; PARTITIONS],
+    /// For each record in flight, the number of its verification, by the index of its late message.
+    verifications: BTreeMap<Option<usize>, u64>,
+    output: Output,
+}
+
+/// The numbers that a leader gives its verifications: the requests in which it asks the coordinator about a producer.
+#[derive(Clone, Copy, Default)]
+struct Leader {
+    /// The number of the last verification.
+    count: u64,
+    /// The highest epoch in that verification, while it is open.
+    open: Option<u8>,
+}
+
+/// The offsets and sequence numbers in the output, of which the model has none.
+#[derive(Default)]
+struct Output {
+    /// The last batch, unless the partition has forgotten it.
+    last: Option<ProducerBatch>,
+    open_since: Option<i64>,
+    /// The first offset and the marker of each aborted transaction.
+    aborted: Vec<(i64, i64)>,
+    /// The consumer's position, and the log end when its fetch arrived.
+    position: i64,
+    looked_at: i64,
+}
+
+fn state_of(txn: Txn) -> TxnState {
+    let mut partitions: Vec<_> = txn.partitions.iter().map(|partition| topic(partition).name()).collect();
+    partitions.sort();
+    TxnState { producer: producer(txn.epoch), phase: txn.phase.into(), partitions, next_id: None }
+}
+
+/// The input's offset, as a group stores it.
+fn offsets(offset: u8) -> Vec<GroupOffset> {
+    (offset > 0).then(|| GroupOffset { partition: Topic::Data.tp(), offset: offset.into() }).into_iter().collect()
+}
+
+impl Trace {
+    /// Writes a path.
+    pub fn of(path: &Path) -> Trace {
+        let (logs, older) = (Logs::new(Rules::all()), path.model.config.older);
+        let (ends, leaders, verifications, output) = Default::default();
+        let mut trace = Trace { logs, ends, older, leaders, verifications, output };
+        trace.load(Vec::new());
+        let load = GroupLoad { tp: Topic::Offsets.tp(), leader_epoch: 0, log_end: 0, groups: Vec::new() };
+        trace.logs.record(Topic::Offsets, Event::GroupLoad(load));
+        trace.ends.push(trace.logs.lines.len());
+        for step in detailed_steps(path) {
+            trace.write(&step);
+            trace.ends.push(trace.logs.lines.len());
+        }
+        trace
+    }
+
+    pub fn into_lines(self) -> Vec<Line> {
+        self.logs.lines
+    }
+
+    /// The lines of the nth step.
+    pub fn lines_of(&self, nth: usize) -> &[Line] {
+        &self.logs.lines[self.ends[nth]..self.ends[nth + 1]]
+    }
+
+    fn write(&mut self, step: &DetailedStep) {
+        let change = || TxnChange { tp: Topic::State.tp(), id: ID.into(), state: state_of(step.after.txn) };
+        match step.action {
+            Action::Timeout => self.store(step, Event::TxnTimeout(change())),
+            Action::Complete | Action::Arrive { .. } if step.facts.is_empty() && step.after.txn != step.before.txn => {
+                self.store(step, Event::TxnComplete(change()));
+            }
+            Action::Replicate => _ = self.logs.replicate(Topic::State),
+            Action::Forget { partition } => self.forget(partition, step.since),
+            Action::Look => self.output.looked_at = self.log_end(Topic::Data),
+            _ => step.facts.iter().for_each(|fact| self.write_message(step, *fact)),
+        }
+    }
+
+    fn write_message(&mut self, step: &DetailedStep, fact: Fact) {
+        let (tp, id) = (Topic::State.tp(), ID.to_owned());
+        match fact {
+            Fact::Init { reply } => {
+                self.reply(step, reply, |outcome| Event::TxnInit(TxnInit { tp, id, producer: None, outcome }));
+            }
+            Fact::Add { epoch, partition, reply } => self.reply(step, reply, |outcome| {
+                let partitions = if reply == Reply::Fenced { Vec::new() } else { vec![topic(partition).name()] };
+                Event::TxnAdd(TxnAdd { tp, id, producer: producer(epoch), partitions, outcome })
+            }),
+            Fact::Verify { epoch, partition, reply: Reply::Repeats } => {
+                let verify = TxnVerify { tp, id, producer: producer(epoch), partitions: vec![topic(partition).name()] };
+                self.logs.record(Topic::State, Event::TxnVerify(verify));
+            }
+            Fact::End { epoch, commit, reply } => {
+                let (producer, older) = (producer(epoch), self.older);
+                self.reply(step, reply, |outcome| Event::TxnEnd(TxnEnd { tp, id, producer, commit, older, outcome }));
+            }
+            Fact::Ask { epoch, partition, asks: Ok(true) } => self.ask(step, epoch, partition),
+            Fact::Ask { .. } => _ = self.verifications.remove(&step.place),
+            Fact::Verify { .. } => {}
+            Fact::Append { epoch, partition: OUTPUT, outcome, .. } => self.write_output(step, epoch, outcome),
+            Fact::Append { epoch, input, outcome, .. } => self.write_offset(step, epoch, input, outcome),
+            Fact::Marker { partition, marker, commit, outcome } => self.mark(step, partition, marker, commit, outcome),
+            Fact::Serve { loaded } => self.fail_over(step, loaded),
+            Fact::Read { unstable, unlisted } => self.read(unstable, unlisted),
+        }
+    }
+
+    fn log_end(&self, topic: Topic) -> i64 {
+        self.logs.leader(topic).log_end()
+    }
+
+    /// Appends one record, in the name of a producer if it has sequence numbers.
+    fn append(&mut self, topic: Topic, batch: Option<ProducerBatch>) {
+        let from = self.logs.lines.len();
+        self.logs.append(topic, Batch::new(0, None, Vec::new()), None).expect("a leader takes a plain batch");
+        for line in &mut self.logs.lines[from..] {
+            if let Event::Produce { producer, .. } = &mut line.event {
+                *producer = batch;
+            }
+        }
+    }
+
+    /// The coordinator replies to a request. A request that has to be repeated has no event.
+    fn reply(&mut self, step: &DetailedStep, reply: Reply, event: impl FnOnce(TxnOutcome) -> Event) {
+        let outcome = match reply {
+            Reply::Stores(_) | Reply::StoresAndWaits(_) => {
+                return self.store(step, event(TxnOutcome::Stores(state_of(step.after.txn))));
+            }
+            Reply::Waits => return,
+            Reply::Repeats => TxnOutcome::Repeats,
+            Reply::Fenced => TxnOutcome::Refuses(TxnError::ProducerFenced),
+            Reply::Invalid => TxnOutcome::Refuses(TxnError::InvalidTxnState),
+        };
+        self.logs.record(Topic::State, event(outcome));
+    }
+
+    fn store(&mut self, step: &DetailedStep, event: Event) {
+        self.logs.record(Topic::State, event);
+        self.append(Topic::State, None);
+        if step.is_committed() {
+            self.logs.replicate(Topic::State);
+        }
+        self.logs.record(Topic::State, Event::TxnStored(TxnName { tp: Topic::State.tp(), id: ID.into() }));
+    }
+
+    fn load(&mut self, transactions: Vec<LoadedTxn>) {
+        let (leader_epoch, log_end) = (self.logs.leader(Topic::State).leader_epoch(), self.log_end(Topic::State));
+        let load = TxnLoad { tp: Topic::State.tp(), leader_epoch, log_end, transactions };
+        self.logs.record(Topic::State, Event::TxnLoad(load));
+    }
+
+    fn fail_over(&mut self, step: &DetailedStep, loaded: bool) {
+        let (tp, txn) = (Topic::State.tp(), step.after.txn);
+        self.logs.record(Topic::State, Event::TxnUnload { tp });
+        self.logs.elect(Topic::State);
+        if !loaded {
+            // The missing load shows in the response to the request that the replay sends before each load.
+            let outcome = TxnOutcome::Refuses(TxnError::InvalidProducerIdMapping);
+            let add = TxnAdd { tp, id: ID.into(), producer: producer(1), partitions: Vec::new(), outcome };
+            return self.logs.record(Topic::State, Event::TxnAdd(add));
+        }
+        self.logs.replicate(Topic::State);
+        let found = LoadedTxn { id: ID.into(), state: state_of(txn), resumes: !step.after.unmarked.is_empty() };
+        self.load((txn.epoch > 0).then_some(found).into_iter().collect());
+    }
+
+    fn ask(&mut self, step: &DetailedStep, epoch: u8, partition: u8) {
+        let leader = &mut self.leaders[usize::from(partition)];
+        leader.count += u64::from(leader.open.is_none());
+        leader.open = leader.open.max(Some(epoch));
+        self.verifications.insert(step.place, leader.count);
+        let (topic, guard) = (topic(partition), leader.count);
+        let ask = TxnAsk { tp: topic.tp(), producer: producer(epoch), guard, older: self.older };
+        self.logs.record(topic, Event::TxnAsk(ask));
+    }
+
+    /// A leader takes a record.
+    fn accept(
+        &mut self,
+        step: &DetailedStep,
+        epoch: u8,
+        partition: u8,
+        appended: Appended,
+        batch: Option<ProducerBatch>,
+    ) {
+        let guard = self.verifications.get(&step.place).copied().filter(|_| appended == Appended::Opens);
+        self.leaders[usize::from(partition)].open = None;
+        let topic = topic(partition);
+        let append = TxnAppend { tp: topic.tp(), producer: producer(epoch), guard, unverified: false };
+        self.logs.record(topic, Event::TxnAppend(append));
+        self.append(topic, batch);
+        self.logs.replicate(topic);
+    }
+
+    fn write_output(&mut self, step: &DetailedStep, epoch: u8, outcome: Result<Appended, TxnError>) {
+        let Ok(appended @ (Appended::Opens | Appended::Joins)) = outcome else { return };
+        let (id, number) = (PRODUCER_ID, producer(epoch).epoch);
+        let sequence = self.output.last.filter(|last| last.epoch == number).map_or(0, |last| last.last_sequence + 1);
+        self.output.last = Some(ProducerBatch { id, epoch: number, base_sequence: sequence, last_sequence: sequence });
+        self.output.open_since = self.output.open_since.or(Some(self.log_end(Topic::Data)));
+        self.accept(step, epoch, OUTPUT, appended, self.output.last);
+    }
+
+    /// Offsets have no sequence numbers, so a copy is appended once more. That changes nothing for the group.
+    fn write_offset(&mut self, step: &DetailedStep, epoch: u8, input: u8, outcome: Result<Appended, TxnError>) {
+        let (tp, offsets) = (Topic::Offsets.tp(), offsets(input + 1));
+        let (group, member, error) = (GROUP.into(), String::new(), ErrorCode::None);
+        let commit = OffsetCommit { tp, group, member, instance: None, epoch: -1, error, offsets };
+        self.logs.record(Topic::Offsets, Event::TxnOffsetCommit(TxnOffsetCommit { producer: PRODUCER_ID, commit }));
+        let Ok(appended) = outcome else { return self.logs.record(Topic::Offsets, Event::GroupRefused { tp }) };
+        self.accept(step, epoch, OFFSETS, appended, None);
+        self.logs.record(Topic::Offsets, Event::GroupReply(GroupReply { tp, end: self.log_end(Topic::Offsets) }));
+        self.show_offset(step);
+    }
+
+    /// Shows the model's committed offset as the response to an OffsetFetch.
+    fn show_offset(&mut self, step: &DetailedStep) {
+        let (tp, end) = (Topic::Offsets.tp(), self.log_end(Topic::Offsets));
+        let fetch = OffsetFetch { tp, group: GROUP.into(), end, offsets: offsets(step.after.offset) };
+        self.logs.record(Topic::Offsets, Event::OffsetFetch(fetch));
+    }
+
+    fn mark(
+        &mut self,
+        step: &DetailedStep,
+        partition: u8,
+        marker: Marker,
+        commit: bool,
+        outcome: Result<(), TxnError>,
+    ) {
+        let (at, topic) = (usize::from(partition), topic(partition));
+        let appends =
+            MarkerOutcome::Appends { epoch: producer(step.after.partitions[at].epoch).epoch, timestamp: step.wall() };
+        let event = TxnMarker {
+            tp: topic.tp(),
+            producer: producer(marker.epoch),
+            coordinator_epoch: marker.coordinator,
+            commit,
+            raised: marker.raised,
+            forced: false,
+            outcome: outcome.map_or_else(MarkerOutcome::Refuses, |()| appends),
+        };
+        self.logs.record(topic, Event::TxnMarker(event));
+        if outcome.is_err() {
+            return;
+        }
+        self.leaders[at].open.take_if(|asked| !outlives_marker(marker.raised, (*asked).into(), marker.epoch));
+        let offset = self.log_end(topic);
+        self.append(topic, None);
+        self.logs.replicate(topic);
+        if partition == OFFSETS {
+            self.show_offset(step);
+        } else if let Some(first) = self.output.open_since.take().filter(|_| !commit) {
+            self.output.aborted.push((first, offset));
+        }
+    }
+
+    fn forget(&mut self, partition: u8, since: i64) {
+        let (topic, tp) = (topic(partition), topic(partition).tp());
+        self.leaders[usize::from(partition)].open = None;
+        self.output.last.take_if(|_| partition == OUTPUT);
+        self.logs.record(topic, Event::TxnForget(TxnForget { tp, since }));
+        self.logs.record(topic, Event::ForgetProducers { tp, producers: vec![PRODUCER_ID] });
+    }
+
+    fn read(&mut self, unstable: bool, unlisted: bool) {
+        let (tp, high_watermark) = (Topic::Data.tp(), self.log_end(Topic::Data));
+        let Output { open_since, position: from, looked_at, .. } = self.output;
+        let last_stable = open_since.unwrap_or(high_watermark);
+        let end = if unstable { high_watermark } else { last_stable };
+        if end <= from {
+            return;
+        }
+        let listed = from..if unlisted { looked_at } else { end };
+        let aborted = self.output.aborted.iter().filter(|(_, marker)| listed.contains(marker));
+        let aborted = aborted.map(|(first, _)| AbortedTxn { producer: PRODUCER_ID, first_offset: *first }).collect();
+        self.output.position = end;
+        let read =
+            Event::Read { tp, fetch_offset: from, leader_epoch: -1, last_fetched_epoch: -1, end, high_watermark };
+        self.logs.record(Topic::Data, read);
+        self.logs.record(Topic::Data, Event::TxnRead(TxnRead { tp, last_stable, aborted, compacted: false }));
+    }
+}

@@ -1,0 +1,198 @@
+//! The requests that the members of a group send in a scenario.
+
+use bellwether_core::{GroupRequest, GroupResponse};
+use bellwether_wire::messages::consumer_group_heartbeat_request::TopicPartitions;
+use bellwether_wire::messages::join_group_request::JoinGroupRequestProtocol;
+use bellwether_wire::messages::leave_group_request::MemberIdentity;
+use bellwether_wire::messages::offset_commit_request::{OffsetCommitRequestPartition, OffsetCommitRequestTopic};
+use bellwether_wire::messages::offset_fetch_request::{OffsetFetchRequestGroup, OffsetFetchRequestTopics};
+use bellwether_wire::messages::sync_group_request::SyncGroupRequestAssignment;
+use bellwether_wire::messages::{
+    ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, HeartbeatRequest, JoinGroupRequest,
+    JoinGroupResponse, LeaveGroupRequest, OffsetCommitRequest, SyncGroupRequest,
+};
+use bellwether_wire::{StrBytes, Uuid};
+use bytes::Bytes;
+
+use super::GroupCluster;
+
+pub(crate) fn text(value: &str) -> StrBytes {
+    StrBytes::from(value.to_string())
+}
+
+fn rows(partitions: &[i32]) -> Vec<TopicPartitions> {
+    let mut row = TopicPartitions::default();
+    (row.topic_id, row.partitions) = (Uuid::from_u128(1), partitions.to_vec());
+    if partitions.is_empty() { Vec::new() } else { vec![row] }
+}
+
+pub(crate) fn commit_request(
+    group: &str,
+    member: &str,
+    epoch: i32,
+    partition: i32,
+    offset: i64,
+) -> OffsetCommitRequest {
+    let mut row = OffsetCommitRequestPartition::default();
+    (row.partition_index, row.committed_offset, row.committed_leader_epoch) = (partition, offset, -1);
+    let mut topics = OffsetCommitRequestTopic::default();
+    (topics.name, topics.partitions) = (text("t").into(), vec![row]);
+    let mut request = OffsetCommitRequest::default();
+    request.group_id = text(group).into();
+    (request.member_id, request.generation_id_or_member_epoch) = (text(member), epoch);
+    (request.retention_time_ms, request.topics) = (-1, vec![topics]);
+    request
+}
+
+/// Requests from clients of [`GroupCluster::group`].
+impl GroupCluster {
+    /// Sends a KIP-848 heartbeat; epoch 0 joins the group.
+    pub fn beat(
+        &mut self,
+        member: &str,
+        epoch: i32,
+        instance: Option<&str>,
+        owned: Option<&[i32]>,
+    ) -> Option<ConsumerGroupHeartbeatResponse> {
+        let mut request = ConsumerGroupHeartbeatRequest::default();
+        request.group_id = text(&self.group).into();
+        (request.member_id, request.member_epoch) = (text(member), epoch);
+        (request.instance_id, request.rebalance_timeout_ms) = (instance.map(text), -1);
+        request.topic_partitions = owned.map(rows);
+        if epoch == 0 {
+            request.rebalance_timeout_ms = 60_000;
+            request.subscribed_topic_names = Some(vec![text("t").into()]);
+        }
+        match self.ask(1, GroupRequest::ConsumerHeartbeat(request)) {
+            Some(GroupResponse::ConsumerHeartbeat(response)) => Some(response),
+            _ => None,
+        }
+    }
+
+    /// The partitions that the coordinator assigns to a member in response to a heartbeat without changes.
+    pub(super) fn given(&mut self, member: &str, epoch: i32) -> Vec<i32> {
+        let response = self.beat(member, epoch, None, Some(&[2, 3]));
+        let rows = response.and_then(|r| r.assignment).into_iter().flat_map(|a| a.topic_partitions);
+        rows.flat_map(|t| t.partitions).collect()
+    }
+
+    /// Gives a and b two partitions each, in epoch 2.
+    pub(super) fn share(&mut self) {
+        self.beat("a", 0, None, Some(&[]));
+        self.beat("b", 0, None, Some(&[]));
+        let told = self.beat("a", 1, None, Some(&[0, 1, 2, 3]));
+        let rows = told.and_then(|r| r.assignment).into_iter().flat_map(|a| a.topic_partitions);
+        let keeps: Vec<i32> = rows.flat_map(|t| t.partitions).collect();
+        self.beat("a", 1, None, Some(&keeps));
+        self.beat("b", 2, None, Some(&[]));
+    }
+
+    /// Commits one offset of the topic `t`.
+    pub fn commit(&mut self, member: &str, epoch: i32, partition: i32, offset: i64) {
+        let request = commit_request(&self.group, member, epoch, partition, offset);
+        self.ask(9, GroupRequest::Commit(request));
+    }
+
+    /// Commits an offset for a static member of a classic group.
+    pub(super) fn commit_static(&mut self, member: &str, generation: i32, instance: &str) {
+        let mut request = commit_request(&self.group, member, generation, 0, 1);
+        request.group_instance_id = Some(text(instance));
+        self.ask(9, GroupRequest::Commit(request));
+    }
+
+    /// Fetches the committed offset of a partition of `t`, as an administrator.
+    pub fn offset(&mut self, partition: i32) -> Option<i64> {
+        let mut request = OffsetFetchRequestGroup::default();
+        request.group_id = text(&self.group).into();
+        request.member_epoch = -1;
+        let mut row = OffsetFetchRequestTopics::default();
+        (row.name, row.partition_indexes) = (text("t").into(), vec![partition]);
+        request.topics = Some(vec![row]);
+        match self.ask(9, GroupRequest::Fetch(request)) {
+            Some(GroupResponse::Fetch(r)) => Some(r.topics.first()?.partitions.first()?.committed_offset),
+            _ => None,
+        }
+    }
+
+    /// JoinGroup from a consumer that has revoked all its partitions.
+    pub fn join(&mut self, member: &str, instance: Option<&str>) -> Option<JoinGroupResponse> {
+        // ConsumerProtocolSubscription, version 0: topics ["t"], no user data.
+        self.join_with(member, instance, Bytes::from_static(&[0, 0, 0, 0, 0, 1, 0, 1, b't', 255, 255, 255, 255]))
+    }
+
+    /// JoinGroup from a cooperative consumer, which keeps its partitions (KIP-429).
+    pub(super) fn join_owning(&mut self, member: &str, partitions: &[i32]) {
+        // Version 1 adds the owned partitions.
+        let mut subscription = vec![0, 1, 0, 0, 0, 1, 0, 1, b't', 255, 255, 255, 255, 0, 0, 0, 1, 0, 1, b't'];
+        subscription.extend((partitions.len() as i32).to_be_bytes());
+        partitions.iter().for_each(|p| subscription.extend(p.to_be_bytes()));
+        self.join_with(member, None, subscription.into());
+    }
+
+    fn join_with(&mut self, member: &str, instance: Option<&str>, subscription: Bytes) -> Option<JoinGroupResponse> {
+        let mut request = JoinGroupRequest::default();
+        request.group_id = text(&self.group).into();
+        (request.member_id, request.group_instance_id) = (text(member), instance.map(text));
+        (request.session_timeout_ms, request.rebalance_timeout_ms) = (10_000, 60_000);
+        request.protocol_type = text("consumer");
+        let mut protocol = JoinGroupRequestProtocol::default();
+        (protocol.name, protocol.metadata) = (text("range"), subscription);
+        request.protocols.push(protocol);
+        match self.ask(9, GroupRequest::Join(request)) {
+            Some(GroupResponse::Join(response)) => Some(response),
+            _ => None,
+        }
+    }
+
+    /// Adds a dynamic member, which first gets a member id and then joins with it.
+    pub fn newcomer(&mut self) -> String {
+        let id = self.join("", None).map(|r| r.member_id.to_string()).unwrap_or_default();
+        self.join(&id, None);
+        id
+    }
+
+    /// A stable classic group with two members, the leader first, in generation 2.
+    pub fn pair(&mut self) -> (String, String) {
+        let a = self.newcomer();
+        self.sync(&a, 1, None);
+        let b = self.newcomer();
+        self.join(&a, None);
+        self.sync(&b, 2, None);
+        self.sync(&a, 2, None);
+        (a, b)
+    }
+
+    /// SyncGroup, assigning all of `t` to the sender.
+    pub fn sync(&mut self, member: &str, generation: i32, instance: Option<&str>) {
+        let mut request = SyncGroupRequest::default();
+        request.group_id = text(&self.group).into();
+        (request.member_id, request.generation_id) = (text(member), generation);
+        request.group_instance_id = instance.map(text);
+        (request.protocol_type, request.protocol_name) = (Some(text("consumer")), Some(text("range")));
+        let mut row = SyncGroupRequestAssignment::default();
+        // ConsumerProtocolAssignment, version 0.
+        let mut all = vec![0, 0, 0, 0, 0, 1, 0, 1, b't', 0, 0, 0, 4];
+        [0, 1, 2, 3, -1].iter().for_each(|n: &i32| all.extend(n.to_be_bytes()));
+        (row.member_id, row.assignment) = (text(member), all.into());
+        request.assignments.push(row);
+        self.ask(5, GroupRequest::Sync(request));
+    }
+
+    /// Heartbeat of the classic protocol.
+    pub fn live(&mut self, member: &str, generation: i32) {
+        let mut request = HeartbeatRequest::default();
+        request.group_id = text(&self.group).into();
+        (request.member_id, request.generation_id) = (text(member), generation);
+        self.ask(4, GroupRequest::Heartbeat(request));
+    }
+
+    /// LeaveGroup.
+    pub fn leave(&mut self, member: &str) {
+        let mut request = LeaveGroupRequest::default();
+        request.group_id = text(&self.group).into();
+        let mut row = MemberIdentity::default();
+        row.member_id = text(member);
+        request.members.push(row);
+        self.ask(5, GroupRequest::Leave(request));
+    }
+}

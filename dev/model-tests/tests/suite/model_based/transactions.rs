@@ -1,0 +1,124 @@
+//! Tests that paths of the model of transactions are accepted as traces, and that the core follows them.
+
+use std::collections::BTreeSet;
+
+use bellwether_model::transactions::facts::{Appended, Fact};
+use bellwether_model::transactions::mutants::mutant;
+use bellwether_model::transactions::scopes::BASE;
+use bellwether_model::transactions::{Action, Bound, Call, OUTPUT, Transactions};
+use bellwether_model_tests::model_based::transactions::{Path, bound, forbidden, messages, random};
+use bellwether_trace::Rule;
+
+use super::{accepted_and_replayed, check_each, first, refused_at_last_step};
+
+/// A message and its outcome, such as "End Fenced".
+fn kind(fact: &Fact) -> String {
+    let text = match fact {
+        Fact::Init { reply } => format!("Init {reply:?}"),
+        Fact::Add { reply, .. } => format!("Add {reply:?}"),
+        Fact::Verify { reply, .. } => format!("Verify {reply:?}"),
+        Fact::End { reply, .. } => format!("End {reply:?}"),
+        Fact::Ask { asks, .. } => format!("Ask {asks:?}"),
+        Fact::Append { outcome, .. } => format!("Append {outcome:?}"),
+        Fact::Marker { outcome, .. } => format!("Marker {outcome:?}"),
+        Fact::Serve { .. } | Fact::Read { .. } => format!("{fact:?}"),
+    };
+    text.split("(Stored").next().unwrap().into()
+}
+
+#[test]
+fn random_paths_are_accepted_and_replayed_and_together_take_every_action() {
+    let (mut actions, mut kinds) = (BTreeSet::new(), BTreeSet::new());
+    check_each(0..1_000, |seed| {
+        assert_eq!(bound(seed).check(), Ok(()));
+        let path = random(Transactions::new(bound(seed)), seed);
+        actions.extend(path.actions().map(|action| Action::NAMES[action.kind()]));
+        kinds.extend(path.steps.iter().flat_map(|step| messages(&path.model, step)).map(|fact| kind(&fact)));
+        accepted_and_replayed(&path)
+    });
+    // Only a mutant has a decision to replicate: see the next test.
+    assert_eq!(Vec::from_iter(Action::NAMES.into_iter().filter(|name| !actions.contains(name))), ["replicate"]);
+    // Everything that the full protocol can do with a message: 3 for Init, 4 for Add, 4 for Verify, 5 for End, 3 for
+    // Ask, 6 for Append, 3 for Marker, and one each for Serve and Read.
+    assert_eq!(kinds.len(), 30, "{kinds:#?}");
+}
+
+#[cfg(feature = "mutants")]
+#[test]
+fn paths_with_decisions_that_are_replicated_later_are_accepted_and_replayed_without_that_rule() {
+    let rule = Rule::TxnDecisionCommitted;
+    let paths = check_each(0..40, |seed| {
+        let path = random(Transactions::mutant(bound(seed), rule), seed);
+        super::accepted(&path, path.model.config.rules)?;
+        super::replayed(&path, bellwether_core::Rules::without(rule)).map(|()| path)
+    });
+    assert!(paths.iter().flat_map(Path::actions).any(|action| action == Action::Replicate));
+}
+
+fn rules() -> impl Iterator<Item = Rule> {
+    Rule::ALL.iter().copied().filter(|rule| mutant(*rule).is_some())
+}
+
+/// The paths up to a step that a rule forbids. Some mutants need an abort to behave the same in model and core.
+fn forbidden_by(rule: Rule) -> impl Iterator<Item = Path> {
+    forbidden(Bound { aborts: 1, ..mutant(rule).unwrap().bound }, rule)
+}
+
+#[test]
+fn a_step_that_a_rule_forbids_is_refused_by_the_core() {
+    check_each(rules(), |rule| {
+        for path in first(3, forbidden_by(rule))? {
+            refused_at_last_step(&path)?;
+            // If the full model allows the same actions, its last step is one in which the rule matters.
+            if let Some(allowed) = Path::of(Transactions::new(path.model.bound), path.actions()) {
+                accepted_and_replayed(&allowed)?;
+            }
+        }
+        Ok(())
+    });
+}
+
+#[cfg(feature = "mutants")]
+#[test]
+fn a_core_without_the_rule_takes_such_a_step_and_the_oracle_names_the_rule() {
+    use bellwether_model_tests::model_based::ModelPath;
+
+    check_each(rules(), |rule| {
+        let core = bellwether_core::Rules::without(rule);
+        let rejected_for = |path: &Path| super::verdict(path, bellwether_model::rules::Rules::ALL).rejected_at?.id;
+        let shows_it = |path: Path| path.replay(core).is_ok() && rejected_for(&path).as_deref() == Some(rule.id());
+        // Model and core leave a rule out in their own ways, and a trace cannot tell some rules apart. So not every
+        // such path shows the missing rule.
+        if forbidden_by(rule).take(5_000).any(shows_it) {
+            return Ok(());
+        }
+        let shortest = forbidden_by(rule).next().map(|path| (path.replay(core), Vec::from_iter(path.actions())));
+        Err(format!("no path shows the missing rule; the shortest one gives {shortest:?}"))
+    });
+}
+
+/// This needs two late messages in a certain order, which random paths hardly ever have.
+#[test]
+fn a_repeated_marker_leaves_the_verification_of_the_next_transaction_open() {
+    let (producer, partition) = (0, OUTPUT);
+    let actions = [
+        Action::Start { producer },
+        Action::Init { producer },
+        Action::Begin { producer },
+        Action::Produce { producer, partition },
+        Action::End { producer, commit: false },
+        Action::Delay { call: Call::Marker(partition) },
+        Action::Marker { partition },
+        Action::Complete,
+        Action::Begin { producer },
+        Action::Delay { call: Call::Produce(producer, partition) },
+        // The leader asks, the marker comes again, and the leader appends.
+        Action::Arrive { nth: 1 },
+        Action::Arrive { nth: 0 },
+        Action::Arrive { nth: 1 },
+    ];
+    let path = Path::of(Transactions::new(Bound { late: 2, aborts: 1, ..BASE }), actions).unwrap();
+    assert_eq!(accepted_and_replayed(&path).err(), None);
+    let last = messages(&path.model, path.steps.last().unwrap());
+    assert!(matches!(last[..], [Fact::Append { outcome: Ok(Appended::Opens), .. }]), "{last:?}");
+}
