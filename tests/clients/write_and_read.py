@@ -133,7 +133,7 @@ def main():
     create(args)
     write(args)
     # Read only when the test has ended its faults. If leaders change twice during a read, librdkafka can compare the
-    # answer for one position with a later position, and report a truncation that never happened.
+    # response for one position with a later position, and report a truncation that never happened.
     sys.stdout.flush()
     sys.stdin.read()
     read(args)

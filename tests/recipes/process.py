@@ -1,4 +1,4 @@
-"""Child processes that are spoken to in lines."""
+"""Child processes that take commands on standard input, and reply to each with one line."""
 
 import queue
 import subprocess
@@ -16,10 +16,10 @@ class Unexpected(Failure):
 
 
 class Process:
-    """A running program. Its standard error goes to `log`, and each answer may take `patience` seconds."""
+    """A running program. Its standard error goes to `log`, and each reply may take `timeout` seconds."""
 
-    def __init__(self, command: list[str], log: Path, patience: float) -> None:
-        self._name, self._patience, self._asked = log.stem, patience, "start"
+    def __init__(self, command: list[str], log: Path, timeout: float) -> None:
+        self._name, self._timeout, self._command = log.stem, timeout, "start"
         self._lines: queue.Queue[str | None] = queue.Queue()
         with log.open("w") as errors:
             pipe = subprocess.PIPE
@@ -34,31 +34,31 @@ class Process:
         self._lines.put(None)
 
     def tell(self, command: str) -> None:
-        """Sends a command without waiting for its answer."""
+        """Sends a command without waiting for its reply."""
         assert self._child.stdin
-        self._asked = command
+        self._command = command
         self._child.stdin.write(f"{command}\n".encode())
 
-    def answer(self) -> str:
+    def reply(self) -> str:
         try:
-            line = self._lines.get(timeout=self._patience)
+            line = self._lines.get(timeout=self._timeout)
         except queue.Empty:
-            raise Failure(f"{self._name}: '{self._asked}' did not return within {self._patience} s") from None
+            raise Failure(f"{self._name}: '{self._command}' did not return within {self._timeout} s") from None
         if line is None:
-            raise Failure(f"{self._name} exited with code {self._child.wait()} during '{self._asked}'")
+            raise Failure(f"{self._name} exited with code {self._child.wait()} during '{self._command}'")
         return line
 
     def ask(self, command: str) -> str:
         self.tell(command)
-        return self.answer()
+        return self.reply()
 
     def returns(self, *expected: str) -> None:
-        """The answer to the last command must be one of these."""
-        if (answer := self.answer()) not in expected:
-            raise Unexpected(f"{self._name}: '{self._asked}' returned '{answer}', not '{' or '.join(expected)}'")
+        """The reply to the last command must be one of these."""
+        if (reply := self.reply()) not in expected:
+            raise Unexpected(f"{self._name}: '{self._command}' returned '{reply}', not '{' or '.join(expected)}'")
 
     def does(self, command: str, *expected: str) -> None:
-        """Runs a command, whose answer must be one of these; by default, `ok`."""
+        """Runs a command, whose reply must be one of these; by default, `ok`."""
         self.tell(command)
         self.returns(*(expected or ["ok"]))
 
@@ -66,7 +66,7 @@ class Process:
         """The last command must not have returned by the end of this time."""
         with suppress(queue.Empty):
             line = self._lines.get(timeout=seconds)
-            raise Unexpected(f"{self._name}: '{self._asked}' returned '{line}' instead of waiting")
+            raise Unexpected(f"{self._name}: '{self._command}' returned '{line}' instead of waiting")
 
     def close(self) -> None:
         """Kills the program."""

@@ -81,7 +81,7 @@ def flaky(t: Trial) -> None:
     for offset, value in enumerate("abcdef"):
         producer.does(f"send {value}", str(offset))
     t.next("wait")
-    t.answered("NOT_ENOUGH_REPLICAS")
+    t.got_error("NOT_ENOUGH_REPLICAS")
     t.reads("a b c d e f")
 
 
@@ -105,7 +105,7 @@ def leader_moves(t: Trial) -> None:
     t.still_waits(producer)
     t.next("clear")
     producer.returns("0 1 2")
-    t.answered("NOT_LEADER_OR_FOLLOWER")
+    t.got_error("NOT_LEADER_OR_FOLLOWER")
     t.reads("a b c")
 
 
@@ -137,7 +137,7 @@ def too_few_replicas(t: Trial) -> None:
     producer = producer_after_a(t)
     t.next("stop", "wait")
     producer.tell("send b")
-    t.answered("NOT_ENOUGH_REPLICAS")
+    t.got_error("NOT_ENOUGH_REPLICAS")
     t.fails(t.producer(IMPATIENT), "send x")
     t.still_waits(producer)
     t.next("clear")
@@ -150,7 +150,7 @@ def disk_full(t: Trial) -> None:
     producer = producer_after_a(t)
     t.next("disk-full")
     producer.tell("send b")
-    t.answered("KAFKA_STORAGE_ERROR")
+    t.got_error("KAFKA_STORAGE_ERROR")
     t.fails(t.producer(IMPATIENT), "send x")
     t.still_waits(producer)
     t.next("clear", "wait")
@@ -230,7 +230,7 @@ def coordinator_moves(t: Trial) -> None:
     member = member_after(t, "b")
     t.next("move-coordinator")
     member.does("commit")
-    t.answered("NOT_COORDINATOR")
+    t.got_error("NOT_COORDINATOR")
     t.reads("c", member)
     member.does("commit")
     t.next("wait")

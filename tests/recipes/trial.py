@@ -14,8 +14,8 @@ from typing import Any
 from page import Recipe
 from process import Failure, Process, Unexpected
 
-# Seconds that a step may take: enough for a starved machine, but less for the effect of a missing fault.
-PATIENCE, PATIENCE_WITHOUT_FAULT = 60, 10
+# Seconds that a step may take. The first suits an overloaded machine; the second is for runs that leave out a fault.
+TIMEOUT, TIMEOUT_WITHOUT_FAULT = 60, 10
 # The page's topic, groups and transactional id.
 NAMES = ("orders", "billing", "workers", "checkout")
 
@@ -45,7 +45,7 @@ class Trial:
         # The number of acknowledged records that the verdict must report as lost.
         self.lost = 0
         self._setup = setup
-        self._patience = PATIENCE if left_out is None else PATIENCE_WITHOUT_FAULT
+        self._timeout = TIMEOUT if left_out is None else TIMEOUT_WITHOUT_FAULT
         self._running = ExitStack()
         self._ready: dict[str, str] = {}
         self._done = self._started = 0
@@ -55,7 +55,7 @@ class Trial:
         self.logs.mkdir()
         with self._running:
             server = self._start(self._setup.server[0], [self._setup.binary, *self._setup.server])
-            self._ready = dict(word.split("=", 1) for word in server.answer().split()[1:])
+            self._ready = dict(word.split("=", 1) for word in server.reply().split()[1:])
             self.next("topic")
             test(self)
             if rest := self.recipe.commands[self._done :]:
@@ -67,24 +67,24 @@ class Trial:
                     raise Failure(f"the verdict is {verdict}")
 
     def next(self, *kinds: str) -> dict[str, Any]:
-        """Runs the page's next commands, which must be of these kinds. Returns the last answer, if there is one."""
-        answer: dict[str, Any] = {}
+        """Runs the page's next commands, which must be of these kinds. Returns the last reply, if there is one."""
+        reply: dict[str, Any] = {}
         for kind in kinds:
             rest = self.recipe.commands[self._done :]
             if not rest or rest[0][0] != kind:
                 raise Failure(f"the page's next command is not '{kind}'")
             words = [self._own(word) for word in rest[0]]
             if kind == "wait":
-                words += ["--timeout-ms", str(self._patience * 1000)]
+                words += ["--timeout-ms", str(self._timeout * 1000)]
             try:
                 if self._done != self.left_out:
-                    answer = self._fault(words)
+                    reply = self._fault(words)
             except Failure:
-                # Commands may depend on the missing fault, but it is the client that has to show the difference.
+                # Commands may depend on the missing fault, but only a difference at the client counts.
                 if self.left_out is None or self._done < self.left_out:
                     raise
             self._done += 1
-        return answer
+        return reply
 
     def producer(self, *settings: str) -> Process:
         return self._client("producer", "client.id=shop", "enable.idempotence=true", *settings)
@@ -113,20 +113,20 @@ class Trial:
         program.does(command, *self.recipe.errors(self.client))
 
     def still_waits(self, program: Process) -> None:
-        """Its last command must not have returned. Without the fault, it gets time to show that it does."""
-        program.stays_silent(0 if self.left_out is None else self._patience)
+        """The program's last command must not have returned. Without the fault, the command gets time to return."""
+        program.stays_silent(0 if self.left_out is None else self._timeout)
 
     def sent_again(self, api: str) -> None:
         """The client must have sent more than one such request."""
         self._logged(f"a second {api}", lambda requests: sum(r["api"] == api for r in requests) > 1)
 
-    def answered(self, error: str) -> None:
+    def got_error(self, error: str) -> None:
         """Waits until a client has got this error from a broker, whether or not it tells the application."""
         self._logged(self.says(error), lambda requests: any(error in r["errors"] for r in requests))
 
     def _logged(self, what: str, holds: Callable[[list[dict[str, Any]]], bool]) -> None:
-        deadline = time.monotonic() + self._patience
-        with closing(http.client.HTTPConnection(self._ready["control"], timeout=PATIENCE)) as connection:
+        deadline = time.monotonic() + self._timeout
+        with closing(http.client.HTTPConnection(self._ready["control"], timeout=TIMEOUT)) as connection:
             while time.monotonic() < deadline:
                 connection.request("GET", "/requests")
                 if holds(json.load(connection.getresponse())["requests"]):
@@ -147,15 +147,15 @@ class Trial:
     def _start(self, name: str, command: list[str]) -> Process:
         log = self.logs / f"{name}-{self._started}.log"
         self._started += 1
-        return self._running.enter_context(closing(Process(command, log, PATIENCE)))
+        return self._running.enter_context(closing(Process(command, log, TIMEOUT)))
 
     def _fault(self, words: list[str]) -> dict[str, Any]:
         command = [self._setup.binary, "fault", "--control", self._ready["control"], "--format", "json", *words]
         began = time.monotonic()
-        result = subprocess.run(command, capture_output=True, text=True, timeout=2 * PATIENCE, check=False)
-        said = (result.stdout + result.stderr).strip()
+        result = subprocess.run(command, capture_output=True, text=True, timeout=2 * TIMEOUT, check=False)
+        output = (result.stdout + result.stderr).strip()
         with (self.logs / "commands.log").open("a") as log:
-            print(f"$ {shlex.join(words)} ({time.monotonic() - began:.1f} s)\n{said}", file=log)
+            print(f"$ {shlex.join(words)} ({time.monotonic() - began:.1f} s)\n{output}", file=log)
         if result.returncode:
-            raise Failure(f"bellwether fault {shlex.join(words)}: {said}")
+            raise Failure(f"bellwether fault {shlex.join(words)}: {output}")
         return dict(json.loads(result.stdout))

@@ -11,9 +11,10 @@ use serde_json::Value;
 
 use crate::mistakes::Mistake;
 
-/// The variable with the number of the mistake that is on.
+/// The environment variable with the number of the mistake that is switched on.
 pub const SWITCH: &str = "BELLWETHER_MISTAKE";
-/// The variable with a file, to which the number of each mistake is added when its code first runs.
+/// The environment variable that names a file. The number of each mistake is appended to that file when its code first
+/// runs.
 pub const REACHED: &str = "BELLWETHER_MISTAKES_REACHED";
 /// The most mistakes in one copy.
 pub const MOST: usize = 4_096;
@@ -22,7 +23,7 @@ pub const MOST: usize = 4_096;
 const CRATES: [&str; 4] =
     ["impl/core/src/lib.rs", "impl/log/src/lib.rs", "impl/state/src/lib.rs", "impl/broker/src/lib.rs"];
 
-/// The function that each of these crates gets.
+/// The source of the function that is added to each of these crates. It says whether a mistake is switched on.
 fn switch() -> String {
     format!(
         "#[allow(dead_code)] fn mistake(number: usize) -> bool {{
@@ -68,7 +69,8 @@ impl Copy {
         &self.files
     }
 
-    /// Compiles the mistakes, each with its index as its number. Returns the program, and those that do not compile.
+    /// Compiles the mistakes, numbered by their indices. Returns the program, and the numbers of the mistakes that do
+    /// not compile.
     pub fn build(&self, mistakes: &[Mistake]) -> anyhow::Result<(PathBuf, BTreeSet<usize>)> {
         let mut left_out = BTreeSet::new();
         loop {
@@ -100,12 +102,13 @@ impl Copy {
                 messages.iter().map(|line| &line["message"]).filter(|message| message["level"] == "error").collect();
             let before = left_out.len();
             left_out.extend(errors.iter().flat_map(|error| blamed(error, &placed)));
-            let said: String = errors.iter().filter_map(|error| error["rendered"].as_str()).collect();
-            ensure!(left_out.len() > before, "the copy does not compile:\n{said}");
+            let rendered: String = errors.iter().filter_map(|error| error["rendered"].as_str()).collect();
+            ensure!(left_out.len() > before, "the copy does not compile:\n{rendered}");
         }
     }
 
-    /// Brings the copy up to date. A file that has not changed keeps its time, so that Cargo need not compile it again.
+    /// Brings the copy up to date. An unchanged file keeps its modification time, so that Cargo need not compile it
+    /// again.
     fn write(&self, mistakes: &[Mistake], left_out: &BTreeSet<usize>) -> anyhow::Result<BTreeMap<&str, Vec<Placed>>> {
         let mut all = BTreeMap::new();
         for file in &self.files {
@@ -133,7 +136,8 @@ impl Copy {
     }
 }
 
-/// The mistakes that an error of the compiler is due to: the innermost one at its place, or else all in its function.
+/// The mistakes that may have caused a compiler error: the innermost mistake at the error's position, or else all
+/// mistakes in the function.
 fn blamed(error: &Value, placed: &BTreeMap<&str, Vec<Placed>>) -> Vec<usize> {
     let Some(span) = error["spans"].as_array().and_then(|spans| spans.iter().find(|span| span["is_primary"] == true))
     else {
@@ -147,9 +151,10 @@ fn blamed(error: &Value, placed: &BTreeMap<&str, Vec<Placed>>) -> Vec<usize> {
     }
 }
 
-/// Wraps the code of each mistake. One may lie within another.
+/// Wraps the code of each mistake in its switch. Mistakes may be nested.
 fn insert(source: &str, mistakes: &[(usize, &Mistake)]) -> (String, Vec<Placed>) {
-    // At one place, inner wrappings close first and open last. A function's early return comes before all of them.
+    // At the same position, inner wrappings close first and open last. A function's early return comes before all
+    // wrappings.
     let mut insertions = Vec::new();
     for (number, mistake) in mistakes {
         let ((before, after), Range { start, end }) =

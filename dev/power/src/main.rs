@@ -1,8 +1,8 @@
 //! `cargo xtask power`: puts mistakes into a copy of the broker, and counts those that the default `conform` catches.
 
 mod copy;
-mod fates;
 mod mistakes;
+mod results;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -15,8 +15,8 @@ use clap::Parser;
 use serde_json::Value;
 
 use copy::Copy;
-use fates::{Fate, Fates};
 use mistakes::Mistake;
+use results::{Detection, Results};
 
 /// The beginnings of the paths that get mistakes.
 const SOURCES: [&str; 5] =
@@ -32,7 +32,7 @@ const MEMORY: u64 = 8 << 20;
 #[derive(Parser)]
 #[command(max_term_width = 120, after_help = "Example: cargo xtask power --seed 7")]
 struct Args {
-    /// The seed of the sample. The suite has been tuned to the samples before the default one
+    /// The seed of the sample. The suite has been tuned to the samples of lower seeds than the default
     #[arg(long, value_name = "S", default_value_t = 6)]
     seed: u32,
     /// The number of mistakes
@@ -41,7 +41,7 @@ struct Args {
     /// Of these, try only the mistakes whose names contain one of these texts
     #[arg(long, value_name = "TEXT")]
     only: Vec<String>,
-    /// Only print the sample, before any of it is found not to compile
+    /// Only print the sample, including mistakes that would not compile
     #[arg(long)]
     list: bool,
 }
@@ -65,7 +65,7 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     let unobservable = unobservable(&fs::read_to_string(own.join("unobservable.txt"))?, &sample)?;
     println!("{} mistakes are possible", sample.len());
     sample.sort_by_cached_key(|mistake| twox_hash::XxHash32::oneshot(args.seed, mistake.name.as_bytes()));
-    // Some will not compile, and the next ones take their place.
+    // Take more than `count`: some mistakes will not compile, and the next ones replace them.
     sample.truncate(copy::MOST.min(count + count / 4 + 5));
     if args.list {
         sample.iter().take(count).for_each(|mistake| println!("{}", mistake.name));
@@ -78,22 +78,22 @@ fn run(args: &Args) -> anyhow::Result<bool> {
     let (reached, duration) = without_mistakes(&program, &folder)?;
     println!("without a mistake, the run passes in {:.0} s", duration.as_secs_f64());
 
-    let mut fates = Fates::of(&program, &folder)?;
+    let mut results = Results::of(&program, &folder)?;
     let (mut all, mut caught, mut excluded) = (0, 0, 0);
     let is_wanted =
         |mistake: &Mistake| args.only.is_empty() || args.only.iter().any(|text| mistake.name.contains(text));
     for (number, mistake) in tried.into_iter().filter(|(_, mistake)| is_wanted(mistake)) {
         // The run is the same each time, so a mistake in code that it never reaches cannot change it.
-        let fate = if reached.contains(&number) {
-            fates.find(number, || with_mistake(&program, &folder, number, duration))?
+        let result = if reached.contains(&number) {
+            results.find(number, || with_mistake(&program, &folder, number, duration))?
         } else {
-            Fate::Unreached
+            Detection::Unreached
         };
-        let (word, detail) = match (&fate, unobservable.get(&mistake.name)) {
-            (Fate::Caught(how), _) => ("caught", how.as_str()),
+        let (word, detail) = match (&result, unobservable.get(&mistake.name)) {
+            (Detection::Caught(how), _) => ("caught", how.as_str()),
             (_, Some(why)) => ("excluded", why.as_str()),
-            (Fate::Survived, None) => ("SURVIVED", "its code ran"),
-            (Fate::Unreached, None) => ("SURVIVED", "its code never ran"),
+            (Detection::Survived, None) => ("SURVIVED", "its code ran"),
+            (Detection::Unreached, None) => ("SURVIVED", "its code never ran"),
         };
         println!("{word:<9} {} (line {})\n          {detail}", mistake.name, mistake.line);
         (all, caught, excluded) =
@@ -119,7 +119,7 @@ fn proposed(root: &Path, files: &[String]) -> anyhow::Result<Vec<Mistake>> {
     Ok(all)
 }
 
-/// The reason for each excluded mistake. In the file, it is indented below the name.
+/// Parses `unobservable.txt`: the reason for each excluded mistake is indented below the mistake's name.
 fn unobservable(text: &str, possible: &[Mistake]) -> anyhow::Result<BTreeMap<String, String>> {
     let (mut lines, mut reasons) =
         (text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')), BTreeMap::new());
@@ -137,7 +137,7 @@ fn unobservable(text: &str, possible: &[Mistake]) -> anyhow::Result<BTreeMap<Str
     Ok(reasons)
 }
 
-/// The default run, which must pass. Returns the mistakes whose code it reaches, and how long it takes.
+/// Runs the default `conform`, which must pass. Returns the mistakes whose code the run reaches, and its duration.
 fn without_mistakes(program: &Path, folder: &Path) -> anyhow::Result<(BTreeSet<usize>, Duration)> {
     let (path, began) = (folder.join("reached.txt"), Instant::now());
     fs::write(&path, "")?;
@@ -146,10 +146,10 @@ fn without_mistakes(program: &Path, folder: &Path) -> anyhow::Result<(BTreeSet<u
     Ok((fs::read_to_string(&path)?.lines().map(str::parse).collect::<Result<_, _>>()?, began.elapsed()))
 }
 
-/// `usual` is how long the run takes without a mistake.
-fn with_mistake(program: &Path, folder: &Path, number: usize, usual: Duration) -> anyhow::Result<Fate> {
-    // On a busy machine a run takes longer, which must not count as a catch. So an endless loop is known by its
-    // processor time, and only a deadlock by the clock.
+/// Runs `conform` with one mistake switched on. `usual` is how long the run takes without a mistake.
+fn with_mistake(program: &Path, folder: &Path, number: usize, usual: Duration) -> anyhow::Result<Detection> {
+    // On a busy machine a run takes longer, which must not count as catching the mistake. So a limit on processor time
+    // detects an endless loop, and the much longer limit on real time is only for deadlocks.
     let seconds = 3 * (usual.as_secs() + 1) * std::thread::available_parallelism()?.get() as u64;
     let limit = 30 * usual;
     let (path, began) = (folder.join("report.json"), Instant::now());
@@ -168,12 +168,12 @@ fn with_mistake(program: &Path, folder: &Path, number: usize, usual: Duration) -
             None if began.elapsed() < limit => std::thread::sleep(Duration::from_millis(50)),
             None => {
                 child.kill().and_then(|()| child.wait())?;
-                return Ok(Fate::Caught("the run does not end".into()));
+                return Ok(Detection::Caught("the run does not end".into()));
             }
         }
     };
     if status.success() {
-        return Ok(Fate::Survived);
+        return Ok(Detection::Survived);
     }
     let report: Value = serde_json::from_slice(&fs::read(&path)?).unwrap_or_default();
     let failed = report["checks"].as_array().into_iter().flatten().find(|check| check["result"] == "failed");
@@ -181,13 +181,13 @@ fn with_mistake(program: &Path, folder: &Path, number: usize, usual: Duration) -
         (Some(check), ..) => {
             format!("{}: {}", check["id"].as_str().unwrap_or_default(), check["why"].as_str().unwrap_or_default())
         }
-        (_, day @ Value::Object(_), _) => {
-            format!("days, seed {}: {}", day["seed"], day["why"].as_str().unwrap_or_default())
+        (_, failure @ Value::Object(_), _) => {
+            format!("simulations, seed {}: {}", failure["seed"], failure["why"].as_str().unwrap_or_default())
         }
-        (.., Value::String(situation)) => format!("days: there was never {situation}"),
+        (.., Value::String(situation)) => format!("simulations: there was never {situation}"),
         _ => format!("the run ends with {status}"),
     };
-    Ok(Fate::Caught(how.lines().next().unwrap_or_default().chars().take(150).collect()))
+    Ok(Detection::Caught(how.lines().next().unwrap_or_default().chars().take(150).collect()))
 }
 
 #[cfg(test)]

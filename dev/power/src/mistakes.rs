@@ -14,11 +14,11 @@ const QUOTED: usize = 70;
 
 #[derive(Clone, Debug)]
 pub struct Mistake {
-    /// The file, the function and the change. It stays the same when other code changes.
+    /// The file, the function and the change. The name stays the same when other code changes.
     pub name: String,
     pub file: String,
     pub line: usize,
-    /// The bytes of the code that it replaces, and of its function.
+    /// The byte ranges of the code that the mistake replaces, and of the function around it.
     pub code: Range<usize>,
     pub function: Range<usize>,
     change: Change,
@@ -35,7 +35,7 @@ enum Change {
 }
 
 impl Mistake {
-    /// The text before and after its code, given the condition that switches it on.
+    /// The text to insert before and after the mistake's code, given the condition that switches the mistake on.
     pub fn wrapping(&self, is_on: &str) -> (String, &'static str) {
         match &self.change {
             Change::Replace(wrong) => (format!("(if {is_on} {{ {wrong} }} else {{ "), " })"),
@@ -96,7 +96,7 @@ impl<'a> Finder<'a> {
     }
 
     fn function(&mut self, attributes: &[Attribute], signature: &Signature, body: &Block) {
-        // The checks of invariants belong to the suite.
+        // Functions that check invariants are part of the test, not of the broker.
         if is_conditional(attributes)
             || signature.constness.is_some()
             || signature.ident.to_string().contains("invariant")

@@ -121,11 +121,11 @@ def main() -> None:
     for line in sys.stdin:
         command, *words = line.split()
         try:
-            answer = getattr(client, command)(*words) or "ok"
+            reply = getattr(client, command)(*words) or "ok"
         except KafkaException as error:
             print(error, file=sys.stderr)
-            answer = error.args[0].name()
-        print(answer, flush=True)
+            reply = error.args[0].name()
+        print(reply, flush=True)
 
 
 if __name__ == "__main__":

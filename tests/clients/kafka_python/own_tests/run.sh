@@ -15,7 +15,7 @@ if [ "$(cat "$build/made-for.txt" 2>/dev/null)" != "$pins" ]; then
     "$build/bin/pip" download --quiet --no-deps --no-binary kafka-python --dest "$build" --requirement "$here/source.txt"
     mkdir "$build/source"
     tar -xzf "$build"/kafka_python-*.tar.gz -C "$build/source" --strip-components 1
-    # Without it, Python finds its own package `test`.
+    # Without this file, Python finds its own package `test`.
     touch "$build/source/test/__init__.py"
     echo "$pins" >"$build/made-for.txt"
 fi

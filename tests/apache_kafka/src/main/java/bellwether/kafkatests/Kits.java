@@ -156,7 +156,7 @@ public final class Kits {
         var state = nodes.get(0).metadata().getImage().topics().getTopic(partition.topic()).partitions().get(partition.partition());
         Node follower = nodes.stream().filter(node -> node.id() != state.leader && Replicas.contains(state.replicas, node.id()))
                 .findFirst().orElseThrow();
-        // Ours serves consumers only once it has heard from its leader.
+        // Our follower serves consumers only once it has heard from its leader.
         var wanted = new FetchRequest.PartitionData(Uuid.ZERO_UUID, 0, 0, 1, Optional.empty());
         var fetch = FetchRequest.Builder.forConsumer((short) 12, 0, 0, Map.of(partition, wanted)).build();
         await(() -> !follower.ask(fetch).errorCounts().containsKey(Errors.NOT_LEADER_OR_FOLLOWER), WAIT_MS, "the follower does not serve");

@@ -50,7 +50,7 @@ public final class Main {
     public static void main(String[] arguments) throws InterruptedException {
         OptionParser parser = new OptionParser(false);
         List.of("binary", "out").forEach(name -> parser.accepts(name).withRequiredArg());
-        // Tests wait much of the time.
+        // Tests spend much of their time waiting.
         parser.accepts("jobs").withRequiredArg().ofType(Integer.class).defaultsTo(3 * Runtime.getRuntime().availableProcessors());
         parser.acceptsAll(List.of("h", "help"));
         try {
@@ -81,7 +81,7 @@ public final class Main {
         try (PrintStream record = new PrintStream(Files.createDirectories(run).resolve("results.tsv").toFile(), StandardCharsets.UTF_8)) {
             main = new Main(known, record);
             new Pool(binary, run, main.withoutExcluded(methods), main::take).run(jobs);
-            // Some tests give a client one second.
+            // Some tests give a client only one second, which a busy machine can exceed.
             List<Suite.Method> failed = main.newlyFailed(methods);
             if (jobs > 1 && !failed.isEmpty() && failed.size() <= MOST_REPEATED) {
                 failed.forEach(method -> System.out.println(method.name() + " has failed beside other tests, and now runs alone"));

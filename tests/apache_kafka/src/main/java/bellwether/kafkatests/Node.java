@@ -80,7 +80,7 @@ final class Node {
         if (isReady) {
             return;
         }
-        // Its controller may have gone on alone.
+        // The process may still run as a controller only.
         kill();
         launch();
         if (process.inputReader().lines().noneMatch(line -> line.startsWith("ready"))) {
@@ -91,7 +91,7 @@ final class Node {
         isReady = true;
     }
 
-    /** One at a time: a process that is being started still has the sockets that another node has just taken over. */
+    /** Starts one process at a time: a process that is being started still holds the sockets that another node has just taken over. */
     private void launch() throws IOException {
         synchronized (LAUNCHING) {
             settings = new NodeSettings(server);
@@ -99,7 +99,7 @@ final class Node {
         }
     }
 
-    /** Kafka's tests can stop the broker of a node with both roles. Our process then starts again as a mere controller. */
+    /** Kafka's tests can stop the broker of a node with both roles. Our process then starts again as a controller only. */
     void keepController() throws IOException {
         synchronized (LAUNCHING) {
             if (settings != null && settings.isController()) {
@@ -184,7 +184,7 @@ final class Node {
         connection = null;
     }
 
-    /** What the node knows of brokers and topics. After its end: what it last told us. */
+    /** What the node knows of brokers and topics. After the node has stopped, this is its last response. */
     synchronized KRaftMetadataCache metadata() {
         if (isReady || metadata == null) {
             metadata = Views.metadata(this);

@@ -193,7 +193,7 @@ final class NodeSettings {
         }
     }
 
-    /** Our nodes have one. Many tests configure several, and few depend on that. */
+    /** Our nodes have one log directory. Many tests configure several, but few depend on that. */
     private void useOneLogDirectory() {
         List<String> directories = config.logDirs();
         if (directories.size() > 1) {

@@ -23,7 +23,7 @@ import org.objectweb.asm.Type;
 final class Patcher extends ClassVisitor {
     private static final List<Class<?>> SOURCES = List.of(Servers.class, Kits.class, Wording.class);
 
-    /** Among the internals of a class: all methods that are not replaced. */
+    /** In the list of the internals of a class, this stands for all methods that are not replaced. */
     static final String OTHERS = "*";
 
     private final String owner;

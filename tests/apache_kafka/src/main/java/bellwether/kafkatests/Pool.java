@@ -69,7 +69,7 @@ final class Pool {
 
     private Process start(Path own) throws IOException {
         List<String> command = isolated(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                // Tests are too short to repay the optimising compiler.
+                // Tests are too short to benefit from the optimising compiler.
                 "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xmx1500m", "-ea",
                 // Every test of SASL loads Kafka's Kerberos server, and verifying that class would need its many libraries.
                 "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote",

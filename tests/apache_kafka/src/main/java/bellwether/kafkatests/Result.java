@@ -1,10 +1,10 @@
 package bellwether.kafkatests;
 
 /**
- * What became of one test.
+ * The result of one test.
  *
  * @param name the class and the method, and for a test with parameters the number of the run: {@code a.B.c[2]}
- * @param detail the failure, or the difference that was overlooked, on one line
+ * @param detail the failure, or the difference in wording that was ignored, on one line
  */
 record Result(String name, Outcome outcome, long millis, String detail) {
     private static final int MOST_DETAIL = 4000;

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 final class RunningTest {
     private static volatile RunningTest current;
 
-    /** For the settings and logs of its nodes. */
+    /** The directory for the settings and logs of the test's nodes. */
     final Path folder;
     final List<Node> nodes = new CopyOnWriteArrayList<>();
     final List<String> overlooked = new CopyOnWriteArrayList<>();

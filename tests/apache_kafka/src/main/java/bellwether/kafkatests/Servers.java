@@ -87,12 +87,12 @@ public final class Servers {
 
     @Replaces(BROKER)
     public static void awaitShutdown(BrokerServer broker) {
-        // shutdown has waited.
+        // Nothing to wait for: shutdown() has already waited.
     }
 
     @Replaces(CONTROLLER)
     public static void awaitShutdown(ControllerServer controller) {
-        // shutdown has waited.
+        // Nothing to wait for: shutdown() has already waited.
     }
 
     @Replaces(BROKER)
@@ -168,7 +168,7 @@ public final class Servers {
 
     @Replaces(REPLICAS)
     public static MetadataCache metadataCache(ReplicaManager replicas) throws ReflectiveOperationException {
-        // Its caller asks the same object again and again.
+        // The caller polls the same object, so it must show the current state.
         return Views.freshMetadata(owner(Views.field(replicas, "config")));
     }
 

@@ -26,7 +26,7 @@ import org.objectweb.asm.ClassReader;
 final class Suite {
     /** Each method of a class that extends or uses one of these may start a cluster. */
     private static final List<String> KITS = List.of("kafka/server/QuorumTestHarness", "org/apache/kafka/common/test/KafkaClusterTestKit");
-    /** In other classes, those with an annotation such as ClusterTest or ClusterTemplate do. */
+    /** In other classes, the methods with an annotation such as ClusterTest or ClusterTemplate start a cluster. */
     private static final String ANNOTATIONS = "org/apache/kafka/common/test/api/Cluster";
 
     /**

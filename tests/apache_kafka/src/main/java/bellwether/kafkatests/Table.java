@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** The counts by area, in Markdown. */
 final class Table {
-    /** The first area that matches the name of a test's class has the test. */
+    /** A test belongs to the first area that matches the name of its class. */
     private static final List<Area> AREAS = List.of(
             new Area("command-line tools", "\\.tools\\."),
             new Area("ACLs", "Authoriz"),
