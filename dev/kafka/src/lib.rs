@@ -34,7 +34,8 @@ impl Kafka {
         command.arg("-q").arg("-f").arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("pom.xml"));
         command.args(["dependency:copy-dependencies", "-DincludeScope=runtime"]);
         command.arg(format!("-Dkafka.version={version}")).arg(format!("-DoutputDirectory={}", kafka.jars.display()));
-        let status = command.status().context("mvn")?;
+        // Even a quiet Maven writes escape codes. Standard output belongs to the caller, which may print a ready line.
+        let status = command.stdout(std::io::stderr()).status().context("mvn")?;
         ensure!(status.success(), "Maven could not get Apache Kafka {version}: {status}");
         Ok(kafka)
     }

@@ -71,7 +71,7 @@ fn rejected_for(text: &[u8]) -> Option<(u64, Option<String>)> {
     verdict.rejected_at.map(|at| (at.line, at.id))
 }
 
-/// A trace without the rule that ends with the first step that the rule forbids; the shortest one from many random walks.
+/// A trace without the rule that ends with the first step that the rule forbids; the shortest of many paths.
 fn forbidden(rule: Rule) -> Option<Vec<u8>> {
     let rules = Rules::ALL.without(rule);
     let mut shortest: Option<(usize, Path)> = None;
@@ -208,7 +208,7 @@ fn named(state: &Packed, batch: Batch) -> ProducerBatch {
     ProducerBatch { id: batch.producer.into(), epoch: 0, base_sequence, last_sequence }
 }
 
-/// Adds the fetch fields of the search's consumer to the last event, if it answers that consumer.
+/// Adds the fetch fields of the search's consumer to the last event, if that event is the consumer's read.
 fn asks(path: &mut Path, state: &Packed) {
     let Some(consumer) = &state.consumer else { return };
     let position = consumer.log.end();

@@ -269,7 +269,7 @@ fn check_snapshot(bytes: &[u8], offset: i64, known: &BTreeMap<i64, Last>) -> Res
     if version != 1 || crc != crc32c::crc32c(&bytes[6..]) || bytes.len() != 10 + 46 * count {
         return Err("damaged".into());
     }
-    let mut said = BTreeMap::new();
+    let mut in_snapshot = BTreeMap::new();
     for e in bytes[10..].chunks_exact(46) {
         let field = || {
             let last = (
@@ -285,11 +285,11 @@ fn check_snapshot(bytes: &[u8], offset: i64, known: &BTreeMap<i64, Last>) -> Res
         if last.2 >= offset {
             return Err(format!("producer {producer} has offset {}, beyond the snapshot", last.2));
         }
-        said.insert(producer, last);
+        in_snapshot.insert(producer, last);
     }
     for (producer, last) in known {
-        if said.get(producer) != Some(last) {
-            return Err(format!("producer {producer}: {:?}, but the log has {last:?}", said.get(producer)));
+        if in_snapshot.get(producer) != Some(last) {
+            return Err(format!("producer {producer}: {:?}, but the log has {last:?}", in_snapshot.get(producer)));
         }
     }
     Ok(())

@@ -1,9 +1,9 @@
 //! Scenario tests: scripted runs of the core's state machines, which the oracle checks.
 //!
-//! A scenario is a function that plays the clients, the network and the clock for a small cluster in memory. Each rule
-//! of groups, transactions and the quorum has a scenario, and so has each rule of the group coordinator for share
-//! groups. With the rule, the oracle must accept the scenario's trace. Without it, the oracle must reject the trace and
-//! name the rule; `conformance/traces/bad` holds these traces. Longer scenarios cover the outcomes of every event.
+//! A scenario is a function that plays the clients, the network and the clock for a small cluster in memory. The tables
+//! `SCENARIOS` pair rules with scenarios. With the rule, the oracle must accept the scenario's trace. Without the rule,
+//! the oracle must reject the trace and name the rule; `conformance/traces/bad` holds these traces. Longer scenarios
+//! cover the outcomes of the events.
 
 pub mod groups;
 pub mod quorum;

@@ -37,10 +37,8 @@ fn main() -> anyhow::Result<ExitCode> {
     let built = own.parent().context("no target directory")?;
     let target = built.parent().context("no target directory")?.join("kafka");
     if args.schemas {
-        std::fs::write(
-            folder().join("schemas.txt"),
-            generate_schemas(&Kafka::get(REFERENCE, &target)?.jar("kafka-clients"))?,
-        )?;
+        let jar = Kafka::get(REFERENCE, &target)?.jar("kafka-clients");
+        std::fs::write(folder().join("schemas.txt"), generate_schemas(&jar)?)?;
         return Ok(ExitCode::SUCCESS);
     }
     let scripts = scripts(&args.scripts)?;

@@ -279,7 +279,7 @@ fn a_late_fetch_gets_a_response_while_the_leader_does_not_know_of_the_restart() 
     assert_eq!(rejected(path.lines()), None);
     // The leader responds only once.
     let mut twice = path.lines().to_vec();
-    let Some(answer) = twice.last().cloned() else { panic!("the leader answers") };
+    let Some(answer) = twice.last().cloned() else { panic!("the leader responds") };
     assert!(matches!(answer.event, Event::Respond { .. }));
     push(&mut twice, answer.n, answer.event);
     assert!(rejected(&twice).is_some());
@@ -290,7 +290,7 @@ fn a_late_fetch_gets_a_response_while_the_leader_does_not_know_of_the_restart() 
     push(&mut heard, 2, fetched(FetchEffect::Appended));
     assert!(rejected(&heard).is_some());
 
-    // A leader that knows of the registration rejects the fetch, so there is nothing to answer.
+    // A leader that knows of the registration rejects the fetch at once, so no fetch is left to respond to.
     assert!(knows.try_take(Action::Apply { broker: 0, index: 1 }, None) && knows.try_take(receive, None));
     assert_eq!(rejected(knows.lines()), None);
     let Some(Event::Receive { answer, .. }) = knows.lines().last().map(|line| &line.event) else {

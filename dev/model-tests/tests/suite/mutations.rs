@@ -212,7 +212,7 @@ fn swapped_lines_are_rejected_or_lead_to_the_same_state() {
             } else if oracle.explains_the_same_renumbered(&good.snapshots[at + 2]) {
                 commute += 1;
             } else {
-                // The leader had already received an identical request, and may answer either one.
+                // The leader had already received an identical request, and may respond to either one.
                 let either = matches!(
                     involved,
                     [Event::Receive { follower: a, fetch_offset: x, .. }, Event::Respond { follower: b, fetch_offset: y, .. }]

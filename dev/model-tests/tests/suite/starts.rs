@@ -301,7 +301,7 @@ fn the_order_of_appends_by_two_leaders_does_not_matter_for_log_starts_told_to_fo
 }
 
 /// A fetch that its follower has given up arrives late. Its response is ignored, and the follower resets its log to the
-/// start it was told before. Two identical fetches cannot be distinguished, so either may have been answered first.
+/// start it was told before. Two identical fetches cannot be distinguished, so either may have got its response first.
 #[test]
 fn the_response_to_an_abandoned_fetch_does_not_affect_the_follower() {
     let asks = fetch(THIRD, NEW, 1, 0, -1);

@@ -189,8 +189,8 @@ impl Replay {
     /// While markers are written, the core tells a request to wait that the model refuses at once. It must then give the
     /// model's response after the completion. deviation[trace.transaction-paths]
     fn request_unless_busy(&mut self, step: &DetailedStep, request: TxnRequest, reply: Reply) -> Compared {
-        let (expected, answer) = (response(step, reply), self.cluster.respond(PRODUCER_ID, request.clone()));
-        let waits = step.before.txn.phase.is_prepared() && answer == Some(Err(ResponseError::ConcurrentTransactions));
+        let (expected, actual) = (response(step, reply), self.cluster.respond(PRODUCER_ID, request.clone()));
+        let waits = step.before.txn.phase.is_prepared() && actual == Some(Err(ResponseError::ConcurrentTransactions));
         match (reply, expected) {
             (Reply::Fenced | Reply::Invalid, Err(error)) if waits => {
                 self.postponed.push((request, error));
@@ -198,7 +198,7 @@ impl Replay {
             }
             // A mutant overturns its decision. No rule says what the response is then.
             (Reply::StoresAndWaits(_), _) => Ok(()),
-            (_, expected) => same("the response", answer, Some(expected)),
+            (_, expected) => same("the response", actual, Some(expected)),
         }
     }
 

@@ -80,8 +80,8 @@ impl GroupCluster {
     pub(super) fn share(&mut self) {
         self.beat("a", 0, None, Some(&[]));
         self.beat("b", 0, None, Some(&[]));
-        let told = self.beat("a", 1, None, Some(&[0, 1, 2, 3]));
-        let rows = told.and_then(|r| r.assignment).into_iter().flat_map(|a| a.topic_partitions);
+        let response = self.beat("a", 1, None, Some(&[0, 1, 2, 3]));
+        let rows = response.and_then(|r| r.assignment).into_iter().flat_map(|a| a.topic_partitions);
         let keeps: Vec<i32> = rows.flat_map(|t| t.partitions).collect();
         self.beat("a", 1, None, Some(&keeps));
         self.beat("b", 2, None, Some(&[]));
