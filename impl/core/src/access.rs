@@ -32,7 +32,7 @@ pub struct Authorizer {
 
 /// Who asks.
 #[derive(Clone, Copy, Debug)]
-pub struct Asker<'a> {
+pub struct Requester<'a> {
     /// Such as `User:alice`.
     pub principal: &'a str,
     /// Its address, as Java writes it.
@@ -110,7 +110,7 @@ impl Acls {
     }
 }
 
-impl Asker<'_> {
+impl Requester<'_> {
     fn is_in(&self, acl: &Acl) -> bool {
         (acl.principal == self.principal || acl.principal == EVERYONE)
             && (acl.host == self.host
@@ -121,14 +121,21 @@ impl Asker<'_> {
 
 impl Authorizer {
     /// Whether the asker may do this to a resource.
-    pub fn allows(&self, acls: &Acls, asker: Asker<'_>, operation: Operation, kind: ResourceKind, name: &str) -> bool {
-        if self.super_users.contains(asker.principal) {
+    pub fn allows(
+        &self,
+        acls: &Acls,
+        requester: Requester<'_>,
+        operation: Operation,
+        kind: ResourceKind,
+        name: &str,
+    ) -> bool {
+        if self.super_users.contains(requester.principal) {
             return true;
         }
         let (mut has_acls, mut has_own, mut allowed, mut denied) = (false, false, false, false);
         for acl in acls.covering(self.rules, kind, name) {
             has_acls = true;
-            if asker.is_in(acl) {
+            if requester.is_in(acl) {
                 has_own = true;
                 let is_named = acl.operation == operation || acl.operation == Operation::All;
                 let is_implied = acl.operation.implies(operation) && self.rules.holds(Rule::AccessImplied, acl.allows);
@@ -143,12 +150,12 @@ impl Authorizer {
 
     /// Whether the asker may do this to some resource of a kind, which need not exist (KIP-679,
     /// `Authorizer.authorizeByResourceType`).
-    pub fn allows_some(&self, acls: &Acls, asker: Asker<'_>, operation: Operation, kind: ResourceKind) -> bool {
+    pub fn allows_some(&self, acls: &Acls, requester: Requester<'_>, operation: Operation, kind: ResourceKind) -> bool {
         // Kafka tries this name, to cover super users and the default.
-        if self.allows(acls, asker, operation, kind, "hardcode") {
+        if self.allows(acls, requester, operation, kind, "hardcode") {
             return true;
         }
-        let applies = |acl: &&Acl| asker.is_in(acl) && [operation, Operation::All].contains(&acl.operation);
+        let applies = |acl: &&Acl| requester.is_in(acl) && [operation, Operation::All].contains(&acl.operation);
         let is_denied = |allow: &Acl| {
             let same = acls.named(kind, false, &allow.name).filter(|_| !allow.prefixed);
             let wider = acls.prefixes(kind, true, &allow.name).filter(|_| allow.prefixed || allow.name != WILDCARD);

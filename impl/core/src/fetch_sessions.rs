@@ -255,7 +255,7 @@ impl FetchSessions {
     /// Reduces an answer to what the session needs: `reply` has the partitions of `fetch` in order, and keeps those
     /// with changes. If another request has used the session in the meantime, it keeps none
     /// (INVALID_FETCH_SESSION_EPOCH).
-    pub fn answer(&mut self, fetch: &SessionFetch, reply: &mut FetchReply) {
+    pub fn respond(&mut self, fetch: &SessionFetch, reply: &mut FetchReply) {
         reply.session_id = fetch.id;
         if fetch.id == 0 {
             return;
@@ -275,14 +275,14 @@ impl FetchSessions {
                 let Some(cached) = session.places.get(&key).and_then(|place| session.queue.get_mut(place)) else {
                     return true;
                 };
-                let news = cached.tell(partition);
+                let changed = cached.update(partition);
                 if fetch.incremental
                     && !partition.records.is_empty()
                     && let Some(cached) = session.take(&key)
                 {
                     session.push(cached);
                 }
-                news || !fetch.incremental
+                changed || !fetch.incremental
             });
         }
         reply.topics.retain(|topic| !topic.partitions.is_empty());
@@ -357,9 +357,9 @@ impl FetchSessions {
 impl Cached {
     /// Stores the values that are sent for the partition, and returns whether any is new. An error is always sent, and
     /// the next values after it count as new (`CachedPartition.maybeUpdateResponseData`).
-    fn tell(&mut self, partition: &FetchPartition) -> bool {
+    fn update(&mut self, partition: &FetchPartition) -> bool {
         let failed = partition.error_code != 0;
-        let news = !partition.records.is_empty()
+        let changed = !partition.records.is_empty()
             || failed
             || self.high_watermark != partition.high_watermark
             || self.log_start != partition.log_start_offset
@@ -367,7 +367,7 @@ impl Cached {
             || partition.diverging.is_some();
         self.high_watermark = if failed { -1 } else { partition.high_watermark };
         self.log_start = partition.log_start_offset;
-        news
+        changed
     }
 }
 

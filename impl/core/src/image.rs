@@ -116,7 +116,7 @@ pub(crate) fn only_reordered(state: &PartitionState, before: &PartitionState) ->
 
 /// What a batch of records affects.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
-pub struct Touched {
+pub struct MetadataChanges {
     /// The partitions that changed, and those with a replica on a broker that changed.
     pub partitions: BTreeSet<TopicPartition>,
     /// The brokers that changed.

@@ -31,6 +31,7 @@ mod observers;
 mod partition;
 mod quorum;
 mod quotas;
+mod released;
 mod retention;
 mod rules;
 #[doc(hidden)]
@@ -42,7 +43,7 @@ mod transaction;
 
 #[doc(hidden)]
 pub use access::{
-    Acl, AclFilter, Acls, Asker, Authorizer, CLUSTER, Operation, ResourceKind, WILDCARD, is_session_valid,
+    Acl, AclFilter, Acls, Authorizer, CLUSTER, Operation, Requester, ResourceKind, WILDCARD, is_session_valid,
 };
 pub use client_metrics::{CLIENT_METRICS_CONFIGS, ClientMetricsTable, is_pattern};
 pub use compaction::{CompactionPolicy, Dirty};
@@ -52,7 +53,7 @@ pub use controller::TokenChange;
 pub use controller::{
     AlterPartition, CONTROLLER_EPOCH, ConfigChange, ConfigTable, Controller, ControllerConfig, ControllerMachine,
     ControllerRequest, CreateTopic, CreatedTopic, Decision, Decisions, ElectionType, FeatureUpdate, Heartbeat,
-    HeartbeatReply, MetadataAnswer, MetadataFetch, MetadataLog, NoConfigs, PRODUCER_ID_BLOCK, ProducerIdBlock,
+    HeartbeatReply, MetadataFetch, MetadataFetchResult, MetadataLog, NoConfigs, PRODUCER_ID_BLOCK, ProducerIdBlock,
     Registration, SCRAM_MECHANISMS, ScramChange, TOPIC_CONFIGS, TopicConfig, TopicError, UpgradeType, changed_configs,
     check_bootstrap, check_topic_name,
 };
@@ -62,30 +63,32 @@ pub use effect::{Action, Cut, Effect, Effects, Millis, Shell, Token};
 pub use features::{FEATURES, Feature};
 pub use fetch_sessions::{FetchSessions, SessionFetch, SessionPartition, SessionRequest, SessionTopic};
 pub use group::{
-    Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupResponse, MigrationPolicy, Moment, Topics,
-    partition_for,
+    Caller, GroupConfig, GroupCoordinator, GroupEffect, GroupRequest, GroupResponse, MigrationPolicy, StepContext,
+    Topics, partition_for,
 };
 #[doc(hidden)]
-pub use group::{Errand, ShareGroupAnswer, ShareGroupRequest, ShareRefusal, Timer as GroupTimer};
+pub use group::{PendingOperation, ShareGroupReply, ShareGroupRequest, ShareRefusal, Timer as GroupTimer};
 pub use growth::more_replicas;
 pub use host::{Commits, HostEffect, Machine};
-pub use image::{Broker, MetadataImage, ReplayError, Topic, TopicDefaults, Touched};
+pub use image::{Broker, MetadataChanges, MetadataImage, ReplayError, Topic, TopicDefaults};
 pub use lifecycle::{Lifecycle, LifecycleInput, LifecycleOutput, LifecycleState};
 pub use metadata::{
     AcceptedIsr, BrokerStatus, ConfigResource, Endpoint, Endpoints, MalformedRecord, MetadataRecord, PartitionDelta,
 };
 pub use observers::{Observer, Observers};
 pub use partition::{
-    ConsumerAnswer, ConsumerFetch, FetchIn, FetchOut, FetchedIn, Partition, Permit, Produced, ReadCommitted, Recovered,
-    Refusal, Responded, Verification,
+    ConsumerFetch, ConsumerFetchResult, IncomingFetch, IsrProposalError, LeaderResponse, OutgoingFetch, Partition,
+    Permit, Produced, ReadCommitted, Recovered, ReplicaFetchResult, Verification,
 };
 pub use quorum::{
-    ChangeRefused, Leadership, LogFetch, Progress, Quorum, QuorumAnswer, QuorumCall, QuorumConfig, QuorumEffect,
-    QuorumLog, QuorumRequest, QuorumResponse, Snapshot, SnapshotDownload, SnapshotFetch, VoterChange, Voters,
+    Leadership, LogFetch, Progress, Quorum, QuorumCall, QuorumConfig, QuorumEffect, QuorumLog, QuorumReply,
+    QuorumRequest, QuorumResponse, Snapshot, SnapshotDownload, SnapshotFetch, VoterChange, VoterChangeError, Voters,
 };
 #[doc(hidden)]
-pub use quotas::{Allowance, Meters, QuotaKind};
+pub use quotas::{ClientQuota, Meters, QuotaKind};
 pub use quotas::{QuotaEntity, QuotaTable, is_mixed, is_quota_kind};
+#[doc(hidden)]
+pub use released::*;
 pub use retention::{Expired, Retention};
 pub use rules::Rules;
 pub use telemetry::{Push, TELEMETRY_INTERVAL_MS, TELEMETRY_MAX_BYTES, TelemetryClients, subscription_of};

@@ -8,7 +8,7 @@ use std::net::IpAddr;
 use bellwether_wire::ResponseError;
 
 use crate::{ConfigTable, TopicError};
-pub use meters::{Allowance, Meters, QuotaKind};
+pub use meters::{ClientQuota, Meters, QuotaKind};
 
 /// The entity that a quota applies to: names by kind, none for the default of that kind.
 pub type QuotaEntity = BTreeMap<String, Option<String>>;

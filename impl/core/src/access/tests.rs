@@ -3,7 +3,7 @@
 use super::Operation::*;
 use super::*;
 
-const ASKER: Asker<'_> = Asker { principal: "User:a", host: "h" };
+const ASKER: Requester<'_> = Requester { principal: "User:a", host: "h" };
 const NAMES: [&str; 4] = ["t", "tu", "tv", "u"];
 const ASKED: [Operation; 4] = [Read, Describe, DescribeConfigs, AlterConfigs];
 

@@ -10,7 +10,7 @@ use super::{Controller, Decision};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Departure {
     /// Its session ended or it stopped cleanly: its log is complete.
-    Whole,
+    LogIntact,
     /// It stopped in another way, and may have lost records.
     Unclean,
 }

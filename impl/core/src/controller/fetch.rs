@@ -33,7 +33,7 @@ pub struct MetadataLog<'a> {
 
 /// The answer to a fetch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum MetadataAnswer {
+pub enum MetadataFetchResult {
     /// The committed records from the fetch offset on.
     Records,
     /// There are none yet: the fetch waits.
@@ -51,27 +51,27 @@ pub enum MetadataAnswer {
 
 impl MetadataFetch {
     /// Answers the fetch as a KRaft leader does (`KafkaRaftClient.tryCompleteFetchRequest`).
-    pub fn answer(&self, log: &MetadataLog<'_>) -> MetadataAnswer {
+    pub fn respond(&self, log: &MetadataLog<'_>) -> MetadataFetchResult {
         match self.leader_epoch {
             ..0 | CONTROLLER_EPOCH => {}
-            ..CONTROLLER_EPOCH => return MetadataAnswer::Refused(ResponseError::FencedLeaderEpoch),
-            _ => return MetadataAnswer::Refused(ResponseError::UnknownLeaderEpoch),
+            ..CONTROLLER_EPOCH => return MetadataFetchResult::Refused(ResponseError::FencedLeaderEpoch),
+            _ => return MetadataFetchResult::Refused(ResponseError::UnknownLeaderEpoch),
         }
         if self.last_fetched_epoch >= 0 {
             match log.epochs.end_for(self.last_fetched_epoch, log.end) {
-                None => return MetadataAnswer::Refused(ResponseError::OffsetOutOfRange),
+                None => return MetadataFetchResult::Refused(ResponseError::OffsetOutOfRange),
                 Some((epoch, end)) if epoch < self.last_fetched_epoch || end < self.offset => {
-                    return MetadataAnswer::Diverging { epoch, end };
+                    return MetadataFetchResult::Diverging { epoch, end };
                 }
                 Some(_) => {}
             }
         }
         match self.offset {
             offset if !(log.start..=log.end).contains(&offset) => {
-                MetadataAnswer::Refused(ResponseError::OffsetOutOfRange)
+                MetadataFetchResult::Refused(ResponseError::OffsetOutOfRange)
             }
-            offset if offset >= log.committed => MetadataAnswer::NothingNew,
-            _ => MetadataAnswer::Records,
+            offset if offset >= log.committed => MetadataFetchResult::NothingNew,
+            _ => MetadataFetchResult::Records,
         }
     }
 }
@@ -80,33 +80,33 @@ impl MetadataFetch {
 mod tests {
     use super::*;
 
-    fn answer(leader_epoch: i32, offset: i64, last_fetched_epoch: i32) -> MetadataAnswer {
+    fn respond(leader_epoch: i32, offset: i64, last_fetched_epoch: i32) -> MetadataFetchResult {
         let epochs = EpochCache::from_entries([(0, 0), (1, 4)]);
         let log = MetadataLog { start: 0, end: 9, committed: 7, epochs: &epochs };
-        MetadataFetch { leader_epoch, offset, last_fetched_epoch }.answer(&log)
+        MetadataFetch { leader_epoch, offset, last_fetched_epoch }.respond(&log)
     }
 
     #[test]
     fn committed_records_are_sent_and_fetches_at_their_end_wait() {
-        assert_eq!(answer(1, 0, -1), MetadataAnswer::Records);
-        assert_eq!(answer(-1, 6, 1), MetadataAnswer::Records);
-        assert_eq!(answer(1, 7, 1), MetadataAnswer::NothingNew);
-        assert_eq!(answer(1, 9, 1), MetadataAnswer::NothingNew);
+        assert_eq!(respond(1, 0, -1), MetadataFetchResult::Records);
+        assert_eq!(respond(-1, 6, 1), MetadataFetchResult::Records);
+        assert_eq!(respond(1, 7, 1), MetadataFetchResult::NothingNew);
+        assert_eq!(respond(1, 9, 1), MetadataFetchResult::NothingNew);
     }
 
     #[test]
     fn another_controller_epoch_is_refused() {
-        assert_eq!(answer(0, 0, -1), MetadataAnswer::Refused(ResponseError::FencedLeaderEpoch));
-        assert_eq!(answer(2, 0, -1), MetadataAnswer::Refused(ResponseError::UnknownLeaderEpoch));
+        assert_eq!(respond(0, 0, -1), MetadataFetchResult::Refused(ResponseError::FencedLeaderEpoch));
+        assert_eq!(respond(2, 0, -1), MetadataFetchResult::Refused(ResponseError::UnknownLeaderEpoch));
     }
 
     #[test]
     fn a_broker_log_that_differs_from_the_controllers_diverges() {
-        assert_eq!(answer(1, 5, 0), MetadataAnswer::Diverging { epoch: 0, end: 4 });
-        assert_eq!(answer(1, 10, 1), MetadataAnswer::Diverging { epoch: 1, end: 9 });
-        assert_eq!(answer(1, 5, 3), MetadataAnswer::Refused(ResponseError::OffsetOutOfRange));
+        assert_eq!(respond(1, 5, 0), MetadataFetchResult::Diverging { epoch: 0, end: 4 });
+        assert_eq!(respond(1, 10, 1), MetadataFetchResult::Diverging { epoch: 1, end: 9 });
+        assert_eq!(respond(1, 5, 3), MetadataFetchResult::Refused(ResponseError::OffsetOutOfRange));
         for offset in [-1, 10] {
-            assert_eq!(answer(1, offset, -1), MetadataAnswer::Refused(ResponseError::OffsetOutOfRange));
+            assert_eq!(respond(1, offset, -1), MetadataFetchResult::Refused(ResponseError::OffsetOutOfRange));
         }
     }
 }

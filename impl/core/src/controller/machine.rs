@@ -14,7 +14,7 @@ use bytes::Bytes;
 use super::{Controller, Decision};
 use crate::image::no_op;
 use crate::invariants::first_broken;
-use crate::{Commits, HostEffect, Machine, MetadataImage, MetadataRecord, Millis, Moment, Token};
+use crate::{Commits, HostEffect, Machine, MetadataImage, MetadataRecord, Millis, StepContext, Token};
 
 /// How long to wait before timed decisions are tried again, if one cannot be written.
 const RETRY_MS: Millis = 100;
@@ -65,7 +65,7 @@ impl Decisions<'_> {
 }
 
 /// The request of the current step.
-struct Asked<R> {
+struct CurrentRequest<R> {
     token: Token,
     request: ControllerRequest<R>,
     response: R,
@@ -82,7 +82,7 @@ pub struct ControllerMachine<R> {
     written: MetadataImage,
     /// The step's decisions that are not in the log yet.
     unwritten: VecDeque<Decision<()>>,
-    asked: Option<Asked<R>>,
+    current: Option<CurrentRequest<R>>,
     commits: Commits<Decision<()>, Option<(Token, R)>>,
     /// Timed work does not run earlier than this.
     rests_until: Millis,
@@ -103,7 +103,7 @@ impl<R> ControllerMachine<R> {
             bootstrap: Vec::new(),
             written,
             unwritten,
-            asked: None,
+            current: None,
             commits,
             rests_until: 0,
             awake: None,
@@ -178,9 +178,9 @@ impl<R> ControllerMachine<R> {
                 return;
             }
         }
-        if let Some(Asked { token, response, .. }) = self.asked.take() {
+        if let Some(CurrentRequest { token, response, .. }) = self.current.take() {
             self.commits.wait(Millis::MAX, Some((token, response)));
-            self.answer_committed(fx);
+            self.respond_to_committed(fx);
         }
     }
 
@@ -196,7 +196,7 @@ impl<R> ControllerMachine<R> {
         }
     }
 
-    fn answer_committed(&mut self, fx: &mut Effects<R>) {
+    fn respond_to_committed(&mut self, fx: &mut Effects<R>) {
         while let Some((waiting, _)) = self.commits.next_committed() {
             fx.extend(waiting.map(|(token, response)| HostEffect::Reply { token, response: Some(response) }));
         }
@@ -219,7 +219,7 @@ impl<R> Machine for ControllerMachine<R> {
         self.controller.replay(offset, &record.map_err(|e| e.to_string())?).map_err(|e| e.to_string())
     }
 
-    fn loaded(&mut self, _at: &Moment<'_>, log_end: i64, high_watermark: i64, fx: &mut Effects<R>) {
+    fn loaded(&mut self, _at: &StepContext<'_>, log_end: i64, high_watermark: i64, fx: &mut Effects<R>) {
         self.commits.loaded(log_end, high_watermark);
         if self.controller.in_quorum {
             self.controller.image.skip_to(log_end);
@@ -231,7 +231,7 @@ impl<R> Machine for ControllerMachine<R> {
 
     fn request(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         _caller: &(),
         request: ControllerRequest<R>,
@@ -243,12 +243,12 @@ impl<R> Machine for ControllerMachine<R> {
             Decisions { controller: &mut self.controller, now: at.now, made: Vec::new(), refused: None };
         let response = request(&mut decisions);
         self.unwritten.extend(decisions.made);
-        self.asked = Some(Asked { token, request, response });
+        self.current = Some(CurrentRequest { token, request, response });
         self.write_next(fx);
     }
 
     #[allow(clippy::panic, reason = "a controller that cannot trust its own image must not go on")]
-    fn appended(&mut self, at: &Moment<'_>, outcome: Result<i64, ResponseError>, fx: &mut Effects<R>) {
+    fn appended(&mut self, at: &StepContext<'_>, outcome: Result<i64, ResponseError>, fx: &mut Effects<R>) {
         let Some((decisions, _)) = self.commits.appended(outcome.ok()) else { return };
         if outcome.is_ok() {
             for Decision { first_offset, records, events, .. } in decisions {
@@ -264,7 +264,7 @@ impl<R> Machine for ControllerMachine<R> {
             self.controller.go_back_to(self.written.clone());
             self.unwritten.clear();
             self.rests_until = at.now.saturating_add(RETRY_MS);
-            if let Some(Asked { request, response, .. }) = &mut self.asked {
+            if let Some(CurrentRequest { request, response, .. }) = &mut self.current {
                 let refused = Some(ResponseError::NotController);
                 let controller = &mut self.controller;
                 *response = request(&mut Decisions { controller, now: at.now, made: Vec::new(), refused });
@@ -273,14 +273,14 @@ impl<R> Machine for ControllerMachine<R> {
         self.write_next(fx);
     }
 
-    fn high_watermark(&mut self, _at: &Moment<'_>, high_watermark: i64, fx: &mut Effects<R>) {
+    fn high_watermark(&mut self, _at: &StepContext<'_>, high_watermark: i64, fx: &mut Effects<R>) {
         self.commits.commit(high_watermark);
-        self.answer_committed(fx);
+        self.respond_to_committed(fx);
     }
 
     fn broken_invariant(&self, _unanswered: usize) -> Option<&'static str> {
         first_broken([
-            (self.unwritten.is_empty() && self.asked.is_none(), "a step writes all its decisions"),
+            (self.unwritten.is_empty() && self.current.is_none(), "a step writes all its decisions"),
             (self.written.offset() == self.image().offset(), "the controller knows what it has written"),
         ])
     }
@@ -289,7 +289,7 @@ impl<R> Machine for ControllerMachine<R> {
         Some(self.controller.next_tick().into_iter().chain(self.due_awake()).min()?.max(self.rests_until))
     }
 
-    fn tick(&mut self, at: &Moment<'_>, fx: &mut Effects<R>) {
+    fn tick(&mut self, at: &StepContext<'_>, fx: &mut Effects<R>) {
         self.wake(at.now);
         self.rests_until = at.now.saturating_add(1);
         self.found();
@@ -299,7 +299,7 @@ impl<R> Machine for ControllerMachine<R> {
 
     fn resign(self, fx: &mut Effects<R>) {
         let waiting = self.commits.give_up().flatten().map(|(token, _)| token);
-        let waiting = waiting.chain(self.asked.map(|asked| asked.token));
+        let waiting = waiting.chain(self.current.map(|current| current.token));
         fx.extend(waiting.map(|token| HostEffect::Reply { token, response: None }));
     }
 }

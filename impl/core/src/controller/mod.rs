@@ -11,6 +11,7 @@ mod access;
 mod alter_configs;
 mod alter_partition;
 mod bootstrap;
+mod brokers;
 mod change;
 mod configs;
 mod create;
@@ -27,23 +28,24 @@ mod unregister;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::{Event, NodeId, Rule, TopicPartition};
+use bellwether_trace::{Event, NodeId, TopicPartition};
 use bellwether_wire::ResponseError;
 
 use crate::image::split;
-use crate::{Endpoints, MetadataImage, MetadataRecord, Millis, ReplayError, Rules, TopicDefaults};
+use crate::{MetadataImage, MetadataRecord, Millis, ReplayError, Rules, TopicDefaults};
 
-use election::Departure;
+use brokers::Session;
 
 pub use access::TokenChange;
 pub use alter_configs::{ConfigChange, ConfigTable, NoConfigs, changed_configs};
 pub use alter_partition::AlterPartition;
 pub use bootstrap::check_bootstrap;
+pub use brokers::{Heartbeat, HeartbeatReply, Registration};
 pub use configs::{TOPIC_CONFIGS, TopicConfig};
 pub use create::{CreateTopic, CreatedTopic, TopicError, check_name as check_topic_name};
 pub use election::ElectionType;
 pub use features::{FeatureUpdate, UpgradeType};
-pub use fetch::{CONTROLLER_EPOCH, MetadataAnswer, MetadataFetch, MetadataLog};
+pub use fetch::{CONTROLLER_EPOCH, MetadataFetch, MetadataFetchResult, MetadataLog};
 pub use machine::{ControllerMachine, ControllerRequest, Decisions};
 pub use scram::{SCRAM_MECHANISMS, ScramChange};
 
@@ -92,47 +94,6 @@ pub struct Decision<R> {
     pub reply: R,
 }
 
-/// A BrokerRegistration request.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Registration {
-    /// The broker's cluster id, empty if it has not joined a cluster yet.
-    pub cluster: String,
-    /// The broker.
-    pub broker: NodeId,
-    /// The random id of its process.
-    pub incarnation: u128,
-    /// The addresses of its listeners.
-    pub listeners: Endpoints,
-    /// Its rack, if it has one.
-    pub rack: Option<String>,
-    /// The broker epoch in its clean shutdown marker, -1 without one (KIP-966).
-    pub previous_broker_epoch: i64,
-}
-
-/// A BrokerHeartbeat request.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Heartbeat {
-    /// The broker.
-    pub broker: NodeId,
-    /// Its broker epoch.
-    pub broker_epoch: i64,
-    /// The offset up to which it has applied the metadata log, -1 for none.
-    pub metadata_offset: i64,
-    /// It wants to stop: its leaderships move, it is fenced, and then it may stop.
-    pub want_shut_down: bool,
-}
-
-/// The answer to a heartbeat.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct HeartbeatReply {
-    /// Whether it has applied its own registration.
-    pub is_caught_up: bool,
-    /// Whether it is fenced.
-    pub is_fenced: bool,
-    /// Whether it may stop.
-    pub should_shut_down: bool,
-}
-
 /// A block of producer ids that a broker hands out to its clients.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ProducerIdBlock {
@@ -140,15 +101,6 @@ pub struct ProducerIdBlock {
     pub first: i64,
     /// The number of ids.
     pub len: i32,
-}
-
-/// What the controller knows of a live broker beyond the log.
-#[derive(Clone, Copy, Debug)]
-struct Session {
-    /// The time of its last request.
-    heard: Millis,
-    /// The metadata offset that it last reported.
-    metadata_offset: i64,
 }
 
 /// The controller.
@@ -236,113 +188,6 @@ impl Controller {
         }
     }
 
-    /// BrokerRegistration: returns the broker epoch. INCONSISTENT_CLUSTER_ID for a broker of another cluster. A
-    /// repeated request from the same process gets the same answer. Another process with the id of a broker whose
-    /// session is alive gets DUPLICATE_BROKER_REGISTRATION, until that session times out (ClusterControlManager.java).
-    ///
-    /// A broker that names its last known broker epoch has stopped cleanly: it leaves the ISRs as if it were fenced.
-    /// Any other may have lost records, and leaves the ELRs as well.
-    pub fn register(&mut self, now: Millis, request: Registration) -> Decision<Result<i64, ResponseError>> {
-        let Registration { cluster, broker, incarnation, listeners, rack, previous_broker_epoch } = request;
-        if !cluster.is_empty() && cluster != self.image.cluster_id() {
-            return self.reply(Err(ResponseError::InconsistentClusterId));
-        }
-        if broker < 0 {
-            return self.reply(Err(ResponseError::InvalidRequest));
-        }
-        if let Some(known) = self.image.broker(broker) {
-            if known.incarnation == incarnation {
-                let epoch = known.broker_epoch;
-                self.touch(now, broker, -1);
-                return self.reply(Ok(epoch));
-            }
-            if self.own_broker != Some(broker) && self.session_lives(now, broker) {
-                return self.reply(Err(ResponseError::DuplicateBrokerRegistration));
-            }
-        }
-        let known = self.image.last_epoch(broker);
-        // A broker that was never registered has not stopped at all.
-        let proven = self.rules.holds(Rule::RegistrationCleanProof, known == Some(previous_broker_epoch));
-        let clean = proven && known.is_some();
-        let departure = if clean { Departure::Whole } else { Departure::Unclean };
-        let leaves_isr = self.rules.on(Rule::RegistrationLeavesIsr);
-        let (mut records, changes) = self.removal(broker, departure, leaves_isr);
-        // The registration comes last: its offset is the broker epoch, so a broker that has applied it has the whole
-        // step.
-        records.push(MetadataRecord::RegisterBroker { broker, incarnation, listeners, rack });
-        self.sessions.insert(broker, Session { heard: now, metadata_offset: -1 });
-        self.commit(records, |offset| {
-            let event = Event::Register { broker, broker_epoch: offset, clean, metadata_offset: offset, changes };
-            (vec![event], Ok(offset))
-        })
-    }
-
-    /// BrokerHeartbeat: keeps the session alive. Unfences the broker once it has applied its own registration, and
-    /// elects it for partitions that wait for it. STALE_BROKER_EPOCH unless the sender is the registered incarnation;
-    /// BROKER_ID_NOT_REGISTERED for an unregistered broker, which then does not register again by itself.
-    ///
-    /// A broker that wants to stop and leads nothing is fenced and may stop. Otherwise it first enters controlled
-    /// shutdown: it leads nothing from then on, and may stop when every active broker has applied that
-    /// (`BrokerHeartbeatManager.calculateNextBrokerState`).
-    pub fn heartbeat(&mut self, now: Millis, heartbeat: Heartbeat) -> Decision<Result<HeartbeatReply, ResponseError>> {
-        let Heartbeat { broker, broker_epoch, metadata_offset, want_shut_down } = heartbeat;
-        let registered = self.image.broker(broker);
-        let current = registered.is_some_and(|b| b.broker_epoch == broker_epoch);
-        let current = self.rules.holds(Rule::HeartbeatBrokerEpoch, current);
-        let Some(known) = registered.filter(|_| current) else {
-            if self.image.broker(broker).is_none() && self.image.last_epoch(broker).is_some() {
-                return self.reply(Err(ResponseError::BrokerIdNotRegistered));
-            }
-            // The broker stops serving on this answer.
-            return self.confirmed_reply(Err(ResponseError::StaleBrokerEpoch));
-        };
-        let (fenced, shutting_down) = (known.fenced, known.shutting_down);
-        let is_caught_up = metadata_offset >= broker_epoch;
-        let reply = |is_fenced, should_shut_down| Ok(HeartbeatReply { is_caught_up, is_fenced, should_shut_down });
-        if fenced {
-            if want_shut_down {
-                self.sessions.remove(&broker);
-                return self.reply(reply(true, true));
-            }
-            self.touch(now, broker, metadata_offset);
-            // A broker in controlled shutdown returns only with a new registration.
-            if !is_caught_up || shutting_down.is_some() {
-                return self.reply(reply(true, false));
-            }
-            let (partitions, changes) = self.arrival(broker);
-            let mut records = vec![MetadataRecord::UnfenceBroker { broker }];
-            records.extend(partitions);
-            return self.commit(records, |metadata_offset| {
-                (vec![Event::Unfence { broker, metadata_offset, changes }], reply(false, false))
-            });
-        }
-        self.touch(now, broker, metadata_offset);
-        let leads = || self.image.partitions().any(|(_, state)| state.leader == Some(broker));
-        match shutting_down {
-            None if !want_shut_down => self.reply(reply(false, false)),
-            None if leads() => self.begin_shutdown(broker).map_reply(|()| reply(false, false)),
-            Some(offset) if leads() || !self.all_active_have(offset) => self.reply(reply(false, false)),
-            _ => self.fence(broker).map_reply(|()| reply(true, true)),
-        }
-    }
-
-    /// Puts a broker into controlled shutdown (KIP-841). As if it were fenced, it leaves every ISR (without eligible
-    /// leader replicas, only those with more than one member) and leads nothing, but it still follows.
-    fn begin_shutdown(&mut self, broker: NodeId) -> Decision<()> {
-        let leaves = self.rules.on(Rule::ShutdownLeavesIsr);
-        let (mut records, changes) =
-            if leaves { self.removal(broker, Departure::Whole, true) } else { Default::default() };
-        // Last, so that a broker that has applied it has the whole step.
-        records.push(MetadataRecord::ControlledShutdown { broker });
-        self.commit(records, |metadata_offset| (vec![Event::ShutDown { broker, metadata_offset, changes }], ()))
-    }
-
-    /// Whether all active brokers have reported that they applied the metadata log up to this offset.
-    fn all_active_have(&self, offset: i64) -> bool {
-        let mut active = self.image.brokers().iter().filter(|(_, b)| b.active());
-        active.all(|(id, _)| self.sessions.get(id).is_some_and(|s| s.metadata_offset >= offset))
-    }
-
     /// Timed work: fences brokers whose session has ended, and periodically restores preferred leaders; one decision
     /// each.
     pub fn tick(&mut self, now: Millis) -> Vec<Decision<()>> {
@@ -380,20 +225,6 @@ impl Controller {
         session.into_iter().chain(balance).min()
     }
 
-    /// Fences a broker: it leaves every ISR (without eligible leader replicas, only those with more than one member)
-    /// and leads nothing. Does nothing if it is already fenced.
-    pub fn fence(&mut self, broker: NodeId) -> Decision<()> {
-        self.sessions.remove(&broker);
-        if !self.image.unfenced(broker) {
-            return self.reply(());
-        }
-        let leaves = self.rules.on(Rule::FencingLeavesIsr);
-        let (mut records, changes) =
-            if leaves { self.removal(broker, Departure::Whole, true) } else { Default::default() };
-        records.push(MetadataRecord::FenceBroker { broker });
-        self.commit(records, |metadata_offset| (vec![Event::Fence { broker, metadata_offset, changes }], ()))
-    }
-
     /// AllocateProducerIds: the next block. STALE_BROKER_EPOCH unless the sender is the registered incarnation.
     pub fn allocate_producer_ids(
         &mut self,
@@ -409,24 +240,6 @@ impl Controller {
         };
         let block = ProducerIdBlock { first, len: PRODUCER_ID_BLOCK };
         self.commit(vec![MetadataRecord::ProducerIds { next }], |_| (Vec::new(), Ok(block)))
-    }
-
-    /// An unfenced broker that has been silent since this controller started gets a full session timeout from now.
-    fn session_lives(&mut self, now: Millis, broker: NodeId) -> bool {
-        let unfenced = self.image.unfenced(broker);
-        let timeout = self.config.session_timeout_ms;
-        let session = if unfenced {
-            Some(*self.sessions.entry(broker).or_insert(Session { heard: now, metadata_offset: -1 }))
-        } else {
-            self.sessions.get(&broker).copied()
-        };
-        session.is_some_and(|s| now.saturating_sub(s.heard) <= timeout)
-    }
-
-    /// Records a sign of life.
-    fn touch(&mut self, now: Millis, broker: NodeId, metadata_offset: i64) {
-        let session = self.sessions.entry(broker).or_insert(Session { heard: now, metadata_offset });
-        *session = Session { heard: now, metadata_offset: session.metadata_offset.max(metadata_offset) };
     }
 
     /// A reply without records.

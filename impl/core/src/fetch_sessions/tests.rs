@@ -30,7 +30,7 @@ fn reply(fetch: &SessionFetch, found: &[(i64, &str)]) -> FetchReply {
 
 fn answered(sessions: &mut FetchSessions, fetch: &SessionFetch, found: &[(i64, &str)]) -> (i16, Vec<i32>) {
     let mut reply = reply(fetch, found);
-    sessions.answer(fetch, &mut reply);
+    sessions.respond(fetch, &mut reply);
     (reply.error_code, reply.topics.iter().flat_map(|t| &t.partitions).map(|p| p.index).collect())
 }
 
@@ -77,7 +77,7 @@ fn errors_are_sent_every_time() {
         let next = sessions.open(1, request(7, epoch, vec![]), 8).unwrap();
         let mut reply = reply(&next, &[(-1, "")]);
         reply.topics[0].partitions[0].error_code = 6;
-        sessions.answer(&next, &mut reply);
+        sessions.respond(&next, &mut reply);
         assert_eq!(reply.topics.len(), 1);
     }
     let next = sessions.open(1, request(7, 3, vec![]), 8).unwrap();

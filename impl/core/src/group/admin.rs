@@ -10,7 +10,7 @@ use bellwether_wire::{ResponseError, StrBytes};
 
 use super::classic::{CONSUMER, ClassicState};
 use super::consumer::ConsumerGroup;
-use super::messages::{Caller, GroupEffect, GroupResponse, Moment, deleted, lower};
+use super::messages::{Caller, GroupEffect, GroupResponse, StepContext, deleted, lower};
 use super::{Group, GroupCoordinator};
 
 /// Not computed, since there is no authorisation (Kafka's Integer.MIN_VALUE).
@@ -79,7 +79,7 @@ impl GroupCoordinator {
         GroupResponse::Describe(groups.iter().map(describe).collect())
     }
 
-    pub(super) fn consumer_describe(&self, at: &Moment<'_>, groups: &[String]) -> GroupResponse {
+    pub(super) fn consumer_describe(&self, at: &StepContext<'_>, groups: &[String]) -> GroupResponse {
         let describe = |id: &String| {
             let mut described = ConsumerDescribed::default();
             described.group_id = text(id.as_str()).into();
@@ -131,7 +131,7 @@ impl GroupCoordinator {
     }
 }
 
-fn members(at: &Moment<'_>, group: &ConsumerGroup) -> Vec<Member> {
+fn members(at: &StepContext<'_>, group: &ConsumerGroup) -> Vec<Member> {
     let assignment = |partitions: Option<&Partitions>| {
         let mut assignment = Assignment::default();
         for (topic, partitions) in partitions.into_iter().flatten() {

@@ -14,12 +14,12 @@ use super::assignor::{Subscriber, assign};
 use super::consumer::{
     ConsumerGroup, ConsumerMember, LEFT, LEFT_STATIC, MemberState, OUTDATED, is_subset, member_tombstones,
 };
-use super::messages::{Caller, GroupConfig, GroupEffect, GroupResponse, Moment};
+use super::messages::{Caller, GroupConfig, GroupEffect, GroupResponse, StepContext};
 use super::patterns::resolve_patterns;
 use super::reconcile::reconcile;
-use super::timers::{Detail, Timer};
+use super::timers::{Timer, TimerDetail};
 use super::trace::{partitions as traced, refusal};
-use super::{Group, GroupCoordinator, TRY_AGAIN, Then, millis};
+use super::{Continuation, Group, GroupCoordinator, TRY_AGAIN, millis};
 use crate::Rules;
 
 /// The first version in which members choose their own id (KIP-1082).
@@ -27,9 +27,9 @@ const MEMBER_MAKES_ITS_ID: i16 = 1;
 
 /// Why a heartbeat is refused.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Refusal(pub(super) ResponseError, pub(super) String);
+pub(super) struct HeartbeatError(pub(super) ResponseError, pub(super) String);
 
-impl Refusal {
+impl HeartbeatError {
     pub(super) fn response(self) -> GroupResponse {
         let mut response = ConsumerGroupHeartbeatResponse::default();
         response.error_code = self.0.code();
@@ -38,15 +38,15 @@ impl Refusal {
     }
 }
 
-fn refuse<T>(error: ResponseError, why: impl Into<String>) -> Result<T, Refusal> {
-    Err(Refusal(error, why.into()))
+fn refuse<T>(error: ResponseError, why: impl Into<String>) -> Result<T, HeartbeatError> {
+    Err(HeartbeatError(error, why.into()))
 }
 
 /// The records that a request writes, and its answer.
 pub(super) type Written = (Vec<GroupRecord>, GroupResponse);
 
 /// What a member reports about itself, in a heartbeat or a JoinGroup.
-pub(super) struct Beat {
+pub(super) struct MemberReport {
     /// A working copy of the group. Its changes become records, and the group changes when they are loaded.
     pub(super) group: ConsumerGroup,
     /// The member before this request.
@@ -63,26 +63,26 @@ pub(super) struct Beat {
 impl GroupCoordinator {
     pub(super) fn consumer_heartbeat(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         caller: &Caller,
         request: &ConsumerGroupHeartbeatRequest,
         fx: &mut Vec<GroupEffect>,
-    ) -> Result<Written, Refusal> {
+    ) -> Result<Written, HeartbeatError> {
         check_request(caller, request)?;
         check_assignor(request, &self.config)?;
         match request.member_epoch {
             LEFT | LEFT_STATIC => self.consumer_leave(at, request, fx),
-            _ => self.consumer_beat(at, caller, request, fx),
+            _ => self.consumer_join_or_stay(at, caller, request, fx),
         }
     }
 
-    fn consumer_beat(
+    fn consumer_join_or_stay(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         caller: &Caller,
         request: &ConsumerGroupHeartbeatRequest,
         fx: &mut Vec<GroupEffect>,
-    ) -> Result<Written, Refusal> {
+    ) -> Result<Written, HeartbeatError> {
         if let Some(response) = self.unchanged_heartbeat(at, caller, request) {
             return Ok((Vec::new(), response));
         }
@@ -133,7 +133,8 @@ impl GroupCoordinator {
         let had = before.assigned.clone();
         let about = about(&before.about, caller, request);
         let place = fx.len();
-        let (records, member) = self.advance(at, &id, Beat { group, before, about, owned, records, event }, fx)?;
+        let (records, member) =
+            self.advance(at, &id, MemberReport { group, before, about, owned, records, event }, fx)?;
         if let Some(group) = upgraded {
             fx.insert(place, GroupEffect::Trace(self.upgrade_event(&id, &group)));
             self.upgrades(at, &id, &group, fx);
@@ -146,12 +147,12 @@ impl GroupCoordinator {
     /// member moves towards its target as far as it can. Returns the records of all that, and the member afterwards.
     pub(super) fn advance(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
-        beat: Beat,
+        report: MemberReport,
         fx: &mut Vec<GroupEffect>,
-    ) -> Result<(Vec<GroupRecord>, ConsumerMember), Refusal> {
-        let Beat { mut group, before, about, owned, mut records, mut event } = beat;
+    ) -> Result<(Vec<GroupRecord>, ConsumerMember), HeartbeatError> {
+        let MemberReport { mut group, before, about, owned, mut records, mut event } = report;
         let member_id = before.id.clone();
         let member = ConsumerMember { about, ..before.clone() };
         let is_new = !group.members.contains_key(&member_id);
@@ -246,7 +247,7 @@ impl GroupCoordinator {
     /// the last check: nearly every heartbeat is like that.
     fn unchanged_heartbeat(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         caller: &Caller,
         request: &ConsumerGroupHeartbeatRequest,
     ) -> Option<GroupResponse> {
@@ -269,7 +270,13 @@ impl GroupCoordinator {
         Some(response)
     }
 
-    fn heartbeat_response(&self, at: &Moment<'_>, group: &str, member: &ConsumerMember, tells: bool) -> GroupResponse {
+    fn heartbeat_response(
+        &self,
+        at: &StepContext<'_>,
+        group: &str,
+        member: &ConsumerMember,
+        tells: bool,
+    ) -> GroupResponse {
         let mut response = ConsumerGroupHeartbeatResponse::default();
         response.member_id = Some(StrBytes::from(member.id.clone()));
         response.member_epoch = member.epoch;
@@ -280,10 +287,10 @@ impl GroupCoordinator {
 
     fn consumer_leave(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         request: &ConsumerGroupHeartbeatRequest,
         fx: &mut Vec<GroupEffect>,
-    ) -> Result<Written, Refusal> {
+    ) -> Result<Written, HeartbeatError> {
         let id = request.group_id.as_str();
         let instance = request.instance_id.as_deref();
         let Some(group) = self.consumer(id) else {
@@ -324,7 +331,7 @@ impl GroupCoordinator {
     /// their protocol. Their timers stay, in case the records cannot be appended.
     pub(super) fn fence_consumer_members(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         members: &[String],
         fx: &mut Vec<GroupEffect>,
@@ -368,20 +375,20 @@ impl GroupCoordinator {
     /// it: the step to that epoch may have been refused.
     pub(super) fn on_rebalance_timeout(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         member_id: &str,
-        epoch: Detail,
+        epoch: TimerDetail,
         fx: &mut Vec<GroupEffect>,
     ) {
         let member = self.consumer(id).and_then(|g| g.members.get(member_id));
         let is_late = |m: &ConsumerMember| {
-            m.state == MemberState::UnrevokedPartitions && (0..=epoch).contains(&Detail::from(m.epoch))
+            m.state == MemberState::UnrevokedPartitions && (0..=epoch).contains(&TimerDetail::from(m.epoch))
         };
         if member.is_some_and(is_late) {
             self.timers.set_for(Timer::rebalance(id, member_id), at.now + TRY_AGAIN, epoch);
             let records = self.fence_consumer_members(at, id, &[member_id.to_string()], fx);
-            self.write(at, records, true, Then::Nothing, fx);
+            self.write(at, records, true, Continuation::Nothing, fx);
         }
     }
 }
@@ -394,7 +401,7 @@ fn is_full(request: &ConsumerGroupHeartbeatRequest) -> bool {
 }
 
 /// The checks that do not depend on the group (GroupCoordinatorService.throwIfConsumerGroupHeartbeatRequestIsInvalid).
-fn check_request(caller: &Caller, request: &ConsumerGroupHeartbeatRequest) -> Result<(), Refusal> {
+fn check_request(caller: &Caller, request: &ConsumerGroupHeartbeatRequest) -> Result<(), HeartbeatError> {
     let invalid = |why: &str| refuse(ResponseError::InvalidRequest, why);
     let epoch = request.member_epoch;
     if request.member_id.trim().is_empty() && (caller.version >= MEMBER_MAKES_ITS_ID || epoch > 0 || epoch == LEFT) {
@@ -427,7 +434,7 @@ fn check_request(caller: &Caller, request: &ConsumerGroupHeartbeatRequest) -> Re
     Ok(())
 }
 
-fn check_assignor(request: &ConsumerGroupHeartbeatRequest, config: &GroupConfig) -> Result<(), Refusal> {
+fn check_assignor(request: &ConsumerGroupHeartbeatRequest, config: &GroupConfig) -> Result<(), HeartbeatError> {
     match &request.server_assignor {
         Some(name) if !config.assignors().contains(&name.as_str()) => refuse(
             ResponseError::UnsupportedAssignor,
@@ -447,7 +454,7 @@ fn find_member(
     owned: Option<&Assignment>,
     rules: Rules,
     records: &mut Vec<GroupRecord>,
-) -> Result<ConsumerMember, Refusal> {
+) -> Result<ConsumerMember, HeartbeatError> {
     let joins = request.member_epoch == 0;
     let Some(instance) = request.instance_id.as_deref() else {
         return match group.members.get(member_id) {
@@ -544,10 +551,10 @@ fn check_epoch(
     received: i32,
     owned: Option<&Assignment>,
     rules: Rules,
-) -> Result<(), Refusal> {
+) -> Result<(), HeartbeatError> {
     let has_no_more = owned.is_some_and(|owned| is_subset(owned, &member.assigned));
-    let answer_was_lost = received == member.previous_epoch && rules.holds(Rule::MemberPreviousOwned, has_no_more);
-    let knows = received == member.epoch || (received < member.epoch && answer_was_lost);
+    let response_was_lost = received == member.previous_epoch && rules.holds(Rule::MemberPreviousOwned, has_no_more);
+    let knows = received == member.epoch || (received < member.epoch && response_was_lost);
     if rules.holds(Rule::MemberEpoch, knows) {
         return Ok(());
     }
@@ -561,7 +568,7 @@ fn check_epoch(
 }
 
 /// All members' targets at the group's epoch.
-fn targets(group: &ConsumerGroup, at: &Moment<'_>, config: &GroupConfig) -> BTreeMap<String, Assignment> {
+fn targets(group: &ConsumerGroup, at: &StepContext<'_>, config: &GroupConfig) -> BTreeMap<String, Assignment> {
     let mut partitions = BTreeMap::new();
     let subscriber = |member: &ConsumerMember| {
         let known: Vec<_> = group.topics_of(member).iter().filter_map(|name| at.topics.topic(name)).collect();

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::classic::{ClassicGroup, ClassicMember, ClassicState};
 use super::consumer::{ConsumerGroup, ConsumerMember, MemberState};
 use super::timers::{Timer, Timers};
-use super::{Group, GroupCoordinator, Then};
+use super::{Continuation, Group, GroupCoordinator};
 use crate::invariants::{CHECKED, first_broken};
 
 pub(super) fn first(coordinator: &GroupCoordinator, unanswered: usize) -> Option<&'static str> {
@@ -27,8 +27,15 @@ pub(super) fn first(coordinator: &GroupCoordinator, unanswered: usize) -> Option
 
 /// The number of requests that the coordinator holds. None if it has too many groups, members or writes to count.
 fn waiters(coordinator: &GroupCoordinator) -> Option<usize> {
-    let has_request =
-        |then: &&Then| matches!(then, Then::Reply(..) | Then::Stored(..) | Then::Fetched { .. } | Then::Loaded { .. });
+    let has_request = |then: &&Continuation| {
+        matches!(
+            then,
+            Continuation::Reply(..)
+                | Continuation::Stored(..)
+                | Continuation::Fetched { .. }
+                | Continuation::Loaded { .. }
+        )
+    };
     let of_member = |member: &ClassicMember| member.joining.iter().chain(&member.syncing).count();
     let of_group = |group: &Group| match group {
         Group::Classic(group) => few(group.members.values()).map(|members| members.map(of_member).sum()),

@@ -6,9 +6,9 @@ use bellwether_wire::{LONGEST_STRING, ResponseError, StrBytes};
 use bytes::Bytes;
 
 use super::classic::{ClassicGroup, ClassicMember, ClassicState, Waiter, not_joined};
-use super::messages::{Caller, GroupEffect, GroupResponse, Moment};
-use super::timers::{Detail, Timer};
-use super::{Group, GroupCoordinator, Then, millis};
+use super::messages::{Caller, GroupEffect, GroupResponse, StepContext};
+use super::timers::{Timer, TimerDetail};
+use super::{Continuation, Group, GroupCoordinator, millis};
 use crate::host::coordinator_error;
 use crate::{Millis, Token};
 
@@ -40,7 +40,7 @@ pub(super) fn protocols(request: &JoinGroupRequest) -> Vec<(String, Bytes)> {
 impl GroupCoordinator {
     pub(super) fn join(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         caller: &Caller,
         request: &JoinGroupRequest,
@@ -101,7 +101,7 @@ impl GroupCoordinator {
             self.join_known(at, &id, waiter, caller, request, fx);
         }
         if is_new {
-            self.write(at, records, false, Then::NewGroup { group: id, joining: waiter, before }, fx);
+            self.write(at, records, false, Continuation::NewGroup { group: id, joining: waiter, before }, fx);
         }
     }
 
@@ -138,7 +138,7 @@ impl GroupCoordinator {
 
     fn join_new(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         waiter: Waiter,
         caller: &Caller,
@@ -168,7 +168,7 @@ impl GroupCoordinator {
 
     fn join_known(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         waiter: Waiter,
         caller: &Caller,
@@ -207,7 +207,7 @@ impl GroupCoordinator {
     #[allow(clippy::too_many_arguments, reason = "a request and its circumstances")]
     fn add_member(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         member_id: &str,
         waiter: Waiter,
@@ -242,7 +242,7 @@ impl GroupCoordinator {
     #[allow(clippy::too_many_arguments, reason = "a request and its circumstances")]
     fn static_rejoin(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         waiter: Waiter,
         request: &JoinGroupRequest,
@@ -276,7 +276,7 @@ impl GroupCoordinator {
                     old_leader,
                     before,
                 };
-                self.write(at, vec![record], false, Then::StaticRejoin(Box::new(rejoin)), fx);
+                self.write(at, vec![record], false, Continuation::StaticRejoin(Box::new(rejoin)), fx);
             }
             ClassicState::CompletingRebalance if !self.rules.on(Rule::GroupStaticJoinRebalances) => {
                 let response = group.joined(new_id, group.is_leader(new_id));
@@ -290,7 +290,7 @@ impl GroupCoordinator {
         }
     }
 
-    pub(super) fn static_rejoined(&mut self, at: &Moment<'_>, rejoin: &StaticRejoin, fx: &mut Vec<GroupEffect>) {
+    pub(super) fn static_rejoined(&mut self, at: &StepContext<'_>, rejoin: &StaticRejoin, fx: &mut Vec<GroupEffect>) {
         let Some(Group::Classic(group)) = self.groups.get_mut(&rejoin.group) else { return };
         let is_leader = group.is_leader(&rejoin.new_id);
         let Some(member) = group.members.get_mut(&rejoin.new_id) else { return };
@@ -313,7 +313,7 @@ impl GroupCoordinator {
 
     pub(super) fn static_not_rejoined(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         rejoin: StaticRejoin,
         error: ResponseError,
         fx: &mut Vec<GroupEffect>,
@@ -347,7 +347,7 @@ impl GroupCoordinator {
         self.trace(Event::GroupJoin(event), fx);
     }
 
-    pub(super) fn rebalance_or_complete(&mut self, at: &Moment<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
+    pub(super) fn rebalance_or_complete(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
         match self.classic(id).is_some_and(ClassicGroup::can_rebalance) {
             true => self.prepare_rebalance(at, id, fx),
             false => self.complete_if_all_joined(at, id, fx),
@@ -355,7 +355,7 @@ impl GroupCoordinator {
     }
 
     /// The first rebalance of an empty group always waits for its initial delay.
-    pub(super) fn complete_if_all_joined(&mut self, at: &Moment<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
+    pub(super) fn complete_if_all_joined(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
         let complete = self.classic(id).is_some_and(|group| {
             group.state == ClassicState::PreparingRebalance
                 && group.previous != ClassicState::Empty
@@ -366,7 +366,7 @@ impl GroupCoordinator {
         }
     }
 
-    pub(super) fn prepare_rebalance(&mut self, at: &Moment<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
+    pub(super) fn prepare_rebalance(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         if group.state == ClassicState::CompletingRebalance {
             self.refuse_syncs(at, id, ResponseError::RebalanceInProgress, fx);
@@ -382,7 +382,7 @@ impl GroupCoordinator {
         let join = Timer::Join { group: id.to_string() };
         match initial {
             true if delay == 0 => self.complete_join(at, id, fx),
-            true => self.timers.set_for(join, at.now + delay, timeout.saturating_sub(delay) as Detail),
+            true => self.timers.set_for(join, at.now + delay, timeout.saturating_sub(delay) as TimerDetail),
             false if group.all_joined() => self.complete_join(at, id, fx),
             false => self.timers.set(join, at.now + timeout),
         }
@@ -390,7 +390,13 @@ impl GroupCoordinator {
 
     /// The time for joining is over. While an empty group fills up, each new member extends the delay, up to the
     /// rebalance timeout.
-    pub(super) fn join_time_is_over(&mut self, at: &Moment<'_>, id: &str, left: Detail, fx: &mut Vec<GroupEffect>) {
+    pub(super) fn join_time_is_over(
+        &mut self,
+        at: &StepContext<'_>,
+        id: &str,
+        left: TimerDetail,
+        fx: &mut Vec<GroupEffect>,
+    ) {
         let delay = self.config.initial_rebalance_delay_ms;
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         // The group may have been replaced.
@@ -402,13 +408,13 @@ impl GroupCoordinator {
             group.new_member_added = false;
             let more = delay.min(left);
             let timer = Timer::Join { group: id.to_string() };
-            return self.timers.set_for(timer, at.now + more, left.saturating_sub(delay) as Detail);
+            return self.timers.set_for(timer, at.now + more, left.saturating_sub(delay) as TimerDetail);
         }
         self.complete_join(at, id, fx);
     }
 
     /// Starts a generation with the members that have joined, and with all static members.
-    pub(super) fn complete_join(&mut self, at: &Moment<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
+    pub(super) fn complete_join(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
         self.timers.cancel(&Timer::Join { group: id.to_string() });
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         let rules = self.rules;
@@ -434,7 +440,7 @@ impl GroupCoordinator {
         fx.push(GroupEffect::Trace(Event::GroupGeneration(group.traced(at, self.tp, id))));
         if group.state == ClassicState::Empty {
             let record = group.record(id, |_| Bytes::new());
-            return self.write(at, vec![record], false, Then::Nothing, fx);
+            return self.write(at, vec![record], false, Continuation::Nothing, fx);
         }
         let ids: Vec<String> = group.members.keys().cloned().collect();
         for member_id in &ids {
@@ -453,7 +459,7 @@ impl GroupCoordinator {
 
     pub(super) fn classic_session_is_over(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         member_id: &str,
         fx: &mut Vec<GroupEffect>,

@@ -7,7 +7,7 @@ use bellwether_wire::messages::leave_group_response::MemberResponse;
 use bellwether_wire::messages::{LeaveGroupRequest, LeaveGroupResponse};
 
 use super::classic::ClassicState;
-use super::messages::{Caller, GroupEffect, GroupResponse, Moment};
+use super::messages::{Caller, GroupEffect, GroupResponse, StepContext};
 use super::timers::Timer;
 use super::{Group, GroupCoordinator};
 
@@ -15,7 +15,7 @@ impl GroupCoordinator {
     /// Returns the records to write, and the answer, which waits for them.
     pub(super) fn leave(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         caller: &Caller,
         request: LeaveGroupRequest,
         fx: &mut Vec<GroupEffect>,
@@ -55,10 +55,10 @@ impl GroupCoordinator {
             None => vec![Some(ResponseError::UnknownMemberId); members.len()],
         };
         for (member, error) in members.iter().zip(errors) {
-            let mut answer = MemberResponse::default();
-            (answer.member_id, answer.group_instance_id) = (member.member_id.clone(), member.group_instance_id.clone());
-            answer.error_code = error.map_or(0, |e| e.code());
-            response.members.push(answer);
+            let mut row = MemberResponse::default();
+            (row.member_id, row.group_instance_id) = (member.member_id.clone(), member.group_instance_id.clone());
+            row.error_code = error.map_or(0, |e| e.code());
+            response.members.push(row);
         }
         if caller.version < 3 {
             response.error_code = response.members.first().map_or(0, |m| m.error_code);
@@ -93,7 +93,7 @@ impl GroupCoordinator {
         Ok(())
     }
 
-    fn rebalance_after_leave(&mut self, at: &Moment<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
+    fn rebalance_after_leave(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
         match self.classic(id).map(|g| g.state) {
             Some(ClassicState::Stable | ClassicState::CompletingRebalance) => self.rebalance_or_complete(at, id, fx),
             Some(ClassicState::PreparingRebalance) => self.complete_if_all_joined(at, id, fx),

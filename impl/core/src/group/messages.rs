@@ -96,13 +96,13 @@ impl GroupConfig {
     }
 
     /// How long a member of this consumer group may be silent: the group's own value, or the default.
-    pub(super) fn session_timeout_ms(&self, at: &Moment<'_>, group: &str) -> Millis {
+    pub(super) fn session_timeout_ms(&self, at: &StepContext<'_>, group: &str) -> Millis {
         let own = at.topics.group_config(group, "consumer.session.timeout.ms");
         own.and_then(|ms| Millis::try_from(ms).ok()).unwrap_or(self.consumer_session_timeout_ms)
     }
 
     /// How often members of this consumer group must send a heartbeat.
-    pub(super) fn heartbeat_interval_ms(&self, at: &Moment<'_>, group: &str) -> i32 {
+    pub(super) fn heartbeat_interval_ms(&self, at: &StepContext<'_>, group: &str) -> i32 {
         let own = at.topics.group_config(group, "consumer.heartbeat.interval.ms");
         own.unwrap_or(self.consumer_heartbeat_interval_ms)
     }
@@ -189,7 +189,7 @@ impl Topics for MetadataImage {
 
 /// The time of a step, and the topics at that time.
 #[derive(Clone, Copy)]
-pub struct Moment<'a> {
+pub struct StepContext<'a> {
     /// The monotonic clock, for timers.
     pub now: Millis,
     /// ms since 1970, for records.
@@ -270,9 +270,9 @@ impl GroupRequest {
                     let mut topic = OffsetCommitResponseTopic::default();
                     (topic.name, topic.topic_id) = (asked.name.clone(), asked.topic_id);
                     for partition in &asked.partitions {
-                        let mut answer = OffsetCommitResponsePartition::default();
-                        (answer.partition_index, answer.error_code) = (partition.partition_index, code);
-                        topic.partitions.push(answer);
+                        let mut row = OffsetCommitResponsePartition::default();
+                        (row.partition_index, row.error_code) = (partition.partition_index, code);
+                        topic.partitions.push(row);
                     }
                     response.topics.push(topic);
                 }

@@ -12,19 +12,19 @@ use bytes::Bytes;
 
 use super::classic::{CONSUMER, ClassicGroup, ClassicMember, ClassicState};
 use super::consumer::{ConsumerGroup, ConsumerMember, member_tombstones};
-use super::heartbeat::Refusal;
-use super::messages::{GroupEffect, Moment};
+use super::heartbeat::HeartbeatError;
+use super::messages::{GroupEffect, StepContext};
 use super::timers::Timer;
 use super::{Group, GroupCoordinator, millis};
 
 /// Partitions by topic id, without deleted topics.
-pub(super) fn by_id(at: &Moment<'_>, partitions: &Partitions) -> Assignment {
+pub(super) fn by_id(at: &StepContext<'_>, partitions: &Partitions) -> Assignment {
     let known = partitions.iter().filter_map(|(name, of)| Some((at.topics.topic(name)?.0, of.clone())));
     known.filter(|(_, of)| !of.is_empty()).into_map()
 }
 
 /// The reverse: by topic name, encoded for the classic protocol in the version of this member's metadata.
-pub(super) fn encode_assignment(at: &Moment<'_>, assignment: &Assignment, metadata: &Bytes) -> Bytes {
+pub(super) fn encode_assignment(at: &StepContext<'_>, assignment: &Assignment, metadata: &Bytes) -> Bytes {
     let known = assignment.iter().filter_map(|(topic, of)| Some((at.topics.name(*topic)?, of.clone())));
     let assignment = ConsumerAssignment { partitions: known.into_map(), user_data: Bytes::new() };
     assignment.encode(metadata).unwrap_or_default()
@@ -33,7 +33,7 @@ pub(super) fn encode_assignment(at: &Moment<'_>, assignment: &Assignment, metada
 impl ConsumerGroup {
     /// Converts a classic group. Its generation becomes the epoch of all members, and each keeps the leader's last
     /// assignment. Members waiting for a rebalance must join again. The error says why the group cannot be converted.
-    pub(super) fn of_classic(at: &Moment<'_>, classic: &ClassicGroup) -> Result<ConsumerGroup, &'static str> {
+    pub(super) fn of_classic(at: &StepContext<'_>, classic: &ClassicGroup) -> Result<ConsumerGroup, &'static str> {
         let protocol = classic.select_protocol().ok_or("its members have no protocol in common")?;
         let epoch = classic.generation;
         let mut group = ConsumerGroup { epoch, assignment_epoch: epoch, ..ConsumerGroup::default() };
@@ -97,7 +97,7 @@ impl ClassicGroup {
     /// Converts a consumer group whose members are all classic. It must rebalance: a member has left, and there is no
     /// leader yet to handle new topics. Until then each member keeps what it has, including partitions that it should
     /// give up. (Kafka stores the members' targets instead, which others may still be reading.)
-    pub(super) fn of_consumer(at: &Moment<'_>, consumer: &ConsumerGroup) -> ClassicGroup {
+    pub(super) fn of_consumer(at: &StepContext<'_>, consumer: &ConsumerGroup) -> ClassicGroup {
         let mut group = ClassicGroup {
             state: ClassicState::Stable,
             previous: ClassicState::Stable,
@@ -130,7 +130,7 @@ impl ClassicGroup {
     }
 
     /// This generation for the trace.
-    pub(super) fn traced(&self, at: &Moment<'_>, tp: TopicPartition, id: &str) -> GroupGeneration {
+    pub(super) fn traced(&self, at: &StepContext<'_>, tp: TopicPartition, id: &str) -> GroupGeneration {
         let subscribed = self.subscribed.iter().flatten().filter_map(|name| at.topics.topic(name));
         let mut topics: Vec<TopicId> = subscribed.map(|(id, _)| TopicId(id.as_u128())).collect();
         topics.sort_unstable();
@@ -142,7 +142,12 @@ impl ClassicGroup {
 impl GroupCoordinator {
     /// Converts a classic group with members to a consumer group, or says why that is impossible
     /// (`validateOnlineUpgrade`).
-    pub(super) fn upgraded(&self, at: &Moment<'_>, id: &str, classic: &ClassicGroup) -> Result<ConsumerGroup, Refusal> {
+    pub(super) fn upgraded(
+        &self,
+        at: &StepContext<'_>,
+        id: &str,
+        classic: &ClassicGroup,
+    ) -> Result<ConsumerGroup, HeartbeatError> {
         let upgraded = if !self.config.consumer_migration_policy.upgrades() {
             Err("online upgrade is disabled")
         } else if classic.protocol_type.as_deref() != Some(CONSUMER) {
@@ -153,12 +158,18 @@ impl GroupCoordinator {
             ConsumerGroup::of_classic(at, classic)
         };
         let refusal = |why| format!("Classic group {id} cannot be upgraded: {why}.");
-        upgraded.map_err(|why| Refusal(ResponseError::GroupIdNotFound, refusal(why)))
+        upgraded.map_err(|why| HeartbeatError(ResponseError::GroupIdNotFound, refusal(why)))
     }
 
     /// The classic group becomes a consumer group once this step's records are in the log. Members that wait for its
     /// next generation or assignment must join again.
-    pub(super) fn upgrades(&mut self, at: &Moment<'_>, id: &str, group: &ConsumerGroup, fx: &mut Vec<GroupEffect>) {
+    pub(super) fn upgrades(
+        &mut self,
+        at: &StepContext<'_>,
+        id: &str,
+        group: &ConsumerGroup,
+        fx: &mut Vec<GroupEffect>,
+    ) {
         if let Some(Group::Classic(classic)) = self.groups.get_mut(id) {
             classic.refuse_all(ResponseError::RebalanceInProgress, fx);
         }
@@ -187,7 +198,7 @@ impl GroupCoordinator {
     /// The records that convert it.
     pub(super) fn downgraded(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         group: &ConsumerGroup,
         rest: &ConsumerGroup,
@@ -203,7 +214,7 @@ impl GroupCoordinator {
 
     /// The classic group into which this record converts a consumer group. It has all that the members reported, which
     /// the record does not.
-    pub(super) fn turned_classic(&self, at: &Moment<'_>, record: &GroupRecord) -> Option<(String, ClassicGroup)> {
+    pub(super) fn turned_classic(&self, at: &StepContext<'_>, record: &GroupRecord) -> Option<(String, ClassicGroup)> {
         let GroupRecord::GroupMetadata { group: id, value: Some(value) } = record else { return None };
         let mut rest = self.consumer(id)?.clone();
         let stay: BTreeSet<&str> = value.members.iter().map(|m| m.member_id.as_str()).collect();
@@ -214,7 +225,7 @@ impl GroupCoordinator {
     /// The record of the converted group is in the log.
     pub(super) fn finish_downgrade(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         group: ClassicGroup,
         fx: &mut Vec<GroupEffect>,

@@ -11,9 +11,9 @@ use bytes::Bytes;
 
 use super::classic::{CONSUMER, not_joined};
 use super::consumer::{ConsumerGroup, ConsumerMember, MemberState};
-use super::heartbeat::{Beat, Written, replace_static};
+use super::heartbeat::{MemberReport, Written, replace_static};
 use super::join::{KNOWS_MEMBER_IDS, protocols, rebalance_timeout};
-use super::messages::{Caller, GroupEffect, GroupResponse, MigrationPolicy, Moment};
+use super::messages::{Caller, GroupEffect, GroupResponse, MigrationPolicy, StepContext};
 use super::migrate::{by_id, encode_assignment};
 use super::timers::Timer;
 use super::trace::partitions as traced;
@@ -27,7 +27,7 @@ impl GroupCoordinator {
     /// JoinGroup works like a heartbeat. The member's subscription lists the partitions that it owns.
     pub(super) fn join_consumer_group(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         caller: &Caller,
         request: &JoinGroupRequest,
         fx: &mut Vec<GroupEffect>,
@@ -92,8 +92,8 @@ impl GroupCoordinator {
         let owned = by_id(at, &subscription.owned);
         let mut event = self.heartbeat_event(id, &member.id, instance, member.epoch);
         event.owned = Some(traced(&owned));
-        let beat = Beat { group, before: member, about, owned: Some(owned), records, event };
-        let advanced = self.advance(at, id, beat, fx);
+        let report = MemberReport { group, before: member, about, owned: Some(owned), records, event };
+        let advanced = self.advance(at, id, report, fx);
         let (records, member) = advanced.map_err(|refusal| (refusal.0, String::new()))?;
         let mut response = JoinGroupResponse::default();
         response.member_id = StrBytes::from(member.id.clone());
@@ -106,7 +106,7 @@ impl GroupCoordinator {
     /// SyncGroup: returns the member's assignment.
     pub(super) fn sync_consumer_group(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         request: &SyncGroupRequest,
     ) -> Result<GroupResponse, ResponseError> {
         let id = request.group_id.as_str();
@@ -115,7 +115,7 @@ impl GroupCoordinator {
         if !self.rules.holds(Rule::GroupSyncGeneration, request.generation_id == member.epoch) {
             return Err(ResponseError::IllegalGeneration);
         }
-        let differs = |said: &Option<StrBytes>, is: Option<&str>| said.as_ref().is_some_and(|said| is != Some(said));
+        let differs = |sent: &Option<StrBytes>, is: Option<&str>| sent.as_ref().is_some_and(|sent| is != Some(sent));
         if differs(&request.protocol_type, Some(CONSUMER)) || differs(&request.protocol_name, member.classic_protocol())
         {
             return Err(ResponseError::InconsistentGroupProtocol);
@@ -140,9 +140,9 @@ impl GroupCoordinator {
     }
 
     /// Heartbeat: REBALANCE_IN_PROGRESS if the member can make progress by joining again.
-    pub(super) fn beat_in_consumer_group(
+    pub(super) fn heartbeat_in_consumer_group(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         request: &HeartbeatRequest,
     ) -> Result<(), ResponseError> {
         let id = request.group_id.as_str();
@@ -170,7 +170,7 @@ impl GroupCoordinator {
     }
 
     /// How long a member may be silent: classic members set their own timeout.
-    pub(super) fn session_timeout(&self, at: &Moment<'_>, group: &str, member: &ConsumerMember) -> Millis {
+    pub(super) fn session_timeout(&self, at: &StepContext<'_>, group: &str, member: &ConsumerMember) -> Millis {
         match &member.about.classic {
             Some(classic) => millis(classic.session_timeout_ms),
             None => self.config.session_timeout_ms(at, group),

@@ -36,30 +36,33 @@ mod timers;
 mod trace;
 mod transactions;
 mod uncommitted;
+mod writes;
 
-pub use messages::{Caller, GroupConfig, GroupEffect, GroupRequest, GroupResponse, MigrationPolicy, Moment, Topics};
-pub use share::{Errand, ShareGroupAnswer, ShareGroupRequest, ShareRefusal};
+pub use messages::{
+    Caller, GroupConfig, GroupEffect, GroupRequest, GroupResponse, MigrationPolicy, StepContext, Topics,
+};
+pub use share::{PendingOperation, ShareGroupReply, ShareGroupRequest, ShareRefusal};
 pub use timers::Timer;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use bellwether_trace::{Event, GroupOffset, GroupReply, GroupStable, OffsetFetch, Rule, TopicPartition};
+use bellwether_trace::{Event, Rule, TopicPartition};
 use bellwether_wire::ResponseError;
 use bellwether_wire::coordinator::GroupRecord;
 use bytes::Bytes;
 
 use crate::host::TRY_AGAIN;
 use crate::{Commits, Machine, Millis, Rules, Token};
-use classic::{ClassicGroup, Waiter};
+use classic::ClassicGroup;
 use consumer::ConsumerGroup;
-use heartbeat::{Refusal, Written};
-use join::StaticRejoin;
+use heartbeat::HeartbeatError;
 use offsets::Offsets;
 use share::ShareGroup;
 use timers::Timers;
 use transactions::PendingOffsets;
 use uncommitted::Uncommitted;
+use writes::Continuation;
 
 /// Kafka's partition for a group or a transactional id: the absolute value of Java's `String.hashCode` (`Utils.abs`),
 /// modulo `partitions`.
@@ -76,29 +79,6 @@ enum Group {
     Consumer(ConsumerGroup),
 }
 
-/// What to do once an append is committed, or has failed.
-#[derive(Debug)]
-enum Then {
-    /// Nothing waits for it.
-    Nothing,
-    /// There is more to expire than fits in one append.
-    ExpireMore,
-    /// Sends this answer.
-    Reply(Token, GroupResponse),
-    /// The same for a request that wrote something.
-    Stored(Token, GroupResponse),
-    /// Sends an answer that shows these offsets.
-    Fetched { token: Token, response: GroupResponse, group: String, shown: Vec<GroupOffset> },
-    /// A classic group was created; `before` is the group that it replaced.
-    NewGroup { group: String, joining: Waiter, before: Option<Box<Group>> },
-    /// Applies the leader's assignment.
-    Sync { group: String, generation: i32, assignment: BTreeMap<String, Bytes> },
-    /// Sends a member the assignment that was in the loaded log.
-    Loaded { token: Token, response: GroupResponse, assignment: GroupStable },
-    /// A static member has another member id.
-    StaticRejoin(Box<StaticRejoin>),
-}
-
 /// The coordinator of the groups of one partition.
 #[derive(Debug)]
 pub struct GroupCoordinator {
@@ -113,7 +93,7 @@ pub struct GroupCoordinator {
     /// No name is in both maps.
     shares: BTreeMap<String, ShareGroup>,
     /// By share group: the errand that is under way, and when to stop waiting for it.
-    errands: BTreeMap<String, (Token, Millis)>,
+    operations: BTreeMap<String, (Token, Millis)>,
     offsets: Offsets,
     pending: PendingOffsets,
     uncommitted: Uncommitted,
@@ -121,7 +101,7 @@ pub struct GroupCoordinator {
     /// By consumer group: the metadata offset at which its topics were last found unchanged.
     checked: BTreeMap<String, i64>,
     /// Appended records, each with the producer id of its transaction, and what waits for them.
-    commits: Commits<(Option<i64>, GroupRecord), Then>,
+    commits: Commits<(Option<i64>, GroupRecord), Continuation>,
 }
 
 impl GroupCoordinator {
@@ -135,7 +115,7 @@ impl GroupCoordinator {
             loaded: false,
             groups: BTreeMap::new(),
             shares: BTreeMap::new(),
-            errands: BTreeMap::new(),
+            operations: BTreeMap::new(),
             offsets: Offsets::default(),
             pending: PendingOffsets::default(),
             uncommitted: Uncommitted::default(),
@@ -146,7 +126,7 @@ impl GroupCoordinator {
     }
 
     /// All records up to `log_end` have been read ([`GroupCoordinator::load`]): the members' sessions start again.
-    pub fn loaded(&mut self, at: &Moment<'_>, log_end: i64, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
+    pub fn loaded(&mut self, at: &StepContext<'_>, log_end: i64, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
         self.commits.loaded(log_end, high_watermark);
         (self.loaded, self.uncommitted.since) = (true, log_end);
         self.offsets.name_topics(at);
@@ -189,7 +169,7 @@ impl GroupCoordinator {
     /// COORDINATOR_LOAD_IN_PROGRESS until [`GroupCoordinator::loaded`].
     pub fn request(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         caller: &Caller,
         request: GroupRequest,
@@ -229,7 +209,7 @@ impl GroupCoordinator {
             GroupRequest::ConsumerDescribe(groups) => Err(self.consumer_describe(at, &groups)),
             GroupRequest::DeleteGroups(groups) => Ok(self.delete_groups(&groups, fx)),
             GroupRequest::ConsumerHeartbeat(request) => {
-                self.consumer_heartbeat(at, caller, &request, fx).map_err(Refusal::response)
+                self.consumer_heartbeat(at, caller, &request, fx).map_err(HeartbeatError::response)
             }
         };
         self.reply(at, token, outcome, fx);
@@ -239,143 +219,6 @@ impl GroupCoordinator {
         match self.rules.holds(Rule::CoordinatorLoadFirst, self.loaded) {
             true => Ok(()),
             false => Err(ResponseError::CoordinatorLoadInProgress),
-        }
-    }
-
-    /// Answers a request when the state that it writes or shows is committed, or immediately if it is refused.
-    fn reply(
-        &mut self,
-        at: &Moment<'_>,
-        token: Token,
-        outcome: Result<Written, GroupResponse>,
-        fx: &mut Vec<GroupEffect>,
-    ) {
-        match outcome {
-            Ok((records, response)) => {
-                let then =
-                    if records.is_empty() { Then::Reply(token, response) } else { Then::Stored(token, response) };
-                self.write(at, records, true, then, fx);
-            }
-            Err(response) => fx.push(GroupEffect::Reply { token, response }),
-        }
-    }
-
-    /// Requests an append, or if there are no records waits for the previous ones. With `replay` the records are
-    /// applied to the state once they are in the log; otherwise the state has already changed.
-    fn write(
-        &mut self,
-        at: &Moment<'_>,
-        records: Vec<GroupRecord>,
-        replay: bool,
-        then: Then,
-        fx: &mut Vec<GroupEffect>,
-    ) {
-        self.write_for(at, None, records, replay, then, fx);
-    }
-
-    /// [`GroupCoordinator::write`] for records that may belong to a producer's transaction.
-    fn write_for(
-        &mut self,
-        at: &Moment<'_>,
-        producer: Option<i64>,
-        records: Vec<GroupRecord>,
-        replay: bool,
-        then: Then,
-        fx: &mut Vec<GroupEffect>,
-    ) {
-        let Ok(encoded) = records.iter().map(GroupRecord::encode).collect::<Result<Vec<_>, _>>() else {
-            return self.failed(at, then, ResponseError::UnknownServerError, fx);
-        };
-        if records.is_empty() {
-            if let Some(then) = self.commits.after_append(then) {
-                self.wait(at, then, fx);
-            }
-            return;
-        }
-        fx.push(GroupEffect::Append { records: encoded });
-        let replay = if replay { records.into_iter().map(|record| (producer, record)).collect() } else { Vec::new() };
-        self.commits.append(replay, then);
-    }
-
-    /// The outcome of the append that the last step requested: the offset after its last record, or the error.
-    pub fn appended(&mut self, at: &Moment<'_>, outcome: Result<i64, ResponseError>, fx: &mut Vec<GroupEffect>) {
-        let Some((replay, then)) = self.commits.appended(outcome.ok()) else { return };
-        match outcome {
-            Ok(_) => {
-                let turned = replay.iter().find_map(|(_, record)| self.turned_classic(at, record));
-                replay.iter().for_each(|(_, record)| self.remember_member(record));
-                replay.into_iter().for_each(|(producer, record)| self.load_from(producer, record));
-                if let Some((id, group)) = turned {
-                    self.finish_downgrade(at, &id, group, fx);
-                }
-                then.into_iter().for_each(|then| self.wait(at, then, fx));
-            }
-            Err(error) => {
-                self.trace(Event::GroupRefused { tp: self.tp }, fx);
-                then.into_iter().for_each(|then| self.failed(at, then, error, fx));
-            }
-        }
-    }
-
-    /// Continues with `then` once everything written so far is committed.
-    fn wait(&mut self, at: &Moment<'_>, then: Then, fx: &mut Vec<GroupEffect>) {
-        let committed = self.commits.is_committed();
-        let goes_on = match then {
-            Then::Fetched { .. } => self.rules.holds(Rule::OffsetsFetchCommitted, committed),
-            Then::Loaded { .. } => self.rules.holds(Rule::GroupSyncCommitted, committed),
-            _ => self.rules.holds(Rule::CoordinatorReplyCommitted, committed),
-        };
-        if goes_on {
-            return self.committed(at, then, self.commits.end(), fx);
-        }
-        self.commits.wait(at.now + self.config.offsets_commit_timeout_ms, then);
-    }
-
-    /// The partition's high watermark.
-    pub fn high_watermark(&mut self, at: &Moment<'_>, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
-        self.commits.commit(high_watermark);
-        self.uncommitted.commit(high_watermark);
-        while let Some((then, until)) = self.commits.next_committed() {
-            self.committed(at, then, until, fx);
-        }
-    }
-
-    /// Everything below `end` is committed, which `then` has waited for.
-    fn committed(&mut self, at: &Moment<'_>, then: Then, end: i64, fx: &mut Vec<GroupEffect>) {
-        match then {
-            Then::Nothing | Then::NewGroup { .. } => {}
-            Then::ExpireMore => self.timers.set(Timer::Expiration, at.now),
-            Then::Reply(token, response) => fx.push(GroupEffect::Reply { token, response }),
-            Then::Stored(token, response) => {
-                self.trace(Event::GroupReply(GroupReply { tp: self.tp, end }), fx);
-                fx.push(GroupEffect::Reply { token, response });
-            }
-            Then::Fetched { token, response, group, shown: offsets } => {
-                self.trace(Event::OffsetFetch(OffsetFetch { tp: self.tp, group, end, offsets }), fx);
-                fx.push(GroupEffect::Reply { token, response });
-            }
-            Then::Sync { group, generation, assignment } => self.synced(at, &group, generation, assignment, end, fx),
-            Then::Loaded { token, response, assignment } => {
-                self.trace(Event::GroupStable(assignment), fx);
-                fx.push(GroupEffect::Reply { token, response });
-            }
-            Then::StaticRejoin(rejoin) => self.static_rejoined(at, &rejoin, fx),
-        }
-    }
-
-    /// The append has failed, or its outcome is unknown.
-    fn failed(&mut self, at: &Moment<'_>, then: Then, error: ResponseError, fx: &mut Vec<GroupEffect>) {
-        match then {
-            Then::Nothing | Then::ExpireMore => {}
-            Then::Reply(token, response)
-            | Then::Stored(token, response)
-            | Then::Fetched { token, response, .. }
-            | Then::Loaded { token, response, .. } => {
-                fx.push(GroupEffect::Reply { token, response: response.failed(error) });
-            }
-            Then::NewGroup { group, joining, before } => self.not_created(&group, &joining, before, error, fx),
-            Then::Sync { group, generation, .. } => self.not_synced(at, &group, generation, error, fx),
-            Then::StaticRejoin(rejoin) => self.static_not_rejoined(at, *rejoin, error, fx),
         }
     }
 
@@ -392,10 +235,10 @@ impl GroupCoordinator {
 
     /// Does one piece of work that is due, if there is any. The shell calls it until [`GroupCoordinator::next_timer`]
     /// is in the future.
-    pub fn tick(&mut self, at: &Moment<'_>, fx: &mut Vec<GroupEffect>) {
+    pub fn tick(&mut self, at: &StepContext<'_>, fx: &mut Vec<GroupEffect>) {
         if let Some(then) = self.commits.next_late(at.now) {
             return match then {
-                Then::NewGroup { group, joining, .. } => self.not_created_in_time(&group, &joining, fx),
+                Continuation::NewGroup { group, joining, .. } => self.not_created_in_time(&group, &joining, fx),
                 then => self.failed(at, then, ResponseError::RequestTimedOut, fx),
             };
         }
@@ -413,20 +256,26 @@ impl GroupCoordinator {
                 self.timers.set(Timer::Expiration, at.now + self.config.offsets_retention_check_ms);
                 let (records, more) = self.expired(at, fx);
                 if !records.is_empty() {
-                    self.write(at, records, true, if more { Then::ExpireMore } else { Then::Nothing }, fx);
+                    self.write(
+                        at,
+                        records,
+                        true,
+                        if more { Continuation::ExpireMore } else { Continuation::Nothing },
+                        fx,
+                    );
                 }
             }
         }
     }
 
-    fn session_is_over(&mut self, at: &Moment<'_>, group: &str, member: &str, fx: &mut Vec<GroupEffect>) {
+    fn session_is_over(&mut self, at: &StepContext<'_>, group: &str, member: &str, fx: &mut Vec<GroupEffect>) {
         match self.groups.get(group) {
             Some(Group::Classic(_)) => self.classic_session_is_over(at, group, member, fx),
             Some(Group::Consumer(_)) => {
                 let records = self.fence_consumer_members(at, group, &[member.to_string()], fx);
                 if !records.is_empty() {
                     self.timers.set(Timer::session(group, member), at.now + TRY_AGAIN);
-                    self.write(at, records, true, Then::Nothing, fx);
+                    self.write(at, records, true, Continuation::Nothing, fx);
                 }
             }
             None => self.share_session_is_over(at, group, member, fx),
@@ -440,10 +289,10 @@ impl GroupCoordinator {
             self.trace(Event::GroupUnload { tp: self.tp }, fx);
         }
         for then in std::mem::take(&mut self.commits).give_up() {
-            if let Then::Reply(token, response)
-            | Then::Stored(token, response)
-            | Then::Fetched { token, response, .. }
-            | Then::Loaded { token, response, .. } = then
+            if let Continuation::Reply(token, response)
+            | Continuation::Stored(token, response)
+            | Continuation::Fetched { token, response, .. }
+            | Continuation::Loaded { token, response, .. } = then
             {
                 fx.push(GroupEffect::Reply { token, response: response.failed(error) });
             }
@@ -493,13 +342,13 @@ impl Machine for GroupCoordinator {
         self.load_marker(producer_id, commit);
     }
 
-    fn loaded(&mut self, at: &Moment<'_>, log_end: i64, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
+    fn loaded(&mut self, at: &StepContext<'_>, log_end: i64, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
         self.loaded(at, log_end, high_watermark, fx);
     }
 
     fn request(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         caller: &Caller,
         request: GroupRequest,
@@ -508,11 +357,11 @@ impl Machine for GroupCoordinator {
         self.request(at, token, caller, request, fx);
     }
 
-    fn appended(&mut self, at: &Moment<'_>, outcome: Result<i64, ResponseError>, fx: &mut Vec<GroupEffect>) {
+    fn appended(&mut self, at: &StepContext<'_>, outcome: Result<i64, ResponseError>, fx: &mut Vec<GroupEffect>) {
         self.appended(at, outcome, fx);
     }
 
-    fn high_watermark(&mut self, at: &Moment<'_>, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
+    fn high_watermark(&mut self, at: &StepContext<'_>, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
         self.high_watermark(at, high_watermark, fx);
     }
 
@@ -524,7 +373,7 @@ impl Machine for GroupCoordinator {
         self.next_timer()
     }
 
-    fn tick(&mut self, at: &Moment<'_>, fx: &mut Vec<GroupEffect>) {
+    fn tick(&mut self, at: &StepContext<'_>, fx: &mut Vec<GroupEffect>) {
         self.tick(at, fx);
     }
 

@@ -18,10 +18,10 @@ use bellwether_wire::messages::{OffsetCommitRequest, OffsetCommitResponse, Offse
 use bellwether_wire::{ResponseError, StrBytes, Uuid};
 
 use super::classic::{ClassicGroup, ClassicState};
-use super::messages::{Caller, GroupEffect, GroupResponse, Moment};
+use super::messages::{Caller, GroupEffect, GroupResponse, StepContext};
 use super::timers::Timer;
 use super::trace::{refusal, topic_partition};
-use super::{Group, GroupCoordinator, Then, millis};
+use super::{Continuation, Group, GroupCoordinator, millis};
 use crate::invariants::CHECKED;
 use crate::{Rules, Token};
 
@@ -88,7 +88,7 @@ impl Offsets {
     }
 
     /// Looks up missing topic ids by name: Kafka's records of commits with their own retention have none.
-    pub(super) fn name_topics(&mut self, at: &Moment<'_>) {
+    pub(super) fn name_topics(&mut self, at: &StepContext<'_>) {
         for (topic, partitions) in self.0.values_mut().flatten() {
             let Some((id, _)) = at.topics.topic(topic) else { continue };
             partitions.values_mut().filter(|value| value.topic_id.is_nil()).for_each(|value| value.topic_id = id);
@@ -112,7 +112,7 @@ impl GroupCoordinator {
     /// refused.
     pub(super) fn commit(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         caller: &Caller,
         request: &OffsetCommitRequest,
         producer: Option<i64>,
@@ -159,15 +159,15 @@ impl GroupCoordinator {
             // The topic may have been created again since the broker looked up its name.
             let known = at.topics.topic(&asked.name).filter(|(id, _)| asked.topic_id.is_nil() || asked.topic_id == *id);
             for partition in &asked.partitions {
-                let mut answer = OffsetCommitResponsePartition::default();
-                answer.partition_index = partition.partition_index;
+                let mut row = OffsetCommitResponsePartition::default();
+                row.partition_index = partition.partition_index;
                 let metadata = partition.committed_metadata.as_ref().map_or("", |m| m.as_str());
                 // Java counts UTF-16 code units.
                 let too_large = metadata.encode_utf16().count() > self.config.offset_metadata_max_bytes;
                 match known {
                     Some((topic_id, partitions)) if (0..partitions).contains(&partition.partition_index) => {
                         if too_large {
-                            answer.error_code = ResponseError::OffsetMetadataTooLarge.code();
+                            row.error_code = ResponseError::OffsetMetadataTooLarge.code();
                         } else {
                             let value = OffsetValue {
                                 offset: partition.committed_offset,
@@ -187,9 +187,9 @@ impl GroupCoordinator {
                             });
                         }
                     }
-                    _ => answer.error_code = ResponseError::UnknownTopicOrPartition.code(),
+                    _ => row.error_code = ResponseError::UnknownTopicOrPartition.code(),
                 }
-                topic.partitions.push(answer);
+                topic.partitions.push(row);
             }
             response.topics.push(topic);
         }
@@ -204,7 +204,7 @@ impl GroupCoordinator {
     /// Whether this member may commit for the group with its generation or epoch.
     fn check_commit(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         caller: &Caller,
         request: &OffsetCommitRequest,
         transactional: bool,
@@ -276,13 +276,13 @@ impl GroupCoordinator {
     /// OffsetFetch for one group: the answer to send, from these `offsets`. With `stable`, partitions with pending offsets are refused.
     pub(super) fn fetch(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         caller: &Caller,
         token: Token,
         asked: OffsetFetchRequestGroup,
         offsets: &Offsets,
         stable: bool,
-    ) -> Then {
+    ) -> Continuation {
         let mut response = OffsetFetchResponseGroup::default();
         response.group_id = asked.group_id.clone();
         let group = asked.group_id.as_str();
@@ -290,7 +290,7 @@ impl GroupCoordinator {
             && let Err(error) = self.check_fetch(&asked, stable)
         {
             response.error_code = error.code();
-            return Then::Reply(token, GroupResponse::Fetch(response));
+            return Continuation::Reply(token, GroupResponse::Fetch(response));
         }
         let id = group.to_string();
         let mut shown = Vec::new();
@@ -302,16 +302,16 @@ impl GroupCoordinator {
             stable
                 && self.pending.get(group, topic, partition).is_some_and(|value| !is_of_another_topic(at, topic, value))
         };
-        let answer = |topic: &str, partition: i32, mut value: Option<&OffsetValue>| {
-            let mut answer = OffsetFetchResponsePartitions::default();
+        let row_of = |topic: &str, partition: i32, mut value: Option<&OffsetValue>| {
+            let mut row = OffsetFetchResponsePartitions::default();
             if unstable(topic, partition) {
-                (answer.error_code, value) = (ResponseError::UnstableOffsetCommit.code(), None);
+                (row.error_code, value) = (ResponseError::UnstableOffsetCommit.code(), None);
             }
-            answer.partition_index = partition;
-            answer.committed_offset = value.map_or(-1, |v| v.offset);
-            answer.committed_leader_epoch = value.map_or(-1, |v| v.leader_epoch);
-            answer.metadata = Some(StrBytes::from(value.map_or(String::new(), |v| v.metadata.clone())));
-            answer
+            row.partition_index = partition;
+            row.committed_offset = value.map_or(-1, |v| v.offset);
+            row.committed_leader_epoch = value.map_or(-1, |v| v.leader_epoch);
+            row.metadata = Some(StrBytes::from(value.map_or(String::new(), |v| v.metadata.clone())));
+            row
         };
         match asked.topics {
             Some(topics) => {
@@ -332,7 +332,7 @@ impl GroupCoordinator {
                     if let Some((topic, _)) = at.topics.topic(&asked.name) {
                         indexes.iter().filter(|p| !unstable(&asked.name, **p)).for_each(|p| show(topic, *p, value(*p)));
                     }
-                    topic.partitions = indexes.into_iter().map(|p| answer(&asked.name, p, value(p))).collect();
+                    topic.partitions = indexes.into_iter().map(|p| row_of(&asked.name, p, value(p))).collect();
                     (topic.name, topic.topic_id) = (asked.name, asked.topic_id);
                     response.topics.push(topic);
                 }
@@ -352,19 +352,19 @@ impl GroupCoordinator {
                         show(value.topic_id, partition, Some(value));
                     }
                     if let Some(topic) = response.topics.last_mut() {
-                        topic.partitions.push(answer(name, partition, Some(value)));
+                        topic.partitions.push(row_of(name, partition, Some(value)));
                     }
                 }
             }
         }
         shown.sort_unstable();
-        Then::Fetched { token, response: GroupResponse::Fetch(response), group: id, shown }
+        Continuation::Fetched { token, response: GroupResponse::Fetch(response), group: id, shown }
     }
 
     /// OffsetDelete (KIP-496): refused for topics that the group reads.
     pub(super) fn delete_offsets(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         request: &OffsetDeleteRequest,
         fx: &mut Vec<GroupEffect>,
     ) -> Result<(Vec<GroupRecord>, GroupResponse), ResponseError> {
@@ -392,20 +392,20 @@ impl GroupCoordinator {
                 Group::Consumer(group) => group.is_subscribed(&asked.name),
             };
             for partition in &asked.partitions {
-                let mut answer = OffsetDeleteResponsePartition::default();
+                let mut row = OffsetDeleteResponsePartition::default();
                 let index = partition.partition_index;
-                answer.partition_index = index;
+                row.partition_index = index;
                 let stored = self.offsets.get(&request.group_id, &asked.name, index);
                 if !(0..partitions).contains(&index) {
-                    answer.error_code = ResponseError::UnknownTopicOrPartition.code();
+                    row.error_code = ResponseError::UnknownTopicOrPartition.code();
                 } else if subscribed {
-                    answer.error_code = ResponseError::GroupSubscribedToTopic.code();
+                    row.error_code = ResponseError::GroupSubscribedToTopic.code();
                 } else if let Some(value) = stored.or_else(|| self.pending.get(&request.group_id, &asked.name, index))
                     && gone.insert(topic_partition(value.topic_id, index))
                 {
                     records.push(tombstone(&request.group_id, &asked.name, index));
                 }
-                topic.partitions.push(answer);
+                topic.partitions.push(row);
             }
             response.topics.push(topic);
         }
@@ -416,7 +416,7 @@ impl GroupCoordinator {
     /// Tombstones for offsets that are past their retention or belong to deleted topics, and for empty groups without
     /// offsets (GroupCoordinatorShard.cleanupGroupMetadata): as many as fit in one append, and whether there may be
     /// more.
-    pub(super) fn expired(&self, at: &Moment<'_>, fx: &mut Vec<GroupEffect>) -> (Vec<GroupRecord>, bool) {
+    pub(super) fn expired(&self, at: &StepContext<'_>, fx: &mut Vec<GroupEffect>) -> (Vec<GroupRecord>, bool) {
         let mut records = Vec::new();
         let mut bytes = 0;
         for (id, group) in &self.groups {
@@ -499,7 +499,7 @@ fn unknown_id(asked: &OffsetFetchRequestTopics) -> OffsetFetchResponseTopics {
 
 /// Whether the offset's topic was deleted or recreated. Both the commit and the loading coordinator had metadata that
 /// included the topic, so a missing one was deleted.
-fn is_of_another_topic(at: &Moment<'_>, topic: &str, value: &OffsetValue) -> bool {
+fn is_of_another_topic(at: &StepContext<'_>, topic: &str, value: &OffsetValue) -> bool {
     let same = |(id, _): (Uuid, i32)| value.topic_id.is_nil() || value.topic_id == id;
     !at.topics.topic(topic).is_some_and(same)
 }

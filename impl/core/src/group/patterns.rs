@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use bellwether_wire::coordinator::GroupRecord;
 
 use super::consumer::ConsumerGroup;
-use super::messages::Moment;
+use super::messages::StepContext;
 use crate::topic_pattern::TopicPattern;
 
 /// Updates the topics of the group's patterns, and removes unused patterns. If nothing has changed since `checked`,
 /// patterns that were current then are skipped. The error says what is wrong with `new`, the pattern of a new
 /// subscription. Any other invalid pattern, which an older broker may have accepted, matches no topic.
 pub(super) fn resolve_patterns(
-    at: &Moment<'_>,
+    at: &StepContext<'_>,
     id: &str,
     group: &mut ConsumerGroup,
     new: Option<&str>,

@@ -17,7 +17,7 @@ use bellwether_wire::coordinator::{Assignment, GroupRecord, ShareAssignmentValue
 use bellwether_wire::messages::{HeartbeatResponse, ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse};
 use bellwether_wire::{ResponseError, Uuid};
 
-use super::{Caller, GroupCoordinator, GroupEffect, GroupResponse, Moment};
+use super::{Caller, GroupCoordinator, GroupEffect, GroupResponse, StepContext};
 use crate::Token;
 
 /// The epoch of a group before its first change.
@@ -99,17 +99,17 @@ pub enum ShareGroupRequest {
 
 /// The answer to such a request.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct ShareGroupAnswer {
+pub struct ShareGroupReply {
     /// For a heartbeat.
     pub heartbeat: ShareGroupHeartbeatResponse,
     /// The errand that the request has begun.
-    pub errand: Option<Errand>,
+    pub errand: Option<PendingOperation>,
 }
 
 /// Calls to the share coordinators. The host must report the end of each errand, whatever its outcome, and
 /// even if the request fails.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Errand {
+pub struct PendingOperation {
     /// Names it in that report.
     pub token: Token,
     /// The state epoch for an initialisation.
@@ -128,7 +128,7 @@ struct Step {
     records: Vec<GroupRecord>,
     change: ShareGroupChange,
     epoch: i32,
-    answer: ShareGroupAnswer,
+    reply: ShareGroupReply,
 }
 
 impl GroupCoordinator {
@@ -137,35 +137,35 @@ impl GroupCoordinator {
     #[doc(hidden)]
     pub fn share_request(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         caller: &Caller,
         (id, request): (&str, ShareGroupRequest),
         fx: &mut Vec<GroupEffect>,
-    ) -> Result<ShareGroupAnswer, ShareRefusal> {
+    ) -> Result<ShareGroupReply, ShareRefusal> {
         let is_heartbeat = matches!(request, ShareGroupRequest::Heartbeat(_));
         let step = self.check_loaded().map_err(|error| (error, String::new())).and_then(|()| match request {
             ShareGroupRequest::Heartbeat(request) => self.share_heartbeat(at, token, caller, &request),
             ShareGroupRequest::Reset(partitions) => self.reset_states(at, token, id, partitions),
             ShareGroupRequest::Forget(topics) => self.forget_states(at, token, id, topics),
-            ShareGroupRequest::Initialized(errand, partitions) => self.initialized(at, id, errand, &partitions),
-            ShareGroupRequest::Forgotten(errand, topics) => self.forgotten(at, id, errand, &topics),
-            ShareGroupRequest::Delete(errand) => self.delete_share_group(id, errand),
+            ShareGroupRequest::Initialized(operation, partitions) => self.initialized(at, id, operation, &partitions),
+            ShareGroupRequest::Forgotten(operation, topics) => self.forgotten(at, id, operation, &topics),
+            ShareGroupRequest::Delete(operation) => self.delete_share_group(id, operation),
         });
         let done = GroupResponse::Heartbeat(HeartbeatResponse::default());
-        let Step { records, change, epoch, answer } =
+        let Step { records, change, epoch, reply } =
             step.inspect_err(|_| fx.push(GroupEffect::Reply { token, response: done.clone() }))?;
-        if answer.errand.is_some() {
-            self.errands.insert(id.to_owned(), (token, at.now + self.config.share_initialize_retry_ms));
+        if reply.errand.is_some() {
+            self.operations.insert(id.to_owned(), (token, at.now + self.config.share_initialize_retry_ms));
         }
-        if let Some(errand) = answer.errand.as_ref().filter(|_| is_heartbeat) {
-            self.trace_initialize(id, errand, fx);
+        if let Some(operation) = reply.errand.as_ref().filter(|_| is_heartbeat) {
+            self.trace_initialize(id, operation, fx);
         }
         if !records.is_empty() {
             self.trace_share_group(id, change, epoch, fx);
         }
         self.reply(at, token, Ok((records, done)), fx);
-        Ok(answer)
+        Ok(reply)
     }
 
     /// Whether the group of this name is a share group.
@@ -174,8 +174,8 @@ impl GroupCoordinator {
         self.shares.contains_key(id)
     }
 
-    fn has_errand(&self, at: &Moment<'_>, id: &str) -> bool {
-        self.errands.get(id).is_some_and(|(_, until)| at.now < *until)
+    fn has_operation(&self, at: &StepContext<'_>, id: &str) -> bool {
+        self.operations.get(id).is_some_and(|(_, until)| at.now < *until)
     }
 
     fn trace_share_group(&self, id: &str, change: ShareGroupChange, epoch: i32, fx: &mut Vec<GroupEffect>) {
@@ -183,10 +183,10 @@ impl GroupCoordinator {
         self.trace(Event::ShareGroup(event), fx);
     }
 
-    fn trace_initialize(&self, id: &str, errand: &Errand, fx: &mut Vec<GroupEffect>) {
-        for (topic, partitions) in &errand.partitions {
+    fn trace_initialize(&self, id: &str, operation: &PendingOperation, fx: &mut Vec<GroupEffect>) {
+        for (topic, partitions) in &operation.partitions {
             let initialized = self.shares.get(id).and_then(|group| group.states.initialized.get(topic));
-            let start = |partition| if errand.added.contains(&(*topic, partition)) { 0 } else { -1 };
+            let start = |partition| if operation.added.contains(&(*topic, partition)) { 0 } else { -1 };
             let event = Event::ShareInitialize {
                 group: id.to_owned(),
                 topic: TopicId(topic.as_u128()),

@@ -8,10 +8,10 @@ use bellwether_wire::messages::{HeartbeatRequest, HeartbeatResponse, SyncGroupRe
 use bytes::Bytes;
 
 use super::classic::{ClassicGroup, ClassicState, Waiter};
-use super::messages::{Caller, GroupEffect, GroupRequest, GroupResponse, Moment};
-use super::timers::{Detail, Timer};
+use super::messages::{Caller, GroupEffect, GroupRequest, GroupResponse, StepContext};
+use super::timers::{Timer, TimerDetail};
 use super::trace::refusal;
-use super::{Group, GroupCoordinator, Then, millis};
+use super::{Continuation, Group, GroupCoordinator, millis};
 use crate::Token;
 use crate::host::coordinator_error;
 
@@ -21,7 +21,7 @@ const NAMES_ITS_PROTOCOL: i16 = 5;
 impl GroupCoordinator {
     pub(super) fn sync(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         caller: &Caller,
         request: SyncGroupRequest,
@@ -69,7 +69,7 @@ impl GroupCoordinator {
             // lack that record, and use its generation again for another assignment.
             let Some(end) = self.commits.uncommitted_load() else { return waiter.synced(response, fx) };
             let assignment = GroupStable { tp: self.tp, group: id, generation: group.generation, end };
-            let then = Then::Loaded { token, response: GroupResponse::Sync(response), assignment };
+            let then = Continuation::Loaded { token, response: GroupResponse::Sync(response), assignment };
             return self.write(at, Vec::new(), false, then, fx);
         }
         if let Some(older) = member.syncing.replace(waiter) {
@@ -83,7 +83,7 @@ impl GroupCoordinator {
             assignment.insert(given.member_id.to_string(), given.assignment);
         }
         let record = group.record(&id, |m| assignment.get(&m.id).cloned().unwrap_or_default());
-        let then = Then::Sync { group: id, generation: group.generation, assignment };
+        let then = Continuation::Sync { group: id, generation: group.generation, assignment };
         self.write(at, vec![record], false, then, fx);
     }
 
@@ -94,7 +94,7 @@ impl GroupCoordinator {
         if !self.rules.holds(Rule::GroupSyncGeneration, request.generation_id == group.generation) {
             return Err(ResponseError::IllegalGeneration);
         }
-        let differs = |said: Option<&str>, is: Option<&str>| said.is_some() && is.is_some() && said != is;
+        let differs = |sent: Option<&str>, is: Option<&str>| sent.is_some() && is.is_some() && sent != is;
         if differs(request.protocol_type.as_deref(), group.protocol_type.as_deref())
             || differs(request.protocol_name.as_deref(), group.protocol.as_deref())
         {
@@ -110,7 +110,7 @@ impl GroupCoordinator {
     /// The assignment is committed. It takes effect if the group is still at that generation.
     pub(super) fn synced(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         generation: i32,
         assignment: BTreeMap<String, Bytes>,
@@ -141,7 +141,7 @@ impl GroupCoordinator {
 
     pub(super) fn not_synced(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         generation: i32,
         error: ResponseError,
@@ -157,7 +157,13 @@ impl GroupCoordinator {
 
     /// The assignment of this generation has failed: answers the members that wait for it with the error. Cooperative
     /// consumers (KIP-429) keep reading their last assignment, which an upgrade must know.
-    pub(super) fn refuse_syncs(&mut self, at: &Moment<'_>, id: &str, error: ResponseError, fx: &mut Vec<GroupEffect>) {
+    pub(super) fn refuse_syncs(
+        &mut self,
+        at: &StepContext<'_>,
+        id: &str,
+        error: ResponseError,
+        fx: &mut Vec<GroupEffect>,
+    ) {
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         for member in group.members.values_mut() {
             if let Some(waiter) = member.syncing.take() {
@@ -170,14 +176,14 @@ impl GroupCoordinator {
     /// Drops members that have joined but not asked for their assignment (GroupMetadataManager.expirePendingSync).
     pub(super) fn sync_time_is_over(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
-        generation: Detail,
+        generation: TimerDetail,
         fx: &mut Vec<GroupEffect>,
     ) {
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         let rebalances = matches!(group.state, ClassicState::CompletingRebalance | ClassicState::Stable);
-        if generation != Detail::from(group.generation) || !rebalances || group.pending_sync.is_empty() {
+        if generation != TimerDetail::from(group.generation) || !rebalances || group.pending_sync.is_empty() {
             return;
         }
         for member_id in std::mem::take(&mut group.pending_sync) {
@@ -188,15 +194,15 @@ impl GroupCoordinator {
 
     pub(super) fn heartbeat(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         request: &HeartbeatRequest,
         fx: &mut Vec<GroupEffect>,
     ) -> GroupResponse {
-        let answer = |error: Option<ResponseError>| {
+        let respond = |error: Option<ResponseError>| {
             GroupResponse::Heartbeat(HeartbeatResponse::default().with_error_code(error.map_or(0, |e| e.code())))
         };
         if self.consumer(&request.group_id).is_some() {
-            return answer(self.beat_in_consumer_group(at, request).err());
+            return respond(self.heartbeat_in_consumer_group(at, request).err());
         }
         let error = self.check_heartbeat(request).err();
         // A heartbeat in the current generation needs no event: it reveals nothing beyond the group's own steps.
@@ -217,7 +223,7 @@ impl GroupCoordinator {
             let until = at.now + millis(member.session_timeout);
             self.timers.set(session, until);
         }
-        answer(error)
+        respond(error)
     }
 
     fn check_heartbeat(&self, request: &HeartbeatRequest) -> Result<(), ResponseError> {

@@ -38,11 +38,11 @@ impl Timer {
 }
 
 /// A timer's context: a generation, an epoch, or the rest of the initial delay.
-pub(super) type Detail = i64;
+pub(super) type TimerDetail = i64;
 
 #[derive(Clone, Default, Debug)]
 pub(super) struct Timers {
-    set: BTreeMap<Timer, (Millis, Detail)>,
+    set: BTreeMap<Timer, (Millis, TimerDetail)>,
     order: BTreeSet<(Millis, Timer)>,
 }
 
@@ -51,7 +51,7 @@ impl Timers {
         self.set_for(timer, when, -1);
     }
 
-    pub(super) fn set_for(&mut self, timer: Timer, when: Millis, detail: impl Into<Detail>) {
+    pub(super) fn set_for(&mut self, timer: Timer, when: Millis, detail: impl Into<TimerDetail>) {
         if let Some((before, _)) = self.set.insert(timer.clone(), (when, detail.into())) {
             self.order.remove(&(before, timer.clone()));
         }
@@ -90,7 +90,7 @@ impl Timers {
     }
 
     /// Takes the first timer that is due.
-    pub(super) fn due(&mut self, now: Millis) -> Option<(Timer, Detail)> {
+    pub(super) fn due(&mut self, now: Millis) -> Option<(Timer, TimerDetail)> {
         if self.next()? > now {
             return None;
         }

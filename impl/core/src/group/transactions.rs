@@ -8,7 +8,7 @@ use bellwether_wire::coordinator::{GroupRecord, OffsetValue};
 use bellwether_wire::messages::OffsetCommitRequest;
 use bellwether_wire::messages::offset_fetch_request::OffsetFetchRequestGroup;
 
-use super::{Caller, GroupCoordinator, GroupEffect, GroupRequest, Moment, Then};
+use super::{Caller, Continuation, GroupCoordinator, GroupEffect, GroupRequest, StepContext};
 use crate::Token;
 use crate::invariants::CHECKED;
 
@@ -101,7 +101,7 @@ impl GroupCoordinator {
     /// appends the records of this step as a batch of the producer's transaction.
     pub fn commit_in_transaction(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         caller: &Caller,
         producer_id: i64,
@@ -111,7 +111,7 @@ impl GroupCoordinator {
         let producer = Some(producer_id);
         match self.check_loaded().and_then(|()| self.commit(at, caller, &request, producer, fx)) {
             Ok((records, response)) if !records.is_empty() => {
-                self.write_for(at, producer, records, true, Then::Stored(token, response), fx);
+                self.write_for(at, producer, records, true, Continuation::Stored(token, response), fx);
             }
             other => self.reply(at, token, other.map_err(|error| GroupRequest::Commit(request).refuse(error)), fx),
         }
@@ -120,7 +120,7 @@ impl GroupCoordinator {
     /// OffsetFetch with `require_stable`: partitions with pending offsets get UNSTABLE_OFFSET_COMMIT (KIP-447).
     pub fn fetch_stable(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         caller: &Caller,
         group: OffsetFetchRequestGroup,

@@ -13,7 +13,7 @@ use bellwether_trace::Event;
 use bellwether_wire::ResponseError;
 use bytes::Bytes;
 
-use crate::{Millis, Moment, Token};
+use crate::{Millis, StepContext, Token};
 
 /// How soon the work of a timer is retried, in case its records cannot be appended (`CoordinatorTimerImpl`).
 pub(crate) const TRY_AGAIN: Millis = 500;
@@ -64,12 +64,18 @@ pub trait Machine: Sized {
     fn replay_marker(&mut self, _producer_id: i64, _commit: bool) {}
 
     /// The log has been read up to its end.
-    fn loaded(&mut self, at: &Moment<'_>, log_end: i64, high_watermark: i64, fx: &mut Vec<HostEffect<Self::Response>>);
+    fn loaded(
+        &mut self,
+        at: &StepContext<'_>,
+        log_end: i64,
+        high_watermark: i64,
+        fx: &mut Vec<HostEffect<Self::Response>>,
+    );
 
     /// Handles a request. It is answered exactly once, in this step or in a later one.
     fn request(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         caller: &Self::Caller,
         request: Self::Request,
@@ -79,13 +85,13 @@ pub trait Machine: Sized {
     /// The outcome of an append: the offset after its last record, or the error.
     fn appended(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         outcome: Result<i64, ResponseError>,
         fx: &mut Vec<HostEffect<Self::Response>>,
     );
 
     /// Everything below `high_watermark` is committed.
-    fn high_watermark(&mut self, at: &Moment<'_>, high_watermark: i64, fx: &mut Vec<HostEffect<Self::Response>>);
+    fn high_watermark(&mut self, at: &StepContext<'_>, high_watermark: i64, fx: &mut Vec<HostEffect<Self::Response>>);
 
     /// An invariant of its state that does not hold, if there is one. Tests and simulations ask after each step.
     /// `unanswered` is the number of requests that it has not answered.
@@ -98,7 +104,7 @@ pub trait Machine: Sized {
     fn next_timer(&self) -> Option<Millis>;
 
     /// Does one piece of work that is due.
-    fn tick(&mut self, at: &Moment<'_>, fx: &mut Vec<HostEffect<Self::Response>>);
+    fn tick(&mut self, at: &StepContext<'_>, fx: &mut Vec<HostEffect<Self::Response>>);
 
     /// The partition has another leader: answers everything that waits.
     fn resign(self, fx: &mut Vec<HostEffect<Self::Response>>);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use bellwether_trace::{IntoMap as _, NodeId, TopicId, TopicPartition};
 
-use super::{Broker, MetadataImage, ReplayError, Topic, Touched, metric_name, only_reordered, set_configs};
+use super::{Broker, MetadataChanges, MetadataImage, ReplayError, Topic, metric_name, only_reordered, set_configs};
 use crate::features::ELR;
 use crate::{BrokerStatus, ConfigResource, Feature, MetadataRecord};
 
@@ -15,8 +15,12 @@ const MOST_DELETED_NAMES: usize = 1000;
 impl MetadataImage {
     /// Applies a whole batch of records at consecutive offsets from `first_offset`. After an error the image contains
     /// the records before the invalid one.
-    pub fn apply_batch(&mut self, first_offset: i64, records: &[MetadataRecord]) -> Result<Touched, ReplayError> {
-        let mut touched = Touched::default();
+    pub fn apply_batch(
+        &mut self,
+        first_offset: i64,
+        records: &[MetadataRecord],
+    ) -> Result<MetadataChanges, ReplayError> {
+        let mut touched = MetadataChanges::default();
         for (offset, record) in (first_offset..).zip(records) {
             self.check_next(offset)?;
             self.apply_one(offset, record, &mut touched)?;
@@ -25,7 +29,7 @@ impl MetadataImage {
     }
 
     /// Applies one record.
-    pub fn apply(&mut self, offset: i64, record: &MetadataRecord) -> Result<Touched, ReplayError> {
+    pub fn apply(&mut self, offset: i64, record: &MetadataRecord) -> Result<MetadataChanges, ReplayError> {
         self.apply_batch(offset, std::slice::from_ref(record))
     }
 
@@ -39,7 +43,7 @@ impl MetadataImage {
     }
 
     /// Passes a batch's changes of brokers on to their partitions.
-    pub(super) fn end_batch(&mut self, mut touched: Touched) -> Touched {
+    pub(super) fn end_batch(&mut self, mut touched: MetadataChanges) -> MetadataChanges {
         if !touched.brokers.is_empty() {
             self.cache_statuses();
             let concerned = self.partitions().filter(|(_, p)| p.replicas.iter().any(|r| touched.brokers.contains(r)));
@@ -65,7 +69,7 @@ impl MetadataImage {
         &mut self,
         offset: i64,
         record: &MetadataRecord,
-        touched: &mut Touched,
+        touched: &mut MetadataChanges,
     ) -> Result<(), ReplayError> {
         match record {
             MetadataRecord::Cluster { id } => self.cluster_id.clone_from(id),
@@ -203,7 +207,11 @@ impl MetadataImage {
         }
     }
 
-    pub(super) fn registered(&mut self, broker: NodeId, touched: &mut Touched) -> Result<&mut Broker, ReplayError> {
+    pub(super) fn registered(
+        &mut self,
+        broker: NodeId,
+        touched: &mut MetadataChanges,
+    ) -> Result<&mut Broker, ReplayError> {
         touched.brokers.insert(broker);
         self.brokers.get_mut(&broker).ok_or(ReplayError::UnknownBroker(broker))
     }
@@ -213,7 +221,7 @@ impl MetadataImage {
         &mut self,
         id: TopicId,
         configs: &BTreeMap<String, Option<String>>,
-        touched: &mut Touched,
+        touched: &mut MetadataChanges,
     ) -> Result<bool, ReplayError> {
         let topic = self.topics.get_mut(&id).ok_or(ReplayError::UnknownTopic(id))?;
         let effective = |topic: &Topic| (topic.min_isr(&self.defaults), topic.unclean(&self.defaults));

@@ -9,7 +9,7 @@ use bellwether_wire::{Batch, batch};
 use bytes::Bytes;
 
 use super::encode::{BROKER, CLEAR, CLIENT_METRICS, GROUP, KEEP, SAME_LEADER, SET, TOPIC};
-use super::{MetadataImage, Touched};
+use super::{MetadataChanges, MetadataImage};
 use crate::{Acl, ConfigResource, DelegationToken, Endpoint, MetadataRecord, SCRAM_MECHANISMS, ScramKeys};
 
 /// The types of records that every Kafka cluster writes and that mean nothing to the image: ZkMigrationStateRecord,
@@ -17,15 +17,15 @@ use crate::{Acl, ConfigResource, DelegationToken, Endpoint, MetadataRecord, SCRA
 const SKIPPED: [i16; 4] = [21, 23, 24, 27];
 
 /// Errors here only become messages.
-pub(super) type Outcome<T> = Result<T, Box<dyn Error>>;
+pub(super) type ReplayResult<T> = Result<T, Box<dyn Error>>;
 
 impl MetadataImage {
     /// Applies one batch of the log. A control batch only moves the offset. After an error the image may contain a
     /// part of the batch.
-    pub fn replay(&mut self, batch: &Batch) -> Result<Touched, String> {
+    pub fn replay(&mut self, batch: &Batch) -> Result<MetadataChanges, String> {
         let (first, end) = (batch.header.base_offset, batch.header.next_offset());
         self.check_next(first).map_err(|why| why.to_string())?;
-        let mut touched = Touched::default();
+        let mut touched = MetadataChanges::default();
         if !batch.header.is_control() {
             let records = batch::records(batch).map_err(|why| format!("metadata batch {first}: {why}"))?;
             for batch::Record { offset, value, .. } in records {
@@ -39,7 +39,12 @@ impl MetadataImage {
         Ok(self.end_batch(touched))
     }
 
-    pub(super) fn replay_record(&mut self, offset: i64, record: KafkaRecord, touched: &mut Touched) -> Outcome<()> {
+    pub(super) fn replay_record(
+        &mut self,
+        offset: i64,
+        record: KafkaRecord,
+        touched: &mut MetadataChanges,
+    ) -> ReplayResult<()> {
         let records = match record {
             KafkaRecord::RegisterBroker(record) => return self.replay_registration(offset, record, touched),
             record => self.translate(record)?,
@@ -48,7 +53,12 @@ impl MetadataImage {
     }
 
     /// In a snapshot, the record has an epoch other than its offset, and the broker may be unfenced.
-    fn replay_registration(&mut self, offset: i64, record: RegisterBrokerRecord, touched: &mut Touched) -> Outcome<()> {
+    fn replay_registration(
+        &mut self,
+        offset: i64,
+        record: RegisterBrokerRecord,
+        touched: &mut MetadataChanges,
+    ) -> ReplayResult<()> {
         let listeners = record.end_points.into_iter().map(|e| (e.name, Endpoint { host: e.host, port: e.port }));
         let registration = MetadataRecord::RegisterBroker {
             broker: record.broker_id,
@@ -64,7 +74,7 @@ impl MetadataImage {
     }
 
     /// The meaning of a record that follows this image.
-    fn translate(&self, record: KafkaRecord) -> Outcome<Vec<MetadataRecord>> {
+    fn translate(&self, record: KafkaRecord) -> ReplayResult<Vec<MetadataRecord>> {
         let record = match record {
             KafkaRecord::NoOp(r) if r.json_record.is_empty() => return Ok(Vec::new()),
             KafkaRecord::NoOp(r) => MetadataRecord::decode(&r.json_record)?,
@@ -109,7 +119,7 @@ impl MetadataImage {
     }
 
     /// `PartitionRegistration.merge`.
-    fn changed_partition(&self, change: PartitionChangeRecord) -> Outcome<MetadataRecord> {
+    fn changed_partition(&self, change: PartitionChangeRecord) -> ReplayResult<MetadataRecord> {
         let tp = TopicPartition { topic: TopicId(change.topic_id.as_u128()), partition: change.partition_id };
         let unknown = || format!("topic {} has no partition {}", tp.topic, tp.partition);
         let before = self.partition(tp).ok_or_else(unknown)?.clone();
@@ -129,7 +139,7 @@ impl MetadataImage {
     }
 
     /// Only Kafka writes a ClearElrRecord. An empty name stands for all topics (`TopicDelta.maybeClearElr`).
-    fn cleared_elrs(&self, name: &str) -> Outcome<Vec<MetadataRecord>> {
+    fn cleared_elrs(&self, name: &str) -> ReplayResult<Vec<MetadataRecord>> {
         let mut records = Vec::new();
         for topic in self.topics().take_while(|_| name.is_empty()).chain(self.topic_named(name)) {
             for (index, state) in &topic.partitions {
@@ -145,7 +155,7 @@ impl MetadataImage {
 }
 
 /// Decodes a record's value. A JSON record becomes the NoOpRecord that would carry it.
-pub(super) fn decode(value: &Bytes) -> Outcome<KafkaRecord> {
+pub(super) fn decode(value: &Bytes) -> ReplayResult<KafkaRecord> {
     let json_record = match KafkaRecord::decode(value) {
         Err(KafkaRecordError::Unsupported(kind, _)) if SKIPPED.contains(&kind) => Bytes::new(),
         Err(_) if value.starts_with(b"{") => value.clone(),
@@ -188,7 +198,7 @@ pub(crate) fn setting(record: KafkaRecord) -> Option<MetadataRecord> {
     Some(MetadataRecord::Configs { resource, configs: [(name, value)].into_map() })
 }
 
-fn registration_changes(change: &BrokerRegistrationChangeRecord) -> Outcome<Vec<MetadataRecord>> {
+fn registration_changes(change: &BrokerRegistrationChangeRecord) -> ReplayResult<Vec<MetadataRecord>> {
     let broker = change.broker_id;
     let fencing = match change.fenced {
         KEEP => None,
@@ -204,7 +214,7 @@ fn registration_changes(change: &BrokerRegistrationChangeRecord) -> Outcome<Vec<
     Ok(fencing.into_iter().chain(shutdown).collect())
 }
 
-fn whole_partition(record: PartitionRecord) -> Outcome<MetadataRecord> {
+fn whole_partition(record: PartitionRecord) -> ReplayResult<MetadataRecord> {
     let state = PartitionState {
         leader: leader(record.leader),
         leader_epoch: record.leader_epoch,
@@ -220,7 +230,7 @@ fn whole_partition(record: PartitionRecord) -> Outcome<MetadataRecord> {
 }
 
 /// The record that sets this state, with its sets in ascending order.
-fn partition(tp: TopicPartition, mut state: PartitionState) -> Outcome<MetadataRecord> {
+fn partition(tp: TopicPartition, mut state: PartitionState) -> ReplayResult<MetadataRecord> {
     if state.replicas.is_empty() {
         return Err("a partition without replicas".into());
     }

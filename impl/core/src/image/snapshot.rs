@@ -8,8 +8,8 @@ use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 
 use super::encode::{Encoder, no_op_with, registration, split};
-use super::replay::{Outcome, decode};
-use super::{Broker, MetadataImage, ReplayError, TopicDefaults, Touched, only_reordered};
+use super::replay::{ReplayResult, decode};
+use super::{Broker, MetadataChanges, MetadataImage, ReplayError, TopicDefaults, only_reordered};
 use crate::features::ELR;
 use crate::{ConfigResource, MetadataRecord};
 
@@ -104,7 +104,7 @@ impl MetadataImage {
                 KafkaRecord::NoOp(record) if !record.snapshot_state.is_empty() => {
                     image.restore_state(&record.snapshot_state)
                 }
-                record => image.replay_record(end_offset - 1, record, &mut Touched::default()),
+                record => image.replay_record(end_offset - 1, record, &mut MetadataChanges::default()),
             });
             replayed.map_err(|why| format!("snapshot record {index}: {why}"))?;
         }
@@ -114,11 +114,14 @@ impl MetadataImage {
     }
 
     /// What differs from an older image of the same log, including the partitions of deleted topics.
-    pub fn changes_since(&self, older: &MetadataImage) -> Touched {
+    pub fn changes_since(&self, older: &MetadataImage) -> MetadataChanges {
         let mut brokers = differing(&self.brokers, &older.brokers);
         brokers.append(&mut differing(&self.unregistered, &older.unregistered));
-        let mut touched =
-            Touched { brokers, resources: differing(&self.configs, &older.configs), ..Touched::default() };
+        let mut touched = MetadataChanges {
+            brokers,
+            resources: differing(&self.configs, &older.configs),
+            ..MetadataChanges::default()
+        };
         if self.elr() != older.elr() {
             touched.resources.insert(ConfigResource::Brokers);
         }
@@ -140,7 +143,7 @@ impl MetadataImage {
         touched
     }
 
-    fn restore_state(&mut self, json: &[u8]) -> Outcome<()> {
+    fn restore_state(&mut self, json: &[u8]) -> ReplayResult<()> {
         match serde_json::from_slice(json)? {
             State::Broker { id, epoch, fenced, shutting_down } => {
                 let broker = self.brokers.get_mut(&id).ok_or(ReplayError::UnknownBroker(id))?;

@@ -24,7 +24,7 @@ pub struct ConsumerFetch {
 
 /// The outcome of a consumer's fetch before records are read.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ConsumerAnswer {
+pub enum ConsumerFetchResult {
     /// Records from its position up to [`Partition::read_bound`]; none if the position is there or above.
     Records,
     /// The consumer has read records that are not in this log: the largest epoch that is at most the consumer's, and
@@ -48,7 +48,7 @@ impl Partition {
     /// consumer names its last epoch (Fetch 12), the offset (OFFSET_OUT_OF_RANGE outside the log). Unlike Kafka, a
     /// follower that has not heard from the leader of this epoch answers NOT_LEADER_OR_FOLLOWER: the end of its log may
     /// not be on the leader, and this error sends every client there.
-    pub fn check_consumer(&self, fetch: &ConsumerFetch) -> Result<ConsumerAnswer, ResponseError> {
+    pub fn check_consumer(&self, fetch: &ConsumerFetch) -> Result<ConsumerFetchResult, ResponseError> {
         if self.applied.is_none() {
             return Err(ResponseError::NotLeaderOrFollower);
         }
@@ -70,11 +70,11 @@ impl Partition {
             let (epoch, end) = last.ok_or(ResponseError::OffsetOutOfRange)?;
             let same = self.rules.holds(Rule::ConsumerCommonEpoch, epoch == fetch.last_fetched_epoch);
             if !same || end < fetch.offset {
-                return Ok(ConsumerAnswer::Diverging { epoch, end });
+                return Ok(ConsumerFetchResult::Diverging { epoch, end });
             }
         }
         match (self.log_start..=self.log_end).contains(&fetch.offset) {
-            true => Ok(ConsumerAnswer::Records),
+            true => Ok(ConsumerFetchResult::Records),
             false => Err(ResponseError::OffsetOutOfRange),
         }
     }
@@ -85,8 +85,8 @@ impl Partition {
     /// Errors are those of [`Partition::check_consumer`], and OFFSET_OUT_OF_RANGE if the logs diverge, or if `end` is
     /// below the consumer's position or beyond [`Partition::read_bound`].
     pub fn read(&mut self, fetch: &ConsumerFetch, end: i64, fx: &mut Effects) -> Result<i64, ResponseError> {
-        let answer = self.check_consumer(fetch)?;
-        if answer != ConsumerAnswer::Records || !(fetch.offset..=self.read_bound()).contains(&end) {
+        let response = self.check_consumer(fetch)?;
+        if response != ConsumerFetchResult::Records || !(fetch.offset..=self.read_bound()).contains(&end) {
             return Err(ResponseError::OffsetOutOfRange);
         }
         fx.trace(Event::Read {

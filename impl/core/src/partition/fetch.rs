@@ -2,7 +2,7 @@
 
 use bellwether_trace::{ErrorCode, Event, FetchAnswer, Rule};
 
-use super::{FetchIn, Partition, Responded};
+use super::{IncomingFetch, Partition, ReplicaFetchResult};
 use crate::{Effect, Effects, Millis};
 
 impl Partition {
@@ -14,12 +14,12 @@ impl Partition {
     /// divergence (KIP-595), offset. If a broker that is not a replica here fetches in the same leader epoch, its
     /// metadata is newer or older than this leader's: UNKNOWN_LEADER_EPOCH (`Partition.followerReplicaOrThrow`). A
     /// fetch that claims to come from this broker gets the same error, without an event.
-    pub fn receive(&mut self, now: Millis, fetch: &FetchIn, fx: &mut Effects) -> FetchAnswer {
+    pub fn receive(&mut self, now: Millis, fetch: &IncomingFetch, fx: &mut Effects) -> FetchAnswer {
         if self.applied.is_some() && fetch.follower == self.node {
             return FetchAnswer::Error(ErrorCode::UnknownLeaderEpoch);
         }
         self.parked.retain(|parked| parked.follower != fetch.follower);
-        let answer = self.judge(fetch);
+        let answer = self.check_fetch(fetch);
         // KAFKA-13141: a diverging fetch says nothing about how much of this log the follower has.
         let known = match answer {
             FetchAnswer::Ok => true,
@@ -48,7 +48,7 @@ impl Partition {
         answer
     }
 
-    fn judge(&self, fetch: &FetchIn) -> FetchAnswer {
+    fn check_fetch(&self, fetch: &IncomingFetch) -> FetchAnswer {
         let error = FetchAnswer::Error;
         if self.applied.is_none() {
             return error(ErrorCode::NotLeaderOrFollower);
@@ -85,8 +85,10 @@ impl Partition {
 
     /// Answers a valid fetch with the records up to `end` that were read for it: event `respond`. Leadership is checked
     /// again, since the fetch may have waited (DelayedFetch). `end` is the fetch offset if there is nothing to send.
-    pub fn respond(&mut self, fetch: &FetchIn, end: i64, fx: &mut Effects) -> Responded {
-        let Some(place) = self.parked.iter().position(|parked| parked == fetch) else { return Responded::Superseded };
+    pub fn respond(&mut self, fetch: &IncomingFetch, end: i64, fx: &mut Effects) -> ReplicaFetchResult {
+        let Some(place) = self.parked.iter().position(|parked| parked == fetch) else {
+            return ReplicaFetchResult::Superseded;
+        };
         let error = if self.leading.is_none() {
             ErrorCode::NotLeaderOrFollower
         } else if !self.rules.holds(Rule::FetchLeaderEpoch, self.leader_epoch == fetch.leader_epoch) {
@@ -96,7 +98,7 @@ impl Partition {
             ErrorCode::OffsetOutOfRange
         } else if !(fetch.fetch_offset..=self.log_end).contains(&end) || fetch.fetch_offset < self.log_start {
             // The requested records were deleted in the meantime: the follower asks again, and gets the error.
-            return Responded::Superseded;
+            return ReplicaFetchResult::Superseded;
         } else {
             ErrorCode::None
         };
@@ -110,25 +112,29 @@ impl Partition {
             high_watermark: if ok { self.high_watermark } else { -1 },
             error,
         });
-        if ok { Responded::Records { high_watermark: self.high_watermark } } else { Responded::Error(error) }
+        if ok {
+            ReplicaFetchResult::Records { high_watermark: self.high_watermark }
+        } else {
+            ReplicaFetchResult::Error(error)
+        }
     }
 
     /// Whether this fetch still waits although the leadership that it was sent to is over. It must then be answered
     /// immediately.
-    pub fn is_over(&self, fetch: &FetchIn) -> bool {
+    pub fn is_over(&self, fetch: &IncomingFetch) -> bool {
         self.leading.is_none() || self.leader_epoch != fetch.leader_epoch || !self.parked.contains(fetch)
     }
 
     /// Whether a waiting fetch needs an answer even without records: its follower knows only this high watermark, or
     /// would join the ISR with its next fetch.
-    pub fn has_update_for(&self, fetch: &FetchIn, known_high_watermark: i64) -> bool {
+    pub fn has_update_for(&self, fetch: &IncomingFetch, known_high_watermark: i64) -> bool {
         self.high_watermark > known_high_watermark || self.would_join(fetch.follower)
     }
 
     /// The log has ended at this fetch's offset until now, and the follower's last request, received at `heard`, waits
     /// until `deadline`. A fetch in a session is not repeated, so this takes the place of the repetitions that keep a
     /// follower caught up.
-    pub fn waited(&mut self, fetch: &FetchIn, heard: Millis, deadline: Millis) {
+    pub fn waited(&mut self, fetch: &IncomingFetch, heard: Millis, deadline: Millis) {
         let at = self.leading.as_ref().map_or(heard, |leading| leading.now.min(deadline).max(heard));
         if !self.is_over(fetch)
             && let Some(remote) = self.leading.as_mut().and_then(|l| l.remote_mut(fetch.follower))

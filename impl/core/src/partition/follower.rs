@@ -6,15 +6,15 @@ use bellwether_trace::{ErrorCode, Event, FetchEffect, FetchRequest, NodeId, Rule
 use bellwether_wire::batch::BatchHeader;
 
 use super::leader::end_of;
-use super::{FetchOut, FetchedIn, Partition};
+use super::{LeaderResponse, OutgoingFetch, Partition};
 use crate::{Effect, Effects};
 
 impl Partition {
     /// The next fetch: event `fetch`. None if this replica has no leader to follow. The shell limits fetches in flight
     /// to one per leader.
-    pub fn fetch(&mut self, broker_epoch: i64, fx: &mut Effects) -> Option<FetchOut> {
+    pub fn fetch(&mut self, broker_epoch: i64, fx: &mut Effects) -> Option<OutgoingFetch> {
         let leader = self.leader.filter(|leader| *leader != self.node)?;
-        let out = FetchOut {
+        let out = OutgoingFetch {
             leader,
             leader_epoch: self.leader_epoch,
             fetch_offset: self.log_end,
@@ -49,9 +49,9 @@ impl Partition {
     /// epoch, batches whose offsets do not rise, and batches with an epoch above the request's (KAFKA-18723).
     pub fn fetched(
         &mut self,
-        request: &FetchOut,
+        request: &OutgoingFetch,
         from: NodeId,
-        answer: &FetchedIn<'_>,
+        response: &LeaderResponse<'_>,
         fx: &mut Effects,
     ) -> FetchEffect {
         let asked = FetchRequest {
@@ -72,39 +72,41 @@ impl Partition {
         let shift = self.log_end.saturating_sub(request.fetch_offset);
         let effect = if !self.expects(request, from) {
             FetchEffect::Ignored
-        } else if answer.error == ErrorCode::OffsetOutOfRange.code() && answer.log_start > self.log_end {
-            epochs_changed = self.reset_log(answer.log_start, fx);
+        } else if response.error == ErrorCode::OffsetOutOfRange.code() && response.log_start > self.log_end {
+            epochs_changed = self.reset_log(response.log_start, fx);
             // Consumers that wait below the new start must be told.
             shown = true;
             FetchEffect::BegunAnew
-        } else if answer.error != 0 {
+        } else if response.error != 0 {
             FetchEffect::Ignored
-        } else if let Some((epoch, end)) = answer.diverging {
+        } else if let Some((epoch, end)) = response.diverging {
             epochs_changed = self.truncate(self.point_of_divergence(epoch, end), fx);
             FetchEffect::Truncated
-        } else if self.is_unverifiable(answer) {
-            epochs_changed = self.reset_log(answer.log_start, fx);
+        } else if self.is_unverifiable(response) {
+            epochs_changed = self.reset_log(response.log_start, fx);
             shown = true;
             FetchEffect::BegunAnew
-        } else if let Some(end) = self.fits(request, answer) {
-            appended = !answer.batches.is_empty();
+        } else if let Some(end) = self.fits(request, response) {
+            appended = !response.batches.is_empty();
             // Records were deleted up to the middle of a batch, which is sent whole
             // (Partition.appendRecordsToFollowerOrFutureReplica).
-            if let Some(first) = answer.batches.first().filter(|_| self.is_empty())
+            if let Some(first) = response.batches.first().filter(|_| self.is_empty())
                 && first.base_offset < request.fetch_offset
             {
                 base = first.base_offset.saturating_add(shift);
                 before_start = Some(self.log_start);
             }
-            for batch in answer.batches {
+            for batch in response.batches {
                 let at = batch.base_offset.saturating_add(shift);
                 epochs_changed |= self.epochs.assign(batch.leader_epoch, at.max(self.log_start));
                 self.note_batch(&BatchHeader { base_offset: at, ..*batch });
             }
             self.log_end = end;
             // Taken as it is, as in Kafka: a follower's high watermark may go back (UnifiedLog.updateHighWatermark).
-            let before =
-                std::mem::replace(&mut self.high_watermark, answer.high_watermark.clamp(self.log_start, self.log_end));
+            let before = std::mem::replace(
+                &mut self.high_watermark,
+                response.high_watermark.clamp(self.log_start, self.log_end),
+            );
             // Consumers may wait here for the high watermark, or for this replica to be in step.
             shown = self.high_watermark > before || !self.in_step;
             self.in_step = true;
@@ -124,7 +126,7 @@ impl Partition {
             if before_start.is_some() {
                 fx.push(Effect::Reset { to: base });
             }
-            for (index, batch) in answer.batches.iter().enumerate() {
+            for (index, batch) in response.batches.iter().enumerate() {
                 let base_offset = batch.base_offset.saturating_add(shift);
                 fx.push(Effect::Append { index, base_offset, leader_epoch: batch.leader_epoch });
             }
@@ -148,9 +150,9 @@ impl Partition {
     /// Whether the leader has deleted all records that this log has, and so cannot say whether the two logs were the
     /// same. Its first batch may even overlap this log: Kafka gives up on such a partition
     /// (`UnexpectedAppendOffsetException`).
-    fn is_unverifiable(&self, answer: &FetchedIn<'_>) -> bool {
-        let deleted = answer.log_start == self.log_end && answer.high_watermark >= answer.log_start;
-        let overlaps = answer.batches.first().is_some_and(|batch| batch.base_offset < self.log_end);
+    fn is_unverifiable(&self, response: &LeaderResponse<'_>) -> bool {
+        let deleted = response.log_start == self.log_end && response.high_watermark >= response.log_start;
+        let overlaps = response.batches.first().is_some_and(|batch| batch.base_offset < self.log_end);
         let uncommitted = self.high_watermark < self.log_end;
         deleted && !self.in_step && !self.is_empty() && (uncommitted || overlaps)
     }
@@ -160,7 +162,7 @@ impl Partition {
         fx.push(Effect::Reset { to: at });
         (self.log_start, self.log_end, self.high_watermark) = (at, at, at);
         self.producers = ProducerStates::default();
-        self.ending.clear();
+        self.unreplicated.clear();
         let changed = !self.epochs.entries().is_empty();
         self.epochs.clear();
         changed
@@ -201,7 +203,7 @@ impl Partition {
     }
 
     /// Whether the response answers the request that the follower would send now.
-    fn expects(&self, request: &FetchOut, from: NodeId) -> bool {
+    fn expects(&self, request: &OutgoingFetch, from: NodeId) -> bool {
         let same_epoch = self.leader == Some(from) && self.leader_epoch == request.leader_epoch;
         self.applied.is_some()
             && self.leading.is_none()
@@ -225,9 +227,9 @@ impl Partition {
 
     /// The log end after appending these batches; none if they do not fit the request. There may be gaps between them
     /// and before the first, where the leader's log was compacted.
-    fn fits(&self, request: &FetchOut, answer: &FetchedIn<'_>) -> Option<i64> {
+    fn fits(&self, request: &OutgoingFetch, response: &LeaderResponse<'_>) -> Option<i64> {
         let mut theirs = request.fetch_offset;
-        for batch in answer.batches {
+        for batch in response.batches {
             // A leader that has lost its leadership may send records of the next leader's epoch.
             let epoch_known = self.rules.holds(Rule::FetchRecordsEpoch, batch.leader_epoch <= request.leader_epoch);
             let end = end_of(batch, batch.base_offset)?;

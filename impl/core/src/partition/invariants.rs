@@ -1,6 +1,6 @@
 //! What is true of a replica between any two steps.
 
-use super::{FetchIn, Partition};
+use super::{IncomingFetch, Partition};
 use crate::invariants::{CHECKED, first_broken};
 
 impl Partition {
@@ -10,7 +10,8 @@ impl Partition {
         let Partition { log_start, high_watermark, log_end, .. } = *self;
         let (epochs, leading) = (self.epochs.entries(), self.leading.as_ref());
         let followers = self.replicas.iter().filter(|id| **id != self.node);
-        let is_only = |one: &FetchIn| self.parked.iter().filter(|other| other.follower == one.follower).count() == 1;
+        let is_only =
+            |one: &IncomingFetch| self.parked.iter().filter(|other| other.follower == one.follower).count() == 1;
         first_broken([
             (0 <= log_start && log_start <= high_watermark, "the log starts at or below the high watermark"),
             (high_watermark <= log_end, "the high watermark is within the log"),
@@ -25,7 +26,10 @@ impl Partition {
             ),
             (epochs.first().is_none_or(|(_, start)| *start >= log_start), "no leader epoch starts before the log"),
             (leading.is_none() || self.epochs.latest() == Some(self.leader_epoch), "a leader's epoch has begun"),
-            (self.ending.back().is_none_or(|last| last.marker_offset < log_end), "a transaction ends within the log"),
+            (
+                self.unreplicated.back().is_none_or(|last| last.marker_offset < log_end),
+                "a transaction ends within the log",
+            ),
             (self.leader != Some(self.node) || leading.is_some(), "a replica that is elected leads"),
             (leading.is_some() || self.pending.is_none(), "only a leader proposes an ISR"),
             (leading.is_some() || self.guards.is_empty(), "only a leader asks about transactions"),

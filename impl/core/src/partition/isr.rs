@@ -8,14 +8,14 @@ use crate::{AcceptedIsr, BrokerStatus, Effect, Effects, Millis};
 
 /// An AlterPartition request in flight.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Alter {
+pub(super) struct AlterInFlight {
     leader_epoch: i32,
     partition_epoch: i32,
 }
 
 /// Why an ISR was not proposed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Refusal {
+pub enum IsrProposalError {
     /// This replica does not lead.
     NotLeader,
     /// A request is in flight, or its outcome is not known yet.
@@ -35,26 +35,26 @@ pub enum Refusal {
 impl Partition {
     /// Proposes another ISR to the controller: event `propose-isr` and the request. Until the outcome is known, the
     /// members of both count. A proposal either adds one member or removes some, and only one is in flight at a time.
-    pub fn propose_isr(&mut self, now: Millis, mut isr: Vec<NodeId>, fx: &mut Effects) -> Result<(), Refusal> {
+    pub fn propose_isr(&mut self, now: Millis, mut isr: Vec<NodeId>, fx: &mut Effects) -> Result<(), IsrProposalError> {
         self.touch(now);
-        let Some(leading) = &self.leading else { return Err(Refusal::NotLeader) };
+        let Some(leading) = &self.leading else { return Err(IsrProposalError::NotLeader) };
         if self.alter.is_some() || self.pending.is_some() {
-            return Err(Refusal::InFlight);
+            return Err(IsrProposalError::InFlight);
         }
         isr.sort_unstable();
         isr.dedup();
         let mut joining = isr.iter().filter(|id| !self.isr.contains(id));
         let leaves = self.isr.iter().any(|id| !isr.contains(id));
         match (joining.next(), joining.next(), leaves) {
-            _ if !isr.contains(&self.node) => return Err(Refusal::NotAChange),
-            (Some(id), None, false) => self.may_join(leading.remote(*id).ok_or(Refusal::NotAChange)?)?,
+            _ if !isr.contains(&self.node) => return Err(IsrProposalError::NotAChange),
+            (Some(id), None, false) => self.may_join(leading.remote(*id).ok_or(IsrProposalError::NotAChange)?)?,
             (None, None, true) => {}
-            _ => return Err(Refusal::NotAChange),
+            _ => return Err(IsrProposalError::NotAChange),
         }
         let members: Vec<IsrMember> =
             isr.iter().map(|id| IsrMember { broker: *id, broker_epoch: self.known_broker_epoch(*id) }).collect();
         let (tp, leader_epoch, partition_epoch) = (self.tp, self.leader_epoch, self.partition_epoch);
-        self.alter = Some(Alter { leader_epoch, partition_epoch });
+        self.alter = Some(AlterInFlight { leader_epoch, partition_epoch });
         self.pending = Some(isr);
         fx.trace(Event::ProposeIsr { tp, leader_epoch, partition_epoch, isr: members.clone() });
         fx.push(Effect::SendAlterPartition { tp, leader_epoch, partition_epoch, isr: members });
@@ -67,14 +67,14 @@ impl Partition {
     /// epoch, as when it completed a reassignment. INELIGIBLE_REPLICA: the proposal was certainly not accepted and is
     /// dropped. Any other error leaves it pending until newer metadata comes, since another request of this leader may
     /// have been accepted (Partition.handleAlterPartitionError).
-    pub fn learn_isr(&mut self, now: Millis, answer: Result<AcceptedIsr, ErrorCode>, fx: &mut Effects) -> bool {
+    pub fn learn_isr(&mut self, now: Millis, response: Result<AcceptedIsr, ErrorCode>, fx: &mut Effects) -> bool {
         self.touch(now);
         let Some(alter) = self.alter.take() else { return false };
         let current = self.leading.is_some()
             && self.pending.is_some()
             && alter.leader_epoch == self.leader_epoch
             && alter.partition_epoch == self.partition_epoch;
-        let error = match answer {
+        let error = match response {
             Ok(accepted) => {
                 if current
                     && accepted.leader_epoch == self.leader_epoch
@@ -129,20 +129,20 @@ impl Partition {
     }
 
     /// Kafka's `isFollowerInSync` and `isReplicaIsrEligible`. An unknown log end reaches no offset.
-    fn may_join(&self, remote: &Remote) -> Result<(), Refusal> {
-        let Some(leading) = &self.leading else { return Err(Refusal::NotLeader) };
+    fn may_join(&self, remote: &Remote) -> Result<(), IsrProposalError> {
+        let Some(leading) = &self.leading else { return Err(IsrProposalError::NotLeader) };
         let reaches = |offset: i64| remote.log_end.is_some_and(|end| end >= offset);
         if !self.rules.holds(Rule::IsrExpandHighWatermark, reaches(self.high_watermark)) {
-            return Err(Refusal::BelowHighWatermark);
+            return Err(IsrProposalError::BelowHighWatermark);
         }
         if !self.rules.holds(Rule::IsrExpandEpochStart, reaches(leading.epoch_start)) {
-            return Err(Refusal::BelowEpochStart);
+            return Err(IsrProposalError::BelowEpochStart);
         }
         if !self.rules.holds(Rule::IsrExpandUnfenced, self.is_active(remote.id)) {
-            return Err(Refusal::Fenced);
+            return Err(IsrProposalError::Fenced);
         }
         if !self.rules.holds(Rule::IsrExpandBrokerEpoch, self.is_registered(remote)) {
-            return Err(Refusal::StaleBrokerEpoch);
+            return Err(IsrProposalError::StaleBrokerEpoch);
         }
         Ok(())
     }

@@ -24,11 +24,11 @@ mod types;
 #[cfg(test)]
 mod tests;
 
-pub use consumer::{ConsumerAnswer, ConsumerFetch};
-pub use isr::Refusal;
+pub use consumer::{ConsumerFetch, ConsumerFetchResult};
+pub use isr::IsrProposalError;
 pub use stable::ReadCommitted;
 pub use transactions::{Permit, Verification};
-pub use types::{FetchIn, FetchOut, FetchedIn, Produced, Recovered, Responded};
+pub use types::{IncomingFetch, LeaderResponse, OutgoingFetch, Produced, Recovered, ReplicaFetchResult};
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -39,11 +39,11 @@ use bellwether_wire::ResponseError;
 use bellwether_wire::batch::BatchHeader;
 
 use crate::{AcceptedIsr, BrokerStatus, Effects, Millis, PartitionDelta, Rules, Token};
-use isr::Alter;
+use isr::AlterInFlight;
 use leader::Waiting;
-use role::Leading;
-use stable::Ending;
-use transactions::Guards;
+use role::LeaderState;
+use stable::UnreplicatedTxn;
+use transactions::VerificationGuards;
 
 /// A replica of a partition. It has no role until it receives metadata.
 #[derive(Clone, Debug)]
@@ -60,7 +60,7 @@ pub struct Partition {
     /// Producers with lower ids are from before a reset.
     first_producer_id: i64,
     /// The latest transactions with a marker, in the order of their markers.
-    ending: VecDeque<Ending>,
+    unreplicated: VecDeque<UnreplicatedTxn>,
 
     /// The last applied metadata offset; none after a start.
     applied: Option<i64>,
@@ -76,17 +76,17 @@ pub struct Partition {
     brokers: Arc<BTreeMap<NodeId, BrokerStatus>>,
 
     /// State that only a leader has.
-    leading: Option<Leading>,
+    leading: Option<LeaderState>,
     /// The questions to transaction coordinators in this leader epoch.
-    guards: Guards,
+    guards: VerificationGuards,
     /// Unanswered produce requests with acks=all, by end offset.
     waiting: VecDeque<Waiting>,
     /// The AlterPartition request in flight. It may outlive the leadership that sent it.
-    alter: Option<Alter>,
+    alter: Option<AlterInFlight>,
     /// A proposed ISR that the controller may have accepted: it counts together with the committed one (KIP-497).
     pending: Option<Vec<NodeId>>,
     /// The newest valid fetch of each follower, until it is answered. It may outlive the leadership too.
-    parked: Vec<FetchIn>,
+    parked: Vec<IncomingFetch>,
     /// On a follower: it has accepted a response, with or without records, from the leader of this leader epoch.
     in_step: bool,
     /// How long a caught-up replica outside the ISR holds the high watermark back (`Partition.maybeIncrementLeaderHW`).
@@ -109,7 +109,7 @@ impl Partition {
             epochs,
             producers,
             first_producer_id: 0,
-            ending: VecDeque::new(),
+            unreplicated: VecDeque::new(),
             applied: None,
             leader: None,
             leader_epoch: -1,
@@ -120,7 +120,7 @@ impl Partition {
             min_isr: 1,
             brokers: Arc::new(BTreeMap::new()),
             leading: None,
-            guards: Guards::default(),
+            guards: VerificationGuards::default(),
             waiting: VecDeque::new(),
             alter: None,
             pending: None,
@@ -260,34 +260,34 @@ impl Partition {
 
     /// [`Partition::receive`] and the consequences of a valid fetch: the follower may join the ISR, the high watermark
     /// may move.
-    pub fn on_replica_fetch(&mut self, now: Millis, fetch: &FetchIn, fx: &mut Effects) -> FetchAnswer {
-        let answer = self.receive(now, fetch, fx);
-        if answer == FetchAnswer::Ok {
+    pub fn on_replica_fetch(&mut self, now: Millis, fetch: &IncomingFetch, fx: &mut Effects) -> FetchAnswer {
+        let response = self.receive(now, fetch, fx);
+        if response == FetchAnswer::Ok {
             self.expand_with(now, fetch.follower, fx);
             self.settle(fx);
         }
-        answer
+        response
     }
 
     /// [`Partition::fetched`] and its consequences: a follower's log starts no earlier than its leader's
     /// (`ReplicaFetcherThread.processPartitionData`).
     pub fn on_fetched(
         &mut self,
-        request: &FetchOut,
+        request: &OutgoingFetch,
         from: NodeId,
-        answer: &FetchedIn<'_>,
+        response: &LeaderResponse<'_>,
         fx: &mut Effects,
     ) -> FetchEffect {
-        let effect = self.fetched(request, from, answer, fx);
+        let effect = self.fetched(request, from, response, fx);
         if effect == FetchEffect::Appended {
-            self.advance_log_start(answer.log_start, fx);
+            self.advance_log_start(response.log_start, fx);
         }
         effect
     }
 
     /// [`Partition::learn_isr`] and its consequences.
-    pub fn on_isr_answer(&mut self, now: Millis, answer: Result<AcceptedIsr, ErrorCode>, fx: &mut Effects) -> bool {
-        let learned = self.learn_isr(now, answer, fx);
+    pub fn on_isr_response(&mut self, now: Millis, response: Result<AcceptedIsr, ErrorCode>, fx: &mut Effects) -> bool {
+        let learned = self.learn_isr(now, response, fx);
         if learned {
             self.settle(fx);
         }

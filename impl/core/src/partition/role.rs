@@ -4,12 +4,12 @@ use bellwether_state::{EpochCache, ProducerStates};
 use bellwether_trace::{Event, NodeId, PartitionState, Rule};
 use bellwether_wire::ResponseError;
 
-use super::{Guards, Partition};
+use super::{Partition, VerificationGuards};
 use crate::{Effect, Effects, Millis, PartitionDelta};
 
 /// A leader's state.
 #[derive(Clone, Debug)]
-pub(super) struct Leading {
+pub(super) struct LeaderState {
     /// The log end offset when this leader epoch began.
     pub epoch_start: i64,
     /// The other replicas.
@@ -60,7 +60,7 @@ impl Remote {
     }
 }
 
-impl Leading {
+impl LeaderState {
     pub fn remote(&self, id: NodeId) -> Option<&Remote> {
         self.remotes.iter().find(|r| r.id == id)
     }
@@ -160,11 +160,11 @@ impl Partition {
         self.leader = state.leader;
         self.leader_epoch = state.leader_epoch;
         let before = self.leading.take();
-        self.guards = Guards::default();
+        self.guards = VerificationGuards::default();
         self.in_step &= !new_epoch || compared;
         if self.leader == Some(self.node) {
             let kept = before.filter(|_| !self.rules.on(Rule::LeaderForgetsFollowers));
-            let mut leading = kept.unwrap_or_else(|| Leading { epoch_start: 0, remotes: Vec::new(), now });
+            let mut leading = kept.unwrap_or_else(|| LeaderState { epoch_start: 0, remotes: Vec::new(), now });
             leading.epoch_start = self.log_end;
             leading.now = leading.now.max(now);
             self.leading = Some(leading);
@@ -209,7 +209,7 @@ impl Partition {
             fx.push(Effect::Truncate { to });
             self.log_end = to;
             self.log_start = self.log_start.min(to);
-            self.ending.retain(|ending| ending.marker_offset < to);
+            self.unreplicated.retain(|txn| txn.marker_offset < to);
         }
         self.high_watermark = self.high_watermark.min(to);
         // Needed even if nothing is cut: the last epoch may have no records (LeaderEpochFileCache.truncateFromEnd).

@@ -10,7 +10,7 @@ use crate::Effects;
 
 /// A transaction whose marker is in the log, but may not be committed.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Ending {
+pub(super) struct UnreplicatedTxn {
     first_offset: i64,
     pub marker_offset: i64,
 }
@@ -27,8 +27,8 @@ impl Partition {
     /// Every transaction with records below this offset has a committed marker. It lies between the log start and the
     /// high watermark.
     pub fn last_stable_offset(&self) -> i64 {
-        let ending = self.ending.iter().rev().take_while(|ending| ending.marker_offset >= self.high_watermark);
-        let unstable = ending.map(|ending| ending.first_offset).chain(self.producers.first_open_offset());
+        let unreplicated = self.unreplicated.iter().rev().take_while(|txn| txn.marker_offset >= self.high_watermark);
+        let unstable = unreplicated.map(|txn| txn.first_offset).chain(self.producers.first_open_offset());
         unstable.map(|first| first.max(self.log_start)).fold(self.high_watermark, i64::min)
     }
 
@@ -43,9 +43,9 @@ impl Partition {
         if batch.is_control()
             && let Some(first_offset) = self.open_since(batch.producer_id)
         {
-            let committed = self.ending.partition_point(|ending| ending.marker_offset < self.high_watermark);
-            self.ending.drain(..committed);
-            self.ending.push_back(Ending { first_offset, marker_offset: batch.base_offset });
+            let committed = self.unreplicated.partition_point(|txn| txn.marker_offset < self.high_watermark);
+            self.unreplicated.drain(..committed);
+            self.unreplicated.push_back(UnreplicatedTxn { first_offset, marker_offset: batch.base_offset });
         }
         self.producers.append(batch);
     }

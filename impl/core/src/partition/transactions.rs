@@ -36,7 +36,7 @@ pub struct Permit {
 
 impl Permit {
     /// Whether the coordinator must be asked.
-    pub fn needs_answer(&self) -> bool {
+    pub fn needs_verification(&self) -> bool {
         self.guard.is_some()
     }
 
@@ -48,14 +48,14 @@ impl Permit {
 
 /// A leader's open questions, by producer id.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Guards {
-    open: BTreeMap<i64, Guard>,
+pub(super) struct VerificationGuards {
+    open: BTreeMap<i64, VerificationGuard>,
     issued: u64,
 }
 
 /// Kafka's `VerificationStateEntry`.
 #[derive(Clone, Copy, Debug)]
-struct Guard {
+struct VerificationGuard {
     number: u64,
     /// The highest epoch in which the partition was to be added.
     added: Option<i16>,
@@ -65,12 +65,12 @@ struct Guard {
     asked_ms: i64,
 }
 
-impl Guards {
+impl VerificationGuards {
     fn issue(&mut self, wall: i64, producer: Producer, sequence: i32, verification: Verification) -> u64 {
         let first = (producer.epoch, sequence);
         let guard = self.open.entry(producer.id).or_insert_with(|| {
             self.issued += 1;
-            Guard { number: self.issued, added: None, first, asked_ms: wall }
+            VerificationGuard { number: self.issued, added: None, first, asked_ms: wall }
         });
         if first.0 > guard.first.0 || (first.0 == guard.first.0 && first.1 < guard.first.1) {
             guard.first = first;

@@ -38,7 +38,7 @@ pub struct Produced {
 
 /// A follower's fetch, as its leader receives it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct FetchIn {
+pub struct IncomingFetch {
     /// The shell's id for the request; it distinguishes two requests with equal fields.
     pub token: Token,
     /// The sender.
@@ -57,7 +57,7 @@ pub struct FetchIn {
 
 /// The final answer to a valid fetch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Responded {
+pub enum ReplicaFetchResult {
     /// The records that were read, and the high watermark.
     Records {
         /// The leader's high watermark.
@@ -72,7 +72,7 @@ pub enum Responded {
 
 /// A fetch that a follower sends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct FetchOut {
+pub struct OutgoingFetch {
     /// The receiver.
     pub leader: NodeId,
     /// The follower's leader epoch.
@@ -89,7 +89,7 @@ pub struct FetchOut {
 
 /// A leader's response.
 #[derive(Clone, Copy, Debug)]
-pub struct FetchedIn<'a> {
+pub struct LeaderResponse<'a> {
     /// Kafka's error code, 0 for none.
     pub error: i16,
     /// If the logs diverge: the leader's epoch and its end offset.

@@ -3,17 +3,18 @@
 use bellwether_trace::QuorumRole::{Candidate, Follower, Leader, Prospective, Resigned, Unattached};
 use bellwether_trace::{QuorumVote, ReplicaKey};
 
-use super::{Effects, Line, Quorum, QuorumCall, QuorumRequest, QuorumResponse};
+use super::{Channel, Effects, Quorum, QuorumCall, QuorumRequest, QuorumResponse};
 use crate::{Endpoint, Millis};
 
 impl Quorum {
     /// The requests to send now.
     pub fn calls(&mut self, now: Millis) -> Vec<QuorumCall> {
-        let due: Vec<_> = self.lines().filter(|(_, at)| *at <= now).collect();
+        let due: Vec<_> = self.channels().filter(|(_, at)| *at <= now).collect();
         let mut calls = Vec::new();
-        for (line, _) in due {
-            let call = self.call(line).map(|(to, request)| QuorumCall { to, request, line, round: self.round.number });
-            self.round.busy.insert(line, if call.is_some() { Millis::MAX } else { now + self.fetch_timeout() });
+        for (channel, _) in due {
+            let call =
+                self.call(channel).map(|(to, request)| QuorumCall { to, request, channel, round: self.round.number });
+            self.round.busy.insert(channel, if call.is_some() { Millis::MAX } else { now + self.fetch_timeout() });
             calls.extend(call);
         }
         calls
@@ -21,11 +22,11 @@ impl Quorum {
 
     /// When [`Quorum::tick`] or [`Quorum::calls`] has work to do.
     pub fn next_timer(&self) -> Option<Millis> {
-        self.lines().map(|(_, at)| at).chain([self.deadline()]).min().filter(|at| *at < Millis::MAX)
+        self.channels().map(|(_, at)| at).chain([self.deadline()]).min().filter(|at| *at < Millis::MAX)
     }
 
     /// The outcome of a call: `None` if there was no response in time.
-    pub fn answered(&mut self, now: Millis, call: &QuorumCall, response: Option<&QuorumResponse>, fx: &mut Effects) {
+    pub fn on_response(&mut self, now: Millis, call: &QuorumCall, response: Option<&QuorumResponse>, fx: &mut Effects) {
         if call.round == self.round.number {
             let retry = self.config.retry_backoff.max(1);
             let again = match (&call.request, response) {
@@ -34,7 +35,7 @@ impl Quorum {
                 (QuorumRequest::Begin(..) | QuorumRequest::Change(..), _) => now + 5 * retry,
                 _ => now + retry,
             };
-            self.round.busy.insert(call.line, again);
+            self.round.busy.insert(call.channel, again);
         }
         let Some(response) = response else { return };
         match &call.request {
@@ -49,26 +50,28 @@ impl Quorum {
     }
 
     /// The lines that this role uses, each with the time of its next call.
-    fn lines(&self) -> impl Iterator<Item = (Line, Millis)> {
+    fn channels(&self) -> impl Iterator<Item = (Channel, Millis)> {
         let fetches = matches!(self.role, Unattached | Follower);
         // A leader announces itself only to voters that do not fetch.
         let silent_from = |voter| self.progress_of(voter).map_or(0, |p| p.last_fetch + self.config.fetch_timeout / 2);
-        let voters = self.other_voters().filter(move |_| !fetches).map(move |v| (Line::Voter(v.id), silent_from(v)));
-        let fetch = (fetches && self.may_fetch()).then_some((Line::Fetch, 0));
-        let lines = voters.chain(fetch).chain(self.own_change().map(|_| (Line::Change, 0)));
+        let voters = self.other_voters().filter(move |_| !fetches).map(move |v| (Channel::Voter(v.id), silent_from(v)));
+        let fetch = (fetches && self.may_fetch()).then_some((Channel::Fetch, 0));
+        let channels = voters.chain(fetch).chain(self.own_change().map(|_| (Channel::Change, 0)));
         let is_stored = self.unstored().is_none();
-        lines.filter(move |_| is_stored).map(|(line, at)| (line, self.round.busy.get(&line).map_or(at, |b| at.max(*b))))
+        channels
+            .filter(move |_| is_stored)
+            .map(|(channel, at)| (channel, self.round.busy.get(&channel).map_or(at, |b| at.max(*b))))
     }
 
-    fn call(&mut self, line: Line) -> Option<(Endpoint, QuorumRequest)> {
+    fn call(&mut self, channel: Channel) -> Option<(Endpoint, QuorumRequest)> {
         let (known, epoch) = (self.known(), self.election.epoch);
-        match line {
-            Line::Change => Some((known.endpoint?, QuorumRequest::Change(self.own_change()?, epoch))),
-            Line::Fetch => {
+        match channel {
+            Channel::Change => Some((known.endpoint?, QuorumRequest::Change(self.own_change()?, epoch))),
+            Channel::Fetch => {
                 let to = known.endpoint.filter(|_| !self.round.searching).or_else(|| self.next_to_ask())?;
                 Some((to, self.next_fetch()))
             }
-            Line::Voter(id) => {
+            Channel::Voter(id) => {
                 let voter = self.log.voters().key(id)?;
                 let request = match self.role {
                     Prospective | Candidate => {

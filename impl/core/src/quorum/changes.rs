@@ -9,11 +9,16 @@ use super::{Effects, Quorum, VoterChange, Voters};
 use crate::{Endpoint, Endpoints, Millis};
 
 /// The error for a change of the voters, and its message.
-pub type ChangeRefused = (ResponseError, String);
+pub type VoterChangeError = (ResponseError, String);
 
 impl Quorum {
     /// Appends a change of the voters. It applies at once, and is done when the log is committed up to its present end.
-    pub fn change_voters(&mut self, now: Millis, change: &VoterChange, fx: &mut Effects) -> Result<(), ChangeRefused> {
+    pub fn change_voters(
+        &mut self,
+        now: Millis,
+        change: &VoterChange,
+        fx: &mut Effects,
+    ) -> Result<(), VoterChangeError> {
         self.check_change(change)?;
         self.check_settled()?;
         let voters = self.changed(now, change)?;
@@ -25,7 +30,7 @@ impl Quorum {
 
     /// Checks a change without making it. For a new voter, returns the address at which it will be called. It must answer
     /// there first: a voter that nobody can reach counts against every majority (`AddVoterHandler`).
-    pub fn voter_to_probe(&self, now: Millis, change: &VoterChange) -> Result<Option<Endpoint>, ChangeRefused> {
+    pub fn voter_to_probe(&self, now: Millis, change: &VoterChange) -> Result<Option<Endpoint>, VoterChangeError> {
         let VoterChange::Add(key, endpoints) = change else { return Ok(None) };
         self.check_change(change)?;
         self.check_settled()?;
@@ -34,7 +39,7 @@ impl Quorum {
     }
 
     /// Upgrades to `kraft.version` 1: writes the configured voters to the log, with the directories that they fetch for.
-    pub fn make_dynamic(&mut self, now: Millis, validate_only: bool, fx: &mut Effects) -> Result<(), ChangeRefused> {
+    pub fn make_dynamic(&mut self, now: Millis, validate_only: bool, fx: &mut Effects) -> Result<(), VoterChangeError> {
         if self.log.voters().is_dynamic() {
             return Ok(());
         }
@@ -81,7 +86,7 @@ impl Quorum {
         }
     }
 
-    fn check_change(&self, change: &VoterChange) -> Result<(), ChangeRefused> {
+    fn check_change(&self, change: &VoterChange) -> Result<(), VoterChangeError> {
         let (verb, key, endpoints) = match change {
             VoterChange::Add(key, endpoints) => ("Add", key, Some(endpoints)),
             VoterChange::Update(key, endpoints) => ("Update", key, Some(endpoints)),
@@ -98,7 +103,7 @@ impl Quorum {
     }
 
     /// Two changes that are both uncommitted could leave majorities that do not meet.
-    fn check_settled(&self) -> Result<(), ChangeRefused> {
+    fn check_settled(&self) -> Result<(), VoterChangeError> {
         if self.role != QuorumRole::Leader {
             Err((ResponseError::NotLeaderOrFollower, "This controller is not the leader".to_owned()))
         } else if !self.rules.holds(Rule::QuorumChangeAfterOwnEpoch, self.has_committed()) {
@@ -110,7 +115,7 @@ impl Quorum {
         }
     }
 
-    fn changed(&self, now: Millis, change: &VoterChange) -> Result<Voters, ChangeRefused> {
+    fn changed(&self, now: Millis, change: &VoterChange) -> Result<Voters, VoterChangeError> {
         let voters = self.log.voters();
         let fixed = |what| {
             let message = format!("Cluster doesn't support {what} voter because the kraft.version feature is 0");

@@ -9,7 +9,7 @@ use bellwether_trace::{
 use bellwether_wire::ResponseError;
 
 use super::QuorumEffect::Trace;
-use super::{Effects, Leadership, Line, Quorum, QuorumAnswer, QuorumResponse, Round};
+use super::{Channel, Effects, Leadership, Quorum, QuorumReply, QuorumResponse, Round};
 use crate::Millis;
 
 /// The last epoch in which a node stands for election: it needs one to lead, and one to retire to.
@@ -41,7 +41,7 @@ impl Quorum {
     /// Vote. FENCED_LEADER_EPOCH for an earlier epoch, INVALID_VOTER_KEY if it is meant for another node or disk.
     pub fn vote(&mut self, now: Millis, request: &QuorumVote, fx: &mut Effects) -> QuorumResponse {
         let granted = self.decide_vote(now, request, fx);
-        self.response(granted.map(QuorumAnswer::Vote))
+        self.response(granted.map(QuorumReply::Vote))
     }
 
     /// BeginQuorumEpoch.
@@ -53,7 +53,7 @@ impl Quorum {
             }
             self.check_addressee(voter)
         });
-        self.response(outcome.map(|()| QuorumAnswer::Done))
+        self.response(outcome.map(|()| QuorumReply::Done))
     }
 
     /// EndQuorumEpoch: the first successor stands at once, and the others wait longer the later they are named.
@@ -79,7 +79,7 @@ impl Quorum {
             self.enter(now, Follower);
             self.round.deadline = deadline;
         }
-        self.response(outcome.map(|()| QuorumAnswer::Done))
+        self.response(outcome.map(|()| QuorumReply::Done))
     }
 
     fn check_sender(&self, sender: NodeId, epoch: i32) -> Result<(), ResponseError> {
@@ -163,7 +163,7 @@ impl Quorum {
         response: &QuorumResponse,
         fx: &mut Effects,
     ) {
-        let granted = response.answer == Ok(QuorumAnswer::Vote(true));
+        let granted = response.answer == Ok(QuorumReply::Vote(true));
         let (early, epoch) = (self.round.early, self.election.epoch);
         // A node that grants a pre-vote has lost touch with the leader that it names.
         if !granted {
@@ -257,7 +257,7 @@ impl Quorum {
         (self.role, self.round) = (role, Round { number, deadline, since: now, start, ..Round::default() });
         if role == Unattached && self.may_stand() {
             // A new leader announces itself to voters, so they rarely need to search.
-            self.round.busy.insert(Line::Fetch, now + self.config.retry_backoff);
+            self.round.busy.insert(Channel::Fetch, now + self.config.retry_backoff);
         }
     }
 

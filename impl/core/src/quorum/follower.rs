@@ -5,8 +5,8 @@ use bellwether_wire::batch;
 use bytes::Bytes;
 
 use super::{
-    Effects, Line, LogFetch, Quorum, QuorumAnswer, QuorumCall, QuorumEffect, QuorumLog, QuorumRequest, QuorumResponse,
-    Snapshot, SnapshotFetch,
+    Channel, Effects, LogFetch, Quorum, QuorumCall, QuorumEffect, QuorumLog, QuorumReply, QuorumRequest,
+    QuorumResponse, Snapshot, SnapshotFetch,
 };
 use crate::Millis;
 
@@ -74,15 +74,13 @@ impl Quorum {
         self.round.caught_up = false;
         let download = self.round.download.take();
         let accepted = match (&response.answer, download) {
-            (Ok(QuorumAnswer::Records { records, high_watermark }), _) => {
-                self.copy(epoch, records, *high_watermark, fx)
-            }
-            (Ok(QuorumAnswer::Diverging(end)), _) => self.truncate(epoch, *end, fx),
-            (Ok(QuorumAnswer::Snapshot(end)), _) if end.offset >= self.high_watermark && end.epoch <= epoch => {
+            (Ok(QuorumReply::Records { records, high_watermark }), _) => self.copy(epoch, records, *high_watermark, fx),
+            (Ok(QuorumReply::Diverging(end)), _) => self.truncate(epoch, *end, fx),
+            (Ok(QuorumReply::Snapshot(end)), _) if end.offset >= self.high_watermark && end.epoch <= epoch => {
                 self.round.download = Some(SnapshotDownload::new(*end));
                 true
             }
-            (Ok(QuorumAnswer::Chunk { size, bytes }), Some(mut download)) => match download.add(*size, bytes) {
+            (Ok(QuorumReply::Chunk { size, bytes }), Some(mut download)) => match download.add(*size, bytes) {
                 Some(snapshot) => self.install(epoch, snapshot, fx),
                 None => {
                     self.round.download = Some(download);
@@ -94,7 +92,7 @@ impl Quorum {
         if accepted && call.round == self.round.number {
             (self.round.heard, self.round.searching) = (true, false);
             self.round.deadline = now + self.fetch_timeout();
-            self.round.busy.remove(&Line::Fetch);
+            self.round.busy.remove(&Channel::Fetch);
         }
     }
 
@@ -107,7 +105,7 @@ impl Quorum {
         let high_watermark = self.high_watermark.max(committed.min(before));
         if !batches.is_empty() || high_watermark > self.high_watermark {
             self.high_watermark = high_watermark;
-            fx.push(QuorumEffect::Trace(Event::QuorumCopy(self.after_answer(epoch))));
+            fx.push(QuorumEffect::Trace(Event::QuorumCopy(self.fetched_event(epoch))));
         }
         self.round.caught_up = committed == before;
         // A voter that is removed later stays out.
@@ -127,19 +125,19 @@ impl Quorum {
         }
         self.log.truncate(to);
         self.high_watermark = self.high_watermark.min(to);
-        fx.extend([QuorumEffect::Trace(Event::QuorumTruncate(self.after_answer(epoch))), QuorumEffect::Truncate(to)]);
+        fx.extend([QuorumEffect::Trace(Event::QuorumTruncate(self.fetched_event(epoch))), QuorumEffect::Truncate(to)]);
         true
     }
 
     fn install(&mut self, epoch: i32, snapshot: Snapshot, fx: &mut Effects) -> bool {
         let Ok(log) = QuorumLog::after(snapshot.clone(), &self.config.configured) else { return false };
         (self.log, self.high_watermark) = (log, snapshot.end.offset);
-        fx.push(QuorumEffect::Trace(Event::QuorumInstall(self.after_answer(epoch))));
+        fx.push(QuorumEffect::Trace(Event::QuorumInstall(self.fetched_event(epoch))));
         fx.push(QuorumEffect::Install(snapshot));
         true
     }
 
-    fn after_answer(&self, epoch: i32) -> QuorumFetched {
+    fn fetched_event(&self, epoch: i32) -> QuorumFetched {
         QuorumFetched { epoch, log: self.log.end(), high_watermark: self.high_watermark }
     }
 }

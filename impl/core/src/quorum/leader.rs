@@ -7,7 +7,7 @@ use bellwether_wire::ResponseError;
 use bellwether_wire::batch::{self, Batch, Control};
 use bytes::Bytes;
 
-use super::{Effects, LogFetch, Quorum, QuorumAnswer, QuorumEffect, QuorumResponse, SnapshotFetch, Voters};
+use super::{Effects, LogFetch, Quorum, QuorumEffect, QuorumReply, QuorumResponse, SnapshotFetch, Voters};
 use crate::Millis;
 
 /// Observers that are silent for this long are forgotten (`LeaderState.OBSERVER_SESSION_TIMEOUT_MS`).
@@ -48,7 +48,7 @@ impl Quorum {
         Ok(self.log.end().offset)
     }
 
-    /// Receives a fetch. Its response may wait for [`Quorum::has_news`], and comes from [`Quorum::answer_fetch`].
+    /// Receives a fetch. Its response may wait for [`Quorum::has_news`], and comes from [`Quorum::respond_to_fetch`].
     pub fn receive_fetch(&mut self, now: Millis, fetch: &LogFetch, fx: &mut Effects) {
         let (Ok(mismatch), LogFetch { replica, epoch, log, .. }) = (self.compare(fetch), *fetch) else { return };
         let end = self.log.flushed;
@@ -86,7 +86,7 @@ impl Quorum {
     }
 
     /// The response to a fetch. `read` returns whole batches from the start of a range.
-    pub fn answer_fetch(
+    pub fn respond_to_fetch(
         &self,
         fetch: &LogFetch,
         read: impl FnOnce(Range<i64>) -> Result<Bytes, ResponseError>,
@@ -94,7 +94,7 @@ impl Quorum {
         let records = || {
             let range = self.readable(fetch);
             let records = if range.is_empty() { Bytes::new() } else { read(range)? };
-            Ok(QuorumAnswer::Records { records, high_watermark: self.committed() })
+            Ok(QuorumReply::Records { records, high_watermark: self.committed() })
         };
         self.response(self.compare(fetch).and_then(|mismatch| mismatch.map_or_else(records, Ok)))
     }
@@ -107,7 +107,7 @@ impl Quorum {
             let from = usize::try_from(fetch.position).ok().filter(|from| *from < bytes.len());
             let from = from.ok_or(ResponseError::PositionOutOfRange)?;
             let to = bytes.len().min(from + usize::try_from(fetch.max_bytes).unwrap_or(0));
-            Ok(QuorumAnswer::Chunk { size: bytes.len() as i64, bytes: bytes.slice(from..to) })
+            Ok(QuorumReply::Chunk { size: bytes.len() as i64, bytes: bytes.slice(from..to) })
         });
         if chunk.is_ok()
             && let Some(known) = self.track(now, fetch.replica)
@@ -155,7 +155,7 @@ impl Quorum {
     }
 
     /// Checks a fetch. Returns the answer if the sender cannot simply go on from its offset.
-    fn compare(&self, fetch: &LogFetch) -> Result<Option<QuorumAnswer>, ResponseError> {
+    fn compare(&self, fetch: &LogFetch) -> Result<Option<QuorumReply>, ResponseError> {
         let LogEnd { epoch, offset } = fetch.log;
         let current = if fetch.is_brokers() && fetch.epoch == -1 { self.election.epoch } else { fetch.epoch };
         if offset < 0 || epoch < 0 && offset > 0 || epoch > current {
@@ -166,9 +166,9 @@ impl Quorum {
         let start = self.log.prefix(self.log.start);
         let reaches_start = epoch >= start.epoch && offset > start.offset || fetch.log == start;
         Ok(match self.log.end_of(epoch).filter(|_| offset > 0 && reaches_start) {
-            None => self.log.snapshot().map(|snapshot| QuorumAnswer::Snapshot(snapshot.end)),
+            None => self.log.snapshot().map(|snapshot| QuorumReply::Snapshot(snapshot.end)),
             Some(end) if self.rules.holds(Rule::QuorumDivergence, end.epoch == epoch && offset <= end.offset) => None,
-            Some(end) => Some(QuorumAnswer::Diverging(end)),
+            Some(end) => Some(QuorumReply::Diverging(end)),
         })
     }
 

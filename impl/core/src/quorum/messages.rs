@@ -87,14 +87,14 @@ pub struct QuorumCall {
     pub to: Endpoint,
     /// The request.
     pub request: QuorumRequest,
-    pub(super) line: Line,
+    pub(super) channel: Channel,
     /// The sender's number of transitions so far.
     pub(super) round: u64,
 }
 
 /// Each line has at most one call of the current round in flight.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(super) enum Line {
+pub(super) enum Channel {
     Voter(NodeId),
     Fetch,
     Change,
@@ -106,12 +106,12 @@ pub struct QuorumResponse {
     /// What the responder knows.
     pub known: Leadership,
     /// Its answer.
-    pub answer: Result<QuorumAnswer, ResponseError>,
+    pub answer: Result<QuorumReply, ResponseError>,
 }
 
 /// The answer to a valid request.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum QuorumAnswer {
+pub enum QuorumReply {
     /// The request is accepted.
     Done,
     /// Whether the vote is granted.

@@ -4,7 +4,7 @@
 //!
 //! 1. If [`Quorum::unstored`] returns an election state, it writes that to disk and calls [`Quorum::stored`]. Until then
 //!    no response may leave the node.
-//! 2. It sends the requests of [`Quorum::calls`], and reports each outcome to [`Quorum::answered`].
+//! 2. It sends the requests of [`Quorum::calls`], and reports each outcome to [`Quorum::on_response`].
 //! 3. It flushes the log when convenient and calls [`Quorum::flushed`], and calls [`Quorum::tick`] when that is due.
 
 mod calls;
@@ -23,13 +23,13 @@ use bellwether_trace::{Election, Event, NodeId, QuorumPrefix, QuorumRole, Quorum
 use bellwether_wire::{Batch, ResponseError};
 
 use crate::{Endpoint, Endpoints, Millis, Rules};
-pub use changes::ChangeRefused;
+pub use changes::VoterChangeError;
 pub use follower::SnapshotDownload;
 pub use leader::Progress;
 pub use log::{QuorumLog, Snapshot};
-use messages::Line;
+use messages::Channel;
 pub use messages::{
-    Leadership, LogFetch, QuorumAnswer, QuorumCall, QuorumRequest, QuorumResponse, SnapshotFetch, VoterChange,
+    Leadership, LogFetch, QuorumCall, QuorumReply, QuorumRequest, QuorumResponse, SnapshotFetch, VoterChange,
 };
 pub use voters::Voters;
 
@@ -109,7 +109,7 @@ struct Round {
     /// When the role times out. A leader goes by its followers' fetches instead.
     deadline: Millis,
     /// When each line may be used again: never while a call is in flight, or after a final answer.
-    busy: BTreeMap<Line, Millis>,
+    busy: BTreeMap<Channel, Millis>,
     /// The answers to a prospective's or a candidate's requests. A leader keeps those that elected it.
     votes: BTreeMap<NodeId, bool>,
     /// A prospective has not waited for a timeout after its start.
@@ -268,7 +268,7 @@ impl Quorum {
     pub fn refused(&mut self, now: Millis, offset: i64, fx: &mut Effects) {
         self.log.truncate(offset);
         fx.push(QuorumEffect::Trace(Event::QuorumRefused(QuorumPrefix { log: self.log.end() })));
-        self.round.busy.insert(Line::Fetch, now + self.config.fetch_timeout / 4);
+        self.round.busy.insert(Channel::Fetch, now + self.config.fetch_timeout / 4);
         if self.role == QuorumRole::Leader && (!self.is_alone() || offset <= self.round.start) {
             self.resign(now, fx);
         }
@@ -332,7 +332,7 @@ impl Quorum {
         listed(&self.config.configured).or_else(told).or_else(|| listed(self.log.voters()))
     }
 
-    fn response(&self, answer: Result<QuorumAnswer, ResponseError>) -> QuorumResponse {
-        QuorumResponse { known: self.known(), answer }
+    fn response(&self, reply: Result<QuorumReply, ResponseError>) -> QuorumResponse {
+        QuorumResponse { known: self.known(), answer: reply }
     }
 }

@@ -38,7 +38,7 @@ impl QuotaKind {
 
 /// The quota that applies to a request.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Allowance {
+pub struct ClientQuota {
     /// The limit per second.
     pub rate: f64,
     /// The kind, and the user and client id, or the address, of all who share it.
@@ -56,13 +56,13 @@ impl MetadataImage {
     /// The most specific quota of a client: by the user's name, by the default user, or without a user, and within
     /// each of these likewise by its client id.
     #[doc(hidden)]
-    pub fn allowance(&self, kind: QuotaKind, user: &str, client_id: &str) -> Option<Allowance> {
+    pub fn allowance(&self, kind: QuotaKind, user: &str, client_id: &str) -> Option<ClientQuota> {
         let levels = |name| [Some(Some(name)), Some(None), None];
         let mut all = levels(user).into_iter().flat_map(|user| levels(client_id).map(|client| (user, client)));
         all.find_map(|(by_user, by_client)| {
             let rate = self.quota(kind, [(USER, by_user), (CLIENT, by_client)])?;
             // A default applies to each user or client id separately.
-            Some(Allowance {
+            Some(ClientQuota {
                 rate,
                 shared_by: (kind, by_user.map(|_| user.into()), by_client.map(|_| client_id.into())),
             })
@@ -71,10 +71,10 @@ impl MetadataImage {
 
     /// The quota of an address.
     #[doc(hidden)]
-    pub fn connection_allowance(&self, address: IpAddr) -> Option<Allowance> {
+    pub fn connection_allowance(&self, address: IpAddr) -> Option<ClientQuota> {
         let (kind, name) = (QuotaKind::Connection, address.to_string());
         let rate = [Some(name.as_str()), None].into_iter().find_map(|name| self.quota(kind, [(IP, Some(name))]))?;
-        Some(Allowance { rate, shared_by: (kind, Some(name), None) })
+        Some(ClientQuota { rate, shared_by: (kind, Some(name), None) })
     }
 
     fn quota<const N: usize>(&self, kind: QuotaKind, entity: [(&str, Option<Option<&str>>); N]) -> Option<f64> {
@@ -111,12 +111,12 @@ impl Meters {
     }
 
     /// The most that can be used at once without a delay.
-    pub fn burst(&self, allowance: &Allowance) -> f64 {
+    pub fn burst(&self, allowance: &ClientQuota) -> f64 {
         allowance.rate * ((self.windows - 1) * self.window) as f64 / 1000.0
     }
 
     /// Adds to a rate, or takes a refused amount back. Returns the delay in ms that brings it down to its quota.
-    pub fn record(&mut self, now: Millis, allowance: &Allowance, amount: f64) -> Millis {
+    pub fn record(&mut self, now: Millis, allowance: &ClientQuota, amount: f64) -> Millis {
         let (windows, window) = (self.windows, self.window);
         let meter = self.meter(now, allowance);
         meter.samples.retain(|(_, last, _)| now.saturating_sub(*last) < windows * window);
@@ -135,7 +135,7 @@ impl Meters {
     }
 
     /// Takes tokens from a bucket, which may become negative. Returns the ms until it is not.
-    pub fn spend(&mut self, now: Millis, allowance: &Allowance, tokens: f64) -> Millis {
+    pub fn spend(&mut self, now: Millis, allowance: &ClientQuota, tokens: f64) -> Millis {
         let full = allowance.rate * (self.windows * self.window) as f64 / 1000.0;
         let meter = self.meter(now, allowance);
         let refilled = allowance.rate * now.saturating_sub(meter.used) as f64 / 1000.0;
@@ -145,7 +145,7 @@ impl Meters {
         time_for(meter.debt - full)
     }
 
-    fn meter(&mut self, now: Millis, allowance: &Allowance) -> &mut Meter {
+    fn meter(&mut self, now: Millis, allowance: &ClientQuota) -> &mut Meter {
         // A client may use a new id for each request.
         if now.saturating_sub(self.swept) >= self.windows * self.window {
             self.meters.retain(|_, meter| meter.idle > now);
@@ -160,8 +160,8 @@ mod tests {
     use super::*;
     use crate::{MetadataRecord, TopicDefaults};
 
-    fn allowance(kind: QuotaKind, rate: f64) -> Allowance {
-        Allowance { rate, shared_by: (kind, None, None) }
+    fn allowance(kind: QuotaKind, rate: f64) -> ClientQuota {
+        ClientQuota { rate, shared_by: (kind, None, None) }
     }
 
     #[test]
@@ -183,7 +183,7 @@ mod tests {
                     &MetadataRecord::Configs { resource: ConfigResource::Quota(entity.collect()), configs },
                 )
                 .unwrap();
-            assert_eq!(image.allowance(QuotaKind::Fetch, "u", "c"), Some(Allowance { rate: rate as f64, shared_by }));
+            assert_eq!(image.allowance(QuotaKind::Fetch, "u", "c"), Some(ClientQuota { rate: rate as f64, shared_by }));
         }
         assert!(image.has_quotas() && image.allowance(QuotaKind::Produce, "u", "c").is_none());
     }

@@ -14,7 +14,7 @@ use bytes::Bytes;
 use super::stored::Stored;
 use super::{ShareRequest, ShareResponse, ShareState, ShareWrite};
 use crate::host::coordinator_error;
-use crate::{Commits, HostEffect, Machine, Millis, Moment, Rules, Token};
+use crate::{Commits, HostEffect, Machine, Millis, Rules, StepContext, Token};
 
 type Effects = Vec<HostEffect<ShareResponse>>;
 
@@ -60,7 +60,7 @@ impl ShareCoordinator {
     /// keys, none if there are no more. The token is answered once they are committed.
     pub fn snapshots(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         after: Option<&ShareKey>,
         fx: &mut Effects,
@@ -86,7 +86,7 @@ impl ShareCoordinator {
             }
         }
         if records.is_empty() {
-            self.answer_when_committed(at, (token, Ok(None)), fx);
+            self.respond_when_committed(at, (token, Ok(None)), fx);
         } else {
             fx.push(HostEffect::Append { records: encoded });
             self.commits.append(records, (token, Ok(None)));
@@ -119,7 +119,7 @@ impl ShareCoordinator {
         Event::ShareStore(ShareStore { tp: self.tp, group: key.group.clone(), of, request, state })
     }
 
-    fn decide(&self, at: &Moment<'_>, key: ShareKey, request: &ShareRequest) -> Decision {
+    fn decide(&self, at: &StepContext<'_>, key: ShareKey, request: &ShareRequest) -> Decision {
         let lowest_epoch = match request {
             ShareRequest::Initialize { state_epoch: epoch, .. } | ShareRequest::Read { leader_epoch: epoch } => *epoch,
             ShareRequest::Write(write) => write.leader_epoch.min(write.state_epoch),
@@ -143,7 +143,7 @@ impl ShareCoordinator {
 
     fn initialize(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         key: ShareKey,
         state_epoch: i32,
         start: Option<i64>,
@@ -157,7 +157,7 @@ impl ShareCoordinator {
 
     /// A read appends even if its leader epoch is stored already. Only a commit shows that this coordinator has not
     /// been replaced by one that has stored more.
-    fn read(&self, at: &Moment<'_>, key: ShareKey, stored: &Stored, leader_epoch: i32) -> Decision {
+    fn read(&self, at: &StepContext<'_>, key: ShareKey, stored: &Stored, leader_epoch: i32) -> Decision {
         self.check_leader(stored, leader_epoch)?;
         let leader_epoch = if self.rules.on(Rule::ShareReadStoresEpoch) { leader_epoch } else { stored.leader_epoch };
         let record = self.record(at, key, stored, ShareUpdate { leader_epoch, ..stored.unchanged() })?;
@@ -166,7 +166,7 @@ impl ShareCoordinator {
 
     fn write(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         key: ShareKey,
         stored: &Stored,
         write: &ShareWrite,
@@ -185,7 +185,7 @@ impl ShareCoordinator {
     /// The update itself or, after enough of them, a snapshot that includes it.
     fn record(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         key: ShareKey,
         stored: &Stored,
         update: ShareUpdate,
@@ -213,12 +213,12 @@ impl ShareCoordinator {
         Ok(())
     }
 
-    fn answer_when_committed(&mut self, at: &Moment<'_>, answer: (Token, ShareResponse), fx: &mut Effects) {
-        self.commits.wait(at.now + self.config.write_timeout, answer);
-        self.answer_committed(fx);
+    fn respond_when_committed(&mut self, at: &StepContext<'_>, reply: (Token, ShareResponse), fx: &mut Effects) {
+        self.commits.wait(at.now + self.config.write_timeout, reply);
+        self.respond_to_committed(fx);
     }
 
-    fn answer_committed(&mut self, fx: &mut Effects) {
+    fn respond_to_committed(&mut self, fx: &mut Effects) {
         while let Some(((token, response), _)) = self.commits.next_committed() {
             fx.push(HostEffect::Reply { token, response });
         }
@@ -238,13 +238,20 @@ impl Machine for ShareCoordinator {
         self.apply(ShareRecord::decode(key, value).map_err(|e| e.to_string())?)
     }
 
-    fn loaded(&mut self, _: &Moment<'_>, log_end: i64, high_watermark: i64, fx: &mut Effects) {
+    fn loaded(&mut self, _: &StepContext<'_>, log_end: i64, high_watermark: i64, fx: &mut Effects) {
         fx.push(HostEffect::Trace(Event::ShareCoordinate { tp: self.tp }));
         self.commits.loaded(log_end, high_watermark);
         self.is_loaded = true;
     }
 
-    fn request(&mut self, at: &Moment<'_>, token: Token, (): &(), (key, request): Self::Request, fx: &mut Effects) {
+    fn request(
+        &mut self,
+        at: &StepContext<'_>,
+        token: Token,
+        (): &(),
+        (key, request): Self::Request,
+        fx: &mut Effects,
+    ) {
         if !self.is_loaded {
             return fail(token, ResponseError::CoordinatorLoadInProgress, fx);
         }
@@ -255,29 +262,29 @@ impl Machine for ShareCoordinator {
                 fx.push(HostEffect::Append { records: vec![encoded] });
                 self.commits.append(vec![record], (token, Ok(state)));
             }
-            unchanged => self.answer_when_committed(at, (token, unchanged.map(|(_, state)| state)), fx),
+            unchanged => self.respond_when_committed(at, (token, unchanged.map(|(_, state)| state)), fx),
         }
     }
 
-    fn appended(&mut self, at: &Moment<'_>, outcome: Result<i64, ResponseError>, fx: &mut Effects) {
-        let Some((records, answers)) = self.commits.appended(outcome.ok()) else { return };
+    fn appended(&mut self, at: &StepContext<'_>, outcome: Result<i64, ResponseError>, fx: &mut Effects) {
+        let Some((records, replies)) = self.commits.appended(outcome.ok()) else { return };
         if outcome.is_err() {
             fx.push(HostEffect::Trace(Event::ShareRefused { tp: self.tp }));
         }
         let applied = outcome.map_err(coordinator_error).and_then(|_| {
             records.into_iter().try_for_each(|record| self.apply(record)).map_err(|_| ResponseError::UnknownServerError)
         });
-        for answer in answers {
+        for reply in replies {
             match applied {
-                Ok(()) => self.answer_when_committed(at, answer, fx),
-                Err(error) => fail(answer.0, error, fx),
+                Ok(()) => self.respond_when_committed(at, reply, fx),
+                Err(error) => fail(reply.0, error, fx),
             }
         }
     }
 
-    fn high_watermark(&mut self, _: &Moment<'_>, high_watermark: i64, fx: &mut Effects) {
+    fn high_watermark(&mut self, _: &StepContext<'_>, high_watermark: i64, fx: &mut Effects) {
         self.commits.commit(high_watermark);
-        self.answer_committed(fx);
+        self.respond_to_committed(fx);
     }
 
     fn broken_invariant(&self, unanswered: usize) -> Option<&'static str> {
@@ -288,7 +295,7 @@ impl Machine for ShareCoordinator {
         self.commits.deadline()
     }
 
-    fn tick(&mut self, at: &Moment<'_>, fx: &mut Effects) {
+    fn tick(&mut self, at: &StepContext<'_>, fx: &mut Effects) {
         if let Some((token, _)) = self.commits.next_late(at.now) {
             fail(token, coordinator_error(ResponseError::RequestTimedOut), fx);
         }

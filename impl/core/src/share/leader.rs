@@ -6,7 +6,7 @@ use std::ops::Range;
 use bellwether_trace::{Event, RecordState, Rule, ShareAction, ShareStep, StateRange, TopicPartition};
 use bellwether_wire::ResponseError;
 
-use super::load::Led;
+use super::load::LedPartition;
 use super::sessions::{FINAL, Session};
 use super::{
     Acknowledgement, Acquired, CallId, FetchLimit, LockId, LogRead, ShareEffect, SharePartition, ShareSettings,
@@ -23,16 +23,16 @@ pub struct ShareLeader {
     pub(super) rules: Rules,
     settings: ShareSettings,
     pub(super) sessions: BTreeMap<String, Session>,
-    pub(super) partitions: BTreeMap<TopicPartition, Led>,
+    pub(super) partitions: BTreeMap<TopicPartition, LedPartition>,
     /// These outlive the state that sent them: a member that waits for one still gets its answer.
-    writes: BTreeMap<CallId, Unanswered>,
+    writes: BTreeMap<CallId, WriteInFlight>,
     /// The first deadline of each partition that has a lock.
     timers: BTreeSet<(Millis, TopicPartition)>,
     pub(super) last_call: CallId,
 }
 
 #[derive(Debug)]
-struct Unanswered {
+struct WriteInFlight {
     /// Covers the records that have changed.
     offsets: Range<i64>,
     cause: Cause,
@@ -79,7 +79,7 @@ impl ShareLeader {
     pub fn lead(&mut self, tp: TopicPartition, leader_epoch: i32, fx: &mut Vec<ShareEffect>) {
         if self.partitions.get(&tp).is_none_or(|led| led.leader_epoch != leader_epoch) {
             self.drop_state(tp, fx);
-            self.partitions.insert(tp, Led::new(leader_epoch));
+            self.partitions.insert(tp, LedPartition::new(leader_epoch));
         }
     }
 
@@ -98,7 +98,7 @@ impl ShareLeader {
 
     /// Whether the host may [unload](Self::unload) and drop it: it has no session, and knows nothing that is not stored.
     pub fn is_idle(&self) -> bool {
-        self.sessions.is_empty() && self.writes.is_empty() && !self.partitions.values().any(Led::is_choosing)
+        self.sessions.is_empty() && self.writes.is_empty() && !self.partitions.values().any(LedPartition::is_choosing)
     }
 
     /// Ends a share session, and releases the member's records.
@@ -225,7 +225,7 @@ impl ShareLeader {
         outcome: Result<(), ResponseError>,
         fx: &mut Vec<ShareEffect>,
     ) {
-        let Some(Unanswered { offsets, cause, mut dead }) = self.writes.remove(&call) else {
+        let Some(WriteInFlight { offsets, cause, mut dead }) = self.writes.remove(&call) else {
             return self.start_written(tp, call, outcome, fx);
         };
         if outcome.is_err_and(|error| cause != Cause::Timer || is_outdated(error)) {
@@ -349,7 +349,7 @@ impl ShareLeader {
         tp: TopicPartition,
         call: CallId,
         write: ShareWrite,
-        (cause, said): (Cause, &[(Range<i64>, Acknowledgement)]),
+        (cause, sent): (Cause, &[(Range<i64>, Acknowledgement)]),
         fx: &mut Vec<ShareEffect>,
     ) {
         let ends = write.ranges.first().zip(write.ranges.last());
@@ -359,12 +359,12 @@ impl ShareLeader {
             .iter()
             .filter(|range| range.state == RecordState::Archived && range.offsets.start >= write.start);
         let dead = archived.filter_map(|range| {
-            let kind = said
-                .get(said.partition_point(|(offsets, _)| offsets.end <= range.offsets.start))
+            let kind = sent
+                .get(sent.partition_point(|(offsets, _)| offsets.end <= range.offsets.start))
                 .map(|(_, kind)| *kind);
             (kind != Some(Acknowledgement::Gap)).then(|| (range.clone(), kind == Some(Acknowledgement::Reject)))
         });
-        self.writes.insert(call, Unanswered { offsets, cause, dead: dead.collect() });
+        self.writes.insert(call, WriteInFlight { offsets, cause, dead: dead.collect() });
         fx.push(ShareEffect::Write { tp, call, write });
     }
 

@@ -15,7 +15,7 @@ use super::{CallId, ShareEffect, ShareLeader, SharePartition, ShareState, ShareW
 
 /// A partition that the broker leads.
 #[derive(Debug)]
-pub(super) struct Led {
+pub(super) struct LedPartition {
     pub(super) leader_epoch: i32,
     pub(super) state: Option<SharePartition>,
     /// The last read that agreed with `state`.
@@ -29,9 +29,9 @@ pub(super) struct Led {
     first_start: Option<(i32, i64)>,
 }
 
-impl Led {
-    pub(super) fn new(leader_epoch: i32) -> Led {
-        Led { leader_epoch, state: None, last_read: 0, awaited: None, unstarted: None, first_start: None }
+impl LedPartition {
+    pub(super) fn new(leader_epoch: i32) -> LedPartition {
+        LedPartition { leader_epoch, state: None, last_read: 0, awaited: None, unstarted: None, first_start: None }
     }
 
     /// Whether a write of a chosen start offset may be on its way.
@@ -40,7 +40,7 @@ impl Led {
     }
 
     pub(super) fn unload(&mut self) {
-        *self = Led { first_start: self.first_start, ..Led::new(self.leader_epoch) };
+        *self = LedPartition { first_start: self.first_start, ..LedPartition::new(self.leader_epoch) };
     }
 }
 
@@ -53,7 +53,7 @@ impl ShareLeader {
         outcome: Result<ShareState, ResponseError>,
         fx: &mut Vec<ShareEffect>,
     ) {
-        let Some(led) = self.answered(tp, call) else { return };
+        let Some(led) = self.take_awaited(tp, call) else { return };
         let stored = match outcome {
             Ok(stored) => stored,
             Err(error) => {
@@ -85,7 +85,7 @@ impl ShareLeader {
         fx: &mut Vec<ShareEffect>,
     ) {
         let rules = self.rules;
-        let Some(led) = self.answered(tp, call) else { return };
+        let Some(led) = self.take_awaited(tp, call) else { return };
         let Some(stored) = led.unstarted.take() else { return };
         let state_epoch = stored.state_epoch;
         let earlier = led.first_start.filter(|(epoch, _)| *epoch == state_epoch);
@@ -112,7 +112,7 @@ impl ShareLeader {
         outcome: Result<(), ResponseError>,
         fx: &mut Vec<ShareEffect>,
     ) {
-        let Some(led) = self.answered(tp, call) else { return };
+        let Some(led) = self.take_awaited(tp, call) else { return };
         match outcome {
             Ok(()) => {
                 // It is stored, so a state that lacks a start offset later belongs to a new group of the same name.
@@ -144,7 +144,7 @@ impl ShareLeader {
     }
 
     /// The partition, if it was waiting for this call.
-    fn answered(&mut self, tp: TopicPartition, call: CallId) -> Option<&mut Led> {
+    fn take_awaited(&mut self, tp: TopicPartition, call: CallId) -> Option<&mut LedPartition> {
         let led = self.partitions.get_mut(&tp)?;
         led.awaited.take_if(|awaited| *awaited == call)?;
         Some(led)

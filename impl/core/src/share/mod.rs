@@ -11,13 +11,13 @@
 //! make this safe. Who is a member, and which partitions it reads, is the group coordinator's concern.
 
 mod acknowledge;
+mod batching;
 mod coordinator;
 mod fetch;
 mod leader;
 mod load;
 mod messages;
 mod partition;
-mod portions;
 mod records;
 mod sessions;
 mod spans;

@@ -26,7 +26,7 @@ pub struct SharePartition {
     /// No record below this offset can be acquired. It spares a fetch the search through the whole window.
     pub(super) search_from: i64,
     /// For each record, the first offset and the end of the range in which it was first delivered, or loaded.
-    pub(super) portions: Spans<(i64, i64)>,
+    pub(super) delivery_batches: Spans<(i64, i64)>,
 }
 
 impl SharePartition {
@@ -51,9 +51,9 @@ impl SharePartition {
         // An acquisition is not stored, so a record that was only acquired has no state.
         let gap = if rules.on(Rule::ShareGapAvailable) { RecordState::Available } else { RecordState::Archived };
         records.set(start..end, Record::unlocked(gap, 0));
-        let mut portions = Spans::default();
+        let mut delivery_batches = Spans::default();
         for range in &stored.ranges {
-            portions.set(range.offsets.clone(), (range.offsets.start, range.offsets.end));
+            delivery_batches.set(range.offsets.clone(), (range.offsets.start, range.offsets.end));
             records.set(range.offsets.clone(), Record::unlocked(range.state, range.deliveries));
         }
         let state_epoch = stored.state_epoch;
@@ -66,7 +66,7 @@ impl SharePartition {
             end,
             records,
             search_from: start,
-            portions,
+            delivery_batches,
         };
         loaded.advance(start);
         loaded
@@ -176,6 +176,6 @@ impl SharePartition {
         for (offsets, _) in self.records.select(0..self.start, is_over) {
             self.records.forget(offsets);
         }
-        self.portions.remove(0..self.start);
+        self.delivery_batches.remove(0..self.start);
     }
 }

@@ -8,7 +8,7 @@ use super::state::{LAST_EPOCH, Transaction};
 use crate::Rules;
 
 /// The outcome of a request.
-pub(super) enum Verdict {
+pub(super) enum RequestDecision {
     /// Store this state, then report success.
     Store(Transaction),
     /// Store this abort. The request must be repeated when it is complete.
@@ -53,20 +53,20 @@ impl Situation<'_> {
     }
 
     /// InitProducerId.
-    pub fn init(&self, timeout_ms: i32, claimed: Option<Producer>) -> Verdict {
+    pub fn init(&self, timeout_ms: i32, claimed: Option<Producer>) -> RequestDecision {
         if self.pending || !self.rules.holds(Rule::TxnInitWaits, !self.is_prepared()) {
-            return Verdict::Busy;
+            return RequestDecision::Busy;
         }
         let empty = |id, epoch| Transaction::empty(Producer { id, epoch }, timeout_ms, self.wall);
         let Some(txn) = self.txn else {
-            return self.unused_id.map_or(Verdict::NeedsProducerId, |id| Verdict::Store(empty(id, 0)));
+            return self.unused_id.map_or(RequestDecision::NeedsProducerId, |id| RequestDecision::Store(empty(id, 0)));
         };
         let Producer { id, epoch } = txn.producer;
         if claimed.is_some_and(|claimed| claimed.id != id && !txn.has_replaced(claimed)) {
-            return Verdict::Refuse(TxnError::ProducerFenced);
+            return RequestDecision::Refuse(TxnError::ProducerFenced);
         }
         if !self.rules.holds(Rule::TxnInitAborts, txn.phase != TxnPhase::Ongoing) {
-            return Verdict::Fence(txn.decided(
+            return RequestDecision::Fence(txn.decided(
                 false,
                 self.rules.on(Rule::TxnFenceEpoch),
                 self.older_cluster,
@@ -76,35 +76,35 @@ impl Situation<'_> {
         let previous_epoch = claimed.map(|claimed| claimed.epoch);
         let repeated = previous_epoch.is_some_and(|claimed| claimed != epoch);
         if repeated && previous_epoch != txn.previous_epoch {
-            return Verdict::Refuse(TxnError::ProducerFenced);
+            return RequestDecision::Refuse(TxnError::ProducerFenced);
         }
         let raises = !repeated && self.rules.on(Rule::TxnInitEpoch);
         let (next, previous_id) = match (epoch.saturating_add(i16::from(raises)), self.unused_id) {
             (epoch @ ..=LAST_EPOCH, _) => (empty(id, epoch), txn.previous_id.filter(|_| repeated)),
             (_, Some(unused)) => (empty(unused, 0), Some(id)),
-            (_, None) => return Verdict::NeedsProducerId,
+            (_, None) => return RequestDecision::NeedsProducerId,
         };
-        Verdict::Store(Transaction { previous_id, previous_epoch, older: txn.older, ..next })
+        RequestDecision::Store(Transaction { previous_id, previous_epoch, older: txn.older, ..next })
     }
 
     /// AddPartitionsToTxn.
-    pub fn add(&self, producer: Producer, partitions: &BTreeSet<TxnPartition>, older: bool) -> Verdict {
+    pub fn add(&self, producer: Producer, partitions: &BTreeSet<TxnPartition>, older: bool) -> RequestDecision {
         if self.pending || !self.rules.holds(Rule::TxnAddWaits, !self.is_prepared()) {
-            return Verdict::Busy;
+            return RequestDecision::Busy;
         }
         let Some(txn) = self.txn.filter(|txn| txn.producer.id == producer.id) else {
-            return Verdict::Refuse(TxnError::InvalidProducerIdMapping);
+            return RequestDecision::Refuse(TxnError::InvalidProducerIdMapping);
         };
         if !self.rules.holds(Rule::TxnAddEpoch, txn.has_epoch(producer.epoch)) {
-            return Verdict::Refuse(TxnError::ProducerFenced);
+            return RequestDecision::Refuse(TxnError::ProducerFenced);
         }
         if txn.phase == TxnPhase::Ongoing && partitions.is_subset(&txn.partitions) {
-            return Verdict::Repeat(txn.producer);
+            return RequestDecision::Repeat(txn.producer);
         }
         // A decided transaction gets here only without txn.add-waits, and keeps its outcome.
         let mut next = if txn.is_prepared() { txn.clone() } else { txn.in_phase(TxnPhase::Ongoing, older, self.wall) };
         next.partitions.extend(partitions.iter().cloned());
-        Verdict::Store(next)
+        RequestDecision::Store(next)
     }
 
     /// The transaction, if this is its current producer.
@@ -114,43 +114,43 @@ impl Situation<'_> {
     }
 
     /// EndTxn.
-    pub fn end(&self, producer: Producer, commit: bool, older: bool) -> Verdict {
-        let Some(txn) = self.txn else { return Verdict::Refuse(TxnError::InvalidProducerIdMapping) };
+    pub fn end(&self, producer: Producer, commit: bool, older: bool) -> RequestDecision {
+        let Some(txn) = self.txn else { return RequestDecision::Refuse(TxnError::InvalidProducerIdMapping) };
         let raises = !older && self.rules.on(Rule::TxnNewEpoch);
         let agrees = self.rules.holds(Rule::TxnOneOutcome, txn.outcome() == Some(commit));
         let overturns = agrees && txn.outcome() != Some(commit);
         let busy = self.pending || (txn.is_prepared() && !overturns);
         // The producer may already have the id and epoch that the completion is about to store (KAFKA-18464).
         if raises && busy {
-            return Verdict::Busy;
+            return RequestDecision::Busy;
         }
         let replaced = raises && txn.has_replaced(producer);
         if txn.producer.id != producer.id && !replaced {
-            return Verdict::Refuse(TxnError::InvalidProducerIdMapping);
+            return RequestDecision::Refuse(TxnError::InvalidProducerIdMapping);
         }
         let previous = replaced || txn.has_epoch(producer.epoch.saturating_add(1));
         let repeated = raises && previous && txn.outcome().is_some() && self.rules.on(Rule::TxnEndRetry);
         if !self.rules.holds(Rule::TxnEndEpoch, repeated || txn.has_epoch(producer.epoch)) {
-            return Verdict::Refuse(TxnError::ProducerFenced);
+            return RequestDecision::Refuse(TxnError::ProducerFenced);
         }
         if busy {
-            return Verdict::Busy;
+            return RequestDecision::Busy;
         }
         if txn.is_prepared() {
-            return Verdict::Store(txn.decided(commit, false, older, self.wall));
+            return RequestDecision::Store(txn.decided(commit, false, older, self.wall));
         }
         // With KIP-890 a producer cannot know whether a partition was added, so it may abort in any case.
         if txn.phase == TxnPhase::Ongoing || (raises && !commit && !repeated) {
             let next = txn.decided(commit, raises, older, self.wall);
             return match (next.producer.epoch, self.unused_id) {
-                (..=LAST_EPOCH, _) => Verdict::Store(next),
-                (_, None) => Verdict::NeedsProducerId,
-                (_, next_id) => Verdict::Store(Transaction { next_id, ..next }),
+                (..=LAST_EPOCH, _) => RequestDecision::Store(next),
+                (_, None) => RequestDecision::NeedsProducerId,
+                (_, next_id) => RequestDecision::Store(Transaction { next_id, ..next }),
             };
         }
         match txn.outcome().is_some() && agrees && (repeated || !raises) {
-            true => Verdict::Repeat(txn.producer),
-            false => Verdict::Refuse(TxnError::InvalidTxnState),
+            true => RequestDecision::Repeat(txn.producer),
+            false => RequestDecision::Refuse(TxnError::InvalidTxnState),
         }
     }
 }

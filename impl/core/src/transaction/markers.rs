@@ -3,11 +3,11 @@
 use bellwether_trace::{Event, Rule, TxnChange, TxnPartition};
 
 use super::{MarkerSource, Markers, Pending, TransactionCoordinator, TransactionMarker, TxnEffect, TxnReply};
-use crate::{Moment, Token};
+use crate::{StepContext, Token};
 
 impl TransactionCoordinator {
     /// Hands the markers of a committed decision to the host.
-    pub(super) fn send_markers(&mut self, at: &Moment<'_>, id: String, fx: &mut Vec<TxnEffect>) {
+    pub(super) fn send_markers(&mut self, at: &StepContext<'_>, id: String, fx: &mut Vec<TxnEffect>) {
         let Some(txn) = self.transactions.get(&id) else { return };
         self.decisions += 1;
         self.unmarked.insert(id.clone(), (self.decisions, txn.partitions.clone()));
@@ -22,20 +22,20 @@ impl TransactionCoordinator {
             source: if txn.older { MarkerSource::OlderProtocol } else { MarkerSource::Coordinator },
         };
         self.outbox.push(Markers { id, decision: self.decisions, marker, partitions: txn.partitions.clone() });
-        self.answer_courier(fx);
+        self.hand_over_markers(fx);
     }
 
     /// Answers this request as soon as there are markers. It replaces an earlier one.
     pub(super) fn await_markers(&mut self, token: Token, fx: &mut Vec<TxnEffect>) {
-        self.answer_courier(fx);
-        self.courier = Some(token);
+        self.hand_over_markers(fx);
+        self.marker_request = Some(token);
         if !self.outbox.is_empty() {
-            self.answer_courier(fx);
+            self.hand_over_markers(fx);
         }
     }
 
-    fn answer_courier(&mut self, fx: &mut Vec<TxnEffect>) {
-        if let Some(token) = self.courier.take() {
+    fn hand_over_markers(&mut self, fx: &mut Vec<TxnEffect>) {
+        if let Some(token) = self.marker_request.take() {
             fx.push(TxnEffect::Reply { token, response: Ok(TxnReply::Markers(std::mem::take(&mut self.outbox))) });
         }
     }
@@ -43,7 +43,7 @@ impl TransactionCoordinator {
     /// Notes partitions that have their marker, and completes the transaction after the last one.
     pub(super) fn marked(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         decision: u64,
         partitions: &[TxnPartition],
@@ -70,7 +70,7 @@ impl TransactionCoordinator {
     }
 
     /// Stores the completion: event `txn-complete`.
-    pub(super) fn complete(&mut self, at: &Moment<'_>, id: &str, fx: &mut Vec<TxnEffect>) {
+    pub(super) fn complete(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<TxnEffect>) {
         let Some(next) = self.transactions.get(id).map(|txn| txn.completed(at.wall)) else { return };
         let event = Event::TxnComplete(TxnChange { tp: self.tp, id: id.to_owned(), state: next.traced() });
         self.store(at, id, Pending { next: Some(next), waiter: None }, event, fx);

@@ -32,7 +32,7 @@ use bellwether_wire::coordinator::TransactionRecord;
 use bytes::Bytes;
 
 use crate::host::{TRY_AGAIN, coordinator_error};
-use crate::{Commits, Machine, Millis, Moment, Rules, Token};
+use crate::{Commits, Machine, Millis, Rules, StepContext, Token};
 use state::Transaction;
 use timers::Timers;
 
@@ -58,7 +58,7 @@ pub struct TransactionCoordinator {
     /// Markers that the host has not fetched.
     outbox: Vec<Markers>,
     /// The host's request for more markers.
-    courier: Option<Token>,
+    marker_request: Option<Token>,
     timers: Timers,
 }
 
@@ -109,7 +109,7 @@ impl TransactionCoordinator {
             unmarked: BTreeMap::new(),
             decisions: 0,
             outbox: Vec::new(),
-            courier: None,
+            marker_request: None,
             timers: Timers::default(),
         }
     }
@@ -122,7 +122,7 @@ impl TransactionCoordinator {
     }
 
     /// Starts answering: event `txn-load`.
-    fn activate(&mut self, at: &Moment<'_>, fx: &mut Vec<TxnEffect>) {
+    fn activate(&mut self, at: &StepContext<'_>, fx: &mut Vec<TxnEffect>) {
         self.stage = Stage::Active;
         self.timers.start(at.now, &self.config);
         let resumes = self.rules.on(Rule::TxnResumeMarkers);
@@ -139,7 +139,7 @@ impl TransactionCoordinator {
     }
 
     /// Requests the append of a change that `event` describes.
-    fn store(&mut self, at: &Moment<'_>, id: &str, mut change: Pending, event: Event, fx: &mut Vec<TxnEffect>) {
+    fn store(&mut self, at: &StepContext<'_>, id: &str, mut change: Pending, event: Event, fx: &mut Vec<TxnEffect>) {
         let value = change.next.as_ref().map(Transaction::to_record);
         // Tagged fields need transaction.version 1.
         let version = at.topics.transaction_version().min(1);
@@ -153,7 +153,7 @@ impl TransactionCoordinator {
     }
 
     /// The pending change takes effect: event `txn-stored`.
-    fn stored(&mut self, at: &Moment<'_>, id: String, fx: &mut Vec<TxnEffect>) {
+    fn stored(&mut self, at: &StepContext<'_>, id: String, fx: &mut Vec<TxnEffect>) {
         let Some(Pending { next, waiter }) = self.pending.remove(&id) else { return };
         fx.push(TxnEffect::Trace(Event::TxnStored(TxnName { tp: self.tp, id: id.clone() })));
         if let Some(Waiter { token, response, .. }) = waiter {
@@ -195,7 +195,7 @@ impl Machine for TransactionCoordinator {
         Ok(())
     }
 
-    fn loaded(&mut self, at: &Moment<'_>, log_end: i64, high_watermark: i64, fx: &mut Vec<TxnEffect>) {
+    fn loaded(&mut self, at: &StepContext<'_>, log_end: i64, high_watermark: i64, fx: &mut Vec<TxnEffect>) {
         self.commits.loaded(log_end, high_watermark);
         self.stage = Stage::Loaded;
         self.high_watermark(at, high_watermark, fx);
@@ -203,7 +203,7 @@ impl Machine for TransactionCoordinator {
 
     fn request(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         unused_id: &Option<i64>,
         request: TxnRequest,
@@ -214,7 +214,7 @@ impl Machine for TransactionCoordinator {
         }
     }
 
-    fn appended(&mut self, at: &Moment<'_>, outcome: Result<i64, ResponseError>, fx: &mut Vec<TxnEffect>) {
+    fn appended(&mut self, at: &StepContext<'_>, outcome: Result<i64, ResponseError>, fx: &mut Vec<TxnEffect>) {
         let Some(id) = self.commits.appended(outcome.ok()).and_then(|(_, mut ids)| ids.pop()) else { return };
         if let Err(error) = outcome {
             fx.push(TxnEffect::Trace(Event::TxnRefused { tp: self.tp }));
@@ -234,7 +234,7 @@ impl Machine for TransactionCoordinator {
         self.commits.wait(Millis::MAX, id);
     }
 
-    fn high_watermark(&mut self, at: &Moment<'_>, high_watermark: i64, fx: &mut Vec<TxnEffect>) {
+    fn high_watermark(&mut self, at: &StepContext<'_>, high_watermark: i64, fx: &mut Vec<TxnEffect>) {
         self.commits.commit(high_watermark);
         if self.stage == Stage::Loaded && self.rules.holds(Rule::TxnDecisionCommitted, self.commits.is_committed()) {
             self.activate(at, fx);
@@ -252,7 +252,7 @@ impl Machine for TransactionCoordinator {
         (self.stage == Stage::Active).then(|| self.timers.next())
     }
 
-    fn tick(&mut self, at: &Moment<'_>, fx: &mut Vec<TxnEffect>) {
+    fn tick(&mut self, at: &StepContext<'_>, fx: &mut Vec<TxnEffect>) {
         if self.stage == Stage::Active {
             self.run_timer(at, fx);
         }
@@ -264,6 +264,6 @@ impl Machine for TransactionCoordinator {
         }
         let error = ResponseError::NotCoordinator;
         self.pending.values_mut().for_each(|change| change.fail(error, fx));
-        fx.extend(self.courier.map(|token| TxnEffect::Reply { token, response: Err(error) }));
+        fx.extend(self.marker_request.map(|token| TxnEffect::Reply { token, response: Err(error) }));
     }
 }

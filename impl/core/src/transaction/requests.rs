@@ -3,10 +3,10 @@
 use bellwether_trace::{Event, TxnAdd, TxnEnd, TxnInit, TxnOutcome, TxnVerify};
 use bellwether_wire::ResponseError;
 
-use super::decide::{Situation, Verdict};
+use super::decide::{RequestDecision, Situation};
 use super::state::KIP_890;
 use super::{Pending, TransactionCoordinator, TxnEffect, TxnReply, TxnRequest, Waiter, response_error};
-use crate::{Millis, Moment, Token};
+use crate::{Millis, StepContext, Token};
 
 /// The immediate answer. None if it comes in a later step.
 type Handled = Result<Option<TxnReply>, ResponseError>;
@@ -15,7 +15,7 @@ impl TransactionCoordinator {
     /// Handles a request: event `txn-init`, `txn-add`, `txn-verify`, `txn-end` or `txn-complete`.
     pub(super) fn handle(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         unused_id: Option<i64>,
         request: TxnRequest,
@@ -25,21 +25,21 @@ impl TransactionCoordinator {
         let tp = self.tp;
         match request {
             TxnRequest::Init { id, timeout_ms, producer } => {
-                let verdict = self.situation(at, &id, unused_id)?.init(timeout_ms, producer);
+                let decision = self.situation(at, &id, unused_id)?.init(timeout_ms, producer);
                 let event = |outcome| Event::TxnInit(TxnInit { tp, id: id.clone(), producer, outcome });
-                self.carry_out(at, token, &id, verdict, event, fx)
+                self.carry_out(at, token, &id, decision, event, fx)
             }
             TxnRequest::Add { id, producer, partitions, older } => {
-                let verdict = self.situation(at, &id, unused_id)?.add(producer, &partitions, older);
-                let refused = matches!(verdict, Verdict::Refuse(_));
+                let decision = self.situation(at, &id, unused_id)?.add(producer, &partitions, older);
+                let refused = matches!(decision, RequestDecision::Refuse(_));
                 let partitions = if refused { Vec::new() } else { partitions.into_iter().collect() };
                 let event = |outcome| Event::TxnAdd(TxnAdd { tp, id: id.clone(), producer, partitions, outcome });
-                self.carry_out(at, token, &id, verdict, event, fx)
+                self.carry_out(at, token, &id, decision, event, fx)
             }
             TxnRequest::End { id, producer, commit, older } => {
-                let verdict = self.situation(at, &id, unused_id)?.end(producer, commit, older);
+                let decision = self.situation(at, &id, unused_id)?.end(producer, commit, older);
                 let event = |outcome| Event::TxnEnd(TxnEnd { tp, id: id.clone(), producer, commit, older, outcome });
-                self.carry_out(at, token, &id, verdict, event, fx)
+                self.carry_out(at, token, &id, decision, event, fx)
             }
             // A pending decision does no harm: its marker cancels the leader's question, or follows the record.
             TxnRequest::Verify { id, producer, partitions } => {
@@ -66,7 +66,12 @@ impl TransactionCoordinator {
         }
     }
 
-    fn situation(&self, at: &Moment<'_>, id: &str, unused_id: Option<i64>) -> Result<Situation<'_>, ResponseError> {
+    fn situation(
+        &self,
+        at: &StepContext<'_>,
+        id: &str,
+        unused_id: Option<i64>,
+    ) -> Result<Situation<'_>, ResponseError> {
         self.check_active()?;
         Ok(Situation {
             rules: self.rules,
@@ -80,26 +85,26 @@ impl TransactionCoordinator {
 
     fn carry_out(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         id: &str,
-        verdict: Verdict,
+        decision: RequestDecision,
         event: impl FnOnce(TxnOutcome) -> Event,
         fx: &mut Vec<TxnEffect>,
     ) -> Handled {
-        let (response, next) = match verdict {
-            Verdict::Store(next) => (Ok(TxnReply::Done(next.next_producer())), next),
-            Verdict::Fence(next) => (Err(ResponseError::ConcurrentTransactions), next),
-            Verdict::Repeat(producer) => {
+        let (response, next) = match decision {
+            RequestDecision::Store(next) => (Ok(TxnReply::Done(next.next_producer())), next),
+            RequestDecision::Fence(next) => (Err(ResponseError::ConcurrentTransactions), next),
+            RequestDecision::Repeat(producer) => {
                 fx.push(TxnEffect::Trace(event(TxnOutcome::Repeats)));
                 return Ok(Some(TxnReply::Done(producer)));
             }
-            Verdict::Refuse(error) => {
+            RequestDecision::Refuse(error) => {
                 fx.push(TxnEffect::Trace(event(TxnOutcome::Refuses(error))));
                 return Err(response_error(error));
             }
-            Verdict::Busy => return Err(ResponseError::ConcurrentTransactions),
-            Verdict::NeedsProducerId => return Ok(Some(TxnReply::NeedsProducerId)),
+            RequestDecision::Busy => return Err(ResponseError::ConcurrentTransactions),
+            RequestDecision::NeedsProducerId => return Ok(Some(TxnReply::NeedsProducerId)),
         };
         let event = event(TxnOutcome::Stores(next.traced()));
         let waiter = Waiter { token, response, deadline: at.now + Millis::try_from(next.timeout_ms).unwrap_or(0) };

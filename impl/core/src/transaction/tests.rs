@@ -21,7 +21,7 @@ struct World {
     held: Option<i64>,
     /// Appends are refused.
     broken: bool,
-    answers: BTreeMap<Token, TxnResponse>,
+    responses: BTreeMap<Token, TxnResponse>,
     asked: Token,
 }
 
@@ -50,7 +50,7 @@ fn open_at(epoch: i16) -> World {
         log,
         held: None,
         broken: false,
-        answers: BTreeMap::new(),
+        responses: BTreeMap::new(),
         asked: 0,
     };
     w.fail_over();
@@ -59,15 +59,15 @@ fn open_at(epoch: i16) -> World {
 }
 
 impl World {
-    fn step(&mut self, step: impl FnOnce(&mut TransactionCoordinator, &Moment<'_>, &mut Vec<TxnEffect>)) {
+    fn step(&mut self, step: impl FnOnce(&mut TransactionCoordinator, &StepContext<'_>, &mut Vec<TxnEffect>)) {
         let topics = MetadataImage::new(TopicDefaults { min_isr: 1, unclean: false, elr: false });
-        let at = Moment { now: self.now, wall: self.now as i64, topics: &topics };
+        let at = StepContext { now: self.now, wall: self.now as i64, topics: &topics };
         let mut fx = Vec::new();
         step(&mut self.coordinator, &at, &mut fx);
         while !fx.is_empty() {
             match fx.remove(0) {
                 TxnEffect::Trace(_) => {}
-                TxnEffect::Reply { token, response } => assert!(self.answers.insert(token, response).is_none()),
+                TxnEffect::Reply { token, response } => assert!(self.responses.insert(token, response).is_none()),
                 TxnEffect::Append { .. } if self.broken => {
                     self.coordinator.appended(&at, Err(NotEnoughReplicas), &mut fx)
                 }
@@ -87,11 +87,11 @@ impl World {
             self.asked += 1;
             let token = self.asked;
             self.step(|c, at, fx| c.request(at, token, &unused_id, request.clone(), fx));
-            if self.answers.get(&token) != Some(&Ok(TxnReply::NeedsProducerId)) {
+            if self.responses.get(&token) != Some(&Ok(TxnReply::NeedsProducerId)) {
                 break;
             }
         }
-        self.answers.get(&self.asked).cloned()
+        self.responses.get(&self.asked).cloned()
     }
 
     fn init(&mut self, producer: Option<Producer>) -> Option<TxnResponse> {
@@ -156,7 +156,7 @@ fn a_commit_that_times_out_in_the_log_is_not_overturned() {
     w.hold();
     assert_eq!(w.end(at(3), true), None);
     w.pass(2 * TIMEOUT as Millis);
-    assert_eq!(w.answers[&w.asked], Err(CoordinatorNotAvailable));
+    assert_eq!(w.responses[&w.asked], Err(CoordinatorNotAvailable));
     assert_eq!(w.end(at(3), false), Some(Err(ConcurrentTransactions)));
     assert!(w.coordinator.outbox.is_empty());
     w.replicate();
@@ -170,7 +170,7 @@ fn a_new_coordinator_waits_until_the_decision_it_has_found_is_committed() {
     w.hold();
     w.end(at(3), true);
     w.fail_over();
-    assert_eq!(w.answers[&w.asked], Err(NotCoordinator));
+    assert_eq!(w.responses[&w.asked], Err(NotCoordinator));
     assert_eq!(w.end(at(3), true), Some(Err(CoordinatorLoadInProgress)));
     assert!(w.coordinator.outbox.is_empty());
     w.replicate();

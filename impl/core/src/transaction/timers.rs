@@ -7,7 +7,7 @@ use bellwether_wire::ResponseError;
 
 use super::state::{KIP_890, Transaction};
 use super::{Pending, TransactionConfig, TransactionCoordinator, TxnEffect};
-use crate::{Millis, Moment};
+use crate::{Millis, StepContext};
 
 #[derive(Debug, Default)]
 pub(super) struct Timers {
@@ -67,7 +67,7 @@ impl Transaction {
 
 impl TransactionCoordinator {
     /// Does one piece of work that is due.
-    pub(super) fn run_timer(&mut self, at: &Moment<'_>, fx: &mut Vec<TxnEffect>) {
+    pub(super) fn run_timer(&mut self, at: &StepContext<'_>, fx: &mut Vec<TxnEffect>) {
         let config = self.config;
         if let Some(id) = self.timers.pop(at.now) {
             self.advance(at, &id, fx);
@@ -89,7 +89,7 @@ impl TransactionCoordinator {
     }
 
     /// Stores the change that an id needs, if any: event `txn-complete`, `txn-timeout` or `txn-expire`.
-    fn advance(&mut self, at: &Moment<'_>, id: &str, fx: &mut Vec<TxnEffect>) {
+    fn advance(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<TxnEffect>) {
         let Some(txn) = self.transactions.get(id).filter(|_| !self.pending.contains_key(id)) else { return };
         if self.is_marked(id) {
             self.complete(at, id, fx);

@@ -120,10 +120,10 @@ fn an_unclean_topic_elects_any_replica_if_isr_and_elr_are_inactive() {
 #[cfg(feature = "mutants")]
 #[test]
 fn each_rule_of_the_elr_makes_a_difference() {
-    let differs = |rule: Rule, scene: &dyn Fn(&mut Fixture)| {
+    let differs = |rule: Rule, scenario: &dyn Fn(&mut Fixture)| {
         let result = |rules| {
             let mut fixture = Fixture::new(rules);
-            scene(&mut fixture);
+            scenario(&mut fixture);
             fixture.candidates()
         };
         assert_ne!(result(Rules::all()), result(Rules::without(rule)), "{rule}");

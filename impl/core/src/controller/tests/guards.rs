@@ -2,6 +2,8 @@
 
 use bellwether_trace::ErrorCode;
 
+use bellwether_trace::Rule;
+
 use super::*;
 use crate::AcceptedIsr;
 
@@ -30,9 +32,9 @@ fn propose(fixture: &mut Fixture, isr: &[NodeId]) -> Verdict {
 }
 
 /// The same request to a controller with all rules, and to one without `rule`.
-fn refused_by_rule(rule: Rule, error: ErrorCode, scene: impl Fn(&mut Fixture) -> AlterPartition) {
+fn refused_by_rule(rule: Rule, error: ErrorCode, scenario: impl Fn(&mut Fixture) -> AlterPartition) {
     let mut fixture = Fixture::new(Rules::all());
-    let request = scene(&mut fixture);
+    let request = scenario(&mut fixture);
     let mut before = fixture.state().clone();
     assert_eq!(alter(&mut fixture, request), Err(error));
     before.partition_epoch += i32::from(error == ErrorCode::IneligibleReplica);
@@ -41,7 +43,7 @@ fn refused_by_rule(rule: Rule, error: ErrorCode, scene: impl Fn(&mut Fixture) ->
     #[cfg(feature = "mutants")]
     {
         let mut fixture = Fixture::new(Rules::without(rule));
-        let request = scene(&mut fixture);
+        let request = scenario(&mut fixture);
         assert!(alter(&mut fixture, request).is_ok(), "{rule}");
     }
 }

@@ -5,7 +5,7 @@ use bellwether_wire::{Batch, batch};
 use bytes::Bytes;
 
 use super::*;
-use crate::{HostEffect, Machine, Moment};
+use crate::{HostEffect, Machine, StepContext};
 
 pub(super) struct Hosted {
     pub now: Millis,
@@ -114,8 +114,8 @@ impl Hosted {
     }
 
     /// Runs a step, then commits what it appended. Returns whether it replied before that.
-    pub fn step(&mut self, step: impl FnOnce(&mut ControllerMachine<()>, &Moment<'_>, &mut Effects)) -> bool {
-        let (at, mut fx) = (Moment { now: self.now, wall: 0, topics: &empty() }, Vec::new());
+    pub fn step(&mut self, step: impl FnOnce(&mut ControllerMachine<()>, &StepContext<'_>, &mut Effects)) -> bool {
+        let (at, mut fx) = (StepContext { now: self.now, wall: 0, topics: &empty() }, Vec::new());
         let (mut replied, mut events) = (false, Vec::new());
         (self.records, self.events) = (Vec::new(), Vec::new());
         step(&mut self.machine, &at, &mut fx);

@@ -3,8 +3,8 @@
 use bellwether_wire::ResponseError;
 
 use crate::{
-    Controller, ControllerConfig, ControllerMachine, ControllerRequest, HostEffect, Machine, MetadataImage, Moment,
-    Registration, Rules,
+    Controller, ControllerConfig, ControllerMachine, ControllerRequest, HostEffect, Machine, MetadataImage,
+    Registration, Rules, StepContext,
 };
 
 type Effect = HostEffect<Option<Result<i64, ResponseError>>>;
@@ -15,8 +15,8 @@ struct Fixture {
     end: i64,
 }
 
-fn at(now: u64, look: impl FnOnce(&Moment<'_>)) {
-    look(&Moment { now, wall: 0, topics: &MetadataImage::new(Default::default()) });
+fn at(now: u64, look: impl FnOnce(&StepContext<'_>)) {
+    look(&StepContext { now, wall: 0, topics: &MetadataImage::new(Default::default()) });
 }
 
 impl Fixture {

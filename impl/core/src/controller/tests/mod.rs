@@ -19,6 +19,7 @@ mod topics;
 use bellwether_trace::{Change, IsrMember, NodeId, PartitionState, TopicId, TopicPartition};
 
 use super::*;
+use crate::Endpoints;
 
 const TOPIC: TopicId = TopicId(7);
 const TP: TopicPartition = TopicPartition { topic: TOPIC, partition: 0 };

@@ -9,9 +9,9 @@ use bellwether_wire::messages::{ShareGroupHeartbeatRequest, ShareGroupHeartbeatR
 use bellwether_wire::{ResponseError, StrBytes};
 
 use super::assignor::{Subscribed, assign};
-use super::{Errand, Member, ShareGroup, ShareGroupAnswer, ShareRefusal, Step};
+use super::{Member, PendingOperation, ShareGroup, ShareGroupReply, ShareRefusal, Step};
 use crate::group::consumer::{LEFT, hash_of};
-use crate::group::{Caller, GroupCoordinator, GroupEffect, Moment, Then, Timer};
+use crate::group::{Caller, Continuation, GroupCoordinator, GroupEffect, StepContext, Timer};
 use crate::host::TRY_AGAIN;
 use crate::{Millis, Token};
 
@@ -22,7 +22,7 @@ fn refuse<T>(error: ResponseError, why: &str) -> Result<T, ShareRefusal> {
 impl GroupCoordinator {
     pub(super) fn share_heartbeat(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         caller: &Caller,
         request: &ShareGroupHeartbeatRequest,
@@ -40,7 +40,7 @@ impl GroupCoordinator {
             (None, _) => return refuse(ResponseError::UnknownMemberId, "The share group has no such member."),
             (Some(_), LEFT) => {
                 let mut step = group.without(at, id, name);
-                step.answer.heartbeat = heartbeat.with_member_epoch(LEFT);
+                step.reply.heartbeat = heartbeat.with_member_epoch(LEFT);
                 return Ok(step);
             }
             // The answer with its new epoch may have been lost.
@@ -53,7 +53,7 @@ impl GroupCoordinator {
         let (mut records, epoch, current) = group.advance(id, (name, &before, &about), &topics);
 
         let mut missing = Assignment::new();
-        for (topic, ready, count, _) in topics.iter().filter(|_| !self.has_errand(at, id)) {
+        for (topic, ready, count, _) in topics.iter().filter(|_| !self.has_operation(at, id)) {
             let lacking = BTreeSet::from_iter((0..*count).filter(|partition| ready.binary_search(partition).is_err()));
             missing.extend((!lacking.is_empty()).then_some((*topic, lacking)));
         }
@@ -64,7 +64,8 @@ impl GroupCoordinator {
             missing.iter().flat_map(|(topic, partitions)| partitions.iter().map(|partition| (*topic, *partition)));
         let from_start = self.rules.on(Rule::ShareAddedFromStart);
         let added = all.filter(|(topic, partition)| from_start && group.states.is_added(topic, *partition)).collect();
-        let errand = (!missing.is_empty()).then_some(Errand { token, state_epoch: epoch, partitions: missing, added });
+        let operation =
+            (!missing.is_empty()).then_some(PendingOperation { token, state_epoch: epoch, partitions: missing, added });
 
         let tells = request.subscribed_topic_names.is_some() || current.assigned != before.current.assigned;
         heartbeat.assignment = tells.then(|| assigned(&current.assigned));
@@ -73,11 +74,11 @@ impl GroupCoordinator {
         heartbeat.heartbeat_interval_ms = interval.unwrap_or(self.config.share_heartbeat_interval_ms);
         self.timers.set(Timer::session(id, name), at.now + self.share_session_timeout(at, id));
         let change = ShareGroupChange::Member(name.to_owned());
-        Ok(Step { records, change, epoch, answer: ShareGroupAnswer { heartbeat, errand } })
+        Ok(Step { records, change, epoch, reply: ShareGroupReply { heartbeat, errand: operation } })
     }
 
     /// The members' sessions start again at a new coordinator.
-    pub(in crate::group) fn start_share_sessions(&mut self, at: &Moment<'_>) {
+    pub(in crate::group) fn start_share_sessions(&mut self, at: &StepContext<'_>) {
         for (id, group) in &self.shares {
             let end = at.now + self.share_session_timeout(at, id);
             group.members.keys().for_each(|member| self.timers.set(Timer::session(id, member), end));
@@ -87,7 +88,7 @@ impl GroupCoordinator {
     /// Removes a member that has been silent. Its timer stays, in case the records cannot be appended.
     pub(in crate::group) fn share_session_is_over(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         member: &str,
         fx: &mut Vec<GroupEffect>,
@@ -96,10 +97,10 @@ impl GroupCoordinator {
         let Step { records, change, epoch, .. } = group.without(at, id, member);
         self.trace_share_group(id, change, epoch, fx);
         self.timers.set(Timer::session(id, member), at.now + TRY_AGAIN);
-        self.write(at, records, true, Then::Nothing, fx);
+        self.write(at, records, true, Continuation::Nothing, fx);
     }
 
-    fn share_session_timeout(&self, at: &Moment<'_>, id: &str) -> Millis {
+    fn share_session_timeout(&self, at: &StepContext<'_>, id: &str) -> Millis {
         let own = at.topics.group_config(id, "share.session.timeout.ms").and_then(|ms| Millis::try_from(ms).ok());
         own.unwrap_or(self.config.share_session_timeout_ms)
     }
@@ -109,7 +110,7 @@ impl ShareGroup {
     /// The existing topics that the members subscribe to, if this one subscribes as `about` says, or has left.
     fn subscribed<'a>(
         &'a self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         name: &'a str,
         about: Option<&'a ShareMemberValue>,
     ) -> Vec<Subscribed<'a>> {
@@ -164,7 +165,7 @@ impl ShareGroup {
     }
 
     /// The step that removes a member.
-    fn without(&self, at: &Moment<'_>, id: &str, name: &str) -> Step {
+    fn without(&self, at: &StepContext<'_>, id: &str, name: &str) -> Step {
         let (epoch, group, member) = (self.epoch + 1, || id.to_owned(), || name.to_owned());
         let hash = hash(&self.subscribed(at, name, None));
         let records = vec![
@@ -173,7 +174,7 @@ impl ShareGroup {
             GroupRecord::ShareMember { group: group(), member: member(), value: None },
             GroupRecord::ShareGroupMetadata { group: group(), value: Some((epoch, hash)) },
         ];
-        Step { records, change: ShareGroupChange::Leave(member()), epoch, answer: ShareGroupAnswer::default() }
+        Step { records, change: ShareGroupChange::Leave(member()), epoch, reply: ShareGroupReply::default() }
     }
 }
 

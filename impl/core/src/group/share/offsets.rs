@@ -6,14 +6,14 @@ use bellwether_trace::{Rule, ShareGroupChange};
 use bellwether_wire::coordinator::{Assignment, GroupRecord};
 use bellwether_wire::{ResponseError, Uuid};
 
-use super::{Errand, ShareGroup, ShareGroupAnswer, ShareRefusal, States, Step};
+use super::{PendingOperation, ShareGroup, ShareGroupReply, ShareRefusal, States, Step};
 use crate::Token;
-use crate::group::{GroupCoordinator, Moment};
+use crate::group::{GroupCoordinator, StepContext};
 
 impl GroupCoordinator {
     pub(super) fn reset_states(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         id: &str,
         partitions: Assignment,
@@ -27,7 +27,7 @@ impl GroupCoordinator {
 
     pub(super) fn forget_states(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         id: &str,
         only: Option<BTreeSet<Uuid>>,
@@ -51,7 +51,7 @@ impl GroupCoordinator {
     /// The step that begins a reset or a deletion, after which the group has these states.
     fn begin_reset(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         (id, group): (&str, &ShareGroup),
         states: &States,
@@ -60,7 +60,7 @@ impl GroupCoordinator {
         if !self.rules.holds(Rule::ShareResetEmpty, group.members.is_empty()) {
             return Err((ResponseError::NonEmptyGroup, "The share group has members.".into()));
         }
-        if self.has_errand(at, id) {
+        if self.has_operation(at, id) {
             return Err((ResponseError::CoordinatorLoadInProgress, "The group's states are being changed.".into()));
         }
         let epoch = match self.shares.contains_key(id) {
@@ -69,19 +69,19 @@ impl GroupCoordinator {
         };
         let mut records = vec![GroupRecord::ShareGroupMetadata { group: id.to_owned(), value: Some((epoch, 0)) }];
         records.extend(group.states_record(at, id, states));
-        let errand = Some(Errand { token, state_epoch: epoch, partitions, added: BTreeSet::new() });
-        let answer = ShareGroupAnswer { errand, ..ShareGroupAnswer::default() };
-        Ok(Step { records, change: ShareGroupChange::Reset, epoch, answer })
+        let operation = Some(PendingOperation { token, state_epoch: epoch, partitions, added: BTreeSet::new() });
+        let reply = ShareGroupReply { errand: operation, ..ShareGroupReply::default() };
+        Ok(Step { records, change: ShareGroupChange::Reset, epoch, reply })
     }
 
     pub(super) fn initialized(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
-        errand: Token,
+        operation: Token,
         done: &Assignment,
     ) -> Result<Step, ShareRefusal> {
-        self.settle(at, id, errand, |states| {
+        self.settle(at, id, operation, |states| {
             for (topic, partitions) in done {
                 states.initialized.entry(*topic).or_default().extend(partitions);
                 states.initializing.entry(*topic).or_default().retain(|waiting| !partitions.contains(waiting));
@@ -92,16 +92,16 @@ impl GroupCoordinator {
 
     pub(super) fn forgotten(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
-        errand: Token,
+        operation: Token,
         done: &BTreeSet<Uuid>,
     ) -> Result<Step, ShareRefusal> {
-        self.settle(at, id, errand, |states| states.deleting.retain(|topic| !done.contains(topic)))
+        self.settle(at, id, operation, |states| states.deleting.retain(|topic| !done.contains(topic)))
     }
 
-    pub(super) fn delete_share_group(&mut self, id: &str, errand: Token) -> Result<Step, ShareRefusal> {
-        let group = self.end_errand(id, errand)?;
+    pub(super) fn delete_share_group(&mut self, id: &str, operation: Token) -> Result<Step, ShareRefusal> {
+        let group = self.end_operation(id, operation)?;
         if !group.members.is_empty() {
             return Err((ResponseError::NonEmptyGroup, "A member has joined.".into()));
         }
@@ -110,29 +110,29 @@ impl GroupCoordinator {
             GroupRecord::SharePartitions { group: id.to_owned(), value: None },
             GroupRecord::ShareGroupMetadata { group: id.to_owned(), value: None },
         ];
-        Ok(Step { records, change: ShareGroupChange::Delete, epoch: group.epoch, answer: ShareGroupAnswer::default() })
+        Ok(Step { records, change: ShareGroupChange::Delete, epoch: group.epoch, reply: ShareGroupReply::default() })
     }
 
     fn settle(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
-        errand: Token,
+        operation: Token,
         change: impl FnOnce(&mut States),
     ) -> Result<Step, ShareRefusal> {
-        let group = self.end_errand(id, errand)?;
+        let group = self.end_operation(id, operation)?;
         let mut states = group.states.clone();
         change(&mut states);
         let records = Vec::from_iter(group.states_record(at, id, &states));
-        Ok(Step { records, change: ShareGroupChange::Settled, epoch: group.epoch, answer: ShareGroupAnswer::default() })
+        Ok(Step { records, change: ShareGroupChange::Settled, epoch: group.epoch, reply: ShareGroupReply::default() })
     }
 
     /// Fails if the errand took so long that another one has begun.
-    fn end_errand(&mut self, id: &str, errand: Token) -> Result<&ShareGroup, ShareRefusal> {
-        if self.errands.get(id).is_none_or(|(token, _)| *token != errand) {
+    fn end_operation(&mut self, id: &str, operation: Token) -> Result<&ShareGroup, ShareRefusal> {
+        if self.operations.get(id).is_none_or(|(token, _)| *token != operation) {
             return Err((ResponseError::CoordinatorNotAvailable, "The share coordinators took too long.".into()));
         }
-        self.errands.remove(id);
+        self.operations.remove(id);
         self.share_group(id)
     }
 }

@@ -5,7 +5,7 @@ use bellwether_wire::Uuid;
 use bellwether_wire::coordinator::{Assignment, GroupRecord, SharePartitionsValue};
 
 use super::{ShareGroup, States};
-use crate::group::{GroupCoordinator, Moment};
+use crate::group::{GroupCoordinator, StepContext};
 
 impl GroupCoordinator {
     /// Applies a record of a share group. After compaction they come in any order, so each value can create the group.
@@ -51,7 +51,7 @@ impl GroupCoordinator {
 
 impl ShareGroup {
     /// The record that gives the group these states, if it has others. It leaves out deleted topics.
-    pub(super) fn states_record(&self, at: &Moment<'_>, id: &str, states: &States) -> Option<GroupRecord> {
+    pub(super) fn states_record(&self, at: &StepContext<'_>, id: &str, states: &States) -> Option<GroupRecord> {
         let named = |topic: &Uuid| Some((*topic, at.topics.name(*topic)?));
         let listed = |all: &Assignment| {
             all.iter()

@@ -85,7 +85,7 @@ struct World {
     broken: Option<ResponseError>,
     /// Appends with more bytes of keys and values are refused.
     limit: usize,
-    answers: BTreeMap<Token, GroupResponse>,
+    responses: BTreeMap<Token, GroupResponse>,
     asked: Token,
     version: i16,
 }
@@ -108,7 +108,7 @@ fn world_with(config: GroupConfig) -> World {
         held: false,
         broken: None,
         limit: 1 << 20,
-        answers: BTreeMap::new(),
+        responses: BTreeMap::new(),
         asked: 0,
         version: NEWEST,
     };
@@ -117,15 +117,15 @@ fn world_with(config: GroupConfig) -> World {
 }
 
 impl World {
-    fn step(&mut self, step: impl FnOnce(&mut GroupCoordinator, &Moment<'_>, &mut Vec<GroupEffect>)) {
-        let at = Moment { now: self.now, wall: 1_000_000 + self.now as i64, topics: &self.topics };
+    fn step(&mut self, step: impl FnOnce(&mut GroupCoordinator, &StepContext<'_>, &mut Vec<GroupEffect>)) {
+        let at = StepContext { now: self.now, wall: 1_000_000 + self.now as i64, topics: &self.topics };
         let mut fx = Vec::new();
         step(&mut self.coordinator, &at, &mut fx);
         while !fx.is_empty() {
             match fx.remove(0) {
                 GroupEffect::Trace(_) => {}
                 GroupEffect::Reply { token, response } => {
-                    assert!(self.answers.insert(token, response).is_none(), "request {token} was answered twice");
+                    assert!(self.responses.insert(token, response).is_none(), "request {token} was answered twice");
                 }
                 GroupEffect::Append { records } => {
                     let outcome = match self.broken {
@@ -195,21 +195,21 @@ impl World {
     }
 
     fn joined(&self, token: Token) -> JoinGroupResponse {
-        match self.answers.get(&token) {
+        match self.responses.get(&token) {
             Some(GroupResponse::Join(response)) => response.clone(),
             other => panic!("no JoinGroup answer: {other:?}"),
         }
     }
 
     fn synced(&self, token: Token) -> SyncGroupResponse {
-        match self.answers.get(&token) {
+        match self.responses.get(&token) {
             Some(GroupResponse::Sync(response)) => response.clone(),
             other => panic!("no SyncGroup answer: {other:?}"),
         }
     }
 
     fn waits(&self, token: Token) -> bool {
-        !self.answers.contains_key(&token)
+        !self.responses.contains_key(&token)
     }
 
     fn join(&mut self, member: &str) -> Token {
@@ -240,12 +240,12 @@ impl World {
         self.ask(GroupRequest::Sync(request))
     }
 
-    fn beat(&mut self, member: &str, generation: i32) -> Option<ResponseError> {
+    fn report(&mut self, member: &str, generation: i32) -> Option<ResponseError> {
         let mut request = HeartbeatRequest::default();
         (request.group_id, request.member_id) = (group_id(), text(member));
         request.generation_id = generation;
         let token = self.ask(GroupRequest::Heartbeat(request));
-        match self.answers.get(&token) {
+        match self.responses.get(&token) {
             Some(GroupResponse::Heartbeat(response)) => error(response.error_code),
             other => panic!("no Heartbeat answer: {other:?}"),
         }
@@ -260,7 +260,7 @@ impl World {
             request.members.push(row);
         }
         let token = self.ask(GroupRequest::Leave(request));
-        match self.answers.get(&token) {
+        match self.responses.get(&token) {
             Some(GroupResponse::Leave(response)) => response.clone(),
             other => panic!("no LeaveGroup answer: {other:?}"),
         }
@@ -274,7 +274,7 @@ impl World {
         assert_eq!(self.synced(s).error_code, 0);
         let (b, second) = self.newcomer();
         assert!(self.waits(second), "the first member has not rejoined");
-        assert_eq!(self.beat(&a, one.generation_id), Some(ResponseError::RebalanceInProgress));
+        assert_eq!(self.report(&a, one.generation_id), Some(ResponseError::RebalanceInProgress));
         let first = self.join(&a);
         let (one, two) = (self.joined(first), self.joined(second));
         assert_eq!((one.generation_id, two.generation_id), (2, 2));
@@ -293,7 +293,7 @@ impl World {
 
     /// The errors of an OffsetCommit's partitions.
     fn committed(&self, token: Token) -> Vec<Option<ResponseError>> {
-        match self.answers.get(&token) {
+        match self.responses.get(&token) {
             Some(GroupResponse::Commit(response)) => {
                 response.topics.iter().flat_map(|t| &t.partitions).map(|p| error(p.error_code)).collect()
             }
@@ -304,18 +304,18 @@ impl World {
     /// The committed offset of partition 0, -1 for none.
     fn offset(&mut self, topic: &str) -> i64 {
         let token = self.ask(GroupRequest::Fetch(fetch(Some(topic), None, -1)));
-        match self.answers.get(&token) {
+        match self.responses.get(&token) {
             Some(GroupResponse::Fetch(response)) => response.topics[0].partitions[0].committed_offset,
             other => panic!("no OffsetFetch answer: {other:?}"),
         }
     }
 
-    fn consumer_beat(&mut self, request: ConsumerGroupHeartbeatRequest) -> ConsumerGroupHeartbeatResponse {
+    fn consumer_join_or_stay(&mut self, request: ConsumerGroupHeartbeatRequest) -> ConsumerGroupHeartbeatResponse {
         let before = self.version;
         self.version = 1;
         let token = self.ask(GroupRequest::ConsumerHeartbeat(request));
         self.version = before;
-        match self.answers.get(&token) {
+        match self.responses.get(&token) {
             Some(GroupResponse::ConsumerHeartbeat(response)) => response.clone(),
             other => panic!("no ConsumerGroupHeartbeat answer: {other:?}"),
         }
@@ -323,7 +323,7 @@ impl World {
 
     fn state(&mut self) -> String {
         let token = self.ask(GroupRequest::List { states: vec![], types: vec![] });
-        match self.answers.get(&token) {
+        match self.responses.get(&token) {
             Some(GroupResponse::List(Ok(groups))) => {
                 groups.iter().find(|g| g.group_id == group_id()).map_or("Dead".into(), |g| g.group_state.to_string())
             }

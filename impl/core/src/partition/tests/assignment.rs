@@ -1,7 +1,7 @@
 //! How a replica handles changes of the assignment and of min.insync.replicas.
 
 use super::*;
-use crate::partition::Refusal;
+use crate::partition::IsrProposalError;
 use bellwether_wire::ResponseError;
 
 /// Metadata that assigns the partition to these brokers.
@@ -77,15 +77,19 @@ fn a_leader_tracks_only_the_current_replicas() {
 
 #[test]
 fn a_leader_that_completed_a_reassignment_waits_for_the_metadata_of_its_new_epoch() {
-    for answer in
+    for response in
         [Ok(AcceptedIsr { isr: vec![1, 3], leader_epoch: 1, partition_epoch: 2 }), Err(ErrorCode::NewLeaderElected)]
     {
         let mut p = leader(Rules::all(), &[1, 2]);
         fetched_up_to(&mut p, 0, 0);
         p.propose_isr(0, vec![1, 2, 3], &mut Effects::default()).expect("an expansion");
-        assert!(p.learn_isr(0, answer, &mut Effects::default()));
+        assert!(p.learn_isr(0, response, &mut Effects::default()));
         assert_eq!((p.isr(), p.partition_epoch()), (&[1, 2][..], 0));
-        assert_eq!(p.propose_isr(0, vec![1], &mut Effects::default()), Err(Refusal::InFlight), "still pending");
+        assert_eq!(
+            p.propose_isr(0, vec![1], &mut Effects::default()),
+            Err(IsrProposalError::InFlight),
+            "still pending"
+        );
         p.apply(0, &assigned(metadata(101, 1, 1, &[1, 3], 2), &[1, 3]), &mut Effects::default());
         assert_eq!((p.isr(), p.leader_epoch(), p.pending.is_none()), (&[1, 3][..], 1, true));
     }
@@ -112,5 +116,5 @@ fn a_follower_in_controlled_shutdown_does_not_join_the_isr() {
     });
     p.apply(0, &stopping, &mut Effects::default());
     fetched_up_to(&mut p, 0, 0);
-    assert_eq!(p.propose_isr(0, vec![1, 2, 3], &mut Effects::default()), Err(Refusal::Fenced));
+    assert_eq!(p.propose_isr(0, vec![1, 2, 3], &mut Effects::default()), Err(IsrProposalError::Fenced));
 }

@@ -14,11 +14,11 @@ enum Op {
     Read(i64),
     Propose(Vec<NodeId>),
     Learn(Result<AcceptedIsr, ErrorCode>),
-    Receive(FetchIn),
-    Respond(FetchIn, i64),
+    Receive(IncomingFetch),
+    Respond(IncomingFetch, i64),
     Fetch(i64),
     Fetched {
-        request: Option<FetchOut>,
+        request: Option<OutgoingFetch>,
         from: NodeId,
         error: i16,
         diverging: Option<(i32, i64)>,
@@ -29,7 +29,7 @@ enum Op {
     AdvanceStart(i64),
     DeleteRecords(i64),
     Tick(u64, u64),
-    OnFetch(u64, FetchIn),
+    OnFetch(u64, IncomingFetch),
     Rebuild(Vec<BatchHeader>),
 }
 
@@ -95,14 +95,14 @@ prop_compose! {
         last_fetched_epoch in epoch(),
         broker_epoch in offset(),
         log_start in offset(),
-    ) -> FetchIn {
-        FetchIn { token, follower, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch, log_start }
+    ) -> IncomingFetch {
+        IncomingFetch { token, follower, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch, log_start }
     }
 }
 
 prop_compose! {
-    fn fetch_out()(leader in broker(), leader_epoch in epoch(), fetch_offset in offset(), last in epoch()) -> FetchOut {
-        FetchOut { leader, leader_epoch, fetch_offset, last_fetched_epoch: last, broker_epoch: 0, log_start: 0 }
+    fn fetch_out()(leader in broker(), leader_epoch in epoch(), fetch_offset in offset(), last in epoch()) -> OutgoingFetch {
+        OutgoingFetch { leader, leader_epoch, fetch_offset, last_fetched_epoch: last, broker_epoch: 0, log_start: 0 }
     }
 }
 
@@ -150,7 +150,7 @@ fn step(p: &mut Partition, op: &Op, fx: &mut Effects) {
         Op::Advance => drop(p.advance_high_watermark(fx)),
         Op::Read(end) => drop(p.read(&asks(-1, 0, -1), *end, fx)),
         Op::Propose(isr) => drop(p.propose_isr(0, isr.clone(), fx)),
-        Op::Learn(answer) => drop(p.on_isr_answer(0, answer.clone(), fx)),
+        Op::Learn(response) => drop(p.on_isr_response(0, response.clone(), fx)),
         Op::Receive(fetch) => {
             p.receive(0, fetch, fx);
         }
@@ -178,7 +178,7 @@ fn step(p: &mut Partition, op: &Op, fx: &mut Effects) {
                 (None, None) => return,
                 (Some(request), _) => (*request, *from, batches.clone()),
             };
-            let answer = FetchedIn {
+            let response = LeaderResponse {
                 error: *error,
                 diverging: *diverging,
                 high_watermark: *hw,
@@ -186,7 +186,7 @@ fn step(p: &mut Partition, op: &Op, fx: &mut Effects) {
                 batches: &batches,
             };
             let before = p.log_end();
-            let effect = p.on_fetched(&request, from, &answer, fx);
+            let effect = p.on_fetched(&request, from, &response, fx);
             match effect {
                 FetchEffect::Ignored => assert_eq!(p.log_end(), before),
                 FetchEffect::Truncated => assert!(p.log_end() <= before),

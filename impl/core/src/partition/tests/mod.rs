@@ -21,7 +21,7 @@ use bellwether_trace::{
 };
 use bellwether_wire::batch::BatchHeader;
 
-use super::{ConsumerFetch, FetchIn, FetchOut, FetchedIn, Partition, Recovered, Responded};
+use super::{ConsumerFetch, IncomingFetch, LeaderResponse, OutgoingFetch, Partition, Recovered, ReplicaFetchResult};
 use crate::{AcceptedIsr, BrokerStatus, Effect, Effects, PartitionDelta, Rules};
 
 const TP: TopicPartition = TopicPartition { topic: TopicId(7), partition: 0 };
@@ -102,9 +102,9 @@ fn named(epoch: i16, base_sequence: i32, count: i32) -> ProducerBatch {
     ProducerBatch { id: 4000, epoch, base_sequence, last_sequence: base_sequence + (count - 1) }
 }
 
-fn fetch_of(follower: NodeId, leader_epoch: i32, fetch_offset: i64, last_fetched_epoch: i32) -> FetchIn {
+fn fetch_of(follower: NodeId, leader_epoch: i32, fetch_offset: i64, last_fetched_epoch: i32) -> IncomingFetch {
     let broker_epoch = i64::from(follower) * 10;
-    FetchIn { token: 0, follower, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch, log_start: 0 }
+    IncomingFetch { token: 0, follower, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch, log_start: 0 }
 }
 
 /// A consumer's fetch.
@@ -124,12 +124,12 @@ fn fetched_up_to(p: &mut Partition, two: i64, three: i64) {
     }
 }
 
-fn records(high_watermark: i64, batches: &[BatchHeader]) -> FetchedIn<'_> {
-    FetchedIn { error: 0, diverging: None, high_watermark, log_start: 0, batches }
+fn records(high_watermark: i64, batches: &[BatchHeader]) -> LeaderResponse<'_> {
+    LeaderResponse { error: 0, diverging: None, high_watermark, log_start: 0, batches }
 }
 
-fn diverging(epoch: i32, end: i64) -> FetchedIn<'static> {
-    FetchedIn { error: 0, diverging: Some((epoch, end)), high_watermark: -1, log_start: -1, batches: &[] }
+fn diverging(epoch: i32, end: i64) -> LeaderResponse<'static> {
+    LeaderResponse { error: 0, diverging: Some((epoch, end)), high_watermark: -1, log_start: -1, batches: &[] }
 }
 
 fn events(fx: &mut Effects) -> Vec<Event> {
@@ -139,11 +139,11 @@ fn events(fx: &mut Effects) -> Vec<Event> {
 
 /// The outcome is `refused` with all rules on, and `passed` with `rule` off.
 #[track_caller]
-fn guards<T: PartialEq + std::fmt::Debug>(rule: Rule, refused: T, passed: T, scene: impl Fn(Rules) -> T) {
+fn guards<T: PartialEq + std::fmt::Debug>(rule: Rule, refused: T, passed: T, scenario: impl Fn(Rules) -> T) {
     assert_ne!(refused, passed);
-    assert_eq!(scene(Rules::all()), refused, "with every rule on");
+    assert_eq!(scenario(Rules::all()), refused, "with every rule on");
     #[cfg(feature = "mutants")]
-    assert_eq!(scene(Rules::without(rule)), passed, "without {rule}");
+    assert_eq!(scenario(Rules::without(rule)), passed, "without {rule}");
     #[cfg(not(feature = "mutants"))]
     let _ = (rule, passed);
 }

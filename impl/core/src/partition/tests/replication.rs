@@ -1,7 +1,7 @@
 //! Roles, fetches between replicas, and changes of the ISR.
 
 use super::*;
-use crate::partition::Refusal;
+use crate::partition::IsrProposalError;
 use bellwether_trace::{EpochStart, FetchEffect, FetchRequest, IsrMember};
 
 fn epochs(p: &Partition) -> Vec<EpochStart> {
@@ -83,8 +83,14 @@ fn a_deposed_leader_follows_the_new_one() {
     p.apply(0, &metadata(101, 3, 1, &[1, 2, 3], 1), fx);
     assert!(fx.0.contains(&Effect::Follow { leader: Some(3) }));
     let out = p.fetch(10, fx).expect("a follower fetches");
-    let wanted =
-        FetchOut { leader: 3, leader_epoch: 1, fetch_offset: 0, last_fetched_epoch: 0, broker_epoch: 10, log_start: 0 };
+    let wanted = OutgoingFetch {
+        leader: 3,
+        leader_epoch: 1,
+        fetch_offset: 0,
+        last_fetched_epoch: 0,
+        broker_epoch: 10,
+        log_start: 0,
+    };
     assert_eq!(out, wanted);
     p.apply(0, &metadata(102, None, 2, &[3], 2), fx);
     assert!(fx.0.contains(&Effect::Follow { leader: None }));
@@ -119,11 +125,11 @@ fn a_waiting_fetch_is_answered_with_records_appended_since() {
     assert_eq!(p.receive(0, &fetch, fx), FetchAnswer::Ok);
     produce(&mut p, 3, 1);
     fx.drain();
-    assert_eq!(p.respond(&fetch, 4, fx), Responded::Superseded, "beyond the end of the log");
-    assert_eq!(p.respond(&fetch, 3, fx), Responded::Records { high_watermark: 0 });
+    assert_eq!(p.respond(&fetch, 4, fx), ReplicaFetchResult::Superseded, "beyond the end of the log");
+    assert_eq!(p.respond(&fetch, 3, fx), ReplicaFetchResult::Records { high_watermark: 0 });
     let (tp, follower, error) = (TP, 2, ErrorCode::None);
     assert_eq!(events(fx), [Event::Respond { tp, follower, fetch_offset: 0, end: 3, high_watermark: 0, error }]);
-    assert_eq!(p.respond(&fetch, 3, fx), Responded::Superseded);
+    assert_eq!(p.respond(&fetch, 3, fx), ReplicaFetchResult::Superseded);
     assert_eq!(fx.0, []);
 }
 
@@ -132,12 +138,12 @@ fn only_a_followers_newest_fetch_is_answered_even_if_both_are_equal() {
     let fx = &mut Effects::default();
     let mut p = leader(Rules::all(), &[1, 2]);
     let first = fetch_of(2, 0, 0, -1);
-    let second = FetchIn { token: 1, ..first };
+    let second = IncomingFetch { token: 1, ..first };
     p.receive(0, &first, fx);
     p.receive(0, &second, fx);
     assert!(p.is_over(&first) && !p.is_over(&second));
-    assert_eq!(p.respond(&first, 0, fx), Responded::Superseded);
-    assert_eq!(p.respond(&second, 0, fx), Responded::Records { high_watermark: 0 });
+    assert_eq!(p.respond(&first, 0, fx), ReplicaFetchResult::Superseded);
+    assert_eq!(p.respond(&second, 0, fx), ReplicaFetchResult::Records { high_watermark: 0 });
 }
 
 #[test]
@@ -147,7 +153,7 @@ fn a_refused_fetch_supersedes_the_previous_one() {
     let first = fetch_of(2, 0, 0, -1);
     p.receive(0, &first, fx);
     p.receive(0, &fetch_of(2, 1, 0, -1), fx);
-    assert_eq!(p.respond(&first, 0, fx), Responded::Superseded);
+    assert_eq!(p.respond(&first, 0, fx), ReplicaFetchResult::Superseded);
 }
 
 #[test]
@@ -158,7 +164,7 @@ fn a_waiting_fetch_gets_an_error_when_leadership_is_lost() {
     p.receive(0, &fetch, fx);
     p.apply(0, &metadata(101, 2, 1, &[1, 2], 1), fx);
     fx.drain();
-    assert_eq!(p.respond(&fetch, 0, fx), Responded::Error(ErrorCode::NotLeaderOrFollower));
+    assert_eq!(p.respond(&fetch, 0, fx), ReplicaFetchResult::Error(ErrorCode::NotLeaderOrFollower));
     let (tp, follower, error) = (TP, 2, ErrorCode::NotLeaderOrFollower);
     assert_eq!(events(fx), [Event::Respond { tp, follower, fetch_offset: 0, end: 0, high_watermark: -1, error }]);
 }
@@ -235,7 +241,7 @@ fn errors_and_batches_with_offsets_out_of_order_are_ignored() {
         .into_iter()
         .map(|batches| records(2, batches))
         .collect();
-    answers.push(FetchedIn { error: 6, ..records(2, &[]) });
+    answers.push(LeaderResponse { error: 6, ..records(2, &[]) });
     for answer in answers {
         let fx = &mut Effects::default();
         let mut p = follower(Rules::all(), 2, 0);
@@ -321,18 +327,18 @@ fn a_proposal_adds_one_member_or_removes_some() {
     let mut p = leader(Rules::all(), &[1, 2]);
     fetched_up_to(&mut p, 0, 0);
     for isr in [vec![], vec![1, 2], vec![2], vec![1, 3], vec![1, 2, 4], vec![1, 2, 3, 4], vec![2, 3]] {
-        assert_eq!(p.propose_isr(0, isr.clone(), fx), Err(Refusal::NotAChange), "{isr:?}");
+        assert_eq!(p.propose_isr(0, isr.clone(), fx), Err(IsrProposalError::NotAChange), "{isr:?}");
     }
-    assert_eq!(follower(Rules::all(), 0, 0).propose_isr(0, vec![1, 2], fx), Err(Refusal::NotLeader));
+    assert_eq!(follower(Rules::all(), 0, 0).propose_isr(0, vec![1, 2], fx), Err(IsrProposalError::NotLeader));
     assert_eq!(fx.0, []);
     assert_eq!(p.propose_isr(0, vec![1, 2, 3], fx), Ok(()));
-    assert_eq!(p.propose_isr(0, vec![1], fx), Err(Refusal::InFlight));
+    assert_eq!(p.propose_isr(0, vec![1], fx), Err(IsrProposalError::InFlight));
 }
 
 #[test]
 fn a_follower_must_fetch_in_this_leader_epoch_to_join_the_isr() {
     let mut p = leader(Rules::all(), &[1, 2]);
-    assert_eq!(p.propose_isr(0, vec![1, 2, 3], &mut Effects::default()), Err(Refusal::BelowHighWatermark));
+    assert_eq!(p.propose_isr(0, vec![1, 2, 3], &mut Effects::default()), Err(IsrProposalError::BelowHighWatermark));
 }
 
 fn accepted(isr: &[NodeId], partition_epoch: i32) -> Result<AcceptedIsr, ErrorCode> {
@@ -367,7 +373,7 @@ fn only_ineligible_replica_withdraws_a_proposal() {
         let mut p = shrinking();
         p.learn_isr(0, Err(error), &mut Effects::default());
         assert_eq!((p.pending.as_deref(), p.alter_in_flight()), (Some(&[1, 2][..]), false));
-        assert_eq!(p.propose_isr(0, vec![1], &mut Effects::default()), Err(Refusal::InFlight));
+        assert_eq!(p.propose_isr(0, vec![1], &mut Effects::default()), Err(IsrProposalError::InFlight));
         p.apply(0, &metadata(101, 1, 0, &[1, 2, 3], 0), &mut Effects::default());
         assert!(p.pending.is_some(), "the metadata does not change this partition");
         p.apply(0, &metadata(102, 1, 0, &[1, 3], 1), &mut Effects::default());
@@ -383,7 +389,7 @@ fn the_answer_to_an_outdated_alter_partition_request_is_ignored() {
         p.apply(0, &next, fx);
         assert!(p.pending.is_none() && p.alter_in_flight());
         if p.is_leader() {
-            assert_eq!(p.propose_isr(0, vec![1], fx), Err(Refusal::InFlight), "one request at a time");
+            assert_eq!(p.propose_isr(0, vec![1], fx), Err(IsrProposalError::InFlight), "one request at a time");
         }
         fx.drain();
         assert!(p.learn_isr(0, accepted(&[1, 2], 2), fx));
@@ -402,7 +408,7 @@ fn a_caught_up_fetch_proposes_an_expansion_and_moves_the_high_watermark() {
     assert_eq!(p.high_watermark(), 0);
     p.on_replica_fetch(0, &fetch_of(2, 0, 2, 0), fx);
     assert_eq!(p.high_watermark(), 1, "the joining replica already counts");
-    p.on_isr_answer(0, accepted(&[1, 2, 3], 1), fx);
+    p.on_isr_response(0, accepted(&[1, 2, 3], 1), fx);
     p.on_replica_fetch(0, &fetch_of(3, 0, 2, 0), fx);
     assert_eq!((p.high_watermark(), p.isr()), (2, &[1, 2, 3][..]));
 }

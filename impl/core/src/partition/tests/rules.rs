@@ -1,11 +1,11 @@
 //! Each rule rejects with the rule on and passes with it off.
 
 use super::*;
-use crate::partition::{ConsumerAnswer, ConsumerFetch, Refusal};
+use crate::partition::{ConsumerFetch, ConsumerFetchResult, IsrProposalError};
 use bellwether_trace::FetchEffect;
 use bellwether_wire::ResponseError;
 
-fn receive(p: &mut Partition, fetch: &FetchIn) -> FetchAnswer {
+fn receive(p: &mut Partition, fetch: &IncomingFetch) -> FetchAnswer {
     p.receive(0, fetch, &mut Effects::default())
 }
 
@@ -31,8 +31,8 @@ fn a_leader_refuses_a_fetch_with_a_newer_leader_epoch() {
 
 #[test]
 fn a_waiting_fetch_is_refused_in_a_new_leader_epoch() {
-    let over = Responded::Error(ErrorCode::FencedLeaderEpoch);
-    guards(Rule::FetchLeaderEpoch, over, Responded::Records { high_watermark: 0 }, |rules| {
+    let over = ReplicaFetchResult::Error(ErrorCode::FencedLeaderEpoch);
+    guards(Rule::FetchLeaderEpoch, over, ReplicaFetchResult::Records { high_watermark: 0 }, |rules| {
         let mut p = leader(rules, &[1, 2, 3]);
         let fetch = fetch_of(2, 0, 0, -1);
         assert_eq!(receive(&mut p, &fetch), FetchAnswer::Ok);
@@ -66,7 +66,7 @@ fn a_new_epoch_of_the_same_leader_compares_the_logs_again() {
 #[test]
 fn a_leader_refuses_a_fetch_from_an_earlier_incarnation() {
     guards(Rule::FetchBrokerEpoch, error(ErrorCode::NotLeaderOrFollower), FetchAnswer::Ok, |rules| {
-        receive(&mut leader(rules, &[1, 2, 3]), &FetchIn { broker_epoch: 19, ..fetch_of(2, 0, 0, -1) })
+        receive(&mut leader(rules, &[1, 2, 3]), &IncomingFetch { broker_epoch: 19, ..fetch_of(2, 0, 0, -1) })
     });
 }
 
@@ -215,10 +215,10 @@ fn the_high_watermark_does_not_move_below_min_insync_replicas() {
 
 /// Broker 1 leads in epoch 1, which began at offset 2; its high watermark is 1. Broker 3 is outside the ISR and has
 /// fetched at `at`.
-fn outsider(rules: Rules, at: i64, delta: PartitionDelta, broker_epoch: i64) -> Result<(), Refusal> {
+fn outsider(rules: Rules, at: i64, delta: PartitionDelta, broker_epoch: i64) -> Result<(), IsrProposalError> {
     let mut p = Partition::new(TP, 1, recovered(2, 1, &[(0, 0)]), rules);
     p.apply(0, &metadata(100, 1, 1, &[1, 2], 1), &mut Effects::default());
-    let fetch = FetchIn { broker_epoch, ..fetch_of(3, 1, at, 0) };
+    let fetch = IncomingFetch { broker_epoch, ..fetch_of(3, 1, at, 0) };
     assert_eq!(receive(&mut p, &fetch), FetchAnswer::Ok);
     p.apply(0, &delta, &mut Effects::default());
     let result = p.propose_isr(0, vec![1, 2, 3], &mut Effects::default());
@@ -231,14 +231,14 @@ fn outsider(rules: Rules, at: i64, delta: PartitionDelta, broker_epoch: i64) -> 
 
 #[test]
 fn a_follower_below_the_leader_epochs_start_does_not_join() {
-    guards(Rule::IsrExpandEpochStart, Err(Refusal::BelowEpochStart), Ok(()), |rules| {
+    guards(Rule::IsrExpandEpochStart, Err(IsrProposalError::BelowEpochStart), Ok(()), |rules| {
         outsider(rules, 1, metadata(101, 1, 1, &[1, 2], 1), 30)
     });
 }
 
 #[test]
 fn a_follower_below_the_high_watermark_does_not_join() {
-    guards(Rule::IsrExpandHighWatermark, Err(Refusal::BelowHighWatermark), Ok(()), |rules| {
+    guards(Rule::IsrExpandHighWatermark, Err(IsrProposalError::BelowHighWatermark), Ok(()), |rules| {
         let mut p = leader(rules, &[1, 2]);
         produce(&mut p, 3, 1);
         fetched_up_to(&mut p, 3, 2);
@@ -249,7 +249,7 @@ fn a_follower_below_the_high_watermark_does_not_join() {
 
 #[test]
 fn a_fenced_follower_does_not_join() {
-    guards(Rule::IsrExpandUnfenced, Err(Refusal::Fenced), Ok(()), |rules| {
+    guards(Rule::IsrExpandUnfenced, Err(IsrProposalError::Fenced), Ok(()), |rules| {
         let fenced = |brokers: &mut BTreeMap<_, BrokerStatus>| {
             brokers.insert(3, status(30, true));
         };
@@ -259,7 +259,7 @@ fn a_fenced_follower_does_not_join() {
 
 #[test]
 fn a_follower_that_reregistered_since_its_fetch_does_not_join() {
-    guards(Rule::IsrExpandBrokerEpoch, Err(Refusal::StaleBrokerEpoch), Ok(()), |rules| {
+    guards(Rule::IsrExpandBrokerEpoch, Err(IsrProposalError::StaleBrokerEpoch), Ok(()), |rules| {
         let anew = |brokers: &mut BTreeMap<_, BrokerStatus>| {
             brokers.insert(3, status(101, false));
         };
@@ -309,7 +309,7 @@ fn a_consumer_sees_nothing_above_the_high_watermark() {
 #[test]
 fn a_consumer_of_another_leader_epoch_is_refused() {
     for (epoch, error) in [(2, ResponseError::FencedLeaderEpoch), (4, ResponseError::UnknownLeaderEpoch)] {
-        guards(Rule::ReadLeaderEpoch, Err(error), Ok(ConsumerAnswer::Records), |rules| {
+        guards(Rule::ReadLeaderEpoch, Err(error), Ok(ConsumerFetchResult::Records), |rules| {
             let mut p = empty(1, rules);
             p.apply(0, &metadata(100, 1, 3, &[1, 2, 3], 0), &mut Effects::default());
             p.check_consumer(&asks(epoch, 0, -1))
@@ -321,24 +321,24 @@ fn a_consumer_of_another_leader_epoch_is_refused() {
 #[test]
 fn a_follower_serves_consumers_only_after_a_response_in_this_leader_epoch() {
     let refused = (NOT_LEADER, Err(ResponseError::NotLeaderOrFollower));
-    guards(Rule::ReadFollowerInStep, refused, (Ok(ConsumerAnswer::Records), Ok(2)), |rules| {
+    guards(Rule::ReadFollowerInStep, refused, (Ok(ConsumerFetchResult::Records), Ok(2)), |rules| {
         let mut p = follower(rules, 2, 2);
         (p.check_consumer(&asks(0, 0, -1)), p.read(&asks(0, 0, -1), 2, &mut Effects::default()))
     });
     let mut p = follower(Rules::all(), 2, 2);
-    let answered = |p: &mut Partition, answer: &FetchedIn<'_>| {
+    let answered = |p: &mut Partition, response: &LeaderResponse<'_>| {
         let request = p.fetch(20, &mut Effects::default()).expect("a follower fetches");
-        p.fetched(&request, 1, answer, &mut Effects::default());
+        p.fetched(&request, 1, response, &mut Effects::default());
         p.check_consumer(&asks(-1, 1, -1))
     };
     assert_eq!(answered(&mut p, &diverging(0, 1)), NOT_LEADER, "it may have to truncate further");
-    assert_eq!(answered(&mut p, &records(1, &[])), Ok(ConsumerAnswer::Records));
+    assert_eq!(answered(&mut p, &records(1, &[])), Ok(ConsumerFetchResult::Records));
     assert_eq!(p.check_consumer(&ConsumerFetch { any_replica: false, ..asks(0, 0, -1) }), NOT_LEADER);
     p.apply(0, &metadata(101, 3, 1, &[1, 2, 3], 1), &mut Effects::default());
     assert_eq!(p.check_consumer(&asks(1, 0, -1)), NOT_LEADER, "a new epoch, a new leader");
 }
 
-const NOT_LEADER: Result<ConsumerAnswer, ResponseError> = Err(ResponseError::NotLeaderOrFollower);
+const NOT_LEADER: Result<ConsumerFetchResult, ResponseError> = Err(ResponseError::NotLeaderOrFollower);
 
 /// A leader of epoch 5 whose log has epoch 0 up to offset 3 and epoch 5 from there.
 fn of_two_epochs(rules: Rules) -> Partition {
@@ -349,20 +349,20 @@ fn of_two_epochs(rules: Rules) -> Partition {
 
 #[test]
 fn a_consumer_is_told_that_its_records_were_truncated() {
-    let told = ConsumerAnswer::Diverging { epoch: 0, end: 3 };
+    let told = ConsumerFetchResult::Diverging { epoch: 0, end: 3 };
     guards(Rule::ConsumerValidatePosition, Ok(told), Err(ResponseError::OffsetOutOfRange), |rules| {
         of_two_epochs(rules).check_consumer(&asks(5, 4, 0))
     });
     let p = of_two_epochs(Rules::all());
-    assert_eq!(p.check_consumer(&asks(5, 3, 0)), Ok(ConsumerAnswer::Records));
+    assert_eq!(p.check_consumer(&asks(5, 3, 0)), Ok(ConsumerFetchResult::Records));
     assert_eq!(p.check_consumer(&asks(5, 4, -1)), Err(ResponseError::OffsetOutOfRange), "without a last epoch");
     assert_eq!(p.check_consumer(&asks(5, 3, 6)), Err(ResponseError::OffsetOutOfRange), "an epoch above the leader's");
 }
 
 #[test]
 fn a_consumer_that_read_another_epoch_is_told_of_the_divergence_in_a_longer_log() {
-    let told = ConsumerAnswer::Diverging { epoch: 0, end: 3 };
-    guards(Rule::ConsumerCommonEpoch, Ok(told), Ok(ConsumerAnswer::Records), |rules| {
+    let told = ConsumerFetchResult::Diverging { epoch: 0, end: 3 };
+    guards(Rule::ConsumerCommonEpoch, Ok(told), Ok(ConsumerFetchResult::Records), |rules| {
         of_two_epochs(rules).check_consumer(&asks(5, 2, 2))
     });
 }

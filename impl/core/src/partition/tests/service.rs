@@ -4,8 +4,8 @@ use super::*;
 use bellwether_wire::ResponseError;
 
 fn produced(fx: &mut Effects) -> Vec<(u64, Result<i64, ResponseError>)> {
-    let answer = |effect| if let Effect::Produced { token, result } = effect { Some((token, result)) } else { None };
-    fx.drain().filter_map(answer).collect()
+    let response = |effect| if let Effect::Produced { token, result } = effect { Some((token, result)) } else { None };
+    fx.drain().filter_map(response).collect()
 }
 
 fn alone(rules: Rules) -> Partition {
@@ -79,8 +79,8 @@ fn a_single_replica_answers_acks_all_in_the_same_step() {
     let append = at(&Effect::Append { index: 0, base_offset: 0, leader_epoch: 0 });
     let raised = at(&Effect::Trace(Event::HighWatermark { tp: TP, high_watermark: 3 }));
     let event = at(&Effect::Trace(Event::Ack { tp: TP, end: 3, error: ErrorCode::None }));
-    let answer = at(&Effect::Produced { token: 9, result: Ok(0) });
-    assert!(append < raised && raised < event && event < answer);
+    let response = at(&Effect::Produced { token: 9, result: Ok(0) });
+    assert!(append < raised && raised < event && event < response);
     assert_eq!((p.waiting(), p.high_watermark()), (0, 3));
 }
 
@@ -147,8 +147,8 @@ fn a_new_leader_epoch_answers_waiting_produces_without_an_ack_event() {
         let mut p = leader(Rules::all(), &[1, 2]);
         p.produce(0, 5, -1, &batch(1), &mut Effects::default()).expect("produce");
         p.apply(0, &next, fx);
-        let answer = Effect::Produced { token: 5, result: Err(ResponseError::NotLeaderOrFollower) };
-        assert!(fx.0.contains(&answer) && fx.0.contains(&Effect::LogGrew));
+        let response = Effect::Produced { token: 5, result: Err(ResponseError::NotLeaderOrFollower) };
+        assert!(fx.0.contains(&response) && fx.0.contains(&Effect::LogGrew));
         assert!(events(fx).iter().all(|e| e.name() == "apply"));
         assert_eq!(p.waiting(), 0);
     }
@@ -280,7 +280,7 @@ fn a_leader_prefers_a_follower_in_the_consumers_rack() {
     assert_eq!(p.preferred_read_replica(2, &[2]), None, "its log ends below the consumer's position");
     assert_eq!(p.preferred_read_replica(0, &[1, 2]), None, "the leader is in the rack");
     // 3 has deleted the first record, which the leader still has.
-    p.receive(0, &FetchIn { log_start: 1, ..fetch_of(3, 0, 2, 0) }, &mut Effects::default());
+    p.receive(0, &IncomingFetch { log_start: 1, ..fetch_of(3, 0, 2, 0) }, &mut Effects::default());
     assert_eq!((p.preferred_read_replica(0, &[3]), p.preferred_read_replica(1, &[3])), (None, Some(3)));
     assert_eq!(p.preferred_read_replica(0, &[]), None);
     p.apply(0, &metadata(101, 1, 0, &[1, 3], 1), &mut Effects::default());

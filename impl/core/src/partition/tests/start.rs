@@ -1,6 +1,6 @@
 //! The start of the log: retention, DeleteRecords, and followers that adopt their leader's start.
 
-use super::super::{ConsumerAnswer, ConsumerFetch};
+use super::super::{ConsumerFetch, ConsumerFetchResult};
 use super::*;
 use bellwether_trace::FetchEffect;
 use bellwether_wire::ResponseError;
@@ -80,11 +80,11 @@ fn the_low_watermark_waits_for_every_unfenced_replica() {
     assert_eq!(p.low_watermark(), Ok(0));
     assert_eq!(p.delete_records(4, true, fx), Ok(4));
     fx.0.clear();
-    p.on_replica_fetch(0, &FetchIn { log_start: 4, ..fetch_of(2, 0, 6, 0) }, fx);
+    p.on_replica_fetch(0, &IncomingFetch { log_start: 4, ..fetch_of(2, 0, 6, 0) }, fx);
     assert_eq!(p.low_watermark(), Ok(0), "3 has not reported its log start");
     assert!(fx.0.contains(&Effect::LowWatermarkMoved));
     fx.0.clear();
-    p.on_replica_fetch(0, &FetchIn { log_start: 4, ..fetch_of(2, 0, 6, 0) }, fx);
+    p.on_replica_fetch(0, &IncomingFetch { log_start: 4, ..fetch_of(2, 0, 6, 0) }, fx);
     assert!(!fx.0.contains(&Effect::LowWatermarkMoved), "no change");
     let fenced = with_brokers(metadata(101, 1, 0, &[1, 2], 1), |b| b.get_mut(&3).expect("known").fenced = true);
     p.on_metadata(0, &fenced, fx);
@@ -101,8 +101,8 @@ fn a_follower_adopts_its_leaders_log_start() {
     let mut p = follower(Rules::all(), 4, 2);
     let request = p.fetch(20, fx).expect("it follows");
     assert_eq!(request.log_start, 0);
-    let answer = FetchedIn { log_start: 3, ..records(6, &[]) };
-    assert_eq!(p.on_fetched(&request, 1, &answer, fx), FetchEffect::Appended);
+    let response = LeaderResponse { log_start: 3, ..records(6, &[]) };
+    assert_eq!(p.on_fetched(&request, 1, &response, fx), FetchEffect::Appended);
     assert_eq!((p.high_watermark(), p.log_start(), starts(fx)), (4, 3, vec![3]));
     assert_eq!(p.fetch(20, fx).map(|r| r.log_start), Some(3));
 }
@@ -112,16 +112,20 @@ fn a_follower_that_ends_below_its_leaders_start_restarts_its_log_there() {
     let fx = &mut Effects::default();
     let mut p = follower(Rules::all(), 4, 4);
     let request = p.fetch(20, fx).expect("it follows");
-    let refused = FetchedIn { error: ErrorCode::OffsetOutOfRange.code(), ..records(-1, &[]) };
+    let refused = LeaderResponse { error: ErrorCode::OffsetOutOfRange.code(), ..records(-1, &[]) };
     for start in [-1, 0, 4] {
-        let answer = FetchedIn { log_start: start, ..refused };
-        assert_eq!(p.on_fetched(&request, 1, &answer, fx), FetchEffect::Ignored, "the leader's log starts at {start}");
+        let response = LeaderResponse { log_start: start, ..refused };
+        assert_eq!(
+            p.on_fetched(&request, 1, &response, fx),
+            FetchEffect::Ignored,
+            "the leader's log starts at {start}"
+        );
     }
     fx.0.clear();
-    let answer = FetchedIn { log_start: 7, ..refused };
-    assert_eq!(p.on_fetched(&request, 3, &answer, fx), FetchEffect::Ignored, "not from its leader");
+    let response = LeaderResponse { log_start: 7, ..refused };
+    assert_eq!(p.on_fetched(&request, 3, &response, fx), FetchEffect::Ignored, "not from its leader");
     fx.0.clear();
-    assert_eq!(p.on_fetched(&request, 1, &answer, fx), FetchEffect::BegunAnew);
+    assert_eq!(p.on_fetched(&request, 1, &response, fx), FetchEffect::BegunAnew);
     assert_eq!((p.log_start(), p.log_end(), p.high_watermark()), (7, 7, 7));
     assert_eq!((p.epochs().entries(), fx.0.first()), (&[][..], Some(&Effect::Reset { to: 7 })));
     let next = p.fetch(20, fx).expect("it follows");
@@ -130,8 +134,8 @@ fn a_follower_that_ends_below_its_leaders_start_restarts_its_log_there() {
     // The leader deleted up to the middle of the batch from 5 to 9: the batch is sent whole, and counts from 7 on.
     fx.0.clear();
     let whole = [stored(5, 0, 5), stored(10, 0, 2)];
-    let answer = FetchedIn { log_start: 7, ..records(12, &whole) };
-    assert_eq!(p.on_fetched(&next, 1, &answer, fx), FetchEffect::Appended);
+    let response = LeaderResponse { log_start: 7, ..records(12, &whole) };
+    assert_eq!(p.on_fetched(&next, 1, &response, fx), FetchEffect::Appended);
     assert_eq!((p.log_start(), p.log_end(), p.high_watermark()), (7, 12, 12));
     assert_eq!(p.epochs().entries(), [(0, 7)]);
     let carried: Vec<_> = fx.0.iter().filter(|e| !matches!(e, Effect::Trace(_) | Effect::HighWatermarkMoved)).collect();
@@ -172,8 +176,8 @@ fn a_log_that_ends_at_its_leaders_start_restarts_unless_known_to_match() {
         let request = p.fetch(20, fx).expect("it follows");
         fx.0.clear();
         let batches = [batch];
-        let answer = FetchedIn { log_start: 4, ..records(7, &batches) };
-        assert_eq!(p.on_fetched(&request, 1, &answer, fx), effect, "{high_watermark} {batch:?}");
+        let response = LeaderResponse { log_start: 4, ..records(7, &batches) };
+        assert_eq!(p.on_fetched(&request, 1, &response, fx), effect, "{high_watermark} {batch:?}");
         let anew = effect == FetchEffect::BegunAnew;
         assert_eq!((p.log_start(), p.log_end()), (4, if anew { 4 } else { 7 }));
         assert_eq!(fx.0.contains(&Effect::Reset { to: 4 }), anew);
@@ -183,8 +187,8 @@ fn a_log_that_ends_at_its_leaders_start_restarts_unless_known_to_match() {
     let request = p.fetch(20, fx).expect("it follows");
     assert_eq!(p.on_fetched(&request, 1, &records(2, &[]), fx), FetchEffect::Appended);
     let request = p.fetch(20, fx).expect("it follows");
-    let answer = FetchedIn { log_start: 4, ..records(7, &all) };
-    assert_eq!(p.on_fetched(&request, 1, &answer, fx), FetchEffect::Appended);
+    let response = LeaderResponse { log_start: 4, ..records(7, &all) };
+    assert_eq!(p.on_fetched(&request, 1, &response, fx), FetchEffect::Appended);
     assert_eq!((p.log_start(), p.log_end()), (4, 7));
 }
 
@@ -195,12 +199,12 @@ fn deleted_offsets_are_out_of_range() {
     let before = fetch_of(2, 0, 3, 0);
     assert_eq!(p.receive(0, &before, fx), FetchAnswer::Ok);
     assert!(p.advance_log_start(5, fx));
-    assert_eq!(p.respond(&before, 9, fx), Responded::Superseded, "deleted while the fetch was waiting");
+    assert_eq!(p.respond(&before, 9, fx), ReplicaFetchResult::Superseded, "deleted while the fetch was waiting");
     assert_eq!(p.receive(0, &before, fx), FetchAnswer::Error(ErrorCode::OffsetOutOfRange));
     assert_eq!(p.receive(0, &fetch_of(2, 0, 5, 0), fx), FetchAnswer::Ok);
     let at = |offset| ConsumerFetch { leader_epoch: 0, offset, last_fetched_epoch: -1, any_replica: true };
     assert_eq!(p.check_consumer(&at(4)), Err(ResponseError::OffsetOutOfRange));
-    assert_eq!(p.check_consumer(&at(5)), Ok(ConsumerAnswer::Records));
+    assert_eq!(p.check_consumer(&at(5)), Ok(ConsumerFetchResult::Records));
 }
 
 #[test]

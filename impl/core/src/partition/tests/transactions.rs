@@ -58,9 +58,9 @@ fn a_transaction_stays_open_when_its_first_records_are_deleted() {
 #[test]
 fn a_truncated_transaction_does_not_hold_a_follower_back() {
     let (mut p, fx) = (follower(Rules::all(), 0, 0), &mut Effects::default());
-    let mut receive = |p: &mut Partition, answer: &FetchedIn<'_>| {
+    let mut receive = |p: &mut Partition, response: &LeaderResponse<'_>| {
         let request = p.fetch(20, fx).unwrap();
-        p.fetched(&request, 1, answer, fx);
+        p.fetched(&request, 1, response, fx);
     };
     receive(&mut p, &records(1, &[in_transaction(0, 0), BatchHeader { base_offset: 1, ..control(1) }]));
     assert_eq!((p.last_stable_offset(), p.high_watermark()), (0, 1));

@@ -34,7 +34,7 @@ struct Node {
 
 enum Phase {
     Sent,
-    Parked(FetchIn),
+    Parked(IncomingFetch),
     Refused(i16),
     Diverging(i32, i64),
     Records(i64, Vec<Record>),
@@ -42,7 +42,7 @@ enum Phase {
 
 struct Flight {
     follower: usize,
-    out: FetchOut,
+    out: OutgoingFetch,
     phase: Phase,
 }
 
@@ -395,10 +395,11 @@ impl Cluster {
     fn receive(&mut self, i: usize) -> Outcome {
         let Some(flight) = self.flights.get(i).filter(|f| matches!(f.phase, Phase::Sent)) else { return Ok(()) };
         self.next += 1;
-        let FetchOut { leader, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch, log_start } = flight.out;
+        let OutgoingFetch { leader, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch, log_start } =
+            flight.out;
         let (token, follower) = (self.next, id(flight.follower));
         let fetch =
-            FetchIn { token, follower, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch, log_start };
+            IncomingFetch { token, follower, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch, log_start };
         let answer = self.step(index(leader), |p, fx| p.receive(0, &fetch, fx), &[])?;
         self.flights[i].phase = match answer {
             FetchAnswer::Ok => Phase::Parked(fetch),
@@ -413,9 +414,9 @@ impl Cluster {
         let (from, leader, fetch) = (out.fetch_offset, index(out.leader), *fetch);
         let end = (self.nodes[leader].p.log_end() - less).max(from);
         self.flights[i].phase = match self.step(leader, |p, fx| p.respond(&fetch, end, fx), &[])? {
-            Responded::Superseded => return Err("the newest fetch is superseded".into()),
-            Responded::Error(error) => Phase::Refused(error.code()),
-            Responded::Records { high_watermark } => {
+            ReplicaFetchResult::Superseded => return Err("the newest fetch is superseded".into()),
+            ReplicaFetchResult::Error(error) => Phase::Refused(error.code()),
+            ReplicaFetchResult::Records { high_watermark } => {
                 Phase::Records(high_watermark, self.nodes[leader].log[from as usize..end as usize].to_vec())
             }
         };
@@ -439,7 +440,7 @@ impl Cluster {
             }
             Phase::Sent | Phase::Parked(_) => {}
         }
-        let answer = FetchedIn { batches: &batches, ..answer };
+        let answer = LeaderResponse { batches: &batches, ..answer };
         let effect = self.step(follower, |p, fx| p.fetched(&out, out.leader, &answer, fx), &input)?;
         holds!(answer.error == 0 || effect == FetchEffect::Ignored, "an error is not dropped");
         Ok(())

@@ -9,7 +9,7 @@ use super::range;
 use crate::share::RecordState::{Acknowledged, Acquired, Archived, Available};
 use crate::share::ShareRequest::{Delete, Initialize, Read, Summary};
 use crate::share::*;
-use crate::{HostEffect, Machine, Millis, Moment, Rules, Topics};
+use crate::{HostEffect, Machine, Millis, Rules, StepContext, Topics};
 
 const CONFIG: ShareCoordinatorConfig = ShareCoordinatorConfig { updates_per_snapshot: 2, write_timeout: 5_000 };
 const TOPIC: Uuid = Uuid::from_u128(1);
@@ -35,8 +35,8 @@ impl Topics for OneTopic {
     }
 }
 
-fn at(now: Millis) -> Moment<'static> {
-    Moment { now, wall: 0, topics: &OneTopic }
+fn at(now: Millis) -> StepContext<'static> {
+    StepContext { now, wall: 0, topics: &OneTopic }
 }
 
 fn key(partition: i32) -> ShareKey {

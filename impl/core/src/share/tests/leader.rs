@@ -86,7 +86,7 @@ impl World {
         self.leader.acknowledge(self.now, 7, member, self.tp, acknowledgements, &mut self.fx);
     }
 
-    fn answer(&mut self) -> Option<Result<(), ResponseError>> {
+    fn respond(&mut self) -> Option<Result<(), ResponseError>> {
         self.fx.drain(..).find_map(|effect| match effect {
             ShareEffect::Acknowledged { token: 7, outcome } => Some(outcome),
             _ => None,
@@ -122,10 +122,10 @@ fn one_request_is_one_write_that_counts_the_finished_records() {
     w.acknowledge("a", &[(0..3, Accept), (3..4, Release), (4..5, Renew), (5..7, Reject)]);
     let write = w.written(Ok(()));
     assert_eq!(write.ranges, [range(0..3, Acknowledged, 1), range(3..4, Available, 1), range(5..7, Archived, 1)]);
-    assert_eq!((write.start, write.finished, w.answer(), w.in_flight()), (0, 5, Some(Ok(())), 3..10));
+    assert_eq!((write.start, write.finished, w.respond(), w.in_flight()), (0, 5, Some(Ok(())), 3..10));
     w.acknowledge("a", &[(9..10, Accept)]);
     let write = w.written(Err(NotCoordinator));
-    assert_eq!((write.start, write.finished, w.answer()), (3, 3, Some(Err(CoordinatorNotAvailable))));
+    assert_eq!((write.start, write.finished, w.respond()), (3, 3, Some(Err(CoordinatorNotAvailable))));
 }
 
 #[test]
@@ -139,10 +139,10 @@ fn a_request_with_one_bad_acknowledgement_changes_nothing() {
         [(5..11, InvalidRecordState), (5..21, InvalidRequest), (4..6, InvalidRequest), (6..6, InvalidRequest)]
     {
         w.acknowledge("a", &[(0..5, Accept), (second, Accept)]);
-        assert_eq!((w.answer(), &records(&w)), (Some(Err(error)), &before));
+        assert_eq!((w.respond(), &records(&w)), (Some(Err(error)), &before));
     }
     w.acknowledge("a", &[(i64::MIN..5, Accept)]);
-    assert_eq!(w.answer(), Some(Err(InvalidRequest)));
+    assert_eq!(w.respond(), Some(Err(InvalidRequest)));
 }
 
 #[test]
@@ -151,7 +151,7 @@ fn a_lock_expires_at_its_deadline_unless_it_is_renewed() {
     w.fetch("a", &[(0, 10)], ANY);
     w.tick(LOCK - 1);
     w.acknowledge("a", &[(4..6, Renew)]);
-    assert_eq!((w.answer(), w.leader.next_timer()), (Some(Ok(())), Some(LOCK)));
+    assert_eq!((w.respond(), w.leader.next_timer()), (Some(Ok(())), Some(LOCK)));
     w.tick(LOCK);
     assert!(w.fx.contains(&ShareEffect::Wake { tp: w.tp, error: None }));
     assert_eq!(w.written(Ok(())).ranges, [range(0..4, Available, 1), range(6..10, Available, 1)]);

@@ -12,15 +12,15 @@ impl SharePartition {
         let exactly = |records| FetchLimit { records, exact: true, ..limit };
         let (mut count, mut until) = (0, from);
         for (run, record) in self.records.within(from..self.end).filter(|(_, record)| self.is_free(record)) {
-            for (offsets, portion) in self.portions.with_gaps(run) {
+            for (offsets, batch) in self.delivery_batches.with_gaps(run) {
                 let (size, wanted) = (offsets.end - offsets.start, limit.records - count);
-                let whole = portion.map_or(size, |(first, end)| end - first);
+                let whole = batch.map_or(size, |(first, end)| end - first);
                 if let Some(most) = part(settings, record.deliveries, whole) {
                     let most = size.min(if limit.exact { most.min(wanted) } else { most });
                     return if count > 0 { (until, exactly(count)) } else { (offsets.start + most, exactly(most)) };
                 }
                 if size >= wanted {
-                    return match portion {
+                    return match batch {
                         Some(_) if !limit.exact => (offsets.end, exactly(count + size)),
                         _ => (offsets.start + wanted, limit),
                     };
@@ -37,14 +37,14 @@ impl SharePartition {
         let mut reported = Vec::new();
         let mut bases = batches.iter().map(|batch| batch.offsets.start).filter(|_| !limit.exact).peekable();
         for change in changes.iter().filter(|change| change.state == RecordState::Acquired) {
-            for (mut rest, portion) in self.portions.with_gaps(change.offsets.clone()) {
+            for (mut rest, batch) in self.delivery_batches.with_gaps(change.offsets.clone()) {
                 while !rest.is_empty() {
                     let mut offsets = rest.clone();
-                    if portion.is_none() {
+                    if batch.is_none() {
                         let least = rest.start.saturating_add(limit.range.max(1)).min(rest.end);
                         while bases.next_if(|base| *base < least).is_some() {}
                         offsets.end = bases.peek().map_or(rest.end, |base| rest.end.min(*base));
-                        self.portions.set(offsets.clone(), (offsets.start, offsets.end));
+                        self.delivery_batches.set(offsets.clone(), (offsets.start, offsets.end));
                     }
                     rest.start = offsets.end;
                     reported.push(Acquired { offsets, deliveries: change.deliveries });
