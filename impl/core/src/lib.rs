@@ -37,6 +37,8 @@ mod rules;
 #[doc(hidden)]
 pub mod share;
 mod telemetry;
+#[cfg(test)]
+mod tests;
 mod throttle;
 mod topic_pattern;
 mod transaction;

@@ -15,6 +15,8 @@ mod invariants;
 mod leader;
 mod log;
 mod messages;
+#[cfg(test)]
+mod tests;
 mod voters;
 
 use std::collections::BTreeMap;

@@ -2,14 +2,12 @@
 
 use bellwether_trace::ErrorCode;
 
-use bellwether_trace::Rule;
-
 use super::*;
 use crate::AcceptedIsr;
 
-type Verdict = Result<AcceptedIsr, ErrorCode>;
+type AlterResult = Result<AcceptedIsr, ErrorCode>;
 
-fn alter(fixture: &mut Fixture, request: AlterPartition) -> Verdict {
+fn alter(fixture: &mut Fixture, request: AlterPartition) -> AlterResult {
     let decision = fixture.run(|c, _| c.alter_partition(request.clone()));
     match (&decision.reply, decision.events.as_slice()) {
         (verdict, [Event::AlterPartition { tp, broker, error, metadata_offset, isr, .. }]) => {
@@ -26,7 +24,7 @@ fn alter(fixture: &mut Fixture, request: AlterPartition) -> Verdict {
 }
 
 /// A valid ISR proposal from the leader.
-fn propose(fixture: &mut Fixture, isr: &[NodeId]) -> Verdict {
+fn propose(fixture: &mut Fixture, isr: &[NodeId]) -> AlterResult {
     let request = fixture.alter(isr);
     alter(fixture, request)
 }

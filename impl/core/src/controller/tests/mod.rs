@@ -16,7 +16,7 @@ mod scram;
 mod shutdown;
 mod topics;
 
-use bellwether_trace::{Change, IsrMember, NodeId, PartitionState, TopicId, TopicPartition};
+use bellwether_trace::{Change, IsrMember, NodeId, PartitionState, Rule, TopicId, TopicPartition};
 
 use super::*;
 use crate::Endpoints;

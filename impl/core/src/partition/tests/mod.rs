@@ -22,6 +22,7 @@ use bellwether_trace::{
 use bellwether_wire::batch::BatchHeader;
 
 use super::{ConsumerFetch, IncomingFetch, LeaderResponse, OutgoingFetch, Partition, Recovered, ReplicaFetchResult};
+use crate::tests::guards;
 use crate::{AcceptedIsr, BrokerStatus, Effect, Effects, PartitionDelta, Rules};
 
 const TP: TopicPartition = TopicPartition { topic: TopicId(7), partition: 0 };
@@ -135,15 +136,4 @@ fn diverging(epoch: i32, end: i64) -> LeaderResponse<'static> {
 fn events(fx: &mut Effects) -> Vec<Event> {
     let event = |effect| if let Effect::Trace(event) = effect { Some(event) } else { None };
     fx.drain().filter_map(event).collect()
-}
-
-/// The outcome is `refused` with all rules on, and `passed` with `rule` off.
-#[track_caller]
-fn guards<T: PartialEq + std::fmt::Debug>(rule: Rule, refused: T, passed: T, scenario: impl Fn(Rules) -> T) {
-    assert_ne!(refused, passed);
-    assert_eq!(scenario(Rules::all()), refused, "with every rule on");
-    #[cfg(feature = "mutants")]
-    assert_eq!(scenario(Rules::without(rule)), passed, "without {rule}");
-    #[cfg(not(feature = "mutants"))]
-    let _ = (rule, passed);
 }
