@@ -30,7 +30,7 @@ pub struct Authorizer {
     pub rules: Rules,
 }
 
-/// Who asks.
+/// The sender of a request.
 #[derive(Clone, Copy, Debug)]
 pub struct Requester<'a> {
     /// Such as `User:alice`.
@@ -85,8 +85,8 @@ impl Acls {
         self.by_resource.get(&(kind, prefixed)).and_then(|names| names.get(name)).into_iter().flat_map(BTreeMap::values)
     }
 
-    /// The ACLs whose names `name` begins with. Each step finds one, or shortens the name to what it shares with the
-    /// nearest other, so the cost does not grow with the number of ACLs.
+    /// The ACLs whose names are prefixes of `name`. Each iteration finds one, or shortens `name` to the part that it
+    /// shares with the nearest other name. So the cost does not grow with the number of ACLs.
     fn prefixes<'a>(&'a self, kind: ResourceKind, prefixed: bool, name: &'a str) -> impl Iterator<Item = &'a Acl> {
         let (names, mut rest) = (self.by_resource.get(&(kind, prefixed)), Bound::Included(name));
         let steps = std::iter::from_fn(move || {
@@ -102,7 +102,7 @@ impl Acls {
         steps.flatten().flat_map(BTreeMap::values)
     }
 
-    /// The ACLs that cover a resource, for anybody.
+    /// The ACLs that cover a resource, whatever their principal.
     fn covering<'a>(&'a self, rules: Rules, kind: ResourceKind, name: &'a str) -> impl Iterator<Item = &'a Acl> {
         let mistaken = (!rules.on(Rule::AccessPrefix)).then(|| self.prefixes(kind, false, name)).into_iter().flatten();
         let literal = self.named(kind, false, name).chain(self.named(kind, false, WILDCARD));
@@ -120,7 +120,7 @@ impl Requester<'_> {
 }
 
 impl Authorizer {
-    /// Whether the asker may do this to a resource.
+    /// Whether the requester may do this to a resource.
     pub fn allows(
         &self,
         acls: &Acls,
@@ -148,7 +148,7 @@ impl Authorizer {
         (allowed || by_default) && self.rules.holds(Rule::AccessDenyWins, !denied)
     }
 
-    /// Whether the asker may do this to some resource of a kind, which need not exist (KIP-679,
+    /// Whether the requester may do this to some resource of a kind, which need not exist (KIP-679,
     /// `Authorizer.authorizeByResourceType`).
     pub fn allows_some(&self, acls: &Acls, requester: Requester<'_>, operation: Operation, kind: ResourceKind) -> bool {
         // Kafka tries this name, to cover super users and the default.

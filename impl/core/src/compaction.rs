@@ -30,10 +30,10 @@ pub struct Dirty {
 }
 
 impl CompactionPolicy {
-    /// The part to compact at `now` (ms since 1970) of a log with these segments that starts at `log_start` and was
-    /// compacted up to `cleaned`, if ever. It has whole segments below `stable` (the high watermark), never the active
-    /// one. None if there is nothing, or not enough. `first_timestamps` returns the largest timestamp of the first
-    /// batch of each inactive segment from an offset on.
+    /// The part of a log to compact at `now` (ms since 1970). The log has these segments, starts at `log_start`, and
+    /// was compacted up to `cleaned`, if ever. The part consists of whole segments below `stable` (the high watermark),
+    /// never the active one. `None` if too little is dirty. `first_timestamps` returns the largest timestamp of the
+    /// first batch of each inactive segment from an offset on.
     pub fn dirty<E>(
         &self,
         segments: &[SegmentInfo],

@@ -6,7 +6,7 @@ use bellwether_wire::ResponseError;
 /// Milliseconds on a monotonic clock, read by the shell.
 pub type Millis = u64;
 
-/// The shell's id for a request that waits for an answer.
+/// The shell's id for a request that waits for a response.
 pub type Token = u64;
 
 /// A single effect. [`Effects::carry_out`] carries out a step's effects in phases: each is a [`Cut`], an event or an
@@ -35,7 +35,7 @@ pub enum Effect {
     },
     /// Empty the log: it starts and ends here.
     Reset {
-        /// Its only offset.
+        /// The new start and end of the log.
         to: i64,
     },
     /// Delete the log: the partition has left this broker. Nothing is served afterwards.
@@ -48,10 +48,10 @@ pub enum Effect {
     LogGrew,
     /// The high watermark has moved: wake consumers' fetches.
     HighWatermarkMoved,
-    /// A replica's log start has risen, or the replica does not count for the low watermark: wake DeleteRecords
+    /// A replica's log start has risen, or a replica has stopped counting for the low watermark: wake DeleteRecords
     /// requests.
     LowWatermarkMoved,
-    /// Answer a waiting produce request with its base offset or an error.
+    /// Respond to a waiting produce request with its base offset or an error.
     Produced {
         /// The request.
         token: Token,
@@ -86,7 +86,7 @@ pub enum Cut {
     },
     /// See [`Effect::Reset`].
     Reset {
-        /// The log's only offset.
+        /// The new start and end of the log.
         to: i64,
     },
     /// See [`Effect::Delete`].
@@ -143,7 +143,7 @@ pub enum Action {
     },
 }
 
-/// Runs around a state machine and carries out its decisions.
+/// The interface through which a shell carries out a partition's effects.
 ///
 /// Each phase has its own type, and one function calls them, so no shell can mix up the order. Truncations and
 /// deletions come before the step's events, and events before everything else. A process that is killed in between
@@ -208,8 +208,8 @@ impl Effects {
         self.0.push(Effect::Trace(event));
     }
 
-    /// Has the shell carry out the effects, phase by phase. After a failure the remaining ones are dropped. The vector
-    /// keeps its memory, so the next step need not allocate.
+    /// Makes the shell carry out the effects, phase by phase. After a failure the remaining ones are dropped. The
+    /// vector keeps its memory, so the next step need not allocate.
     pub fn carry_out<S: Shell>(&mut self, shell: &mut S) -> Result<(), S::Error> {
         let outcome = self.in_phases(shell);
         self.0.clear();

@@ -23,7 +23,8 @@ const fn fixed(name: &'static str, levels: (i16, i16)) -> Feature {
 pub(crate) const ELR: &str = "eligible.leader.replicas.version";
 /// Level 1 is a quorum whose voters can change (KIP-853). The quorum's control records hold the level.
 pub(crate) const KRAFT: &str = "kraft.version";
-/// The version of the metadata records. We write those of the highest level (`MetadataVersion.IBP_4_1_IV1`).
+/// The version of the metadata records. The controller writes those of the highest level
+/// (`MetadataVersion.IBP_4_1_IV1`).
 pub(crate) const METADATA: Feature = fixed("metadata.version", (7, 27));
 /// The level that allows groups of the consumer protocol (KIP-848).
 const GROUP: &str = "group.version";
@@ -33,7 +34,7 @@ const SHARE: Feature = Feature { name: "share.version", levels: (0, 2), initial:
 pub(crate) const TRANSACTION: Feature =
     Feature { name: "transaction.version", levels: (0, 2), initial: 2, changeable: true };
 
-/// All features that we have. A feature of level 0 is off.
+/// All supported features. A feature of level 0 is off.
 pub const FEATURES: &[Feature] = &[
     fixed(ELR, (0, 1)),
     Feature { name: GROUP, levels: (0, 1), initial: 1, changeable: true },

@@ -1,4 +1,18 @@
 //! Fetch sessions (KIP-227): a consumer lists its partitions once, and then gets only changes (`FetchSession.scala`).
+//!
+//! Without a session, every fetch request and every response lists all of a consumer's partitions, even idle ones. With
+//! one, the broker remembers what the consumer wants from each partition, and what it last sent.
+//!
+//! 1. A full fetch with epoch 0 starts a session, and its response has the session's id.
+//! 2. Each later request has the next epoch, and lists only the partitions that are new, changed or to be forgotten.
+//!    [`FetchSessions::open`] returns the complete list, which the shell reads.
+//! 3. [`FetchSessions::respond`] removes the partitions for which nothing has changed from the response. Partitions
+//!    that returned records move to the end of the list, so that the size limit of a response starves none.
+//! 4. A full fetch that names the session ends it.
+//!
+//! After a lost request or response, the two sides may disagree about the session. The epoch shows that: the request is
+//! refused, and the consumer starts again with a full fetch. The same happens after an eviction or a restart. A session
+//! is only a cache, so losing it loses no data, and it has no rules or trace events.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -8,8 +22,9 @@ use bellwether_wire::{FetchPartition, FetchReply, ResponseError};
 use crate::Millis;
 use crate::invariants::{CHECKED, first_broken};
 
-/// A session that has been idle for this long makes room for any other. One that was created this long ago makes room
-/// for a larger one (`FetchSessionCacheShard.MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS`).
+/// A session that has been idle for this long may be evicted for any new session. One that was created this long ago
+/// may be evicted for a session that is at least as large
+/// (`FetchSessionCacheShard.MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS`).
 const EVICTION_MS: Millis = 120_000;
 
 /// The epochs of a full fetch that starts a session, and of one that does not (`FetchMetadata`).
@@ -69,11 +84,11 @@ pub struct SessionRequest {
 /// The partitions to fetch, and their session.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SessionFetch {
-    /// The session id for the answer, 0 for none.
+    /// The session id for the response, 0 for none.
     pub id: i32,
     /// The session's epoch when the fetch began, which the next request must have.
     epoch: i32,
-    /// The answer has only changed partitions.
+    /// The response has only changed partitions.
     incremental: bool,
     /// In the order in which to read them.
     pub partitions: Vec<SessionPartition>,
@@ -100,7 +115,8 @@ impl SessionRequest {
         self.epoch == INITIAL_EPOCH
     }
 
-    /// Removes duplicate partitions: the first place and the last values count (`FetchRequest.fetchData`).
+    /// Removes duplicate partitions: a partition keeps its first position and its last values
+    /// (`FetchRequest.fetchData`).
     pub fn without_duplicates(mut self) -> SessionRequest {
         if self.partitions.is_sorted_by(|a, b| (&a.topic, a.index) < (&b.topic, b.index)) {
             return self;
@@ -188,8 +204,9 @@ impl FetchSessions {
         (self.sessions.len(), self.partitions)
     }
 
-    /// Handles a request. `fresh` is a random number above 0, the id of a new session. FETCH_SESSION_ID_NOT_FOUND,
-    /// INVALID_FETCH_SESSION_EPOCH, FETCH_SESSION_TOPIC_ID_ERROR: the consumer restarts with a full fetch.
+    /// Handles a request. `fresh` is a random number above 0, the id of a new session. After
+    /// FETCH_SESSION_ID_NOT_FOUND, INVALID_FETCH_SESSION_EPOCH or FETCH_SESSION_TOPIC_ID_ERROR, the consumer starts
+    /// again with a full fetch.
     pub fn open(&mut self, now: Millis, request: SessionRequest, fresh: i32) -> Result<SessionFetch, ResponseError> {
         let SessionRequest { id, epoch, topic_ids, partitions, forgotten } = request;
         if epoch == INITIAL_EPOCH || epoch == FINAL_EPOCH {
@@ -211,11 +228,13 @@ impl FetchSessions {
         for key in &forgotten {
             session.take(key);
         }
+        // The epochs 0 and -1 mark full fetches, so the epoch wraps to 1.
         session.epoch = if epoch == i32::MAX { 1 } else { epoch + 1 };
         session.used = now;
         let (epoch, after) = (session.epoch, session.queue.len());
         let wanted: Vec<_> = session.queue.values().map(|cached| cached.wanted.clone()).collect();
         self.partitions = self.partitions + after - before;
+        // A session without partitions ends, and the session id 0 tells the consumer so.
         if after == 0 {
             self.close(id);
             return Ok(SessionFetch { id: 0, epoch, incremental: false, partitions });
@@ -252,8 +271,8 @@ impl FetchSessions {
         session.queue.get(place)?.name.clone()
     }
 
-    /// Reduces an answer to what the session needs: `reply` has the partitions of `fetch` in order, and keeps those
-    /// with changes. If another request has used the session in the meantime, it keeps none
+    /// Reduces a response to what the consumer does not know yet. `reply` has the partitions of `fetch` in order, and
+    /// keeps those with changes. If another request has used the session in the meantime, it keeps none
     /// (INVALID_FETCH_SESSION_EPOCH).
     pub fn respond(&mut self, fetch: &SessionFetch, reply: &mut FetchReply) {
         reply.session_id = fetch.id;
@@ -332,7 +351,7 @@ impl FetchSessions {
         true
     }
 
-    /// False if the id is taken: then this fetch gets no session.
+    /// Starts a session. False if the id is taken: the fetch then gets no session.
     fn begin(&mut self, now: Millis, id: i32, topic_ids: bool, partitions: &[SessionPartition]) -> bool {
         if id <= 0 || self.sessions.contains_key(&id) {
             return false;

@@ -1,4 +1,23 @@
 //! The metadata image: the state of the metadata log at one offset. A pure function of the log.
+//!
+//! The image holds the cluster's brokers, topics, partitions, configurations, feature levels, ACLs and credentials. The
+//! active controller decides from its image, and each broker builds its own by replaying the committed log. So all
+//! nodes go through the same states, each at its own pace.
+//!
+//! The image makes no decisions. [`MetadataImage::replay`] applies a whole batch, because one batch is one decision,
+//! and no partition may see half of it. The result says what the batch has affected ([`MetadataChanges`]), and the
+//! shell passes each affected partition its new metadata ([`MetadataImage::delta`]). A partition never reads the image
+//! itself.
+//!
+//! A node that is too far behind gets a snapshot instead of records ([`MetadataImage::restore`]), and finds what is
+//! affected by comparing the two images ([`MetadataImage::changes_since`]). A record that cannot follow the earlier
+//! ones is a [`ReplayError`], and the node stops rather than act on a wrong image.
+//!
+//! | file in `image/` | holds |
+//! |---|---|
+//! | `apply.rs` | how each [`MetadataRecord`](crate::MetadataRecord) changes the image |
+//! | `encode.rs`, `replay.rs` | the translation of those records to and from Kafka's schemas |
+//! | `snapshot.rs` | the records that rebuild an image |
 
 mod apply;
 mod encode;
@@ -127,7 +146,7 @@ pub struct MetadataChanges {
     pub resources: BTreeSet<ConfigResource>,
 }
 
-/// A record that cannot follow the previous ones: no controller wrote this log. A node that finds one stops.
+/// A record that cannot follow the previous ones: no controller can have written this log. A node that finds one stops.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReplayError {
     /// An offset that is not above the last one.
@@ -167,7 +186,8 @@ pub struct MetadataImage {
     startup_defaults: TopicDefaults,
     /// The current defaults, which cluster-wide configurations may override.
     defaults: TopicDefaults,
-    /// Whether UpdateFeatures has set `elr` in both. The configuration no longer counts then.
+    /// Whether UpdateFeatures has switched ELRs on or off. That sets `elr` in both defaults, and overrides the node's
+    /// configuration.
     is_elr_switched: bool,
     offset: i64,
     /// The last offset that may affect a partition.
@@ -191,9 +211,9 @@ pub struct MetadataImage {
     features: BTreeMap<String, i16>,
     kraft_version: i16,
     next_producer_id: i64,
-    /// Shared with the requests that are judged by them.
+    /// Shared with the requests that are being authorised.
     acls: Arc<Acls>,
-    /// By user and mechanism. Credentials that a released build stored have none.
+    /// By user and mechanism. Credentials that an earlier release has stored have no keys.
     scram_keys: BTreeMap<(String, String), ScramKeys>,
     tokens: BTreeMap<String, DelegationToken>,
 }
@@ -340,13 +360,14 @@ impl MetadataImage {
         self.defaults.elr
     }
 
-    /// Whether a partition in this state has eligible leader replicas. After a switch, a partition keeps its rules, and
-    /// so its candidates, until it has a leader and an empty ELR.
+    /// Whether a partition in this state has eligible leader replicas. After ELRs are switched on or off, a partition
+    /// keeps the previous behaviour, and so its candidates for leader, until it has a leader and an empty ELR.
     pub(crate) fn has_elr(&self, state: &PartitionState) -> bool {
         if !self.is_elr_switched {
             return self.elr();
         }
-        // Only with an ELR does the last member leave the ISR, and only without one does a fenced member stay.
+        // The state shows which behaviour applies. The ISR becomes empty only with ELRs, and a partition without a
+        // leader keeps a member in its ISR only without them.
         !state.elr.is_empty() || state.isr.is_empty() || state.leader.is_some() && self.elr()
     }
 

@@ -1,6 +1,6 @@
 //! The form of a machine's own invariants. The shell asserts them after each step, in tests and in simulation.
 
-/// The sentence of the first invariant that does not hold.
+/// The description of the first invariant that does not hold.
 pub(crate) fn first_broken<const N: usize>(invariants: [(bool, &'static str); N]) -> Option<&'static str> {
     invariants.into_iter().find(|(holds, _)| !holds).map(|(_, sentence)| sentence)
 }

@@ -1,17 +1,47 @@
 //! A broker's registration, from startup until the controller unfences it, and its heartbeats from then on
 //! (`BrokerLifecycleManager`, KIP-631).
 //!
-//! ```text
-//! Registering ──Registered──▶ CatchingUp ──own registration taken in──▶ Fenced ◀──heartbeat answers──▶ Running
-//!      ▲                                                                  │
-//!      └────────────────────── STALE_BROKER_EPOCH ────────────────────────┘
+//! This is the broker's side of membership; [`Controller`](crate::Controller) has the other. Each start of a broker's
+//! process is a new incarnation. Its **broker epoch** is the offset of its registration in the metadata log, so
+//! comparing the broker's metadata offset with its epoch shows whether it has replayed its own registration.
 //!
-//! any ──Shutdown──▶ ShuttingDown ──the controller's leave──▶ Stopped
+//! # States
+//!
+//! ```text
+//! Registering ──registered──▶ CatchingUp ──own registration applied──▶ Fenced ◀──heartbeat responses──▶ Running
+//!      ▲                          │                                      │                                 │
+//!      └──────────────────────────┴────────── STALE_BROKER_EPOCH ────────┴─────────────────────────────────┘
+//!
+//! any registered state ──Shutdown──▶ ShuttingDown ──the controller permits it──▶ Stopped
 //! ```
 //!
-//! The shell passes in events and carries out the outputs in order: partitions have applied their metadata before the
-//! heartbeat that reports it. Only one request is in flight: the next one is not sent until the answer to the previous
-//! one, or its failure, has been passed in.
+//! # The normal path
+//!
+//! 1. The broker sends BrokerRegistration, with exponential backoff, until it gets a broker epoch.
+//! 2. It sends a heartbeat at every interval. Each heartbeat reports how far it has applied the metadata log.
+//! 3. When that offset reaches its broker epoch, it starts to pass metadata to its partitions
+//!    ([`LifecycleOutput::StartServing`]), and sends a heartbeat at once. The controller unfences it.
+//! 4. To stop, it asks for permission in its heartbeats. The controller first moves its leaderships, and waits until
+//!    every active broker has heard of that. A broker that sees such a controlled shutdown in the metadata reports its
+//!    offset at once, so that the other broker need not wait for a whole interval.
+//!
+//! # What can go wrong
+//!
+//! - **A restarted broker replays its own past.** The log may say that it leads in epoch 3, but it has since lost
+//!   unflushed records. If it led in that epoch again, new records would take the offsets of the lost ones. So
+//!   partitions get no metadata from before the registration (`registration.catch-up`).
+//! - **Another process has registered with the same id.** The controller refuses this one's heartbeats with
+//!   STALE_BROKER_EPOCH (`heartbeat.broker-epoch`). The broker stops passing metadata to its partitions, and registers
+//!   again.
+//! - **The controller cannot be reached.** The broker keeps its state and retries. The controller may fence it
+//!   meanwhile, and the leader epochs of its partitions protect them from a leader that does not know
+//!   (`fetch.leader-epoch`).
+//!
+//! # What the shell does
+//!
+//! The shell passes in each [`LifecycleInput`] and carries out the outputs in order, so partitions have applied their
+//! metadata before the heartbeat that reports it. Only one request is in flight: the next one is not sent until the
+//! response to the previous one, or its failure, has been passed in.
 
 use bellwether_trace::Rule;
 use bellwether_wire::ResponseError;
@@ -53,7 +83,7 @@ pub enum LifecycleInput {
     },
     /// The registration was refused, or the controller could not be reached.
     RegisterFailed,
-    /// A heartbeat was answered.
+    /// A heartbeat got its response.
     HeartbeatAnswered {
         /// Whether the broker is fenced.
         is_fenced: bool,
@@ -64,8 +94,8 @@ pub enum LifecycleInput {
     HeartbeatFailed(Option<ResponseError>),
     /// The broker's image of the metadata log has reached this offset.
     MetadataOffset(i64),
-    /// The metadata applied up to this offset has a broker in controlled shutdown, which waits until this broker
-    /// reports the offset.
+    /// The metadata up to this offset shows a broker in controlled shutdown. That broker may stop only after this one
+    /// has reported the offset.
     ShutdownSeen(i64),
     /// The broker is asked to stop.
     Shutdown,
@@ -85,7 +115,7 @@ pub enum LifecycleOutput {
         /// Whether to ask for permission to stop.
         want_shut_down: bool,
     },
-    /// The metadata includes this registration: pass it to the partitions, from here on.
+    /// The applied metadata includes the broker's own registration: from here on, pass metadata to the partitions.
     StartServing {
         /// The broker epoch for fetches.
         broker_epoch: i64,
@@ -163,7 +193,7 @@ impl Lifecycle {
             LifecycleInput::Tick => {}
             LifecycleInput::Registered { broker_epoch } => {
                 self.in_flight = false;
-                // A late answer to an abandoned registration changes nothing.
+                // A late response to an abandoned registration changes nothing.
                 if self.broker_epoch.is_none() {
                     self.broker_epoch = Some(broker_epoch);
                     self.state = LifecycleState::CatchingUp;
@@ -192,14 +222,16 @@ impl Lifecycle {
                 let (offset, wanted) = self.last_sent;
                 let before_catching_up = self.caught_up() && self.broker_epoch > Some(offset);
                 if before_catching_up || offset < self.offset_to_report || (self.shutting_down && !wanted) {
-                    // The answered heartbeat did not report this yet: send another one immediately.
+                    // Something that the controller waits for has happened since that heartbeat was sent: the broker
+                    // has caught up, has seen a controlled shutdown, or wants to stop. The next heartbeat goes out
+                    // immediately.
                     self.next = now;
                 }
             }
             LifecycleInput::HeartbeatFailed(error) => {
                 self.in_flight = false;
                 match error {
-                    // The controller does not expect anything from this broker.
+                    // The controller does not know this incarnation, so there is no permission to wait for.
                     Some(ResponseError::StaleBrokerEpoch | ResponseError::BrokerIdNotRegistered)
                         if self.shutting_down =>
                     {
@@ -229,7 +261,7 @@ impl Lifecycle {
                 self.shutting_down = true;
                 self.next = now;
                 if self.broker_epoch.is_none() {
-                    // The controller does not know this broker yet.
+                    // The broker has no registration, so it leads nothing that would have to move.
                     return self.stop(out);
                 }
                 self.state = LifecycleState::ShuttingDown;
@@ -240,6 +272,7 @@ impl Lifecycle {
     }
 
     fn caught_up(&self) -> bool {
+        // The broker epoch is the offset of the registration record.
         self.broker_epoch.is_some_and(|epoch| self.metadata_offset >= epoch)
     }
 

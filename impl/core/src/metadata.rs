@@ -119,7 +119,8 @@ pub enum MetadataRecord {
         /// The next id.
         next: i64,
     },
-    /// A user's SCRAM credential. [`ConfigResource::User`] shows its iterations, and removes it.
+    /// A user's SCRAM credential. [`ConfigResource::User`] has its iterations as a configuration. Unsetting that
+    /// configuration removes the credential.
     #[doc(hidden)]
     Credential { user: String, mechanism: String, keys: ScramKeys },
     /// A new ACL.

@@ -17,7 +17,7 @@ pub struct Observer {
     pub last_fetch: i64,
     /// When it last had the whole log, judging by its fetches; -1 for never.
     pub last_caught_up: i64,
-    /// The end of the controller's log at its last fetch.
+    /// The end of the controller's log when this observer last fetched.
     end_then: i64,
 }
 

@@ -31,7 +31,7 @@ impl Rules {
         condition || !self.on(rule)
     }
 
-    /// Whether the rule is on. For rules that are a way of doing something, not a condition.
+    /// Whether the rule is on. This is for rules that choose a behaviour instead of checking a condition.
     #[inline(always)]
     pub fn on(&self, rule: Rule) -> bool {
         #[cfg(feature = "mutants")]

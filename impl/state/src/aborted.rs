@@ -9,6 +9,6 @@ pub struct AbortedTransaction {
     pub first_offset: i64,
     /// The offset of its marker.
     pub last_offset: i64,
-    /// No transaction that ends after this one began below this offset.
+    /// The last stable offset after the abort: every transaction that ends later began at or above it.
     pub last_stable_offset: i64,
 }

@@ -18,9 +18,10 @@ impl EpochCache {
         cache
     }
 
-    /// Records that `epoch` begins at `start`. A leader does so when it takes over, with its log end, before it has any
-    /// data (KAFKA-7415); so does the append of a batch with a new epoch. Removes entries that contradict the new one
-    /// (with an epoch or a start at or above it), even if their epoch wrote nothing. Returns whether anything changed.
+    /// Records that `epoch` begins at `start`. A leader calls this with its log end when it takes over, before it has
+    /// written anything (KAFKA-7415). A follower calls it for each batch that it appends. Removes entries that
+    /// contradict the new one (with an epoch or a start at or above it), even if their epoch wrote nothing. Returns
+    /// whether anything changed.
     pub fn assign(&mut self, epoch: i32, start: i64) -> bool {
         if epoch < 0 || start < 0 {
             return false;
@@ -43,10 +44,10 @@ impl EpochCache {
         self.entries.last().map(|e| e.0)
     }
 
-    /// Where an epoch ended, as (epoch, end offset), in a log that ends at `log_end`:
-    /// the latest epoch → itself and the log's end; above the latest, or nothing known → `None`;
-    /// in between → the largest known epoch up to it, and the start of the next one;
-    /// below the first → the epoch asked for, and the first start.
+    /// Where an epoch ended, as (epoch, end offset), in a log that ends at `log_end`. For the latest epoch, that is the
+    /// end of the log. For an earlier one, the result is the largest known epoch that is at most `epoch`, and the start
+    /// of the next one. An epoch below all known ones ends where the first begins. `None` for an epoch above the
+    /// latest, and if the cache is empty.
     pub fn end_for(&self, epoch: i32, log_end: i64) -> Option<(i32, i64)> {
         if epoch < 0 {
             return None;

@@ -1,4 +1,27 @@
 //! The log's state of each idempotent producer, which tells a retry from a new batch (KIP-98, KAFKA-5494).
+//!
+//! A producer that gets no response cannot know whether its batch was appended, so it sends the batch again. An
+//! idempotent producer has an id and an epoch, and numbers its records in each partition. The log remembers the epoch
+//! and the last five batches of each producer, and [`ProducerStates::check`] compares a new batch with them:
+//!
+//! | the batch | result | rule |
+//! |---|---|---|
+//! | has the next sequence number, or starts a new epoch at 0 | appended | |
+//! | is one of the last five | the original offset, no append | `idempotence.window` |
+//! | has any other sequence number | OUT_OF_ORDER_SEQUENCE_NUMBER | `idempotence.sequence` |
+//! | has an older epoch | INVALID_PRODUCER_EPOCH | `idempotence.sequence` |
+//! | is from an unknown producer | appended: the log may have forgotten it | |
+//!
+//! The exception to the last row is a log that has never held a record (`idempotence.first-sequence`). Five is the
+//! number of requests that a producer may have in flight (`idempotence.last-five`). The state also has the first offset
+//! of each open transaction, from which the partition computes its last stable offset.
+//!
+//! The state is a function of the log, and has to stay one. Followers build it from the batches that they copy, so that
+//! a new leader recognises retries (`idempotence.follower-state`). It is rebuilt after a truncation, or else the retry
+//! of a truncated batch would be acknowledged without being in any log (`idempotence.truncation`).
+//!
+//! This module only computes. The core's `Partition` applies the rules, and the log stores the state in snapshots,
+//! which have only each producer's last batch.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -114,7 +137,7 @@ pub struct SnapshotEntry {
     pub last_sequence: i32,
     /// The offset of its last record.
     pub last_offset: i64,
-    /// How far that is from the first record of its batch.
+    /// The distance from the first record of its last batch to the last record.
     pub offset_delta: i32,
     /// The largest timestamp of its last batch in ms, -1 if it has none.
     pub timestamp: i64,
@@ -143,6 +166,7 @@ impl ProducerStates {
         if batch.producer_epoch < state.map_or(NO_EPOCH, |state| state.epoch) {
             return ProducerCheck::Error(ProducerError::InvalidProducerEpoch);
         }
+        // The log may have forgotten this producer, so it cannot demand any particular sequence number.
         let Some(state) = state else { return ProducerCheck::Append };
         // A transaction marker has no sequence.
         if batch.is_control() {
@@ -152,6 +176,7 @@ impl ProducerStates {
             return if state.epoch == NO_EPOCH { ProducerCheck::Append } else { expect(batch, 0) };
         }
         let (first, last) = (batch.base_sequence, batch.last_sequence());
+        // A retry has exactly the sequence numbers of the original. A batch that only overlaps one is out of order.
         if let Some(a) = state.batches.iter().find(|a| (a.first_sequence, a.last_sequence) == (first, last)) {
             let newest = state.batches.back() == Some(a);
             let Appended { base_offset, end, timestamp, .. } = *a;
@@ -161,7 +186,8 @@ impl ProducerStates {
             // Without an epoch, a producer's sequence numbers may have any order (`ProducerAppendInfo.checkSequence`).
             _ if state.epoch == NO_EPOCH => ProducerCheck::Append,
             Some(a) => expect(batch, next_sequence(a.last_sequence)),
-            // A marker brought this epoch, and no batch was written in it: it begins at 0.
+            // A marker has raised the epoch, and the producer has written nothing in it yet. Its first batch starts at
+            // 0.
             None => expect(batch, 0),
         }
     }
@@ -174,6 +200,7 @@ impl ProducerStates {
         let state = self.producers.entry(header.producer_id).or_default();
         if header.producer_epoch != state.epoch {
             state.epoch = header.producer_epoch;
+            // Sequence numbers start again in each epoch, so the old batches could be mistaken for new ones.
             state.batches.clear();
         }
         state.timestamp = header.max_timestamp;
@@ -256,8 +283,8 @@ impl ProducerStates {
         })
     }
 
-    /// Adds the batches before each producer's last one from `others`, which was built from the end of the log up to
-    /// this state.
+    /// Completes a state that was read from a snapshot, which has only each producer's last batch. `others` was built
+    /// from the log's last batches up to the same offset, and supplies the earlier ones.
     pub fn add_earlier_batches(&mut self, others: &ProducerStates) {
         for (id, state) in &mut self.producers {
             if let Some(other) = others.producers.get(id)

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Network;
 
-/// The name of every resource, and the address of every host.
+/// The name that matches every resource, and the address that matches every host.
 pub const WILDCARD: &str = "*";
 /// The name of the cluster as a resource.
 pub const CLUSTER: &str = "kafka-cluster";
@@ -138,7 +138,7 @@ impl Acl {
         [self.kind as i8, pattern, self.operation as i8, permission]
     }
 
-    /// Why it cannot be created (`AclApis`, `AclControlManager.validateNewAcl`).
+    /// Why this ACL cannot be created, if it is invalid (`AclApis`, `AclControlManager.validateNewAcl`).
     pub fn flaw(&self) -> Option<&'static str> {
         if self.kind == ResourceKind::Cluster && self.name != CLUSTER {
             Some("The only valid name for the CLUSTER resource is kafka-cluster")

@@ -2,7 +2,7 @@
 
 use super::{Acl, WILDCARD};
 
-/// In each of Kafka's enumerations, this number fits everything.
+/// In each of Kafka's enumerations, this number matches everything.
 const ANY: i8 = 1;
 /// The pattern type that selects every ACL which covers a resource of this name.
 const MATCH: i8 = 2;
@@ -12,7 +12,7 @@ const MATCH: i8 = 2;
 pub struct AclFilter<'a> {
     /// The numbers of [`Acl::codes`].
     pub codes: [i8; 4],
-    /// The name, principal and host. `None` fits all.
+    /// The name, principal and host. `None` matches any.
     pub texts: [Option<&'a str>; 3],
 }
 

@@ -40,7 +40,7 @@ fn decimal(text: &str, max_digits: usize) -> Option<u8> {
 mod tests {
     use super::*;
 
-    /// The recorded answers have a client with IPv4.
+    /// The recorded responses cover only IPv4.
     #[test]
     fn an_ipv6_network_has_the_addresses_with_its_prefix() {
         let contains = |network, host| Network::parse(network).unwrap().contains(host);

@@ -14,7 +14,7 @@ const MAX_RECORDS: usize = 10_000;
 /// What a request does to a token's expiry.
 #[derive(Clone, Copy, Debug)]
 pub enum TokenChange {
-    /// It expires this many ms from now, but not after its maximum.
+    /// The token expires this many ms from now, but not after its maximum lifetime.
     ExpireIn(i64),
     /// It is deleted.
     Remove,
@@ -22,7 +22,7 @@ pub enum TokenChange {
 
 #[doc(hidden)]
 impl Controller {
-    /// Creates those of these valid ACLs that do not exist, each with a random id.
+    /// Creates the given ACLs, each with its random id, unless they exist. The caller has validated them.
     pub fn create_acls(&mut self, acls: &[(u128, Acl)]) -> Decision<Result<(), ResponseError>> {
         let mut seen = BTreeSet::new();
         let new = acls.iter().filter(|(_, acl)| !self.image.acls().contains(acl) && seen.insert(acl));

@@ -54,7 +54,7 @@ pub fn changed_configs(
     table.check(all)
 }
 
-/// For resources whose configurations other requests change.
+/// The table for resources that AlterConfigs cannot change, because they have requests of their own.
 pub struct NoConfigs;
 
 impl ConfigTable for NoConfigs {
@@ -226,8 +226,8 @@ impl Controller {
         self.commit(records, |_| (event.into_iter().collect(), Ok(())))
     }
 
-    /// Adds the partition changes that follow when a topic's record, the last of `records`, changes min.insync.replicas
-    /// or unclean.leader.election.enable.
+    /// If a topic's min.insync.replicas or unclean.leader.election.enable changes, adds the resulting partition
+    /// records, and returns the event. The topic's own record must be the last of `records`.
     fn reconfigured(
         &self,
         topic: &Topic,
@@ -254,6 +254,8 @@ impl Controller {
                 (Vec::new(), None)
             };
             let same = elr == state.elr && last_known_leader == state.last_known_leader;
+            // A leader that still has a lower value commits with an ISR that the controller considers too small, and
+            // the ELR would lack those records. The new partition epoch refuses the ISR that such a leader proposes.
             if !same || self.rules.on(Rule::ConfigNewPartitionEpoch) {
                 let partition_epoch = state.partition_epoch.saturating_add(1);
                 let tp = TopicPartition { topic: topic.id, partition: *partition };
@@ -286,7 +288,7 @@ fn replacing(set: Option<&BTreeMap<String, String>>, configs: &[(String, String)
 }
 
 /// The new value of each changed configuration, given the values `set` so far; none if it is unset. `list` returns the
-/// default of a list configuration. `Err`: Kafka would refuse the change.
+/// default of a list configuration. Fails if Kafka would refuse the change.
 fn altered(
     set: &BTreeMap<String, String>,
     changes: &[(String, ConfigChange)],

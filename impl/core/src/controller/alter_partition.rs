@@ -56,8 +56,9 @@ impl Controller {
         };
         let checked = self.check_alter_partition(state, broker, broker_epoch, leader_epoch, partition_epoch, &isr);
         if let Err(error) = checked {
-            // The leader ends its proposal on this answer. A retried copy of the request may still be in flight and
-            // arrive when the member is eligible again: the new partition epoch makes it fail.
+            // This error makes the leader drop its proposal, and stop counting the refused member. A second copy of the
+            // request may still arrive when that member is eligible again. The new partition epoch makes that copy
+            // fail.
             if error == ErrorCode::IneligibleReplica && self.rules.on(Rule::AlterPartitionRefusedEpoch) {
                 let next = PartitionState { partition_epoch: state.partition_epoch + 1, ..state.clone() };
                 return self.commit(vec![record(tp, next.clone())], |offset| {
@@ -104,6 +105,7 @@ impl Controller {
         if self.image.broker(broker).is_none_or(|b| b.broker_epoch != broker_epoch) {
             return Err(ErrorCode::StaleBrokerEpoch);
         }
+        // The leader knows of decisions that this controller lacks, so this one has been deposed (KAFKA-14154).
         if leader_epoch > state.leader_epoch || partition_epoch > state.partition_epoch {
             return Err(ErrorCode::NotController);
         }
@@ -113,6 +115,8 @@ impl Controller {
         if state.leader != Some(broker) {
             return Err(ErrorCode::InvalidRequest);
         }
+        // The proposal changes the ISR that the leader has seen. Applied to a later ISR, it could bring back a broker
+        // that has been fenced since.
         if !rules.holds(Rule::AlterPartitionEpoch, partition_epoch == state.partition_epoch) {
             return Err(ErrorCode::InvalidUpdateVersion);
         }
@@ -121,6 +125,8 @@ impl Controller {
         if !isr.iter().all(replicas) || !distinct || !isr.iter().any(|m| m.broker == broker) {
             return Err(ErrorCode::InvalidRequest);
         }
+        // A member may have been fenced or restarted since the leader checked it. Only the controller knows for
+        // certain.
         for member in isr {
             let Some(known) = self.image.broker(member.broker) else {
                 return Err(ErrorCode::IneligibleReplica);

@@ -10,7 +10,8 @@ use crate::features::METADATA;
 use crate::image::setting;
 use crate::{Feature, MetadataRecord};
 
-/// From this `metadata.version` on (4.0-IV3), the tool enables our changeable features unless it is told not to.
+/// From this `metadata.version` on (4.0-IV3), `kafka-storage.sh` enables the features that can be changed here, unless
+/// it is told not to.
 const FEATURES_ON_BY_DEFAULT: i16 = 25;
 
 /// Checks the record values of a `bootstrap.checkpoint`. Only damage is an error: a new cluster ignores records,
@@ -23,7 +24,7 @@ pub fn check_bootstrap(values: &[Bytes]) -> Result<(), String> {
 }
 
 impl Controller {
-    /// Founds a cluster that has no id yet: writes its feature levels, this id, and the settings among `values`.
+    /// Bootstraps a cluster that has no id yet: writes its feature levels, this id, and the settings among `values`.
     pub(super) fn bootstrap(&mut self, id: String, values: &[Bytes]) -> Decision<()> {
         let (mut levels, mut settings) = (BTreeMap::new(), Vec::new());
         for record in values.iter().filter_map(|value| setting(KafkaRecord::decode(value).ok()?)) {

@@ -37,7 +37,7 @@ pub struct Heartbeat {
     pub want_shut_down: bool,
 }
 
-/// The answer to a heartbeat.
+/// The response to a heartbeat.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct HeartbeatReply {
     /// Whether it has applied its own registration.
@@ -48,7 +48,7 @@ pub struct HeartbeatReply {
     pub should_shut_down: bool,
 }
 
-/// What the controller knows of a live broker beyond the log.
+/// A live broker's session. It is kept in memory only.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Session {
     /// The time of its last request.
@@ -59,7 +59,7 @@ pub(super) struct Session {
 
 impl Controller {
     /// BrokerRegistration: returns the broker epoch. INCONSISTENT_CLUSTER_ID for a broker of another cluster. A
-    /// repeated request from the same process gets the same answer. Another process with the id of a broker whose
+    /// repeated request from the same process gets the same response. Another process with the id of a broker whose
     /// session is alive gets DUPLICATE_BROKER_REGISTRATION, until that session times out (ClusterControlManager.java).
     ///
     /// A broker that names its last known broker epoch has stopped cleanly: it leaves the ISRs as if it were fenced.
@@ -73,6 +73,7 @@ impl Controller {
             return self.reply(Err(ResponseError::InvalidRequest));
         }
         if let Some(known) = self.image.broker(broker) {
+            // The same process has missed the response. A second registration would needlessly take it out of its ISRs.
             if known.incarnation == incarnation {
                 let epoch = known.broker_epoch;
                 self.touch(now, broker, -1);
@@ -82,15 +83,17 @@ impl Controller {
                 return self.reply(Err(ResponseError::DuplicateBrokerRegistration));
             }
         }
+        // A clean shutdown marker proves something only if the last incarnation wrote it, which its epoch shows.
         let known = self.image.last_epoch(broker);
         // A broker that was never registered has not stopped at all.
         let proven = self.rules.holds(Rule::RegistrationCleanProof, known == Some(previous_broker_epoch));
         let clean = proven && known.is_some();
         let departure = if clean { Departure::LogIntact } else { Departure::Unclean };
+        // The broker may have restarted within its session, and so still be in ISRs with records that it has lost.
         let leaves_isr = self.rules.on(Rule::RegistrationLeavesIsr);
         let (mut records, changes) = self.removal(broker, departure, leaves_isr);
-        // The registration comes last: its offset is the broker epoch, so a broker that has applied it has the whole
-        // step.
+        // The registration comes last: its offset is the broker epoch, so a broker that has applied it has also applied
+        // the changes to its partitions.
         records.push(MetadataRecord::RegisterBroker { broker, incarnation, listeners, rack });
         self.sessions.insert(broker, Session { heard: now, metadata_offset: -1 });
         self.commit(records, |offset| {
@@ -115,7 +118,7 @@ impl Controller {
             if self.image.broker(broker).is_none() && self.image.last_epoch(broker).is_some() {
                 return self.reply(Err(ResponseError::BrokerIdNotRegistered));
             }
-            // The broker stops serving on this answer.
+            // This error makes the broker stop serving, so a deposed controller must not send it.
             return self.confirmed_reply(Err(ResponseError::StaleBrokerEpoch));
         };
         let (fenced, shutting_down) = (known.fenced, known.shutting_down);
@@ -140,6 +143,8 @@ impl Controller {
         }
         self.touch(now, broker, metadata_offset);
         let leads = || self.image.partitions().any(|(_, state)| state.leader == Some(broker));
+        // A broker in controlled shutdown may stop only when all active brokers know the new leaders. Until then they
+        // would still send clients and fetches to it.
         match shutting_down {
             None if !want_shut_down => self.reply(reply(false, false)),
             None if leads() => self.begin_shutdown(broker).map_reply(|()| reply(false, false)),
@@ -154,7 +159,7 @@ impl Controller {
         let leaves = self.rules.on(Rule::ShutdownLeavesIsr);
         let (mut records, changes) =
             if leaves { self.removal(broker, Departure::LogIntact, true) } else { Default::default() };
-        // Last, so that a broker that has applied it has the whole step.
+        // This record comes last, so a broker that reports its offset has also applied the new leaders.
         records.push(MetadataRecord::ControlledShutdown { broker });
         self.commit(records, |metadata_offset| (vec![Event::ShutDown { broker, metadata_offset, changes }], ()))
     }
@@ -179,7 +184,8 @@ impl Controller {
         self.commit(records, |metadata_offset| (vec![Event::Fence { broker, metadata_offset, changes }], ()))
     }
 
-    /// An unfenced broker that has been silent since this controller started gets a full session timeout from now.
+    /// Whether the broker's session is still alive. An unfenced broker that this controller has not heard from yet gets
+    /// a full session timeout from now.
     pub(super) fn session_lives(&mut self, now: Millis, broker: NodeId) -> bool {
         let unfenced = self.image.unfenced(broker);
         let timeout = self.config.session_timeout_ms;
@@ -191,7 +197,7 @@ impl Controller {
         session.is_some_and(|s| now.saturating_sub(s.heard) <= timeout)
     }
 
-    /// Records a sign of life.
+    /// Renews the broker's session.
     fn touch(&mut self, now: Millis, broker: NodeId, metadata_offset: i64) {
         let session = self.sessions.entry(broker).or_insert(Session { heard: now, metadata_offset });
         *session = Session { heard: now, metadata_offset: session.metadata_offset.max(metadata_offset) };

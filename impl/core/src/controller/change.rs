@@ -27,9 +27,9 @@ impl Target {
 }
 
 impl Controller {
-    /// The target under a new leader. A leader from outside the ISR becomes the whole ISR. If it is elected from the
-    /// ELR, the others stay there, unless min.insync.replicas is 1: then the leader commits alone. If it is elected
-    /// from neither, its copy is the only one that counts.
+    /// The target after the election of `leader`. A leader from outside the ISR becomes the whole ISR. If it comes from
+    /// the ELR, the other members of the ELR stay there, unless min.insync.replicas is 1 and the leader commits without
+    /// them. After any other election from outside the ISR, only the leader's copy counts.
     pub(super) fn led_by(&self, mut target: Target, leader: NodeId, min_isr: i32) -> Target {
         if target.isr.contains(&leader) {
             return target;
@@ -43,8 +43,8 @@ impl Controller {
 
     /// The ELR that goes with the ISR of `target` (`PartitionChangeBuilder.maybePopulateTargetElr`). It is empty while
     /// the ISR has min.insync.replicas, which is capped by the number of replicas. Below that, it holds the replicas
-    /// that were in the ELR or leave the ISR, except after an unclean stop. Only assigned replicas qualify: Kafka keeps
-    /// those that a reassignment has removed.
+    /// that were in the ELR or leave the ISR, except the broker `unclean`, which may have lost records. Only assigned
+    /// replicas qualify: Kafka keeps those that a reassignment has removed.
     pub(super) fn elr_below(
         &self,
         state: &PartitionState,
@@ -62,7 +62,8 @@ impl Controller {
         }
         let candidate = |r: &NodeId| {
             let was = state.isr.contains(r) || state.elr.contains(r);
-            // Without the rule above, no replica leaves an ELR, not even on its return to the ISR.
+            // A replica that is back in the ISR leaves the ELR. In the mutant without `elr.below-min-isr`, it stays
+            // once the ISR is large enough.
             let back = isr.contains(r) && (below || !state.elr.contains(r));
             self.rules.holds(Rule::ElrFromIsr, was)
                 && self.rules.holds(Rule::ElrUncleanLeaves, unclean != Some(*r))
@@ -76,13 +77,15 @@ impl Controller {
         elr
     }
 
-    /// The state after a change, with its epochs. The leader epoch rises if the record sets a leader, or none
+    /// The state after a change, with its epochs. The leader epoch rises if the leader changes, even to none
     /// (`PartitionRegistration.merge`; not for a plain ISR change since KAFKA-15021), or if a replica is removed
     /// (`triggerLeaderEpochBumpForReplicaReassignmentIfNeeded`). The partition epoch always rises. When the ISR becomes
     /// empty, its leader is remembered until there is a new one (`maybeUpdateLastKnownLeader`).
     pub(super) fn successor(&self, state: &PartitionState, leader: Option<NodeId>, target: Target) -> PartitionState {
         let Target { replicas, adding, removing, isr, elr } = target;
         let elected = leader != state.leader && self.rules.on(Rule::ElectionNewEpoch);
+        // A removed replica deletes its log. If it is added again, the new epoch keeps its earlier fetches from
+        // counting.
         let removed = state.replicas.iter().any(|r| !replicas.contains(r)) && self.rules.on(Rule::ReassignmentNewEpoch);
         let emptied = isr.is_empty() && !state.isr.is_empty();
         let last_known = if emptied { state.leader } else { state.last_known_leader };

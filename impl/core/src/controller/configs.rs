@@ -298,7 +298,8 @@ pub const TOPIC_CONFIGS: &[TopicConfig] = &[
     ),
 ];
 
-/// Those that Kafka has for its own tests (`defineInternal`). DescribeConfigs lists them only if they are set.
+/// The configurations that Kafka has for its own tests (`defineInternal`). DescribeConfigs lists them only if they are
+/// set.
 const INTERNAL: &[TopicConfig] = &[topic_config(
     "internal.segment.bytes",
     Int(i32::MIN, i32::MAX),

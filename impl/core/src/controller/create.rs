@@ -69,7 +69,7 @@ struct Plan {
 }
 
 impl Controller {
-    /// CreateTopics: one answer for each topic, in order. Valid topics are created in one batch, the others refused
+    /// CreateTopics: one result for each topic, in order. Valid topics are created in one batch, the others refused
     /// with INVALID_TOPIC_EXCEPTION, TOPIC_ALREADY_EXISTS, INVALID_PARTITIONS, INVALID_REPLICATION_FACTOR,
     /// INVALID_REPLICA_ASSIGNMENT, INVALID_CONFIG or INVALID_REQUEST (ReplicationControlManager.java). If the request
     /// has too many partitions in total, every topic is refused with POLICY_VIOLATION. Fenced replicas are placed last
@@ -178,7 +178,7 @@ impl Controller {
         events.push(Event::Create { tp, topic, min_isr, unclean, elr, metadata_offset: -1, state });
     }
 
-    /// Appends new partitions to the log. Only this determines the offset of their events.
+    /// Makes the decision that creates new partitions, and fills in the metadata offset of their events.
     pub(super) fn commit_new<R>(
         &mut self,
         records: Vec<MetadataRecord>,
@@ -257,7 +257,7 @@ impl Controller {
     }
 }
 
-/// The start of a topic's placement.
+/// The position among the racks and brokers at which a topic's placement starts.
 pub(super) fn start_of(id: TopicId) -> usize {
     (id.0 % 1_000_003) as usize
 }

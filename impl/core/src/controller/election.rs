@@ -51,7 +51,8 @@ impl Controller {
     }
 
     /// Makes this broker the leader, if any kind of election allows it: it is an active member of the ISR, which then
-    /// does not change, or another eligible replica. `unclean`: as an ElectLeaders request of that type.
+    /// does not change, or another eligible replica. With `unclean`, this acts like an ElectLeaders request for an
+    /// unclean election.
     ///
     /// UNKNOWN_TOPIC_OR_PARTITION; ELECTION_NOT_NEEDED if it already leads, or for an unclean election if there is any
     /// leader; ELIGIBLE_LEADERS_NOT_AVAILABLE if it is not eligible.
@@ -133,6 +134,7 @@ impl Controller {
         let unclean = departure == Departure::Unclean;
         for (tp, state) in self.image.partitions() {
             let leads = state.leader == Some(broker);
+            // A broker that has stopped uncleanly may have lost records, so it leaves the ELR as well.
             let touched = state.isr.contains(&broker) || unclean && state.elr.contains(&broker);
             if !leads && !touched {
                 continue;
@@ -146,7 +148,8 @@ impl Controller {
                 let min_isr = self.image.min_isr(tp.topic);
                 target.elr = self.elr_below(state, &target, min_isr, unclean.then_some(broker));
             }
-            // A partition without a leader may get one when its last candidate drops out.
+            // A partition without a leader may get one here: if the ELR becomes empty, the last known leader is
+            // eligible.
             let orphan = state.leader.is_none() && self.image.has_elr(state);
             let (leader, target) = if leads || orphan {
                 self.best_leader(tp, state, Some(broker), target)
@@ -166,6 +169,7 @@ impl Controller {
                 continue;
             }
             let target = Target::of(state);
+            // The record that unfences the broker is in the same batch, so the image does not show it yet.
             let active = |r: NodeId| r == broker || self.image.active(r);
             if self.electable(state, &target, self.image.unclean(tp.topic), active).contains(&broker) {
                 let target = self.led_by(target, broker, self.image.min_isr(tp.topic));
@@ -206,6 +210,8 @@ impl Controller {
         let replicas: Vec<_> = replicas.iter().copied().filter(|r| active(*r)).collect();
         let those = |of: &dyn Fn(&NodeId) -> bool| replicas.iter().copied().filter(|r| of(r)).collect::<Vec<_>>();
         let clean = |r: &NodeId| {
+            // A leader from the ELR becomes the whole ISR. While the ISR has members, that would discard copies which
+            // count.
             let eligible = elr.contains(r) && self.rules.holds(Rule::ElectionElrWhenIsrEmpty, isr.is_empty());
             self.rules.holds(Rule::ElectionInSync, isr.contains(r) || eligible)
         };
@@ -213,6 +219,8 @@ impl Controller {
         if !found.is_empty() {
             return found;
         }
+        // No replica is known to have every committed record. The last leader had the longest log, and is the best
+        // choice.
         if self.image.has_elr(state) && isr.is_empty() && elr.is_empty() {
             let last = state.last_known_leader;
             let found = those(&|r| self.rules.holds(Rule::ElectionLastKnownLeader, last == Some(*r)));

@@ -1,4 +1,4 @@
-//! The answers to brokers that fetch the metadata log, for programs that host a single controller in epoch 1. The
+//! The responses to brokers that fetch the metadata log, for programs that host a single controller in epoch 1. The
 //! broker uses [`Quorum`](crate::Quorum) instead.
 
 use bellwether_state::EpochCache;
@@ -31,7 +31,7 @@ pub struct MetadataLog<'a> {
     pub epochs: &'a EpochCache,
 }
 
-/// The answer to a fetch.
+/// The response to a fetch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MetadataFetchResult {
     /// The committed records from the fetch offset on.
@@ -50,7 +50,7 @@ pub enum MetadataFetchResult {
 }
 
 impl MetadataFetch {
-    /// Answers the fetch as a KRaft leader does (`KafkaRaftClient.tryCompleteFetchRequest`).
+    /// Responds to the fetch as a KRaft leader does (`KafkaRaftClient.tryCompleteFetchRequest`).
     pub fn respond(&self, log: &MetadataLog<'_>) -> MetadataFetchResult {
         match self.leader_epoch {
             ..0 | CONTROLLER_EPOCH => {}

@@ -1,7 +1,7 @@
 //! The controller as a machine on its log ([`Machine`]).
 //!
-//! A request may make several decisions. They are written one after the other, each as one batch, and the request is
-//! answered once all are committed. If one cannot be written, the later ones are discarded.
+//! A request may make several decisions. They are written one after the other, each as one batch, and the request gets
+//! its response once all are committed. If one cannot be written, the later ones are discarded.
 //!
 //! In a quorum, a decision's events come before its batch: another controller may commit the batch after this one has
 //! died. On a log of its own, they come after it.
@@ -23,12 +23,12 @@ const RETRY_MS: Millis = 100;
 /// request runs again without being able to make any, and that response counts.
 pub type ControllerRequest<R> = Box<dyn Fn(&mut Decisions<'_>) -> R + Send>;
 
-/// The controller's side of a request.
+/// What a request can do with the controller: read the metadata, and make decisions.
 pub struct Decisions<'a> {
     controller: &'a mut Controller,
     now: Millis,
     made: Vec<Decision<()>>,
-    /// Why there can be no decisions.
+    /// If set, every attempt to decide fails with this error.
     refused: Option<ResponseError>,
 }
 
@@ -71,7 +71,7 @@ struct CurrentRequest<R> {
     response: R,
 }
 
-/// A controller on its log. Requests are answered with `None` if it is unknown whether their decisions are committed.
+/// A controller on its log. Requests get `None` if it is unknown whether their decisions are committed.
 pub struct ControllerMachine<R> {
     controller: Controller,
     /// The id for a cluster that has none.
@@ -124,7 +124,7 @@ impl<R> ControllerMachine<R> {
         ControllerMachine { bootstrap, ..machine }
     }
 
-    /// The quorum has appended a control batch between two steps. Later answers wait for its commit.
+    /// The quorum has appended a control batch between two steps. Later responses wait for its commit.
     pub fn skip_to(&mut self, log_end: i64, kraft_version: i16) {
         for image in [&mut self.controller.image, &mut self.written] {
             image.skip_to(log_end);
@@ -138,7 +138,8 @@ impl<R> ControllerMachine<R> {
         self.controller.image()
     }
 
-    /// When the next step begins at the latest, unless this controller is too busy or is not running.
+    /// The time by which the next step should begin. A later step shows that the controller was too busy, or did not
+    /// run.
     fn due_awake(&self) -> Option<Millis> {
         let awake = self.awake.filter(|_| !self.controller.sessions.is_empty())?;
         Some(awake.saturating_add((self.controller.config.session_timeout_ms / 4).max(1)))
@@ -153,7 +154,8 @@ impl<R> ControllerMachine<R> {
         self.awake = self.controller.in_quorum.then_some(now);
     }
 
-    /// Founds the cluster unless it has an id. Every step begins with this, because an earlier attempt may have failed.
+    /// Bootstraps the cluster unless it has an id. Every step begins with this, because an earlier attempt may have
+    /// failed.
     fn found(&mut self) {
         if self.image().cluster_id().is_empty() && !self.cluster_id.is_empty() {
             let id = self.cluster_id.clone();
@@ -178,6 +180,8 @@ impl<R> ControllerMachine<R> {
                 return;
             }
         }
+        // Even a request without records waits, because its response may show earlier decisions that are not committed
+        // yet.
         if let Some(CurrentRequest { token, response, .. }) = self.current.take() {
             self.commits.wait(Millis::MAX, Some((token, response)));
             self.respond_to_committed(fx);
@@ -261,6 +265,8 @@ impl<R> Machine for ControllerMachine<R> {
                 fx.extend(events.into_iter().map(HostEffect::Trace));
             }
         } else {
+            // The controller's image already has this decision and those after it, so it is reset. The request runs
+            // again, to turn its response into a failure.
             self.controller.go_back_to(self.written.clone());
             self.unwritten.clear();
             self.rests_until = at.now.saturating_add(RETRY_MS);

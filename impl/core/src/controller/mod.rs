@@ -1,11 +1,94 @@
 //! The controller: registrations, sessions, elections, ISR changes, topics. Its only durable state is the metadata log.
 //!
-//! Each method makes one decision and returns a [`Decision`]. Its records are one atomic batch of the metadata log,
-//! already applied to the controller's own image when the method returns. [`ControllerMachine`] has them appended, and
-//! sends the reply once they are committed.
+//! The controller decides which brokers are alive, and for each partition which replica leads and which are in sync. It
+//! sends no commands to brokers. It writes each decision to the metadata log, and every broker replays that log at its
+//! own pace. So each request may be based on old metadata, and three epochs let the controller tell:
+//!
+//! | epoch | changes with | fences |
+//! |---|---|---|
+//! | broker epoch | each registration, whose offset it is | requests from an earlier process of the broker |
+//! | leader epoch | each change of leader, and the removal of a replica | a deposed leader |
+//! | partition epoch | each change of leader, ISR, ELR or set of replicas | a proposal that is based on an older ISR |
+//!
+//! # The states of a broker
+//!
+//! | state | how the broker gets there | may lead or join an ISR |
+//! |---|---|---|
+//! | fenced | it registers, its session times out, or it may stop | no |
+//! | active | a heartbeat shows that it has replayed its own registration | yes |
+//! | in controlled shutdown | it wants to stop while it leads a partition (KIP-841) | no, but it still follows |
+//!
+//! # The normal path
+//!
+//! 1. A broker starts and registers ([`Controller::register`]). It sends heartbeats, and is unfenced once it has caught
+//!    up with the metadata ([`Controller::heartbeat`]).
+//! 2. A new topic's replicas are spread over racks and brokers. The first active replica of each partition leads
+//!    ([`Controller::create_topics`]).
+//! 3. A leader asks to remove a slow follower from the ISR, or to add one that has caught up. The controller accepts
+//!    only if the request is based on the current state ([`Controller::alter_partition`]).
+//! 4. A broker falls silent, and its session times out. One batch of records fences it, removes it from the ISRs, and
+//!    elects new leaders for its partitions ([`Controller::fence`]).
+//! 5. The broker registers again and catches up, and its leaders add it back to the ISRs. With
+//!    auto.leader.rebalance.enable, it later gets its leaderships back ([`Controller::tick`]).
+//!
+//! # Who is elected
+//!
+//! Partitions commit nothing while their ISR is below min.insync.replicas. A replica that leaves the ISR in that time
+//! therefore still has every committed record, and is kept as an **eligible leader replica** (ELR, KIP-966). An
+//! election takes an active replica from the first of these groups that has one, in the order of the assignment:
+//!
+//! 1. the ISR (`election.in-sync`);
+//! 2. the ELR, if the ISR is empty (`election.elr-when-isr-empty`);
+//! 3. the last known leader, if both are empty (`election.last-known-leader`);
+//! 4. any replica, if unclean elections are allowed. This can lose committed records.
+//!
+//! In a cluster without ELRs, the last member of an ISR stays in it even when it is fenced, and the partition waits for
+//! it.
+//!
+//! # What can go wrong
+//!
+//! `specs/election.md`, `specs/reassignment.md` and `specs/replication.md` have all the rules, each with the failure
+//! that it prevents.
+//!
+//! - **A broker restarts within its session.** It was never fenced, but it may have lost unflushed records. A
+//!   registration therefore removes it from the ISRs (`registration.leaves-isr`), and from the ELRs too unless it
+//!   proves a clean shutdown (`registration.clean-proof`, `elr.unclean-leaves`).
+//! - **Two brokers believe that they lead.** They are in different leader epochs (`election.new-epoch`), and only the
+//!   current leader may change the ISR (`alter-partition.leader-epoch`).
+//! - **An ISR proposal arrives late.** It is a compare-and-set on the partition epoch
+//!   (`alter-partition.partition-epoch`). Its members must not have been fenced or restarted meanwhile
+//!   (`alter-partition.unfenced`, `alter-partition.broker-epoch`).
+//! - **A proposal arrives twice.** If the first copy is refused because of a member, the leader stops counting that
+//!   member, so the second copy must not succeed (`alter-partition.refused-epoch`).
+//! - **The ELR keeps a replica that has fallen behind.** The ELR is emptied as soon as the ISR is large enough to
+//!   commit (`elr.below-min-isr`). Leader and controller must agree on that size (`config.new-partition-epoch`).
+//! - **A reassignment removes the only complete copies.** Old replicas go only when all that stay are in the ISR
+//!   (`reassignment.in-sync`).
+//! - **The controller itself is deposed.** Its records are then never committed, and a reply waits for that commit.
+//!
+//! # What the host does
+//!
+//! Each method makes a decision, and returns it as a [`Decision`]. The records of a decision are one atomic batch of
+//! the metadata log, and are already applied to the controller's own [`MetadataImage`] when the method returns.
+//! [`ControllerMachine`] has the host append them, undoes them if the append fails, and releases the reply once they
+//! are committed. Which controller is active is decided by the [`Quorum`](crate::Quorum).
 //!
 //! Only sessions and reports of failed logs are kept outside the log. A controller that becomes active gives every
 //! unfenced broker a new session, and a broker repeats its report whenever it is elected for a failed log.
+//!
+//! # Files
+//!
+//! | file | holds |
+//! |---|---|
+//! | `machine.rs`, `bootstrap.rs` | the controller on its log, and the first batch of a new cluster |
+//! | `brokers.rs`, `unregister.rs` | registration, heartbeats, fencing and controlled shutdown |
+//! | `change.rs` | a partition's next state: its ELR and its epochs |
+//! | `election.rs`, `offline.rs` | leader elections, also after a broker has lost one log |
+//! | `alter_partition.rs`, `reassign.rs` | ISR changes and reassignments |
+//! | `create.rs`, `topics.rs`, `place.rs` | new and deleted topics, new partitions, and replica placement |
+//! | `alter_configs.rs`, `configs.rs`, `features.rs` | configurations and feature levels |
+//! | `access.rs`, `scram.rs` | ACLs, delegation tokens and SCRAM credentials |
+//! | `fetch.rs` | metadata fetches, for programs that host a single controller |
 
 mod access;
 mod alter_configs;
@@ -82,7 +165,7 @@ impl Default for ControllerConfig {
 
 /// A decision of the controller.
 #[derive(Clone, PartialEq, Debug)]
-#[must_use = "the records belong into the metadata log"]
+#[must_use = "the records must be appended to the metadata log"]
 pub struct Decision<R> {
     /// The offset of the first record: the end of the metadata log.
     pub first_offset: i64,
@@ -90,7 +173,7 @@ pub struct Decision<R> {
     pub records: Vec<MetadataRecord>,
     /// One event for each action of the model.
     pub events: Vec<Event>,
-    /// The reply to the request, to be sent once the records are in the log.
+    /// The reply to the request, to be sent once the records are committed.
     pub reply: R,
 }
 
@@ -116,7 +199,8 @@ pub struct Controller {
     balanced: Option<Millis>,
     /// The partitions whose logs each broker has reported as failed, under this broker epoch.
     failed: BTreeMap<NodeId, (i64, BTreeSet<TopicPartition>)>,
-    /// Whether its log is a quorum's, in Kafka's schemas. Otherwise it is a log of JSON records.
+    /// Whether the controller's log is replicated by a quorum, in Kafka's schemas. Otherwise it is a log of JSON
+    /// records.
     in_quorum: bool,
     /// See [`Controller::share_process_with_broker`].
     own_broker: Option<NodeId>,
@@ -141,8 +225,8 @@ impl Controller {
         }
     }
 
-    /// Declares that the broker with this node's id runs in the same process. Its previous process has therefore ended,
-    /// and it may register before that one's session times out.
+    /// Declares that the broker with this node's id runs in the same process. That broker's previous process has
+    /// therefore ended, so the broker may register before its old session times out.
     pub fn share_process_with_broker(&mut self) {
         self.own_broker = Some(self.node);
     }
@@ -180,7 +264,7 @@ impl Controller {
         self.preference = leader;
     }
 
-    /// Gives this id permanently to a cluster that has none.
+    /// Bootstraps a new cluster: gives it this id, permanently. Does nothing if the cluster has an id.
     pub fn found(&mut self, id: String) -> Decision<()> {
         match self.image.cluster_id() {
             "" => self.commit(vec![MetadataRecord::Cluster { id }], |_| (Vec::new(), ())),
@@ -199,8 +283,8 @@ impl Controller {
             }
         }
         if self.balanced.is_none() {
-            // A controller that died between a topic's configuration change and the resulting elections left them to
-            // the next one.
+            // The previous controller may have died after it enabled unclean elections for a topic, and before it held
+            // them.
             decisions.extend(self.elect_orphans());
         }
         let last = *self.balanced.get_or_insert(now);
@@ -214,7 +298,7 @@ impl Controller {
     /// The earliest time at which [`Controller::tick`] has work to do.
     pub fn next_tick(&self) -> Option<Millis> {
         if self.balanced.is_none() {
-            // Elections may be missing.
+            // The first tick looks for elections that the previous controller has left undone.
             return Some(0);
         }
         let unfenced = self.image.brokers().iter().filter(|(_, b)| !b.fenced);
@@ -234,6 +318,8 @@ impl Controller {
         if self.image.broker(broker).is_none_or(|b| b.broker_epoch != broker_epoch) {
             return self.reply(Err(ResponseError::StaleBrokerEpoch));
         }
+        // The end of the block is in the log before the broker gets it, so no later controller hands out these ids
+        // again.
         let first = self.image.next_producer_id();
         let Some(next) = first.checked_add(i64::from(PRODUCER_ID_BLOCK)) else {
             return self.reply(Err(ResponseError::UnknownServerError));
@@ -257,12 +343,14 @@ impl Controller {
         decision
     }
 
-    /// A record with any number of configurations, as records that take one offset each in this controller's log.
+    /// Splits a record with several configurations if the log has Kafka's schemas, in which each takes an offset of its
+    /// own.
     fn one_per_offset(&self, record: MetadataRecord) -> Vec<MetadataRecord> {
         if self.in_quorum { split(record) } else { vec![record] }
     }
 
-    /// Appends a batch to the log. `finish` receives the offset of its last record.
+    /// Makes a decision with these records, and applies them to the controller's image. `finish` receives the offset of
+    /// the last record, and returns the events and the reply.
     #[allow(clippy::panic, reason = "a controller that cannot trust its own image must not go on")]
     fn commit<R>(&mut self, records: Vec<MetadataRecord>, finish: impl FnOnce(i64) -> (Vec<Event>, R)) -> Decision<R> {
         let first_offset = self.image.offset() + 1;

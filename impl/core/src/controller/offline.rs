@@ -9,10 +9,11 @@ use super::change::Target;
 use super::{Controller, Decision};
 
 impl Controller {
-    /// The broker's log of this partition has failed. If it leads, a regular election makes another member of the ISR
-    /// the leader. Without a candidate nothing changes, and the partition is unavailable until the broker comes back.
-    /// The new leader drops the broker from the ISR when it lags. Brokers that reported the same failure in their
-    /// current incarnation are not candidates: two of them would pass the partition back and forth forever.
+    /// Handles a broker's report that its log of this partition has failed. If the broker leads, a regular election
+    /// makes another member of the ISR the leader. Without a candidate nothing changes, and the partition is
+    /// unavailable until the broker comes back. The new leader drops the broker from the ISR when it lags. Brokers that
+    /// reported the same failure in their current incarnation are not candidates: two of them would pass the partition
+    /// back and forth forever.
     ///
     /// STALE_BROKER_EPOCH unless the sender is the registered incarnation; UNKNOWN_TOPIC_OR_PARTITION.
     pub fn log_failed(

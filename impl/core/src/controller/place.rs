@@ -42,7 +42,7 @@ impl Place<'_> {
 /// are fenced.
 /// INVALID_REPLICATION_FACTOR if there are too few brokers.
 ///
-/// Kafka reshuffles once each broker has come first. This does not: the rows repeat.
+/// Kafka shuffles the brokers again once each has been a first replica. Here the same assignments repeat.
 pub(super) fn place(
     image: &MetadataImage,
     start: usize,

@@ -44,7 +44,8 @@ impl Controller {
         }
         let reordered = PartitionState { replicas: target.replicas.clone(), ..state.clone() };
         if state.leader == leader && Target::of(&reordered) == target && only_reordered(&reordered, state) {
-            // The preferred leader matters only to later elections, not to replicas: this is no step of the partition.
+            // The order matters only to later elections. Replicas need not hear of it, so no epoch rises and there is
+            // no event.
             return self.commit(vec![record(tp, reordered)], |_| (Vec::new(), Ok(())));
         }
         let next = self.successor(state, leader, target);
@@ -84,6 +85,8 @@ impl Controller {
         let rest: Vec<_> = isr.iter().copied().filter(stays).collect();
         let staying: Vec<_> = replicas.iter().copied().filter(stays).collect();
         let under_way = !adding.is_empty() || !removing.is_empty();
+        // Old replicas are removed only when all remaining ones are in sync. Otherwise copies that acks=all has counted
+        // would go before others have replaced them.
         let all_in = staying.iter().all(|r| rest.contains(r));
         let added_in = adding.iter().all(|r| rest.contains(r));
         if !under_way || rest.is_empty() || !added_in || !self.rules.holds(Rule::ReassignmentInSync, all_in) {

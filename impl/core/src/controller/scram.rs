@@ -29,8 +29,8 @@ pub struct ScramChange {
 }
 
 impl Controller {
-    /// AlterUserScramCredentials: one outcome per user. A request can alter only one credential of each user. A change
-    /// has no keys, so nobody can log in with these credentials.
+    /// AlterUserScramCredentials: one outcome per user. A request can alter only one credential of each user. A
+    /// [`ScramChange`] has no keys, so nobody can log in with a credential that this method creates.
     ///
     /// UNACCEPTABLE_CREDENTIAL, UNSUPPORTED_SASL_MECHANISM, DUPLICATE_RESOURCE; UNKNOWN_SERVER_ERROR for an empty
     /// password; RESOURCE_NOT_FOUND when deleting a credential that does not exist.
@@ -38,7 +38,7 @@ impl Controller {
         self.alter_credentials(&changes.iter().map(|change| (change.clone(), None)).collect::<Vec<_>>())
     }
 
-    /// The same, with the keys of the new credentials.
+    /// [`Controller::alter_scram`] with the keys of the new credentials.
     #[doc(hidden)]
     pub fn alter_credentials(
         &mut self,
@@ -78,7 +78,7 @@ impl Controller {
             Some(iterations) if iterations > MAX_ITERATIONS => {
                 return refuse(ResponseError::UnacceptableCredential, "Too many iterations");
             }
-            // Kafka's answer, since Java cannot make a key from an empty array.
+            // Kafka's response, since Java cannot make a key from an empty array.
             Some(_) if !change.has_password => {
                 return refuse(ResponseError::UnknownServerError, "");
             }

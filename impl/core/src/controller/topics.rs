@@ -23,7 +23,7 @@ impl Controller {
     }
 
     /// CreatePartitions for one topic: raises the number of partitions to `count`. The new ones get the given replicas,
-    /// or as many as the existing partitions have, placed by [`place`]. Event `create` for each.
+    /// or as many as the existing partitions have, placed like those of a new topic. Event `create` for each.
     ///
     /// UNKNOWN_TOPIC_OR_PARTITION; INVALID_PARTITIONS if `count` is not an increase; POLICY_VIOLATION for too many at
     /// once; INVALID_REPLICA_ASSIGNMENT; INVALID_REPLICATION_FACTOR if there are too few brokers

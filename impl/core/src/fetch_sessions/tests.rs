@@ -14,7 +14,7 @@ fn request(id: i32, epoch: i32, partitions: Vec<SessionPartition>) -> SessionReq
     SessionRequest { id, epoch, partitions, ..SessionRequest::default() }
 }
 
-/// The answer to a fetch: high watermark and records of each partition.
+/// The response to a fetch: high watermark and records of each partition.
 fn reply(fetch: &SessionFetch, found: &[(i64, &str)]) -> FetchReply {
     let place = |(wanted, (high_watermark, records)): (&SessionPartition, &(i64, &str))| FetchTopic {
         partitions: vec![FetchPartition {
@@ -99,7 +99,7 @@ fn invalid_session_ids_and_epochs_are_refused() {
     }
     let by_id = SessionRequest { topic_ids: true, ..request(7, 1, vec![]) };
     assert_eq!(sessions.open(0, by_id, 8), Err(ResponseError::FetchSessionTopicIdError));
-    // Two requests at once: the answer to the first is too late.
+    // Two requests at once: the response to the first is too late.
     let first = sessions.open(0, request(full.id, 1, vec![]), 8).unwrap();
     let second = sessions.open(0, request(full.id, 2, vec![]), 8).unwrap();
     let stale = ResponseError::InvalidFetchSessionEpoch.code();

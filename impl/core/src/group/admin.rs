@@ -13,7 +13,7 @@ use super::consumer::ConsumerGroup;
 use super::messages::{Caller, GroupEffect, GroupResponse, StepContext, deleted, lower};
 use super::{Group, GroupCoordinator};
 
-/// Not computed, since there is no authorisation (Kafka's Integer.MIN_VALUE).
+/// The authorised operations if they are not computed (Kafka's Integer.MIN_VALUE). The coordinator knows no ACLs.
 const NO_OPERATIONS: i32 = i32::MIN;
 /// The first version of DescribeGroups that reports a missing group as an error (KIP-1043).
 const SAYS_NOT_FOUND: i16 = 6;

@@ -65,7 +65,7 @@ fn range(members: &[Subscriber], partitions: &BTreeMap<Uuid, i32>) -> BTreeMap<S
 }
 
 /// Each member first keeps its partitions up to its share. The rest go to the members with the fewest. Then single
-/// partitions move from the fullest to the emptiest eligible member until that no longer helps.
+/// partitions move to a subscriber with at least two fewer, until there is no such move.
 fn uniform(members: &[Subscriber], partitions: &BTreeMap<Uuid, i32>) -> BTreeMap<String, Assignment> {
     let mut targets: BTreeMap<&str, BTreeSet<(Uuid, i32)>> = BTreeMap::new();
     let mut free: BTreeSet<(Uuid, i32)> = BTreeSet::new();

@@ -1,4 +1,48 @@
 //! A group of the classic protocol: its members, and the requests that wait (`ClassicGroup`, `ClassicGroupMember`).
+//!
+//! The coordinator does not assign partitions here. It gathers the members, picks one as the **leader**, and passes
+//! that member's assignment on to the others. Each such rebalance starts a new **generation**.
+//!
+//! # States
+//!
+//! ```text
+//!            a member joins                      all have joined, or time is up
+//! Empty ─────────────────────▶ PreparingRebalance ────────────────────────────▶ CompletingRebalance
+//!   ▲                             │   ▲    ▲                                       │         │
+//!   └───── no member is left ─────┘   │    └───────── the members change ──────────┘         │ the assignment
+//!                                     │                                                      ▼ is committed
+//!                                     └────── the members change, or the leader joins ──── Stable
+//! ```
+//!
+//! # The normal path
+//!
+//! 1. A client sends JoinGroup, and the group starts to rebalance (`join.rs`). The other members learn that from
+//!    REBALANCE_IN_PROGRESS in a heartbeat response, and join again.
+//! 2. The coordinator holds all JoinGroup requests until every member has sent one. Then it starts the next generation,
+//!    and responds to them. The leader's response lists the members and their subscriptions.
+//! 3. Each member sends SyncGroup, and the leader's request has the assignment (`sync.rs`). The coordinator writes the
+//!    group to its log.
+//! 4. Once that record is committed, the group is stable, and each member gets its part of the assignment.
+//!
+//! Only stable and empty groups are written. A failover during a rebalance therefore goes back to the last stored
+//! generation, and the members join again.
+//!
+//! A **static** member has a group.instance.id (KIP-345). If its process restarts while the group is stable, it gets a
+//! new member id and its old assignment, usually without a rebalance.
+//!
+//! # What can go wrong
+//!
+//! - **A member misses a rebalance.** Its requests name an old generation, and are refused (`group.new-generation`,
+//!   `group.heartbeat-generation`, `group.sync-generation`, `offsets.commit-generation`).
+//! - **A member never joins again.** It is removed after the rebalance timeout, unless it is static
+//!   (`group.join-drops-absent`).
+//! - **The members change while the assignment is being replicated.** That assignment is discarded
+//!   (`group.stable-same-generation`). A static member that returns with a new id in that time is such a change
+//!   (`group.static-join-rebalances`).
+//! - **A new coordinator finds an assignment that is not committed.** It does not hand that out before the commit
+//!   (`group.sync-committed`).
+//! - **Two processes have the same instance id.** The later one replaces the earlier one, which is fenced
+//!   (`member.instance-fenced`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -38,7 +82,7 @@ impl ClassicState {
     }
 }
 
-/// A request that waits for its answer, with its version.
+/// A request that waits for its response, with its version.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Waiter {
     pub(super) token: Token,
@@ -63,7 +107,7 @@ impl Waiter {
     }
 }
 
-/// The answer to a failed JoinGroup.
+/// The response to a failed JoinGroup.
 pub(super) fn not_joined(member: &str, error: ResponseError) -> JoinGroupResponse {
     let mut response = JoinGroupResponse::default();
     response.error_code = error.code();
@@ -99,7 +143,8 @@ impl ClassicMember {
         self.protocols.iter().any(|(name, _)| name == protocol)
     }
 
-    /// A member that waits for the coordinator need not send heartbeats, but a new one may have gone for good.
+    /// Whether the member's session cannot expire, because it waits for a JoinGroup or SyncGroup response. That does
+    /// not apply to a new member, whose client may have gone for good.
     pub(super) fn is_waiting(&self) -> bool {
         !self.is_new && (self.joining.is_some() || self.syncing.is_some())
     }
@@ -278,7 +323,7 @@ impl ClassicGroup {
                 None => return Err(ResponseError::UnknownMemberId),
                 Some(owner) if owner == id => {}
                 Some(_) if rules.on(Rule::MemberInstanceFenced) => return Err(ResponseError::FencedInstanceId),
-                // The fenced member passes for its successor.
+                // In the mutant, the fenced member is mistaken for its successor.
                 Some(_) => return Ok(()),
             }
         }
@@ -288,7 +333,8 @@ impl ClassicGroup {
         }
     }
 
-    /// Keeps the leader if it has joined; otherwise a member that has joined takes its place. False if there is none.
+    /// Keeps the leader if it has joined. Otherwise a member that has joined becomes the leader. False if no member has
+    /// joined.
     pub(super) fn elect_joined_leader(&mut self) -> bool {
         let Some(leader) = &self.leader else { return false };
         if self.members.get(leader).is_some_and(|m| m.joining.is_some()) {
@@ -326,7 +372,7 @@ impl ClassicGroup {
         self.pending_sync.clear();
     }
 
-    /// The answer to a member that has joined; `with_members` adds the member list for the leader.
+    /// The response to a member that has joined; `with_members` adds the member list for the leader.
     pub(super) fn joined(&self, id: &str, with_members: bool) -> JoinGroupResponse {
         let mut response = JoinGroupResponse::default();
         response.member_id = StrBytes::from(id.to_string());
@@ -356,7 +402,7 @@ impl ClassicGroup {
         response
     }
 
-    /// Answers all waiting requests with this error.
+    /// Responds to all waiting requests with this error.
     pub(super) fn refuse_all(&mut self, error: ResponseError, fx: &mut Vec<GroupEffect>) {
         for member in self.members.values_mut() {
             if let Some(waiter) = member.joining.take() {

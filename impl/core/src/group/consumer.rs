@@ -1,6 +1,48 @@
 //! A group of the newer protocol (KIP-848): exactly the state in its records (`ConsumerGroup`, `ConsumerGroupMember`).
 //!
-//! Only [`super::GroupCoordinator::load`] changes it, both for records read from the log and for those just written.
+//! The coordinator computes a **target assignment**, and moves each member towards it through that member's heartbeats.
+//! There is no barrier for the whole group: a member whose partitions stay the same never stops reading. Three epochs
+//! show the progress:
+//!
+//! - The **group epoch** rises when the members, their subscriptions or their topics change.
+//! - The **assignment epoch** is the group epoch for which the target was computed.
+//! - A **member epoch** is the assignment epoch that this member has reached. It also fences the member's requests.
+//!
+//! # The states of a member
+//!
+//! | state | meaning | ends when |
+//! |---|---|---|
+//! | `Stable` | it has the target of its epoch | there is a new target |
+//! | `UnrevokedPartitions` | it must give up partitions, and keeps its old epoch | its heartbeat omits them |
+//! | `UnreleasedPartitions` | it has the new epoch, but others hold some of its target | they have given those up |
+//!
+//! # The normal path
+//!
+//! Member A has partitions 0 and 1 in epoch 1, and member B joins (`heartbeat.rs`, `reconcile.rs`).
+//!
+//! 1. B's first heartbeat starts group epoch 2, with the target A: 0, B: 1. B gets epoch 2 but no partition, because A
+//!    has partition 1.
+//! 2. The response to A's next heartbeat assigns it only partition 0. A stays in epoch 1.
+//! 3. A commits its offset, stops reading partition 1, and reports that it owns only partition 0. It gets epoch 2.
+//! 4. B's next heartbeat finds partition 1 free, and B gets it.
+//!
+//! A heartbeat works on a copy of the group and produces records. Only [`super::GroupCoordinator::load`] changes the
+//! group itself, both for records that were read from the log and for those just written. So a failed append leaves the
+//! group as it was.
+//!
+//! # What can go wrong
+//!
+//! - **Two members read one partition.** A partition is free only after its owner has reported giving it up, or has
+//!   been removed (`assignment.revoke-first`, `member.removed-frees`), and only free partitions are assigned
+//!   (`assignment.release-first`).
+//! - **A former owner's commit arrives late.** A member leaves its epoch when it gives up a partition
+//!   (`assignment.old-epoch`), and a commit from an earlier epoch counts only for partitions that the member has had
+//!   ever since (`offsets.commit-epoch`).
+//! - **A response is lost.** The member then repeats its previous epoch. That is accepted if it owns nothing that was
+//!   taken from it (`member.previous-owned`). Any other stale epoch is fenced (`member.epoch`).
+//! - **A member never gives up a partition.** It is removed after its rebalance timeout.
+//! - **Two processes have the same instance id.** Unlike in a classic group, the later one is refused until the earlier
+//!   one has left (`member.instance-unreleased`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -53,14 +95,15 @@ impl MemberState {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct ConsumerMember {
     pub(super) id: String,
+    /// What the member has reported about itself: its subscription, instance id, timeouts and client.
     pub(super) about: MemberMetadataValue,
     pub(super) epoch: i32,
     pub(super) previous_epoch: i32,
     pub(super) state: MemberState,
     pub(super) assigned: Assignment,
     pub(super) pending_revocation: Assignment,
-    /// The member epoch in which it got each of these partitions (KIP-1251). No record says so: it follows from the
-    /// records one after the other. deviation[broker.assignment-epochs]
+    /// The member epoch in which the member got each of its partitions (KIP-1251). It is not stored, but derived while
+    /// the member's records are replayed. deviation[broker.assignment-epochs]
     pub(super) assignment_epochs: BTreeMap<(Uuid, i32), i32>,
 }
 
@@ -112,14 +155,15 @@ impl ConsumerMember {
     }
 
     pub(super) fn set_current(&mut self, value: CurrentAssignmentValue) {
-        // Compaction may have removed records in between, and a partition may have been elsewhere then.
+        // The known epochs carry over only if this record directly follows the last one. If compaction has removed
+        // records in between, another member may have had a partition in that time.
         let follows = [value.member_epoch, value.previous_member_epoch].contains(&self.epoch);
         let kept = value.assigned.iter().map(|topic| (topic, Some(&self.assigned)));
         let revoked = value.pending_revocation.iter().map(|topic| (topic, None));
         let mut epochs = BTreeMap::new();
         for ((topic, partitions), before) in kept.chain(revoked) {
             for partition in partitions {
-                // A partition that it was to give up, and gets back, begins anew.
+                // A partition that the member was to give up, and gets back, counts as newly assigned.
                 let stays = before.is_none_or(|before| before.get(topic).is_some_and(|p| p.contains(partition)));
                 let since = self.assignment_epochs.get(&(*topic, *partition)).filter(|_| follows && stays);
                 epochs.insert((*topic, *partition), since.copied().unwrap_or(value.member_epoch));
@@ -244,7 +288,7 @@ impl ConsumerGroup {
     }
 }
 
-/// Whether `of` contains all of these partitions.
+/// Whether `of` contains all partitions of `owned`.
 pub(super) fn is_subset(owned: &Assignment, of: &Assignment) -> bool {
     owned.iter().all(|(topic, partitions)| of.get(topic).is_some_and(|p| partitions.is_subset(p)))
 }
@@ -259,7 +303,7 @@ pub(super) fn member_tombstones(id: &str, member: &str) -> [GroupRecord; 3] {
     ]
 }
 
-/// A hash of topic ids with a number each, 0 for none.
+/// A hash of pairs of a topic id and a number. It is 0 if there are no pairs.
 pub(super) fn hash_of(topics: impl Iterator<Item = (Uuid, i32)>) -> i64 {
     let mut hash = None;
     for byte in topics.flat_map(|(id, number)| id.into_bytes().into_iter().chain(number.to_be_bytes())) {

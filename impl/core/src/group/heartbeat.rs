@@ -42,7 +42,7 @@ fn refuse<T>(error: ResponseError, why: impl Into<String>) -> Result<T, Heartbea
     Err(HeartbeatError(error, why.into()))
 }
 
-/// The records that a request writes, and its answer.
+/// The records that a request writes, and its response.
 pub(super) type Written = (Vec<GroupRecord>, GroupResponse);
 
 /// What a member reports about itself, in a heartbeat or a JoinGroup.
@@ -90,6 +90,8 @@ impl GroupCoordinator {
         let joins = request.member_epoch == 0;
         let mut records = Vec::new();
         let mut upgraded = None;
+        // The step works on a copy of the group. A joining member replaces an empty classic group, and upgrades one
+        // that has members.
         let mut group = match self.groups.get(&id) {
             Some(Group::Consumer(group)) => group.clone(),
             None if joins && !self.is_share_group(&id) => ConsumerGroup::default(),
@@ -118,7 +120,8 @@ impl GroupCoordinator {
         let mut event = self.heartbeat_event(&id, &member_id, request.instance_id.as_deref(), request.member_epoch);
         event.owned = owned.as_ref().map(traced);
         let found = match group.members.get(&member_id) {
-            // It has given up its partitions, after an error or because it lost an answer.
+            // A known member joins again with epoch 0. It has given up its partitions, after an error or a lost
+            // response.
             Some(member) if joins && request.instance_id.is_none() && self.config.consumer_allows_rejoin => {
                 Ok(member.clone())
             }
@@ -132,6 +135,7 @@ impl GroupCoordinator {
         })?;
         let had = before.assigned.clone();
         let about = about(&before.about, caller, request);
+        // An upgrade counts only if the heartbeat succeeds, but its event must come before the heartbeat's.
         let place = fx.len();
         let (records, member) =
             self.advance(at, &id, MemberReport { group, before, about, owned, records, event }, fx)?;
@@ -139,6 +143,8 @@ impl GroupCoordinator {
             fx.insert(place, GroupEffect::Trace(self.upgrade_event(&id, &group)));
             self.upgrades(at, &id, &group, fx);
         }
+        // The assignment is left out unless it has changed, or the member may not know it. A full request is what a
+        // client sends after an error.
         let tells = joins || is_full(request) || member.assigned != had;
         Ok((records, self.heartbeat_response(at, &id, &member, tells)))
     }
@@ -154,6 +160,7 @@ impl GroupCoordinator {
     ) -> Result<(Vec<GroupRecord>, ConsumerMember), HeartbeatError> {
         let MemberReport { mut group, before, about, owned, mut records, mut event } = report;
         let member_id = before.id.clone();
+        // First, the member's metadata and the patterns are brought up to date.
         let member = ConsumerMember { about, ..before.clone() };
         let is_new = !group.members.contains_key(&member_id);
         if is_new || member.about != before.about {
@@ -174,18 +181,21 @@ impl GroupCoordinator {
         resolve_patterns(at, id, &mut group, new, checked, &mut records)
             .or_else(|why| refuse(ResponseError::InvalidRegularExpression, why))?;
         let resolved = records.len() > written;
-        // Kafka resolves a pattern that is new to the group after it has answered. So this answer goes without the
-        // pattern's topics, and a member that changes its pattern keeps its partitions until the next one.
+        // Kafka resolves a pattern that is new to the group only after it has responded. To match that, this response
+        // ignores the pattern's topics, and a member that changes its pattern keeps its partitions until its next
+        // heartbeat.
         let later = unresolved.and_then(|pattern| group.patterns.remove(pattern));
         let outdated = later.is_some_and(|(topics, ..)| !topics.is_empty() || old_pattern.is_some());
         let hash = if outdated { OUTDATED } else { group.hash_of_topics(at.topics) };
+        // Second, a new group epoch starts if the subscriptions, their topics or the assignor have changed.
         let comes = subscribes_anew && self.rules.on(Rule::MemberNewGroupEpoch);
         let is_due = group.metadata_hash == OUTDATED || (!outdated && hash != group.metadata_hash);
         let reassigns = comes || is_due || has_new_assignor;
         let changes = group.epoch == 0 || reassigns;
         event.unsubscribed = is_new && !subscribes_anew;
         if !changes && !resolved {
-            // Only if nothing is written: a record may be lost, and the change must then be detected again.
+            // Later heartbeats may skip these checks until the metadata changes. That is safe only if nothing is
+            // written: an append can fail, and the change must then be detected again.
             self.checked.insert(id.to_string(), at.topics.offset());
         }
         if changes {
@@ -197,6 +207,7 @@ impl GroupCoordinator {
             let value = Some((group.epoch, hash));
             records.push(GroupRecord::ConsumerGroupMetadata { group: id.to_string(), value });
         }
+        // Third, a new group epoch gets a target assignment for all members.
         if group.epoch > group.assignment_epoch {
             let targets = targets(&group, at, &self.config);
             let given = targets.iter().filter(|(_, target)| !target.is_empty());
@@ -212,6 +223,7 @@ impl GroupCoordinator {
             group.assignment_epoch = group.epoch;
             records.push(GroupRecord::TargetAssignmentEpoch { group: id.to_string(), value: Some(group.epoch) });
         }
+        // Fourth, this member takes a step towards its target. The others do so in their own heartbeats.
         let none = Assignment::new();
         let target = group.target.get(&member_id).unwrap_or(&none);
         let next = match member.is_reconciled_to(group.assignment_epoch) {
@@ -236,14 +248,14 @@ impl GroupCoordinator {
         self.timers.set(Timer::session(id, &member_id), at.now + self.session_timeout(at, id, &next));
         let turn = Timer::turn(id, &member_id);
         match next.about.classic {
-            // After joining it must send SyncGroup for its assignment.
+            // A classic member has sent JoinGroup, and must send SyncGroup in time to get its assignment.
             Some(_) => self.timers.set(turn, at.now + millis(next.about.rebalance_timeout_ms)),
             None => self.timers.cancel(&turn),
         }
         Ok((records, next))
     }
 
-    /// The answer to a heartbeat that repeats the last one, while the group is stable and no topic has changed since
+    /// The response to a heartbeat that repeats the last one, while the group is stable and no topic has changed since
     /// the last check: nearly every heartbeat is like that.
     fn unchanged_heartbeat(
         &mut self,
@@ -297,7 +309,8 @@ impl GroupCoordinator {
             return refuse(ResponseError::GroupIdNotFound, format!("There is no consumer group {id}."));
         };
         let found = match (instance, request.member_id.is_empty()) {
-            // Only a static member's temporary leave may omit the member id; then the instance must not have one.
+            // `find` would accept an empty member id for any instance. Here the request must name the member that has
+            // the instance id.
             (Some(_), true) => Err(ResponseError::FencedInstanceId),
             _ => group.find(&request.member_id, instance),
         };
@@ -328,7 +341,7 @@ impl GroupCoordinator {
     }
 
     /// The records that remove members from a consumer group, or convert it to a classic one if they were the last of
-    /// their protocol. Their timers stay, in case the records cannot be appended.
+    /// their protocol. The members' timers keep running, in case the records cannot be appended.
     pub(super) fn fence_consumer_members(
         &self,
         at: &StepContext<'_>,
@@ -359,6 +372,7 @@ impl GroupCoordinator {
                 records.push(gone);
             }
         }
+        // The next heartbeat of any member finds the new epoch, and computes a target with the freed partitions.
         let epoch = group.epoch + i32::from(self.rules.on(Rule::MemberNewGroupEpoch));
         self.removed(id, &gone, Some(epoch).filter(|epoch| *epoch != group.epoch), fx);
         let value = Some((epoch, rest.hash_of_topics(at.topics)));
@@ -371,8 +385,8 @@ impl GroupCoordinator {
         self.trace(Event::GroupRemove(GroupRemove { tp: self.tp, group, members, group_epoch }), fx);
     }
 
-    /// The member has not given up its partitions within its rebalance timeout if it is still at that epoch, or below
-    /// it: the step to that epoch may have been refused.
+    /// Removes a member that has not given up its partitions within its rebalance timeout. `epoch` is the member epoch
+    /// for which the timer was set. The member may be at a lower one, if the append of that epoch failed.
     pub(super) fn on_rebalance_timeout(
         &mut self,
         at: &StepContext<'_>,
@@ -393,7 +407,7 @@ impl GroupCoordinator {
     }
 }
 
-/// Whether the request has all fields. The answer then includes the full assignment.
+/// Whether the request has all fields. The response then includes the full assignment.
 fn is_full(request: &ConsumerGroupHeartbeatRequest) -> bool {
     request.rebalance_timeout_ms != -1
         && (request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some())
@@ -544,8 +558,8 @@ fn about(
     }
 }
 
-/// A member may be one epoch behind if it missed an answer, provided that it owns no partitions that were taken from
-/// it.
+/// Checks the epoch that a heartbeat names. A member that has missed a response names its previous epoch. That is
+/// accepted if it owns no partition that was taken from it.
 fn check_epoch(
     member: &ConsumerMember,
     received: i32,

@@ -16,12 +16,21 @@ pub(super) fn first(coordinator: &GroupCoordinator, unanswered: usize) -> Option
     };
     groups.iter().take(CHECKED).find_map(of_group).or(first_broken([
         (timers.keeps_invariant(), "a timer has one time"),
-        (!coordinator.shares.keys().take(CHECKED).any(|id| groups.contains_key(id)), "a name has one group"),
+        (
+            !coordinator.shares.keys().take(CHECKED).any(|id| groups.contains_key(id)),
+            "no share group has the name of another group",
+        ),
         (timers.has(&Timer::Expiration), "offsets will expire"),
         (coordinator.offsets.keeps_invariant(|id| groups.contains_key(id)), "an offset belongs to a group"),
         (coordinator.pending.keeps_invariant(), "a pending offset belongs to a transaction"),
-        (coordinator.uncommitted.keeps_invariant(commits.committed_end()), "a commit is final"),
-        (waiters(coordinator).is_none_or(|waiters| waiters == unanswered), "each request that waits will be answered"),
+        (
+            coordinator.uncommitted.keeps_invariant(commits.committed_end()),
+            "replaced values are forgotten after the commit",
+        ),
+        (
+            waiters(coordinator).is_none_or(|waiters| waiters == unanswered),
+            "each request that waits will get a response",
+        ),
     ]))
 }
 
@@ -73,7 +82,7 @@ fn of_classic(id: &str, group: &ClassicGroup, timers: &Timers) -> Option<&'stati
         (!has_generation || members().all(|member| !member.is_new), "no member of a generation is new"),
         (has_generation || group.pending_sync.is_empty(), "only a generation has members that must sync"),
         (group.pending_sync.iter().take(CHECKED).all(|id| group.members.contains_key(id)), "only a member must sync"),
-        (members().all(|member| !group.pending_join.contains(&member.id)), "a member has joined"),
+        (members().all(|member| !group.pending_join.contains(&member.id)), "no member is still pending"),
         (group.static_members.iter().take(CHECKED).all(has_instance), "an instance id belongs to a member that has it"),
         (members().all(is_listed), "a static member is known by its instance id"),
         (!members().any(is_waiting_in_vain), "a member waits only for the next phase of its group"),

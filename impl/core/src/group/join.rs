@@ -100,13 +100,14 @@ impl GroupCoordinator {
         } else {
             self.join_known(at, &id, waiter, caller, request, fx);
         }
+        // The new group exists in memory already. If its record cannot be appended, `not_created` takes it back.
         if is_new {
             self.write(at, records, false, Continuation::NewGroup { group: id, joining: waiter, before }, fx);
         }
     }
 
     /// The record of a new group is in the log, but was not committed in time: the group stays. The client that created
-    /// it must retry, unless it already has an answer.
+    /// it must retry, unless it already has a response.
     pub(super) fn not_created_in_time(&mut self, id: &str, joining: &Waiter, fx: &mut Vec<GroupEffect>) {
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         if group.take_joining(joining) {
@@ -156,7 +157,8 @@ impl GroupCoordinator {
                 Some(old_id) => self.static_rejoin(at, id, waiter, request, &instance, &old_id, &new_id, fx),
                 None => self.add_member(at, id, &new_id, waiter, caller, request, fx),
             },
-            // A client that gives up here leaves no member behind.
+            // The client first gets only its id, and joins with that (KIP-394). So a client that times out and retries
+            // leaves no abandoned members behind.
             None if caller.version >= KNOWS_MEMBER_IDS => {
                 group.pending_join.insert(new_id.clone());
                 self.timers.set(Timer::session(id, &new_id), at.now + millis(request.session_timeout_ms));
@@ -190,9 +192,10 @@ impl GroupCoordinator {
         let same = group.members.get(member_id).is_some_and(|m| m.protocols == protocols(request));
         let is_leader = group.is_leader(member_id);
         match group.state {
-            // The answer was lost: it is sent again.
+            // The member has missed the response, so it gets the same one again.
             ClassicState::CompletingRebalance if same => waiter.joined(group.joined(member_id, is_leader), fx),
-            // The leader joins again when it wants a rebalance, e.g. because the topics have changed.
+            // A follower with unchanged protocols needs no rebalance. The leader joins again to ask for one, for
+            // example because the topics have changed.
             ClassicState::Stable if same && !is_leader => waiter.joined(group.joined(member_id, false), fx),
             ClassicState::Empty => waiter.not_joined(member_id, ResponseError::UnknownMemberId, fx),
             _ => {
@@ -284,12 +287,14 @@ impl GroupCoordinator {
                     waiter.joined(response, fx);
                 }
             }
-            // The assignment in flight is for the old id (KAFKA-9801).
+            // A stable group must change its protocol. Otherwise the leader is assigning partitions to the old member
+            // id, and the new id would get none (KAFKA-9801).
             ClassicState::Stable | ClassicState::CompletingRebalance => self.prepare_rebalance(at, id, fx),
             _ => self.complete_if_all_joined(at, id, fx),
         }
     }
 
+    /// Responds to a returning static member, whose new id is committed.
     pub(super) fn static_rejoined(&mut self, at: &StepContext<'_>, rejoin: &StaticRejoin, fx: &mut Vec<GroupEffect>) {
         let Some(Group::Classic(group)) = self.groups.get_mut(&rejoin.group) else { return };
         let is_leader = group.is_leader(&rejoin.new_id);
@@ -311,6 +316,7 @@ impl GroupCoordinator {
         waiter.joined(response, fx);
     }
 
+    /// Gives a returning static member its old id back, because the new one could not be stored.
     pub(super) fn static_not_rejoined(
         &mut self,
         at: &StepContext<'_>,
@@ -354,7 +360,8 @@ impl GroupCoordinator {
         }
     }
 
-    /// The first rebalance of an empty group always waits for its initial delay.
+    /// Completes the join phase if every member has joined. The first rebalance of an empty group does not end early:
+    /// it waits for its initial delay, so that members which start together share one generation.
     pub(super) fn complete_if_all_joined(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
         let complete = self.classic(id).is_some_and(|group| {
             group.state == ClassicState::PreparingRebalance
@@ -366,9 +373,11 @@ impl GroupCoordinator {
         }
     }
 
+    /// Starts a rebalance: the group waits for its members to join again.
     pub(super) fn prepare_rebalance(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         if group.state == ClassicState::CompletingRebalance {
+            // The assignment that these members wait for is outdated.
             self.refuse_syncs(at, id, ResponseError::RebalanceInProgress, fx);
         }
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
@@ -418,6 +427,7 @@ impl GroupCoordinator {
         self.timers.cancel(&Timer::Join { group: id.to_string() });
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         let rules = self.rules;
+        // Static members keep their place until their session ends (KIP-345).
         let is_late =
             |m: &&ClassicMember| !rules.holds(Rule::GroupJoinDropsAbsent, m.joining.is_some() || m.instance.is_some());
         let late: Vec<String> = group.members.values().filter(is_late).map(|m| m.id.clone()).collect();
@@ -430,7 +440,7 @@ impl GroupCoordinator {
             let again = at.now + group.rebalance_timeout().max(WAIT_AGAIN);
             self.timers.set(Timer::Join { group: id.to_string() }, again);
             if !late.is_empty() {
-                // No new generation starts, which would otherwise list the remaining members.
+                // A new generation's event would imply these removals. None starts, so they need their own event.
                 self.removed(id, &late, None, fx);
             }
             return;
@@ -438,6 +448,7 @@ impl GroupCoordinator {
         group.new_member_added = false;
         group.next_generation(at.wall, self.rules);
         fx.push(GroupEffect::Trace(Event::GroupGeneration(group.traced(at, self.tp, id))));
+        // An empty generation has no SyncGroup that would store it.
         if group.state == ClassicState::Empty {
             let record = group.record(id, |_| Bytes::new());
             return self.write(at, vec![record], false, Continuation::Nothing, fx);

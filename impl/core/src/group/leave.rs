@@ -12,7 +12,7 @@ use super::timers::Timer;
 use super::{Group, GroupCoordinator};
 
 impl GroupCoordinator {
-    /// Returns the records to write, and the answer, which waits for them.
+    /// Returns the records to write, and the response, which waits for them.
     pub(super) fn leave(
         &mut self,
         at: &StepContext<'_>,
@@ -76,7 +76,7 @@ impl GroupCoordinator {
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return Err(ResponseError::UnknownMemberId) };
         let member_id = member.member_id.as_str();
         let leaving = match member.group_instance_id.as_deref() {
-            // By instance alone, whatever the member id.
+            // An administrator names only the instance id.
             Some(instance) if member_id.is_empty() => {
                 group.static_members.get(instance).cloned().ok_or(ResponseError::UnknownMemberId)?
             }

@@ -22,7 +22,7 @@ use crate::features::TRANSACTION;
 use crate::host::coordinator_error;
 use crate::{ConfigResource, HostEffect, MetadataImage, Millis};
 
-/// A coordinator's configuration: times in ms, with Kafka's names, without `group.` where that is clear.
+/// A coordinator's configuration: times are in ms, and the fields have Kafka's names, most without the prefix `group.`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "each field is the Kafka configuration that its name says")]
 pub struct GroupConfig {
@@ -36,13 +36,13 @@ pub struct GroupConfig {
     pub consumer_assignors: Vec<String>,
     pub consumer_migration_policy: MigrationPolicy,
     /// Whether the creation of a consumer group is an epoch of its own, as it is since Kafka 4.3. A first member with
-    /// topics then gets epoch 2. No configuration of Kafka, and off by default.
+    /// topics then gets epoch 2. Kafka has no such setting. It is off by default.
     pub consumer_counts_creation: bool,
-    /// Whether a member of a consumer group may join again with epoch 0, as it may since Kafka 4.2. No configuration
-    /// of Kafka, and on by default.
+    /// Whether a member of a consumer group may join again with epoch 0, as it may since Kafka 4.2. Kafka has no such
+    /// setting. It is on by default.
     pub consumer_allows_rejoin: bool,
     /// Whether a member may commit with an earlier epoch for partitions that it has had since then, as it may since
-    /// Kafka 4.3 (KIP-1251). No configuration of Kafka, and on by default.
+    /// Kafka 4.3 (KIP-1251). Kafka has no such setting. It is on by default.
     pub consumer_allows_earlier_commits: bool,
     pub share_session_timeout_ms: Millis,
     pub share_heartbeat_interval_ms: i32,
@@ -187,7 +187,7 @@ impl Topics for MetadataImage {
     }
 }
 
-/// The time of a step, and the topics at that time.
+/// What a step of a replicated machine knows besides its input: the time, and the cluster's topics.
 #[derive(Clone, Copy)]
 pub struct StepContext<'a> {
     /// The monotonic clock, for timers.
@@ -229,7 +229,7 @@ pub enum GroupRequest {
     ConsumerDescribe(Vec<String>),
 }
 
-/// The answer to a [`GroupRequest`].
+/// The response to a [`GroupRequest`].
 #[derive(Clone, PartialEq, Debug)]
 #[allow(missing_docs, reason = "they are the responses of these names")]
 pub enum GroupResponse {
@@ -251,7 +251,7 @@ pub enum GroupResponse {
 pub type GroupEffect = HostEffect<GroupResponse>;
 
 impl GroupRequest {
-    /// The answer that refuses the request with this error.
+    /// The response that refuses the request with this error.
     pub fn refuse(&self, error: ResponseError) -> GroupResponse {
         let code = error.code();
         match self {
@@ -317,7 +317,7 @@ impl GroupRequest {
 }
 
 impl GroupResponse {
-    /// The answer to send instead of this one after a failed write.
+    /// The response to send instead of this one after a failed write.
     pub(super) fn failed(self, error: ResponseError) -> GroupResponse {
         // Older consumers give up on any other retriable error of OffsetFetch
         // (GroupCoordinatorService.handleOffsetFetchException).

@@ -23,7 +23,7 @@ pub(super) fn by_id(at: &StepContext<'_>, partitions: &Partitions) -> Assignment
     known.filter(|(_, of)| !of.is_empty()).into_map()
 }
 
-/// The reverse: by topic name, encoded for the classic protocol in the version of this member's metadata.
+/// Encodes an assignment for the classic protocol: by topic name, in the version of the member's `metadata`.
 pub(super) fn encode_assignment(at: &StepContext<'_>, assignment: &Assignment, metadata: &Bytes) -> Bytes {
     let known = assignment.iter().filter_map(|(topic, of)| Some((at.topics.name(*topic)?, of.clone())));
     let assignment = ConsumerAssignment { partitions: known.into_map(), user_data: Bytes::new() };
@@ -94,9 +94,9 @@ impl ConsumerGroup {
 }
 
 impl ClassicGroup {
-    /// Converts a consumer group whose members are all classic. It must rebalance: a member has left, and there is no
-    /// leader yet to handle new topics. Until then each member keeps what it has, including partitions that it should
-    /// give up. (Kafka stores the members' targets instead, which others may still be reading.)
+    /// Converts a consumer group whose members are all classic. The result must rebalance, because a member has left
+    /// and no leader watches for new topics yet. Until then each member keeps what it has, including partitions that it
+    /// should give up. (Kafka stores the members' targets instead, which others may still be reading.)
     pub(super) fn of_consumer(at: &StepContext<'_>, consumer: &ConsumerGroup) -> ClassicGroup {
         let mut group = ClassicGroup {
             state: ClassicState::Stable,
@@ -161,8 +161,8 @@ impl GroupCoordinator {
         upgraded.map_err(|why| HeartbeatError(ResponseError::GroupIdNotFound, refusal(why)))
     }
 
-    /// The classic group becomes a consumer group once this step's records are in the log. Members that wait for its
-    /// next generation or assignment must join again.
+    /// Prepares the members of a classic group for its upgrade, which takes effect once this step's records are in the
+    /// log. Members that wait for the next generation or assignment must join again.
     pub(super) fn upgrades(
         &mut self,
         at: &StepContext<'_>,
@@ -195,7 +195,7 @@ impl GroupCoordinator {
         turns && self.config.consumer_migration_policy.downgrades() && rest.members.len() <= self.config.max_size
     }
 
-    /// The records that convert it.
+    /// The records that convert the consumer group `group` to a classic group with the members of `rest`.
     pub(super) fn downgraded(
         &self,
         at: &StepContext<'_>,
@@ -212,8 +212,8 @@ impl GroupCoordinator {
         records
     }
 
-    /// The classic group into which this record converts a consumer group. It has all that the members reported, which
-    /// the record does not.
+    /// If this record downgrades a consumer group, the resulting classic group. It is built from the consumer group's
+    /// members, because the record has only one protocol of each.
     pub(super) fn turned_classic(&self, at: &StepContext<'_>, record: &GroupRecord) -> Option<(String, ClassicGroup)> {
         let GroupRecord::GroupMetadata { group: id, value: Some(value) } = record else { return None };
         let mut rest = self.consumer(id)?.clone();
@@ -222,7 +222,7 @@ impl GroupCoordinator {
         Some((id.clone(), ClassicGroup::of_consumer(at, &rest)))
     }
 
-    /// The record of the converted group is in the log.
+    /// Completes a downgrade whose record is in the log, and starts the rebalance.
     pub(super) fn finish_downgrade(
         &mut self,
         at: &StepContext<'_>,

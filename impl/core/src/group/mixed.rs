@@ -20,7 +20,7 @@ use super::trace::partitions as traced;
 use super::{GroupCoordinator, millis};
 use crate::{Millis, Rules};
 
-/// Why a JoinGroup is refused, and the member id for the answer.
+/// Why a JoinGroup is refused, and the member id for the response.
 pub(super) type NotJoined = (ResponseError, String);
 
 impl GroupCoordinator {
@@ -121,7 +121,8 @@ impl GroupCoordinator {
             return Err(ResponseError::InconsistentGroupProtocol);
         }
         let turn = Timer::turn(id, &member.id);
-        // A member with partitions to give up has already joined, and must first learn of them.
+        // A member behind the group epoch must join again. The exception is one that has partitions to give up: it
+        // stays in its old epoch, and learns of them from this response.
         if group.epoch > member.epoch && member.state != MemberState::UnrevokedPartitions {
             let until = at.now + millis(member.about.rebalance_timeout_ms);
             self.timers.set_if_absent(turn, until);
@@ -194,7 +195,8 @@ impl ConsumerGroup {
             && protocols.iter().any(|(name, _)| classic.iter().all(|c| c.protocols.iter().any(|(n, _)| n == name)))
     }
 
-    /// UNKNOWN_MEMBER_ID, also for members of the newer protocol; FENCED_INSTANCE_ID.
+    /// Finds a member of the classic protocol. UNKNOWN_MEMBER_ID if there is none, or if it uses the newer protocol.
+    /// FENCED_INSTANCE_ID if its instance id has passed to another member.
     fn classic_member(&self, id: &str, instance: Option<&str>, rules: Rules) -> Result<&ConsumerMember, ResponseError> {
         let member = match instance {
             None => self.members.get(id),

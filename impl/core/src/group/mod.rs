@@ -1,19 +1,76 @@
 //! The group coordinator of one partition of `__consumer_offsets`: groups of every kind, and committed offsets.
 //!
-//! [`GroupCoordinator`] is a value, like [`crate::Partition`]. Its durable state is in the records that it has appended
-//! to its partition; a new coordinator reads them ([`GroupCoordinator::load`]) and reaches the same state. The shell
+//! The members of a group divide the partitions of some topics among themselves, and commit how far they have read. A
+//! group's name hashes to a partition of `__consumer_offsets` ([`partition_for`]), and the leader of that partition is
+//! the group's **coordinator**. All durable state is in that partition's log, so the next leader reaches the same state
+//! by reading it ([`GroupCoordinator::load`]).
 //!
-//! - passes in requests, the time and the high watermark ([`GroupCoordinator::request`], [`GroupCoordinator::tick`],
-//!   [`GroupCoordinator::high_watermark`]),
-//! - carries out the effects in order. A step requests at most one append; the shell reports its outcome
-//!   ([`GroupCoordinator::appended`]) before it passes in anything else,
-//! - sends every answer among the effects.
+//! # Three kinds of groups
 //!
-//! **Committed.** A write is acknowledged when the high watermark has passed it, since only then will every later
-//! coordinator find it. OffsetFetch shows the offsets at the high watermark, so that no client sees one that may still
-//! be lost. SyncGroup also waits until the log that a new coordinator has loaded is committed. Refusals, heartbeats and
-//! descriptions of groups are answered immediately. A request that waits longer than
-//! offsets.commit.timeout.ms gets COORDINATOR_NOT_AVAILABLE; its record may still be committed (`CoordinatorRuntime`).
+//! | kind | who assigns | how a partition changes hands | overview |
+//! |---|---|---|---|
+//! | classic | one member, the leader | all members join again, in a new generation | `classic.rs` |
+//! | consumer (KIP-848) | the coordinator | its owner gives it up, then the next member gets it | `consumer.rs` |
+//! | share (KIP-932) | the coordinator | at once: several members may read one partition | `share.rs` |
+//!
+//! A name belongs to one group at a time. A classic group becomes a consumer group when the first member of the newer
+//! protocol joins, and goes back when the last one leaves. In between, the group has members of both protocols.
+//!
+//! # The normal path of a request
+//!
+//! 1. A new coordinator replays its partition, and starts a session for every member that it finds
+//!    ([`GroupCoordinator::loaded`]).
+//! 2. A handler checks the request, and returns records and a response ([`GroupCoordinator::request`]).
+//! 3. The host appends the records, and they take effect ([`GroupCoordinator::appended`]). The next request sees them,
+//!    although they are not committed yet.
+//! 4. When the high watermark passes the records, the response is sent ([`GroupCoordinator::high_watermark`]).
+//!
+//! Classic groups differ in step 3. Their rebalances happen in memory, and only the outcome is written.
+//!
+//! Refusals, classic heartbeats and descriptions of groups get their response at once. A request that waits longer than
+//! offsets.commit.timeout.ms gets a retriable error, and its record may still be committed (`CoordinatorRuntime`).
+//!
+//! # What can go wrong
+//!
+//! `specs/groups.md` has all the rules, each with the failure that it prevents. These apply to groups in general, and
+//! to their offsets:
+//!
+//! - **The coordinator fails over.** Its successor is sure to have only the committed records, so no client is told
+//!   anything that rests on other records (`coordinator.reply-committed`). OffsetFetch returns the offsets as of the
+//!   high watermark (`offsets.fetch-committed`).
+//! - **A new coordinator has not read its whole log.** It would take members and offsets for missing, so it refuses
+//!   requests until it has (`coordinator.load-first`).
+//! - **A zombie commits an offset.** A client that was removed may not know it, and keeps reading. Nothing can stop
+//!   that, but a commit must name a current member (`offsets.commit-member`) and its generation or epoch
+//!   (`offsets.commit-generation`, `offsets.commit-epoch`).
+//! - **The offset of an idle partition expires.** Offsets do not expire while a member subscribes to their topic
+//!   (`offsets.expire-empty`).
+//! - **An offset is committed in a transaction that aborts.** Such an offset stays pending until the transaction's
+//!   marker arrives (`txn.offsets-committed`).
+//! - **An append fails.** Records that were to take effect after the append change nothing, and a timer whose records
+//!   were refused tries again. Classic groups undo their change or rebalance.
+//!
+//! # What the host does
+//!
+//! - It passes in requests, the time and the high watermark, and calls [`GroupCoordinator::tick`] when that is due.
+//!   Each step gets a view of the topics, and each request a random id for a new member.
+//! - It carries out the effects in order, and sends every response among them. A step requests at most one append, and
+//!   the host reports its outcome before it passes in anything else.
+//! - It calls [`GroupCoordinator::resign`] when the partition gets a new leader epoch.
+//!
+//! # Files
+//!
+//! | file | holds |
+//! |---|---|
+//! | `writes.rs`, `replay.rs` | appends and what waits for them, and how each record changes the state |
+//! | `classic.rs`, `join.rs`, `sync.rs`, `leave.rs` | classic groups and their requests |
+//! | `consumer.rs`, `heartbeat.rs`, `reconcile.rs` | consumer groups, their heartbeat, and a member's next step |
+//! | `assignor.rs`, `patterns.rs` | target assignments, and subscriptions by regular expression |
+//! | `migrate.rs`, `mixed.rs` | changes of protocol, and classic members of consumer groups |
+//! | `share.rs`, `share/` | share groups |
+//! | `offsets.rs`, `transactions.rs`, `uncommitted.rs` | offsets: stored, in a transaction, or not yet replicated |
+//! | `admin.rs` | requests that list, describe and delete groups |
+//! | `messages.rs`, `timers.rs`, `trace.rs`, `invariants.rs` | requests and settings, timers, events, and self-checks |
 
 mod admin;
 mod assignor;
@@ -90,9 +147,9 @@ pub struct GroupCoordinator {
     /// All of the log has been read.
     loaded: bool,
     groups: BTreeMap<String, Group>,
-    /// No name is in both maps.
+    /// The share groups. No name is both here and in `groups`.
     shares: BTreeMap<String, ShareGroup>,
-    /// By share group: the errand that is under way, and when to stop waiting for it.
+    /// By share group: the token of its pending operation, and when to stop waiting for that.
     operations: BTreeMap<String, (Token, Millis)>,
     offsets: Offsets,
     pending: PendingOffsets,
@@ -141,9 +198,9 @@ impl GroupCoordinator {
                         let session = Timer::session(id, &member.id);
                         self.timers.set(session, at.now + millis(member.session_timeout));
                     }
-                    // Over group.max.size: a rebalance admits only as many members as allowed
-                    // (GroupMetadataManager.onLoaded). Or the group was downgraded and its coordinator failed before
-                    // the rebalance.
+                    // Two kinds of groups need a rebalance. One has more members than group.max.size, and the rebalance
+                    // admits only as many as allowed (GroupMetadataManager.onLoaded). The other was downgraded from a
+                    // consumer group, and its coordinator failed before the rebalance.
                     let unsettled = group.since.is_none() && !group.members.is_empty();
                     if group.members.len() > self.config.max_size || unsettled {
                         rebalances.push(id.clone());
@@ -165,7 +222,7 @@ impl GroupCoordinator {
         rebalances.iter().for_each(|id| self.prepare_rebalance(at, id, fx));
     }
 
-    /// Handles a request. Every request is answered exactly once, in this step or in a later one: with
+    /// Handles a request. Every request gets exactly one response, in this step or in a later one: with
     /// COORDINATOR_LOAD_IN_PROGRESS until [`GroupCoordinator::loaded`].
     pub fn request(
         &mut self,
@@ -178,6 +235,8 @@ impl GroupCoordinator {
         if let Err(error) = self.check_loaded() {
             return fx.push(GroupEffect::Reply { token, response: request.refuse(error) });
         }
+        // `Ok` has the records to write and the response that waits for their commit. `Err` is a response to send at
+        // once, which need not be an error.
         let outcome = match request {
             GroupRequest::Join(request) => return self.join(at, token, caller, &request, fx),
             GroupRequest::Sync(request) => return self.sync(at, token, caller, request, fx),
@@ -192,6 +251,8 @@ impl GroupCoordinator {
                 committed.map_err(|error| GroupRequest::Commit(request).refuse(error))
             }
             GroupRequest::Fetch(group) => {
+                // A new coordinator does not know the offsets at the high watermark yet. It reads the latest ones
+                // instead, and waits for their commit.
                 if let Some((offsets, end)) = self.committed_offsets(&group.group_id) {
                     let then = self.fetch(at, caller, token, group, &offsets, false);
                     return self.committed(at, then, end, fx);
@@ -274,6 +335,7 @@ impl GroupCoordinator {
             Some(Group::Consumer(_)) => {
                 let records = self.fence_consumer_members(at, group, &[member.to_string()], fx);
                 if !records.is_empty() {
+                    // If the append fails, this timer removes the member later. Otherwise it finds no member.
                     self.timers.set(Timer::session(group, member), at.now + TRY_AGAIN);
                     self.write(at, records, true, Continuation::Nothing, fx);
                 }
@@ -282,7 +344,7 @@ impl GroupCoordinator {
         }
     }
 
-    /// The partition has another leader: answers all waiting requests with NOT_COORDINATOR.
+    /// The partition has another leader: responds to all waiting requests with NOT_COORDINATOR.
     pub fn resign(mut self, fx: &mut Vec<GroupEffect>) {
         let error = ResponseError::NotCoordinator;
         if self.loaded {

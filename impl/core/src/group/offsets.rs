@@ -55,7 +55,8 @@ impl Offsets {
         }
     }
 
-    /// Whether the first offsets belong to groups that exist, and nothing is kept for a group or topic without any.
+    /// Whether offsets belong to groups that exist, and no empty map is kept for a group or a topic. Checks only the
+    /// first few.
     pub(super) fn keeps_invariant(&self, exists: impl Fn(&String) -> bool) -> bool {
         self.0.iter().take(CHECKED).all(|(group, topics)| {
             exists(group)
@@ -108,7 +109,7 @@ impl GroupCoordinator {
         all.into_iter().map(|(topic, partition)| tombstone(group, topic, partition)).collect()
     }
 
-    /// OffsetCommit, or with a `producer` TxnOffsetCommit: the records and the answer, or why the whole request is
+    /// OffsetCommit, or with a `producer` TxnOffsetCommit: the records and the response, or why the whole request is
     /// refused.
     pub(super) fn commit(
         &mut self,
@@ -223,7 +224,8 @@ impl GroupCoordinator {
             None => Err(ResponseError::IllegalGeneration),
             Some(Group::Classic(_)) if anonymous && epoch < 0 => Ok(()),
             Some(Group::Classic(group)) => match check_classic_commit(group, member, instance, epoch, self.rules) {
-                // The next owner of a partition waits for pending offsets.
+                // A transaction may commit during a rebalance, because the partition's next owner waits for pending
+                // offsets (KIP-447).
                 Err(ResponseError::RebalanceInProgress) if transactional => Ok(()),
                 checked => checked,
             },
@@ -240,6 +242,8 @@ impl GroupCoordinator {
                 if !transactional && !knows_epochs && known.about.classic.is_none() {
                     return Err(ResponseError::UnsupportedVersion);
                 }
+                // A commit may cross a new epoch on its way. It is still safe if no other member can have had its
+                // partitions in between (KIP-1251).
                 let has_had = |topic: &OffsetCommitRequestTopic| {
                     let id = at.topics.topic(&topic.name).map_or(topic.topic_id, |(id, _)| id);
                     topic.partitions.iter().all(|partition| known.has_had_since(id, partition.partition_index, epoch))
@@ -264,7 +268,7 @@ impl GroupCoordinator {
         let Some(group) = self.consumer(&asked.group_id) else { return Ok(()) };
         let member = match asked.member_id.as_deref() {
             None if asked.member_epoch < 0 => return Ok(()),
-            // Kafka has no proper answer to an epoch without a member.
+            // Kafka has no specific error for an epoch without a member id.
             None => return Err(ResponseError::UnknownServerError),
             Some(id) if stable => group.members.get(id),
             Some(id) => self.committed_member(&asked.group_id, id),
@@ -273,7 +277,8 @@ impl GroupCoordinator {
         if member.epoch == asked.member_epoch { Ok(()) } else { Err(member.epoch_error()) }
     }
 
-    /// OffsetFetch for one group: the answer to send, from these `offsets`. With `stable`, partitions with pending offsets are refused.
+    /// OffsetFetch for one group: builds the response from `offsets`. With `stable`, partitions with pending offsets
+    /// get an error.
     pub(super) fn fetch(
         &self,
         at: &StepContext<'_>,
@@ -327,7 +332,8 @@ impl GroupCoordinator {
                     let mut topic = OffsetFetchResponseTopics::default();
                     let current = |v: &&OffsetValue| !is_of_another_topic(at, &asked.name, v);
                     let value = |p: i32| offsets.get(group, &asked.name, p).filter(current);
-                    // Each partition once, however often it is named: each answer may take 4 KiB.
+                    // A partition that is named many times is listed once, because each entry may have 4 KiB of
+                    // metadata.
                     let indexes: BTreeSet<i32> = asked.partition_indexes.iter().copied().collect();
                     if let Some((topic, _)) = at.topics.topic(&asked.name) {
                         indexes.iter().filter(|p| !unstable(&asked.name, **p)).for_each(|p| show(topic, *p, value(*p)));
@@ -423,7 +429,7 @@ impl GroupCoordinator {
             if bytes >= EXPIRED_BYTES {
                 return (records, true);
             }
-            // The start of an offset's retention; none while it does not expire (KIP-211).
+            // When an offset's retention began. `None` while the offset cannot expire (KIP-211).
             let since = |value: &OffsetValue| match group {
                 Group::Classic(g) if g.protocol_type.is_none() => Some(value.commit_timestamp),
                 // An empty group keeps its offsets for the whole retention, however old they are (KAFKA-8069).
@@ -446,6 +452,7 @@ impl GroupCoordinator {
                 Some(_) if value.expire_timestamp >= 0 => at.wall >= value.expire_timestamp,
                 Some(since) => at.wall.saturating_sub(since) >= self.config.offsets_retention_ms,
             };
+            // A group with pending offsets stays, and so does an offset that a pending one is about to replace.
             let mut none_left = self.pending.of(id).next().is_none();
             let mut gone = BTreeSet::new();
             for (topic, partition, value) in self.offsets.of(id) {
@@ -488,7 +495,7 @@ impl GroupCoordinator {
     }
 }
 
-/// The answer to OffsetFetch for a topic whose id is unknown.
+/// The response to OffsetFetch for a topic whose id is unknown.
 fn unknown_id(asked: &OffsetFetchRequestTopics) -> OffsetFetchResponseTopics {
     let refused = OffsetFetchResponsePartitions::default()
         .with_committed_offset(-1)
@@ -497,8 +504,8 @@ fn unknown_id(asked: &OffsetFetchRequestTopics) -> OffsetFetchResponseTopics {
     OffsetFetchResponseTopics::default().with_topic_id(asked.topic_id).with_partitions(partitions.collect())
 }
 
-/// Whether the offset's topic was deleted or recreated. Both the commit and the loading coordinator had metadata that
-/// included the topic, so a missing one was deleted.
+/// Whether the offset's topic was deleted or recreated. The coordinator's metadata is recent enough to have every topic
+/// with an offset, so a topic that it lacks was deleted.
 fn is_of_another_topic(at: &StepContext<'_>, topic: &str, value: &OffsetValue) -> bool {
     let same = |(id, _): (Uuid, i32)| value.topic_id.is_nil() || value.topic_id == id;
     !at.topics.topic(topic).is_some_and(same)

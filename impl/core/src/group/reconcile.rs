@@ -25,7 +25,7 @@ pub(super) fn reconcile(
     Ok(match member.state {
         MemberState::Stable if member.epoch == target_epoch => member.clone(),
         MemberState::Stable => next(),
-        // It has not yet confirmed that it gave them up.
+        // The member has not yet confirmed that it gave up those partitions, so it may still read them.
         MemberState::UnrevokedPartitions if reads_on(&member.pending_revocation) => member.clone(),
         MemberState::UnrevokedPartitions | MemberState::UnreleasedPartitions => next(),
         MemberState::Unknown => match owned {
@@ -35,7 +35,8 @@ pub(super) fn reconcile(
     })
 }
 
-/// Whether the member has any of these. Without a report it is assumed to have them.
+/// Whether the member reports any partition of `of`. A heartbeat without a list of partitions proves nothing, so the
+/// member is assumed to have them.
 fn owns_any(owned: Option<&Assignment>, of: &Assignment) -> bool {
     let Some(owned) = owned else { return true };
     owned.iter().any(|(topic, partitions)| of.get(topic).is_some_and(|p| !p.is_disjoint(partitions)))
@@ -49,6 +50,7 @@ fn next_assignment(
     owned: Option<&Assignment>,
     rules: Rules,
 ) -> ConsumerMember {
+    // The member's partitions are split into those that stay, and those that it must give up.
     let mut assigned: Assignment = BTreeMap::new();
     let mut to_revoke: Assignment = BTreeMap::new();
     for (topic, partitions) in &member.assigned {
@@ -58,6 +60,7 @@ fn next_assignment(
             place.entry(*topic).or_default().insert(*partition);
         }
     }
+    // Of the rest of its target, the member may take only what no other member holds.
     let mut unreleased = false;
     let mut fresh: Assignment = BTreeMap::new();
     for (topic, partitions) in target {
@@ -80,7 +83,8 @@ fn next_assignment(
     let mut next = ConsumerMember { previous_epoch: member.epoch, ..member.clone() };
     if !to_revoke.is_empty() && rules.on(Rule::AssignmentRevokeFirst) && owns_any(owned, &to_revoke) {
         next.state = MemberState::UnrevokedPartitions;
-        // It keeps its epoch until it has given them up (KAFKA-19974).
+        // Revocation comes first, and the member keeps its epoch until then. So a partition changes hands only with a
+        // change of epoch, which fences the former owner's late commits (KAFKA-19974).
         next.epoch = if rules.on(Rule::AssignmentOldEpoch) { member.epoch } else { target_epoch };
         (next.assigned, next.pending_revocation) = (assigned, to_revoke);
         return next;

@@ -1,8 +1,40 @@
 //! Share groups at their group coordinator: the members, their assignments, and the partitions that have a state.
 //!
-//! A partition is assigned only once a share coordinator has initialised its state. The host makes those calls: a
-//! request's answer names the partitions, and the host reports back. One such *errand* runs at a time for a group, so
-//! that a deletion and an initialisation do not overtake each other.
+//! Several members of a share group (KIP-932) may read the same partition, because its leader locks each record for one
+//! of them ([`crate::share`]). So no member has to give a partition up before another gets it. A change of members or
+//! topics raises the group epoch and gives a new target assignment, and each member gets its whole target with its next
+//! heartbeat. A group is `Empty` or `Stable`.
+//!
+//! # Share state
+//!
+//! Instead of committed offsets, the group has a **share state** for each partition, which a share coordinator stores.
+//! The group coordinator tracks which states exist:
+//!
+//! ```text
+//! no state ──heartbeat or reset──▶ initializing ──▶ initialized ──deletion──▶ deleting ──▶ no state
+//! ```
+//!
+//! 1. A heartbeat finds a subscribed partition without a state. The coordinator records it as initializing, and returns
+//!    a [`PendingOperation`].
+//! 2. The host sends InitializeShareGroupState to the share coordinators, and reports which partitions succeeded.
+//! 3. The coordinator records those as initialized. The next heartbeat assigns them.
+//!
+//! A reset of start offsets and a deletion take the same three steps. The group epoch serves as the **state epoch** of
+//! an initialisation, by which share coordinators refuse older writes.
+//!
+//! # What can go wrong
+//!
+//! - **A deletion and an initialisation overtake each other.** A group has one pending operation at a time. If the host
+//!   does not report in time, another operation may start, and the late report is then refused.
+//! - **Members go on from the old start offset after a reset.** No partition leader is told of a reset. So a reset
+//!   needs an empty group (`share.reset-empty`), and starts a new state epoch (`share.reset-new-epoch`).
+//! - **Producers write to a new partition before the group has found it.** A partition that is added to a topic which
+//!   the group already reads starts at offset 0 (`share.added-from-start`).
+//!
+//! # Files
+//!
+//! In `share/`, `heartbeat.rs` and `assignor.rs` have membership and assignment, `offsets.rs` resets and deletions,
+//! `records.rs` the log's records, and `describe.rs` what tools see.
 
 mod assignor;
 mod describe;
@@ -26,7 +58,7 @@ const FIRST_EPOCH: i32 = 1;
 #[derive(Clone, Debug)]
 pub(super) struct ShareGroup {
     epoch: i32,
-    /// Of the subscribed topics, and of their partitions that may be assigned.
+    /// A hash of the subscribed topics and of their partitions that may be assigned.
     hash: i64,
     assignment_epoch: i32,
     pub(super) members: BTreeMap<String, Member>,
@@ -52,7 +84,7 @@ pub(super) struct Member {
 #[derive(Clone, PartialEq, Debug, Default)]
 struct States {
     initializing: Assignment,
-    /// During a reset, a partition is in both.
+    /// During a reset, a partition is both here and in `initializing`.
     initialized: Assignment,
     deleting: BTreeSet<Uuid>,
 }
@@ -83,47 +115,47 @@ impl States {
 /// A request about one share group.
 #[derive(Clone, PartialEq, Debug)]
 pub enum ShareGroupRequest {
-    /// ShareGroupHeartbeat. It may begin an errand: to initialise partitions that have no state.
+    /// ShareGroupHeartbeat. It may start an operation that initialises partitions that have no state.
     Heartbeat(ShareGroupHeartbeatRequest),
-    /// Begins the errand to give these partitions new start offsets. It creates the group if there is none.
+    /// Starts an operation that gives these partitions new start offsets. It creates the group if there is none.
     Reset(Assignment),
-    /// Begins the errand to delete the states of those of these topics that have any, or else of all topics.
+    /// Starts an operation that deletes the share states of these topics, or of all topics for `None`.
     Forget(Option<BTreeSet<Uuid>>),
-    /// Ends an errand, which has initialised these partitions.
+    /// Reports the end of an operation, which has initialised these partitions.
     Initialized(Token, Assignment),
-    /// Ends an errand, which has deleted the states of these topics.
+    /// Reports the end of an operation, which has deleted the states of these topics.
     Forgotten(Token, BTreeSet<Uuid>),
-    /// Ends an errand that has deleted all states, and deletes the group.
+    /// Reports the end of an operation that has deleted all states, and deletes the group.
     Delete(Token),
 }
 
-/// The answer to such a request.
+/// The reply to a [`ShareGroupRequest`].
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct ShareGroupReply {
-    /// For a heartbeat.
+    /// The response, if the request was a heartbeat.
     pub heartbeat: ShareGroupHeartbeatResponse,
-    /// The errand that the request has begun.
+    /// The operation that the request has started, if any.
     pub errand: Option<PendingOperation>,
 }
 
-/// Calls to the share coordinators. The host must report the end of each errand, whatever its outcome, and
-/// even if the request fails.
+/// Calls that the host must make to the share coordinators. It must report the end of each operation, whatever the
+/// outcome, and even if the request that started it fails.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PendingOperation {
-    /// Names it in that report.
+    /// Identifies the operation when the host reports that it is complete.
     pub token: Token,
     /// The state epoch for an initialisation.
     pub state_epoch: i32,
     /// The partitions.
     pub partitions: Assignment,
-    /// Those of them that start at offset 0, whatever `share.auto.offset.reset` says.
+    /// The partitions that start at offset 0, whatever `share.auto.offset.reset` says.
     pub added: BTreeSet<(Uuid, i32)>,
 }
 
 /// An error, and its message.
 pub type ShareRefusal = (ResponseError, String);
 
-/// A decision: its records, what they change, and the answer.
+/// A decision: its records, what they change, and the response.
 struct Step {
     records: Vec<GroupRecord>,
     change: ShareGroupChange,
@@ -132,8 +164,8 @@ struct Step {
 }
 
 impl GroupCoordinator {
-    /// Handles a request about a share group. The answer counts only if the token is then answered without an error, as
-    /// a heartbeat is, which happens once all that the answer shows is committed.
+    /// Handles a request about a share group. The returned reply is provisional. The host may use it only after `token`
+    /// has had a heartbeat response without an error, which comes once everything that the reply shows is committed.
     #[doc(hidden)]
     pub fn share_request(
         &mut self,

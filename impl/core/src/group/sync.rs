@@ -37,6 +37,8 @@ impl GroupCoordinator {
         }
         let checked = self.check_sync(caller, &request);
         let known = self.classic(&id).map(|group| (group.generation, group.is_leader(&member_id), group.state));
+        // The trace has an event for the leader's assignment, for a wrong generation, and for the refusals that the
+        // model has.
         let shows = |(generation, leads, state)| match checked {
             Ok(()) => (leads && state == ClassicState::CompletingRebalance) || generation != request.generation_id,
             Err(error) => refusal(error).is_some(),
@@ -72,6 +74,7 @@ impl GroupCoordinator {
             let then = Continuation::Loaded { token, response: GroupResponse::Sync(response), assignment };
             return self.write(at, Vec::new(), false, then, fx);
         }
+        // Every member waits here until the leader's assignment is committed.
         if let Some(older) = member.syncing.replace(waiter) {
             older.not_synced(ResponseError::RebalanceInProgress, fx);
         }
@@ -107,7 +110,7 @@ impl GroupCoordinator {
         }
     }
 
-    /// The assignment is committed. It takes effect if the group is still at that generation.
+    /// Applies a committed assignment, if the group still waits for it in that generation.
     pub(super) fn synced(
         &mut self,
         at: &StepContext<'_>,
@@ -118,6 +121,8 @@ impl GroupCoordinator {
         fx: &mut Vec<GroupEffect>,
     ) {
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
+        // Another rebalance may have begun while the record was being replicated. The assignment is then for other
+        // members.
         let awaited = group.state == ClassicState::CompletingRebalance && group.generation == generation;
         if !self.rules.holds(Rule::GroupStableSameGeneration, awaited) {
             return;
@@ -155,8 +160,9 @@ impl GroupCoordinator {
         self.rebalance_or_complete(at, id, fx);
     }
 
-    /// The assignment of this generation has failed: answers the members that wait for it with the error. Cooperative
-    /// consumers (KIP-429) keep reading their last assignment, which an upgrade must know.
+    /// The assignment of this generation has failed: responds to the members that wait for it with the error. The
+    /// members' previous assignments are kept, because cooperative consumers (KIP-429) still read them and an upgrade
+    /// needs to know that.
     pub(super) fn refuse_syncs(
         &mut self,
         at: &StepContext<'_>,
@@ -238,7 +244,7 @@ impl GroupCoordinator {
         match group.state {
             ClassicState::Empty => Err(ResponseError::UnknownMemberId),
             ClassicState::PreparingRebalance => Err(ResponseError::RebalanceInProgress),
-            // In the middle of a rebalance too: the member waits for its assignment.
+            // While the group completes a rebalance, the member has already joined and only waits for its assignment.
             ClassicState::CompletingRebalance | ClassicState::Stable => Ok(()),
         }
     }

@@ -27,12 +27,13 @@ pub(super) struct PendingOffsets {
 struct Pending {
     producer: i64,
     value: OffsetValue,
-    /// A later record for the same key has taken effect. That one stays, as it would after compaction.
+    /// A later record for the same key has taken effect. That record wins even if this transaction commits, as it would
+    /// after compaction.
     superseded: bool,
 }
 
 impl PendingOffsets {
-    /// None if nothing is pending at all, which saves building the key.
+    /// The key of an offset. `None` if nothing is pending at all, which saves the allocation.
     fn key(&self, group: &str, topic: &str, partition: i32) -> Option<Key> {
         (!self.by_key.is_empty()).then(|| (group.to_owned(), topic.to_owned(), partition))
     }
@@ -48,7 +49,8 @@ impl PendingOffsets {
         from.take_while(move |(key, _)| key.0 == group).map(|(key, _)| (key.1.as_str(), key.2))
     }
 
-    /// Whether the marker of its producer will find each of the first offsets.
+    /// Whether each pending offset is listed under its producer, so that the marker will find it. Checks only the first
+    /// few.
     pub(super) fn keeps_invariant(&self) -> bool {
         self.by_key.iter().take(CHECKED).all(|(key, all)| {
             let is_listed = |one: &Pending| self.by_producer.get(&one.producer).is_some_and(|keys| keys.contains(key));
@@ -64,13 +66,13 @@ impl PendingOffsets {
         all.push(Pending { producer, value, superseded: false });
     }
 
-    /// An offset was committed outside any transaction.
+    /// Notes that an offset was committed outside any transaction, and so replaces the pending ones.
     pub(super) fn supersede(&mut self, group: &str, topic: &str, partition: i32) {
         let all = self.key(group, topic, partition).and_then(|key| self.by_key.get_mut(&key));
         all.into_iter().flatten().for_each(|pending| pending.superseded = true);
     }
 
-    /// An offset was deleted.
+    /// Drops the pending offsets of a partition whose offset was deleted.
     pub(super) fn remove(&mut self, group: &str, topic: &str, partition: i32) {
         if let Some(key) = self.key(group, topic, partition) {
             self.by_key.remove(&key);
@@ -84,6 +86,7 @@ impl PendingOffsets {
             let Some(all) = self.by_key.get_mut(&key) else { continue };
             let Some(place) = all.iter().position(|pending| pending.producer == producer) else { continue };
             let ended = all.remove(place);
+            // The order of the offsets' records decides, not that of the markers.
             all.iter_mut().take(place).for_each(|earlier| earlier.superseded |= commit);
             if all.is_empty() {
                 self.by_key.remove(&key);
@@ -97,7 +100,7 @@ impl PendingOffsets {
 }
 
 impl GroupCoordinator {
-    /// TxnOffsetCommit, in the form of an OffsetCommit and answered like one: event `txn-offset-commit`. The host
+    /// TxnOffsetCommit, in the form of an OffsetCommit and with the same response: event `txn-offset-commit`. The host
     /// appends the records of this step as a batch of the producer's transaction.
     pub fn commit_in_transaction(
         &mut self,

@@ -13,11 +13,11 @@ use super::offsets::Offsets;
 /// What the records above the high watermark have replaced.
 #[derive(Default, Debug)]
 pub(super) struct Uncommitted {
-    /// The end of the log when it was read. What the records before it have replaced is unknown.
+    /// The end of the log when the coordinator loaded it. The values that earlier records have replaced are unknown.
     pub(super) since: i64,
-    /// In the order of the log.
+    /// The replaced offsets, in the order of the log.
     replaced: VecDeque<Replaced>,
-    /// Likewise.
+    /// The replaced members, in the order of the log.
     members: VecDeque<ReplacedMember>,
 }
 
@@ -27,7 +27,7 @@ struct ReplacedMember {
     end: i64,
     group: String,
     id: String,
-    /// None if it was no member before.
+    /// The member before that append. `None` if it had not joined.
     member: Option<ConsumerMember>,
 }
 
@@ -42,7 +42,7 @@ struct Replaced {
 }
 
 impl Uncommitted {
-    /// Whether it has forgotten what the records below this offset have replaced.
+    /// Whether only records above the offset `committed` still have their replaced values here.
     pub(super) fn keeps_invariant(&self, committed: i64) -> bool {
         let ends = [self.replaced.front().map(|first| first.end), self.members.front().map(|first| first.end)];
         ends.into_iter().flatten().all(|end| end > committed)
@@ -58,7 +58,8 @@ impl Uncommitted {
 }
 
 impl GroupCoordinator {
-    /// Remembers the member of a consumer group whose epoch this record of the last append is about to replace.
+    /// If this newly appended record changes the epoch of a consumer group's member, remembers the member as it was
+    /// before.
     pub(super) fn remember_member(&mut self, record: &GroupRecord) {
         if let GroupRecord::CurrentAssignment { group, member: id, .. } = record
             && !self.commits.is_committed()
@@ -77,7 +78,8 @@ impl GroupCoordinator {
         }
     }
 
-    /// Stores or removes an offset, for the last record of the log.
+    /// Stores or removes an offset for the record at the end of the log, and remembers the previous value until that
+    /// record is committed.
     pub(super) fn set_offset(&mut self, group: String, topic: String, partition: i32, value: Option<OffsetValue>) {
         if self.loaded && !self.commits.is_committed() {
             let (end, value) = (self.commits.end(), self.offsets.get(&group, &topic, partition).cloned());
@@ -87,13 +89,15 @@ impl GroupCoordinator {
         self.offsets.set(group, topic, partition, value);
     }
 
-    /// Offsets that include those of this group at the high watermark, and that point of the log. None until all that
-    /// this coordinator has loaded is committed: a new leader's high watermark may be below acknowledged commits.
+    /// The offsets of this group as of the high watermark, possibly among those of other groups, and that position in
+    /// the log. `None` until all that this coordinator has loaded is committed, because a new leader's high watermark
+    /// may be below acknowledged commits.
     pub(super) fn committed_offsets(&self, group: &str) -> Option<(Cow<'_, Offsets>, i64)> {
         let end = self.commits.committed_end();
         if end < self.uncommitted.since || !self.rules.on(Rule::OffsetsFetchCommitted) {
             return None;
         }
+        // The uncommitted changes are undone on a copy, the latest first.
         let mut replaced = self.uncommitted.replaced.iter().rev().filter(|r| r.group == group).peekable();
         if replaced.peek().is_none() {
             return Some((Cow::Borrowed(&self.offsets), end));

@@ -16,15 +16,15 @@ use crate::Token;
 /// What to do once an append is committed, or has failed.
 #[derive(Debug)]
 pub(super) enum Continuation {
-    /// Nothing waits for it.
+    /// Nothing waits for the append.
     Nothing,
     /// There is more to expire than fits in one append.
     ExpireMore,
-    /// Sends this answer.
+    /// Sends this response.
     Reply(Token, GroupResponse),
-    /// The same for a request that wrote something.
+    /// Sends the response to a request that has written records, with the event `group-reply`.
     Stored(Token, GroupResponse),
-    /// Sends an answer that shows these offsets.
+    /// Sends the response to an OffsetFetch, which shows these offsets.
     Fetched { token: Token, response: GroupResponse, group: String, shown: Vec<GroupOffset> },
     /// A classic group was created; `before` is the group that it replaced.
     NewGroup { group: String, joining: Waiter, before: Option<Box<Group>> },
@@ -32,12 +32,12 @@ pub(super) enum Continuation {
     Sync { group: String, generation: i32, assignment: BTreeMap<String, Bytes> },
     /// Sends a member the assignment that was in the loaded log.
     Loaded { token: Token, response: GroupResponse, assignment: GroupStable },
-    /// A static member has another member id.
+    /// Completes the JoinGroup of a static member that has returned with a new member id.
     StaticRejoin(Box<StaticRejoin>),
 }
 
 impl GroupCoordinator {
-    /// Answers a request when the state that it writes or shows is committed, or immediately if it is refused.
+    /// Responds to a request when the state that it writes or shows is committed, or immediately if it is refused.
     pub(super) fn reply(
         &mut self,
         at: &StepContext<'_>,
@@ -58,8 +58,9 @@ impl GroupCoordinator {
         }
     }
 
-    /// Requests an append, or if there are no records waits for the previous ones. With `replay` the records are
-    /// applied to the state once they are in the log; otherwise the state has already changed.
+    /// Requests an append of `records`, and runs `then` after their commit. Without records, `then` waits for the
+    /// commit of all earlier ones. With `replay`, the records are applied to the state once they are in the log.
+    /// Otherwise the caller has already changed the state.
     pub(super) fn write(
         &mut self,
         at: &StepContext<'_>,
@@ -100,6 +101,7 @@ impl GroupCoordinator {
         let Some((replay, then)) = self.commits.appended(outcome.ok()) else { return };
         match outcome {
             Ok(_) => {
+                // A downgrade needs the consumer group's members, so it is prepared before the records delete them.
                 let turned = replay.iter().find_map(|(_, record)| self.turned_classic(at, record));
                 replay.iter().for_each(|(_, record)| self.remember_member(record));
                 replay.into_iter().for_each(|(producer, record)| self.load_from(producer, record));
@@ -138,7 +140,7 @@ impl GroupCoordinator {
         }
     }
 
-    /// Everything below `end` is committed, which `then` has waited for.
+    /// Runs a continuation whose records, up to the offset `end`, are committed.
     pub(super) fn committed(&mut self, at: &StepContext<'_>, then: Continuation, end: i64, fx: &mut Vec<GroupEffect>) {
         match then {
             Continuation::Nothing | Continuation::NewGroup { .. } => {}
@@ -163,7 +165,7 @@ impl GroupCoordinator {
         }
     }
 
-    /// The append has failed, or its outcome is unknown.
+    /// Runs a continuation whose append has failed, or was not committed in time.
     pub(super) fn failed(
         &mut self,
         at: &StepContext<'_>,

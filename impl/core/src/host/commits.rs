@@ -1,4 +1,17 @@
-//! The records that a replicated machine has appended, and what continues once they are committed.
+//! Pending requests: the records that a replicated machine has appended, and what continues once they are committed.
+//!
+//! A machine may respond only when the records behind the response are committed, because the next leader may lack all
+//! others. [`Commits`] holds the rest of each request, its **continuation**, in the meantime:
+//!
+//! ```text
+//! append ──▶ appending ── appended, wait ──▶ waiting ──┬── next_committed: the high watermark has passed it
+//!                │                                     ├── next_late: its deadline has passed
+//!                └── appended: the append failed       └── give_up: the machine resigns
+//! ```
+//!
+//! A request that writes nothing waits too if its response shows uncommitted state. Continuations are queued in the
+//! order of the log, so only the first needs to be checked. Each leaves the queue once, which is how each request gets
+//! exactly one response. A timeout does not undo the append: the record may still be committed.
 
 use std::collections::VecDeque;
 
@@ -12,9 +25,10 @@ pub struct Commits<R, T> {
     /// The offset after the last record that was read.
     loaded_end: i64,
     high_watermark: i64,
-    /// Appends that the host has not answered; at most one, as long as it answers each.
+    /// Appends whose outcome the host has not reported. There is at most one, because the host reports it before the
+    /// next step.
     appending: VecDeque<(Vec<R>, Vec<T>)>,
-    /// By offset.
+    /// In the order of the log.
     waiting: VecDeque<Waiting<T>>,
 }
 
@@ -38,7 +52,7 @@ impl<R, T> Commits<R, T> {
         (self.end, self.loaded_end, self.high_watermark) = (end, end, high_watermark);
     }
 
-    /// The end of the log that was read, as long as it is not committed.
+    /// The end of the log that the machine has loaded. `None` once that is committed.
     pub(crate) fn uncommitted_load(&self) -> Option<i64> {
         (self.high_watermark < self.loaded_end).then_some(self.loaded_end)
     }
@@ -63,12 +77,12 @@ impl<R, T> Commits<R, T> {
         self.high_watermark.min(self.end)
     }
 
-    /// An append was requested.
+    /// Notes that an append was requested. `replay` are the records that take effect if it succeeds.
     pub fn append(&mut self, replay: Vec<R>, then: T) {
         self.appending.push_back((replay, vec![then]));
     }
 
-    /// Continues after the append in flight. Returns `then` if there is none.
+    /// Attaches a continuation to the append in flight. Returns it if no append is in flight.
     pub fn after_append(&mut self, then: T) -> Option<T> {
         match self.appending.back_mut() {
             Some((_, all)) => {
@@ -79,15 +93,15 @@ impl<R, T> Commits<R, T> {
         }
     }
 
-    /// The append was answered with the new end of the log, or none if it failed. Returns the records that take effect
-    /// and the continuations.
+    /// Takes the outcome of the append in flight: the new end of the log, or `None` if it failed. Returns the append's
+    /// records and continuations.
     pub fn appended(&mut self, end: Option<i64>) -> Option<(Vec<R>, Vec<T>)> {
         let appended = self.appending.pop_front()?;
         self.end = end.unwrap_or(self.end);
         Some(appended)
     }
 
-    /// Continues when everything appended so far is committed, or at the deadline.
+    /// Queues a continuation until everything appended so far is committed, or until the deadline.
     pub fn wait(&mut self, deadline: Millis, then: T) {
         self.waiting.push_back(Waiting { until: self.end, deadline, then });
     }
@@ -122,7 +136,7 @@ impl<R, T> Commits<R, T> {
         self.waiting.iter().map(|waiting| &waiting.then)
     }
 
-    /// All waiting continuations.
+    /// Returns all remaining continuations, for a machine that resigns.
     pub fn give_up(self) -> impl Iterator<Item = T> {
         let appending = self.appending.into_iter().flat_map(|(_, then)| then);
         appending.chain(self.waiting.into_iter().map(|w| w.then))

@@ -1,9 +1,9 @@
 //! A host for replicated machines: state machines whose state is a partition's log.
 //!
-//! The partition's leader runs the machine. The machine first reads the log, then handles requests: it appends its
-//! decisions, and answers once they are committed. A later leader reads the same log and reaches the same state.
-//! [`Machine`] is the interface between host and machine; [`Commits`] is shared by machines, and tracks appends and
-//! what waits for their commit.
+//! The partition's leader runs the machine, and the part of the shell that does so is the machine's *host*. The machine
+//! first reads the log, then handles requests: it appends its decisions, and responds once they are committed. A later
+//! leader reads the same log and reaches the same state. [`Machine`] is the interface between host and machine;
+//! [`Commits`] is shared by machines, and tracks appends and what waits for their commit.
 
 mod commits;
 
@@ -15,7 +15,7 @@ use bytes::Bytes;
 
 use crate::{Millis, StepContext, Token};
 
-/// How soon the work of a timer is retried, in case its records cannot be appended (`CoordinatorTimerImpl`).
+/// How soon a timer's work is retried if its records cannot be appended (`CoordinatorTimerImpl`).
 pub(crate) const TRY_AGAIN: Millis = 500;
 
 /// The effects of a machine's step, in the order in which they must be carried out.
@@ -29,11 +29,11 @@ pub enum HostEffect<R> {
     },
     /// The step's event: written before any later effect is carried out or leaves the node.
     Trace(Event),
-    /// Answer a request.
+    /// Respond to a request.
     Reply {
         /// The request.
         token: Token,
-        /// The answer.
+        /// The response.
         response: R,
     },
 }
@@ -46,10 +46,10 @@ pub trait Machine: Sized {
     type Caller;
     /// A request.
     type Request;
-    /// An answer.
+    /// A response.
     type Response;
 
-    /// The answer to a request that no machine handles, for this reason.
+    /// The response that refuses a request with this error, for when no machine is there to handle it.
     fn refuse(request: &Self::Request, error: ResponseError) -> Self::Response;
 
     /// Applies a record of the log. The last one for each key counts; without a key, the key is empty.
@@ -72,7 +72,7 @@ pub trait Machine: Sized {
         fx: &mut Vec<HostEffect<Self::Response>>,
     );
 
-    /// Handles a request. It is answered exactly once, in this step or in a later one.
+    /// Handles a request. It gets exactly one response, in this step or in a later one.
     fn request(
         &mut self,
         at: &StepContext<'_>,
@@ -93,8 +93,8 @@ pub trait Machine: Sized {
     /// Everything below `high_watermark` is committed.
     fn high_watermark(&mut self, at: &StepContext<'_>, high_watermark: i64, fx: &mut Vec<HostEffect<Self::Response>>);
 
-    /// An invariant of its state that does not hold, if there is one. Tests and simulations ask after each step.
-    /// `unanswered` is the number of requests that it has not answered.
+    /// The first of the machine's invariants that does not hold, if any. Tests and simulations call this after each
+    /// step. `unanswered` is the number of requests that still wait for their response.
     #[doc(hidden)]
     fn broken_invariant(&self, _unanswered: usize) -> Option<&'static str> {
         None
@@ -106,7 +106,7 @@ pub trait Machine: Sized {
     /// Does one piece of work that is due.
     fn tick(&mut self, at: &StepContext<'_>, fx: &mut Vec<HostEffect<Self::Response>>);
 
-    /// The partition has another leader: answers everything that waits.
+    /// The partition has another leader: responds to everything that waits.
     fn resign(self, fx: &mut Vec<HostEffect<Self::Response>>);
 }
 

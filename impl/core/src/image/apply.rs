@@ -42,7 +42,7 @@ impl MetadataImage {
         if offset <= self.offset { Err(ReplayError::Offset { at: self.offset, got: offset }) } else { Ok(()) }
     }
 
-    /// Passes a batch's changes of brokers on to their partitions.
+    /// Adds the partitions of the brokers that a batch has changed to the affected ones.
     pub(super) fn end_batch(&mut self, mut touched: MetadataChanges) -> MetadataChanges {
         if !touched.brokers.is_empty() {
             self.cache_statuses();
@@ -88,7 +88,8 @@ impl MetadataImage {
                 (self.startup_defaults.elr, self.defaults.elr) = (*level > 0, *level > 0);
                 touched.resources.insert(ConfigResource::Brokers);
             }
-            // The level of eligible leader replicas that precedes the cluster's id is only for Kafka's tools.
+            // A level of ELRs that is written before the cluster's id is only for Kafka's tools: the configuration
+            // decides. Other features are stored only if they differ from those of a new cluster.
             MetadataRecord::Feature { name, level } if name == ELR || *level == Feature::initial_level(name) => {
                 self.features.remove(name);
             }
@@ -130,7 +131,7 @@ impl MetadataImage {
             }
             MetadataRecord::TopicConfigs { id, configs } => {
                 if !self.configure(*id, configs, touched)? {
-                    // As with producer ids, this affects no partition.
+                    // The change affects no partition, so `last_partition_offset` stays.
                     self.offset = offset;
                     return Ok(());
                 }
@@ -139,7 +140,7 @@ impl MetadataImage {
                 let registered = self.topics.get_mut(topic).ok_or(ReplayError::UnknownTopic(*topic))?;
                 let before = registered.partitions.insert(*partition, state.clone());
                 if before.is_some_and(|before| only_reordered(state, &before)) {
-                    // This does not affect the partition either.
+                    // A new order of the replicas does not affect the partition.
                     self.offset = offset;
                     return Ok(());
                 }

@@ -43,7 +43,9 @@ pub(crate) fn split(record: MetadataRecord) -> Vec<MetadataRecord> {
             [topic].into_iter().chain(configs.map(|configs| MetadataRecord::TopicConfigs { id, configs })).collect()
         }
         MetadataRecord::TopicConfigs { id, configs } if configs.len() > 1 => {
-            // A step's last record must affect the partitions if any does, and no partition records follow this one.
+            // A partition reports the offset of the last record that affects it, and that must be the last of the
+            // decision. A change of unclean.leader.election.enable affects partitions but has no partition records
+            // after it, so it goes last.
             let mut configs: Vec<_> = singly(configs).collect();
             configs.sort_by_key(|config| config.contains_key("unclean.leader.election.enable"));
             configs.into_iter().map(|configs| MetadataRecord::TopicConfigs { id, configs }).collect()
@@ -61,7 +63,7 @@ pub(crate) fn no_op() -> Bytes {
 }
 
 pub(super) fn no_op_with(json_record: Bytes, snapshot_state: Bytes) -> Bytes {
-    // It has no string that could be too long.
+    // Encoding fails only for a string that is too long, and this record has no strings.
     KafkaRecord::NoOp(NoOpRecord { json_record, snapshot_state }).encode().unwrap_or_default()
 }
 
@@ -171,7 +173,8 @@ impl Encoder<'_> {
 
     fn partition(&mut self, tp: TopicPartition, state: &PartitionState) -> Option<KafkaRecord> {
         let before = self.before.partition(tp).filter(|_| self.changed.insert(tp));
-        // Replay sorts these, because Kafka does not.
+        // Replay sorts these lists, because Kafka writes them in any order. A state with unsorted lists would come back
+        // changed, so it is written as JSON.
         let sorted = [&state.isr, &state.elr, &state.adding, &state.removing].iter().all(|nodes| nodes.is_sorted());
         if !sorted || state.leader.is_some_and(|leader| leader < 0) {
             return None;
@@ -308,7 +311,7 @@ fn only(configs: &Changes) -> Option<(&String, &Option<String>)> {
     configs.first_key_value().filter(|_| configs.len() == 1)
 }
 
-/// The number that replay turns back into this text.
+/// The number in `text`, if replay would format it as exactly that text again.
 fn number<N: std::str::FromStr + ToString>(text: &str) -> Option<N> {
     text.parse().ok().filter(|number: &N| number.to_string() == text)
 }

@@ -16,7 +16,7 @@ use crate::{Acl, ConfigResource, DelegationToken, Endpoint, MetadataRecord, SCRA
 /// BeginTransactionRecord, EndTransactionRecord and RegisterControllerRecord.
 const SKIPPED: [i16; 4] = [21, 23, 24, 27];
 
-/// Errors here only become messages.
+/// The result of replaying a record. Its error is only ever shown as text.
 pub(super) type ReplayResult<T> = Result<T, Box<dyn Error>>;
 
 impl MetadataImage {
@@ -52,7 +52,7 @@ impl MetadataImage {
         Ok(records.iter().try_for_each(|record| self.apply_one(offset, record, touched))?)
     }
 
-    /// In a snapshot, the record has an epoch other than its offset, and the broker may be unfenced.
+    /// Applies a registration. In a snapshot, its broker epoch is not its offset, and the broker may be unfenced.
     fn replay_registration(
         &mut self,
         offset: i64,
@@ -73,7 +73,7 @@ impl MetadataImage {
         Ok(())
     }
 
-    /// The meaning of a record that follows this image.
+    /// Translates one of Kafka's records, which comes next after this image, into [`MetadataRecord`]s.
     fn translate(&self, record: KafkaRecord) -> ReplayResult<Vec<MetadataRecord>> {
         let record = match record {
             KafkaRecord::NoOp(r) if r.json_record.is_empty() => return Ok(Vec::new()),
@@ -164,8 +164,8 @@ pub(super) fn decode(value: &Bytes) -> ReplayResult<KafkaRecord> {
     Ok(KafkaRecord::NoOp(NoOpRecord { json_record, snapshot_state: Bytes::new() }))
 }
 
-/// The meaning of a record that refers to no broker registration or topic: a feature level, a configuration, a quota
-/// or a credential. None for any other.
+/// Translates a record that refers to no broker registration or topic: a feature level, a configuration, a quota or a
+/// credential. None for any other.
 pub(crate) fn setting(record: KafkaRecord) -> Option<MetadataRecord> {
     let mechanism = |code| SCRAM_MECHANISMS.iter().find(|known| known.0 == code).map(|known| known.1.to_owned());
     let (resource, name, value) = match record {

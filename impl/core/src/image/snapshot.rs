@@ -20,7 +20,7 @@ const DELETED_PER_RECORD: usize = 1000;
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 enum State {
-    /// Follows a registration that cannot say all of this.
+    /// Follows a broker's registration record, if that cannot hold all of these values.
     Broker {
         id: NodeId,
         epoch: i64,

@@ -220,7 +220,7 @@ proptest! {
             match input {
                 In::MetadataOffset(offset) if !stopped => metadata = metadata.max(offset),
                 In::Tick | In::MetadataOffset(_) | In::Shutdown => {}
-                // Answers come only while a request is in flight.
+                // Responses come only while a request is in flight.
                 _ if !in_flight => continue,
                 _ => in_flight = false,
             }

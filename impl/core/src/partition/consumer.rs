@@ -27,12 +27,11 @@ pub struct ConsumerFetch {
 pub enum ConsumerFetchResult {
     /// Records from its position up to [`Partition::read_bound`]; none if the position is there or above.
     Records,
-    /// The consumer has read records that are not in this log: the largest epoch that is at most the consumer's, and
-    /// its end.
+    /// The consumer has read records that are not in this log.
     Diverging {
-        /// The epoch.
+        /// The largest epoch in this log that is at most the consumer's.
         epoch: i32,
-        /// Its end.
+        /// The end of that epoch.
         end: i64,
     },
 }
@@ -46,8 +45,8 @@ impl Partition {
     /// Whether this replica serves the fetch. Checks in Kafka's order (Partition.fetchRecords, readRecords): the leader
     /// epoch (FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH), leadership (NOT_LEADER_OR_FOLLOWER), divergence if the
     /// consumer names its last epoch (Fetch 12), the offset (OFFSET_OUT_OF_RANGE outside the log). Unlike Kafka, a
-    /// follower that has not heard from the leader of this epoch answers NOT_LEADER_OR_FOLLOWER: the end of its log may
-    /// not be on the leader, and this error sends every client there.
+    /// follower that has not heard from the leader of this epoch returns NOT_LEADER_OR_FOLLOWER. The leader may lack
+    /// the end of the follower's log, and this error makes every client turn to the leader.
     pub fn check_consumer(&self, fetch: &ConsumerFetch) -> Result<ConsumerFetchResult, ResponseError> {
         if self.applied.is_none() {
             return Err(ResponseError::NotLeaderOrFollower);
@@ -68,6 +67,8 @@ impl Partition {
         if fetch.last_fetched_epoch >= 0 && self.rules.on(Rule::ConsumerValidatePosition) {
             let last = self.end_of_epoch(fetch.last_fetched_epoch);
             let (epoch, end) = last.ok_or(ResponseError::OffsetOutOfRange)?;
+            // A log that is long enough is not sufficient. If it lacks the consumer's last epoch, it has other records
+            // at those offsets.
             let same = self.rules.holds(Rule::ConsumerCommonEpoch, epoch == fetch.last_fetched_epoch);
             if !same || end < fetch.offset {
                 return Ok(ConsumerFetchResult::Diverging { epoch, end });
@@ -79,8 +80,8 @@ impl Partition {
         }
     }
 
-    /// Answers a consumer's fetch with the records up to `end`: event `read`. Returns the high watermark to send with
-    /// them.
+    /// Responds to a consumer's fetch with the records up to `end`: event `read`. Returns the high watermark to send
+    /// with them.
     ///
     /// Errors are those of [`Partition::check_consumer`], and OFFSET_OUT_OF_RANGE if the logs diverge, or if `end` is
     /// below the consumer's position or beyond [`Partition::read_bound`].
@@ -100,9 +101,10 @@ impl Partition {
         Ok(self.high_watermark)
     }
 
-    /// The follower that a consumer should read from instead, given the brokers with a session in its rack; none if the
-    /// leader is in that rack. Only members of the ISR whose log has the consumer's position qualify; the one with the
-    /// most records wins (ReplicaManager.findPreferredReadReplica, RackAwareReplicaSelector, ReplicaView.comparator).
+    /// The follower that a consumer should read from instead, given the live brokers in the consumer's rack. `None` if
+    /// the leader is in that rack. Only members of the ISR whose log has the consumer's position qualify; the one with
+    /// the most records wins (ReplicaManager.findPreferredReadReplica, RackAwareReplicaSelector,
+    /// ReplicaView.comparator).
     pub fn preferred_read_replica(&self, offset: i64, in_rack: &[NodeId]) -> Option<NodeId> {
         let leading = self.leading.as_ref()?;
         if in_rack.contains(&self.node) {

@@ -7,7 +7,7 @@ use super::Partition;
 use crate::{Effect, Effects};
 
 impl Partition {
-    /// The last step: deletes the log, and answers waiting requests with UNKNOWN_TOPIC_OR_PARTITION
+    /// The last step: deletes the log, and responds to waiting requests with UNKNOWN_TOPIC_OR_PARTITION
     /// (`Partition.delete`, `DelayedProduce`). There is no event: the controller's `delete-topic` already covers it.
     pub fn on_deleted(&mut self, fx: &mut Effects) {
         self.removed = true;
@@ -20,6 +20,7 @@ impl Partition {
             fx.push(Effect::Produced { token: waiting.token, result: Err(ResponseError::UnknownTopicOrPartition) });
         }
         fx.push(Effect::Follow { leader: None });
+        // Wakes every waiting request, so that it finds the partition gone.
         fx.push(Effect::LogGrew);
         fx.push(Effect::HighWatermarkMoved);
         fx.push(Effect::LowWatermarkMoved);

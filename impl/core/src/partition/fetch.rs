@@ -1,4 +1,4 @@
-//! A leader's side of replication: followers' fetches, from arrival to answer.
+//! A leader's side of replication: followers' fetches, from arrival to response.
 
 use bellwether_trace::{ErrorCode, Event, FetchAnswer, Rule};
 
@@ -6,9 +6,9 @@ use super::{IncomingFetch, Partition, ReplicaFetchResult};
 use crate::{Effect, Effects, Millis};
 
 impl Partition {
-    /// Handles a follower's fetch: event `receive`. [`Partition::respond`] must answer a valid one (`Ok`), immediately
-    /// or when there is something to send; any other answer is the response. Earlier fetches from this follower are
-    /// superseded.
+    /// Handles a follower's fetch: event `receive`. If the result is `Ok`, the shell must call [`Partition::respond`],
+    /// immediately or when there is something to send. Any other result is the response itself. Earlier fetches from
+    /// this follower are superseded.
     ///
     /// Checks in Kafka's order (Partition.fetchRecords, readFromLocalLog): leader epoch, leadership, broker epoch,
     /// divergence (KIP-595), offset. If a broker that is not a replica here fetches in the same leader epoch, its
@@ -65,6 +65,7 @@ impl Partition {
         if !self.replicas.contains(&fetch.follower) {
             return error(ErrorCode::UnknownLeaderEpoch);
         }
+        // A fetch from before the follower's restart may report records that the crash has lost (KIP-903).
         let registered = self.brokers.get(&fetch.follower).map(|b| b.broker_epoch);
         if !self.rules.holds(Rule::FetchBrokerEpoch, registered.is_none_or(|epoch| fetch.broker_epoch >= epoch)) {
             return error(ErrorCode::NotLeaderOrFollower);
@@ -73,6 +74,8 @@ impl Partition {
             let Some((epoch, end)) = self.end_of_epoch(fetch.last_fetched_epoch) else {
                 return error(ErrorCode::OffsetOutOfRange);
             };
+            // An epoch has one leader, so two logs agree up to any offset at which they have the same epoch. They
+            // diverge if this log lacks the follower's last epoch, or has less of it.
             if epoch < fetch.last_fetched_epoch || end < fetch.fetch_offset {
                 return FetchAnswer::Diverging { epoch, end };
             }
@@ -83,8 +86,9 @@ impl Partition {
         FetchAnswer::Ok
     }
 
-    /// Answers a valid fetch with the records up to `end` that were read for it: event `respond`. Leadership is checked
-    /// again, since the fetch may have waited (DelayedFetch). `end` is the fetch offset if there is nothing to send.
+    /// Responds to a valid fetch with the records up to `end` that were read for it: event `respond`. Leadership is
+    /// checked again, since the fetch may have waited (DelayedFetch). `end` is the fetch offset if there is nothing to
+    /// send.
     pub fn respond(&mut self, fetch: &IncomingFetch, end: i64, fx: &mut Effects) -> ReplicaFetchResult {
         let Some(place) = self.parked.iter().position(|parked| parked == fetch) else {
             return ReplicaFetchResult::Superseded;
@@ -94,7 +98,7 @@ impl Partition {
         } else if !self.rules.holds(Rule::FetchLeaderEpoch, self.leader_epoch == fetch.leader_epoch) {
             ErrorCode::FencedLeaderEpoch
         } else if fetch.fetch_offset > self.log_end {
-            // Only with the check above switched off: this log was truncated in the meantime.
+            // Only the mutant without `fetch.leader-epoch` gets here: this log was truncated while the fetch waited.
             ErrorCode::OffsetOutOfRange
         } else if !(fetch.fetch_offset..=self.log_end).contains(&end) || fetch.fetch_offset < self.log_start {
             // The requested records were deleted in the meantime: the follower asks again, and gets the error.
@@ -119,21 +123,21 @@ impl Partition {
         }
     }
 
-    /// Whether this fetch still waits although the leadership that it was sent to is over. It must then be answered
-    /// immediately.
+    /// Whether a waiting fetch must end immediately: the leadership that it was sent to is over, or the fetch has been
+    /// superseded.
     pub fn is_over(&self, fetch: &IncomingFetch) -> bool {
         self.leading.is_none() || self.leader_epoch != fetch.leader_epoch || !self.parked.contains(fetch)
     }
 
-    /// Whether a waiting fetch needs an answer even without records: its follower knows only this high watermark, or
-    /// would join the ISR with its next fetch.
+    /// Whether a waiting fetch needs a response even without records: the high watermark is above the one that the
+    /// follower knows, or the follower would join the ISR with its next fetch.
     pub fn has_update_for(&self, fetch: &IncomingFetch, known_high_watermark: i64) -> bool {
         self.high_watermark > known_high_watermark || self.would_join(fetch.follower)
     }
 
-    /// The log has ended at this fetch's offset until now, and the follower's last request, received at `heard`, waits
-    /// until `deadline`. A fetch in a session is not repeated, so this takes the place of the repetitions that keep a
-    /// follower caught up.
+    /// Counts a follower as caught up for the time that its fetch has waited at the end of the log. The follower's last
+    /// request arrived at `heard`, and waits until `deadline`. In a fetch session, an idle partition is not fetched
+    /// again with each request, so the follower would otherwise seem to lag.
     pub fn waited(&mut self, fetch: &IncomingFetch, heard: Millis, deadline: Millis) {
         let at = self.leading.as_ref().map_or(heard, |leading| leading.now.min(deadline).max(heard));
         if !self.is_over(fetch)

@@ -43,10 +43,11 @@ impl Partition {
     ///
     /// OFFSET_OUT_OF_RANGE with a log start above the end of this log empties this log and restarts it there
     /// (`AbstractFetcherThread.fetchOffsetAndTruncate`). The same happens if the leader's log starts where this one
-    /// ends, and the records below may be another leader's.
+    /// ends, and this log may hold records that the leader never had.
     ///
-    /// Ignored are other errors, responses to a request with another leader, leader epoch, offset (KAFKA-18991) or last
-    /// epoch, batches whose offsets do not rise, and batches with an epoch above the request's (KAFKA-18723).
+    /// The follower ignores other errors, and responses to a request with another leader, leader epoch, offset
+    /// (KAFKA-18991) or last epoch. It also ignores a response whose offsets do not rise, or that has a batch with an
+    /// epoch above the request's (KAFKA-18723).
     pub fn fetched(
         &mut self,
         request: &OutgoingFetch,
@@ -68,7 +69,7 @@ impl Partition {
         let mut appended = false;
         let mut shown = false;
         let (mut base, mut before_start) = (self.log_end, None);
-        // 0, unless the rule that drops responses for another offset is off.
+        // This is 0, except in the mutant without `fetch.response-offset`.
         let shift = self.log_end.saturating_sub(request.fetch_offset);
         let effect = if !self.expects(request, from) {
             FetchEffect::Ignored
@@ -80,6 +81,7 @@ impl Partition {
         } else if response.error != 0 {
             FetchEffect::Ignored
         } else if let Some((epoch, end)) = response.diverging {
+            // One truncation may not be enough. The next fetch names the new last epoch, and the leader compares again.
             epochs_changed = self.truncate(self.point_of_divergence(epoch, end), fx);
             FetchEffect::Truncated
         } else if self.is_unverifiable(response) {
@@ -102,7 +104,8 @@ impl Partition {
                 self.note_batch(&BatchHeader { base_offset: at, ..*batch });
             }
             self.log_end = end;
-            // Taken as it is, as in Kafka: a follower's high watermark may go back (UnifiedLog.updateHighWatermark).
+            // As in Kafka, the follower adopts the leader's high watermark even if that is lower than its own, which a
+            // new leader's may be (UnifiedLog.updateHighWatermark).
             let before = std::mem::replace(
                 &mut self.high_watermark,
                 response.high_watermark.clamp(self.log_start, self.log_end),
@@ -147,8 +150,8 @@ impl Partition {
         self.log_start == self.log_end
     }
 
-    /// Whether the leader has deleted all records that this log has, and so cannot say whether the two logs were the
-    /// same. Its first batch may even overlap this log: Kafka gives up on such a partition
+    /// Whether the leader has deleted every offset that this log has, so that the two logs cannot be compared. The
+    /// leader's first batch may even overlap this log. Kafka gives up on such a partition
     /// (`UnexpectedAppendOffsetException`).
     fn is_unverifiable(&self, response: &LeaderResponse<'_>) -> bool {
         let deleted = response.log_start == self.log_end && response.high_watermark >= response.log_start;
@@ -157,7 +160,7 @@ impl Partition {
         deleted && !self.in_step && !self.is_empty() && (uncommitted || overlaps)
     }
 
-    /// Returns whether the epoch cache changed.
+    /// Empties the log, and restarts it at the offset `at`. Returns whether the epoch cache changed.
     fn reset_log(&mut self, at: i64, fx: &mut Effects) -> bool {
         fx.push(Effect::Reset { to: at });
         (self.log_start, self.log_end, self.high_watermark) = (at, at, at);
@@ -173,7 +176,8 @@ impl Partition {
         self.restore_producers(ProducerStates::rebuild(headers));
     }
 
-    /// The same with the state that the log gives, which may cover more than its remaining batches.
+    /// After a truncation: adopts the producers' state that the log has rebuilt. That may also cover batches which
+    /// retention has deleted.
     pub fn restore_producers(&mut self, states: ProducerStates) {
         if self.rules.on(Rule::IdempotenceTruncation) {
             self.producers = states;
@@ -196,13 +200,14 @@ impl Partition {
         }
     }
 
-    /// The epoch in each fetch by which the leader compares the logs; -1 for no comparison.
+    /// The last epoch of this log, which a fetch names so that the leader can compare the logs. -1 for no comparison.
     fn compared_epoch(&self) -> i32 {
         let due = self.rules.on(Rule::TruncateSameLeader) || !self.in_step;
         self.epochs.latest().filter(|_| due).unwrap_or(-1)
     }
 
-    /// Whether the response answers the request that the follower would send now.
+    /// Whether `request` is the one that this follower would send now. The response to any other was meant for another
+    /// log or another leader.
     fn expects(&self, request: &OutgoingFetch, from: NodeId) -> bool {
         let same_epoch = self.leader == Some(from) && self.leader_epoch == request.leader_epoch;
         self.applied.is_some()
@@ -220,6 +225,8 @@ impl Partition {
         }
         match self.end_of_epoch(epoch) {
             None => end.min(self.log_end),
+            // This log lacks the leader's epoch. Everything after its own previous epoch is from an epoch that the
+            // leader does not have.
             Some((own, own_end)) if own != epoch => own_end.min(self.log_end),
             Some((_, own_end)) => own_end.min(end).min(self.log_end),
         }

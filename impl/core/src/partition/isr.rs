@@ -55,6 +55,8 @@ impl Partition {
             isr.iter().map(|id| IsrMember { broker: *id, broker_epoch: self.known_broker_epoch(*id) }).collect();
         let (tp, leader_epoch, partition_epoch) = (self.tp, self.leader_epoch, self.partition_epoch);
         self.alter = Some(AlterInFlight { leader_epoch, partition_epoch });
+        // The committed ISR stays as it is. The controller may elect a leaving member until it has accepted the
+        // proposal, and a joining member as soon as it has.
         self.pending = Some(isr);
         fx.trace(Event::ProposeIsr { tp, leader_epoch, partition_epoch, isr: members.clone() });
         fx.push(Effect::SendAlterPartition { tp, leader_epoch, partition_epoch, isr: members });
@@ -63,13 +65,15 @@ impl Partition {
 
     /// Handles the outcome of the proposal: event `learn-isr`. False, without an event, if none is in flight.
     ///
-    /// Accepted: the ISR is committed, unless newer metadata already said so, or the answer is for another leader
-    /// epoch, as when it completed a reassignment. INELIGIBLE_REPLICA: the proposal was certainly not accepted and is
-    /// dropped. Any other error leaves it pending until newer metadata comes, since another request of this leader may
-    /// have been accepted (Partition.handleAlterPartitionError).
+    /// If the proposal was accepted, its ISR becomes the committed one. The exceptions are that newer metadata has
+    /// arrived first, or that the response has another leader epoch because it completed a reassignment. After
+    /// INELIGIBLE_REPLICA, the proposal was certainly not accepted, and is dropped. Any other error leaves it pending
+    /// until newer metadata comes, since another copy of the request may have been accepted
+    /// (Partition.handleAlterPartitionError).
     pub fn learn_isr(&mut self, now: Millis, response: Result<AcceptedIsr, ErrorCode>, fx: &mut Effects) -> bool {
         self.touch(now);
         let Some(alter) = self.alter.take() else { return false };
+        // The response is outdated if metadata has changed either epoch since the proposal.
         let current = self.leading.is_some()
             && self.pending.is_some()
             && alter.leader_epoch == self.leader_epoch
@@ -135,6 +139,8 @@ impl Partition {
         if !self.rules.holds(Rule::IsrExpandHighWatermark, reaches(self.high_watermark)) {
             return Err(IsrProposalError::BelowHighWatermark);
         }
+        // A new leader's high watermark may be below its predecessor's. But whatever that leader committed is below the
+        // start of this epoch (KAFKA-7128).
         if !self.rules.holds(Rule::IsrExpandEpochStart, reaches(leading.epoch_start)) {
             return Err(IsrProposalError::BelowEpochStart);
         }
@@ -147,7 +153,7 @@ impl Partition {
         Ok(())
     }
 
-    /// Active, and its last fetch came from the registered incarnation.
+    /// Whether the follower's broker is active, and its last fetch came from the registered incarnation.
     pub(super) fn is_eligible(&self, remote: &Remote) -> bool {
         self.is_active(remote.id) && self.is_registered(remote)
     }

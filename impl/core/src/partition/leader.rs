@@ -14,7 +14,7 @@ use crate::{Effect, Effects, Millis, Token};
 pub(super) struct Waiting {
     /// The offset after its last record.
     pub end: i64,
-    /// The base offset to answer with.
+    /// The base offset for the response.
     pub base_offset: i64,
     /// The waiting request.
     pub token: Token,
@@ -22,8 +22,8 @@ pub(super) struct Waiting {
 
 impl Partition {
     /// Handles a producer's batch: event `produce`, `reject`, `out-of-order` or `duplicate` (the last only with
-    /// acks=all: otherwise nothing is due). With acks=-1 the token waits until [`Partition::ack`],
-    /// [`Partition::expire`] or a new leader epoch answers it.
+    /// acks=all, since other duplicates wait for nothing). With acks=-1 the token waits until [`Partition::ack`],
+    /// [`Partition::expire`] or a new leader epoch responds to it.
     ///
     /// Errors, in Kafka's order (ReplicaManager.appendRecords, Partition.appendRecordsToLeader, UnifiedLog.append):
     /// INVALID_REQUIRED_ACKS; NOT_LEADER_OR_FOLLOWER; NOT_ENOUGH_REPLICAS with acks=-1 and fewer in-sync replicas than
@@ -51,6 +51,8 @@ impl Partition {
         permit: Option<&Permit>,
         fx: &mut Effects,
     ) -> Result<Produced, ResponseError> {
+        // A new leader epoch drops all verifications. This error makes the producer retry, and the retry is verified
+        // again.
         if permit.is_some_and(|permit| permit.leader_epoch != self.leader_epoch) {
             return Err(ResponseError::NotLeaderOrFollower);
         }
@@ -58,6 +60,8 @@ impl Partition {
         if batch.is_control() {
             return Err(ResponseError::InvalidRecord);
         }
+        // Duplicates are recognised before the transaction is checked: a retry needs no permit, because it appends
+        // nothing.
         let sequenced = batch.is_idempotent() && permit.is_none_or(|permit| permit.sequenced);
         let check = if sequenced { self.producers.check(batch) } else { ProducerCheck::Append };
         if let ProducerCheck::Duplicate { base_offset, timestamp, end, newest } = check {
@@ -88,6 +92,7 @@ impl Partition {
         }
         match joins {
             Some(event) => self.join_transaction(event, fx),
+            // A producer with an open transaction here cannot write outside it.
             None if self.open_since(batch.producer_id).is_some() => return Err(ResponseError::InvalidTxnState),
             None => {}
         }
@@ -100,8 +105,8 @@ impl Partition {
         if self.rules.holds(Rule::IdempotenceFirstSequence, self.log_end > 0 || batch.base_sequence == 0) {
             return Ok(());
         }
-        // Its earlier batches may have gone with the previous cluster, or with a deleted topic of this name. librdkafka
-        // would take a refusal as fatal.
+        // This producer's earlier batches may have been lost with the previous cluster, or with a deleted topic of this
+        // name. librdkafka would take a refusal as fatal.
         if batch.producer_id < self.first_producer_id {
             fx.trace(Event::ForgetProducers { tp: self.tp, producers: vec![batch.producer_id] });
             return Ok(());
@@ -109,7 +114,7 @@ impl Partition {
         Err(self.out_of_order(batch, fx))
     }
 
-    /// Whether this replica takes a batch with these acks, whoever has written it. Returns the offset after the batch.
+    /// The checks that apply to every append, of records or of a marker. Returns the offset after the batch.
     pub(super) fn check_append(
         &mut self,
         now: Millis,
@@ -146,7 +151,8 @@ impl Partition {
         self.log_end = end;
         fx.trace(Event::Produce { tp: self.tp, leader_epoch, base_offset, log_end: end, acks, producer });
         fx.push(Effect::Append { index: 0, base_offset, leader_epoch });
-        // A leader's epoch already has its entry. That of a follower that accepts records (produce.leader off) may not.
+        // A leader's epoch is in the cache already. Only the mutant without `produce.leader`, in which followers
+        // append, adds one here.
         if self.epochs.assign(leader_epoch, base_offset) {
             fx.push(Effect::WriteEpochs);
         }
@@ -168,7 +174,8 @@ impl Partition {
         ResponseError::OutOfOrderSequenceNumber
     }
 
-    /// The log has the batch: a retry with acks=all waits for the same high watermark as the original.
+    /// Handles the retry of a batch that is in the log. With acks=all it waits for the same high watermark as the
+    /// original, which may not be committed yet.
     fn duplicate(
         &mut self,
         token: Token,
@@ -181,13 +188,14 @@ impl Partition {
         let waiting = acks == -1 && self.leading.is_some();
         if waiting {
             fx.trace(Event::Duplicate { tp: self.tp, end, producer: named(batch) });
+            // The queue stays sorted by offset, so that `ack` needs to look only at its front.
             let place = self.waiting.partition_point(|w| w.end <= end);
             self.waiting.insert(place, Waiting { end, base_offset, token });
         }
         Produced { waiting, ..original }
     }
 
-    /// Answers one waiting produce request that the high watermark has passed: event `ack`. False if there is none.
+    /// Responds to one waiting produce request that the high watermark has passed: event `ack`. False if there is none.
     ///
     /// NOT_ENOUGH_REPLICAS_AFTER_APPEND if the ISR, including pending members, has become too small
     /// (Partition.checkEnoughReplicasReachOffset).
@@ -210,8 +218,8 @@ impl Partition {
         true
     }
 
-    /// Answers a produce request that has waited too long with REQUEST_TIMED_OUT: event `ack`. Its records stay, and
-    /// may be committed later. False if it does not wait here.
+    /// Responds to a produce request that has waited too long with REQUEST_TIMED_OUT: event `ack`. Its records stay,
+    /// and may be committed later. False if no such request waits here.
     pub fn expire(&mut self, token: Token, fx: &mut Effects) -> bool {
         let Some(place) = self.waiting.iter().position(|w| w.token == token) else { return false };
         let Some(waiting) = self.waiting.remove(place) else { return false };
@@ -236,8 +244,10 @@ impl Partition {
         true
     }
 
+    /// The offset up to which all replicas that count have the log. `None` if the high watermark must not move.
     fn replicated_to(&self) -> Option<i64> {
         let leading = self.leading.as_ref()?;
+        // The controller relies on this: it keeps replicas that leave so small an ISR as eligible leaders (KIP-966).
         if !self.rules.holds(Rule::HighWatermarkMinIsr, self.isr.len() >= self.effective_min_isr()) {
             return None;
         }
@@ -262,8 +272,9 @@ impl Partition {
         Some(to)
     }
 
-    /// Kafka's `shouldWaitForReplicaToJoinIsr`: under steady load a leader that is alone in the ISR would otherwise
-    /// stay ahead forever of a replica that is about to join.
+    /// Whether the high watermark waits for a follower that is about to join the ISR (Kafka's
+    /// `shouldWaitForReplicaToJoinIsr`). A follower must reach the high watermark to join. Under steady load it never
+    /// would, if the leader committed without it.
     fn holds_back(&self, remote: &Remote, now: Millis) -> bool {
         self.replica_lag.is_some_and(|lag| remote.is_caught_up(now, self.log_end, lag)) && self.is_eligible(remote)
     }
@@ -290,7 +301,7 @@ impl Partition {
         Ok(())
     }
 
-    /// The answer to ListOffsets(latest): OFFSET_NOT_AVAILABLE while a new leader's high watermark is below the start
+    /// The response to ListOffsets(latest): OFFSET_NOT_AVAILABLE while a new leader's high watermark is below the start
     /// of its epoch, since clients could otherwise see it go back (KIP-207).
     pub fn latest_offset(&self) -> Result<i64, ResponseError> {
         match &self.leading {
@@ -302,7 +313,7 @@ impl Partition {
 
     /// Whether ListOffsets may return the record that it found by timestamp; `None` means that it found none.
     /// OFFSET_NOT_AVAILABLE instead of false while [`Partition::latest_offset`] is not available: the record may be
-    /// committed all the same (`ReplicaManager.fetchOffset`).
+    /// committed without this leader knowing it yet (`ReplicaManager.fetchOffset`).
     pub fn is_visible(&self, found: Option<i64>) -> Result<bool, ResponseError> {
         let committed = self.is_leader() && found.is_some_and(|offset| offset < self.high_watermark);
         if committed { Ok(true) } else { self.latest_offset().map(|_| false) }

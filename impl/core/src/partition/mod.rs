@@ -1,12 +1,96 @@
 //! One replica of one partition: its role, ISR, high watermark and pending requests.
 //!
-//! [`Partition`] sees offsets, epochs and batch headers, never records. Each method named after a trace event is one
-//! atomic action of the `replication` model and emits that event. The `on_*` methods, which the shell calls, combine
-//! several of them in Kafka's order.
+//! A partition is a log with a copy on each of several brokers. The **leader** takes records from producers, and the
+//! **followers** copy them by fetching. The replicas elect nobody: the controller chooses the leader, numbers each
+//! leadership with a **leader epoch**, and keeps the set of **in-sync replicas** (ISR). A record is **committed** once
+//! every member of the ISR has it, and the **high watermark** is the end of the committed records. The aim of the
+//! protocol is that every member of the ISR has every committed record, so that the controller may elect any of them.
+//!
+//! # States
+//!
+//! Metadata from the controller decides the role ([`Partition::apply`]).
+//!
+//! | state | how the replica gets there | what it does |
+//! |---|---|---|
+//! | no metadata | the broker has started | refuses all requests with NOT_LEADER_OR_FOLLOWER |
+//! | follower | metadata names another leader, or none | fetches from the leader, if there is one |
+//! | follower, in step | it has accepted records or an empty response in this epoch | also serves consumers (KIP-392) |
+//! | leader | metadata names this broker | appends, moves the high watermark, proposes ISR changes |
+//! | removed | the partition is reassigned or deleted | nothing: its log is deleted |
+//!
+//! # The normal path
+//!
+//! 1. A producer sends a batch. The leader checks its sequence numbers, gives it offsets and the leader epoch, and
+//!    appends it ([`Partition::produce`]). With acks=all, the request waits.
+//! 2. A follower fetches from the end of its own log ([`Partition::fetch`]). The leader checks the fetch
+//!    ([`Partition::receive`]) and sends the batch ([`Partition::respond`]), and the follower appends it
+//!    ([`Partition::fetched`]).
+//! 3. The follower's next fetch has a higher offset. That offset is its only acknowledgement: it says that the follower
+//!    has everything below.
+//! 4. When all members of the ISR have fetched past the batch, the leader raises the high watermark
+//!    ([`Partition::advance_high_watermark`]) and responds to the producer ([`Partition::ack`]). Consumers may then
+//!    read the batch ([`Partition::read`]). Followers learn the high watermark from their fetch responses, so theirs
+//!    lags.
+//!
+//! A follower that has not caught up for replica.lag.time.max.ms would block all commits, so the leader asks the
+//! controller to remove it from the ISR ([`Partition::propose_isr`]). The leader asks to add it again once it has
+//! caught up.
+//!
+//! # What can go wrong
+//!
+//! `specs/replication.md`, `specs/acks.md` and `specs/transactions.md` have all the rules, each with the failure that
+//! it prevents.
+//!
+//! - **A deposed leader does not know it.** It still accepts records. But its followers turn to the new leader, and the
+//!   controller refuses to shrink its ISR, so its high watermark stops. Fetches and their responses count only within
+//!   one leader epoch (`fetch.leader-epoch`, `fetch.response-epoch`, `fetch.records-epoch`).
+//! - **Logs diverge after an election.** A follower may have uncommitted records that the new leader lacks. Each fetch
+//!   names the last epoch in the follower's log, and the leader replies with the point of divergence
+//!   (`truncate.by-epoch`, `truncate.common-epoch`, `truncate.same-leader`). Truncating to the high watermark instead
+//!   would lose committed records, because a follower's high watermark lags (KIP-101).
+//! - **The leader overestimates a follower.** A fetch offset proves nothing if the follower's log diverges
+//!   (`fetch.diverging-no-update`), if the follower has crashed since (`fetch.broker-epoch`), or if the fetch is from
+//!   an earlier leader epoch (`leader.forgets-followers`).
+//! - **A response arrives late.** The follower's log may have changed since the request. The follower drops the
+//!   response unless it would send the same request again (`fetch.response-offset`, `fetch.response-last-epoch`).
+//! - **Leader and controller disagree about the ISR.** While a proposal is in flight, the controller may elect from the
+//!   old ISR or from the new one. So the leader waits for the members of both (`high-watermark.maximal-isr`).
+//! - **A replica joins the ISR too early.** It must have every committed record. A new leader's high watermark may lag,
+//!   so the replica must also reach the start of the leader's epoch (`isr.expand-high-watermark`,
+//!   `isr.expand-epoch-start`).
+//! - **The ISR shrinks too far.** Below min.insync.replicas the leader refuses acks=all (`acks.min-isr`) and commits
+//!   nothing (`high-watermark.min-isr`).
+//! - **A producer retries.** The leader recognises the last five batches of each idempotent producer, and refuses gaps
+//!   (`idempotence.window`, `idempotence.sequence`). See [`ProducerStates`].
+//! - **A transactional record arrives after its marker.** It would open a transaction that nobody ends. So the leader
+//!   verifies the transaction with its coordinator before the first record (`txn.verify-first`, `txn.verify-guard`).
+//!   Consumers with `read_committed` stop at the first open transaction (`txn.read-stable`).
+//!
+//! # What the shell does
+//!
+//! [`Partition`] sees offsets, epochs and batch headers, never records. The shell owns the log, reads and writes the
+//! bytes, sends the requests, and times out those that wait.
+//!
+//! Each method that is named after a trace event is one atomic action of the `replication` model, and emits that event.
+//! The `on_*` methods combine several actions in Kafka's order. For example, [`Partition::on_replica_fetch`] receives a
+//! fetch, proposes an ISR, raises the high watermark and responds to producers.
 //!
 //! A step emits its event *before* the append or checkpoint that it describes, and *after* the truncation. A process
-//! that is killed in between leaves a log shorter than its trace, as a crash that lost a suffix does, and never a
+//! that is killed in between leaves a log shorter than its trace, as a crash that loses a suffix does, and never a
 //! longer one.
+//!
+//! # Files
+//!
+//! | file | holds |
+//! |---|---|
+//! | `role.rs` | metadata, changes of role, and what a leader knows of its followers |
+//! | `leader.rs` | produce requests, acknowledgements and the high watermark |
+//! | `fetch.rs`, `follower.rs` | the leader's and the follower's side of a fetch |
+//! | `isr.rs` | ISR proposals and the controller's responses |
+//! | `consumer.rs`, `stable.rs` | consumers' fetches, and the last stable offset |
+//! | `transactions.rs` | verification of transactions, and markers |
+//! | `start.rs`, `delete.rs` | the log start offset, and the deletion of the topic |
+//! | `types.rs`, `invariants.rs` | inputs and outputs, and what holds between steps |
 
 mod consumer;
 mod delete;
@@ -57,9 +141,9 @@ pub struct Partition {
     high_watermark: i64,
     epochs: EpochCache,
     producers: ProducerStates,
-    /// Producers with lower ids are from before a reset.
+    /// Producers with lower ids are older than this log: see [`Partition::with_first_producer_id`].
     first_producer_id: i64,
-    /// The latest transactions with a marker, in the order of their markers.
+    /// The transactions whose marker may not be committed yet, in the order of their markers.
     unreplicated: VecDeque<UnreplicatedTxn>,
 
     /// The last applied metadata offset; none after a start.
@@ -77,17 +161,19 @@ pub struct Partition {
 
     /// State that only a leader has.
     leading: Option<LeaderState>,
-    /// The questions to transaction coordinators in this leader epoch.
+    /// The open verifications of transactions in this leader epoch.
     guards: VerificationGuards,
-    /// Unanswered produce requests with acks=all, by end offset.
+    /// The produce requests with acks=all that wait for their response, by end offset.
     waiting: VecDeque<Waiting>,
     /// The AlterPartition request in flight. It may outlive the leadership that sent it.
     alter: Option<AlterInFlight>,
     /// A proposed ISR that the controller may have accepted: it counts together with the committed one (KIP-497).
     pending: Option<Vec<NodeId>>,
-    /// The newest valid fetch of each follower, until it is answered. It may outlive the leadership too.
+    /// The newest valid fetch of each follower, until it gets its response. Like `alter`, it may outlive the
+    /// leadership.
     parked: Vec<IncomingFetch>,
-    /// On a follower: it has accepted a response, with or without records, from the leader of this leader epoch.
+    /// Whether this follower has accepted a response, with or without records, from the leader of the current epoch.
+    /// Its log is then known to be a prefix of the leader's.
     in_step: bool,
     /// How long a caught-up replica outside the ISR holds the high watermark back (`Partition.maybeIncrementLeaderHW`).
     /// None: not at all.
@@ -130,8 +216,8 @@ impl Partition {
         }
     }
 
-    /// Sets the lowest producer id that this cluster gives out. Producers with lower ids have outlived a reset, and may
-    /// go on in an empty log with any sequence number.
+    /// Sets the lowest producer id that this cluster gives out. Producers with lower ids were started before the
+    /// cluster was reset, so they may continue in an empty log with any sequence number.
     #[must_use]
     pub fn with_first_producer_id(self, first_producer_id: i64) -> Partition {
         Partition { first_producer_id, ..self }
@@ -220,7 +306,7 @@ impl Partition {
         &self.producers
     }
 
-    /// The number of produce requests that wait for an answer.
+    /// The number of produce requests that wait for a response.
     pub fn waiting(&self) -> usize {
         self.waiting.len()
     }
@@ -236,7 +322,7 @@ impl Partition {
         self.replica_lag = Some(lag);
     }
 
-    /// [`Partition::apply`] and its consequences.
+    /// [`Partition::apply`], followed by [`Partition::settle`]: a new ISR may let the high watermark move.
     pub fn on_metadata(&mut self, now: Millis, delta: &PartitionDelta, fx: &mut Effects) -> bool {
         let applied = self.apply(now, delta, fx);
         if applied {
@@ -245,8 +331,8 @@ impl Partition {
         applied
     }
 
-    /// [`Partition::produce`] and its consequences. With acks=all and no other replica to wait for, the effects already
-    /// include the answer.
+    /// [`Partition::produce`], followed by [`Partition::settle`]. With acks=all and no other replica to wait for, the
+    /// effects already include the response.
     pub fn on_produce(
         &mut self,
         now: Millis,
@@ -285,7 +371,7 @@ impl Partition {
         effect
     }
 
-    /// [`Partition::learn_isr`] and its consequences.
+    /// [`Partition::learn_isr`], followed by [`Partition::settle`]: a smaller ISR may let the high watermark move.
     pub fn on_isr_response(&mut self, now: Millis, response: Result<AcceptedIsr, ErrorCode>, fx: &mut Effects) -> bool {
         let learned = self.learn_isr(now, response, fx);
         if learned {
@@ -295,7 +381,7 @@ impl Partition {
     }
 
     /// Called every half of replica.lag.time.max.ms, as in Kafka. Proposes to drop lagging members from the ISR, and
-    /// lets the high watermark pass replicas outside it that no longer hold it back.
+    /// stops holding the high watermark back for lagging replicas outside the ISR.
     pub fn on_tick(&mut self, now: Millis, replica_lag: Millis, fx: &mut Effects) {
         self.replica_lag = Some(replica_lag);
         self.touch(now);
@@ -316,13 +402,13 @@ impl Partition {
         })
     }
 
-    /// Moves the high watermark as far as possible, and answers every produce request that waited for it.
+    /// Moves the high watermark as far as possible, and responds to every produce request that waited for it.
     pub fn settle(&mut self, fx: &mut Effects) {
         self.advance_high_watermark(fx);
         while self.ack(fx) {}
     }
 
-    /// A leader's clock is the latest time passed to any step.
+    /// Advances a leader's clock, which is the latest time passed to any step.
     fn touch(&mut self, now: Millis) {
         if let Some(leading) = &mut self.leading {
             leading.now = leading.now.max(now);

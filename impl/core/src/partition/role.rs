@@ -24,7 +24,7 @@ pub(super) struct Remote {
     pub id: NodeId,
     /// The end of its log; unknown until it fetches in this leader epoch.
     pub log_end: Option<i64>,
-    /// The start of its log; unknown until then too.
+    /// The start of its log, which is also unknown until that fetch.
     pub log_start: Option<i64>,
     /// The broker epoch of its last valid fetch.
     pub broker_epoch: Option<i64>,
@@ -39,8 +39,8 @@ impl Remote {
         Remote { id, log_end: None, log_start: None, broker_epoch: None, caught_up, last_fetch: None }
     }
 
-    /// A valid fetch at `offset` (`Replica.updateFetchStateOrThrow`): the follower is caught up now, or was at its
-    /// previous fetch.
+    /// Notes a valid fetch at `offset` (`Replica.updateFetchStateOrThrow`). A follower at the leader's log end is
+    /// caught up now. One that has reached the log end as of its previous fetch was caught up at that time.
     pub fn fetched(&mut self, now: Millis, offset: i64, broker_epoch: i64, leader_end: i64) {
         if offset >= leader_end {
             self.caught_up = self.caught_up.max(Some(now));
@@ -74,9 +74,9 @@ impl Partition {
     /// Applies metadata up to an offset in one step: event `apply`. Metadata that is not newer is ignored, without an
     /// event. Returns whether it was applied.
     ///
-    /// A new leader epoch answers all waiting requests with NOT_LEADER_OR_FOLLOWER, and forgets where the followers'
-    /// logs ended, even if the leader stays the same (`leader.forgets-followers`; Kafka's `Partition.makeLeader` keeps
-    /// them in that case).
+    /// A new leader epoch responds to all waiting requests with NOT_LEADER_OR_FOLLOWER, and forgets where the
+    /// followers' logs ended, even if the leader stays the same (`leader.forgets-followers`; Kafka's
+    /// `Partition.makeLeader` keeps them in that case).
     ///
     /// If the metadata assigns the partition to other brokers only, the log is deleted, and this is the last step, see
     /// [`Partition::is_removed`].
@@ -94,13 +94,16 @@ impl Partition {
             self.assign_remotes();
         }
         self.removed = !self.replicas.contains(&self.node);
-        // Otherwise an AlterPartition response has already brought this state: leader and epochs are the same.
+        // An AlterPartition response may have brought this partition epoch already, or a later one. The metadata must
+        // not take the ISR back.
         let newer = state.partition_epoch > self.partition_epoch;
         let moved = newer && (self.leader != state.leader || self.leader_epoch != state.leader_epoch);
         let mut epochs_changed = false;
         if newer {
             self.isr.clone_from(&state.isr);
             self.partition_epoch = state.partition_epoch;
+            // The partition epoch has changed, so the controller has either accepted the pending proposal or will
+            // refuse it.
             self.pending = None;
         }
         if self.removed {
@@ -135,12 +138,13 @@ impl Partition {
             fx.push(Effect::WriteEpochs);
         }
         if moved || self.removed {
+            // The next leader may or may not have these records. The producers retry there.
             for waiting in self.waiting.drain(..) {
                 fx.push(Effect::Produced { token: waiting.token, result: Err(ResponseError::NotLeaderOrFollower) });
             }
             let follows = self.leader.filter(|leader| *leader != self.node && !self.removed);
             fx.push(Effect::Follow { leader: follows });
-            // Answers all parked fetches: the leadership that they were sent to is over.
+            // Responds to all parked fetches: the leadership that they were sent to is over.
             fx.push(Effect::LogGrew);
             fx.push(Effect::HighWatermarkMoved);
         }
@@ -151,11 +155,11 @@ impl Partition {
         true
     }
 
-    /// Returns whether the epoch cache changed.
+    /// Becomes the leader or a follower, as `state` says. Returns whether the epoch cache changed.
     fn take_role(&mut self, now: Millis, state: &PartitionState, fx: &mut Effects) -> bool {
         let new_epoch = self.leader_epoch != state.leader_epoch;
-        // Without the rule, as before KAFKA-7164: a replica that missed what happened between two epochs of one leader
-        // considers its log already compared.
+        // The same broker may lead again after an epoch that this replica has missed, and may have truncated in
+        // between. So the logs are compared in every epoch. The mutant skips that, as Kafka did before KAFKA-7164.
         let compared = self.leader == state.leader && !self.rules.on(Rule::TruncateSameLeader);
         self.leader = state.leader;
         self.leader_epoch = state.leader_epoch;
@@ -163,6 +167,8 @@ impl Partition {
         self.guards = VerificationGuards::default();
         self.in_step &= !new_epoch || compared;
         if self.leader == Some(self.node) {
+            // For the same reason, a re-elected leader forgets its followers' log ends: they may have followed another
+            // leader in between.
             let kept = before.filter(|_| !self.rules.on(Rule::LeaderForgetsFollowers));
             let mut leading = kept.unwrap_or_else(|| LeaderState { epoch_start: 0, remotes: Vec::new(), now });
             leading.epoch_start = self.log_end;
@@ -175,8 +181,8 @@ impl Partition {
             // An epoch without records has an entry too (KAFKA-7415).
             return self.epochs.assign(state.leader_epoch, self.log_end);
         }
-        // Without the rule, as before KIP-101: records above the high watermark may not be on the new leader, so they
-        // are cut.
+        // A follower truncates only when the leader reports a divergence. The mutant truncates to its high watermark
+        // here, as Kafka did before KIP-101, and so can lose committed records.
         if self.leader.is_some()
             && new_epoch
             && !self.rules.on(Rule::TruncateByEpoch)
@@ -187,7 +193,7 @@ impl Partition {
         false
     }
 
-    /// Keeps one remote for each other replica of the assignment; known ones keep their state.
+    /// Gives the leader one entry for each other replica of the assignment. Existing entries keep their state.
     fn assign_remotes(&mut self) {
         let Some(leading) = &mut self.leading else { return };
         leading.remotes.retain(|r| self.replicas.contains(&r.id));

@@ -15,8 +15,8 @@ pub(super) struct UnreplicatedTxn {
     pub marker_offset: i64,
 }
 
-/// A fetch with `read_committed`, and what it found when it arrived. It may wait before it is answered, and the rules
-/// say that the answer must not depend on that first look.
+/// What a fetch with `read_committed` found when it arrived. The fetch may then wait, and its response must not depend
+/// on these values. Only the mutants without `txn.read-one-bound` and `txn.read-aborted-list` use them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ReadCommitted {
     found_open: bool,
@@ -24,9 +24,10 @@ pub struct ReadCommitted {
 }
 
 impl Partition {
-    /// Every transaction with records below this offset has a committed marker. It lies between the log start and the
-    /// high watermark.
+    /// The last stable offset: every transaction with records below it has a committed marker. It lies between the log
+    /// start and the high watermark.
     pub fn last_stable_offset(&self) -> i64 {
+        // A transaction stays unstable until its marker is committed, because a new leader might not have the marker.
         let unreplicated = self.unreplicated.iter().rev().take_while(|txn| txn.marker_offset >= self.high_watermark);
         let unstable = unreplicated.map(|txn| txn.first_offset).chain(self.producers.first_open_offset());
         unstable.map(|first| first.max(self.log_start)).fold(self.high_watermark, i64::min)
@@ -50,7 +51,7 @@ impl Partition {
         self.producers.append(batch);
     }
 
-    /// A fetch with `read_committed` arrives.
+    /// Notes the state of the log when a fetch with `read_committed` arrives.
     pub fn look(&self) -> ReadCommitted {
         ReadCommitted { found_open: self.last_stable_offset() < self.high_watermark, log_end: self.log_end }
     }

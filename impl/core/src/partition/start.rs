@@ -31,7 +31,7 @@ impl Partition {
     }
 
     /// DeleteRecords: moves this leader's log start to `offset` (-1: the high watermark), unless it is already later.
-    /// Returns the offset that the low watermark must reach before the answer, see [`Partition::low_watermark`].
+    /// Returns the offset that the low watermark must reach before the response, see [`Partition::low_watermark`].
     /// `policy` says whether the topic's cleanup.policy allows deleting records.
     ///
     /// Errors, in Kafka's order (Partition.deleteRecordsOnLeader): NOT_LEADER_OR_FOLLOWER, POLICY_VIOLATION,

@@ -1,5 +1,5 @@
-//! A leader's part in transactions: it asks the coordinator before a transaction's first record, and accepts the marker
-//! that ends it (KIP-98, KIP-890).
+//! A leader's part in transactions: it verifies a transaction with the coordinator before the first record, and accepts
+//! the marker that ends it (KIP-98, KIP-890).
 
 use std::collections::BTreeMap;
 
@@ -11,19 +11,19 @@ use super::{Partition, Produced};
 use crate::transaction::response_error;
 use crate::{Effects, MarkerSource, Millis, Token, TransactionMarker};
 
-/// What a leader asks the coordinator before the first record of a transaction.
+/// How a leader verifies a transaction with the coordinator before its first record.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Verification {
-    /// To add the partition to the transaction (KIP-890).
+    /// The leader has the coordinator add the partition to the transaction (KIP-890).
     Add,
-    /// Whether the producer has added it.
+    /// The leader asks whether the producer has added the partition.
     Confirm,
-    /// Nothing: transaction.partition.verification.enable is off.
+    /// The leader does not verify: transaction.partition.verification.enable is off.
     Off,
 }
 
-/// Lets one request append to a transaction. If it [needs an answer](Permit::needs_answer), the shell uses it only
-/// after the coordinator has agreed.
+/// Lets one request append to a transaction (Kafka's `VerificationGuard`). If it [needs
+/// verification](Permit::needs_verification), the shell uses it only after the coordinator has agreed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Permit {
     producer: Producer,
@@ -46,18 +46,19 @@ impl Permit {
     }
 }
 
-/// A leader's open questions, by producer id.
+/// A leader's open verifications, by producer id.
 #[derive(Clone, Debug, Default)]
 pub(super) struct VerificationGuards {
     open: BTreeMap<i64, VerificationGuard>,
     issued: u64,
 }
 
-/// Kafka's `VerificationStateEntry`.
+/// One producer's open verification (Kafka's `VerificationStateEntry`).
 #[derive(Clone, Copy, Debug)]
 struct VerificationGuard {
+    /// Distinguishes this verification from earlier and later ones of the producer.
     number: u64,
-    /// The highest epoch in which the partition was to be added.
+    /// The highest producer epoch in which the coordinator was asked to add the partition.
     added: Option<i16>,
     /// The highest epoch among the requests, and their lowest sequence number in it.
     first: (i16, i32),
@@ -80,9 +81,9 @@ impl VerificationGuards {
         guard.number
     }
 
-    /// Whether a batch comes after one of its producer that was asked about and is not appended: it must not overtake a
-    /// batch that the coordinator has delayed (KAFKA-14920). As in Kafka, a late copy from an earlier transaction in the
-    /// same epoch counts too, until a marker ends the question.
+    /// Whether an earlier batch of the same producer is still being verified. This batch must not overtake one that the
+    /// coordinator has delayed (KAFKA-14920). As in Kafka, a late copy from an earlier transaction in the same epoch
+    /// counts too, until a marker ends the verification.
     pub(super) fn is_overtaking(&self, batch: &BatchHeader) -> bool {
         self.open.get(&batch.producer_id).is_some_and(|guard| batch.base_sequence > guard.first.1)
     }
@@ -91,7 +92,7 @@ impl VerificationGuards {
         self.open.is_empty()
     }
 
-    /// Drops the questions of requests that were refused and never repeated.
+    /// Drops the verifications of requests that were refused and never repeated.
     pub(super) fn expire(&mut self, before: i64) {
         self.open.retain(|_, guard| guard.asked_ms > before);
     }
@@ -99,7 +100,8 @@ impl VerificationGuards {
 
 impl Partition {
     /// The first step of a transactional append: event `txn-ask`, unless the transaction is open here already.
-    /// `sequence` is the batch's first sequence number, none for a group coordinator's batch; `wall` is in ms since 1970.
+    /// `sequence` is the batch's first sequence number, none for a group coordinator's batch; `wall` is in ms since
+    /// 1970.
     ///
     /// Errors: NOT_LEADER_OR_FOLLOWER, INVALID_PRODUCER_EPOCH (`UnifiedLog.maybeStartTransactionVerification`).
     pub fn ask(
@@ -121,6 +123,8 @@ impl Partition {
         if verification == Verification::Off {
             return Ok(permit);
         }
+        // A late record could otherwise open a transaction that the coordinator does not know. Nobody would end that,
+        // and the last stable offset would stop for good (KAFKA-14402).
         if !self.rules.holds(Rule::TxnVerifyFirst, self.is_open_for(producer)?) {
             let guard = self.guards.issue(wall, producer, sequence.unwrap_or(0), verification);
             let older = verification != Verification::Add;
@@ -136,12 +140,14 @@ impl Partition {
         if !self.rules.holds(Rule::TxnRecordEpoch, producer.epoch >= known.epoch) {
             return Err(ResponseError::InvalidProducerEpoch);
         }
+        // With KIP-890, a record of the next epoch can arrive before the marker of the open transaction, and must not
+        // join that one (KAFKA-18575).
         Ok(known.txn_first_offset >= 0 && self.rules.holds(Rule::TxnOpenSameEpoch, producer.epoch == known.epoch))
     }
 
     /// The second step: [`Partition::on_produce`] for a batch of a transaction, with the event `txn-append` before the
-    /// `produce`. INVALID_TXN_STATE if the transaction has ended since [`Partition::ask`], and NOT_LEADER_OR_FOLLOWER if
-    /// the leader epoch has.
+    /// `produce`. INVALID_TXN_STATE if the transaction has ended since [`Partition::ask`], and NOT_LEADER_OR_FOLLOWER
+    /// if the leader epoch has changed.
     pub fn on_produce_with(
         &mut self,
         now: Millis,
@@ -171,6 +177,8 @@ impl Partition {
         if permit.verification == Verification::Off {
             return Ok(TxnAppend { unverified: true, ..event });
         }
+        // A marker since the verification has removed the guard. Another request may have created a new one, so the
+        // numbers must match too (KAFKA-14884).
         let guard = self.guards.open.get(&producer.id);
         let valid = guard
             .zip(permit.guard)
@@ -178,7 +186,8 @@ impl Partition {
         if self.rules.on(Rule::TxnVerifyFirst) && !self.rules.holds(Rule::TxnVerifyGuard, valid) {
             return Err(ResponseError::InvalidTxnState);
         }
-        // An unknown producer could begin anywhere, but with KIP-890 every transaction begins at 0.
+        // An unknown producer may normally start with any sequence number, but with KIP-890 every transaction starts at
+        // 0.
         let begins_at_0 = guard.is_some_and(|guard| guard.added.is_some());
         if begins_at_0 && batch.base_sequence > 0 && self.producers.producer(producer.id).is_none() {
             return Err(ResponseError::OutOfOrderSequenceNumber);
@@ -186,7 +195,7 @@ impl Partition {
         Ok(TxnAppend { guard: permit.guard, ..event })
     }
 
-    /// The transaction is open from here on, so its question is spent.
+    /// Notes that a batch joins its transaction. The transaction is then open here, so its verification is over.
     pub(super) fn join_transaction(&mut self, event: TxnAppend, fx: &mut Effects) {
         self.guards.open.remove(&event.producer.id);
         fx.trace(Event::TxnAppend(event));
@@ -214,6 +223,7 @@ impl Partition {
             fx.trace(event(MarkerOutcome::Refuses(error)));
             return Err(response_error(error));
         }
+        // The marker's epoch and time become the producer's. Only two mutants keep the earlier values.
         let mut noted = *batch;
         if let Some(known) = self.producers.producer(producer.id) {
             if !self.rules.on(Rule::TxnMarkerRaises) {
@@ -223,7 +233,8 @@ impl Partition {
                 noted.max_timestamp = known.last_timestamp;
             }
         }
-        // With KIP-890, a question in the marker's own epoch is already about the next transaction.
+        // The marker ends the transaction, so it cancels any open verification. With KIP-890, a verification in the
+        // marker's own epoch is for the next transaction, and stays.
         if self.guards.open.get(&producer.id).is_some_and(|guard| guard.added != Some(producer.epoch)) {
             self.guards.open.remove(&producer.id);
         }
@@ -238,6 +249,9 @@ impl Partition {
         let known = self.producers.producer(marker.producer.id);
         let (epoch, coordinator_epoch) = known.map_or((-1, -1), |known| (known.epoch, known.coordinator_epoch));
         let fits = match known {
+            // With KIP-890 a marker has a higher epoch than its transaction, so one with the current epoch is a second
+            // copy. It must not end the next transaction (KAFKA-19446). If none is open it must succeed, or the
+            // coordinator would never complete (KAFKA-19999).
             Some(known) if marker.source == MarkerSource::Coordinator && marker.producer.epoch == epoch => {
                 let open = known.txn_first_offset >= 0;
                 self.rules.holds(Rule::TxnMarkerNewer, !open) && (open || self.rules.on(Rule::TxnMarkerAgain))

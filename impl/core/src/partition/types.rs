@@ -32,7 +32,7 @@ pub struct Produced {
     pub duplicate: bool,
     /// The batch's largest timestamp, as stored in the log.
     pub timestamp: i64,
-    /// The answer comes as [`crate::Effect::Produced`], possibly among this step's effects.
+    /// The response comes as [`crate::Effect::Produced`], possibly among this step's effects.
     pub waiting: bool,
 }
 
@@ -55,7 +55,7 @@ pub struct IncomingFetch {
     pub log_start: i64,
 }
 
-/// The final answer to a valid fetch.
+/// How a valid fetch of a follower ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ReplicaFetchResult {
     /// The records that were read, and the high watermark.
@@ -65,8 +65,8 @@ pub enum ReplicaFetchResult {
     },
     /// An error: the leadership that the fetch was sent to is over.
     Error(ErrorCode),
-    /// No answer: a later fetch from this follower has arrived, or this one was answered already, or `end` is not in
-    /// the log.
+    /// No response is sent: a later fetch from this follower has arrived, or this fetch has had its response, or the
+    /// requested records are not in the log.
     Superseded,
 }
 

@@ -27,6 +27,7 @@ impl Quorum {
 
     /// The outcome of a call: `None` if there was no response in time.
     pub fn on_response(&mut self, now: Millis, call: &QuorumCall, response: Option<&QuorumResponse>, fx: &mut Effects) {
+        // A call of an earlier round must not free a channel that the current round is using.
         if call.round == self.round.number {
             let retry = self.config.retry_backoff.max(1);
             let again = match (&call.request, response) {
@@ -49,7 +50,7 @@ impl Quorum {
         self.log.voters().keys().filter(|voter| voter.id != self.config.me.id)
     }
 
-    /// The lines that this role uses, each with the time of its next call.
+    /// The channels that this role uses, each with the time of its next call.
     fn channels(&self) -> impl Iterator<Item = (Channel, Millis)> {
         let fetches = matches!(self.role, Unattached | Follower);
         // A leader announces itself only to voters that do not fetch.
@@ -57,6 +58,8 @@ impl Quorum {
         let voters = self.other_voters().filter(move |_| !fetches).map(move |v| (Channel::Voter(v.id), silent_from(v)));
         let fetch = (fetches && self.may_fetch()).then_some((Channel::Fetch, 0));
         let channels = voters.chain(fetch).chain(self.own_change().map(|_| (Channel::Change, 0)));
+        // No request leaves before the election state is on disk. Otherwise a candidate could collect votes, crash, and
+        // vote for another node in the same epoch.
         let is_stored = self.unstored().is_none();
         channels
             .filter(move |_| is_stored)
@@ -87,7 +90,7 @@ impl Quorum {
         }
     }
 
-    /// A node without a leader asks all nodes that it knows, in turn.
+    /// The next address at which to look for the leader. A node tries all that it knows, in turn.
     fn next_to_ask(&mut self) -> Option<Endpoint> {
         let unlisted = self.config.configured.keys().map(|voter| voter.id).chain(self.election.leader);
         let unlisted = unlisted.filter(|id| *id != self.config.me.id && self.log.voters().key(*id).is_none());

@@ -12,7 +12,8 @@ use crate::{Endpoint, Endpoints, Millis};
 pub type VoterChangeError = (ResponseError, String);
 
 impl Quorum {
-    /// Appends a change of the voters. It applies at once, and is done when the log is committed up to its present end.
+    /// Appends a change of the voters. The new set applies at once. The change is complete when the log is committed up
+    /// to its present end.
     pub fn change_voters(
         &mut self,
         now: Millis,
@@ -28,8 +29,9 @@ impl Quorum {
         Ok(())
     }
 
-    /// Checks a change without making it. For a new voter, returns the address at which it will be called. It must answer
-    /// there first: a voter that nobody can reach counts against every majority (`AddVoterHandler`).
+    /// Checks a change without making it. For a new voter, returns the address at which the other nodes will call it.
+    /// The host must reach the voter there first, because an unreachable voter counts against every majority
+    /// (`AddVoterHandler`).
     pub fn voter_to_probe(&self, now: Millis, change: &VoterChange) -> Result<Option<Endpoint>, VoterChangeError> {
         let VoterChange::Add(key, endpoints) = change else { return Ok(None) };
         self.check_change(change)?;
@@ -38,7 +40,8 @@ impl Quorum {
         Ok(self.address(key.id).or_else(|| endpoints.get(&self.config.listener).cloned()))
     }
 
-    /// Upgrades to `kraft.version` 1: writes the configured voters to the log, with the directories that they fetch for.
+    /// Upgrades to `kraft.version` 1: writes the configured voters to the log, each with the directory id that its
+    /// fetches have named.
     pub fn make_dynamic(&mut self, now: Millis, validate_only: bool, fx: &mut Effects) -> Result<(), VoterChangeError> {
         if self.log.voters().is_dynamic() {
             return Ok(());
@@ -59,7 +62,8 @@ impl Quorum {
         Ok(())
     }
 
-    /// Checks what UpdateRaftVoter or the probe of a new voter has: an epoch, and the levels of `kraft.version` that the voter supports.
+    /// Checks the epoch and the supported levels of `kraft.version` that a voter reports, in UpdateRaftVoter or when a
+    /// new voter is probed.
     pub fn check_update(&self, epoch: i32, levels: RangeInclusive<i16>) -> Result<(), ResponseError> {
         self.check_leader(epoch)?;
         let fits = *levels.start() >= 0 && levels.contains(&self.log.voters().is_dynamic().into());
@@ -70,9 +74,11 @@ impl Quorum {
         self.log.last_change() <= self.high_watermark
     }
 
-    /// What this node asks the leader to change: it joins, replaces its lost disk, or corrects its listeners.
+    /// The change that this node wants from the leader: to be added as a voter, to have its entry with a lost disk
+    /// removed, or to have its listeners corrected.
     pub(super) fn own_change(&self) -> Option<VoterChange> {
         let (me, endpoints, voters) = (self.config.me, &self.config.endpoints, self.log.voters());
+        // The node's set of voters could be outdated unless it has caught up.
         let is_current = self.round.caught_up || self.role == QuorumRole::Leader && self.has_committed();
         if !is_current || !voters.is_dynamic() || !self.voters_are_committed() || self.stopping {
             return None;
@@ -102,7 +108,9 @@ impl Quorum {
         }
     }
 
-    /// Two changes that are both uncommitted could leave majorities that do not meet.
+    /// Checks that no earlier change is still open. Two uncommitted changes could leave majorities that do not overlap.
+    /// A former leader may hold a change that this one has never seen, and only a commit in this epoch keeps that
+    /// leader from winning with it.
     fn check_settled(&self) -> Result<(), VoterChangeError> {
         if self.role != QuorumRole::Leader {
             Err((ResponseError::NotLeaderOrFollower, "This controller is not the leader".to_owned()))

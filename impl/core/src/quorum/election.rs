@@ -1,4 +1,5 @@
-//! Elections: the transitions between roles, their timeouts, and the requests Vote, BeginQuorumEpoch and EndQuorumEpoch.
+//! Elections: the transitions between roles, their timeouts, and the requests Vote, BeginQuorumEpoch and
+//! EndQuorumEpoch.
 
 use std::cmp::Reverse;
 
@@ -12,7 +13,7 @@ use super::QuorumEffect::Trace;
 use super::{Channel, Effects, Leadership, Quorum, QuorumReply, QuorumResponse, Round};
 use crate::Millis;
 
-/// The last epoch in which a node stands for election: it needs one to lead, and one to retire to.
+/// The last epoch in which a node stands for election: it needs a further epoch to lead, and another after it resigns.
 const LAST_EPOCH: i32 = i32::MAX - 3;
 /// A request raises the epoch by at most this much, so that a garbled one cannot use up the epochs.
 const LONGEST_JUMP: i32 = 1 << 16;
@@ -31,6 +32,7 @@ impl Quorum {
             }
             _ if self.may_stand() => self.prospect(now, false, fx),
             Resigned => self.retire(now, fx),
+            // This node may not stand for election, so it looks for a leader.
             Unattached | Candidate | Follower => {
                 self.enter(now, self.role);
                 self.round.searching = true;
@@ -38,13 +40,14 @@ impl Quorum {
         }
     }
 
-    /// Vote. FENCED_LEADER_EPOCH for an earlier epoch, INVALID_VOTER_KEY if it is meant for another node or disk.
+    /// Handles a Vote request. FENCED_LEADER_EPOCH for an earlier epoch, INVALID_VOTER_KEY if it is meant for another
+    /// node or disk.
     pub fn vote(&mut self, now: Millis, request: &QuorumVote, fx: &mut Effects) -> QuorumResponse {
         let granted = self.decide_vote(now, request, fx);
         self.response(granted.map(QuorumReply::Vote))
     }
 
-    /// BeginQuorumEpoch.
+    /// Handles BeginQuorumEpoch, with which a leader announces itself.
     pub fn begin_epoch(&mut self, now: Millis, of: &Leadership, voter: ReplicaKey, fx: &mut Effects) -> QuorumResponse {
         let outcome = self.check_sender(of.leader.unwrap_or(-1), of.epoch).and_then(|()| {
             self.learn(now, of, fx);
@@ -56,7 +59,8 @@ impl Quorum {
         self.response(outcome.map(|()| QuorumReply::Done))
     }
 
-    /// EndQuorumEpoch: the first successor stands at once, and the others wait longer the later they are named.
+    /// Handles EndQuorumEpoch, with which a leader resigns. Its first choice of successor stands at once. The others
+    /// wait longer the later they are named, so that they do not split the vote.
     pub fn end_epoch(
         &mut self,
         now: Millis,
@@ -74,7 +78,8 @@ impl Quorum {
                 Some(place) => self.config.election_backoff >> (successors.len() - place).min(32),
                 None => self.config.election_backoff,
             };
-            // A new round, so that it grants pre-votes (KAFKA-20895).
+            // A new round forgets that this follower has heard from the leader, so it grants the successor's pre-vote
+            // (KAFKA-20895).
             let deadline = self.round.deadline.min(now + backoff);
             self.enter(now, Follower);
             self.round.deadline = deadline;
@@ -101,16 +106,22 @@ impl Quorum {
 
     fn decide_vote(&mut self, now: Millis, request: &QuorumVote, fx: &mut Effects) -> Result<bool, ResponseError> {
         let QuorumVote { candidate, voter, epoch, log, pre_vote } = *request;
+        // A candidate has just raised its epoch, so it cannot have a record of that epoch. A prospective has not raised
+        // it yet.
         if log.offset < 0 || log.epoch < 0 || log.epoch > epoch || log.epoch == epoch && !pre_vote {
             return Err(ResponseError::InvalidRequest);
         }
         self.check_sender(candidate.id, epoch)?;
+        // The node moves to a later epoch even if it then refuses the vote.
         self.learn(now, &Leadership { epoch, leader: None, endpoint: None }, fx);
         self.check_addressee(voter)?;
         let Election { leader, voted, .. } = self.election;
-        // A vote is repeated whatever the node has learned or fetched since.
+        // The first response may have been lost. The same vote is granted again, even if this node's log has grown
+        // since.
         let again = !pre_vote && voted == Some(candidate);
         let up_to_date = self.rules.holds(Rule::QuorumVoteUpToDate, again || log >= self.log.end());
+        // A pre-vote binds nobody, so any number may be granted, but not while the leader is known to work. A vote is
+        // granted once per epoch, and only until the epoch has a leader.
         let is_free = if pre_vote {
             self.role != Leader && !self.round.heard
         } else {
@@ -120,7 +131,8 @@ impl Quorum {
         let granted = is_free && up_to_date && (self.config.may_found || log.offset > 0);
         if granted {
             if !pre_vote {
-                // A follower grants no vote, so returning to a known leader is part of the vote's own event.
+                // A prospective that knows the leader becomes a follower without a `quorum-give-up` event. With one,
+                // the trace would show a follower that votes.
                 if self.role == Prospective && leader.is_none() {
                     self.give_up(now, fx);
                 }
@@ -129,7 +141,8 @@ impl Quorum {
             }
             fx.push(Trace(Event::QuorumVote(request.clone())));
         } else if is_free && pre_vote && (leader.is_some() || voted.is_none()) && self.may_stand() {
-            // Neither node has a leader or is electing one, and this one has the better log.
+            // Neither node hears from a leader or waits for an election, and this one has the better log. So it stands
+            // at once, without waiting for its timeout. deviation[broker.early-elections]
             self.prospect(now, false, fx);
         }
         Ok(granted)
@@ -137,7 +150,8 @@ impl Quorum {
 
     /// Takes note of a later epoch, or of the leader of this one.
     pub(super) fn learn(&mut self, now: Millis, told: &Leadership, fx: &mut Effects) {
-        // A node that hears that it leads has lost its disk since.
+        // If this node is named as a leader that it does not know of, it has lost its disk since. It cannot follow
+        // itself.
         let (epoch, leader) = (told.epoch, told.leader.filter(|leader| *leader != self.config.me.id));
         let is_current = epoch == self.election.epoch;
         if epoch > self.election.epoch || is_current && leader.is_some() && self.election.leader.is_none() {
@@ -165,26 +179,32 @@ impl Quorum {
     ) {
         let granted = response.answer == Ok(QuorumReply::Vote(true));
         let (early, epoch) = (self.round.early, self.election.epoch);
-        // A node that grants a pre-vote has lost touch with the leader that it names.
+        // A voter that grants a pre-vote has lost touch with the leader that it names, so this node does not follow
+        // that leader. deviation[broker.granted-pre-vote]
         if !granted {
             self.learn(now, &response.known, fx);
         }
+        // The node has started with an old epoch. It asks again in the current one, still without a timeout.
         if early && self.election.epoch > epoch && self.may_stand() {
             return self.prospect(now, true, fx);
         }
+        // Pre-votes and votes belong to different rounds, so a late pre-vote is never counted as a vote.
         let counts = self.rules.holds(Rule::QuorumVoteRound, round == self.round.number);
         if !counts || !matches!(self.role, Prospective | Candidate) {
             return;
         }
         self.round.votes.insert(voter, granted);
         let (voters, refusals) = (self.log.voters(), self.round.votes.values().filter(|granted| !**granted).count());
+        // A prospective gives up if a majority is out of reach, or if the leader itself has refused.
         let is_lost = refusals + voters.majority() > voters.count() || !granted && response.known.leader == Some(voter);
         if self.role == Prospective && is_lost { self.give_up(now, fx) } else { self.count_votes(now, fx) }
     }
 
+    /// Whether this node may stand for election.
     pub(super) fn may_stand(&self) -> bool {
         let me = self.config.me;
-        // Its log may be the longest, and the remaining voters may need its vote.
+        // A voter whose removal is not committed may still stand. Its log may be the longest, and it would then refuse
+        // the vote that the remaining voters need.
         let is_leaving =
             !self.voters_are_committed() && self.is_among(self.log.voters_at(self.log.last_change() - 1), me);
         let is_eligible = self.is_voter(me) || is_leaving && self.rules.on(Rule::QuorumRemovedStands);
@@ -192,6 +212,7 @@ impl Quorum {
         is_eligible && has_history && !self.stopping && self.election.epoch < LAST_EPOCH
     }
 
+    /// Becomes prospective, and so starts to ask for pre-votes.
     pub(super) fn prospect(&mut self, now: Millis, early: bool, fx: &mut Effects) {
         if self.role == Resigned {
             self.retire(now, fx);
@@ -207,6 +228,7 @@ impl Quorum {
         self.log.voters().keys().map(|voter| voter.id).filter(|id| self.round.votes.get(id) == Some(&true)).collect()
     }
 
+    /// Moves on if a majority has granted: from prospective to candidate, and from candidate to leader.
     fn count_votes(&mut self, now: Millis, fx: &mut Effects) {
         let me = self.config.me;
         if self.is_voter(me) {
@@ -214,27 +236,32 @@ impl Quorum {
         }
         let (votes, voters) = (self.granting(), self.log.voters());
         let has_majority = votes.len() >= voters.majority();
-        // Before it founds a cluster without a timeout, it hears every voter: one of them may have a log.
+        // With an empty log and no timeout behind it, the node waits for every voter, because one of them may have a
+        // log.
         let waits = self.round.early && self.log.end().offset == 0 && votes.len() < voters.count();
         if self.role == Prospective && self.rules.holds(Rule::QuorumPreVote, has_majority && !waits) {
             self.election = Election { epoch: self.election.epoch + 1, leader: None, voted: Some(me) };
             self.enter(now, Candidate);
             fx.push(Trace(Event::QuorumStand(QuorumWin { epoch: self.election.epoch, votes })));
+            // The only voter has a majority already.
             self.count_votes(now, fx);
         } else if self.role == Candidate && self.rules.holds(Rule::QuorumMajorityElects, has_majority) {
             self.election.leader = Some(me.id);
             self.enter(now, Leader);
             self.round.votes = votes.iter().map(|id| (*id, true)).into_map();
+            // This node has been a voter. If it is removed later, it must not add itself again.
             self.config.joins = false;
             fx.push(Trace(Event::QuorumLead(QuorumWin { epoch: self.election.epoch, votes })));
         }
     }
 
+    /// Ends a prospective's attempt. The epoch is unchanged, so the node returns to the leader that it knows, if any.
     fn give_up(&mut self, now: Millis, fx: &mut Effects) {
         self.enter(now, if self.election.leader.is_some() { Follower } else { Unattached });
         fx.push(Trace(Event::QuorumGiveUp(self.epoch())));
     }
 
+    /// Gives up the leadership. The preferred successors are the voters with the longest logs.
     pub(super) fn resign(&mut self, now: Millis, fx: &mut Effects) {
         let mut successors: Vec<_> = self.other_voters().collect();
         successors
@@ -244,6 +271,7 @@ impl Quorum {
         fx.push(Trace(Event::QuorumResign(self.epoch())));
     }
 
+    /// Moves a resigned leader to the next epoch, in which it may vote and stand again.
     fn retire(&mut self, now: Millis, fx: &mut Effects) {
         self.election = Election { epoch: self.election.epoch.saturating_add(1), leader: None, voted: None };
         self.enter(now, Unattached);
@@ -265,7 +293,8 @@ impl Quorum {
         if self.role == Leader { self.majority_lasts_until() } else { self.round.deadline }
     }
 
-    /// Followers lose a leader at the same moment. They time out one after the other, so as not to split the vote.
+    /// All followers lose their leader at the same moment. Their timeouts grow with their ids, so that they do not
+    /// split the vote.
     pub(super) fn fetch_timeout(&self) -> Millis {
         self.config.fetch_timeout.max(1) + self.rank() * self.config.election_timeout / 10
     }

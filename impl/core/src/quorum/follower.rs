@@ -41,7 +41,9 @@ impl SnapshotDownload {
 }
 
 impl Quorum {
-    /// The leader counts a fetch offset as flushed. It may count an observer before that knows that it is a voter.
+    /// Whether this node has flushed its log, as it must before a fetch: the leader counts the fetch offset towards a
+    /// commit. Observers flush too, because the leader counts a new voter before that node has fetched the record that
+    /// adds it (KAFKA-17332).
     pub(super) fn may_fetch(&self) -> bool {
         let is_flushed = self.log.flushed >= self.log.end().offset;
         match self.is_voter(self.config.me) {
@@ -62,6 +64,7 @@ impl Quorum {
     pub(super) fn fetched(&mut self, now: Millis, call: &QuorumCall, response: &QuorumResponse, fx: &mut Effects) {
         self.learn(now, &response.known, fx);
         let epoch = response.known.epoch;
+        // A response is valid only for the log, or the part of the snapshot, that its request described.
         let fits = match &call.request {
             QuorumRequest::Fetch(fetch) => fetch.log == self.log.end() && self.round.download.is_none(),
             request => *request == self.next_fetch(),
@@ -89,6 +92,7 @@ impl Quorum {
             },
             _ => false,
         };
+        // Only a usable response to a request of this round shows that the leader is alive.
         if accepted && call.round == self.round.number {
             (self.round.heard, self.round.searching) = (true, false);
             self.round.deadline = now + self.fetch_timeout();
@@ -96,29 +100,36 @@ impl Quorum {
         }
     }
 
+    /// Appends fetched records, and adopts the leader's high watermark. Returns whether all batches were valid.
     fn copy(&mut self, epoch: i32, records: &Bytes, committed: i64, fx: &mut Effects) -> bool {
         let Ok(batches) = batch::split_fetched(records) else { return false };
         let (sent, before) = (batches.len(), self.log.end().offset);
         let valid = batches.into_iter().take_while(|b| b.header.leader_epoch <= epoch && self.log.push(b).is_ok());
         let batches: Vec<_> = valid.collect();
-        // Not beyond the previous end, since the disk may refuse the new records.
+        // The high watermark does not cover the new records yet, because the disk may refuse them.
         let high_watermark = self.high_watermark.max(committed.min(before));
         if !batches.is_empty() || high_watermark > self.high_watermark {
             self.high_watermark = high_watermark;
             fx.push(QuorumEffect::Trace(Event::QuorumCopy(self.fetched_event(epoch))));
         }
         self.round.caught_up = committed == before;
-        // A voter that is removed later stays out.
+        // Once this node has seen itself among the committed voters, it never asks to join again. Otherwise it would
+        // undo its own removal.
         self.config.joins &= !(self.round.caught_up && self.is_among(self.log.voters_at(before), self.config.me));
         let is_whole = batches.len() == sent;
         fx.extend((!batches.is_empty()).then_some(QuorumEffect::Append(batches)));
         is_whole
     }
 
-    /// Cuts the log where the leader's epoch ends in either log, whichever is first.
+    /// Truncates the log to the end of the epoch that the leader names: its end in this log or in the leader's,
+    /// whichever is lower. Returns whether anything was removed.
     fn truncate(&mut self, epoch: i32, leaders: LogEnd, fx: &mut Effects) -> bool {
         let Some(own) = self.log.end_of(leaders.epoch) else { return false };
+        // If this log lacks that epoch, it is cut at the end of the epoch before. The next fetch compares the logs
+        // again.
         let to = if own.epoch == leaders.epoch { own.offset.min(leaders.offset) } else { own.offset };
+        // Only a leader that has lost committed records asks for less, and this node may have their last copy
+        // (KAFKA-12460).
         let keeps_committed = self.rules.holds(Rule::QuorumKeepCommitted, to >= self.high_watermark);
         if !keeps_committed || to >= self.log.end().offset {
             return false;

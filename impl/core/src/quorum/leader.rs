@@ -1,4 +1,4 @@
-//! A leader: appends, answers fetches, and commits what a majority has.
+//! A leader: appends, serves fetches, and commits what a majority has.
 
 use std::ops::Range;
 
@@ -12,7 +12,7 @@ use crate::Millis;
 
 /// Observers that are silent for this long are forgotten (`LeaderState.OBSERVER_SESSION_TIMEOUT_MS`).
 const OBSERVER_SESSION: Millis = 300_000;
-/// A leader tracks at most this many observers. It serves the others all the same.
+/// A leader tracks at most this many observers. It still serves the fetches of the others.
 const MAX_OBSERVERS: usize = 1_000;
 
 /// What a leader knows of another controller.
@@ -26,13 +26,15 @@ pub struct Progress {
     pub last_fetch: Millis,
     /// When it last had the whole log.
     pub last_caught_up: Option<Millis>,
-    /// The end of the leader's log at its last fetch.
+    /// The end of the leader's log when this controller last fetched.
     end_then: i64,
 }
 
 impl Quorum {
-    /// Lets the controller make decisions, if this node leads and the host has replayed enough. Returns the epoch.
+    /// Activates the controller, if this node leads and the host has replayed its whole log up to `replayed`. Returns
+    /// the epoch in which the controller may make decisions.
     pub fn activate(&mut self, replayed: i64, fx: &mut Effects) -> Option<i32> {
+        // A new leader's high watermark may lag. Only its own first commit settles all earlier records in its log.
         let is_complete = self.has_committed() && replayed == self.log.end().offset;
         let epoch = self.leading().filter(|_| self.rules.holds(Rule::QuorumActiveAfterReplay, is_complete))?;
         fx.push(QuorumEffect::Trace(Event::QuorumActivate(QuorumPrefix { log: self.log.prefix(replayed) })));
@@ -54,19 +56,24 @@ impl Quorum {
         let end = self.log.flushed;
         let accepted = QuorumEffect::Trace(Event::QuorumFetch(QuorumFetch { replica, epoch, log }));
         let Some(known) = self.track(now, replica) else {
-            // A controller without an entry is served all the same, and the trace must show that.
+            // The leader does not track this sender. It still serves the fetch, so the trace needs the event if the
+            // sender is a controller.
             return fx.extend((mismatch.is_none() && !fetch.is_brokers()).then_some(accepted));
         };
         let previous = std::mem::replace(&mut known.last_fetch, now);
+        // The sender is alive, but its offset does not refer to this log, so it counts for nothing else.
         if mismatch.is_some() {
             return;
         }
+        // Under steady load a follower never reaches the current end. If it has reached the end as of its previous
+        // fetch, it was caught up at that time.
         if log.offset >= end {
             known.last_caught_up = Some(now);
         } else if log.offset >= known.end_then {
             known.last_caught_up = Some(previous);
         }
         known.end_then = end;
+        // A late copy of an earlier fetch does not lower what the leader knows.
         if log.offset > known.log_end {
             known.log_end = log.offset;
             fx.push(accepted);
@@ -74,7 +81,7 @@ impl Quorum {
         }
     }
 
-    /// Whether a fetch should be answered now. A broker's first fetch also waits for an election to end.
+    /// Whether a fetch should get its response now. A broker's first fetch also waits for an election to end.
     pub fn has_news(&self, fetch: &LogFetch) -> bool {
         match self.compare(fetch) {
             Ok(None) => !self.readable(fetch).is_empty() || self.committed() > fetch.high_watermark,
@@ -134,9 +141,11 @@ impl Quorum {
         if self.has_committed() { self.high_watermark } else { -1 }
     }
 
-    /// Whether the records that this node appended in `epoch` are committed up to an offset. `None` while it still
-    /// leads and they are not; after `false`, the next leader may commit them all the same.
+    /// Whether the records that this node appended in `epoch` are committed up to an offset. `None` means not yet, and
+    /// this node still leads. `Some(false)` means that it does not lead that epoch any more and knows of no commit,
+    /// although a later leader may still commit the records.
     pub fn outcome(&self, epoch: i32, offset: i64) -> Option<bool> {
+        // After a change of leader, other records may be committed at that offset. The epoch tells them apart.
         let is_there = offset >= self.log.start && self.log.prefix(offset).epoch == epoch;
         let is_committed = offset <= self.high_watermark && (is_there || self.election.epoch == epoch);
         (is_committed || self.leading() != Some(epoch)).then_some(is_committed)
@@ -154,7 +163,8 @@ impl Quorum {
         self.round.replicas.values().filter(observes)
     }
 
-    /// Checks a fetch. Returns the answer if the sender cannot simply go on from its offset.
+    /// Checks a fetch, and compares the sender's log with this one. `None` if it is a prefix of this one. Otherwise
+    /// returns the reply that tells the sender to truncate, or to fetch the snapshot.
     fn compare(&self, fetch: &LogFetch) -> Result<Option<QuorumReply>, ResponseError> {
         let LogEnd { epoch, offset } = fetch.log;
         let current = if fetch.is_brokers() && fetch.epoch == -1 { self.election.epoch } else { fetch.epoch };
@@ -172,6 +182,7 @@ impl Quorum {
         })
     }
 
+    /// The offsets that a fetch may read. A broker cannot truncate its image, so it gets only committed records.
     fn readable(&self, fetch: &LogFetch) -> Range<i64> {
         fetch.log.offset..if fetch.is_brokers() { self.committed() } else { self.own_end() }
     }
@@ -181,8 +192,9 @@ impl Quorum {
         if self.rules.on(Rule::QuorumFlushBeforeSend) { self.log.flushed } else { self.log.end().offset }
     }
 
-    /// The entry of a controller that fetches. It replaces that of the same node with another disk, unless
-    /// that one is a voter and still fetches.
+    /// The leader's entry for a controller that fetches, created if necessary. `None` for a broker, and if there are
+    /// too many observers. There is one entry per node id: a new disk replaces the old one, unless the old one is a
+    /// voter and still fetches.
     fn track(&mut self, now: Millis, replica: ReplicaKey) -> Option<&mut Progress> {
         if replica.directory == 0 || replica.id < 0 || replica.id == self.config.me.id {
             return None;
@@ -202,6 +214,7 @@ impl Quorum {
         replicas.get_mut(&replica.id)
     }
 
+    /// Whether this leader has committed a record of its own epoch.
     pub(super) fn has_committed(&self) -> bool {
         self.high_watermark > self.round.start
     }
@@ -212,11 +225,14 @@ impl Quorum {
             return;
         }
         let is_voter = self.is_voter(self.config.me);
+        // A leader that has removed itself does not count: the remaining voters elect the next leader without it.
         let own = self.rules.holds(Rule::QuorumCountVotersOnly, is_voter).then(|| self.own_end());
         let ends = self.other_voters().filter_map(|voter| self.progress_of(voter)).map(|known| known.log_end);
         let needed = if self.rules.on(Rule::QuorumMajorityCommits) { self.log.voters().majority() } else { 1 };
         let Some(reached) = reached_by(needed, ends.chain(own)) else { return };
         let log = self.log.prefix(reached);
+        // A record of an earlier epoch is not safe even on a majority, because a candidate with a later last epoch
+        // would still win their votes (KAFKA-12619).
         let past_start = self.rules.holds(Rule::QuorumOwnEpochFirst, log.offset > self.round.start);
         if log.offset > self.high_watermark && log.offset >= self.round.start && past_start {
             self.high_watermark = log.offset;
@@ -232,6 +248,7 @@ impl Quorum {
         if !self.rules.on(Rule::QuorumResignWithoutMajority) {
             return Millis::MAX;
         }
+        // A voter that has not fetched yet counts as heard at the start of the leadership.
         let heard = self.other_voters().map(|voter| self.progress_of(voter).map_or(self.round.since, |p| p.last_fetch));
         let own = self.is_voter(self.config.me).then_some(Millis::MAX);
         let last = reached_by(self.log.voters().majority(), heard.chain(own)).unwrap_or(self.round.since);
@@ -273,7 +290,7 @@ impl Quorum {
     }
 }
 
-/// The largest value that at least `count` of these have reached.
+/// The largest value that at least `count` of the `values` have reached.
 fn reached_by<T: Ord>(count: usize, values: impl Iterator<Item = T>) -> Option<T> {
     let mut values: Vec<_> = values.collect();
     values.sort_unstable();

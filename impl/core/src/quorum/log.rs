@@ -9,7 +9,7 @@ use super::Voters;
 /// A snapshot: the state of the metadata log up to some point.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Snapshot {
-    /// That point.
+    /// The end of the log that the snapshot replaces.
     pub end: LogEnd,
     /// The bytes of its file.
     pub bytes: Bytes,
@@ -20,13 +20,13 @@ pub struct Snapshot {
 pub struct QuorumLog {
     /// Records below this offset are only in the snapshot.
     pub(super) start: i64,
-    /// The end of each epoch, ascending. The first entry goes back to the snapshot that the log began with.
+    /// The end of each epoch, ascending. The first entry may be that of the snapshot with which the log began.
     ends: Vec<LogEnd>,
     pub(super) flushed: i64,
     pub(super) snapshot: Option<Snapshot>,
     /// The voters before the first change.
     first_voters: Voters,
-    /// The later voters, each with the end of the batch that names them.
+    /// Each later set of voters, with the end offset of the batch that lists it.
     changes: Vec<(i64, Voters)>,
 }
 
@@ -98,7 +98,7 @@ impl QuorumLog {
         epoch.map_or(self.end(), |end| LogEnd { epoch: end.epoch, offset })
     }
 
-    /// The end of the last epoch up to this one. `None` if that is inside the snapshot.
+    /// The end of the largest epoch in this log that is at most `epoch`. `None` if only the snapshot has such an epoch.
     pub(super) fn end_of(&self, epoch: i32) -> Option<LogEnd> {
         self.ends.iter().rfind(|end| end.epoch <= epoch).copied()
     }
@@ -121,6 +121,7 @@ impl QuorumLog {
         let end = self.prefix(offset);
         self.ends.retain(|earlier| earlier.epoch < end.epoch);
         self.ends.push(end);
+        // A set of voters applies as soon as it is in the log, so a truncation brings the previous set back.
         self.changes.retain(|(at, _)| *at <= offset);
         self.flushed = self.flushed.min(offset);
     }

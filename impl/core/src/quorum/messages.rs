@@ -43,12 +43,12 @@ pub struct LogFetch {
     pub epoch: i32,
     /// The end of its log.
     pub log: LogEnd,
-    /// Its high watermark: a higher one is answered at once (KIP-1166).
+    /// Its high watermark: if the leader's is higher, the leader responds at once (KIP-1166).
     pub high_watermark: i64,
 }
 
 impl LogFetch {
-    /// Whether the sender is a broker. It has no directory for the log, so it gets committed records only.
+    /// Whether the sender is a broker. A broker has no directory id for the log, and gets committed records only.
     pub fn is_brokers(&self) -> bool {
         self.replica.directory == 0
     }
@@ -88,11 +88,11 @@ pub struct QuorumCall {
     /// The request.
     pub request: QuorumRequest,
     pub(super) channel: Channel,
-    /// The sender's number of transitions so far.
+    /// The sender's round, by which it recognises a late response.
     pub(super) round: u64,
 }
 
-/// Each line has at most one call of the current round in flight.
+/// What a call is for. Each channel has at most one call of the current round in flight.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Channel {
     Voter(NodeId),
@@ -103,13 +103,13 @@ pub(super) enum Channel {
 /// A response.
 #[derive(Clone, PartialEq, Debug)]
 pub struct QuorumResponse {
-    /// What the responder knows.
+    /// The epoch and the leader, as far as the responder knows.
     pub known: Leadership,
-    /// Its answer.
+    /// The reply to the request, or the error.
     pub answer: Result<QuorumReply, ResponseError>,
 }
 
-/// The answer to a valid request.
+/// The content of the response to a valid request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum QuorumReply {
     /// The request is accepted.
@@ -123,7 +123,8 @@ pub enum QuorumReply {
         /// The leader's high watermark, -1 before it has committed anything.
         high_watermark: i64,
     },
-    /// The logs differ. This is the end of the leader's last epoch up to the sender's last one.
+    /// The logs differ. This is the end of the largest epoch in the leader's log that is at most the sender's last
+    /// epoch.
     Diverging(LogEnd),
     /// The sender must fetch this snapshot.
     Snapshot(LogEnd),

@@ -1,11 +1,94 @@
 //! One controller's part of the quorum that replicates the metadata log (KIP-595, KIP-630, KIP-853, KIP-996).
 //!
-//! After each input the host carries out the effects in order, and then settles the machine:
+//! This is KRaft, Kafka's variant of Raft. A few controllers, the **voters**, elect a **leader** for an **epoch**
+//! (Raft's term). The leader appends records, and a record is **committed** once a majority of the voters has flushed
+//! it. Any two majorities share a voter, so each new leader has every committed record. Unlike in Raft, the leader does
+//! not push records: followers fetch them, and the offset of a fetch is their acknowledgement. **Observers** fetch too,
+//! but do not count. Brokers are observers that get committed records only.
 //!
-//! 1. If [`Quorum::unstored`] returns an election state, it writes that to disk and calls [`Quorum::stored`]. Until then
-//!    no response may leave the node.
+//! # Roles
+//!
+//! | role | what the node does | what it becomes |
+//! |---|---|---|
+//! | unattached | knows no leader, looks for one, may vote | follower; prospective after a timeout |
+//! | prospective | asks for pre-votes | candidate with a majority; otherwise follower or unattached |
+//! | candidate | has raised the epoch, asks for votes | leader with a majority; prospective after a timeout |
+//! | leader | appends, serves fetches, commits | resigned when it loses its majority, is removed or stops |
+//! | follower | fetches from the leader | prospective after a timeout |
+//! | resigned | tells the voters that its epoch is over | unattached in the next epoch |
+//!
+//! In any role, a node that hears of a later epoch moves to it, as a follower or unattached. There are two exceptions:
+//! a fetch never raises the epoch of its receiver, and the only voter of a quorum ignores the elections of others. The
+//! epoch, its leader and the node's vote are the **election state**, which is kept on disk.
+//!
+//! Each entry into a role starts a **round**, with a new deadline and no votes. A request carries the number of its
+//! round, which is how a late response is recognised.
+//!
+//! # The normal path
+//!
+//! 1. A voter that has no leader times out, and asks the others for pre-votes. A pre-vote changes nothing at the voter
+//!    that grants it: it only says that a real vote could succeed.
+//! 2. With a majority of pre-votes, the voter raises the epoch, votes for itself, stores that, and asks for votes
+//!    ([`Quorum::vote`]).
+//! 3. With a majority of votes it leads. It appends a LeaderChange record, and announces itself to the other voters
+//!    ([`Quorum::begin_epoch`]).
+//! 4. Followers fetch, append, flush and fetch again. The leader raises the high watermark to the offset that a
+//!    majority has reached ([`Quorum::receive_fetch`]).
+//! 5. Once its first record is committed and replayed, the leader becomes the **active controller**
+//!    ([`Quorum::activate`]), and appends the controller's decisions ([`Quorum::append`]).
+//!
+//! A **snapshot** replaces the start of the log. A follower that needs deleted records downloads the snapshot instead.
+//! The leader adds or removes one voter at a time, with a record that lists the new set ([`Quorum::change_voters`]).
+//! Each node uses the last such record in its log, committed or not.
+//!
+//! # What can go wrong
+//!
+//! `specs/quorum.md` has all the rules, each with the failure that it prevents.
+//!
+//! - **Two leaders in one epoch.** A leader needs a majority (`quorum.majority-elects`), and each voter votes once per
+//!   epoch (`quorum.one-vote`), even across a restart (`quorum.vote-durable`, `quorum.vote-kept`). A late pre-vote is
+//!   not taken for a vote (`quorum.vote-round`).
+//! - **A leader without the committed records.** A voter refuses a candidate whose log is behind its own
+//!   (`quorum.vote-up-to-date`). A node that returns with another disk is another replica (`quorum.disk-identity`).
+//! - **A crash loses a record that was counted.** Only flushed records count, on followers and on the leader
+//!   (`quorum.flush-before-fetch`, `quorum.flush-before-send`). A leader that restarts may have lost its last records,
+//!   so it never resumes its epoch (`quorum.never-lead-again`).
+//! - **A record on a majority is overwritten.** That can happen to a record of an earlier epoch, because a candidate
+//!   with a later last epoch still wins votes. So a leader commits only once a majority has a record of its own epoch
+//!   (`quorum.own-epoch-first`).
+//! - **Logs diverge.** The leader does not count a follower whose log is no prefix of its own, and tells it where to
+//!   truncate (`quorum.divergence`). A follower never truncates committed records (`quorum.keep-committed`), and drops
+//!   responses from earlier epochs (`quorum.response-epoch`).
+//! - **One voter with a bad connection deposes a good leader.** It gets no pre-votes from nodes that hear from the
+//!   leader, so it cannot raise the epoch (`quorum.pre-vote`).
+//! - **A leader that cannot commit blocks its successor.** It resigns when no majority fetches from it
+//!   (`quorum.resign-without-majority`), and then refuses fetches (`quorum.leader-answers`).
+//! - **The majorities of two voter sets do not overlap.** A change waits until the previous one is committed
+//!   (`quorum.one-change`), and until the leader has committed a record of its epoch (`quorum.change-after-own-epoch`).
+//! - **A new controller decides from an incomplete state.** It first replays its whole log
+//!   (`quorum.active-after-replay`).
+//!
+//! # What the host does
+//!
+//! [`Quorum`] knows only a summary of the log ([`QuorumLog`]). The host owns the files and the connections, and replays
+//! the records. After each input it carries out the effects in order, and then does three things:
+//!
+//! 1. If [`Quorum::unstored`] returns an election state, the host writes it to disk and calls [`Quorum::stored`]. Until
+//!    then no response may leave the node.
 //! 2. It sends the requests of [`Quorum::calls`], and reports each outcome to [`Quorum::on_response`].
 //! 3. It flushes the log when convenient and calls [`Quorum::flushed`], and calls [`Quorum::tick`] when that is due.
+//!
+//! # Files
+//!
+//! | file | holds |
+//! |---|---|
+//! | `election.rs` | changes of role, timeouts, Vote, BeginQuorumEpoch and EndQuorumEpoch |
+//! | `leader.rs` | appends, the leader's side of a fetch, and the high watermark |
+//! | `follower.rs` | copying, truncation, and the download of snapshots |
+//! | `calls.rs` | which requests each role sends, and when it repeats them |
+//! | `changes.rs`, `voters.rs` | changes of the voters, and the set itself |
+//! | `log.rs` | the summary of the log: epochs, voter sets and the latest snapshot |
+//! | `messages.rs`, `invariants.rs` | requests and responses, and what holds between steps |
 
 mod calls;
 mod changes;
@@ -57,9 +140,10 @@ pub struct QuorumConfig {
     pub election_backoff: Millis,
     /// controller.quorum.retry.backoff.ms.
     pub retry_backoff: Millis,
-    /// Whether it may stand with an empty log, or vote for one. A former broker may not: its cluster has a log.
+    /// Whether this node may bootstrap a new cluster: stand for election with an empty log, or vote for a candidate
+    /// that has one. A node that used to be only a broker may not, because its cluster already has a log.
     pub may_found: bool,
-    /// Whether it asks to become a voter of a dynamic quorum.
+    /// Whether this node asks to become a voter of a dynamic quorum.
     pub joins: bool,
     /// The wall-clock time at time 0, in ms, for the timestamps of control records.
     pub started: i64,
@@ -104,28 +188,30 @@ pub enum QuorumEffect {
 
 type Effects = Vec<QuorumEffect>;
 
-/// What a node remembers until its next transition.
+/// What a node remembers until it next enters a role.
 #[derive(Clone, Debug, Default)]
 struct Round {
+    /// Counts the rounds since the node started.
     number: u64,
-    /// When the role times out. A leader goes by its followers' fetches instead.
+    /// When the role times out. A leader's deadline depends on its followers' fetches instead.
     deadline: Millis,
-    /// When each line may be used again: never while a call is in flight, or after a final answer.
+    /// The earliest time for the next call on each channel. `Millis::MAX` while a call is in flight, and after a
+    /// response that needs no further call.
     busy: BTreeMap<Channel, Millis>,
-    /// The answers to a prospective's or a candidate's requests. A leader keeps those that elected it.
+    /// By voter: whether it granted this round's pre-vote or vote. A leader keeps the votes that elected it.
     votes: BTreeMap<NodeId, bool>,
-    /// A prospective has not waited for a timeout after its start.
+    /// This prospective asks for pre-votes right after its start, without a timeout. deviation[broker.early-elections]
     early: bool,
-    /// A follower has had an answer from its leader within the fetch timeout.
+    /// This follower has had a response from its leader within the fetch timeout, so it refuses pre-votes.
     heard: bool,
-    /// That answer showed that it has everything, and that all of it is committed.
+    /// The leader's last response showed that this follower has every committed record, and no others.
     caught_up: bool,
-    /// Its leader is silent, so it asks other nodes too.
+    /// The node has timed out, so it sends its fetches to other nodes too, to find the leader.
     searching: bool,
     download: Option<SnapshotDownload>,
     /// When the round began.
     since: Millis,
-    /// The end of the log at that time: for a leader, the start of its epoch.
+    /// The end of the log when the round began. For a leader, this is the start of its epoch.
     start: i64,
     /// What a leader knows of the other controllers.
     replicas: BTreeMap<NodeId, Progress>,
@@ -154,7 +240,8 @@ pub struct Quorum {
 }
 
 impl Quorum {
-    /// Starts from what is on disk, all of which must be flushed. The first voter asks for pre-votes at once.
+    /// Starts from what is on disk, all of which must be flushed. The voter with the lowest id asks for pre-votes at
+    /// once.
     pub fn start(
         now: Millis,
         config: QuorumConfig,
@@ -167,6 +254,9 @@ impl Quorum {
         log.flushed = end.offset;
         let blank = Election { epoch: stored.epoch.max(end.epoch), leader: None, voted: None };
         let led = stored.leader == Some(config.me.id);
+        // A log with a later epoch than the stored one shows that the stored leader and vote are outdated. A former
+        // leader starts as resigned: it may have lost records of its epoch (KAFKA-10527), and it must not vote in that
+        // epoch again (KAFKA-10661).
         let (election, role) = match stored.leader {
             _ if stored.epoch < end.epoch || led && !rules.on(Rule::QuorumVoteKept) => (blank, QuorumRole::Unattached),
             _ if led && rules.on(Rule::QuorumNeverLeadAgain) => (stored, QuorumRole::Resigned),
@@ -174,6 +264,7 @@ impl Quorum {
             Some(_) => (stored, QuorumRole::Follower),
             None => (stored, QuorumRole::Unattached),
         };
+        // The high watermark is not stored. Only the snapshot is known to be committed.
         let high_watermark = log.snapshot().map_or(0, |snapshot| snapshot.end.offset);
         let voters = log.voters_at(high_watermark).keys().collect();
         let changes = log.changes_after(high_watermark);
@@ -209,17 +300,17 @@ impl Quorum {
         self.role
     }
 
-    /// Its election state, whether or not that is on disk yet.
+    /// The node's election state, whether or not that is on disk yet.
     pub fn election(&self) -> Election {
         self.election
     }
 
-    /// Its log.
+    /// The summary of the node's log.
     pub fn log(&self) -> &QuorumLog {
         &self.log
     }
 
-    /// The offset below which it knows the log to be committed.
+    /// The offset below which this node knows the log to be committed.
     pub fn high_watermark(&self) -> i64 {
         self.high_watermark
     }
@@ -240,7 +331,7 @@ impl Quorum {
         Leadership { epoch, leader, endpoint: leader.and_then(|leader| self.address(leader)) }
     }
 
-    /// The election state to write, if the disk has another.
+    /// The election state that the host must write. `None` if the disk is up to date.
     pub fn unstored(&self) -> Option<Election> {
         let voted = self.election.voted.filter(|_| self.rules.on(Rule::QuorumVoteDurable));
         Some(Election { voted, ..self.election }).filter(|election| *election != self.stored)
@@ -252,6 +343,8 @@ impl Quorum {
         self.stored = election;
         fx.push(QuorumEffect::Trace(Event::QuorumStore(election)));
         if self.role == QuorumRole::Leader {
+            // A leader appends its first record only once its leadership is on disk. After a crash it then knows that
+            // it has led this epoch.
             self.open_epoch(now, fx);
         }
     }
@@ -262,15 +355,20 @@ impl Quorum {
         if log.offset > self.log.flushed {
             self.log.flushed = log.offset;
             fx.push(QuorumEffect::Trace(Event::QuorumFlush(QuorumPrefix { log })));
+            // A leader counts its own copy only once that is flushed, so a flush can complete a majority.
             self.commit(now, fx);
         }
     }
 
-    /// The disk has refused an append, and the log ends at this offset. A leader makes way for one that can write.
+    /// The disk has refused an append, and the log ends at this offset. A leader resigns, so that a voter which can
+    /// write takes over.
     pub fn refused(&mut self, now: Millis, offset: i64, fx: &mut Effects) {
         self.log.truncate(offset);
         fx.push(QuorumEffect::Trace(Event::QuorumRefused(QuorumPrefix { log: self.log.end() })));
+        // A follower pauses, or it would fetch the same records again at once.
         self.round.busy.insert(Channel::Fetch, now + self.config.fetch_timeout / 4);
+        // The only voter has no successor, so it stays leader. If it has lost the first record of its epoch, it needs a
+        // new epoch to write another.
         if self.role == QuorumRole::Leader && (!self.is_alone() || offset <= self.round.start) {
             self.resign(now, fx);
         }
@@ -305,7 +403,8 @@ impl Quorum {
         }
     }
 
-    /// Whether this replica is that voter.
+    /// Whether `replica` is the voter `voter`: the same node with the same disk. Static voters have no directory id, so
+    /// any disk matches.
     fn matches(&self, voter: ReplicaKey, replica: ReplicaKey) -> bool {
         let same_disk = voter.directory == 0 || voter.directory == replica.directory;
         voter.id == replica.id && self.rules.holds(Rule::QuorumDiskIdentity, same_disk)

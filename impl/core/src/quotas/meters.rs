@@ -41,7 +41,7 @@ impl QuotaKind {
 pub struct ClientQuota {
     /// The limit per second.
     pub rate: f64,
-    /// The kind, and the user and client id, or the address, of all who share it.
+    /// Who shares this quota: its kind, and either a user and a client id, or an address.
     shared_by: (QuotaKind, Option<String>, Option<String>),
 }
 
@@ -53,8 +53,8 @@ impl MetadataImage {
         matches!(from.next(), Some((ConfigResource::Quota(_), _)))
     }
 
-    /// The most specific quota of a client: by the user's name, by the default user, or without a user, and within
-    /// each of these likewise by its client id.
+    /// The most specific quota of a client. A quota for the user's name comes first, then one for the default user,
+    /// then one without a user. Within each of these, the client id is matched in the same order.
     #[doc(hidden)]
     pub fn allowance(&self, kind: QuotaKind, user: &str, client_id: &str) -> Option<ClientQuota> {
         let levels = |name| [Some(Some(name)), Some(None), None];
@@ -100,7 +100,7 @@ struct Meter {
     /// For mutations: the tokens that are missing from a full bucket.
     debt: f64,
     used: Millis,
-    /// From then on it is like a new one.
+    /// The time from which this meter is equal to a new one, and can be dropped.
     idle: Millis,
 }
 
@@ -134,7 +134,7 @@ impl Meters {
         delay.min(if is_bounded { window } else { i32::MAX as Millis })
     }
 
-    /// Takes tokens from a bucket, which may become negative. Returns the ms until it is not.
+    /// Takes tokens from a bucket, whose balance may become negative. Returns the ms until the balance is back at zero.
     pub fn spend(&mut self, now: Millis, allowance: &ClientQuota, tokens: f64) -> Millis {
         let full = allowance.rate * (self.windows * self.window) as f64 / 1000.0;
         let meter = self.meter(now, allowance);
@@ -146,7 +146,7 @@ impl Meters {
     }
 
     fn meter(&mut self, now: Millis, allowance: &ClientQuota) -> &mut Meter {
-        // A client may use a new id for each request.
+        // Unused meters are dropped, because a client may use a new id for each request.
         if now.saturating_sub(self.swept) >= self.windows * self.window {
             self.meters.retain(|_, meter| meter.idle > now);
             self.swept = now;

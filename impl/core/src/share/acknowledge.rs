@@ -13,7 +13,8 @@ use super::{Acknowledgement, CallId, RecordState, SharePartition, ShareSettings,
 use crate::Millis;
 
 impl SharePartition {
-    /// Applies all of a request's acknowledgements, or none. The answer to `call` can undo them, except renewals.
+    /// Applies all of a request's acknowledgements, or none. If the write `call` fails, they are undone, except
+    /// renewals.
     pub(super) fn acknowledge(
         &mut self,
         settings: &ShareSettings,
@@ -41,7 +42,8 @@ impl SharePartition {
                 changes.push(self.change(offsets, Record { state, write: Some(call), ..record }));
             }
         }
-        // The start offset can be ahead of the stored one. A write without changes stores it.
+        // An acknowledgement below the start offset changes nothing. But that start offset may not be stored yet, and
+        // the next leader would deliver the record again. A write without changes stores it.
         let needs_write = !changes.is_empty() || confirms_passed && self.rules.on(Rule::SharePassedStored);
         Ok(needs_write.then(|| self.write(changes)))
     }
@@ -64,12 +66,14 @@ impl SharePartition {
         Ok(())
     }
 
-    /// Releases the records of a member whose share session has ended. The answer to `call` can undo that.
+    /// Releases the records of a member whose share session has ended. If the write `call` fails, the release is
+    /// undone.
     pub(super) fn release_all(&mut self, settings: &ShareSettings, call: CallId, member: &str) -> Option<ShareWrite> {
         let is_held =
             |record: &Record| record.state == RecordState::Acquired && self.records.is_locked_for(record, member);
         let mut changes = Vec::new();
         for (offsets, record) in self.on_each_side(ALL, is_held) {
+            // The delivery still counts, because the record may be what made the member crash (KAFKA-19972).
             let deliveries = record.deliveries - i16::from(!self.rules.on(Rule::ShareCloseKeepsCount));
             let state = self.abandoned(settings, &offsets, deliveries);
             changes.push(self.change(offsets, Record { state, deliveries, write: Some(call), ..record }));
@@ -87,7 +91,8 @@ impl SharePartition {
                 let state = self.abandoned(settings, &offsets, record.deliveries);
                 changes.push(self.change(offsets, Record::unlocked(state, record.deliveries)));
             } else {
-                // It is acknowledged. If that write fails, the missing lock shows that it cannot go back to its holder.
+                // The record is acknowledged, and that write is in flight. If it fails, the missing lock tells `undo`
+                // to release the record (KAFKA-19476).
                 self.records.set(offsets, Record { lock: None, ..record });
             }
         }
@@ -102,7 +107,8 @@ impl SharePartition {
         runs
     }
 
-    /// The state of records that lose their holder. Below the start offset they are deleted from the log.
+    /// The state of records that lose their holder. A locked record below the start offset has been deleted from the
+    /// log, so it is archived.
     fn abandoned(&self, settings: &ShareSettings, offsets: &Range<i64>, deliveries: i16) -> RecordState {
         if offsets.start < self.start { RecordState::Archived } else { self.released(settings, deliveries) }
     }

@@ -1,8 +1,8 @@
 //! How much one fetch takes, and the ranges in which its member is told of it.
 //!
-//! A *portion* is a range of records that were first delivered together (Kafka's `InFlightBatch`). It is delivered again
-//! as a whole, until it nears the delivery limit. Then it comes in smaller parts, and at last record by record, so that
-//! one bad record does not take its neighbours with it (KAFKA-17541).
+//! A *delivery batch* is a range of records that were first delivered together (Kafka's `InFlightBatch`). It is
+//! delivered again as a whole, until it nears the delivery limit. Then it comes in smaller parts, and at last record by
+//! record, so that one bad record does not get its neighbours archived too (KAFKA-17541).
 
 use super::{Acquired, FetchLimit, LogBatch, RecordState, SharePartition, ShareSettings, StateRange};
 
@@ -32,7 +32,7 @@ impl SharePartition {
         (self.end.saturating_add((limit.records - count).min(room).max(0)), limit)
     }
 
-    /// The ranges for the member that has acquired these records. New records become portions.
+    /// The ranges for the member that has acquired these records. New records become delivery batches.
     pub(super) fn report(&mut self, changes: &[StateRange], batches: &[LogBatch], limit: FetchLimit) -> Vec<Acquired> {
         let mut reported = Vec::new();
         let mut bases = batches.iter().map(|batch| batch.offsets.start).filter(|_| !limit.exact).peekable();
@@ -55,7 +55,7 @@ impl SharePartition {
     }
 }
 
-/// How many records of a portion of this size are delivered together, if fewer than all.
+/// How many records of a delivery batch of this size are delivered together, if fewer than all.
 fn part(settings: &ShareSettings, deliveries: i16, size: i64) -> Option<i64> {
     let threshold = ((settings.delivery_limit + 1) / 2).max(2);
     let halvings = u32::try_from(deliveries - threshold).ok()? + 1;

@@ -1,7 +1,38 @@
 //! The share coordinator of one partition of `__share_group_state`.
 //!
-//! A request appends at most one record, which takes effect once it is in the log. Every answer waits until the log is
+//! The coordinator is a store. For each group and partition it keeps a start offset, the states and delivery counts of
+//! the records from there on, and two epochs. It knows nothing of members or locks.
+//!
+//! | state of a partition | how it gets there |
+//! |---|---|
+//! | none | the group has not read the topic yet, or the state was deleted; reads and writes are refused |
+//! | without a start offset | the group coordinator has initialised it, and leaves the choice to the first leader |
+//! | with a start offset | a leader has written one, or the initialisation named one |
+//!
+//! # The normal path
+//!
+//! 1. The group coordinator initialises the state, with a **state epoch**.
+//! 2. The partition's leader reads it, and the coordinator stores that leader's **leader epoch**.
+//! 3. The leader writes the ranges of records that have changed, with its start offset and both epochs. The coordinator
+//!    appends each write as an update, and after enough updates a snapshot of the whole state.
+//!
+//! A request appends at most one record, which takes effect once it is in the log. The response waits until the log is
 //! committed up to there, so that nothing is confirmed or read that the next coordinator could lack.
+//!
+//! # What can go wrong
+//!
+//! - **A former leader still writes.** The new leader has read the state once, and would miss that write. So a read
+//!   stores its leader epoch, and older epochs are refused (`share.read-stores-epoch`, `share.leader-epoch`).
+//! - **A write from before a reset arrives after it.** Its state epoch is too old (`share.state-epoch`).
+//! - **Writes arrive out of order.** They are merged, not replaced: the start offset never goes back
+//!   (`share.stored-start`), and a final state never becomes available again (`share.final-stays`).
+//! - **An initialisation arrives twice.** The second copy changes nothing (`share.initialize-once`).
+//!
+//! # What the host does
+//!
+//! [`ShareCoordinator`] is a [`Machine`]: the host replays the log, appends the records and reports the high watermark.
+//! To shorten the log, the host has every state written again ([`ShareCoordinator::snapshots`]), and may then delete
+//! the records before those snapshots.
 
 use std::collections::BTreeMap;
 use std::ops::Bound;
@@ -18,7 +49,7 @@ use crate::{Commits, HostEffect, Machine, Millis, Rules, StepContext, Token};
 
 type Effects = Vec<HostEffect<ShareResponse>>;
 
-/// The record that a request appends, and the state that it is answered with.
+/// The record that a request appends, and the state for its response.
 type Decision = Result<(Option<ShareRecord>, Option<ShareState>), ResponseError>;
 
 /// An append of snapshots ends once it has this many bytes.
@@ -56,8 +87,9 @@ impl ShareCoordinator {
         self.commits.end()
     }
 
-    /// Appends snapshots of some of the states after this key, or tombstones if their topic is deleted. Returns their
-    /// keys, none if there are no more. The token is answered once they are committed.
+    /// Appends snapshots of the next states after the key `after`, as many as fit in one append. A state whose topic is
+    /// deleted gets a tombstone instead. Returns their keys, which are empty when all are done. `token` gets its
+    /// response once the records are committed.
     pub fn snapshots(
         &mut self,
         at: &StepContext<'_>,
@@ -151,12 +183,14 @@ impl ShareCoordinator {
         let none = Stored::default();
         let stored = self.states.get(&key).unwrap_or(&none);
         require(state_epoch >= stored.state_epoch, ResponseError::FencedStateEpoch)?;
+        // The group coordinator repeats an initialisation that gets no response. A late copy must not remove what
+        // leaders have stored since.
         let is_new = self.rules.holds(Rule::ShareInitializeOnce, state_epoch > stored.state_epoch);
         Ok(is_new.then(|| ShareRecord::Snapshot(key, Some(stored.initialized(state_epoch, start).snapshot(at.wall)))))
     }
 
-    /// A read appends even if its leader epoch is stored already. Only a commit shows that this coordinator has not
-    /// been replaced by one that has stored more.
+    /// Stores the reader's leader epoch, which fences earlier leaders (KAFKA-17796). A read appends even if that epoch
+    /// is stored already: only a commit shows that no newer coordinator has stored more.
     fn read(&self, at: &StepContext<'_>, key: ShareKey, stored: &Stored, leader_epoch: i32) -> Decision {
         self.check_leader(stored, leader_epoch)?;
         let leader_epoch = if self.rules.on(Rule::ShareReadStoresEpoch) { leader_epoch } else { stored.leader_epoch };
@@ -288,7 +322,7 @@ impl Machine for ShareCoordinator {
     }
 
     fn broken_invariant(&self, unanswered: usize) -> Option<&'static str> {
-        (self.commits.waiting().len() != unanswered).then_some("each request that waits will be answered")
+        (self.commits.waiting().len() != unanswered).then_some("each request that waits will get a response")
     }
 
     fn next_timer(&self) -> Option<Millis> {

@@ -18,7 +18,8 @@ impl SharePartition {
         free.or(self.has_room(settings).then_some(self.end))
     }
 
-    /// Returns the records that have changed: those that the member gets are Acquired.
+    /// Locks the free records among those read for `member`. Returns the ranges that have changed: Acquired for the
+    /// member, or Archived.
     pub(super) fn acquire(
         &mut self,
         settings: &ShareSettings,
@@ -44,17 +45,22 @@ impl SharePartition {
             position = batch.offsets.end;
 
             let is_hidden = batch.aborted && settings.read_committed && rules.on(Rule::ShareArchivesAborted);
+            // The log is read in whole batches. Records below the start offset are finished and forgotten, and would
+            // look new (KAFKA-19954).
             let lowest = if rules.on(Rule::ShareStartClipped) { self.start } else { 0 };
             let mut follows_gap = false;
             for (mut offsets, known) in self.records.with_gaps(batch.offsets.start.max(lowest)..batch.offsets.end) {
                 let record = known.unwrap_or(Record::NEW);
                 if !self.is_free(&record) {
+                    // Only the mutant without `share.gap-clipped` delivers a record that is not free.
                     if follows_gap && !rules.on(Rule::ShareGapClipped) {
                         changes.push(Record { state: RecordState::Acquired, ..record }.at(offsets));
                     }
                     continue;
                 }
                 follows_gap |= known == Some(Record::NEW);
+                // The window limits only new records. A fetch that began at a released record must respect it too
+                // (KAFKA-19555).
                 let has_room = offsets.end <= self.end || self.has_room(settings) || ignores_window;
                 if !has_room || limit.exact && left <= 0 {
                     break 'batches;
@@ -74,6 +80,8 @@ impl SharePartition {
                 add(&mut changes, StateRange { offsets, state: RecordState::Acquired, deliveries });
             }
         }
+        // No write reports these records, so no response will move the start offset past them. They could fill the
+        // window for good.
         if changes.iter().any(|change| change.state == RecordState::Archived) {
             self.advance_unwritten();
         }
@@ -97,6 +105,8 @@ impl SharePartition {
         add(changes, record.at(offsets));
     }
 
+    /// Whether a fetch may acquire the record. A released record is not free until its write has succeeded, because a
+    /// failure gives it back to its holder.
     pub(super) fn is_free(&self, record: &Record) -> bool {
         !is_final(record.state)
             && self.rules.holds(Rule::ShareAcquireAvailable, record.state == RecordState::Available)

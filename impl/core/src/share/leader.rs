@@ -1,4 +1,57 @@
 //! One group on one broker: its share sessions, the partitions that the broker leads, and the writes in flight.
+//!
+//! For each partition, the leader keeps a state and a **delivery count** for every record from the group's **start
+//! offset** up to the last record that it has delivered. The **window** limits how many records that may be.
+//!
+//! # The states of a record
+//!
+//! ```text
+//!             fetch                 accept
+//! Available ─────────▶ Acquired ─────────────────────────────────────▶ Acknowledged
+//!     ▲                  │  │       reject
+//!     │                  │  └────────────────────────────────────────▶ Archived
+//!     │                  ▼                                                ▲
+//!     └──── release, lock timeout or end of session ── at the delivery limit
+//! ```
+//!
+//! Acknowledged and Archived are final, and the start offset moves past them. An acquisition is never stored, so the
+//! next leader delivers acquired records again. Delivery is at least once, and in no particular order.
+//!
+//! # The normal path
+//!
+//! 1. A member opens a share session ([`ShareLeader::open`]). Its first fetch of a partition makes the leader read the
+//!    stored state from the share coordinator.
+//! 2. [`ShareLeader::prepare`] says where to read the log. The host reads, and [`ShareLeader::acquire`] locks the
+//!    available records among those for the member.
+//! 3. The member acknowledges the records ([`ShareLeader::acknowledge`]). The leader changes their states
+//!    provisionally, and sends a write to the share coordinator.
+//! 4. The write succeeds ([`ShareLeader::written`]). The changes become definite, the start offset moves, and the
+//!    member gets its response.
+//!
+//! # What can go wrong
+//!
+//! - **Two members work on one record.** A fetch takes only available records (`share.acquire-available`), and not
+//!   while their release can still be undone (`share.acquire-waits`). Only the holder of a lock can acknowledge
+//!   (`share.holder-acknowledges`).
+//! - **A member crashes, perhaps because of a record.** Its locks expire, and the records are delivered again, up to
+//!   the delivery limit (`share.delivery-limit`, `share.close-keeps-count`).
+//! - **An acknowledgement arrives twice.** It could end a later delivery of the same record, so the requests of a
+//!   session are numbered (`share.session-epoch`).
+//! - **A write fails.** The acknowledgement is undone (`share.undo-failed`), or the record is released if its lock has
+//!   expired meanwhile (`share.undo-expired`). The start offset waits for the outcome (`share.start-waits`).
+//! - **The leader changes.** The next one knows only what is stored. So an acknowledgement is confirmed only after its
+//!   write (`share.answer-stored`, `share.passed-stored`), and the first start offset is stored before any delivery
+//!   (`share.start-stored`). Offsets without a stored state are available (`share.gap-available`).
+//! - **The group's start offset is reset.** No leader is told. Each new session makes the leader compare its state with
+//!   the stored one (`share.session-reloads`).
+//! - **The window fills up with records that no member gets.** Aborted records are archived, and the start offset moves
+//!   past them and past deleted ones (`share.archives-aborted`, `share.archive-advances`, `share.follows-log-start`).
+//!
+//! # What the host does
+//!
+//! The host reads the log, holds fetches that have to wait, and says which partitions the broker leads. It carries each
+//! [`ShareEffect`] to the share coordinator, the log or the dead-letter topic, and reports the outcome of every call
+//! once.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -24,7 +77,7 @@ pub struct ShareLeader {
     settings: ShareSettings,
     pub(super) sessions: BTreeMap<String, Session>,
     pub(super) partitions: BTreeMap<TopicPartition, LedPartition>,
-    /// These outlive the state that sent them: a member that waits for one still gets its answer.
+    /// The writes in flight. They outlive a partition's state, so a member that waits for one still gets its response.
     writes: BTreeMap<CallId, WriteInFlight>,
     /// The first deadline of each partition that has a lock.
     timers: BTreeSet<(Millis, TopicPartition)>,
@@ -33,16 +86,17 @@ pub struct ShareLeader {
 
 #[derive(Debug)]
 struct WriteInFlight {
-    /// Covers the records that have changed.
+    /// A range that covers all records that the write changes.
     offsets: Range<i64>,
     cause: Cause,
-    /// The records that it archives unprocessed, each with whether it was rejected.
+    /// The records for the dead-letter topic, which the write archives unprocessed. Each has whether a member rejected
+    /// it.
     dead: Vec<(StateRange, bool)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Cause {
-    /// An acknowledgement, which waits for the answer.
+    /// An acknowledgement, which waits for the response.
     Request(Token),
     /// A change that a failure undoes, but that no request waits for.
     Unawaited,
@@ -75,7 +129,8 @@ impl ShareLeader {
         self.settings = settings;
     }
 
-    /// The broker leads a partition in this epoch. Another leader may have written since an earlier one.
+    /// Notes that the broker leads a partition in this epoch. A state from an earlier epoch is dropped, because another
+    /// leader may have written since.
     pub fn lead(&mut self, tp: TopicPartition, leader_epoch: i32, fx: &mut Vec<ShareEffect>) {
         if self.partitions.get(&tp).is_none_or(|led| led.leader_epoch != leader_epoch) {
             self.drop_state(tp, fx);
@@ -96,7 +151,8 @@ impl ShareLeader {
         }
     }
 
-    /// Whether the host may [unload](Self::unload) and drop it: it has no session, and knows nothing that is not stored.
+    /// Whether the host may [unload](Self::unload) and drop this leader: it has no session, and knows nothing that is
+    /// not stored.
     pub fn is_idle(&self) -> bool {
         self.sessions.is_empty() && self.writes.is_empty() && !self.partitions.values().any(LedPartition::is_choosing)
     }
@@ -178,14 +234,15 @@ impl ShareLeader {
     pub fn skip(&mut self, tp: TopicPartition, log_start: i64, fx: &mut Vec<ShareEffect>) {
         self.change(tp, |state, _| state.skip(log_start));
         self.trace(tp, ShareAction::Skip { log_start }, Vec::new(), None, fx);
-        // Otherwise the fetch would wake itself for ever.
+        // Waiting fetches try again only if the start offset has reached the log start. Otherwise they would fail and
+        // wake each other for ever.
         if self.partition(tp).into_iter().any(|state| state.in_flight().start >= log_start) {
             fx.push(ShareEffect::Wake { tp, error: None });
         }
     }
 
-    /// Applies a request's acknowledgements for one partition, which must ascend without overlap. They are answered
-    /// exactly once, by [`ShareEffect::Acknowledged`].
+    /// Applies a request's acknowledgements for one partition, which must ascend without overlap. They get exactly one
+    /// response, as [`ShareEffect::Acknowledged`].
     pub fn acknowledge(
         &mut self,
         now: Millis,
@@ -231,7 +288,9 @@ impl ShareLeader {
         if outcome.is_err_and(|error| cause != Cause::Timer || is_outdated(error)) {
             dead.clear();
         }
+        // A write from before the state was loaded says nothing about the current state.
         if self.partition(tp).is_some_and(|state| state.loaded_by < call) {
+            // There is a new leader, or the group was reset or deleted. The next fetch loads the state again.
             if cause != Cause::Timer && outcome.is_err_and(is_outdated) {
                 self.drop_state(tp, fx);
             }
@@ -244,7 +303,8 @@ impl ShareLeader {
                 Err(_) => state.undo(settings, call, offsets),
             });
             let changes = changes.unwrap_or_default();
-            // The lock has expired during a write that failed, and that was the last delivery.
+            // If a lock expired during a write that failed, and that was the last delivery, `undo` has archived the
+            // records.
             let exhausted = changes.iter().filter(|change| outcome.is_err() && change.state == RecordState::Archived);
             dead.extend(exhausted.map(|change| (change.clone(), false)));
             self.trace(tp, ShareAction::Answer { of: call, stored: outcome.is_ok() }, changes, None, fx);
@@ -282,8 +342,9 @@ impl ShareLeader {
         }
     }
 
-    /// No leader is told of a reset, but a reset needs an empty group. So a state is current for a member if it was
-    /// compared with the stored one after the member's session began.
+    /// Whether the partition's state is loaded and current for this member. No leader is told of a reset, but a reset
+    /// needs an empty group. So the state is current if it was compared with the stored one after the member's session
+    /// began.
     fn is_ready(&self, member: &str, tp: TopicPartition) -> Result<bool, ResponseError> {
         let session = self.sessions.get(member).ok_or(ResponseError::ShareSessionNotFound)?;
         let led = self.partitions.get(&tp).ok_or(ResponseError::NotLeaderOrFollower)?;
@@ -318,7 +379,7 @@ impl ShareLeader {
         }
     }
 
-    /// The event of a step, if the partition is loaded.
+    /// Emits the event of a step, if the partition is loaded.
     fn trace(
         &self,
         tp: TopicPartition,
@@ -332,7 +393,7 @@ impl ShareLeader {
         fx.push(ShareEffect::Trace(Event::ShareStep(ShareStep { tp, group, step, limit, changes, write, start })));
     }
 
-    /// The same for a step whose changes are those of its write.
+    /// Emits the event of a step whose changes are those of its write.
     fn trace_write(
         &self,
         tp: TopicPartition,
@@ -374,8 +435,8 @@ impl ShareLeader {
     }
 }
 
-/// Whether the share coordinator's error says that the stored state is another one than the leader has loaded.
-/// INVALID_REQUEST is its answer for a state that was deleted.
+/// Whether the share coordinator's error means that the state which the leader has loaded is outdated. INVALID_REQUEST
+/// is the error for a state that was deleted.
 pub(super) fn is_outdated(error: ResponseError) -> bool {
     use ResponseError::*;
     matches!(error, FencedLeaderEpoch | FencedStateEpoch | UnknownTopicOrPartition | InvalidRequest)

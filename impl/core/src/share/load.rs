@@ -20,12 +20,13 @@ pub(super) struct LedPartition {
     pub(super) state: Option<SharePartition>,
     /// The last read that agreed with `state`.
     pub(super) last_read: CallId,
-    /// The call that loading waits for. The answer to any other is stale.
+    /// The call that loading waits for. The response to any other is stale.
     awaited: Option<CallId>,
-    /// What was read, while a start offset is being chosen for it.
+    /// The stored state, while the host chooses a start offset for it.
     unstarted: Option<ShareState>,
-    /// The start offset that was chosen, with its state epoch. A write that has failed can still arrive. If a retry
-    /// chose another offset, the higher of the two could be stored after records from the lower one were delivered.
+    /// The start offset that was chosen, with its state epoch. A retry must write the same offset, because a write that
+    /// has failed can still arrive. If the retry chose another, the higher of the two could be stored after records
+    /// from the lower one were delivered.
     first_start: Option<(i32, i64)>,
 }
 
@@ -97,6 +98,8 @@ impl ShareLeader {
             self.load(tp, call, start, &stored, fx);
             return fx.push(ShareEffect::Wake { tp, error: None });
         }
+        // The start offset is stored before any delivery. Otherwise the next leader could choose a later one, and skip
+        // records that were never acknowledged.
         led.first_start = Some((state_epoch, start));
         self.call(tp, fx, |call, leader_epoch| {
             let write = ShareWrite { leader_epoch, state_epoch, start, finished: 0, ranges: Vec::new() };
@@ -115,7 +118,8 @@ impl ShareLeader {
         let Some(led) = self.take_awaited(tp, call) else { return };
         match outcome {
             Ok(()) => {
-                // It is stored, so a state that lacks a start offset later belongs to a new group of the same name.
+                // The start offset is stored, and need not be remembered. If a later read finds none, that is a new
+                // group of the same name.
                 led.first_start = None;
                 self.start_reading(tp, fx);
             }

@@ -28,7 +28,7 @@ pub(super) fn is_final(state: RecordState) -> bool {
 /// What a fetch has read from the log.
 #[derive(Clone, Copy, Debug)]
 pub struct LogRead<'a> {
-    /// The offset that it asked for.
+    /// The offset at which the read began.
     pub from: i64,
     /// The batches from there on, none left out. Compaction has removed the offsets between them.
     pub batches: &'a [LogBatch],
@@ -52,7 +52,8 @@ pub struct FetchLimit {
     pub records: i64,
     /// Whether the fetch stops at that number. Otherwise it finishes its last batch.
     pub exact: bool,
-    /// New records are reported in ranges of whole batches, each with at least this many but the last.
+    /// The minimum size of the ranges in which new records are reported. Each range has whole batches, and the last may
+    /// be smaller.
     pub range: i64,
 }
 
@@ -132,13 +133,13 @@ pub enum ShareRequest {
     Summary,
 }
 
-/// The share coordinator's answer. A read has a state, and so has the summary of a partition that is initialised.
+/// The share coordinator's response. A read has a state, and so has the summary of a partition that is initialised.
 pub type ShareResponse = Result<Option<ShareState>, ResponseError>;
 
 /// The number of a leader's call to its host. Later calls have higher numbers.
 pub type CallId = u64;
 
-/// What a leader asks of its host. Each call must be answered once, if only with an error.
+/// What a leader asks of its host. Each call must get one response, if only an error.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(clippy::large_enum_variant, reason = "a step has few effects, and they live for that step")]
 pub enum ShareEffect {
@@ -178,11 +179,11 @@ pub enum ShareEffect {
         /// Whether a member has rejected them. Otherwise they have reached the delivery limit.
         is_rejected: bool,
     },
-    /// Answer an acknowledgement.
+    /// Respond to an acknowledgement.
     Acknowledged {
         /// The request.
         token: Token,
-        /// The answer.
+        /// The response.
         outcome: Result<(), ResponseError>,
     },
     /// Fetches that wait for this partition should try again, or end with this error.

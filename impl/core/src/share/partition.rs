@@ -89,11 +89,12 @@ impl SharePartition {
         }
     }
 
-    /// The write of a change within these offsets is stored. Returns the records that have waited for it.
+    /// Completes the write `call`, which has succeeded. `changed` covers its records. Returns the records that were
+    /// waiting for it.
     pub(super) fn commit(&mut self, call: CallId, changed: Range<i64>) -> Vec<StateRange> {
         let mut changes = Vec::new();
         for (offsets, record) in self.records.select(changed.clone(), |record| record.write == Some(call)) {
-            // A fetch may have passed a released record while its write was unanswered.
+            // A fetch may have passed a released record while its write was in flight.
             if record.state == RecordState::Available && self.rules.on(Rule::ShareFetchReleased) {
                 self.search_again(offsets.start);
             }
@@ -104,13 +105,16 @@ impl SharePartition {
         changes
     }
 
-    /// That write has failed. It may be stored all the same, which does no harm: the member did acknowledge.
+    /// Undoes the write `call`, which has failed. The coordinator may have stored it anyway, which does no harm,
+    /// because the member did acknowledge.
     pub(super) fn undo(&mut self, settings: &ShareSettings, call: CallId, changed: Range<i64>) -> Vec<StateRange> {
         if !self.rules.on(Rule::ShareUndoFailed) {
             return self.commit(call, changed);
         }
         let mut changes = Vec::new();
         for (offsets, record) in self.records.select(changed, |record| record.write == Some(call)) {
+            // The lock's timer does not run again, so a record whose lock has expired would stay Acquired for ever
+            // (KAFKA-19476).
             let state = if record.lock.is_none() && self.rules.on(Rule::ShareUndoExpired) {
                 self.search_again(offsets.start);
                 self.released(settings, record.deliveries)
@@ -124,7 +128,7 @@ impl SharePartition {
         changes
     }
 
-    /// The log has lost its records below this offset. Those that are locked keep their locks.
+    /// Moves the start offset up to the start of the log. Locked records below it keep their locks.
     pub(super) fn skip(&mut self, log_start: i64) {
         if self.rules.on(Rule::ShareFollowsLogStart) {
             self.start = self.start.max(log_start);
@@ -150,6 +154,8 @@ impl SharePartition {
         let from = if self.rules.on(Rule::ShareStartAdvances) { self.start } else { self.start.min(changed) };
         let mut next = from;
         for (offsets, record) in self.records.within(from..self.end) {
+            // A write in flight can still be undone, and a record below the start offset is never delivered again
+            // (KAFKA-19436).
             let passes = is_final(record.state) && self.rules.holds(Rule::ShareStartWaits, record.write.is_none());
             if offsets.start != next || !passes {
                 break;
@@ -162,7 +168,7 @@ impl SharePartition {
         self.forget_passed();
     }
 
-    /// The same after a change that no write reports, so that no answer will move the start offset either.
+    /// Moves the start offset after a change that has no write, and so no response that would move it.
     pub(super) fn advance_unwritten(&mut self) {
         if self.rules.on(Rule::ShareArchiveAdvances) {
             self.advance(self.start);

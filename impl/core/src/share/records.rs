@@ -20,9 +20,10 @@ pub struct Record {
     pub state: RecordState,
     /// Its delivery count.
     pub deliveries: i16,
-    /// Its lock. An acknowledged record keeps it until the write is answered, since a failure gives the record back.
+    /// Its lock. An acknowledged record keeps it until the outcome of the write is known, since a failure gives the
+    /// record back.
     pub lock: Option<LockId>,
-    /// The unanswered write that can still undo `state`.
+    /// The write in flight that can still undo `state`.
     pub write: Option<CallId>,
 }
 
@@ -43,9 +44,9 @@ impl Record {
 struct Lock {
     member: String,
     deadline: Millis,
-    /// Covers all its records, and any others between them.
+    /// A range that covers all records with this lock. It may include others.
     offsets: Range<i64>,
-    /// The number of records that have it. It is removed with the last one.
+    /// The number of records with this lock. The lock is deleted with the last one.
     records: i64,
 }
 
@@ -75,7 +76,8 @@ impl Records {
 
     pub(super) fn set(&mut self, offsets: Range<i64>, record: Record) {
         let count = offsets.end - offsets.start;
-        // Counted before the old records are, so that a lock that stays is not removed in between.
+        // The new records are counted before the old ones are removed. Otherwise a lock that stays could drop to zero,
+        // and be deleted.
         if let Some(lock) = record.lock.and_then(|id| self.locks.get_mut(&id)) {
             let known = if lock.records == 0 { &offsets } else { &lock.offsets };
             lock.offsets = known.start.min(offsets.start)..known.end.max(offsets.end);

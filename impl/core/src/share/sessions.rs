@@ -16,7 +16,7 @@ pub(super) struct Session {
     pub(super) epoch: i32,
     /// The last call before it was opened.
     pub(super) opened_after: CallId,
-    /// Each with whether the next response must list it, even without records.
+    /// The partitions, each with whether the next response must list it even without records.
     partitions: BTreeMap<TopicPartition, bool>,
 }
 
@@ -45,7 +45,8 @@ impl ShareLeader {
         Ok(())
     }
 
-    /// Changes the partitions of a session, and returns them. Each request begins with another one, so none starves.
+    /// Changes the partitions of a session, and returns them. Each request gets them in another rotation, so that none
+    /// starves.
     pub fn follow(
         &mut self,
         member: &str,

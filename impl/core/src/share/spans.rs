@@ -30,7 +30,7 @@ impl<T: Copy + PartialEq> Spans<T> {
             .filter(|(offsets, _)| !offsets.is_empty())
     }
 
-    /// The same, with `None` for the offsets that have no value.
+    /// Like [`Spans::within`], but also returns the gaps, with `None` as their value.
     pub(super) fn with_gaps(&self, range: Range<i64>) -> Vec<(Range<i64>, Option<T>)> {
         let (mut pieces, mut next) = (Vec::new(), range.start);
         for (offsets, value) in self.within(range.clone()) {

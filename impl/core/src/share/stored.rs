@@ -66,12 +66,13 @@ impl Stored {
     pub(super) fn initialized(&self, state_epoch: i32, start: Option<i64>) -> Stored {
         match start {
             Some(_) => Stored { state_epoch, start, finished: 0, records: Spans::default(), ..*self },
-            // This is no reset, but the retry of a first initialisation. Members may have been at work since.
+            // Without a start offset, this is the retry of a first initialisation, not a reset. Members may have
+            // acknowledged records since, so those stay.
             None => Stored { state_epoch, ..self.clone() },
         }
     }
 
-    /// The same without any records but those at these offsets.
+    /// A copy that has only the records at the offsets of `ranges`.
     pub(super) fn only(&self, ranges: &[StateRange]) -> Stored {
         let mut records = Spans::default();
         let named = ranges.iter().flat_map(|range| self.records.within(range.offsets.clone()));
@@ -94,7 +95,8 @@ impl Stored {
     pub(super) fn update_for(&self, rules: Rules, write: &ShareWrite) -> Option<ShareUpdate> {
         let batches = write.ranges.iter().map(batch_of).collect::<Option<_>>()?;
         let stored = self.unchanged();
-        // A count is relative to its start offset, so it is taken from the write with the higher one.
+        // Writes arrive in any order, so the higher start offset wins. The count of finished records is relative to a
+        // start offset, and goes with it.
         let newer = (write.start, write.finished) > (stored.start, stored.finished);
         let keeps_start = !newer && rules.on(Rule::ShareStoredStart);
         let (start, finished) =
@@ -135,7 +137,7 @@ pub fn batch_of(range: &StateRange) -> Option<StateBatch> {
     Some(StateBatch { first: range.offsets.start, last: range.offsets.end - 1, state, deliveries: range.deliveries })
 }
 
-/// The reverse.
+/// The range that a stored batch describes: the inverse of [`batch_of`].
 pub fn range_of(batch: &StateBatch) -> Option<StateRange> {
     let (state, _) = STATES.into_iter().find(|(_, number)| *number == batch.state)?;
     let offsets = batch.first..batch.last.checked_add(1)?;

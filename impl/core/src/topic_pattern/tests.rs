@@ -21,8 +21,8 @@ fn matches(pattern: &str, names: &str) -> Option<String> {
 fn patterns_match_as_in_re2j() {
     let Table { names, patterns } = serde_json::from_str(include_str!("re2j.json")).unwrap();
     assert!(patterns.len() > 1000);
-    let verdicts = patterns.iter().map(|(pattern, expected)| (pattern, expected, matches(pattern, &names)));
-    let wrong: Vec<_> = verdicts.filter(|(_, expected, found)| *expected != found).collect();
+    let results = patterns.iter().map(|(pattern, expected)| (pattern, expected, matches(pattern, &names)));
+    let wrong: Vec<_> = results.filter(|(_, expected, found)| *expected != found).collect();
     let list = wrong.iter().take(40).map(|(p, expected, found)| format!("{p:?}: {expected:?}, not {found:?}\n"));
     assert!(wrong.is_empty(), "{} of {} differ from RE2/J:\n{}", wrong.len(), patterns.len(), list.collect::<String>());
 }

@@ -48,7 +48,7 @@ impl TransactionFilter {
     }
 }
 
-/// Patterns know only ASCII. Any other character becomes DEL, which `.` and negated classes match.
+/// Patterns match only ASCII text. Any other character becomes DEL, which `.` and negated classes match.
 /// deviation[broker.txn-id-pattern]
 fn as_ascii(id: &str) -> String {
     id.replace(|c: char| !c.is_ascii(), "\x7f")

@@ -7,27 +7,29 @@ use bellwether_trace::{Producer, Rule, TxnError, TxnPartition, TxnPhase};
 use super::state::{LAST_EPOCH, Transaction};
 use crate::Rules;
 
-/// The outcome of a request.
+/// What the coordinator does with a request.
 pub(super) enum RequestDecision {
     /// Store this state, then report success.
     Store(Transaction),
-    /// Store this abort. The request must be repeated when it is complete.
+    /// Store this abort of the open transaction. The client gets CONCURRENT_TRANSACTIONS, and repeats its request.
     Fence(Transaction),
-    /// What is asked has been done already.
+    /// The request repeats one that has succeeded: report success again, and store nothing.
     Repeat(Producer),
     Refuse(TxnError),
     /// CONCURRENT_TRANSACTIONS.
     Busy,
+    /// The host must repeat the request with an unused producer id.
     NeedsProducerId,
 }
 
-/// Everything that a verdict depends on, besides the request.
+/// Everything that the decision about a request depends on, besides the request itself.
 pub(super) struct Situation<'a> {
     pub rules: Rules,
     /// The state in effect.
     pub txn: Option<&'a Transaction>,
-    /// A change is not committed yet.
+    /// The id has a change that is not committed yet.
     pub pending: bool,
+    /// A producer id that the coordinator may give out, if the host has supplied one.
     pub unused_id: Option<i64>,
     /// The cluster's transaction.version is below KIP-890's.
     pub older_cluster: bool,
@@ -37,6 +39,7 @@ pub(super) struct Situation<'a> {
 impl Transaction {
     /// Whether a producer with this epoch is the current one.
     fn has_epoch(&self, epoch: i16) -> bool {
+        // No producer may use the epoch above `LAST_EPOCH`, because it could not be fenced (KAFKA-20090).
         epoch == self.producer.epoch && epoch <= LAST_EPOCH
     }
 
@@ -52,8 +55,10 @@ impl Situation<'_> {
         self.txn.is_some_and(Transaction::is_prepared)
     }
 
-    /// InitProducerId.
+    /// InitProducerId. `claimed` is the id and epoch of a running producer that wants a new epoch (KIP-360), and `None`
+    /// for a new process.
     pub fn init(&self, timeout_ms: i32, claimed: Option<Producer>) -> RequestDecision {
+        // A new state would replace the decided transaction, and its remaining partitions would never get their marker.
         if self.pending || !self.rules.holds(Rule::TxnInitWaits, !self.is_prepared()) {
             return RequestDecision::Busy;
         }
@@ -65,6 +70,8 @@ impl Situation<'_> {
         if claimed.is_some_and(|claimed| claimed.id != id && !txn.has_replaced(claimed)) {
             return RequestDecision::Refuse(TxnError::ProducerFenced);
         }
+        // The abort raises the epoch, so its markers make the partitions refuse the earlier process. Otherwise that
+        // process could commit the rest of a transaction whose beginning was aborted (KAFKA-5231).
         if !self.rules.holds(Rule::TxnInitAborts, txn.phase != TxnPhase::Ongoing) {
             return RequestDecision::Fence(txn.decided(
                 false,
@@ -73,12 +80,16 @@ impl Situation<'_> {
                 self.wall,
             ));
         }
+        // A producer that missed the response claims the same epoch again, and gets the current epoch without another
+        // raise. Any other old epoch belongs to a zombie.
         let previous_epoch = claimed.map(|claimed| claimed.epoch);
         let repeated = previous_epoch.is_some_and(|claimed| claimed != epoch);
         if repeated && previous_epoch != txn.previous_epoch {
             return RequestDecision::Refuse(TxnError::ProducerFenced);
         }
         let raises = !repeated && self.rules.on(Rule::TxnInitEpoch);
+        // When the epochs are used up, the transactional id continues with a new producer id. The old one is remembered
+        // for a repeated request.
         let (next, previous_id) = match (epoch.saturating_add(i16::from(raises)), self.unused_id) {
             (epoch @ ..=LAST_EPOCH, _) => (empty(id, epoch), txn.previous_id.filter(|_| repeated)),
             (_, Some(unused)) => (empty(unused, 0), Some(id)),
@@ -89,6 +100,7 @@ impl Situation<'_> {
 
     /// AddPartitionsToTxn.
     pub fn add(&self, producer: Producer, partitions: &BTreeSet<TxnPartition>, older: bool) -> RequestDecision {
+        // The decision has fixed which partitions get a marker. One that is added later would get none.
         if self.pending || !self.rules.holds(Rule::TxnAddWaits, !self.is_prepared()) {
             return RequestDecision::Busy;
         }
@@ -101,7 +113,7 @@ impl Situation<'_> {
         if txn.phase == TxnPhase::Ongoing && partitions.is_subset(&txn.partitions) {
             return RequestDecision::Repeat(txn.producer);
         }
-        // A decided transaction gets here only without txn.add-waits, and keeps its outcome.
+        // Only the mutant without `txn.add-waits` gets here with a decided transaction, which then keeps its outcome.
         let mut next = if txn.is_prepared() { txn.clone() } else { txn.in_phase(TxnPhase::Ongoing, older, self.wall) };
         next.partitions.extend(partitions.iter().cloned());
         RequestDecision::Store(next)
@@ -117,10 +129,12 @@ impl Situation<'_> {
     pub fn end(&self, producer: Producer, commit: bool, older: bool) -> RequestDecision {
         let Some(txn) = self.txn else { return RequestDecision::Refuse(TxnError::InvalidProducerIdMapping) };
         let raises = !older && self.rules.on(Rule::TxnNewEpoch);
+        // `overturns` can be true only in the mutant without `txn.one-outcome`.
         let agrees = self.rules.holds(Rule::TxnOneOutcome, txn.outcome() == Some(commit));
         let overturns = agrees && txn.outcome() != Some(commit);
         let busy = self.pending || (txn.is_prepared() && !overturns);
-        // The producer may already have the id and epoch that the completion is about to store (KAFKA-18464).
+        // With KIP-890 this comes before the checks of id and epoch. The producer may already use the id and epoch that
+        // the completion is about to store, and must retry rather than be fenced (KAFKA-18464).
         if raises && busy {
             return RequestDecision::Busy;
         }
@@ -128,6 +142,8 @@ impl Situation<'_> {
         if txn.producer.id != producer.id && !replaced {
             return RequestDecision::Refuse(TxnError::InvalidProducerIdMapping);
         }
+        // With KIP-890 the first EndTxn has raised the epoch, so a repeated one has the previous epoch. It is accepted
+        // only until the next transaction begins, and so cannot end that one (KAFKA-17754).
         let previous = replaced || txn.has_epoch(producer.epoch.saturating_add(1));
         let repeated = raises && previous && txn.outcome().is_some() && self.rules.on(Rule::TxnEndRetry);
         if !self.rules.holds(Rule::TxnEndEpoch, repeated || txn.has_epoch(producer.epoch)) {
@@ -136,18 +152,22 @@ impl Situation<'_> {
         if busy {
             return RequestDecision::Busy;
         }
+        // Only the mutant without `txn.one-outcome` gets here with a decided transaction.
         if txn.is_prepared() {
             return RequestDecision::Store(txn.decided(commit, false, older, self.wall));
         }
-        // With KIP-890 a producer cannot know whether a partition was added, so it may abort in any case.
+        // With KIP-890 a producer cannot know whether a partition was added, so it may abort even if no transaction is
+        // open.
         if txn.phase == TxnPhase::Ongoing || (raises && !commit && !repeated) {
             let next = txn.decided(commit, raises, older, self.wall);
+            // If the markers take the very last epoch, the producer continues with a new producer id.
             return match (next.producer.epoch, self.unused_id) {
                 (..=LAST_EPOCH, _) => RequestDecision::Store(next),
                 (_, None) => RequestDecision::NeedsProducerId,
                 (_, next_id) => RequestDecision::Store(Transaction { next_id, ..next }),
             };
         }
+        // No transaction is open. The request is valid only as a repetition of the one that ended the last transaction.
         match txn.outcome().is_some() && agrees && (repeated || !raises) {
             true => RequestDecision::Repeat(txn.producer),
             false => RequestDecision::Refuse(TxnError::InvalidTxnState),

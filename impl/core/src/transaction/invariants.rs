@@ -18,10 +18,13 @@ pub(super) fn first(coordinator: &TransactionCoordinator, unanswered: usize) -> 
         (over.all(|transaction| transaction.partitions.is_empty()), "a transaction that is over has no partitions"),
         (unmarked.keys().take(CHECKED).all(is_decided), "markers are written only for a decided transaction"),
         (decided.all(|(id, _)| unmarked.contains_key(id)), "a decided transaction gets its markers"),
-        (marked.all(|id| pending.contains_key(id) || timers.has(id)), "a transaction with its markers is completed"),
+        (
+            marked.all(|id| pending.contains_key(id) || timers.has(id)),
+            "a transaction that has all its markers will be completed",
+        ),
         (pending.len() == coordinator.commits.waiting().len(), "each pending change waits for its commit"),
-        (marker_request.is_none() || coordinator.outbox.is_empty(), "no marker waits while the host does"),
+        (marker_request.is_none() || coordinator.outbox.is_empty(), "markers are handed over as soon as the host asks"),
         (timers.keeps_invariant(), "an id has one timer"),
-        (pending.len() > CHECKED || waiters() == unanswered, "each request that waits will be answered"),
+        (pending.len() > CHECKED || waiters() == unanswered, "each request that waits will get a response"),
     ])
 }

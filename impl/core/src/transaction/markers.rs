@@ -12,7 +12,8 @@ impl TransactionCoordinator {
         self.decisions += 1;
         self.unmarked.insert(id.clone(), (self.decisions, txn.partitions.clone()));
         if self.is_marked(&id) {
-            // This step may have appended already.
+            // There are no partitions to mark. A timer stores the completion, because a step may append only once and
+            // this one may have done so.
             return self.timers.set(at.now, id);
         }
         let marker = TransactionMarker {
@@ -25,7 +26,7 @@ impl TransactionCoordinator {
         self.hand_over_markers(fx);
     }
 
-    /// Answers this request as soon as there are markers. It replaces an earlier one.
+    /// Holds the host's request until there are markers. An earlier request that still waits gets an empty response.
     pub(super) fn await_markers(&mut self, token: Token, fx: &mut Vec<TxnEffect>) {
         self.hand_over_markers(fx);
         self.marker_request = Some(token);
@@ -54,9 +55,11 @@ impl TransactionCoordinator {
                 partitions.iter().for_each(|partition| _ = unmarked.remove(partition));
                 self.is_marked(id)
             }
-            // The report is about an earlier transaction.
+            // The report is late or repeated, and is about an earlier transaction. It must not complete the current one
+            // (KAFKA-10080).
             None => !self.rules.on(Rule::TxnCompleteOnce),
         };
+        // If the id has a pending change, the completion is being stored already.
         if done && !self.pending.contains_key(id) {
             self.complete(at, id, fx);
         }

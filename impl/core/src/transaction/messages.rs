@@ -42,11 +42,11 @@ pub enum TxnRequest {
     Init { id: String, timeout_ms: i32, producer: Option<Producer> },
     /// AddPartitionsToTxn or AddOffsetsToTxn.
     Add { id: String, producer: Producer, partitions: BTreeSet<TxnPartition>, older: bool },
-    /// A leader asks whether partitions are in the open transaction. The answer is [`TxnReply::Missing`].
+    /// A leader asks whether partitions are in the open transaction. The response is [`TxnReply::Missing`].
     Verify { id: String, producer: Producer, partitions: BTreeSet<TxnPartition> },
     /// EndTxn.
     End { id: String, producer: Producer, commit: bool, older: bool },
-    /// The host waits for markers to deliver. The answer is [`TxnReply::Markers`].
+    /// The host waits for markers to deliver. The response is [`TxnReply::Markers`].
     NextMarkers,
     /// These partitions have committed the marker of [`Markers::decision`], or do not exist.
     Marked { id: String, decision: u64, partitions: Vec<TxnPartition> },
@@ -78,7 +78,7 @@ impl TxnRequest {
     }
 }
 
-/// The answer to a request that is not refused.
+/// The response to a request that is not refused.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum TxnReply {
@@ -86,7 +86,7 @@ pub enum TxnReply {
     Done(Producer),
     /// The host must repeat the request with an unused producer id.
     NeedsProducerId,
-    /// Those of the partitions in the request that are not in the transaction.
+    /// The requested partitions that are not in the transaction.
     Missing(BTreeSet<TxnPartition>),
     /// Markers to deliver.
     Markers(Vec<Markers>),
@@ -94,7 +94,7 @@ pub enum TxnReply {
     Noted,
 }
 
-/// The answer to a [`TxnRequest`].
+/// The response to a [`TxnRequest`].
 pub type TxnResponse = Result<TxnReply, ResponseError>;
 
 /// The effects of a step.
@@ -105,7 +105,7 @@ pub type TxnEffect = HostEffect<TxnResponse>;
 pub struct Markers {
     /// The transactional id.
     pub id: String,
-    /// Tells this transaction from later ones of the same id.
+    /// The number of the decision, which distinguishes this transaction from later ones of the same id.
     pub decision: u64,
     /// What each partition gets.
     pub marker: TransactionMarker,
@@ -122,7 +122,7 @@ pub struct TransactionMarker {
     pub coordinator_epoch: i32,
     /// Commit or abort.
     pub commit: bool,
-    /// Who sends it.
+    /// The sender of the marker.
     pub source: MarkerSource,
 }
 
@@ -149,7 +149,7 @@ pub fn by_topic<'a>(partitions: impl IntoIterator<Item = &'a TxnPartition>) -> V
     topics
 }
 
-/// A refusal as clients get it.
+/// The error code that clients get for a refusal.
 pub(crate) fn response_error(error: TxnError) -> ResponseError {
     match error {
         TxnError::InvalidProducerIdMapping => ResponseError::InvalidProducerIdMapping,

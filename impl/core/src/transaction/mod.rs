@@ -1,11 +1,90 @@
 //! The transaction coordinator of one partition of `__transaction_state` (KIP-98, KIP-890).
 //!
-//! [`TransactionCoordinator`] is a [`Machine`]. Each change of a transactional id is one record. It is *pending* until
-//! that record is committed; only then does it take effect, and its request is answered. An id has at most one pending
-//! change, and requests that would need another get CONCURRENT_TRANSACTIONS.
+//! A transactional producer writes to several partitions, and either all its records count or none. This is a two-phase
+//! commit. The coordinator first stores its **decision** in its own log, and then has a **marker** with that decision
+//! appended to each partition of the transaction. Consumers with `read_committed` wait for the marker, and skip aborted
+//! records.
 //!
-//! The host delivers the markers of decided transactions: it fetches them with [`TxnRequest::NextMarkers`], and reports
-//! each partition that has committed its marker with [`TxnRequest::Marked`].
+//! A producer is known by its **transactional id**, which hashes to this coordinator's partition. The coordinator gives
+//! each process a producer id and a **producer epoch**. A higher epoch fences all earlier processes, the **zombies**.
+//!
+//! # The states of a transactional id
+//!
+//! ```text
+//!                            ┌─ commit ─▶ PrepareCommit ── all markers written ─▶ CompleteCommit ─┐
+//! Empty ── add ─▶ Ongoing ───┤                                                                    │
+//!                    ▲       └─ abort ──▶ PrepareAbort ─── all markers written ─▶ CompleteAbort ──┤
+//!                    └───────────────── add, for the next transaction ────────────────────────────┘
+//! ```
+//!
+//! A timeout or a new process also aborts an ongoing transaction. With KIP-890, a producer may abort even if no
+//! transaction is ongoing. InitProducerId leads from a complete state back to `Empty`, and an id that stays unused for
+//! transactional.id.expiration.ms is deleted.
+//!
+//! Each change of state is one record, and is **pending** until that record is committed. Only then does it take
+//! effect, and its request gets the response. An id has at most one pending change, and requests that would need
+//! another get CONCURRENT_TRANSACTIONS, which clients retry.
+//!
+//! # The normal path
+//!
+//! 1. InitProducerId gives the process its producer id and a new epoch ([`TxnRequest::Init`]).
+//! 2. Each partition is added to the transaction before its first record ([`TxnRequest::Add`]). The records themselves
+//!    go to the partitions' leaders, not through the coordinator.
+//! 3. EndTxn stores the decision ([`TxnRequest::End`]). The producer gets its response once the decision is committed,
+//!    without waiting for the markers.
+//! 4. The host delivers the markers. When every partition has committed its marker, the coordinator stores the
+//!    completion.
+//!
+//! # Two protocols
+//!
+//! The code calls the protocol before KIP-890 `older`.
+//!
+//! | | before KIP-890 | with KIP-890 (`transaction.version` 2) |
+//! |---|---|---|
+//! | who adds a partition | the producer; the leader verifies that it did | the partition's leader |
+//! | EndTxn raises the epoch | no | yes, so each transaction has its own |
+//! | a late EndTxn or marker | can end the next transaction (KAFKA-17754) | is recognised by its epoch |
+//!
+//! # What can go wrong
+//!
+//! `specs/transactions.md` has all the rules, each with the failure that it prevents. The rules for records, markers
+//! and consumers are in [`Partition`](crate::Partition).
+//!
+//! - **A process dies in mid-transaction.** Its successor first aborts that transaction (`txn.init-aborts`), and waits
+//!   for the markers (`txn.init-waits`). Without a successor, the transaction times out.
+//! - **A zombie goes on.** Each new process gets a new epoch (`txn.init-epoch`), and so does each abort that the
+//!   producer did not ask for (`txn.fence-epoch`, `txn.timeout-epoch`). Requests with an old epoch are refused
+//!   (`txn.add-epoch`, `txn.end-epoch`).
+//! - **The response to EndTxn is lost.** The repeated request gets the same response (`txn.end-retry`), and a request
+//!   for the other outcome is refused (`txn.one-outcome`). With KIP-890, a late copy cannot end the next transaction
+//!   (`txn.new-epoch`).
+//! - **A partition gets no marker.** Its consumers would wait for ever. No partition is added after the decision
+//!   (`txn.add-waits`), and the transaction is complete only when all have their marker (`txn.complete-marked`,
+//!   `txn.complete-once`).
+//! - **The coordinator fails over.** Nobody hears of a decision before it is committed (`txn.decision-committed`). The
+//!   next coordinator reads the whole log first (`txn.load-first`), and sends the markers of decided transactions again
+//!   (`txn.resume-markers`).
+//! - **A producer id runs out of epochs.** Epochs have 16 bits. The highest is kept for the markers that fence the last
+//!   producer, and the transactional id continues with a new producer id.
+//!
+//! # What the host does
+//!
+//! [`TransactionCoordinator`] is a [`Machine`]: the host appends its records and reports the high watermark. The host
+//! also supplies an unused producer id when a request needs one ([`TxnReply::NeedsProducerId`]), and delivers the
+//! markers. It fetches them with [`TxnRequest::NextMarkers`], and reports each partition that has committed its marker
+//! with [`TxnRequest::Marked`].
+//!
+//! # Files
+//!
+//! | file | holds |
+//! |---|---|
+//! | `decide.rs` | the guards: what InitProducerId, AddPartitionsToTxn and EndTxn do in each state |
+//! | `requests.rs` | turns the result of those guards into an event, a record and a response |
+//! | `state.rs` | the state of one transactional id, and its record |
+//! | `markers.rs` | from the decision to the completion |
+//! | `timers.rs` | timeouts, expiry, and retries of failed appends |
+//! | `admin.rs` | ListTransactions and DescribeTransactions |
+//! | `messages.rs`, `invariants.rs` | requests and settings, and what holds between steps |
 
 mod admin;
 mod decide;
@@ -51,7 +130,7 @@ pub struct TransactionCoordinator {
     pending: BTreeMap<String, Pending>,
     /// The ids of the pending changes, in the order of their records.
     commits: Commits<(), String>,
-    /// For each decided transaction: its number, and the partitions that lack their marker.
+    /// For each decided transaction: the number of its decision, and the partitions that lack their marker.
     unmarked: BTreeMap<String, (u64, BTreeSet<TxnPartition>)>,
     /// The number of decisions so far.
     decisions: u64,
@@ -72,7 +151,7 @@ enum Stage {
 
 #[derive(Debug)]
 struct Pending {
-    /// None deletes the id.
+    /// The state after the change. `None` deletes the id.
     next: Option<Transaction>,
     waiter: Option<Waiter>,
 }
@@ -86,7 +165,7 @@ struct Waiter {
 }
 
 impl Pending {
-    /// Answers the waiting request with the error for a failed or late append.
+    /// Responds to the waiting request with the error for a failed or late append.
     fn fail(&mut self, error: ResponseError, fx: &mut Vec<TxnEffect>) {
         if let Some(Waiter { token, .. }) = self.waiter.take() {
             fx.push(TxnEffect::Reply { token, response: Err(coordinator_error(error)) });
@@ -121,10 +200,12 @@ impl TransactionCoordinator {
         }
     }
 
-    /// Starts answering: event `txn-load`.
+    /// Starts to serve requests: event `txn-load`.
     fn activate(&mut self, at: &StepContext<'_>, fx: &mut Vec<TxnEffect>) {
         self.stage = Stage::Active;
         self.timers.start(at.now, &self.config);
+        // The log has each decision, but not which partitions have their marker. So all markers are sent again, and a
+        // partition accepts a second copy (`txn.marker-again`).
         let resumes = self.rules.on(Rule::TxnResumeMarkers);
         let found = |(id, txn): (&String, &Transaction)| LoadedTxn {
             id: id.clone(),
@@ -166,6 +247,7 @@ impl TransactionCoordinator {
         let (phase, prepared) = (next.phase, next.is_prepared());
         let before = self.transactions.insert(id.clone(), next);
         if !prepared {
+            // The completion is committed, or no transaction was decided.
             self.unmarked.remove(&id);
         } else if before.is_none_or(|before| before.phase != phase) {
             self.send_markers(at, id, fx);
@@ -174,7 +256,7 @@ impl TransactionCoordinator {
 }
 
 impl Machine for TransactionCoordinator {
-    /// An unused producer id, for a request that was answered with [`TxnReply::NeedsProducerId`].
+    /// An unused producer id, for a request that got the reply [`TxnReply::NeedsProducerId`].
     type Caller = Option<i64>;
     type Request = TxnRequest;
     type Response = TxnResponse;
@@ -218,6 +300,7 @@ impl Machine for TransactionCoordinator {
         let Some(id) = self.commits.appended(outcome.ok()).and_then(|(_, mut ids)| ids.pop()) else { return };
         if let Err(error) = outcome {
             fx.push(TxnEffect::Trace(Event::TxnRefused { tp: self.tp }));
+            // Nothing has changed. A client retries by itself, and a change without a request is retried by a timer.
             match self.pending.remove(&id) {
                 Some(mut change) if change.waiter.is_some() => change.fail(error, fx),
                 _ => self.timers.set(at.now + TRY_AGAIN, id),
@@ -230,12 +313,14 @@ impl Machine for TransactionCoordinator {
             return self.stored(at, id, fx);
         }
         // The record may be committed at any later time, so the change stays pending even if its request times out.
-        // deviation[broker.txn-committed-only]
+        // Otherwise an abort could follow a commit that is still in the log. deviation[broker.txn-committed-only]
         self.commits.wait(Millis::MAX, id);
     }
 
     fn high_watermark(&mut self, at: &StepContext<'_>, high_watermark: i64, fx: &mut Vec<TxnEffect>) {
         self.commits.commit(high_watermark);
+        // The loaded log may end with a decision that the next leader lacks. No marker is sent for it before the
+        // commit.
         if self.stage == Stage::Loaded && self.rules.holds(Rule::TxnDecisionCommitted, self.commits.is_committed()) {
             self.activate(at, fx);
         }

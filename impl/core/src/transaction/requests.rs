@@ -1,4 +1,4 @@
-//! Turns the verdict on a request into its event, its record and its answer.
+//! Turns the decision about a request into its event, its record and its response.
 
 use bellwether_trace::{Event, TxnAdd, TxnEnd, TxnInit, TxnOutcome, TxnVerify};
 use bellwether_wire::ResponseError;
@@ -8,7 +8,7 @@ use super::state::KIP_890;
 use super::{Pending, TransactionCoordinator, TxnEffect, TxnReply, TxnRequest, Waiter, response_error};
 use crate::{Millis, StepContext, Token};
 
-/// The immediate answer. None if it comes in a later step.
+/// The immediate response. `None` if the response comes in a later step.
 type Handled = Result<Option<TxnReply>, ResponseError>;
 
 impl TransactionCoordinator {
@@ -41,7 +41,8 @@ impl TransactionCoordinator {
                 let event = |outcome| Event::TxnEnd(TxnEnd { tp, id: id.clone(), producer, commit, older, outcome });
                 self.carry_out(at, token, &id, decision, event, fx)
             }
-            // A pending decision does no harm: its marker cancels the leader's question, or follows the record.
+            // A pending decision need not block this. If its marker reaches the partition first, it invalidates the
+            // leader's permit (`txn.verify-guard`). Otherwise it follows the record, and ends the transaction with it.
             TxnRequest::Verify { id, producer, partitions } => {
                 let situation = self.situation(at, &id, unused_id)?;
                 let txn = situation.owned_by(producer).map_err(response_error)?;
@@ -107,6 +108,7 @@ impl TransactionCoordinator {
             RequestDecision::NeedsProducerId => return Ok(Some(TxnReply::NeedsProducerId)),
         };
         let event = event(TxnOutcome::Stores(next.traced()));
+        // The request waits for the commit for as long as the transaction's timeout.
         let waiter = Waiter { token, response, deadline: at.now + Millis::try_from(next.timeout_ms).unwrap_or(0) };
         self.store(at, id, Pending { next: Some(next), waiter: Some(waiter) }, event, fx);
         Ok(None)

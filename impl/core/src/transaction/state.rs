@@ -7,13 +7,13 @@ use bellwether_wire::coordinator::{TransactionTopic, TransactionValue};
 
 use super::by_topic;
 
-/// The last epoch that a producer gets. The one above it is left for the markers that fence that producer.
+/// The last epoch that a producer gets. The epoch above it is reserved for the markers that fence that producer.
 /// deviation[broker.txn-last-epoch]
 pub(super) const LAST_EPOCH: i16 = i16::MAX - 1;
 /// The level of transaction.version that stands for KIP-890's protocol.
 pub(super) const KIP_890: i16 = 2;
 
-/// The phases with their names in responses. A phase's place is its number in records.
+/// The phases with their names in responses. A phase's index here is its number in records.
 pub(super) const PHASES: [(TxnPhase, &str); 6] = [
     (TxnPhase::Empty, "Empty"),
     (TxnPhase::Ongoing, "Ongoing"),
@@ -27,11 +27,11 @@ pub(super) const PHASES: [(TxnPhase, &str); 6] = [
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Transaction {
     pub producer: Producer,
-    /// The producer id that the last change has replaced. A repeated request still has it.
+    /// The producer id that the last change has replaced. A repeated request still names that id.
     pub previous_id: Option<i64>,
     /// The producer id that takes over when this transaction is complete.
     pub next_id: Option<i64>,
-    /// The epoch that a repeated InitProducerId has (KIP-360). It is not in the record.
+    /// The epoch that a repeated InitProducerId would claim (KIP-360). It is not stored in the record.
     pub previous_epoch: Option<i16>,
     pub timeout_ms: i32,
     pub phase: TxnPhase,
@@ -79,7 +79,7 @@ impl Transaction {
         self.next_id.map_or(self.producer, |id| Producer { id, epoch: 0 })
     }
 
-    /// The transaction in another phase. One that was not open begins at this time.
+    /// The transaction in another phase. If it was not ongoing, it begins at the time `wall`.
     pub fn in_phase(&self, phase: TxnPhase, older: bool, wall: i64) -> Transaction {
         let started_ms = if self.phase == TxnPhase::Ongoing { self.started_ms } else { wall };
         Transaction { phase, older, started_ms, updated_ms: wall, previous_id: None, ..self.clone() }

@@ -1,4 +1,4 @@
-//! What a coordinator does unasked: it aborts transactions that take too long, and deletes ids that are not in use.
+//! A coordinator's timed work: it aborts transactions that take too long, and deletes ids that are not in use.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +15,7 @@ pub(super) struct Timers {
     timeouts: Millis,
     /// The next search for expired ids.
     expirations: Millis,
-    /// Ids that may need a change, each in a step of its own.
+    /// The ids that may need a change, by time. Each gets a step of its own, because a step appends only once.
     queue: BTreeSet<(Millis, String)>,
     /// The time of each id in the queue.
     queued: BTreeMap<String, Millis>,
@@ -26,7 +26,7 @@ impl Timers {
         (self.timeouts, self.expirations) = (now + config.timeout_check_ms, now + config.expiration_check_ms);
     }
 
-    /// Looks at this id at that time, instead of any other.
+    /// Schedules a check of `id` for the time `at`, in place of any that is already scheduled.
     pub fn set(&mut self, at: Millis, id: String) {
         if let Some(before) = self.queued.insert(id.clone(), at) {
             self.queue.remove(&(before, id.clone()));
@@ -90,10 +90,14 @@ impl TransactionCoordinator {
 
     /// Stores the change that an id needs, if any: event `txn-complete`, `txn-timeout` or `txn-expire`.
     fn advance(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<TxnEffect>) {
+        // The state may have changed since the timer was set, so the conditions are checked again. An id with a pending
+        // change is left to the next periodic search.
         let Some(txn) = self.transactions.get(id).filter(|_| !self.pending.contains_key(id)) else { return };
         if self.is_marked(id) {
             self.complete(at, id, fx);
         } else if txn.has_timed_out(at.wall) {
+            // The producer may be alive and unaware of the abort. A new epoch keeps it from committing the other half
+            // of the transaction (KAFKA-6119).
             let older = at.topics.transaction_version() < KIP_890;
             let next = txn.decided(false, self.rules.on(Rule::TxnTimeoutEpoch), older, at.wall);
             let event = Event::TxnTimeout(TxnChange { tp: self.tp, id: id.to_owned(), state: next.traced() });

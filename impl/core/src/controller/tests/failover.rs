@@ -57,9 +57,10 @@ fn the_next_controller_completes_a_controlled_shutdown() {
     assert!(!hosted.replayed.unfenced(1));
 }
 
-/// Each request is based on metadata that a deposed controller lacks, and its sender would not ask again.
+/// A deposed controller could refuse each of these requests because its metadata is outdated, and the sender would not
+/// retry.
 #[test]
-fn final_answers_wait_for_a_commit() {
+fn final_responses_wait_for_a_commit() {
     let mut hosted = Hosted::with_topic();
     assert!(hosted.heartbeat(1, false), "an ordinary heartbeat needs none");
     let newer = Heartbeat { broker: 1, broker_epoch: 99, metadata_offset: 99, want_shut_down: false };

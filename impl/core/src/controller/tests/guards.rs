@@ -10,11 +10,11 @@ type AlterResult = Result<AcceptedIsr, ErrorCode>;
 fn alter(fixture: &mut Fixture, request: AlterPartition) -> AlterResult {
     let decision = fixture.run(|c, _| c.alter_partition(request.clone()));
     match (&decision.reply, decision.events.as_slice()) {
-        (verdict, [Event::AlterPartition { tp, broker, error, metadata_offset, isr, .. }]) => {
+        (result, [Event::AlterPartition { tp, broker, error, metadata_offset, isr, .. }]) => {
             assert_eq!((*tp, *broker), (request.tp, request.broker));
             assert!(isr.is_sorted());
-            assert_eq!(*error, verdict.as_ref().err().copied().unwrap_or(ErrorCode::None));
-            let writes = matches!(verdict, Ok(_) | Err(ErrorCode::IneligibleReplica));
+            assert_eq!(*error, result.as_ref().err().copied().unwrap_or(ErrorCode::None));
+            let writes = matches!(result, Ok(_) | Err(ErrorCode::IneligibleReplica));
             let written = writes.then(|| fixture.controller.image().offset());
             assert_eq!(*metadata_offset, written);
         }
@@ -152,7 +152,7 @@ fn an_isr_with_an_older_incarnation_is_refused() {
     });
 }
 
-/// The leader retried after a timeout, and ends its proposal on the answer to the second copy.
+/// The leader retried after a timeout, and ends its proposal on the response to the second copy.
 #[test]
 fn a_late_copy_of_a_refused_request_is_refused_after_the_member_returns() {
     let refused = |rules| {

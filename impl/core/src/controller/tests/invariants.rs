@@ -130,9 +130,9 @@ struct Run {
     asked: Option<Vec<NodeId>>,
 }
 
-type Verdict = Result<(), String>;
+type CheckResult = Result<(), String>;
 
-fn demand(holds: bool, what: impl FnOnce() -> String) -> Verdict {
+fn demand(holds: bool, what: impl FnOnce() -> String) -> CheckResult {
     if holds { Ok(()) } else { Err(what()) }
 }
 
@@ -150,7 +150,7 @@ impl Run {
         }
     }
 
-    fn step(&mut self, input: Input) -> Verdict {
+    fn step(&mut self, input: Input) -> CheckResult {
         let before = self.fixture.controller.image().clone();
         let events = match input {
             Input::Register { broker, incarnation, clean } => {
@@ -269,7 +269,7 @@ impl Run {
     }
 
     /// Judges several decisions in a row, each by its records and events.
-    fn judge_all(&mut self, before: MetadataImage, decisions: Vec<Decision<()>>) -> Verdict {
+    fn judge_all(&mut self, before: MetadataImage, decisions: Vec<Decision<()>>) -> CheckResult {
         for decision in &decisions {
             demand(decision.first_offset == self.fixture.log.len() as i64, || "a gap in the log".into())?;
             self.fixture.log.extend(decision.records.iter().cloned());
@@ -284,7 +284,7 @@ impl Run {
     }
 
     /// Checks the invariants after one step from `before`, or after several.
-    fn judge(&mut self, before: &MetadataImage, one_step: bool) -> Verdict {
+    fn judge(&mut self, before: &MetadataImage, one_step: bool) -> CheckResult {
         let (image, unclean) = (self.fixture.controller.image(), self.unclean);
         for (tp, state) in image.partitions() {
             let replicas = &state.replicas;
@@ -352,7 +352,7 @@ fn taken_back(was: &PartitionState, is: &PartitionState) -> bool {
 }
 
 /// Whether the events describe exactly what changed.
-fn judge_events(before: &MetadataImage, after: &MetadataImage, events: &[Event]) -> Verdict {
+fn judge_events(before: &MetadataImage, after: &MetadataImage, events: &[Event]) -> CheckResult {
     let mut told = BTreeMap::new();
     let mut last = None;
     for event in events {
@@ -370,7 +370,7 @@ fn judge_events(before: &MetadataImage, after: &MetadataImage, events: &[Event])
                 (Some(*metadata_offset), vec![Change { tp: *tp, state: state.clone() }])
             }
             Event::AlterPartition { tp, error, metadata_offset, completed, .. } => {
-                // Refusing a member ends the proposal, and with it the partition epoch.
+                // The refusal of a member starts a new partition epoch.
                 let ends = [ErrorCode::None, ErrorCode::NewLeaderElected, ErrorCode::IneligibleReplica];
                 let written = after.partition(*tp).cloned().filter(|_| ends.contains(error));
                 let same = completed.is_none() || *completed == written;
@@ -479,8 +479,8 @@ mod deep {
             let caught = (0..1000).any(|i| {
                 let inputs = prop::collection::vec(input(), 80).new_tree(&mut runner).unwrap().current();
                 let mut run = Run::new(Rules::without(rule), i % 2 == 0);
-                let verdict = inputs.into_iter().try_for_each(|input| run.step(input));
-                verdict.is_err_and(|why| why.contains(complaint))
+                let result = inputs.into_iter().try_for_each(|input| run.step(input));
+                result.is_err_and(|why| why.contains(complaint))
             });
             assert!(caught, "{rule} was not caught");
         }

@@ -215,7 +215,7 @@ fn topic_configs_are_validated_like_kafkas() {
 }
 
 #[test]
-fn validate_only_gives_the_same_answer_and_creates_nothing() {
+fn validate_only_gives_the_same_response_and_creates_nothing() {
     let mut fixture = Fixture::with_brokers(Rules::all(), 3);
     let wanted = CreateTopic { num_partitions: 3, replication_factor: 2, ..topic("t") };
     let dry = fixture.run(|c, _| c.create_topics(vec![wanted.clone()], true));

@@ -8,11 +8,13 @@ use bellwether_wire::coordinator::Assignment;
 /// A topic's id, the partitions that may be assigned, the number of all its partitions, and its subscribers.
 pub(super) type Subscribed<'a> = (Uuid, Vec<i32>, i32, Vec<&'a str>);
 
-/// Each partition of a topic has the same number of readers: as few as give every subscriber a partition. A member
-/// loses nothing when its partitions change, so the assignor does not try to keep them. deviation[broker.share-assignor]
+/// Each partition of a topic has the same number of readers: the smallest number that gives every subscriber a
+/// partition. A member loses nothing when its partitions change, so the assignor does not try to keep them.
+/// deviation[broker.share-assignor]
 pub(super) fn assign<'a>(topics: &[Subscribed<'a>]) -> BTreeMap<&'a str, Assignment> {
     let mut targets: BTreeMap<&str, Assignment> = BTreeMap::new();
-    // Each topic goes on where the last one ended, so that the first members do not get the rest of every topic.
+    // Each topic starts at the member where the previous topic ended, so that the same members do not get the remainder
+    // of every topic.
     let mut turn = 0;
     for (topic, partitions, _, members) in topics.iter().filter(|(_, partitions, ..)| !partitions.is_empty()) {
         let readers = members.len().div_ceil(partitions.len());

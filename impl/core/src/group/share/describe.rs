@@ -1,4 +1,4 @@
-//! What tools learn of a share group.
+//! Describes share groups for administrative requests.
 
 use std::collections::BTreeSet;
 
@@ -25,7 +25,7 @@ impl GroupCoordinator {
         Ok(described)
     }
 
-    /// The partitions for which a group has a state. None if it is no share group.
+    /// The partitions for which a group has a state. Empty if it is not a share group.
     #[doc(hidden)]
     pub fn share_partitions(&self, id: &str) -> Result<Assignment, ResponseError> {
         self.check_loaded()?;

@@ -43,7 +43,7 @@ impl GroupCoordinator {
                 step.reply.heartbeat = heartbeat.with_member_epoch(LEFT);
                 return Ok(step);
             }
-            // The answer with its new epoch may have been lost.
+            // The member may have missed the response with its new epoch.
             (Some(current), epoch) if [current.member_epoch, current.previous_member_epoch].contains(&epoch) => {}
             _ => return refuse(ResponseError::FencedMemberEpoch, "The member has another epoch, and must rejoin."),
         }
@@ -52,6 +52,7 @@ impl GroupCoordinator {
         let topics = group.subscribed(at, name, Some(&about));
         let (mut records, epoch, current) = group.advance(id, (name, &before, &about), &topics);
 
+        // Partitions without a share state need an initialisation, unless the group has a pending operation.
         let mut missing = Assignment::new();
         for (topic, ready, count, _) in topics.iter().filter(|_| !self.has_operation(at, id)) {
             let lacking = BTreeSet::from_iter((0..*count).filter(|partition| ready.binary_search(partition).is_err()));
@@ -107,7 +108,8 @@ impl GroupCoordinator {
 }
 
 impl ShareGroup {
-    /// The existing topics that the members subscribe to, if this one subscribes as `about` says, or has left.
+    /// The existing topics that the members subscribe to. The member `name` counts with the subscription in `about`, or
+    /// not at all for `None`.
     fn subscribed<'a>(
         &'a self,
         at: &StepContext<'_>,

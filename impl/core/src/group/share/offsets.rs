@@ -1,4 +1,4 @@
-//! Resets and deletions of a share group's start offsets, and the end of each errand.
+//! Resets and deletions of a share group's start offsets, and the end of each pending operation.
 
 use std::collections::BTreeSet;
 
@@ -57,12 +57,14 @@ impl GroupCoordinator {
         states: &States,
         partitions: Assignment,
     ) -> Result<Step, ShareRefusal> {
+        // No partition leader is told of a reset, so it would go on serving the members from the old start offset.
         if !self.rules.holds(Rule::ShareResetEmpty, group.members.is_empty()) {
             return Err((ResponseError::NonEmptyGroup, "The share group has members.".into()));
         }
         if self.has_operation(at, id) {
             return Err((ResponseError::CoordinatorLoadInProgress, "The group's states are being changed.".into()));
         }
+        // The new group epoch becomes the state epoch, which fences writes from before the reset (KAFKA-20910).
         let epoch = match self.shares.contains_key(id) {
             true => group.epoch + i32::from(self.rules.on(Rule::ShareResetNewEpoch)),
             false => group.epoch,
@@ -127,7 +129,7 @@ impl GroupCoordinator {
         Ok(Step { records, change: ShareGroupChange::Settled, epoch: group.epoch, reply: ShareGroupReply::default() })
     }
 
-    /// Fails if the errand took so long that another one has begun.
+    /// Ends a pending operation. Fails if it took so long that another one has started.
     fn end_operation(&mut self, id: &str, operation: Token) -> Result<&ShareGroup, ShareRefusal> {
         if self.operations.get(id).is_none_or(|(token, _)| *token != operation) {
             return Err((ResponseError::CoordinatorNotAvailable, "The share coordinators took too long.".into()));

@@ -8,7 +8,8 @@ use super::{ShareGroup, States};
 use crate::group::{GroupCoordinator, StepContext};
 
 impl GroupCoordinator {
-    /// Applies a record of a share group. After compaction they come in any order, so each value can create the group.
+    /// Applies a record of a share group. After compaction the records come in any order, so each record with a value
+    /// can create the group.
     pub(in crate::group) fn load_share(&mut self, record: GroupRecord) {
         let shares = &mut self.shares;
         match record {
@@ -43,14 +44,14 @@ impl GroupCoordinator {
                     deleting: value.deleting_topics.into_iter().map(|(id, _)| id).collect(),
                 };
             }
-            // The other tombstones are followed by that of their member or group.
+            // The other tombstones need no action, because the tombstone of their member or group follows.
             _ => {}
         }
     }
 }
 
 impl ShareGroup {
-    /// The record that gives the group these states, if it has others. It leaves out deleted topics.
+    /// The record that gives the group these states. `None` if it has them already. Deleted topics are left out.
     pub(super) fn states_record(&self, at: &StepContext<'_>, id: &str, states: &States) -> Option<GroupRecord> {
         let named = |topic: &Uuid| Some((*topic, at.topics.name(*topic)?));
         let listed = |all: &Assignment| {

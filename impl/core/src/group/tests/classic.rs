@@ -22,7 +22,7 @@ fn only_the_leader_gets_the_member_list() {
     let two = w.joined(second);
     assert_eq!((two.generation_id, two.members.len()), (2, 0));
     assert_eq!(two.protocol_name.as_deref(), Some("range"));
-    // The answer was lost: it is sent again, to the leader with the members.
+    // The response was lost: it is sent again, to the leader with the members.
     let again = w.join(&a);
     assert_eq!((w.joined(again).generation_id, w.joined(again).members.len()), (2, 2));
     let again = w.join(&b);
@@ -173,7 +173,7 @@ fn members_leave_alone_or_together() {
     assert_eq!(w.report(&a, generation), Some(ResponseError::RebalanceInProgress));
     assert_eq!(w.leave(&[(&a, None)]).members[0].error_code, 0);
     assert_eq!(w.state(), "Empty");
-    // Older versions have one member per request, and return its error for the whole answer.
+    // Older versions have one member per request, and return its error for the whole response.
     w.version = 2;
     let mut request = LeaveGroupRequest::default();
     (request.group_id, request.member_id) = (group_id(), text("nobody"));

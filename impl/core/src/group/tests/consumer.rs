@@ -179,7 +179,7 @@ fn a_wrong_member_epoch_is_fenced() {
     assert_eq!(a.epoch, 2);
     let mut ahead = Client { id: "a".into(), epoch: 3, has: a.has.clone() };
     assert_eq!(ahead.report(&mut w), Some(FencedMemberEpoch));
-    // The previous epoch is accepted after a lost answer, unless the member owns partitions that were taken from it.
+    // The previous epoch is accepted after a lost response, unless the member owns partitions that were taken from it.
     let mut lost = Client { id: "a".into(), epoch: 1, has: a.has.clone() };
     assert_eq!(lost.report(&mut w), None);
     assert_eq!(lost.epoch, 2);
@@ -422,7 +422,7 @@ fn an_unchanged_heartbeat_does_no_lookups_and_keeps_the_session() {
         assert_eq!(response.member_id.as_deref(), Some("a"));
         assert_eq!((response.heartbeat_interval_ms, given(&response)), (5_000, None));
     }
-    // A full request gets a full answer.
+    // A full request gets a full response.
     let mut full = a.joining(&["t"]);
     (full.member_epoch, full.topic_partitions) = (a.epoch, Some(owned(&a.has)));
     assert_eq!(given(&w.consumer_join_or_stay(full.clone())), Some(a.has.clone()));

@@ -189,7 +189,7 @@ fn a_group_with_a_late_record_stays_and_only_its_creator_gets_an_error() {
     w.replicate();
     w.pass(10_000);
     assert_eq!((w.joined(second).error_code, w.joined(second).generation_id), (0, 1));
-    // A member that already has its answer stays in the group.
+    // A member that already has its response stays in the group.
     let mut w = world();
     w.version = 3;
     w.held = true;
@@ -391,7 +391,7 @@ fn members_that_do_not_contact_the_new_coordinator_are_removed() {
     assert_eq!(w.state(), "Stable");
     w.pass(1_000);
     assert_eq!(w.state(), "Empty");
-    // A member that does, but gives nothing up, has no more than its rebalance timeout.
+    // A member that contacts the new coordinator, but gives nothing up, has no more than its rebalance timeout.
     let mut w = world();
     let has = given(&w.consumer_join_or_stay(consumer("a", None, 0))).expect("all of it");
     w.consumer_join_or_stay(consumer("b", None, 0));

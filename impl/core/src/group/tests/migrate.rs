@@ -19,7 +19,7 @@ impl Old {
         Old { id: String::new(), instance, generation: -1, has: Partitions::new() }
     }
 
-    /// Sends JoinGroup, and returns the token of the pending answer.
+    /// Sends JoinGroup, and returns the token of the pending response.
     fn ask(&self, w: &mut World) -> Token {
         let mut request = join(&self.id, self.instance);
         // ConsumerProtocolSubscription, version 1: topics ["t"], no user data, and its owned partitions.
@@ -42,7 +42,7 @@ impl Old {
         error(response.error_code)
     }
 
-    /// Joins a KIP-848 group, which answers immediately, and fetches its assignment.
+    /// Joins a KIP-848 group, which responds immediately, and fetches its assignment.
     fn join(&mut self, w: &mut World) -> Option<ResponseError> {
         let mut token = self.ask(w);
         if self.take(w, token) == Some(MemberIdRequired) {
@@ -69,7 +69,7 @@ impl Old {
         error(response.error_code)
     }
 
-    /// A heartbeat, and the client's reaction to the answer.
+    /// A heartbeat, and the client's reaction to the response.
     fn report(&mut self, w: &mut World) {
         match w.report(&self.id, self.generation) {
             None => {}

@@ -282,7 +282,7 @@ fn a_leader_ignores_late_fetch_responses() {
 
 #[test]
 fn a_follower_truncates_to_the_point_of_divergence() {
-    // Own log: epoch 1 up to 3, epoch 3 up to 6, epoch 4 without records. Each case: the leader's answer and the
+    // Own log: epoch 1 up to 3, epoch 3 up to 6, epoch 4 without records. Each case: the leader's response and the
     // resulting log end.
     for ((epoch, end), to) in
         [((3, 5), 5), ((3, 9), 6), ((2, 4), 3), ((1, 2), 2), ((0, 0), 0), ((7, 4), 4), ((7, 9), 6)]
@@ -382,7 +382,7 @@ fn only_ineligible_replica_withdraws_a_proposal() {
 }
 
 #[test]
-fn the_answer_to_an_outdated_alter_partition_request_is_ignored() {
+fn the_response_to_an_outdated_alter_partition_request_is_ignored() {
     for next in [metadata(101, 1, 0, &[1, 3], 1), metadata(101, 2, 1, &[2, 3], 1), metadata(101, 1, 1, &[1, 3], 1)] {
         let fx = &mut Effects::default();
         let mut p = shrinking();

@@ -317,7 +317,7 @@ fn a_consumer_of_another_leader_epoch_is_refused() {
     }
 }
 
-/// Its log and its high watermark may be from an epoch that lost.
+/// The follower's log and high watermark may be from a leader whose records were lost.
 #[test]
 fn a_follower_serves_consumers_only_after_a_response_in_this_leader_epoch() {
     let refused = (NOT_LEADER, Err(ResponseError::NotLeaderOrFollower));

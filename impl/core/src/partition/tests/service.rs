@@ -300,7 +300,7 @@ fn the_latest_offset_is_not_available_below_the_start_of_the_leader_epoch() {
 }
 
 /// A lookup by timestamp finds committed records even while the latest offset is not available. Only for records above
-/// the high watermark, or for none, is the answer uncertain.
+/// the high watermark, or for none, is the response uncertain.
 #[test]
 fn timestamp_lookups_find_committed_records_while_the_latest_offset_is_unavailable() {
     let mut p = Partition::new(TP, 1, recovered(3, 1, &[(0, 0)]), Rules::all());

@@ -1,4 +1,4 @@
-//! Transactions in a partition: permits between question and append, and the last stable offset.
+//! Transactions in a partition: permits between verification and append, and the last stable offset.
 
 use bellwether_trace::Producer;
 use bellwether_wire::ResponseError::{self, *};
@@ -70,7 +70,7 @@ fn a_truncated_transaction_does_not_hold_a_follower_back() {
 }
 
 #[test]
-fn a_marker_cancels_the_question_unless_that_is_about_the_next_transaction() {
+fn a_marker_cancels_the_verification_unless_that_is_for_the_next_transaction() {
     let mut p = leader(Rules::all(), &[1, 2, 3]);
     let late = ask(&mut p, 0, 0, Verification::Confirm);
     mark(&mut p, 0, MarkerSource::OlderProtocol);
@@ -101,7 +101,7 @@ fn a_second_batch_cannot_overtake_one_that_the_coordinator_has_delayed() {
 }
 
 #[test]
-fn a_late_copy_from_the_last_transaction_costs_the_next_one_as_in_kafka() {
+fn a_late_copy_from_the_last_transaction_blocks_the_next_one_as_in_kafka() {
     let mut p = leader(Rules::all(), &[1, 2, 3]);
     let first = ask(&mut p, 0, 0, Verification::Confirm);
     assert_eq!(append(&mut p, &first, 0), None);

@@ -214,11 +214,11 @@ impl Cluster {
         if before.0 && p.is_leader() && before.1 == p.leader_epoch() {
             holds!(before.2 <= p.high_watermark(), "a leader's high watermark goes back");
         }
-        self.judge(n)?;
+        self.check_step(n)?;
         Ok(result)
     }
 
-    fn judge(&self, n: usize) -> Outcome {
+    fn check_step(&self, n: usize) -> Outcome {
         let node = &self.nodes[n];
         holds!(node.p.waiting() == node.waiting.len(), "{} wait, not {}", node.waiting.len(), node.p.waiting());
         for (offset, record) in node.log.iter().enumerate() {

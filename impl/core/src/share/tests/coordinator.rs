@@ -73,7 +73,7 @@ impl World {
         w
     }
 
-    /// Returns the answers of the former coordinator.
+    /// Returns the responses of the former coordinator.
     fn fail_over(&mut self) -> Vec<ShareResponse> {
         let mut fx = Vec::new();
         std::mem::replace(&mut self.coordinator, ShareCoordinator::new(CONFIG, Rules::all(), Default::default()))

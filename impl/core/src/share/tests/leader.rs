@@ -1,4 +1,4 @@
-//! Tests of a leader. They answer its calls by hand.
+//! Tests of a leader. They respond to its calls by hand.
 
 use std::ops::Range;
 
@@ -47,7 +47,7 @@ impl World {
         self.leader.prepare(member, self.tp, &mut self.fx).unwrap()
     }
 
-    /// The one call that the leader has made since the last look.
+    /// The one call that the leader has made since the last check.
     fn call(&mut self) -> (CallId, Option<ShareWrite>) {
         let calls = self.fx.drain(..).filter_map(|effect| match effect {
             ShareEffect::Read { call, .. } | ShareEffect::Choose { call, .. } => Some((call, None)),
@@ -64,7 +64,7 @@ impl World {
         self.leader.read(self.tp, call, outcome, &mut self.fx);
     }
 
-    /// Answers the last write, and returns it.
+    /// Responds to the last write, and returns it.
     fn written(&mut self, outcome: Result<(), ResponseError>) -> ShareWrite {
         let (call, write) = self.call();
         self.leader.written(self.tp, call, outcome, &mut self.fx);
@@ -260,7 +260,7 @@ fn requests_need_a_session_and_a_leader() {
 }
 
 #[test]
-fn a_portion_that_nears_the_limit_comes_in_smaller_parts_and_at_last_record_by_record() {
+fn a_delivery_batch_that_nears_the_limit_comes_in_smaller_parts_and_at_last_record_by_record() {
     let mut w = World::loaded();
     for (deliveries, end) in [(1, 8), (2, 8), (3, 8), (4, 4), (5, 1)] {
         assert_eq!(w.fetch("a", &[(0, 8)], ANY), [(0..end, deliveries)]);

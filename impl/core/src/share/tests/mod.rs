@@ -1,4 +1,4 @@
-//! Tests of what the model's paths cannot show: ranges, time, compaction, slow calls and bad input.
+//! Tests of what the model-based tests cannot show: ranges, time, compaction, slow calls and bad input.
 
 mod coordinator;
 mod leader;

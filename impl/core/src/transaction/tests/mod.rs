@@ -134,7 +134,7 @@ impl World {
         }
     }
 
-    /// The answer, if it comes at once.
+    /// The response, if it comes at once.
     fn ask(&mut self, request: TxnRequest) -> Option<TxnResponse> {
         for unused_id in [None, Some(SUCCESSOR.id)] {
             self.asked += 1;
