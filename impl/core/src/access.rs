@@ -30,9 +30,9 @@ pub struct Authorizer {
     pub rules: Rules,
 }
 
-/// Who asks.
+/// The sender of a request.
 #[derive(Clone, Copy, Debug)]
-pub struct Asker<'a> {
+pub struct Requester<'a> {
     /// Such as `User:alice`.
     pub principal: &'a str,
     /// Its address, as Java writes it.
@@ -85,8 +85,8 @@ impl Acls {
         self.by_resource.get(&(kind, prefixed)).and_then(|names| names.get(name)).into_iter().flat_map(BTreeMap::values)
     }
 
-    /// The ACLs whose names `name` begins with. Each step finds one, or shortens the name to what it shares with the
-    /// nearest other, so the cost does not grow with the number of ACLs.
+    /// The ACLs whose names are prefixes of `name`. Each iteration finds one, or shortens `name` to the part that it
+    /// shares with the nearest other name. So the cost does not grow with the number of ACLs.
     fn prefixes<'a>(&'a self, kind: ResourceKind, prefixed: bool, name: &'a str) -> impl Iterator<Item = &'a Acl> {
         let (names, mut rest) = (self.by_resource.get(&(kind, prefixed)), Bound::Included(name));
         let steps = std::iter::from_fn(move || {
@@ -102,7 +102,7 @@ impl Acls {
         steps.flatten().flat_map(BTreeMap::values)
     }
 
-    /// The ACLs that cover a resource, for anybody.
+    /// The ACLs that cover a resource, whatever their principal.
     fn covering<'a>(&'a self, rules: Rules, kind: ResourceKind, name: &'a str) -> impl Iterator<Item = &'a Acl> {
         let mistaken = (!rules.on(Rule::AccessPrefix)).then(|| self.prefixes(kind, false, name)).into_iter().flatten();
         let literal = self.named(kind, false, name).chain(self.named(kind, false, WILDCARD));
@@ -110,7 +110,7 @@ impl Acls {
     }
 }
 
-impl Asker<'_> {
+impl Requester<'_> {
     fn is_in(&self, acl: &Acl) -> bool {
         (acl.principal == self.principal || acl.principal == EVERYONE)
             && (acl.host == self.host
@@ -120,15 +120,22 @@ impl Asker<'_> {
 }
 
 impl Authorizer {
-    /// Whether the asker may do this to a resource.
-    pub fn allows(&self, acls: &Acls, asker: Asker<'_>, operation: Operation, kind: ResourceKind, name: &str) -> bool {
-        if self.super_users.contains(asker.principal) {
+    /// Whether the requester may do this to a resource.
+    pub fn allows(
+        &self,
+        acls: &Acls,
+        requester: Requester<'_>,
+        operation: Operation,
+        kind: ResourceKind,
+        name: &str,
+    ) -> bool {
+        if self.super_users.contains(requester.principal) {
             return true;
         }
         let (mut has_acls, mut has_own, mut allowed, mut denied) = (false, false, false, false);
         for acl in acls.covering(self.rules, kind, name) {
             has_acls = true;
-            if asker.is_in(acl) {
+            if requester.is_in(acl) {
                 has_own = true;
                 let is_named = acl.operation == operation || acl.operation == Operation::All;
                 let is_implied = acl.operation.implies(operation) && self.rules.holds(Rule::AccessImplied, acl.allows);
@@ -141,14 +148,14 @@ impl Authorizer {
         (allowed || by_default) && self.rules.holds(Rule::AccessDenyWins, !denied)
     }
 
-    /// Whether the asker may do this to some resource of a kind, which need not exist (KIP-679,
+    /// Whether the requester may do this to some resource of a kind, which need not exist (KIP-679,
     /// `Authorizer.authorizeByResourceType`).
-    pub fn allows_some(&self, acls: &Acls, asker: Asker<'_>, operation: Operation, kind: ResourceKind) -> bool {
+    pub fn allows_some(&self, acls: &Acls, requester: Requester<'_>, operation: Operation, kind: ResourceKind) -> bool {
         // Kafka tries this name, to cover super users and the default.
-        if self.allows(acls, asker, operation, kind, "hardcode") {
+        if self.allows(acls, requester, operation, kind, "hardcode") {
             return true;
         }
-        let applies = |acl: &&Acl| asker.is_in(acl) && [operation, Operation::All].contains(&acl.operation);
+        let applies = |acl: &&Acl| requester.is_in(acl) && [operation, Operation::All].contains(&acl.operation);
         let is_denied = |allow: &Acl| {
             let same = acls.named(kind, false, &allow.name).filter(|_| !allow.prefixed);
             let wider = acls.prefixes(kind, true, &allow.name).filter(|_| allow.prefixed || allow.name != WILDCARD);

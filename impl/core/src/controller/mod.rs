@@ -1,16 +1,100 @@
 //! The controller: registrations, sessions, elections, ISR changes, topics. Its only durable state is the metadata log.
 //!
-//! Each method makes one decision and returns a [`Decision`]. Its records are one atomic batch of the metadata log,
-//! already applied to the controller's own image when the method returns. [`ControllerMachine`] has them appended, and
-//! sends the reply once they are committed.
+//! The controller decides which brokers are alive, and for each partition which replica leads and which are in sync. It
+//! sends no commands to brokers. It writes each decision to the metadata log, and every broker replays that log at its
+//! own pace. So each request may be based on old metadata, and three epochs let the controller tell:
+//!
+//! | epoch | changes with | fences |
+//! |---|---|---|
+//! | broker epoch | each registration, whose offset it is | requests from an earlier process of the broker |
+//! | leader epoch | each change of leader, and the removal of a replica | a deposed leader |
+//! | partition epoch | each change of leader, ISR, ELR or set of replicas | a proposal that is based on an older ISR |
+//!
+//! # The states of a broker
+//!
+//! | state | how the broker gets there | may lead or join an ISR |
+//! |---|---|---|
+//! | fenced | it registers, its session times out, or it may stop | no |
+//! | active | a heartbeat shows that it has replayed its own registration | yes |
+//! | in controlled shutdown | it wants to stop while it leads a partition (KIP-841) | no, but it still follows |
+//!
+//! # The normal path
+//!
+//! 1. A broker starts and registers ([`Controller::register`]). It sends heartbeats, and is unfenced once it has caught
+//!    up with the metadata ([`Controller::heartbeat`]).
+//! 2. A new topic's replicas are spread over racks and brokers. The first active replica of each partition leads
+//!    ([`Controller::create_topics`]).
+//! 3. A leader asks to remove a slow follower from the ISR, or to add one that has caught up. The controller accepts
+//!    only if the request is based on the current state ([`Controller::alter_partition`]).
+//! 4. A broker falls silent, and its session times out. One batch of records fences it, removes it from the ISRs, and
+//!    elects new leaders for its partitions ([`Controller::fence`]).
+//! 5. The broker registers again and catches up, and its leaders add it back to the ISRs. With
+//!    auto.leader.rebalance.enable, it later gets its leaderships back ([`Controller::tick`]).
+//!
+//! # Who is elected
+//!
+//! Partitions commit nothing while their ISR is below min.insync.replicas. A replica that leaves the ISR in that time
+//! therefore still has every committed record, and is kept as an **eligible leader replica** (ELR, KIP-966). An
+//! election takes an active replica from the first of these groups that has one, in the order of the assignment:
+//!
+//! 1. the ISR (`election.in-sync`);
+//! 2. the ELR, if the ISR is empty (`election.elr-when-isr-empty`);
+//! 3. the last known leader, if both are empty (`election.last-known-leader`);
+//! 4. any replica, if unclean elections are allowed. This can lose committed records.
+//!
+//! In a cluster without ELRs, the last member of an ISR stays in it even when it is fenced, and the partition waits for
+//! it.
+//!
+//! # What can go wrong
+//!
+//! `specs/election.md`, `specs/reassignment.md` and `specs/replication.md` have all the rules, each with the failure
+//! that it prevents.
+//!
+//! - **A broker restarts within its session.** It was never fenced, but it may have lost unflushed records. A
+//!   registration therefore removes it from the ISRs (`registration.leaves-isr`), and from the ELRs too unless it
+//!   proves a clean shutdown (`registration.clean-proof`, `elr.unclean-leaves`).
+//! - **Two brokers believe that they lead.** They are in different leader epochs (`election.new-epoch`), and only the
+//!   current leader may change the ISR (`alter-partition.leader-epoch`).
+//! - **An ISR proposal arrives late.** It is a compare-and-set on the partition epoch
+//!   (`alter-partition.partition-epoch`). Its members must not have been fenced or restarted meanwhile
+//!   (`alter-partition.unfenced`, `alter-partition.broker-epoch`).
+//! - **A proposal arrives twice.** If the first copy is refused because of a member, the leader stops counting that
+//!   member, so the second copy must not succeed (`alter-partition.refused-epoch`).
+//! - **The ELR keeps a replica that has fallen behind.** The ELR is emptied as soon as the ISR is large enough to
+//!   commit (`elr.below-min-isr`). Leader and controller must agree on that size (`config.new-partition-epoch`).
+//! - **A reassignment removes the only complete copies.** Old replicas go only when all that stay are in the ISR
+//!   (`reassignment.in-sync`).
+//! - **The controller itself is deposed.** Its records are then never committed, and a reply waits for that commit.
+//!
+//! # What the host does
+//!
+//! Each method makes a decision, and returns it as a [`Decision`]. The records of a decision are one atomic batch of
+//! the metadata log, and are already applied to the controller's own [`MetadataImage`] when the method returns.
+//! [`ControllerMachine`] has the host append them, undoes them if the append fails, and releases the reply once they
+//! are committed. Which controller is active is decided by the [`Quorum`](crate::Quorum).
 //!
 //! Only sessions and reports of failed logs are kept outside the log. A controller that becomes active gives every
 //! unfenced broker a new session, and a broker repeats its report whenever it is elected for a failed log.
+//!
+//! # Files
+//!
+//! | file | holds |
+//! |---|---|
+//! | `machine.rs`, `bootstrap.rs` | the controller on its log, and the first batch of a new cluster |
+//! | `brokers.rs`, `unregister.rs` | registration, heartbeats, fencing and controlled shutdown |
+//! | `change.rs` | a partition's next state: its ELR and its epochs |
+//! | `election.rs`, `offline.rs` | leader elections, also after a broker has lost one log |
+//! | `alter_partition.rs`, `reassign.rs` | ISR changes and reassignments |
+//! | `create.rs`, `topics.rs`, `place.rs` | new and deleted topics, new partitions, and replica placement |
+//! | `alter_configs.rs`, `configs.rs`, `features.rs` | configurations and feature levels |
+//! | `access.rs`, `scram.rs` | ACLs, delegation tokens and SCRAM credentials |
+//! | `fetch.rs` | metadata fetches, for programs that host a single controller |
 
 mod access;
 mod alter_configs;
 mod alter_partition;
 mod bootstrap;
+mod brokers;
 mod change;
 mod configs;
 mod create;
@@ -27,23 +111,24 @@ mod unregister;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use bellwether_trace::{Event, NodeId, Rule, TopicPartition};
+use bellwether_trace::{Event, NodeId, TopicPartition};
 use bellwether_wire::ResponseError;
 
 use crate::image::split;
-use crate::{Endpoints, MetadataImage, MetadataRecord, Millis, ReplayError, Rules, TopicDefaults};
+use crate::{MetadataImage, MetadataRecord, Millis, ReplayError, Rules, TopicDefaults};
 
-use election::Departure;
+use brokers::Session;
 
 pub use access::TokenChange;
 pub use alter_configs::{ConfigChange, ConfigTable, NoConfigs, changed_configs};
 pub use alter_partition::AlterPartition;
 pub use bootstrap::check_bootstrap;
+pub use brokers::{Heartbeat, HeartbeatReply, Registration};
 pub use configs::{TOPIC_CONFIGS, TopicConfig};
 pub use create::{CreateTopic, CreatedTopic, TopicError, check_name as check_topic_name};
 pub use election::ElectionType;
 pub use features::{FeatureUpdate, UpgradeType};
-pub use fetch::{CONTROLLER_EPOCH, MetadataAnswer, MetadataFetch, MetadataLog};
+pub use fetch::{CONTROLLER_EPOCH, MetadataFetch, MetadataFetchResult, MetadataLog};
 pub use machine::{ControllerMachine, ControllerRequest, Decisions};
 pub use scram::{SCRAM_MECHANISMS, ScramChange};
 
@@ -80,7 +165,7 @@ impl Default for ControllerConfig {
 
 /// A decision of the controller.
 #[derive(Clone, PartialEq, Debug)]
-#[must_use = "the records belong into the metadata log"]
+#[must_use = "the records must be appended to the metadata log"]
 pub struct Decision<R> {
     /// The offset of the first record: the end of the metadata log.
     pub first_offset: i64,
@@ -88,49 +173,8 @@ pub struct Decision<R> {
     pub records: Vec<MetadataRecord>,
     /// One event for each action of the model.
     pub events: Vec<Event>,
-    /// The reply to the request, to be sent once the records are in the log.
+    /// The reply to the request, to be sent once the records are committed.
     pub reply: R,
-}
-
-/// A BrokerRegistration request.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Registration {
-    /// The broker's cluster id, empty if it has not joined a cluster yet.
-    pub cluster: String,
-    /// The broker.
-    pub broker: NodeId,
-    /// The random id of its process.
-    pub incarnation: u128,
-    /// The addresses of its listeners.
-    pub listeners: Endpoints,
-    /// Its rack, if it has one.
-    pub rack: Option<String>,
-    /// The broker epoch in its clean shutdown marker, -1 without one (KIP-966).
-    pub previous_broker_epoch: i64,
-}
-
-/// A BrokerHeartbeat request.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Heartbeat {
-    /// The broker.
-    pub broker: NodeId,
-    /// Its broker epoch.
-    pub broker_epoch: i64,
-    /// The offset up to which it has applied the metadata log, -1 for none.
-    pub metadata_offset: i64,
-    /// It wants to stop: its leaderships move, it is fenced, and then it may stop.
-    pub want_shut_down: bool,
-}
-
-/// The answer to a heartbeat.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct HeartbeatReply {
-    /// Whether it has applied its own registration.
-    pub is_caught_up: bool,
-    /// Whether it is fenced.
-    pub is_fenced: bool,
-    /// Whether it may stop.
-    pub should_shut_down: bool,
 }
 
 /// A block of producer ids that a broker hands out to its clients.
@@ -140,15 +184,6 @@ pub struct ProducerIdBlock {
     pub first: i64,
     /// The number of ids.
     pub len: i32,
-}
-
-/// What the controller knows of a live broker beyond the log.
-#[derive(Clone, Copy, Debug)]
-struct Session {
-    /// The time of its last request.
-    heard: Millis,
-    /// The metadata offset that it last reported.
-    metadata_offset: i64,
 }
 
 /// The controller.
@@ -164,7 +199,8 @@ pub struct Controller {
     balanced: Option<Millis>,
     /// The partitions whose logs each broker has reported as failed, under this broker epoch.
     failed: BTreeMap<NodeId, (i64, BTreeSet<TopicPartition>)>,
-    /// Whether its log is a quorum's, in Kafka's schemas. Otherwise it is a log of JSON records.
+    /// Whether the controller's log is replicated by a quorum, in Kafka's schemas. Otherwise it is a log of JSON
+    /// records.
     in_quorum: bool,
     /// See [`Controller::share_process_with_broker`].
     own_broker: Option<NodeId>,
@@ -189,8 +225,8 @@ impl Controller {
         }
     }
 
-    /// Declares that the broker with this node's id runs in the same process. Its previous process has therefore ended,
-    /// and it may register before that one's session times out.
+    /// Declares that the broker with this node's id runs in the same process. That broker's previous process has
+    /// therefore ended, so the broker may register before its old session times out.
     pub fn share_process_with_broker(&mut self) {
         self.own_broker = Some(self.node);
     }
@@ -228,119 +264,12 @@ impl Controller {
         self.preference = leader;
     }
 
-    /// Gives this id permanently to a cluster that has none.
+    /// Bootstraps a new cluster: gives it this id, permanently. Does nothing if the cluster has an id.
     pub fn found(&mut self, id: String) -> Decision<()> {
         match self.image.cluster_id() {
             "" => self.commit(vec![MetadataRecord::Cluster { id }], |_| (Vec::new(), ())),
             _ => self.reply(()),
         }
-    }
-
-    /// BrokerRegistration: returns the broker epoch. INCONSISTENT_CLUSTER_ID for a broker of another cluster. A
-    /// repeated request from the same process gets the same answer. Another process with the id of a broker whose
-    /// session is alive gets DUPLICATE_BROKER_REGISTRATION, until that session times out (ClusterControlManager.java).
-    ///
-    /// A broker that names its last known broker epoch has stopped cleanly: it leaves the ISRs as if it were fenced.
-    /// Any other may have lost records, and leaves the ELRs as well.
-    pub fn register(&mut self, now: Millis, request: Registration) -> Decision<Result<i64, ResponseError>> {
-        let Registration { cluster, broker, incarnation, listeners, rack, previous_broker_epoch } = request;
-        if !cluster.is_empty() && cluster != self.image.cluster_id() {
-            return self.reply(Err(ResponseError::InconsistentClusterId));
-        }
-        if broker < 0 {
-            return self.reply(Err(ResponseError::InvalidRequest));
-        }
-        if let Some(known) = self.image.broker(broker) {
-            if known.incarnation == incarnation {
-                let epoch = known.broker_epoch;
-                self.touch(now, broker, -1);
-                return self.reply(Ok(epoch));
-            }
-            if self.own_broker != Some(broker) && self.session_lives(now, broker) {
-                return self.reply(Err(ResponseError::DuplicateBrokerRegistration));
-            }
-        }
-        let known = self.image.last_epoch(broker);
-        // A broker that was never registered has not stopped at all.
-        let proven = self.rules.holds(Rule::RegistrationCleanProof, known == Some(previous_broker_epoch));
-        let clean = proven && known.is_some();
-        let departure = if clean { Departure::Whole } else { Departure::Unclean };
-        let leaves_isr = self.rules.on(Rule::RegistrationLeavesIsr);
-        let (mut records, changes) = self.removal(broker, departure, leaves_isr);
-        // The registration comes last: its offset is the broker epoch, so a broker that has applied it has the whole
-        // step.
-        records.push(MetadataRecord::RegisterBroker { broker, incarnation, listeners, rack });
-        self.sessions.insert(broker, Session { heard: now, metadata_offset: -1 });
-        self.commit(records, |offset| {
-            let event = Event::Register { broker, broker_epoch: offset, clean, metadata_offset: offset, changes };
-            (vec![event], Ok(offset))
-        })
-    }
-
-    /// BrokerHeartbeat: keeps the session alive. Unfences the broker once it has applied its own registration, and
-    /// elects it for partitions that wait for it. STALE_BROKER_EPOCH unless the sender is the registered incarnation;
-    /// BROKER_ID_NOT_REGISTERED for an unregistered broker, which then does not register again by itself.
-    ///
-    /// A broker that wants to stop and leads nothing is fenced and may stop. Otherwise it first enters controlled
-    /// shutdown: it leads nothing from then on, and may stop when every active broker has applied that
-    /// (`BrokerHeartbeatManager.calculateNextBrokerState`).
-    pub fn heartbeat(&mut self, now: Millis, heartbeat: Heartbeat) -> Decision<Result<HeartbeatReply, ResponseError>> {
-        let Heartbeat { broker, broker_epoch, metadata_offset, want_shut_down } = heartbeat;
-        let registered = self.image.broker(broker);
-        let current = registered.is_some_and(|b| b.broker_epoch == broker_epoch);
-        let current = self.rules.holds(Rule::HeartbeatBrokerEpoch, current);
-        let Some(known) = registered.filter(|_| current) else {
-            if self.image.broker(broker).is_none() && self.image.last_epoch(broker).is_some() {
-                return self.reply(Err(ResponseError::BrokerIdNotRegistered));
-            }
-            // The broker stops serving on this answer.
-            return self.confirmed_reply(Err(ResponseError::StaleBrokerEpoch));
-        };
-        let (fenced, shutting_down) = (known.fenced, known.shutting_down);
-        let is_caught_up = metadata_offset >= broker_epoch;
-        let reply = |is_fenced, should_shut_down| Ok(HeartbeatReply { is_caught_up, is_fenced, should_shut_down });
-        if fenced {
-            if want_shut_down {
-                self.sessions.remove(&broker);
-                return self.reply(reply(true, true));
-            }
-            self.touch(now, broker, metadata_offset);
-            // A broker in controlled shutdown returns only with a new registration.
-            if !is_caught_up || shutting_down.is_some() {
-                return self.reply(reply(true, false));
-            }
-            let (partitions, changes) = self.arrival(broker);
-            let mut records = vec![MetadataRecord::UnfenceBroker { broker }];
-            records.extend(partitions);
-            return self.commit(records, |metadata_offset| {
-                (vec![Event::Unfence { broker, metadata_offset, changes }], reply(false, false))
-            });
-        }
-        self.touch(now, broker, metadata_offset);
-        let leads = || self.image.partitions().any(|(_, state)| state.leader == Some(broker));
-        match shutting_down {
-            None if !want_shut_down => self.reply(reply(false, false)),
-            None if leads() => self.begin_shutdown(broker).map_reply(|()| reply(false, false)),
-            Some(offset) if leads() || !self.all_active_have(offset) => self.reply(reply(false, false)),
-            _ => self.fence(broker).map_reply(|()| reply(true, true)),
-        }
-    }
-
-    /// Puts a broker into controlled shutdown (KIP-841). As if it were fenced, it leaves every ISR (without eligible
-    /// leader replicas, only those with more than one member) and leads nothing, but it still follows.
-    fn begin_shutdown(&mut self, broker: NodeId) -> Decision<()> {
-        let leaves = self.rules.on(Rule::ShutdownLeavesIsr);
-        let (mut records, changes) =
-            if leaves { self.removal(broker, Departure::Whole, true) } else { Default::default() };
-        // Last, so that a broker that has applied it has the whole step.
-        records.push(MetadataRecord::ControlledShutdown { broker });
-        self.commit(records, |metadata_offset| (vec![Event::ShutDown { broker, metadata_offset, changes }], ()))
-    }
-
-    /// Whether all active brokers have reported that they applied the metadata log up to this offset.
-    fn all_active_have(&self, offset: i64) -> bool {
-        let mut active = self.image.brokers().iter().filter(|(_, b)| b.active());
-        active.all(|(id, _)| self.sessions.get(id).is_some_and(|s| s.metadata_offset >= offset))
     }
 
     /// Timed work: fences brokers whose session has ended, and periodically restores preferred leaders; one decision
@@ -354,8 +283,8 @@ impl Controller {
             }
         }
         if self.balanced.is_none() {
-            // A controller that died between a topic's configuration change and the resulting elections left them to
-            // the next one.
+            // The previous controller may have died after it enabled unclean elections for a topic, and before it held
+            // them.
             decisions.extend(self.elect_orphans());
         }
         let last = *self.balanced.get_or_insert(now);
@@ -369,7 +298,7 @@ impl Controller {
     /// The earliest time at which [`Controller::tick`] has work to do.
     pub fn next_tick(&self) -> Option<Millis> {
         if self.balanced.is_none() {
-            // Elections may be missing.
+            // The first tick looks for elections that the previous controller has left undone.
             return Some(0);
         }
         let unfenced = self.image.brokers().iter().filter(|(_, b)| !b.fenced);
@@ -378,20 +307,6 @@ impl Controller {
             last_heard.min().map(|last| last.saturating_add(self.config.session_timeout_ms).saturating_add(1));
         let balance = self.config.rebalance_ms.zip(self.balanced).map(|(every, last)| last.saturating_add(every));
         session.into_iter().chain(balance).min()
-    }
-
-    /// Fences a broker: it leaves every ISR (without eligible leader replicas, only those with more than one member)
-    /// and leads nothing. Does nothing if it is already fenced.
-    pub fn fence(&mut self, broker: NodeId) -> Decision<()> {
-        self.sessions.remove(&broker);
-        if !self.image.unfenced(broker) {
-            return self.reply(());
-        }
-        let leaves = self.rules.on(Rule::FencingLeavesIsr);
-        let (mut records, changes) =
-            if leaves { self.removal(broker, Departure::Whole, true) } else { Default::default() };
-        records.push(MetadataRecord::FenceBroker { broker });
-        self.commit(records, |metadata_offset| (vec![Event::Fence { broker, metadata_offset, changes }], ()))
     }
 
     /// AllocateProducerIds: the next block. STALE_BROKER_EPOCH unless the sender is the registered incarnation.
@@ -403,30 +318,14 @@ impl Controller {
         if self.image.broker(broker).is_none_or(|b| b.broker_epoch != broker_epoch) {
             return self.reply(Err(ResponseError::StaleBrokerEpoch));
         }
+        // The end of the block is in the log before the broker gets it, so no later controller hands out these ids
+        // again.
         let first = self.image.next_producer_id();
         let Some(next) = first.checked_add(i64::from(PRODUCER_ID_BLOCK)) else {
             return self.reply(Err(ResponseError::UnknownServerError));
         };
         let block = ProducerIdBlock { first, len: PRODUCER_ID_BLOCK };
         self.commit(vec![MetadataRecord::ProducerIds { next }], |_| (Vec::new(), Ok(block)))
-    }
-
-    /// An unfenced broker that has been silent since this controller started gets a full session timeout from now.
-    fn session_lives(&mut self, now: Millis, broker: NodeId) -> bool {
-        let unfenced = self.image.unfenced(broker);
-        let timeout = self.config.session_timeout_ms;
-        let session = if unfenced {
-            Some(*self.sessions.entry(broker).or_insert(Session { heard: now, metadata_offset: -1 }))
-        } else {
-            self.sessions.get(&broker).copied()
-        };
-        session.is_some_and(|s| now.saturating_sub(s.heard) <= timeout)
-    }
-
-    /// Records a sign of life.
-    fn touch(&mut self, now: Millis, broker: NodeId, metadata_offset: i64) {
-        let session = self.sessions.entry(broker).or_insert(Session { heard: now, metadata_offset });
-        *session = Session { heard: now, metadata_offset: session.metadata_offset.max(metadata_offset) };
     }
 
     /// A reply without records.
@@ -444,12 +343,14 @@ impl Controller {
         decision
     }
 
-    /// A record with any number of configurations, as records that take one offset each in this controller's log.
+    /// Splits a record with several configurations if the log has Kafka's schemas, in which each takes an offset of its
+    /// own.
     fn one_per_offset(&self, record: MetadataRecord) -> Vec<MetadataRecord> {
         if self.in_quorum { split(record) } else { vec![record] }
     }
 
-    /// Appends a batch to the log. `finish` receives the offset of its last record.
+    /// Makes a decision with these records, and applies them to the controller's image. `finish` receives the offset of
+    /// the last record, and returns the events and the reply.
     #[allow(clippy::panic, reason = "a controller that cannot trust its own image must not go on")]
     fn commit<R>(&mut self, records: Vec<MetadataRecord>, finish: impl FnOnce(i64) -> (Vec<Event>, R)) -> Decision<R> {
         let first_offset = self.image.offset() + 1;

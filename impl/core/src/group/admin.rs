@@ -10,10 +10,10 @@ use bellwether_wire::{ResponseError, StrBytes};
 
 use super::classic::{CONSUMER, ClassicState};
 use super::consumer::ConsumerGroup;
-use super::messages::{Caller, GroupEffect, GroupResponse, Moment, deleted, lower};
+use super::messages::{Caller, GroupEffect, GroupResponse, StepContext, deleted, lower};
 use super::{Group, GroupCoordinator};
 
-/// Not computed, since there is no authorisation (Kafka's Integer.MIN_VALUE).
+/// The authorised operations if they are not computed (Kafka's Integer.MIN_VALUE). The coordinator knows no ACLs.
 const NO_OPERATIONS: i32 = i32::MIN;
 /// The first version of DescribeGroups that reports a missing group as an error (KIP-1043).
 const SAYS_NOT_FOUND: i16 = 6;
@@ -79,7 +79,7 @@ impl GroupCoordinator {
         GroupResponse::Describe(groups.iter().map(describe).collect())
     }
 
-    pub(super) fn consumer_describe(&self, at: &Moment<'_>, groups: &[String]) -> GroupResponse {
+    pub(super) fn consumer_describe(&self, at: &StepContext<'_>, groups: &[String]) -> GroupResponse {
         let describe = |id: &String| {
             let mut described = ConsumerDescribed::default();
             described.group_id = text(id.as_str()).into();
@@ -131,7 +131,7 @@ impl GroupCoordinator {
     }
 }
 
-fn members(at: &Moment<'_>, group: &ConsumerGroup) -> Vec<Member> {
+fn members(at: &StepContext<'_>, group: &ConsumerGroup) -> Vec<Member> {
     let assignment = |partitions: Option<&Partitions>| {
         let mut assignment = Assignment::default();
         for (topic, partitions) in partitions.into_iter().flatten() {

@@ -14,12 +14,12 @@ use super::assignor::{Subscriber, assign};
 use super::consumer::{
     ConsumerGroup, ConsumerMember, LEFT, LEFT_STATIC, MemberState, OUTDATED, is_subset, member_tombstones,
 };
-use super::messages::{Caller, GroupConfig, GroupEffect, GroupResponse, Moment};
+use super::messages::{Caller, GroupConfig, GroupEffect, GroupResponse, StepContext};
 use super::patterns::resolve_patterns;
 use super::reconcile::reconcile;
-use super::timers::{Detail, Timer};
+use super::timers::{Timer, TimerDetail};
 use super::trace::{partitions as traced, refusal};
-use super::{Group, GroupCoordinator, TRY_AGAIN, Then, millis};
+use super::{Continuation, Group, GroupCoordinator, TRY_AGAIN, millis};
 use crate::Rules;
 
 /// The first version in which members choose their own id (KIP-1082).
@@ -27,9 +27,9 @@ const MEMBER_MAKES_ITS_ID: i16 = 1;
 
 /// Why a heartbeat is refused.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Refusal(pub(super) ResponseError, pub(super) String);
+pub(super) struct HeartbeatError(pub(super) ResponseError, pub(super) String);
 
-impl Refusal {
+impl HeartbeatError {
     pub(super) fn response(self) -> GroupResponse {
         let mut response = ConsumerGroupHeartbeatResponse::default();
         response.error_code = self.0.code();
@@ -38,15 +38,15 @@ impl Refusal {
     }
 }
 
-fn refuse<T>(error: ResponseError, why: impl Into<String>) -> Result<T, Refusal> {
-    Err(Refusal(error, why.into()))
+fn refuse<T>(error: ResponseError, why: impl Into<String>) -> Result<T, HeartbeatError> {
+    Err(HeartbeatError(error, why.into()))
 }
 
-/// The records that a request writes, and its answer.
+/// The records that a request writes, and its response.
 pub(super) type Written = (Vec<GroupRecord>, GroupResponse);
 
 /// What a member reports about itself, in a heartbeat or a JoinGroup.
-pub(super) struct Beat {
+pub(super) struct MemberReport {
     /// A working copy of the group. Its changes become records, and the group changes when they are loaded.
     pub(super) group: ConsumerGroup,
     /// The member before this request.
@@ -63,26 +63,26 @@ pub(super) struct Beat {
 impl GroupCoordinator {
     pub(super) fn consumer_heartbeat(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         caller: &Caller,
         request: &ConsumerGroupHeartbeatRequest,
         fx: &mut Vec<GroupEffect>,
-    ) -> Result<Written, Refusal> {
+    ) -> Result<Written, HeartbeatError> {
         check_request(caller, request)?;
         check_assignor(request, &self.config)?;
         match request.member_epoch {
             LEFT | LEFT_STATIC => self.consumer_leave(at, request, fx),
-            _ => self.consumer_beat(at, caller, request, fx),
+            _ => self.consumer_join_or_stay(at, caller, request, fx),
         }
     }
 
-    fn consumer_beat(
+    fn consumer_join_or_stay(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         caller: &Caller,
         request: &ConsumerGroupHeartbeatRequest,
         fx: &mut Vec<GroupEffect>,
-    ) -> Result<Written, Refusal> {
+    ) -> Result<Written, HeartbeatError> {
         if let Some(response) = self.unchanged_heartbeat(at, caller, request) {
             return Ok((Vec::new(), response));
         }
@@ -90,6 +90,8 @@ impl GroupCoordinator {
         let joins = request.member_epoch == 0;
         let mut records = Vec::new();
         let mut upgraded = None;
+        // The step works on a copy of the group. A joining member replaces an empty classic group, and upgrades one
+        // that has members.
         let mut group = match self.groups.get(&id) {
             Some(Group::Consumer(group)) => group.clone(),
             None if joins && !self.is_share_group(&id) => ConsumerGroup::default(),
@@ -118,7 +120,8 @@ impl GroupCoordinator {
         let mut event = self.heartbeat_event(&id, &member_id, request.instance_id.as_deref(), request.member_epoch);
         event.owned = owned.as_ref().map(traced);
         let found = match group.members.get(&member_id) {
-            // It has given up its partitions, after an error or because it lost an answer.
+            // A known member joins again with epoch 0. It has given up its partitions, after an error or a lost
+            // response.
             Some(member) if joins && request.instance_id.is_none() && self.config.consumer_allows_rejoin => {
                 Ok(member.clone())
             }
@@ -132,12 +135,16 @@ impl GroupCoordinator {
         })?;
         let had = before.assigned.clone();
         let about = about(&before.about, caller, request);
+        // An upgrade counts only if the heartbeat succeeds, but its event must come before the heartbeat's.
         let place = fx.len();
-        let (records, member) = self.advance(at, &id, Beat { group, before, about, owned, records, event }, fx)?;
+        let (records, member) =
+            self.advance(at, &id, MemberReport { group, before, about, owned, records, event }, fx)?;
         if let Some(group) = upgraded {
             fx.insert(place, GroupEffect::Trace(self.upgrade_event(&id, &group)));
             self.upgrades(at, &id, &group, fx);
         }
+        // The assignment is left out unless it has changed, or the member may not know it. A full request is what a
+        // client sends after an error.
         let tells = joins || is_full(request) || member.assigned != had;
         Ok((records, self.heartbeat_response(at, &id, &member, tells)))
     }
@@ -146,13 +153,14 @@ impl GroupCoordinator {
     /// member moves towards its target as far as it can. Returns the records of all that, and the member afterwards.
     pub(super) fn advance(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
-        beat: Beat,
+        report: MemberReport,
         fx: &mut Vec<GroupEffect>,
-    ) -> Result<(Vec<GroupRecord>, ConsumerMember), Refusal> {
-        let Beat { mut group, before, about, owned, mut records, mut event } = beat;
+    ) -> Result<(Vec<GroupRecord>, ConsumerMember), HeartbeatError> {
+        let MemberReport { mut group, before, about, owned, mut records, mut event } = report;
         let member_id = before.id.clone();
+        // First, the member's metadata and the patterns are brought up to date.
         let member = ConsumerMember { about, ..before.clone() };
         let is_new = !group.members.contains_key(&member_id);
         if is_new || member.about != before.about {
@@ -173,18 +181,21 @@ impl GroupCoordinator {
         resolve_patterns(at, id, &mut group, new, checked, &mut records)
             .or_else(|why| refuse(ResponseError::InvalidRegularExpression, why))?;
         let resolved = records.len() > written;
-        // Kafka resolves a pattern that is new to the group after it has answered. So this answer goes without the
-        // pattern's topics, and a member that changes its pattern keeps its partitions until the next one.
+        // Kafka resolves a pattern that is new to the group only after it has responded. To match that, this response
+        // ignores the pattern's topics, and a member that changes its pattern keeps its partitions until its next
+        // heartbeat.
         let later = unresolved.and_then(|pattern| group.patterns.remove(pattern));
         let outdated = later.is_some_and(|(topics, ..)| !topics.is_empty() || old_pattern.is_some());
         let hash = if outdated { OUTDATED } else { group.hash_of_topics(at.topics) };
+        // Second, a new group epoch starts if the subscriptions, their topics or the assignor have changed.
         let comes = subscribes_anew && self.rules.on(Rule::MemberNewGroupEpoch);
         let is_due = group.metadata_hash == OUTDATED || (!outdated && hash != group.metadata_hash);
         let reassigns = comes || is_due || has_new_assignor;
         let changes = group.epoch == 0 || reassigns;
         event.unsubscribed = is_new && !subscribes_anew;
         if !changes && !resolved {
-            // Only if nothing is written: a record may be lost, and the change must then be detected again.
+            // Later heartbeats may skip these checks until the metadata changes. That is safe only if nothing is
+            // written: an append can fail, and the change must then be detected again.
             self.checked.insert(id.to_string(), at.topics.offset());
         }
         if changes {
@@ -196,6 +207,7 @@ impl GroupCoordinator {
             let value = Some((group.epoch, hash));
             records.push(GroupRecord::ConsumerGroupMetadata { group: id.to_string(), value });
         }
+        // Third, a new group epoch gets a target assignment for all members.
         if group.epoch > group.assignment_epoch {
             let targets = targets(&group, at, &self.config);
             let given = targets.iter().filter(|(_, target)| !target.is_empty());
@@ -211,6 +223,7 @@ impl GroupCoordinator {
             group.assignment_epoch = group.epoch;
             records.push(GroupRecord::TargetAssignmentEpoch { group: id.to_string(), value: Some(group.epoch) });
         }
+        // Fourth, this member takes a step towards its target. The others do so in their own heartbeats.
         let none = Assignment::new();
         let target = group.target.get(&member_id).unwrap_or(&none);
         let next = match member.is_reconciled_to(group.assignment_epoch) {
@@ -235,18 +248,18 @@ impl GroupCoordinator {
         self.timers.set(Timer::session(id, &member_id), at.now + self.session_timeout(at, id, &next));
         let turn = Timer::turn(id, &member_id);
         match next.about.classic {
-            // After joining it must send SyncGroup for its assignment.
+            // A classic member has sent JoinGroup, and must send SyncGroup in time to get its assignment.
             Some(_) => self.timers.set(turn, at.now + millis(next.about.rebalance_timeout_ms)),
             None => self.timers.cancel(&turn),
         }
         Ok((records, next))
     }
 
-    /// The answer to a heartbeat that repeats the last one, while the group is stable and no topic has changed since
+    /// The response to a heartbeat that repeats the last one, while the group is stable and no topic has changed since
     /// the last check: nearly every heartbeat is like that.
     fn unchanged_heartbeat(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         caller: &Caller,
         request: &ConsumerGroupHeartbeatRequest,
     ) -> Option<GroupResponse> {
@@ -269,7 +282,13 @@ impl GroupCoordinator {
         Some(response)
     }
 
-    fn heartbeat_response(&self, at: &Moment<'_>, group: &str, member: &ConsumerMember, tells: bool) -> GroupResponse {
+    fn heartbeat_response(
+        &self,
+        at: &StepContext<'_>,
+        group: &str,
+        member: &ConsumerMember,
+        tells: bool,
+    ) -> GroupResponse {
         let mut response = ConsumerGroupHeartbeatResponse::default();
         response.member_id = Some(StrBytes::from(member.id.clone()));
         response.member_epoch = member.epoch;
@@ -280,17 +299,18 @@ impl GroupCoordinator {
 
     fn consumer_leave(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         request: &ConsumerGroupHeartbeatRequest,
         fx: &mut Vec<GroupEffect>,
-    ) -> Result<Written, Refusal> {
+    ) -> Result<Written, HeartbeatError> {
         let id = request.group_id.as_str();
         let instance = request.instance_id.as_deref();
         let Some(group) = self.consumer(id) else {
             return refuse(ResponseError::GroupIdNotFound, format!("There is no consumer group {id}."));
         };
         let found = match (instance, request.member_id.is_empty()) {
-            // Only a static member's temporary leave may omit the member id; then the instance must not have one.
+            // `find` would accept an empty member id for any instance. Here the request must name the member that has
+            // the instance id.
             (Some(_), true) => Err(ResponseError::FencedInstanceId),
             _ => group.find(&request.member_id, instance),
         };
@@ -321,10 +341,10 @@ impl GroupCoordinator {
     }
 
     /// The records that remove members from a consumer group, or convert it to a classic one if they were the last of
-    /// their protocol. Their timers stay, in case the records cannot be appended.
+    /// their protocol. The members' timers keep running, in case the records cannot be appended.
     pub(super) fn fence_consumer_members(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         members: &[String],
         fx: &mut Vec<GroupEffect>,
@@ -352,6 +372,7 @@ impl GroupCoordinator {
                 records.push(gone);
             }
         }
+        // The next heartbeat of any member finds the new epoch, and computes a target with the freed partitions.
         let epoch = group.epoch + i32::from(self.rules.on(Rule::MemberNewGroupEpoch));
         self.removed(id, &gone, Some(epoch).filter(|epoch| *epoch != group.epoch), fx);
         let value = Some((epoch, rest.hash_of_topics(at.topics)));
@@ -364,29 +385,29 @@ impl GroupCoordinator {
         self.trace(Event::GroupRemove(GroupRemove { tp: self.tp, group, members, group_epoch }), fx);
     }
 
-    /// The member has not given up its partitions within its rebalance timeout if it is still at that epoch, or below
-    /// it: the step to that epoch may have been refused.
+    /// Removes a member that has not given up its partitions within its rebalance timeout. `epoch` is the member epoch
+    /// for which the timer was set. The member may be at a lower one, if the append of that epoch failed.
     pub(super) fn on_rebalance_timeout(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         member_id: &str,
-        epoch: Detail,
+        epoch: TimerDetail,
         fx: &mut Vec<GroupEffect>,
     ) {
         let member = self.consumer(id).and_then(|g| g.members.get(member_id));
         let is_late = |m: &ConsumerMember| {
-            m.state == MemberState::UnrevokedPartitions && (0..=epoch).contains(&Detail::from(m.epoch))
+            m.state == MemberState::UnrevokedPartitions && (0..=epoch).contains(&TimerDetail::from(m.epoch))
         };
         if member.is_some_and(is_late) {
             self.timers.set_for(Timer::rebalance(id, member_id), at.now + TRY_AGAIN, epoch);
             let records = self.fence_consumer_members(at, id, &[member_id.to_string()], fx);
-            self.write(at, records, true, Then::Nothing, fx);
+            self.write(at, records, true, Continuation::Nothing, fx);
         }
     }
 }
 
-/// Whether the request has all fields. The answer then includes the full assignment.
+/// Whether the request has all fields. The response then includes the full assignment.
 fn is_full(request: &ConsumerGroupHeartbeatRequest) -> bool {
     request.rebalance_timeout_ms != -1
         && (request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some())
@@ -394,7 +415,7 @@ fn is_full(request: &ConsumerGroupHeartbeatRequest) -> bool {
 }
 
 /// The checks that do not depend on the group (GroupCoordinatorService.throwIfConsumerGroupHeartbeatRequestIsInvalid).
-fn check_request(caller: &Caller, request: &ConsumerGroupHeartbeatRequest) -> Result<(), Refusal> {
+fn check_request(caller: &Caller, request: &ConsumerGroupHeartbeatRequest) -> Result<(), HeartbeatError> {
     let invalid = |why: &str| refuse(ResponseError::InvalidRequest, why);
     let epoch = request.member_epoch;
     if request.member_id.trim().is_empty() && (caller.version >= MEMBER_MAKES_ITS_ID || epoch > 0 || epoch == LEFT) {
@@ -427,7 +448,7 @@ fn check_request(caller: &Caller, request: &ConsumerGroupHeartbeatRequest) -> Re
     Ok(())
 }
 
-fn check_assignor(request: &ConsumerGroupHeartbeatRequest, config: &GroupConfig) -> Result<(), Refusal> {
+fn check_assignor(request: &ConsumerGroupHeartbeatRequest, config: &GroupConfig) -> Result<(), HeartbeatError> {
     match &request.server_assignor {
         Some(name) if !config.assignors().contains(&name.as_str()) => refuse(
             ResponseError::UnsupportedAssignor,
@@ -447,7 +468,7 @@ fn find_member(
     owned: Option<&Assignment>,
     rules: Rules,
     records: &mut Vec<GroupRecord>,
-) -> Result<ConsumerMember, Refusal> {
+) -> Result<ConsumerMember, HeartbeatError> {
     let joins = request.member_epoch == 0;
     let Some(instance) = request.instance_id.as_deref() else {
         return match group.members.get(member_id) {
@@ -537,17 +558,17 @@ fn about(
     }
 }
 
-/// A member may be one epoch behind if it missed an answer, provided that it owns no partitions that were taken from
-/// it.
+/// Checks the epoch that a heartbeat names. A member that has missed a response names its previous epoch. That is
+/// accepted if it owns no partition that was taken from it.
 fn check_epoch(
     member: &ConsumerMember,
     received: i32,
     owned: Option<&Assignment>,
     rules: Rules,
-) -> Result<(), Refusal> {
+) -> Result<(), HeartbeatError> {
     let has_no_more = owned.is_some_and(|owned| is_subset(owned, &member.assigned));
-    let answer_was_lost = received == member.previous_epoch && rules.holds(Rule::MemberPreviousOwned, has_no_more);
-    let knows = received == member.epoch || (received < member.epoch && answer_was_lost);
+    let response_was_lost = received == member.previous_epoch && rules.holds(Rule::MemberPreviousOwned, has_no_more);
+    let knows = received == member.epoch || (received < member.epoch && response_was_lost);
     if rules.holds(Rule::MemberEpoch, knows) {
         return Ok(());
     }
@@ -561,7 +582,7 @@ fn check_epoch(
 }
 
 /// All members' targets at the group's epoch.
-fn targets(group: &ConsumerGroup, at: &Moment<'_>, config: &GroupConfig) -> BTreeMap<String, Assignment> {
+fn targets(group: &ConsumerGroup, at: &StepContext<'_>, config: &GroupConfig) -> BTreeMap<String, Assignment> {
     let mut partitions = BTreeMap::new();
     let subscriber = |member: &ConsumerMember| {
         let known: Vec<_> = group.topics_of(member).iter().filter_map(|name| at.topics.topic(name)).collect();

@@ -6,9 +6,9 @@ use bellwether_wire::{LONGEST_STRING, ResponseError, StrBytes};
 use bytes::Bytes;
 
 use super::classic::{ClassicGroup, ClassicMember, ClassicState, Waiter, not_joined};
-use super::messages::{Caller, GroupEffect, GroupResponse, Moment};
-use super::timers::{Detail, Timer};
-use super::{Group, GroupCoordinator, Then, millis};
+use super::messages::{Caller, GroupEffect, GroupResponse, StepContext};
+use super::timers::{Timer, TimerDetail};
+use super::{Continuation, Group, GroupCoordinator, millis};
 use crate::host::coordinator_error;
 use crate::{Millis, Token};
 
@@ -40,7 +40,7 @@ pub(super) fn protocols(request: &JoinGroupRequest) -> Vec<(String, Bytes)> {
 impl GroupCoordinator {
     pub(super) fn join(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         caller: &Caller,
         request: &JoinGroupRequest,
@@ -100,13 +100,14 @@ impl GroupCoordinator {
         } else {
             self.join_known(at, &id, waiter, caller, request, fx);
         }
+        // The new group exists in memory already. If its record cannot be appended, `not_created` takes it back.
         if is_new {
-            self.write(at, records, false, Then::NewGroup { group: id, joining: waiter, before }, fx);
+            self.write(at, records, false, Continuation::NewGroup { group: id, joining: waiter, before }, fx);
         }
     }
 
     /// The record of a new group is in the log, but was not committed in time: the group stays. The client that created
-    /// it must retry, unless it already has an answer.
+    /// it must retry, unless it already has a response.
     pub(super) fn not_created_in_time(&mut self, id: &str, joining: &Waiter, fx: &mut Vec<GroupEffect>) {
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         if group.take_joining(joining) {
@@ -138,7 +139,7 @@ impl GroupCoordinator {
 
     fn join_new(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         waiter: Waiter,
         caller: &Caller,
@@ -156,7 +157,8 @@ impl GroupCoordinator {
                 Some(old_id) => self.static_rejoin(at, id, waiter, request, &instance, &old_id, &new_id, fx),
                 None => self.add_member(at, id, &new_id, waiter, caller, request, fx),
             },
-            // A client that gives up here leaves no member behind.
+            // The client first gets only its id, and joins with that (KIP-394). So a client that times out and retries
+            // leaves no abandoned members behind.
             None if caller.version >= KNOWS_MEMBER_IDS => {
                 group.pending_join.insert(new_id.clone());
                 self.timers.set(Timer::session(id, &new_id), at.now + millis(request.session_timeout_ms));
@@ -168,7 +170,7 @@ impl GroupCoordinator {
 
     fn join_known(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         waiter: Waiter,
         caller: &Caller,
@@ -190,9 +192,10 @@ impl GroupCoordinator {
         let same = group.members.get(member_id).is_some_and(|m| m.protocols == protocols(request));
         let is_leader = group.is_leader(member_id);
         match group.state {
-            // The answer was lost: it is sent again.
+            // The member has missed the response, so it gets the same one again.
             ClassicState::CompletingRebalance if same => waiter.joined(group.joined(member_id, is_leader), fx),
-            // The leader joins again when it wants a rebalance, e.g. because the topics have changed.
+            // A follower with unchanged protocols needs no rebalance. The leader joins again to ask for one, for
+            // example because the topics have changed.
             ClassicState::Stable if same && !is_leader => waiter.joined(group.joined(member_id, false), fx),
             ClassicState::Empty => waiter.not_joined(member_id, ResponseError::UnknownMemberId, fx),
             _ => {
@@ -207,7 +210,7 @@ impl GroupCoordinator {
     #[allow(clippy::too_many_arguments, reason = "a request and its circumstances")]
     fn add_member(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         member_id: &str,
         waiter: Waiter,
@@ -242,7 +245,7 @@ impl GroupCoordinator {
     #[allow(clippy::too_many_arguments, reason = "a request and its circumstances")]
     fn static_rejoin(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         waiter: Waiter,
         request: &JoinGroupRequest,
@@ -276,7 +279,7 @@ impl GroupCoordinator {
                     old_leader,
                     before,
                 };
-                self.write(at, vec![record], false, Then::StaticRejoin(Box::new(rejoin)), fx);
+                self.write(at, vec![record], false, Continuation::StaticRejoin(Box::new(rejoin)), fx);
             }
             ClassicState::CompletingRebalance if !self.rules.on(Rule::GroupStaticJoinRebalances) => {
                 let response = group.joined(new_id, group.is_leader(new_id));
@@ -284,13 +287,15 @@ impl GroupCoordinator {
                     waiter.joined(response, fx);
                 }
             }
-            // The assignment in flight is for the old id (KAFKA-9801).
+            // A stable group must change its protocol. Otherwise the leader is assigning partitions to the old member
+            // id, and the new id would get none (KAFKA-9801).
             ClassicState::Stable | ClassicState::CompletingRebalance => self.prepare_rebalance(at, id, fx),
             _ => self.complete_if_all_joined(at, id, fx),
         }
     }
 
-    pub(super) fn static_rejoined(&mut self, at: &Moment<'_>, rejoin: &StaticRejoin, fx: &mut Vec<GroupEffect>) {
+    /// Responds to a returning static member, whose new id is committed.
+    pub(super) fn static_rejoined(&mut self, at: &StepContext<'_>, rejoin: &StaticRejoin, fx: &mut Vec<GroupEffect>) {
         let Some(Group::Classic(group)) = self.groups.get_mut(&rejoin.group) else { return };
         let is_leader = group.is_leader(&rejoin.new_id);
         let Some(member) = group.members.get_mut(&rejoin.new_id) else { return };
@@ -311,9 +316,10 @@ impl GroupCoordinator {
         waiter.joined(response, fx);
     }
 
+    /// Gives a returning static member its old id back, because the new one could not be stored.
     pub(super) fn static_not_rejoined(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         rejoin: StaticRejoin,
         error: ResponseError,
         fx: &mut Vec<GroupEffect>,
@@ -347,15 +353,16 @@ impl GroupCoordinator {
         self.trace(Event::GroupJoin(event), fx);
     }
 
-    pub(super) fn rebalance_or_complete(&mut self, at: &Moment<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
+    pub(super) fn rebalance_or_complete(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
         match self.classic(id).is_some_and(ClassicGroup::can_rebalance) {
             true => self.prepare_rebalance(at, id, fx),
             false => self.complete_if_all_joined(at, id, fx),
         }
     }
 
-    /// The first rebalance of an empty group always waits for its initial delay.
-    pub(super) fn complete_if_all_joined(&mut self, at: &Moment<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
+    /// Completes the join phase if every member has joined. The first rebalance of an empty group does not end early:
+    /// it waits for its initial delay, so that members which start together share one generation.
+    pub(super) fn complete_if_all_joined(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
         let complete = self.classic(id).is_some_and(|group| {
             group.state == ClassicState::PreparingRebalance
                 && group.previous != ClassicState::Empty
@@ -366,9 +373,11 @@ impl GroupCoordinator {
         }
     }
 
-    pub(super) fn prepare_rebalance(&mut self, at: &Moment<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
+    /// Starts a rebalance: the group waits for its members to join again.
+    pub(super) fn prepare_rebalance(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         if group.state == ClassicState::CompletingRebalance {
+            // The assignment that these members wait for is outdated.
             self.refuse_syncs(at, id, ResponseError::RebalanceInProgress, fx);
         }
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
@@ -382,7 +391,7 @@ impl GroupCoordinator {
         let join = Timer::Join { group: id.to_string() };
         match initial {
             true if delay == 0 => self.complete_join(at, id, fx),
-            true => self.timers.set_for(join, at.now + delay, timeout.saturating_sub(delay) as Detail),
+            true => self.timers.set_for(join, at.now + delay, timeout.saturating_sub(delay) as TimerDetail),
             false if group.all_joined() => self.complete_join(at, id, fx),
             false => self.timers.set(join, at.now + timeout),
         }
@@ -390,7 +399,13 @@ impl GroupCoordinator {
 
     /// The time for joining is over. While an empty group fills up, each new member extends the delay, up to the
     /// rebalance timeout.
-    pub(super) fn join_time_is_over(&mut self, at: &Moment<'_>, id: &str, left: Detail, fx: &mut Vec<GroupEffect>) {
+    pub(super) fn join_time_is_over(
+        &mut self,
+        at: &StepContext<'_>,
+        id: &str,
+        left: TimerDetail,
+        fx: &mut Vec<GroupEffect>,
+    ) {
         let delay = self.config.initial_rebalance_delay_ms;
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         // The group may have been replaced.
@@ -402,16 +417,17 @@ impl GroupCoordinator {
             group.new_member_added = false;
             let more = delay.min(left);
             let timer = Timer::Join { group: id.to_string() };
-            return self.timers.set_for(timer, at.now + more, left.saturating_sub(delay) as Detail);
+            return self.timers.set_for(timer, at.now + more, left.saturating_sub(delay) as TimerDetail);
         }
         self.complete_join(at, id, fx);
     }
 
     /// Starts a generation with the members that have joined, and with all static members.
-    pub(super) fn complete_join(&mut self, at: &Moment<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
+    pub(super) fn complete_join(&mut self, at: &StepContext<'_>, id: &str, fx: &mut Vec<GroupEffect>) {
         self.timers.cancel(&Timer::Join { group: id.to_string() });
         let Some(Group::Classic(group)) = self.groups.get_mut(id) else { return };
         let rules = self.rules;
+        // Static members keep their place until their session ends (KIP-345).
         let is_late =
             |m: &&ClassicMember| !rules.holds(Rule::GroupJoinDropsAbsent, m.joining.is_some() || m.instance.is_some());
         let late: Vec<String> = group.members.values().filter(is_late).map(|m| m.id.clone()).collect();
@@ -424,7 +440,7 @@ impl GroupCoordinator {
             let again = at.now + group.rebalance_timeout().max(WAIT_AGAIN);
             self.timers.set(Timer::Join { group: id.to_string() }, again);
             if !late.is_empty() {
-                // No new generation starts, which would otherwise list the remaining members.
+                // A new generation's event would imply these removals. None starts, so they need their own event.
                 self.removed(id, &late, None, fx);
             }
             return;
@@ -432,9 +448,10 @@ impl GroupCoordinator {
         group.new_member_added = false;
         group.next_generation(at.wall, self.rules);
         fx.push(GroupEffect::Trace(Event::GroupGeneration(group.traced(at, self.tp, id))));
+        // An empty generation has no SyncGroup that would store it.
         if group.state == ClassicState::Empty {
             let record = group.record(id, |_| Bytes::new());
-            return self.write(at, vec![record], false, Then::Nothing, fx);
+            return self.write(at, vec![record], false, Continuation::Nothing, fx);
         }
         let ids: Vec<String> = group.members.keys().cloned().collect();
         for member_id in &ids {
@@ -453,7 +470,7 @@ impl GroupCoordinator {
 
     pub(super) fn classic_session_is_over(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         id: &str,
         member_id: &str,
         fx: &mut Vec<GroupEffect>,

@@ -22,7 +22,7 @@ use crate::features::TRANSACTION;
 use crate::host::coordinator_error;
 use crate::{ConfigResource, HostEffect, MetadataImage, Millis};
 
-/// A coordinator's configuration: times in ms, with Kafka's names, without `group.` where that is clear.
+/// A coordinator's configuration: times are in ms, and the fields have Kafka's names, most without the prefix `group.`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "each field is the Kafka configuration that its name says")]
 pub struct GroupConfig {
@@ -36,13 +36,13 @@ pub struct GroupConfig {
     pub consumer_assignors: Vec<String>,
     pub consumer_migration_policy: MigrationPolicy,
     /// Whether the creation of a consumer group is an epoch of its own, as it is since Kafka 4.3. A first member with
-    /// topics then gets epoch 2. No configuration of Kafka, and off by default.
+    /// topics then gets epoch 2. Kafka has no such setting. It is off by default.
     pub consumer_counts_creation: bool,
-    /// Whether a member of a consumer group may join again with epoch 0, as it may since Kafka 4.2. No configuration
-    /// of Kafka, and on by default.
+    /// Whether a member of a consumer group may join again with epoch 0, as it may since Kafka 4.2. Kafka has no such
+    /// setting. It is on by default.
     pub consumer_allows_rejoin: bool,
     /// Whether a member may commit with an earlier epoch for partitions that it has had since then, as it may since
-    /// Kafka 4.3 (KIP-1251). No configuration of Kafka, and on by default.
+    /// Kafka 4.3 (KIP-1251). Kafka has no such setting. It is on by default.
     pub consumer_allows_earlier_commits: bool,
     pub share_session_timeout_ms: Millis,
     pub share_heartbeat_interval_ms: i32,
@@ -96,13 +96,13 @@ impl GroupConfig {
     }
 
     /// How long a member of this consumer group may be silent: the group's own value, or the default.
-    pub(super) fn session_timeout_ms(&self, at: &Moment<'_>, group: &str) -> Millis {
+    pub(super) fn session_timeout_ms(&self, at: &StepContext<'_>, group: &str) -> Millis {
         let own = at.topics.group_config(group, "consumer.session.timeout.ms");
         own.and_then(|ms| Millis::try_from(ms).ok()).unwrap_or(self.consumer_session_timeout_ms)
     }
 
     /// How often members of this consumer group must send a heartbeat.
-    pub(super) fn heartbeat_interval_ms(&self, at: &Moment<'_>, group: &str) -> i32 {
+    pub(super) fn heartbeat_interval_ms(&self, at: &StepContext<'_>, group: &str) -> i32 {
         let own = at.topics.group_config(group, "consumer.heartbeat.interval.ms");
         own.unwrap_or(self.consumer_heartbeat_interval_ms)
     }
@@ -187,9 +187,9 @@ impl Topics for MetadataImage {
     }
 }
 
-/// The time of a step, and the topics at that time.
+/// What a step of a replicated machine knows besides its input: the time, and the cluster's topics.
 #[derive(Clone, Copy)]
-pub struct Moment<'a> {
+pub struct StepContext<'a> {
     /// The monotonic clock, for timers.
     pub now: Millis,
     /// ms since 1970, for records.
@@ -229,7 +229,7 @@ pub enum GroupRequest {
     ConsumerDescribe(Vec<String>),
 }
 
-/// The answer to a [`GroupRequest`].
+/// The response to a [`GroupRequest`].
 #[derive(Clone, PartialEq, Debug)]
 #[allow(missing_docs, reason = "they are the responses of these names")]
 pub enum GroupResponse {
@@ -251,7 +251,7 @@ pub enum GroupResponse {
 pub type GroupEffect = HostEffect<GroupResponse>;
 
 impl GroupRequest {
-    /// The answer that refuses the request with this error.
+    /// The response that refuses the request with this error.
     pub fn refuse(&self, error: ResponseError) -> GroupResponse {
         let code = error.code();
         match self {
@@ -270,9 +270,9 @@ impl GroupRequest {
                     let mut topic = OffsetCommitResponseTopic::default();
                     (topic.name, topic.topic_id) = (asked.name.clone(), asked.topic_id);
                     for partition in &asked.partitions {
-                        let mut answer = OffsetCommitResponsePartition::default();
-                        (answer.partition_index, answer.error_code) = (partition.partition_index, code);
-                        topic.partitions.push(answer);
+                        let mut row = OffsetCommitResponsePartition::default();
+                        (row.partition_index, row.error_code) = (partition.partition_index, code);
+                        topic.partitions.push(row);
                     }
                     response.topics.push(topic);
                 }
@@ -317,7 +317,7 @@ impl GroupRequest {
 }
 
 impl GroupResponse {
-    /// The answer to send instead of this one after a failed write.
+    /// The response to send instead of this one after a failed write.
     pub(super) fn failed(self, error: ResponseError) -> GroupResponse {
         // Older consumers give up on any other retriable error of OffsetFetch
         // (GroupCoordinatorService.handleOffsetFetchException).

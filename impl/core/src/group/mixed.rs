@@ -11,23 +11,23 @@ use bytes::Bytes;
 
 use super::classic::{CONSUMER, not_joined};
 use super::consumer::{ConsumerGroup, ConsumerMember, MemberState};
-use super::heartbeat::{Beat, Written, replace_static};
+use super::heartbeat::{MemberReport, Written, replace_static};
 use super::join::{KNOWS_MEMBER_IDS, protocols, rebalance_timeout};
-use super::messages::{Caller, GroupEffect, GroupResponse, MigrationPolicy, Moment};
+use super::messages::{Caller, GroupEffect, GroupResponse, MigrationPolicy, StepContext};
 use super::migrate::{by_id, encode_assignment};
 use super::timers::Timer;
 use super::trace::partitions as traced;
 use super::{GroupCoordinator, millis};
 use crate::{Millis, Rules};
 
-/// Why a JoinGroup is refused, and the member id for the answer.
+/// Why a JoinGroup is refused, and the member id for the response.
 pub(super) type NotJoined = (ResponseError, String);
 
 impl GroupCoordinator {
     /// JoinGroup works like a heartbeat. The member's subscription lists the partitions that it owns.
     pub(super) fn join_consumer_group(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         caller: &Caller,
         request: &JoinGroupRequest,
         fx: &mut Vec<GroupEffect>,
@@ -92,8 +92,8 @@ impl GroupCoordinator {
         let owned = by_id(at, &subscription.owned);
         let mut event = self.heartbeat_event(id, &member.id, instance, member.epoch);
         event.owned = Some(traced(&owned));
-        let beat = Beat { group, before: member, about, owned: Some(owned), records, event };
-        let advanced = self.advance(at, id, beat, fx);
+        let report = MemberReport { group, before: member, about, owned: Some(owned), records, event };
+        let advanced = self.advance(at, id, report, fx);
         let (records, member) = advanced.map_err(|refusal| (refusal.0, String::new()))?;
         let mut response = JoinGroupResponse::default();
         response.member_id = StrBytes::from(member.id.clone());
@@ -106,7 +106,7 @@ impl GroupCoordinator {
     /// SyncGroup: returns the member's assignment.
     pub(super) fn sync_consumer_group(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         request: &SyncGroupRequest,
     ) -> Result<GroupResponse, ResponseError> {
         let id = request.group_id.as_str();
@@ -115,13 +115,14 @@ impl GroupCoordinator {
         if !self.rules.holds(Rule::GroupSyncGeneration, request.generation_id == member.epoch) {
             return Err(ResponseError::IllegalGeneration);
         }
-        let differs = |said: &Option<StrBytes>, is: Option<&str>| said.as_ref().is_some_and(|said| is != Some(said));
+        let differs = |sent: &Option<StrBytes>, is: Option<&str>| sent.as_ref().is_some_and(|sent| is != Some(sent));
         if differs(&request.protocol_type, Some(CONSUMER)) || differs(&request.protocol_name, member.classic_protocol())
         {
             return Err(ResponseError::InconsistentGroupProtocol);
         }
         let turn = Timer::turn(id, &member.id);
-        // A member with partitions to give up has already joined, and must first learn of them.
+        // A member behind the group epoch must join again. The exception is one that has partitions to give up: it
+        // stays in its old epoch, and learns of them from this response.
         if group.epoch > member.epoch && member.state != MemberState::UnrevokedPartitions {
             let until = at.now + millis(member.about.rebalance_timeout_ms);
             self.timers.set_if_absent(turn, until);
@@ -140,9 +141,9 @@ impl GroupCoordinator {
     }
 
     /// Heartbeat: REBALANCE_IN_PROGRESS if the member can make progress by joining again.
-    pub(super) fn beat_in_consumer_group(
+    pub(super) fn heartbeat_in_consumer_group(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         request: &HeartbeatRequest,
     ) -> Result<(), ResponseError> {
         let id = request.group_id.as_str();
@@ -170,7 +171,7 @@ impl GroupCoordinator {
     }
 
     /// How long a member may be silent: classic members set their own timeout.
-    pub(super) fn session_timeout(&self, at: &Moment<'_>, group: &str, member: &ConsumerMember) -> Millis {
+    pub(super) fn session_timeout(&self, at: &StepContext<'_>, group: &str, member: &ConsumerMember) -> Millis {
         match &member.about.classic {
             Some(classic) => millis(classic.session_timeout_ms),
             None => self.config.session_timeout_ms(at, group),
@@ -194,7 +195,8 @@ impl ConsumerGroup {
             && protocols.iter().any(|(name, _)| classic.iter().all(|c| c.protocols.iter().any(|(n, _)| n == name)))
     }
 
-    /// UNKNOWN_MEMBER_ID, also for members of the newer protocol; FENCED_INSTANCE_ID.
+    /// Finds a member of the classic protocol. UNKNOWN_MEMBER_ID if there is none, or if it uses the newer protocol.
+    /// FENCED_INSTANCE_ID if its instance id has passed to another member.
     fn classic_member(&self, id: &str, instance: Option<&str>, rules: Rules) -> Result<&ConsumerMember, ResponseError> {
         let member = match instance {
             None => self.members.get(id),

@@ -1,19 +1,76 @@
 //! The group coordinator of one partition of `__consumer_offsets`: groups of every kind, and committed offsets.
 //!
-//! [`GroupCoordinator`] is a value, like [`crate::Partition`]. Its durable state is in the records that it has appended
-//! to its partition; a new coordinator reads them ([`GroupCoordinator::load`]) and reaches the same state. The shell
+//! The members of a group divide the partitions of some topics among themselves, and commit how far they have read. A
+//! group's name hashes to a partition of `__consumer_offsets` ([`partition_for`]), and the leader of that partition is
+//! the group's **coordinator**. All durable state is in that partition's log, so the next leader reaches the same state
+//! by reading it ([`GroupCoordinator::load`]).
 //!
-//! - passes in requests, the time and the high watermark ([`GroupCoordinator::request`], [`GroupCoordinator::tick`],
-//!   [`GroupCoordinator::high_watermark`]),
-//! - carries out the effects in order. A step requests at most one append; the shell reports its outcome
-//!   ([`GroupCoordinator::appended`]) before it passes in anything else,
-//! - sends every answer among the effects.
+//! # Three kinds of groups
 //!
-//! **Committed.** A write is acknowledged when the high watermark has passed it, since only then will every later
-//! coordinator find it. OffsetFetch shows the offsets at the high watermark, so that no client sees one that may still
-//! be lost. SyncGroup also waits until the log that a new coordinator has loaded is committed. Refusals, heartbeats and
-//! descriptions of groups are answered immediately. A request that waits longer than
-//! offsets.commit.timeout.ms gets COORDINATOR_NOT_AVAILABLE; its record may still be committed (`CoordinatorRuntime`).
+//! | kind | who assigns | how a partition changes hands | overview |
+//! |---|---|---|---|
+//! | classic | one member, the leader | all members join again, in a new generation | `classic.rs` |
+//! | consumer (KIP-848) | the coordinator | its owner gives it up, then the next member gets it | `consumer.rs` |
+//! | share (KIP-932) | the coordinator | at once: several members may read one partition | `share.rs` |
+//!
+//! A name belongs to one group at a time. A classic group becomes a consumer group when the first member of the newer
+//! protocol joins, and goes back when the last one leaves. In between, the group has members of both protocols.
+//!
+//! # The normal path of a request
+//!
+//! 1. A new coordinator replays its partition, and starts a session for every member that it finds
+//!    ([`GroupCoordinator::loaded`]).
+//! 2. A handler checks the request, and returns records and a response ([`GroupCoordinator::request`]).
+//! 3. The host appends the records, and they take effect ([`GroupCoordinator::appended`]). The next request sees them,
+//!    although they are not committed yet.
+//! 4. When the high watermark passes the records, the response is sent ([`GroupCoordinator::high_watermark`]).
+//!
+//! Classic groups differ in step 3. Their rebalances happen in memory, and only the outcome is written.
+//!
+//! Refusals, classic heartbeats and descriptions of groups get their response at once. A request that waits longer than
+//! offsets.commit.timeout.ms gets a retriable error, and its record may still be committed (`CoordinatorRuntime`).
+//!
+//! # What can go wrong
+//!
+//! `specs/groups.md` has all the rules, each with the failure that it prevents. These apply to groups in general, and
+//! to their offsets:
+//!
+//! - **The coordinator fails over.** Its successor is sure to have only the committed records, so no client is told
+//!   anything that rests on other records (`coordinator.reply-committed`). OffsetFetch returns the offsets as of the
+//!   high watermark (`offsets.fetch-committed`).
+//! - **A new coordinator has not read its whole log.** It would take members and offsets for missing, so it refuses
+//!   requests until it has (`coordinator.load-first`).
+//! - **A zombie commits an offset.** A client that was removed may not know it, and keeps reading. Nothing can stop
+//!   that, but a commit must name a current member (`offsets.commit-member`) and its generation or epoch
+//!   (`offsets.commit-generation`, `offsets.commit-epoch`).
+//! - **The offset of an idle partition expires.** Offsets do not expire while a member subscribes to their topic
+//!   (`offsets.expire-empty`).
+//! - **An offset is committed in a transaction that aborts.** Such an offset stays pending until the transaction's
+//!   marker arrives (`txn.offsets-committed`).
+//! - **An append fails.** Records that were to take effect after the append change nothing, and a timer whose records
+//!   were refused tries again. Classic groups undo their change or rebalance.
+//!
+//! # What the host does
+//!
+//! - It passes in requests, the time and the high watermark, and calls [`GroupCoordinator::tick`] when that is due.
+//!   Each step gets a view of the topics, and each request a random id for a new member.
+//! - It carries out the effects in order, and sends every response among them. A step requests at most one append, and
+//!   the host reports its outcome before it passes in anything else.
+//! - It calls [`GroupCoordinator::resign`] when the partition gets a new leader epoch.
+//!
+//! # Files
+//!
+//! | file | holds |
+//! |---|---|
+//! | `writes.rs`, `replay.rs` | appends and what waits for them, and how each record changes the state |
+//! | `classic.rs`, `join.rs`, `sync.rs`, `leave.rs` | classic groups and their requests |
+//! | `consumer.rs`, `heartbeat.rs`, `reconcile.rs` | consumer groups, their heartbeat, and a member's next step |
+//! | `assignor.rs`, `patterns.rs` | target assignments, and subscriptions by regular expression |
+//! | `migrate.rs`, `mixed.rs` | changes of protocol, and classic members of consumer groups |
+//! | `share.rs`, `share/` | share groups |
+//! | `offsets.rs`, `transactions.rs`, `uncommitted.rs` | offsets: stored, in a transaction, or not yet replicated |
+//! | `admin.rs` | requests that list, describe and delete groups |
+//! | `messages.rs`, `timers.rs`, `trace.rs`, `invariants.rs` | requests and settings, timers, events, and self-checks |
 
 mod admin;
 mod assignor;
@@ -36,30 +93,33 @@ mod timers;
 mod trace;
 mod transactions;
 mod uncommitted;
+mod writes;
 
-pub use messages::{Caller, GroupConfig, GroupEffect, GroupRequest, GroupResponse, MigrationPolicy, Moment, Topics};
-pub use share::{Errand, ShareGroupAnswer, ShareGroupRequest, ShareRefusal};
+pub use messages::{
+    Caller, GroupConfig, GroupEffect, GroupRequest, GroupResponse, MigrationPolicy, StepContext, Topics,
+};
+pub use share::{PendingOperation, ShareGroupReply, ShareGroupRequest, ShareRefusal};
 pub use timers::Timer;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use bellwether_trace::{Event, GroupOffset, GroupReply, GroupStable, OffsetFetch, Rule, TopicPartition};
+use bellwether_trace::{Event, Rule, TopicPartition};
 use bellwether_wire::ResponseError;
 use bellwether_wire::coordinator::GroupRecord;
 use bytes::Bytes;
 
 use crate::host::TRY_AGAIN;
 use crate::{Commits, Machine, Millis, Rules, Token};
-use classic::{ClassicGroup, Waiter};
+use classic::ClassicGroup;
 use consumer::ConsumerGroup;
-use heartbeat::{Refusal, Written};
-use join::StaticRejoin;
+use heartbeat::HeartbeatError;
 use offsets::Offsets;
 use share::ShareGroup;
 use timers::Timers;
 use transactions::PendingOffsets;
 use uncommitted::Uncommitted;
+use writes::Continuation;
 
 /// Kafka's partition for a group or a transactional id: the absolute value of Java's `String.hashCode` (`Utils.abs`),
 /// modulo `partitions`.
@@ -76,29 +136,6 @@ enum Group {
     Consumer(ConsumerGroup),
 }
 
-/// What to do once an append is committed, or has failed.
-#[derive(Debug)]
-enum Then {
-    /// Nothing waits for it.
-    Nothing,
-    /// There is more to expire than fits in one append.
-    ExpireMore,
-    /// Sends this answer.
-    Reply(Token, GroupResponse),
-    /// The same for a request that wrote something.
-    Stored(Token, GroupResponse),
-    /// Sends an answer that shows these offsets.
-    Fetched { token: Token, response: GroupResponse, group: String, shown: Vec<GroupOffset> },
-    /// A classic group was created; `before` is the group that it replaced.
-    NewGroup { group: String, joining: Waiter, before: Option<Box<Group>> },
-    /// Applies the leader's assignment.
-    Sync { group: String, generation: i32, assignment: BTreeMap<String, Bytes> },
-    /// Sends a member the assignment that was in the loaded log.
-    Loaded { token: Token, response: GroupResponse, assignment: GroupStable },
-    /// A static member has another member id.
-    StaticRejoin(Box<StaticRejoin>),
-}
-
 /// The coordinator of the groups of one partition.
 #[derive(Debug)]
 pub struct GroupCoordinator {
@@ -110,10 +147,10 @@ pub struct GroupCoordinator {
     /// All of the log has been read.
     loaded: bool,
     groups: BTreeMap<String, Group>,
-    /// No name is in both maps.
+    /// The share groups. No name is both here and in `groups`.
     shares: BTreeMap<String, ShareGroup>,
-    /// By share group: the errand that is under way, and when to stop waiting for it.
-    errands: BTreeMap<String, (Token, Millis)>,
+    /// By share group: the token of its pending operation, and when to stop waiting for that.
+    operations: BTreeMap<String, (Token, Millis)>,
     offsets: Offsets,
     pending: PendingOffsets,
     uncommitted: Uncommitted,
@@ -121,7 +158,7 @@ pub struct GroupCoordinator {
     /// By consumer group: the metadata offset at which its topics were last found unchanged.
     checked: BTreeMap<String, i64>,
     /// Appended records, each with the producer id of its transaction, and what waits for them.
-    commits: Commits<(Option<i64>, GroupRecord), Then>,
+    commits: Commits<(Option<i64>, GroupRecord), Continuation>,
 }
 
 impl GroupCoordinator {
@@ -135,7 +172,7 @@ impl GroupCoordinator {
             loaded: false,
             groups: BTreeMap::new(),
             shares: BTreeMap::new(),
-            errands: BTreeMap::new(),
+            operations: BTreeMap::new(),
             offsets: Offsets::default(),
             pending: PendingOffsets::default(),
             uncommitted: Uncommitted::default(),
@@ -146,7 +183,7 @@ impl GroupCoordinator {
     }
 
     /// All records up to `log_end` have been read ([`GroupCoordinator::load`]): the members' sessions start again.
-    pub fn loaded(&mut self, at: &Moment<'_>, log_end: i64, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
+    pub fn loaded(&mut self, at: &StepContext<'_>, log_end: i64, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
         self.commits.loaded(log_end, high_watermark);
         (self.loaded, self.uncommitted.since) = (true, log_end);
         self.offsets.name_topics(at);
@@ -161,9 +198,9 @@ impl GroupCoordinator {
                         let session = Timer::session(id, &member.id);
                         self.timers.set(session, at.now + millis(member.session_timeout));
                     }
-                    // Over group.max.size: a rebalance admits only as many members as allowed
-                    // (GroupMetadataManager.onLoaded). Or the group was downgraded and its coordinator failed before
-                    // the rebalance.
+                    // Two kinds of groups need a rebalance. One has more members than group.max.size, and the rebalance
+                    // admits only as many as allowed (GroupMetadataManager.onLoaded). The other was downgraded from a
+                    // consumer group, and its coordinator failed before the rebalance.
                     let unsettled = group.since.is_none() && !group.members.is_empty();
                     if group.members.len() > self.config.max_size || unsettled {
                         rebalances.push(id.clone());
@@ -185,11 +222,11 @@ impl GroupCoordinator {
         rebalances.iter().for_each(|id| self.prepare_rebalance(at, id, fx));
     }
 
-    /// Handles a request. Every request is answered exactly once, in this step or in a later one: with
+    /// Handles a request. Every request gets exactly one response, in this step or in a later one: with
     /// COORDINATOR_LOAD_IN_PROGRESS until [`GroupCoordinator::loaded`].
     pub fn request(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         caller: &Caller,
         request: GroupRequest,
@@ -198,6 +235,8 @@ impl GroupCoordinator {
         if let Err(error) = self.check_loaded() {
             return fx.push(GroupEffect::Reply { token, response: request.refuse(error) });
         }
+        // `Ok` has the records to write and the response that waits for their commit. `Err` is a response to send at
+        // once, which need not be an error.
         let outcome = match request {
             GroupRequest::Join(request) => return self.join(at, token, caller, &request, fx),
             GroupRequest::Sync(request) => return self.sync(at, token, caller, request, fx),
@@ -212,6 +251,8 @@ impl GroupCoordinator {
                 committed.map_err(|error| GroupRequest::Commit(request).refuse(error))
             }
             GroupRequest::Fetch(group) => {
+                // A new coordinator does not know the offsets at the high watermark yet. It reads the latest ones
+                // instead, and waits for their commit.
                 if let Some((offsets, end)) = self.committed_offsets(&group.group_id) {
                     let then = self.fetch(at, caller, token, group, &offsets, false);
                     return self.committed(at, then, end, fx);
@@ -229,7 +270,7 @@ impl GroupCoordinator {
             GroupRequest::ConsumerDescribe(groups) => Err(self.consumer_describe(at, &groups)),
             GroupRequest::DeleteGroups(groups) => Ok(self.delete_groups(&groups, fx)),
             GroupRequest::ConsumerHeartbeat(request) => {
-                self.consumer_heartbeat(at, caller, &request, fx).map_err(Refusal::response)
+                self.consumer_heartbeat(at, caller, &request, fx).map_err(HeartbeatError::response)
             }
         };
         self.reply(at, token, outcome, fx);
@@ -239,143 +280,6 @@ impl GroupCoordinator {
         match self.rules.holds(Rule::CoordinatorLoadFirst, self.loaded) {
             true => Ok(()),
             false => Err(ResponseError::CoordinatorLoadInProgress),
-        }
-    }
-
-    /// Answers a request when the state that it writes or shows is committed, or immediately if it is refused.
-    fn reply(
-        &mut self,
-        at: &Moment<'_>,
-        token: Token,
-        outcome: Result<Written, GroupResponse>,
-        fx: &mut Vec<GroupEffect>,
-    ) {
-        match outcome {
-            Ok((records, response)) => {
-                let then =
-                    if records.is_empty() { Then::Reply(token, response) } else { Then::Stored(token, response) };
-                self.write(at, records, true, then, fx);
-            }
-            Err(response) => fx.push(GroupEffect::Reply { token, response }),
-        }
-    }
-
-    /// Requests an append, or if there are no records waits for the previous ones. With `replay` the records are
-    /// applied to the state once they are in the log; otherwise the state has already changed.
-    fn write(
-        &mut self,
-        at: &Moment<'_>,
-        records: Vec<GroupRecord>,
-        replay: bool,
-        then: Then,
-        fx: &mut Vec<GroupEffect>,
-    ) {
-        self.write_for(at, None, records, replay, then, fx);
-    }
-
-    /// [`GroupCoordinator::write`] for records that may belong to a producer's transaction.
-    fn write_for(
-        &mut self,
-        at: &Moment<'_>,
-        producer: Option<i64>,
-        records: Vec<GroupRecord>,
-        replay: bool,
-        then: Then,
-        fx: &mut Vec<GroupEffect>,
-    ) {
-        let Ok(encoded) = records.iter().map(GroupRecord::encode).collect::<Result<Vec<_>, _>>() else {
-            return self.failed(at, then, ResponseError::UnknownServerError, fx);
-        };
-        if records.is_empty() {
-            if let Some(then) = self.commits.after_append(then) {
-                self.wait(at, then, fx);
-            }
-            return;
-        }
-        fx.push(GroupEffect::Append { records: encoded });
-        let replay = if replay { records.into_iter().map(|record| (producer, record)).collect() } else { Vec::new() };
-        self.commits.append(replay, then);
-    }
-
-    /// The outcome of the append that the last step requested: the offset after its last record, or the error.
-    pub fn appended(&mut self, at: &Moment<'_>, outcome: Result<i64, ResponseError>, fx: &mut Vec<GroupEffect>) {
-        let Some((replay, then)) = self.commits.appended(outcome.ok()) else { return };
-        match outcome {
-            Ok(_) => {
-                let turned = replay.iter().find_map(|(_, record)| self.turned_classic(at, record));
-                replay.iter().for_each(|(_, record)| self.remember_member(record));
-                replay.into_iter().for_each(|(producer, record)| self.load_from(producer, record));
-                if let Some((id, group)) = turned {
-                    self.finish_downgrade(at, &id, group, fx);
-                }
-                then.into_iter().for_each(|then| self.wait(at, then, fx));
-            }
-            Err(error) => {
-                self.trace(Event::GroupRefused { tp: self.tp }, fx);
-                then.into_iter().for_each(|then| self.failed(at, then, error, fx));
-            }
-        }
-    }
-
-    /// Continues with `then` once everything written so far is committed.
-    fn wait(&mut self, at: &Moment<'_>, then: Then, fx: &mut Vec<GroupEffect>) {
-        let committed = self.commits.is_committed();
-        let goes_on = match then {
-            Then::Fetched { .. } => self.rules.holds(Rule::OffsetsFetchCommitted, committed),
-            Then::Loaded { .. } => self.rules.holds(Rule::GroupSyncCommitted, committed),
-            _ => self.rules.holds(Rule::CoordinatorReplyCommitted, committed),
-        };
-        if goes_on {
-            return self.committed(at, then, self.commits.end(), fx);
-        }
-        self.commits.wait(at.now + self.config.offsets_commit_timeout_ms, then);
-    }
-
-    /// The partition's high watermark.
-    pub fn high_watermark(&mut self, at: &Moment<'_>, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
-        self.commits.commit(high_watermark);
-        self.uncommitted.commit(high_watermark);
-        while let Some((then, until)) = self.commits.next_committed() {
-            self.committed(at, then, until, fx);
-        }
-    }
-
-    /// Everything below `end` is committed, which `then` has waited for.
-    fn committed(&mut self, at: &Moment<'_>, then: Then, end: i64, fx: &mut Vec<GroupEffect>) {
-        match then {
-            Then::Nothing | Then::NewGroup { .. } => {}
-            Then::ExpireMore => self.timers.set(Timer::Expiration, at.now),
-            Then::Reply(token, response) => fx.push(GroupEffect::Reply { token, response }),
-            Then::Stored(token, response) => {
-                self.trace(Event::GroupReply(GroupReply { tp: self.tp, end }), fx);
-                fx.push(GroupEffect::Reply { token, response });
-            }
-            Then::Fetched { token, response, group, shown: offsets } => {
-                self.trace(Event::OffsetFetch(OffsetFetch { tp: self.tp, group, end, offsets }), fx);
-                fx.push(GroupEffect::Reply { token, response });
-            }
-            Then::Sync { group, generation, assignment } => self.synced(at, &group, generation, assignment, end, fx),
-            Then::Loaded { token, response, assignment } => {
-                self.trace(Event::GroupStable(assignment), fx);
-                fx.push(GroupEffect::Reply { token, response });
-            }
-            Then::StaticRejoin(rejoin) => self.static_rejoined(at, &rejoin, fx),
-        }
-    }
-
-    /// The append has failed, or its outcome is unknown.
-    fn failed(&mut self, at: &Moment<'_>, then: Then, error: ResponseError, fx: &mut Vec<GroupEffect>) {
-        match then {
-            Then::Nothing | Then::ExpireMore => {}
-            Then::Reply(token, response)
-            | Then::Stored(token, response)
-            | Then::Fetched { token, response, .. }
-            | Then::Loaded { token, response, .. } => {
-                fx.push(GroupEffect::Reply { token, response: response.failed(error) });
-            }
-            Then::NewGroup { group, joining, before } => self.not_created(&group, &joining, before, error, fx),
-            Then::Sync { group, generation, .. } => self.not_synced(at, &group, generation, error, fx),
-            Then::StaticRejoin(rejoin) => self.static_not_rejoined(at, *rejoin, error, fx),
         }
     }
 
@@ -392,10 +296,10 @@ impl GroupCoordinator {
 
     /// Does one piece of work that is due, if there is any. The shell calls it until [`GroupCoordinator::next_timer`]
     /// is in the future.
-    pub fn tick(&mut self, at: &Moment<'_>, fx: &mut Vec<GroupEffect>) {
+    pub fn tick(&mut self, at: &StepContext<'_>, fx: &mut Vec<GroupEffect>) {
         if let Some(then) = self.commits.next_late(at.now) {
             return match then {
-                Then::NewGroup { group, joining, .. } => self.not_created_in_time(&group, &joining, fx),
+                Continuation::NewGroup { group, joining, .. } => self.not_created_in_time(&group, &joining, fx),
                 then => self.failed(at, then, ResponseError::RequestTimedOut, fx),
             };
         }
@@ -413,37 +317,44 @@ impl GroupCoordinator {
                 self.timers.set(Timer::Expiration, at.now + self.config.offsets_retention_check_ms);
                 let (records, more) = self.expired(at, fx);
                 if !records.is_empty() {
-                    self.write(at, records, true, if more { Then::ExpireMore } else { Then::Nothing }, fx);
+                    self.write(
+                        at,
+                        records,
+                        true,
+                        if more { Continuation::ExpireMore } else { Continuation::Nothing },
+                        fx,
+                    );
                 }
             }
         }
     }
 
-    fn session_is_over(&mut self, at: &Moment<'_>, group: &str, member: &str, fx: &mut Vec<GroupEffect>) {
+    fn session_is_over(&mut self, at: &StepContext<'_>, group: &str, member: &str, fx: &mut Vec<GroupEffect>) {
         match self.groups.get(group) {
             Some(Group::Classic(_)) => self.classic_session_is_over(at, group, member, fx),
             Some(Group::Consumer(_)) => {
                 let records = self.fence_consumer_members(at, group, &[member.to_string()], fx);
                 if !records.is_empty() {
+                    // If the append fails, this timer removes the member later. Otherwise it finds no member.
                     self.timers.set(Timer::session(group, member), at.now + TRY_AGAIN);
-                    self.write(at, records, true, Then::Nothing, fx);
+                    self.write(at, records, true, Continuation::Nothing, fx);
                 }
             }
             None => self.share_session_is_over(at, group, member, fx),
         }
     }
 
-    /// The partition has another leader: answers all waiting requests with NOT_COORDINATOR.
+    /// The partition has another leader: responds to all waiting requests with NOT_COORDINATOR.
     pub fn resign(mut self, fx: &mut Vec<GroupEffect>) {
         let error = ResponseError::NotCoordinator;
         if self.loaded {
             self.trace(Event::GroupUnload { tp: self.tp }, fx);
         }
         for then in std::mem::take(&mut self.commits).give_up() {
-            if let Then::Reply(token, response)
-            | Then::Stored(token, response)
-            | Then::Fetched { token, response, .. }
-            | Then::Loaded { token, response, .. } = then
+            if let Continuation::Reply(token, response)
+            | Continuation::Stored(token, response)
+            | Continuation::Fetched { token, response, .. }
+            | Continuation::Loaded { token, response, .. } = then
             {
                 fx.push(GroupEffect::Reply { token, response: response.failed(error) });
             }
@@ -493,13 +404,13 @@ impl Machine for GroupCoordinator {
         self.load_marker(producer_id, commit);
     }
 
-    fn loaded(&mut self, at: &Moment<'_>, log_end: i64, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
+    fn loaded(&mut self, at: &StepContext<'_>, log_end: i64, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
         self.loaded(at, log_end, high_watermark, fx);
     }
 
     fn request(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         caller: &Caller,
         request: GroupRequest,
@@ -508,11 +419,11 @@ impl Machine for GroupCoordinator {
         self.request(at, token, caller, request, fx);
     }
 
-    fn appended(&mut self, at: &Moment<'_>, outcome: Result<i64, ResponseError>, fx: &mut Vec<GroupEffect>) {
+    fn appended(&mut self, at: &StepContext<'_>, outcome: Result<i64, ResponseError>, fx: &mut Vec<GroupEffect>) {
         self.appended(at, outcome, fx);
     }
 
-    fn high_watermark(&mut self, at: &Moment<'_>, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
+    fn high_watermark(&mut self, at: &StepContext<'_>, high_watermark: i64, fx: &mut Vec<GroupEffect>) {
         self.high_watermark(at, high_watermark, fx);
     }
 
@@ -524,7 +435,7 @@ impl Machine for GroupCoordinator {
         self.next_timer()
     }
 
-    fn tick(&mut self, at: &Moment<'_>, fx: &mut Vec<GroupEffect>) {
+    fn tick(&mut self, at: &StepContext<'_>, fx: &mut Vec<GroupEffect>) {
         self.tick(at, fx);
     }
 

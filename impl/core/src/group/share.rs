@@ -1,8 +1,40 @@
 //! Share groups at their group coordinator: the members, their assignments, and the partitions that have a state.
 //!
-//! A partition is assigned only once a share coordinator has initialised its state. The host makes those calls: a
-//! request's answer names the partitions, and the host reports back. One such *errand* runs at a time for a group, so
-//! that a deletion and an initialisation do not overtake each other.
+//! Several members of a share group (KIP-932) may read the same partition, because its leader locks each record for one
+//! of them ([`crate::share`]). So no member has to give a partition up before another gets it. A change of members or
+//! topics raises the group epoch and gives a new target assignment, and each member gets its whole target with its next
+//! heartbeat. A group is `Empty` or `Stable`.
+//!
+//! # Share state
+//!
+//! Instead of committed offsets, the group has a **share state** for each partition, which a share coordinator stores.
+//! The group coordinator tracks which states exist:
+//!
+//! ```text
+//! no state ──heartbeat or reset──▶ initializing ──▶ initialized ──deletion──▶ deleting ──▶ no state
+//! ```
+//!
+//! 1. A heartbeat finds a subscribed partition without a state. The coordinator records it as initializing, and returns
+//!    a [`PendingOperation`].
+//! 2. The host sends InitializeShareGroupState to the share coordinators, and reports which partitions succeeded.
+//! 3. The coordinator records those as initialized. The next heartbeat assigns them.
+//!
+//! A reset of start offsets and a deletion take the same three steps. The group epoch serves as the **state epoch** of
+//! an initialisation, by which share coordinators refuse older writes.
+//!
+//! # What can go wrong
+//!
+//! - **A deletion and an initialisation overtake each other.** A group has one pending operation at a time. If the host
+//!   does not report in time, another operation may start, and the late report is then refused.
+//! - **Members go on from the old start offset after a reset.** No partition leader is told of a reset. So a reset
+//!   needs an empty group (`share.reset-empty`), and starts a new state epoch (`share.reset-new-epoch`).
+//! - **Producers write to a new partition before the group has found it.** A partition that is added to a topic which
+//!   the group already reads starts at offset 0 (`share.added-from-start`).
+//!
+//! # Files
+//!
+//! In `share/`, `heartbeat.rs` and `assignor.rs` have membership and assignment, `offsets.rs` resets and deletions,
+//! `records.rs` the log's records, and `describe.rs` what tools see.
 
 mod assignor;
 mod describe;
@@ -17,7 +49,7 @@ use bellwether_wire::coordinator::{Assignment, GroupRecord, ShareAssignmentValue
 use bellwether_wire::messages::{HeartbeatResponse, ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse};
 use bellwether_wire::{ResponseError, Uuid};
 
-use super::{Caller, GroupCoordinator, GroupEffect, GroupResponse, Moment};
+use super::{Caller, GroupCoordinator, GroupEffect, GroupResponse, StepContext};
 use crate::Token;
 
 /// The epoch of a group before its first change.
@@ -26,7 +58,7 @@ const FIRST_EPOCH: i32 = 1;
 #[derive(Clone, Debug)]
 pub(super) struct ShareGroup {
     epoch: i32,
-    /// Of the subscribed topics, and of their partitions that may be assigned.
+    /// A hash of the subscribed topics and of their partitions that may be assigned.
     hash: i64,
     assignment_epoch: i32,
     pub(super) members: BTreeMap<String, Member>,
@@ -52,7 +84,7 @@ pub(super) struct Member {
 #[derive(Clone, PartialEq, Debug, Default)]
 struct States {
     initializing: Assignment,
-    /// During a reset, a partition is in both.
+    /// During a reset, a partition is both here and in `initializing`.
     initialized: Assignment,
     deleting: BTreeSet<Uuid>,
 }
@@ -83,89 +115,89 @@ impl States {
 /// A request about one share group.
 #[derive(Clone, PartialEq, Debug)]
 pub enum ShareGroupRequest {
-    /// ShareGroupHeartbeat. It may begin an errand: to initialise partitions that have no state.
+    /// ShareGroupHeartbeat. It may start an operation that initialises partitions that have no state.
     Heartbeat(ShareGroupHeartbeatRequest),
-    /// Begins the errand to give these partitions new start offsets. It creates the group if there is none.
+    /// Starts an operation that gives these partitions new start offsets. It creates the group if there is none.
     Reset(Assignment),
-    /// Begins the errand to delete the states of those of these topics that have any, or else of all topics.
+    /// Starts an operation that deletes the share states of these topics, or of all topics for `None`.
     Forget(Option<BTreeSet<Uuid>>),
-    /// Ends an errand, which has initialised these partitions.
+    /// Reports the end of an operation, which has initialised these partitions.
     Initialized(Token, Assignment),
-    /// Ends an errand, which has deleted the states of these topics.
+    /// Reports the end of an operation, which has deleted the states of these topics.
     Forgotten(Token, BTreeSet<Uuid>),
-    /// Ends an errand that has deleted all states, and deletes the group.
+    /// Reports the end of an operation that has deleted all states, and deletes the group.
     Delete(Token),
 }
 
-/// The answer to such a request.
+/// The reply to a [`ShareGroupRequest`].
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct ShareGroupAnswer {
-    /// For a heartbeat.
+pub struct ShareGroupReply {
+    /// The response, if the request was a heartbeat.
     pub heartbeat: ShareGroupHeartbeatResponse,
-    /// The errand that the request has begun.
-    pub errand: Option<Errand>,
+    /// The operation that the request has started, if any.
+    pub errand: Option<PendingOperation>,
 }
 
-/// Calls to the share coordinators. The host must report the end of each errand, whatever its outcome, and
-/// even if the request fails.
+/// Calls that the host must make to the share coordinators. It must report the end of each operation, whatever the
+/// outcome, and even if the request that started it fails.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Errand {
-    /// Names it in that report.
+pub struct PendingOperation {
+    /// Identifies the operation when the host reports that it is complete.
     pub token: Token,
     /// The state epoch for an initialisation.
     pub state_epoch: i32,
     /// The partitions.
     pub partitions: Assignment,
-    /// Those of them that start at offset 0, whatever `share.auto.offset.reset` says.
+    /// The partitions that start at offset 0, whatever `share.auto.offset.reset` says.
     pub added: BTreeSet<(Uuid, i32)>,
 }
 
 /// An error, and its message.
 pub type ShareRefusal = (ResponseError, String);
 
-/// A decision: its records, what they change, and the answer.
+/// A decision: its records, what they change, and the response.
 struct Step {
     records: Vec<GroupRecord>,
     change: ShareGroupChange,
     epoch: i32,
-    answer: ShareGroupAnswer,
+    reply: ShareGroupReply,
 }
 
 impl GroupCoordinator {
-    /// Handles a request about a share group. The answer counts only if the token is then answered without an error, as
-    /// a heartbeat is, which happens once all that the answer shows is committed.
+    /// Handles a request about a share group. The returned reply is provisional. The host may use it only after `token`
+    /// has had a heartbeat response without an error, which comes once everything that the reply shows is committed.
     #[doc(hidden)]
     pub fn share_request(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         caller: &Caller,
         (id, request): (&str, ShareGroupRequest),
         fx: &mut Vec<GroupEffect>,
-    ) -> Result<ShareGroupAnswer, ShareRefusal> {
+    ) -> Result<ShareGroupReply, ShareRefusal> {
         let is_heartbeat = matches!(request, ShareGroupRequest::Heartbeat(_));
         let step = self.check_loaded().map_err(|error| (error, String::new())).and_then(|()| match request {
             ShareGroupRequest::Heartbeat(request) => self.share_heartbeat(at, token, caller, &request),
             ShareGroupRequest::Reset(partitions) => self.reset_states(at, token, id, partitions),
             ShareGroupRequest::Forget(topics) => self.forget_states(at, token, id, topics),
-            ShareGroupRequest::Initialized(errand, partitions) => self.initialized(at, id, errand, &partitions),
-            ShareGroupRequest::Forgotten(errand, topics) => self.forgotten(at, id, errand, &topics),
-            ShareGroupRequest::Delete(errand) => self.delete_share_group(id, errand),
+            ShareGroupRequest::Initialized(operation, partitions) => self.initialized(at, id, operation, &partitions),
+            ShareGroupRequest::Forgotten(operation, topics) => self.forgotten(at, id, operation, &topics),
+            ShareGroupRequest::Delete(operation) => self.delete_share_group(id, operation),
         });
         let done = GroupResponse::Heartbeat(HeartbeatResponse::default());
-        let Step { records, change, epoch, answer } =
+        let Step { records, change, epoch, reply } =
             step.inspect_err(|_| fx.push(GroupEffect::Reply { token, response: done.clone() }))?;
-        if answer.errand.is_some() {
-            self.errands.insert(id.to_owned(), (token, at.now + self.config.share_initialize_retry_ms));
+        if reply.errand.is_some() {
+            self.operations.insert(id.to_owned(), (token, at.now + self.config.share_initialize_retry_ms));
         }
-        if let Some(errand) = answer.errand.as_ref().filter(|_| is_heartbeat) {
-            self.trace_initialize(id, errand, fx);
+        if let Some(operation) = reply.errand.as_ref().filter(|_| is_heartbeat) {
+            self.trace_initialize(id, operation, fx);
         }
         if !records.is_empty() {
             self.trace_share_group(id, change, epoch, fx);
         }
         self.reply(at, token, Ok((records, done)), fx);
-        Ok(answer)
+        Ok(reply)
     }
 
     /// Whether the group of this name is a share group.
@@ -174,8 +206,8 @@ impl GroupCoordinator {
         self.shares.contains_key(id)
     }
 
-    fn has_errand(&self, at: &Moment<'_>, id: &str) -> bool {
-        self.errands.get(id).is_some_and(|(_, until)| at.now < *until)
+    fn has_operation(&self, at: &StepContext<'_>, id: &str) -> bool {
+        self.operations.get(id).is_some_and(|(_, until)| at.now < *until)
     }
 
     fn trace_share_group(&self, id: &str, change: ShareGroupChange, epoch: i32, fx: &mut Vec<GroupEffect>) {
@@ -183,10 +215,10 @@ impl GroupCoordinator {
         self.trace(Event::ShareGroup(event), fx);
     }
 
-    fn trace_initialize(&self, id: &str, errand: &Errand, fx: &mut Vec<GroupEffect>) {
-        for (topic, partitions) in &errand.partitions {
+    fn trace_initialize(&self, id: &str, operation: &PendingOperation, fx: &mut Vec<GroupEffect>) {
+        for (topic, partitions) in &operation.partitions {
             let initialized = self.shares.get(id).and_then(|group| group.states.initialized.get(topic));
-            let start = |partition| if errand.added.contains(&(*topic, partition)) { 0 } else { -1 };
+            let start = |partition| if operation.added.contains(&(*topic, partition)) { 0 } else { -1 };
             let event = Event::ShareInitialize {
                 group: id.to_owned(),
                 topic: TopicId(topic.as_u128()),

@@ -32,13 +32,13 @@ pub struct Produced {
     pub duplicate: bool,
     /// The batch's largest timestamp, as stored in the log.
     pub timestamp: i64,
-    /// The answer comes as [`crate::Effect::Produced`], possibly among this step's effects.
+    /// The response comes as [`crate::Effect::Produced`], possibly among this step's effects.
     pub waiting: bool,
 }
 
 /// A follower's fetch, as its leader receives it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct FetchIn {
+pub struct IncomingFetch {
     /// The shell's id for the request; it distinguishes two requests with equal fields.
     pub token: Token,
     /// The sender.
@@ -55,9 +55,9 @@ pub struct FetchIn {
     pub log_start: i64,
 }
 
-/// The final answer to a valid fetch.
+/// How a valid fetch of a follower ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Responded {
+pub enum ReplicaFetchResult {
     /// The records that were read, and the high watermark.
     Records {
         /// The leader's high watermark.
@@ -65,14 +65,14 @@ pub enum Responded {
     },
     /// An error: the leadership that the fetch was sent to is over.
     Error(ErrorCode),
-    /// No answer: a later fetch from this follower has arrived, or this one was answered already, or `end` is not in
-    /// the log.
+    /// No response is sent: a later fetch from this follower has arrived, or this fetch has had its response, or the
+    /// requested records are not in the log.
     Superseded,
 }
 
 /// A fetch that a follower sends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct FetchOut {
+pub struct OutgoingFetch {
     /// The receiver.
     pub leader: NodeId,
     /// The follower's leader epoch.
@@ -89,7 +89,7 @@ pub struct FetchOut {
 
 /// A leader's response.
 #[derive(Clone, Copy, Debug)]
-pub struct FetchedIn<'a> {
+pub struct LeaderResponse<'a> {
     /// Kafka's error code, 0 for none.
     pub error: i16,
     /// If the logs diverge: the leader's epoch and its end offset.

@@ -1,7 +1,38 @@
 //! The share coordinator of one partition of `__share_group_state`.
 //!
-//! A request appends at most one record, which takes effect once it is in the log. Every answer waits until the log is
+//! The coordinator is a store. For each group and partition it keeps a start offset, the states and delivery counts of
+//! the records from there on, and two epochs. It knows nothing of members or locks.
+//!
+//! | state of a partition | how it gets there |
+//! |---|---|
+//! | none | the group has not read the topic yet, or the state was deleted; reads and writes are refused |
+//! | without a start offset | the group coordinator has initialised it, and leaves the choice to the first leader |
+//! | with a start offset | a leader has written one, or the initialisation named one |
+//!
+//! # The normal path
+//!
+//! 1. The group coordinator initialises the state, with a **state epoch**.
+//! 2. The partition's leader reads it, and the coordinator stores that leader's **leader epoch**.
+//! 3. The leader writes the ranges of records that have changed, with its start offset and both epochs. The coordinator
+//!    appends each write as an update, and after enough updates a snapshot of the whole state.
+//!
+//! A request appends at most one record, which takes effect once it is in the log. The response waits until the log is
 //! committed up to there, so that nothing is confirmed or read that the next coordinator could lack.
+//!
+//! # What can go wrong
+//!
+//! - **A former leader still writes.** The new leader has read the state once, and would miss that write. So a read
+//!   stores its leader epoch, and older epochs are refused (`share.read-stores-epoch`, `share.leader-epoch`).
+//! - **A write from before a reset arrives after it.** Its state epoch is too old (`share.state-epoch`).
+//! - **Writes arrive out of order.** They are merged, not replaced: the start offset never goes back
+//!   (`share.stored-start`), and a final state never becomes available again (`share.final-stays`).
+//! - **An initialisation arrives twice.** The second copy changes nothing (`share.initialize-once`).
+//!
+//! # What the host does
+//!
+//! [`ShareCoordinator`] is a [`Machine`]: the host replays the log, appends the records and reports the high watermark.
+//! To shorten the log, the host has every state written again ([`ShareCoordinator::snapshots`]), and may then delete
+//! the records before those snapshots.
 
 use std::collections::BTreeMap;
 use std::ops::Bound;
@@ -14,11 +45,11 @@ use bytes::Bytes;
 use super::stored::Stored;
 use super::{ShareRequest, ShareResponse, ShareState, ShareWrite};
 use crate::host::coordinator_error;
-use crate::{Commits, HostEffect, Machine, Millis, Moment, Rules, Token};
+use crate::{Commits, HostEffect, Machine, Millis, Rules, StepContext, Token};
 
 type Effects = Vec<HostEffect<ShareResponse>>;
 
-/// The record that a request appends, and the state that it is answered with.
+/// The record that a request appends, and the state for its response.
 type Decision = Result<(Option<ShareRecord>, Option<ShareState>), ResponseError>;
 
 /// An append of snapshots ends once it has this many bytes.
@@ -56,11 +87,12 @@ impl ShareCoordinator {
         self.commits.end()
     }
 
-    /// Appends snapshots of some of the states after this key, or tombstones if their topic is deleted. Returns their
-    /// keys, none if there are no more. The token is answered once they are committed.
+    /// Appends snapshots of the next states after the key `after`, as many as fit in one append. A state whose topic is
+    /// deleted gets a tombstone instead. Returns their keys, which are empty when all are done. `token` gets its
+    /// response once the records are committed.
     pub fn snapshots(
         &mut self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         token: Token,
         after: Option<&ShareKey>,
         fx: &mut Effects,
@@ -86,7 +118,7 @@ impl ShareCoordinator {
             }
         }
         if records.is_empty() {
-            self.answer_when_committed(at, (token, Ok(None)), fx);
+            self.respond_when_committed(at, (token, Ok(None)), fx);
         } else {
             fx.push(HostEffect::Append { records: encoded });
             self.commits.append(records, (token, Ok(None)));
@@ -119,7 +151,7 @@ impl ShareCoordinator {
         Event::ShareStore(ShareStore { tp: self.tp, group: key.group.clone(), of, request, state })
     }
 
-    fn decide(&self, at: &Moment<'_>, key: ShareKey, request: &ShareRequest) -> Decision {
+    fn decide(&self, at: &StepContext<'_>, key: ShareKey, request: &ShareRequest) -> Decision {
         let lowest_epoch = match request {
             ShareRequest::Initialize { state_epoch: epoch, .. } | ShareRequest::Read { leader_epoch: epoch } => *epoch,
             ShareRequest::Write(write) => write.leader_epoch.min(write.state_epoch),
@@ -143,7 +175,7 @@ impl ShareCoordinator {
 
     fn initialize(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         key: ShareKey,
         state_epoch: i32,
         start: Option<i64>,
@@ -151,13 +183,15 @@ impl ShareCoordinator {
         let none = Stored::default();
         let stored = self.states.get(&key).unwrap_or(&none);
         require(state_epoch >= stored.state_epoch, ResponseError::FencedStateEpoch)?;
+        // The group coordinator repeats an initialisation that gets no response. A late copy must not remove what
+        // leaders have stored since.
         let is_new = self.rules.holds(Rule::ShareInitializeOnce, state_epoch > stored.state_epoch);
         Ok(is_new.then(|| ShareRecord::Snapshot(key, Some(stored.initialized(state_epoch, start).snapshot(at.wall)))))
     }
 
-    /// A read appends even if its leader epoch is stored already. Only a commit shows that this coordinator has not
-    /// been replaced by one that has stored more.
-    fn read(&self, at: &Moment<'_>, key: ShareKey, stored: &Stored, leader_epoch: i32) -> Decision {
+    /// Stores the reader's leader epoch, which fences earlier leaders (KAFKA-17796). A read appends even if that epoch
+    /// is stored already: only a commit shows that no newer coordinator has stored more.
+    fn read(&self, at: &StepContext<'_>, key: ShareKey, stored: &Stored, leader_epoch: i32) -> Decision {
         self.check_leader(stored, leader_epoch)?;
         let leader_epoch = if self.rules.on(Rule::ShareReadStoresEpoch) { leader_epoch } else { stored.leader_epoch };
         let record = self.record(at, key, stored, ShareUpdate { leader_epoch, ..stored.unchanged() })?;
@@ -166,7 +200,7 @@ impl ShareCoordinator {
 
     fn write(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         key: ShareKey,
         stored: &Stored,
         write: &ShareWrite,
@@ -185,7 +219,7 @@ impl ShareCoordinator {
     /// The update itself or, after enough of them, a snapshot that includes it.
     fn record(
         &self,
-        at: &Moment<'_>,
+        at: &StepContext<'_>,
         key: ShareKey,
         stored: &Stored,
         update: ShareUpdate,
@@ -213,12 +247,12 @@ impl ShareCoordinator {
         Ok(())
     }
 
-    fn answer_when_committed(&mut self, at: &Moment<'_>, answer: (Token, ShareResponse), fx: &mut Effects) {
-        self.commits.wait(at.now + self.config.write_timeout, answer);
-        self.answer_committed(fx);
+    fn respond_when_committed(&mut self, at: &StepContext<'_>, reply: (Token, ShareResponse), fx: &mut Effects) {
+        self.commits.wait(at.now + self.config.write_timeout, reply);
+        self.respond_to_committed(fx);
     }
 
-    fn answer_committed(&mut self, fx: &mut Effects) {
+    fn respond_to_committed(&mut self, fx: &mut Effects) {
         while let Some(((token, response), _)) = self.commits.next_committed() {
             fx.push(HostEffect::Reply { token, response });
         }
@@ -238,13 +272,20 @@ impl Machine for ShareCoordinator {
         self.apply(ShareRecord::decode(key, value).map_err(|e| e.to_string())?)
     }
 
-    fn loaded(&mut self, _: &Moment<'_>, log_end: i64, high_watermark: i64, fx: &mut Effects) {
+    fn loaded(&mut self, _: &StepContext<'_>, log_end: i64, high_watermark: i64, fx: &mut Effects) {
         fx.push(HostEffect::Trace(Event::ShareCoordinate { tp: self.tp }));
         self.commits.loaded(log_end, high_watermark);
         self.is_loaded = true;
     }
 
-    fn request(&mut self, at: &Moment<'_>, token: Token, (): &(), (key, request): Self::Request, fx: &mut Effects) {
+    fn request(
+        &mut self,
+        at: &StepContext<'_>,
+        token: Token,
+        (): &(),
+        (key, request): Self::Request,
+        fx: &mut Effects,
+    ) {
         if !self.is_loaded {
             return fail(token, ResponseError::CoordinatorLoadInProgress, fx);
         }
@@ -255,40 +296,40 @@ impl Machine for ShareCoordinator {
                 fx.push(HostEffect::Append { records: vec![encoded] });
                 self.commits.append(vec![record], (token, Ok(state)));
             }
-            unchanged => self.answer_when_committed(at, (token, unchanged.map(|(_, state)| state)), fx),
+            unchanged => self.respond_when_committed(at, (token, unchanged.map(|(_, state)| state)), fx),
         }
     }
 
-    fn appended(&mut self, at: &Moment<'_>, outcome: Result<i64, ResponseError>, fx: &mut Effects) {
-        let Some((records, answers)) = self.commits.appended(outcome.ok()) else { return };
+    fn appended(&mut self, at: &StepContext<'_>, outcome: Result<i64, ResponseError>, fx: &mut Effects) {
+        let Some((records, replies)) = self.commits.appended(outcome.ok()) else { return };
         if outcome.is_err() {
             fx.push(HostEffect::Trace(Event::ShareRefused { tp: self.tp }));
         }
         let applied = outcome.map_err(coordinator_error).and_then(|_| {
             records.into_iter().try_for_each(|record| self.apply(record)).map_err(|_| ResponseError::UnknownServerError)
         });
-        for answer in answers {
+        for reply in replies {
             match applied {
-                Ok(()) => self.answer_when_committed(at, answer, fx),
-                Err(error) => fail(answer.0, error, fx),
+                Ok(()) => self.respond_when_committed(at, reply, fx),
+                Err(error) => fail(reply.0, error, fx),
             }
         }
     }
 
-    fn high_watermark(&mut self, _: &Moment<'_>, high_watermark: i64, fx: &mut Effects) {
+    fn high_watermark(&mut self, _: &StepContext<'_>, high_watermark: i64, fx: &mut Effects) {
         self.commits.commit(high_watermark);
-        self.answer_committed(fx);
+        self.respond_to_committed(fx);
     }
 
     fn broken_invariant(&self, unanswered: usize) -> Option<&'static str> {
-        (self.commits.waiting().len() != unanswered).then_some("each request that waits will be answered")
+        (self.commits.waiting().len() != unanswered).then_some("each request that waits will get a response")
     }
 
     fn next_timer(&self) -> Option<Millis> {
         self.commits.deadline()
     }
 
-    fn tick(&mut self, at: &Moment<'_>, fx: &mut Effects) {
+    fn tick(&mut self, at: &StepContext<'_>, fx: &mut Effects) {
         if let Some((token, _)) = self.commits.next_late(at.now) {
             fail(token, coordinator_error(ResponseError::RequestTimedOut), fx);
         }

@@ -15,23 +15,24 @@ use super::{CallId, ShareEffect, ShareLeader, SharePartition, ShareState, ShareW
 
 /// A partition that the broker leads.
 #[derive(Debug)]
-pub(super) struct Led {
+pub(super) struct LedPartition {
     pub(super) leader_epoch: i32,
     pub(super) state: Option<SharePartition>,
     /// The last read that agreed with `state`.
     pub(super) last_read: CallId,
-    /// The call that loading waits for. The answer to any other is stale.
+    /// The call that loading waits for. The response to any other is stale.
     awaited: Option<CallId>,
-    /// What was read, while a start offset is being chosen for it.
+    /// The stored state, while the host chooses a start offset for it.
     unstarted: Option<ShareState>,
-    /// The start offset that was chosen, with its state epoch. A write that has failed can still arrive. If a retry
-    /// chose another offset, the higher of the two could be stored after records from the lower one were delivered.
+    /// The start offset that was chosen, with its state epoch. A retry must write the same offset, because a write that
+    /// has failed can still arrive. If the retry chose another, the higher of the two could be stored after records
+    /// from the lower one were delivered.
     first_start: Option<(i32, i64)>,
 }
 
-impl Led {
-    pub(super) fn new(leader_epoch: i32) -> Led {
-        Led { leader_epoch, state: None, last_read: 0, awaited: None, unstarted: None, first_start: None }
+impl LedPartition {
+    pub(super) fn new(leader_epoch: i32) -> LedPartition {
+        LedPartition { leader_epoch, state: None, last_read: 0, awaited: None, unstarted: None, first_start: None }
     }
 
     /// Whether a write of a chosen start offset may be on its way.
@@ -40,7 +41,7 @@ impl Led {
     }
 
     pub(super) fn unload(&mut self) {
-        *self = Led { first_start: self.first_start, ..Led::new(self.leader_epoch) };
+        *self = LedPartition { first_start: self.first_start, ..LedPartition::new(self.leader_epoch) };
     }
 }
 
@@ -53,7 +54,7 @@ impl ShareLeader {
         outcome: Result<ShareState, ResponseError>,
         fx: &mut Vec<ShareEffect>,
     ) {
-        let Some(led) = self.answered(tp, call) else { return };
+        let Some(led) = self.take_awaited(tp, call) else { return };
         let stored = match outcome {
             Ok(stored) => stored,
             Err(error) => {
@@ -85,7 +86,7 @@ impl ShareLeader {
         fx: &mut Vec<ShareEffect>,
     ) {
         let rules = self.rules;
-        let Some(led) = self.answered(tp, call) else { return };
+        let Some(led) = self.take_awaited(tp, call) else { return };
         let Some(stored) = led.unstarted.take() else { return };
         let state_epoch = stored.state_epoch;
         let earlier = led.first_start.filter(|(epoch, _)| *epoch == state_epoch);
@@ -97,6 +98,8 @@ impl ShareLeader {
             self.load(tp, call, start, &stored, fx);
             return fx.push(ShareEffect::Wake { tp, error: None });
         }
+        // The start offset is stored before any delivery. Otherwise the next leader could choose a later one, and skip
+        // records that were never acknowledged.
         led.first_start = Some((state_epoch, start));
         self.call(tp, fx, |call, leader_epoch| {
             let write = ShareWrite { leader_epoch, state_epoch, start, finished: 0, ranges: Vec::new() };
@@ -112,10 +115,11 @@ impl ShareLeader {
         outcome: Result<(), ResponseError>,
         fx: &mut Vec<ShareEffect>,
     ) {
-        let Some(led) = self.answered(tp, call) else { return };
+        let Some(led) = self.take_awaited(tp, call) else { return };
         match outcome {
             Ok(()) => {
-                // It is stored, so a state that lacks a start offset later belongs to a new group of the same name.
+                // The start offset is stored, and need not be remembered. If a later read finds none, that is a new
+                // group of the same name.
                 led.first_start = None;
                 self.start_reading(tp, fx);
             }
@@ -144,7 +148,7 @@ impl ShareLeader {
     }
 
     /// The partition, if it was waiting for this call.
-    fn answered(&mut self, tp: TopicPartition, call: CallId) -> Option<&mut Led> {
+    fn take_awaited(&mut self, tp: TopicPartition, call: CallId) -> Option<&mut LedPartition> {
         let led = self.partitions.get_mut(&tp)?;
         led.awaited.take_if(|awaited| *awaited == call)?;
         Some(led)

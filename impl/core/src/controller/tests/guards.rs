@@ -5,16 +5,16 @@ use bellwether_trace::ErrorCode;
 use super::*;
 use crate::AcceptedIsr;
 
-type Verdict = Result<AcceptedIsr, ErrorCode>;
+type AlterResult = Result<AcceptedIsr, ErrorCode>;
 
-fn alter(fixture: &mut Fixture, request: AlterPartition) -> Verdict {
+fn alter(fixture: &mut Fixture, request: AlterPartition) -> AlterResult {
     let decision = fixture.run(|c, _| c.alter_partition(request.clone()));
     match (&decision.reply, decision.events.as_slice()) {
-        (verdict, [Event::AlterPartition { tp, broker, error, metadata_offset, isr, .. }]) => {
+        (result, [Event::AlterPartition { tp, broker, error, metadata_offset, isr, .. }]) => {
             assert_eq!((*tp, *broker), (request.tp, request.broker));
             assert!(isr.is_sorted());
-            assert_eq!(*error, verdict.as_ref().err().copied().unwrap_or(ErrorCode::None));
-            let writes = matches!(verdict, Ok(_) | Err(ErrorCode::IneligibleReplica));
+            assert_eq!(*error, result.as_ref().err().copied().unwrap_or(ErrorCode::None));
+            let writes = matches!(result, Ok(_) | Err(ErrorCode::IneligibleReplica));
             let written = writes.then(|| fixture.controller.image().offset());
             assert_eq!(*metadata_offset, written);
         }
@@ -24,15 +24,15 @@ fn alter(fixture: &mut Fixture, request: AlterPartition) -> Verdict {
 }
 
 /// A valid ISR proposal from the leader.
-fn propose(fixture: &mut Fixture, isr: &[NodeId]) -> Verdict {
+fn propose(fixture: &mut Fixture, isr: &[NodeId]) -> AlterResult {
     let request = fixture.alter(isr);
     alter(fixture, request)
 }
 
 /// The same request to a controller with all rules, and to one without `rule`.
-fn refused_by_rule(rule: Rule, error: ErrorCode, scene: impl Fn(&mut Fixture) -> AlterPartition) {
+fn refused_by_rule(rule: Rule, error: ErrorCode, scenario: impl Fn(&mut Fixture) -> AlterPartition) {
     let mut fixture = Fixture::new(Rules::all());
-    let request = scene(&mut fixture);
+    let request = scenario(&mut fixture);
     let mut before = fixture.state().clone();
     assert_eq!(alter(&mut fixture, request), Err(error));
     before.partition_epoch += i32::from(error == ErrorCode::IneligibleReplica);
@@ -41,7 +41,7 @@ fn refused_by_rule(rule: Rule, error: ErrorCode, scene: impl Fn(&mut Fixture) ->
     #[cfg(feature = "mutants")]
     {
         let mut fixture = Fixture::new(Rules::without(rule));
-        let request = scene(&mut fixture);
+        let request = scenario(&mut fixture);
         assert!(alter(&mut fixture, request).is_ok(), "{rule}");
     }
 }
@@ -152,7 +152,7 @@ fn an_isr_with_an_older_incarnation_is_refused() {
     });
 }
 
-/// The leader retried after a timeout, and ends its proposal on the answer to the second copy.
+/// The leader retried after a timeout, and ends its proposal on the response to the second copy.
 #[test]
 fn a_late_copy_of_a_refused_request_is_refused_after_the_member_returns() {
     let refused = |rules| {

@@ -5,7 +5,7 @@ use bellwether_wire::{Batch, batch};
 use bytes::Bytes;
 
 use super::*;
-use crate::{HostEffect, Machine, Moment};
+use crate::{HostEffect, Machine, StepContext};
 
 pub(super) struct Hosted {
     pub now: Millis,
@@ -75,7 +75,7 @@ impl Hosted {
         *self = Hosted::start(self.now, restored(&self.replayed), Vec::new());
     }
 
-    /// Returns whether the request was answered without a commit.
+    /// Returns whether the request got the replyout a commit.
     pub fn decide<R>(&mut self, decide: impl Fn(&mut Controller, Millis) -> Decision<R> + Send + 'static) -> bool {
         self.ask(Box::new(move |decisions| drop(decisions.decide(&decide))))
     }
@@ -114,8 +114,8 @@ impl Hosted {
     }
 
     /// Runs a step, then commits what it appended. Returns whether it replied before that.
-    pub fn step(&mut self, step: impl FnOnce(&mut ControllerMachine<()>, &Moment<'_>, &mut Effects)) -> bool {
-        let (at, mut fx) = (Moment { now: self.now, wall: 0, topics: &empty() }, Vec::new());
+    pub fn step(&mut self, step: impl FnOnce(&mut ControllerMachine<()>, &StepContext<'_>, &mut Effects)) -> bool {
+        let (at, mut fx) = (StepContext { now: self.now, wall: 0, topics: &empty() }, Vec::new());
         let (mut replied, mut events) = (false, Vec::new());
         (self.records, self.events) = (Vec::new(), Vec::new());
         step(&mut self.machine, &at, &mut fx);

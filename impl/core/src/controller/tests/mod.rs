@@ -16,9 +16,10 @@ mod scram;
 mod shutdown;
 mod topics;
 
-use bellwether_trace::{Change, IsrMember, NodeId, PartitionState, TopicId, TopicPartition};
+use bellwether_trace::{Change, IsrMember, NodeId, PartitionState, Rule, TopicId, TopicPartition};
 
 use super::*;
+use crate::Endpoints;
 
 const TOPIC: TopicId = TopicId(7);
 const TP: TopicPartition = TopicPartition { topic: TOPIC, partition: 0 };

@@ -1,4 +1,4 @@
-//! Transactions in a partition: permits between question and append, and the last stable offset.
+//! Transactions in a partition: permits between verification and append, and the last stable offset.
 
 use bellwether_trace::Producer;
 use bellwether_wire::ResponseError::{self, *};
@@ -58,9 +58,9 @@ fn a_transaction_stays_open_when_its_first_records_are_deleted() {
 #[test]
 fn a_truncated_transaction_does_not_hold_a_follower_back() {
     let (mut p, fx) = (follower(Rules::all(), 0, 0), &mut Effects::default());
-    let mut receive = |p: &mut Partition, answer: &FetchedIn<'_>| {
+    let mut receive = |p: &mut Partition, response: &LeaderResponse<'_>| {
         let request = p.fetch(20, fx).unwrap();
-        p.fetched(&request, 1, answer, fx);
+        p.fetched(&request, 1, response, fx);
     };
     receive(&mut p, &records(1, &[in_transaction(0, 0), BatchHeader { base_offset: 1, ..control(1) }]));
     assert_eq!((p.last_stable_offset(), p.high_watermark()), (0, 1));
@@ -70,7 +70,7 @@ fn a_truncated_transaction_does_not_hold_a_follower_back() {
 }
 
 #[test]
-fn a_marker_cancels_the_question_unless_that_is_about_the_next_transaction() {
+fn a_marker_cancels_the_verification_unless_that_is_for_the_next_transaction() {
     let mut p = leader(Rules::all(), &[1, 2, 3]);
     let late = ask(&mut p, 0, 0, Verification::Confirm);
     mark(&mut p, 0, MarkerSource::OlderProtocol);
@@ -101,7 +101,7 @@ fn a_second_batch_cannot_overtake_one_that_the_coordinator_has_delayed() {
 }
 
 #[test]
-fn a_late_copy_from_the_last_transaction_costs_the_next_one_as_in_kafka() {
+fn a_late_copy_from_the_last_transaction_blocks_the_next_one_as_in_kafka() {
     let mut p = leader(Rules::all(), &[1, 2, 3]);
     let first = ask(&mut p, 0, 0, Verification::Confirm);
     assert_eq!(append(&mut p, &first, 0), None);
