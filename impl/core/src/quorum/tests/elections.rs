@@ -176,15 +176,16 @@ fn a_leader_that_has_resigned_refuses_fetches() {
 fn a_leader_that_stops_hands_over_to_the_voter_with_the_longest_log() {
     let mut w = World::led_by(Rules::all(), 1);
     w.append(1);
-    w.catch_up(2, 1);
-    w.exchange(3, 1);
+    // Node 3 has neither the lowest id nor the latest fetch, so only its log can make it the first choice.
+    w.catch_up(3, 1);
+    w.exchange(2, 1);
     w.step(1, Quorum::stop);
-    for id in [2, 3] {
+    for id in [3, 2] {
         w.exchange(1, id);
         w.step(id, Quorum::tick);
     }
-    assert_eq!([w.role(2), w.role(3)], [Prospective, Follower]);
-    assert_eq!(w.exchange(2, 3).answer, GRANTED, "node 3 has not timed out, but knows that its leader is gone");
+    assert_eq!([w.role(3), w.role(2)], [Prospective, Follower]);
+    assert_eq!(w.exchange(3, 2).answer, GRANTED, "node 2 has not timed out, but knows that its leader is gone");
 }
 
 #[test]
