@@ -33,9 +33,9 @@
 //! - **Another process has registered with the same id.** The controller refuses this one's heartbeats with
 //!   STALE_BROKER_EPOCH (`heartbeat.broker-epoch`). The broker stops passing metadata to its partitions, and registers
 //!   again.
-//! - **The controller cannot be reached.** The broker keeps its state and retries. The controller may fence it
-//!   meanwhile, and the leader epochs of its partitions protect them from a leader that does not know
-//!   (`fetch.leader-epoch`).
+//! - **The controller cannot be reached.** The broker keeps its state and retries. The controller may fence it and
+//!   elect other leaders meanwhile. Their followers are then in a new leader epoch, so this broker cannot count their
+//!   fetches (`fetch.leader-epoch`).
 //!
 //! # What the shell does
 //!

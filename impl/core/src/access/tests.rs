@@ -3,7 +3,7 @@
 use super::Operation::*;
 use super::*;
 
-const ASKER: Requester<'_> = Requester { principal: "User:a", host: "h" };
+const REQUESTER: Requester<'_> = Requester { principal: "User:a", host: "h" };
 const NAMES: [&str; 4] = ["t", "tu", "tv", "u"];
 const ASKED: [Operation; 4] = [Read, Describe, DescribeConfigs, AlterConfigs];
 
@@ -47,7 +47,7 @@ fn compare(rules: Rules) -> Result<usize, String> {
             for allows_without_acls in [false, true] {
                 let authorizer = Authorizer { allows_without_acls, rules, ..Authorizer::default() };
                 for (operation, name) in ASKED.into_iter().flat_map(|operation| NAMES.map(|name| (operation, name))) {
-                    let allows = authorizer.allows(&acls, ASKER, operation, ResourceKind::Topic, name);
+                    let allows = authorizer.allows(&acls, REQUESTER, operation, ResourceKind::Topic, name);
                     if allows != stated(&[first, second], allows_without_acls, operation, name) {
                         return Err(format!("{operation} of {name} is {allows} under {first:?} and {second:?}"));
                     }
@@ -94,8 +94,8 @@ fn a_session_ends_after_its_last_millisecond() {
 fn super_users_ignore_acls_and_other_kinds_of_resources_do_not_count() {
     let acls = acls(&[(3, All, false, "t"), (3, All, true, "g")]);
     let admin = Authorizer { super_users: ["User:a".to_owned()].into(), ..Authorizer::default() };
-    assert!(admin.allows(&acls, ASKER, Read, ResourceKind::Topic, "t"));
-    assert!(!Authorizer::default().allows(&acls, ASKER, Read, ResourceKind::Group, "g"));
+    assert!(admin.allows(&acls, REQUESTER, Read, ResourceKind::Topic, "t"));
+    assert!(!Authorizer::default().allows(&acls, REQUESTER, Read, ResourceKind::Group, "g"));
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn some_topic_is_writable_unless_a_denial_covers_all_that_is_allowed() {
         (&[(4, All, true, "t"), (3, Write, false, "*")], false),
     ] {
         assert_eq!(
-            Authorizer::default().allows_some(&acls(all), ASKER, Write, ResourceKind::Topic),
+            Authorizer::default().allows_some(&acls(all), REQUESTER, Write, ResourceKind::Topic),
             expected,
             "{all:?}"
         );

@@ -255,7 +255,8 @@ impl Controller {
             };
             let same = elr == state.elr && last_known_leader == state.last_known_leader;
             // A leader that still has a lower value commits with an ISR that the controller considers too small, and
-            // the ELR would lack those records. The new partition epoch refuses the ISR that such a leader proposes.
+            // the ELR would lack those records. The new partition epoch makes the controller refuse any ISR that was
+            // proposed under the old value.
             if !same || self.rules.on(Rule::ConfigNewPartitionEpoch) {
                 let partition_epoch = state.partition_epoch.saturating_add(1);
                 let tp = TopicPartition { topic: topic.id, partition: *partition };

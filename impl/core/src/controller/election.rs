@@ -210,8 +210,8 @@ impl Controller {
         let replicas: Vec<_> = replicas.iter().copied().filter(|r| active(*r)).collect();
         let those = |of: &dyn Fn(&NodeId) -> bool| replicas.iter().copied().filter(|r| of(r)).collect::<Vec<_>>();
         let clean = |r: &NodeId| {
-            // A leader from the ELR becomes the whole ISR. While the ISR has members, that would discard copies which
-            // count.
+            // A leader from the ELR becomes the whole ISR. If the ISR still had members, their copies would stop
+            // counting.
             let eligible = elr.contains(r) && self.rules.holds(Rule::ElectionElrWhenIsrEmpty, isr.is_empty());
             self.rules.holds(Rule::ElectionInSync, isr.contains(r) || eligible)
         };

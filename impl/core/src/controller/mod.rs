@@ -10,6 +10,8 @@
 //! | leader epoch | each change of leader, and the removal of a replica | a deposed leader |
 //! | partition epoch | each change of leader, ISR, ELR or set of replicas | a proposal that is based on an older ISR |
 //!
+//! The partition epoch also rises when min.insync.replicas changes, and when a proposal has an ineligible member.
+//!
 //! # The states of a broker
 //!
 //! | state | how the broker gets there | may lead or join an ISR |
@@ -39,7 +41,8 @@
 //!
 //! 1. the ISR (`election.in-sync`);
 //! 2. the ELR, if the ISR is empty (`election.elr-when-isr-empty`);
-//! 3. the last known leader, if both are empty (`election.last-known-leader`);
+//! 3. the last known leader, if both are empty (`election.last-known-leader`). Its crash may have lost committed
+//!    records, but no other replica is a better choice;
 //! 4. any replica, if unclean elections are allowed. This can lose committed records.
 //!
 //! In a cluster without ELRs, the last member of an ISR stays in it even when it is fenced, and the partition waits for

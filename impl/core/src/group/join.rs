@@ -287,8 +287,9 @@ impl GroupCoordinator {
                     waiter.joined(response, fx);
                 }
             }
-            // A stable group must change its protocol. Otherwise the leader is assigning partitions to the old member
-            // id, and the new id would get none (KAFKA-9801).
+            // A stable group gets here if the returning member's protocols make the group select another one. In a
+            // group that is completing a rebalance, the leader is assigning partitions to the old member id, and the
+            // new id would get none (KAFKA-9801).
             ClassicState::Stable | ClassicState::CompletingRebalance => self.prepare_rebalance(at, id, fx),
             _ => self.complete_if_all_joined(at, id, fx),
         }

@@ -213,7 +213,7 @@ impl GroupCoordinator {
     }
 
     /// If this record downgrades a consumer group, the resulting classic group. It is built from the consumer group's
-    /// members, because the record has only one protocol of each.
+    /// members, because the record has only one protocol of each member.
     pub(super) fn turned_classic(&self, at: &StepContext<'_>, record: &GroupRecord) -> Option<(String, ClassicGroup)> {
         let GroupRecord::GroupMetadata { group: id, value: Some(value) } = record else { return None };
         let mut rest = self.consumer(id)?.clone();

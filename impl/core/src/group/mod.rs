@@ -14,7 +14,8 @@
 //! | share (KIP-932) | the coordinator | at once: several members may read one partition | `share.rs` |
 //!
 //! A name belongs to one group at a time. A classic group becomes a consumer group when the first member of the newer
-//! protocol joins, and goes back when the last one leaves. In between, the group has members of both protocols.
+//! protocol joins, and goes back when the last one leaves, as far as [`MigrationPolicy`] allows. In between, the group
+//! has members of both protocols.
 //!
 //! # The normal path of a request
 //!
@@ -251,12 +252,12 @@ impl GroupCoordinator {
                 committed.map_err(|error| GroupRequest::Commit(request).refuse(error))
             }
             GroupRequest::Fetch(group) => {
-                // A new coordinator does not know the offsets at the high watermark yet. It reads the latest ones
-                // instead, and waits for their commit.
                 if let Some((offsets, end)) = self.committed_offsets(&group.group_id) {
                     let then = self.fetch(at, caller, token, group, &offsets, false);
                     return self.committed(at, then, end, fx);
                 }
+                // A new coordinator does not know the offsets at the high watermark yet. It reads the latest ones
+                // instead, and waits for their commit.
                 let then = self.fetch(at, caller, token, group, &self.offsets, false);
                 return self.write(at, Vec::new(), false, then, fx);
             }

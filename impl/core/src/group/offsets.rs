@@ -242,8 +242,8 @@ impl GroupCoordinator {
                 if !transactional && !knows_epochs && known.about.classic.is_none() {
                     return Err(ResponseError::UnsupportedVersion);
                 }
-                // A commit may cross a new epoch on its way. It is still safe if no other member can have had its
-                // partitions in between (KIP-1251).
+                // The member may have got a new epoch since it sent the commit. The commit is still safe if no other
+                // member can have had its partitions in between (KIP-1251).
                 let has_had = |topic: &OffsetCommitRequestTopic| {
                     let id = at.topics.topic(&topic.name).map_or(topic.topic_id, |(id, _)| id);
                     topic.partitions.iter().all(|partition| known.has_had_since(id, partition.partition_index, epoch))

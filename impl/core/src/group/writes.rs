@@ -155,7 +155,7 @@ impl GroupCoordinator {
                 fx.push(GroupEffect::Reply { token, response });
             }
             Continuation::Sync { group, generation, assignment } => {
-                self.synced(at, &group, generation, assignment, end, fx)
+                self.synced(at, &group, generation, assignment, end, fx);
             }
             Continuation::Loaded { token, response, assignment } => {
                 self.trace(Event::GroupStable(assignment), fx);

@@ -247,7 +247,8 @@ impl Partition {
     /// The offset up to which all replicas that count have the log. `None` if the high watermark must not move.
     fn replicated_to(&self) -> Option<i64> {
         let leading = self.leading.as_ref()?;
-        // The controller relies on this: it keeps replicas that leave so small an ISR as eligible leaders (KIP-966).
+        // Nothing is committed while the ISR is below min.insync.replicas. The controller relies on that when it keeps
+        // the replicas that leave such an ISR as eligible leaders (KIP-966).
         if !self.rules.holds(Rule::HighWatermarkMinIsr, self.isr.len() >= self.effective_min_isr()) {
             return None;
         }

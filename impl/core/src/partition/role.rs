@@ -167,8 +167,7 @@ impl Partition {
         self.guards = VerificationGuards::default();
         self.in_step &= !new_epoch || compared;
         if self.leader == Some(self.node) {
-            // For the same reason, a re-elected leader forgets its followers' log ends: they may have followed another
-            // leader in between.
+            // A re-elected leader forgets its followers' log ends: they may have followed another leader in between.
             let kept = before.filter(|_| !self.rules.on(Rule::LeaderForgetsFollowers));
             let mut leading = kept.unwrap_or_else(|| LeaderState { epoch_start: 0, remotes: Vec::new(), now });
             leading.epoch_start = self.log_end;

@@ -223,7 +223,8 @@ impl Partition {
             fx.trace(event(MarkerOutcome::Refuses(error)));
             return Err(response_error(error));
         }
-        // The marker's epoch and time become the producer's. Only two mutants keep the earlier values.
+        // The marker's epoch and time become the producer's. The branches below keep the earlier values only in
+        // mutants.
         let mut noted = *batch;
         if let Some(known) = self.producers.producer(producer.id) {
             if !self.rules.on(Rule::TxnMarkerRaises) {

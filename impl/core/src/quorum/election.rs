@@ -236,8 +236,7 @@ impl Quorum {
         }
         let (votes, voters) = (self.granting(), self.log.voters());
         let has_majority = votes.len() >= voters.majority();
-        // With an empty log and no timeout behind it, the node waits for every voter, because one of them may have a
-        // log.
+        // A node that stands at its start with an empty log waits for every voter, because one of them may have a log.
         let waits = self.round.early && self.log.end().offset == 0 && votes.len() < voters.count();
         if self.role == Prospective && self.rules.holds(Rule::QuorumPreVote, has_majority && !waits) {
             self.election = Election { epoch: self.election.epoch + 1, leader: None, voted: Some(me) };

@@ -128,8 +128,8 @@ impl Quorum {
         // If this log lacks that epoch, it is cut at the end of the epoch before. The next fetch compares the logs
         // again.
         let to = if own.epoch == leaders.epoch { own.offset.min(leaders.offset) } else { own.offset };
-        // Only a leader that has lost committed records asks for less, and this node may have their last copy
-        // (KAFKA-12460).
+        // Only a leader that has lost committed records asks for a truncation below the high watermark. This node may
+        // have the last copy of those records (KAFKA-12460).
         let keeps_committed = self.rules.holds(Rule::QuorumKeepCommitted, to >= self.high_watermark);
         if !keeps_committed || to >= self.log.end().offset {
             return false;

@@ -61,7 +61,7 @@ impl Quorum {
             return fx.extend((mismatch.is_none() && !fetch.is_brokers()).then_some(accepted));
         };
         let previous = std::mem::replace(&mut known.last_fetch, now);
-        // The sender is alive, but its offset does not refer to this log, so it counts for nothing else.
+        // The sender is alive, but its offset does not refer to this log, so the fetch shows no progress.
         if mismatch.is_some() {
             return;
         }

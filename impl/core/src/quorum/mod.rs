@@ -21,13 +21,13 @@
 //! a fetch never raises the epoch of its receiver, and the only voter of a quorum ignores the elections of others. The
 //! epoch, its leader and the node's vote are the **election state**, which is kept on disk.
 //!
-//! Each entry into a role starts a **round**, with a new deadline and no votes. A request carries the number of its
-//! round, which is how a late response is recognised.
+//! Each entry into a role starts a **round**, with a new deadline and no votes. The sender notes the round in each
+//! [`QuorumCall`], and so recognises a late response.
 //!
 //! # The normal path
 //!
-//! 1. A voter that has no leader times out, and asks the others for pre-votes. A pre-vote changes nothing at the voter
-//!    that grants it: it only says that a real vote could succeed.
+//! 1. A voter that has no leader times out, and asks the others for pre-votes. A pre-vote is not stored and does not
+//!    bind the voter that grants it: it only says that a real vote could succeed.
 //! 2. With a majority of pre-votes, the voter raises the epoch, votes for itself, stores that, and asks for votes
 //!    ([`Quorum::vote`]).
 //! 3. With a majority of votes it leads. It appends a LeaderChange record, and announces itself to the other voters
@@ -204,7 +204,7 @@ struct Round {
     early: bool,
     /// This follower has had a response from its leader within the fetch timeout, so it refuses pre-votes.
     heard: bool,
-    /// The leader's last response showed that this follower has every committed record, and no others.
+    /// At this follower's last fetch, its log ended exactly at the leader's high watermark.
     caught_up: bool,
     /// The node has timed out, so it sends its fetches to other nodes too, to find the leader.
     searching: bool,

@@ -80,8 +80,8 @@ impl SharePartition {
                 add(&mut changes, StateRange { offsets, state: RecordState::Acquired, deliveries });
             }
         }
-        // No write reports these records, so no response will move the start offset past them. They could fill the
-        // window for good.
+        // The records that this fetch has archived get no write, whose response would move the start offset past them.
+        // Without this call they could fill the window for good.
         if changes.iter().any(|change| change.state == RecordState::Archived) {
             self.advance_unwritten();
         }

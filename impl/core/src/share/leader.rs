@@ -44,8 +44,9 @@
 //!   (`share.start-stored`). Offsets without a stored state are available (`share.gap-available`).
 //! - **The group's start offset is reset.** No leader is told. Each new session makes the leader compare its state with
 //!   the stored one (`share.session-reloads`).
-//! - **The window fills up with records that no member gets.** Aborted records are archived, and the start offset moves
-//!   past them and past deleted ones (`share.archives-aborted`, `share.archive-advances`, `share.follows-log-start`).
+//! - **The window fills up with records that no member gets.** With `read_committed`, aborted records are archived, and
+//!   the start offset moves past them and past deleted ones (`share.archives-aborted`, `share.archive-advances`,
+//!   `share.follows-log-start`).
 //!
 //! # What the host does
 //!

@@ -75,7 +75,7 @@ impl Hosted {
         *self = Hosted::start(self.now, restored(&self.replayed), Vec::new());
     }
 
-    /// Returns whether the request got the replyout a commit.
+    /// Returns whether the request got its response without a commit.
     pub fn decide<R>(&mut self, decide: impl Fn(&mut Controller, Millis) -> Decision<R> + Send + 'static) -> bool {
         self.ask(Box::new(move |decisions| drop(decisions.decide(&decide))))
     }

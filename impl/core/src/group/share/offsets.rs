@@ -57,7 +57,7 @@ impl GroupCoordinator {
         states: &States,
         partitions: Assignment,
     ) -> Result<Step, ShareRefusal> {
-        // No partition leader is told of a reset, so it would go on serving the members from the old start offset.
+        // Partition leaders are not told of a reset, so they would go on serving the members from the old start offset.
         if !self.rules.holds(Rule::ShareResetEmpty, group.members.is_empty()) {
             return Err((ResponseError::NonEmptyGroup, "The share group has members.".into()));
         }

@@ -7,8 +7,8 @@ fn two_members_rebalance_into_the_same_generation() {
     let mut w = world();
     let (a, b, generation) = w.pair();
     assert_eq!(w.state(), "Stable");
-    assert_eq!(w.report(&a, generation), None);
-    assert_eq!(w.report(&b, generation), None);
+    assert_eq!(w.heartbeat(&a, generation), None);
+    assert_eq!(w.heartbeat(&b, generation), None);
 }
 
 #[test]
@@ -58,8 +58,8 @@ fn requests_with_something_wrong_get_kafkas_errors() {
     let static_ = |r: &mut JoinGroupRequest| (r.member_id, r.group_instance_id) = (text("x"), Some(text("i")));
     assert_eq!(wrong(&static_), Some(UnknownMemberId));
 
-    assert_eq!(w.report("nobody", generation), Some(UnknownMemberId));
-    assert_eq!(w.report(&a, generation - 1), Some(IllegalGeneration));
+    assert_eq!(w.heartbeat("nobody", generation), Some(UnknownMemberId));
+    assert_eq!(w.heartbeat(&a, generation - 1), Some(IllegalGeneration));
     let token = w.sync("nobody", generation, &[]);
     assert_eq!(error(w.synced(token).error_code), Some(UnknownMemberId));
     let token = w.sync(&b, generation + 1, &[]);
@@ -106,12 +106,12 @@ fn members_that_miss_the_rebalance_timeout_are_dropped() {
     assert!(w.waits(again));
     for _ in 0..7 {
         w.pass(8_000);
-        let _ = w.report(&b, 2);
+        let _ = w.heartbeat(&b, 2);
     }
     w.pass(5_000);
     let joined = w.joined(again);
     assert_eq!((joined.generation_id, joined.members.len()), (3, 1));
-    assert_eq!(w.report(&b, 2), Some(ResponseError::UnknownMemberId));
+    assert_eq!(w.heartbeat(&b, 2), Some(ResponseError::UnknownMemberId));
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn a_late_leader_is_replaced() {
     let (_, c) = w.newcomer();
     let b_again = w.join(&b);
     w.pass(9_000);
-    let _ = w.report(&a, 2);
+    let _ = w.heartbeat(&a, 2);
     w.pass(9_000);
     // The leader's session ends before the rebalance timeout.
     w.pass(2_000);
@@ -134,10 +134,10 @@ fn a_silent_member_is_dropped_and_the_others_rebalance() {
     let mut w = world();
     let (a, b, generation) = w.pair();
     w.pass(9_000);
-    assert_eq!(w.report(&a, generation), None);
+    assert_eq!(w.heartbeat(&a, generation), None);
     w.pass(1_500);
-    assert_eq!(w.report(&b, generation), Some(ResponseError::UnknownMemberId));
-    assert_eq!(w.report(&a, generation), Some(ResponseError::RebalanceInProgress));
+    assert_eq!(w.heartbeat(&b, generation), Some(ResponseError::UnknownMemberId));
+    assert_eq!(w.heartbeat(&a, generation), Some(ResponseError::RebalanceInProgress));
     let token = w.join(&a);
     assert_eq!(w.joined(token).members.len(), 1);
 }
@@ -155,11 +155,11 @@ fn a_member_that_does_not_sync_is_dropped() {
     for _ in 0..8 {
         w.pass(7_600);
         for member in [&a, &b, &c] {
-            let _ = w.report(member, generation);
+            let _ = w.heartbeat(member, generation);
         }
     }
-    assert_eq!(w.report(&c, generation), Some(ResponseError::UnknownMemberId));
-    assert_eq!(w.report(&a, generation), Some(ResponseError::RebalanceInProgress));
+    assert_eq!(w.heartbeat(&c, generation), Some(ResponseError::UnknownMemberId));
+    assert_eq!(w.heartbeat(&a, generation), Some(ResponseError::RebalanceInProgress));
 }
 
 #[test]
@@ -170,7 +170,7 @@ fn members_leave_alone_or_together() {
     assert_eq!(left.error_code, 0);
     let errors: Vec<_> = left.members.iter().map(|m| error(m.error_code)).collect();
     assert_eq!(errors, [None, Some(ResponseError::UnknownMemberId)]);
-    assert_eq!(w.report(&a, generation), Some(ResponseError::RebalanceInProgress));
+    assert_eq!(w.heartbeat(&a, generation), Some(ResponseError::RebalanceInProgress));
     assert_eq!(w.leave(&[(&a, None)]).members[0].error_code, 0);
     assert_eq!(w.state(), "Empty");
     // Older versions have one member per request, and return its error for the whole response.
@@ -178,7 +178,7 @@ fn members_leave_alone_or_together() {
     let mut request = LeaveGroupRequest::default();
     (request.group_id, request.member_id) = (group_id(), text("nobody"));
     let token = w.ask(GroupRequest::Leave(request));
-    let Some(GroupResponse::Leave(response)) = w.responses.get(&token) else { panic!("no answer") };
+    let Some(GroupResponse::Leave(response)) = w.responses.get(&token) else { panic!("no response") };
     assert_eq!((error(response.error_code), response.members.len()), (Some(ResponseError::UnknownMemberId), 0));
 }
 
@@ -210,11 +210,11 @@ fn a_returning_static_member_causes_no_rebalance_and_fences_its_predecessor() {
     let s = w.sync(&new, 1, &[]);
     assert_eq!(&*w.synced(s).assignment, b"mine");
     // Its predecessor is fenced in every request.
-    let mut report = HeartbeatRequest::default();
-    (report.group_id, report.member_id, report.generation_id) = (group_id(), text(&old), 1);
-    report.group_instance_id = Some(text("i"));
-    let token = w.ask(GroupRequest::Heartbeat(report));
-    let Some(GroupResponse::Heartbeat(response)) = w.responses.get(&token) else { panic!("no answer") };
+    let mut request = HeartbeatRequest::default();
+    (request.group_id, request.member_id, request.generation_id) = (group_id(), text(&old), 1);
+    request.group_instance_id = Some(text("i"));
+    let token = w.ask(GroupRequest::Heartbeat(request));
+    let Some(GroupResponse::Heartbeat(response)) = w.responses.get(&token) else { panic!("no response") };
     assert_eq!(error(response.error_code), Some(ResponseError::FencedInstanceId));
     let token = w.ask(GroupRequest::Join(join(&old, Some("i"))));
     assert_eq!(error(w.joined(token).error_code), Some(ResponseError::FencedInstanceId));

@@ -47,19 +47,19 @@ impl Client {
     }
 
     pub(super) fn join(&mut self, w: &mut World, topics: &[&str]) -> Option<ResponseError> {
-        let response = w.consumer_join_or_stay(self.joining(topics));
+        let response = w.consumer_heartbeat(self.joining(topics));
         self.take(response)
     }
 
-    pub(super) fn report(&mut self, w: &mut World) -> Option<ResponseError> {
-        let response = w.consumer_join_or_stay(self.request());
+    pub(super) fn heartbeat(&mut self, w: &mut World) -> Option<ResponseError> {
+        let response = w.consumer_heartbeat(self.request());
         self.take(response)
     }
 
     pub(super) fn leave(&mut self, w: &mut World, epoch: i32) -> Option<ResponseError> {
         let mut request = self.request();
         (request.member_epoch, request.topic_partitions) = (epoch, None);
-        error(w.consumer_join_or_stay(request).error_code)
+        error(w.consumer_heartbeat(request).error_code)
     }
 
     pub(super) fn count(&self) -> usize {
@@ -85,19 +85,19 @@ fn a_new_member_gets_partitions_only_after_their_revocation() {
     assert_eq!(w.state(), "Reconciling");
     // The first member learns what to give up, and keeps its epoch until it confirms that.
     let before = a.has.clone();
-    let response = w.consumer_join_or_stay(a.request());
+    let response = w.consumer_heartbeat(a.request());
     assert_eq!(response.member_epoch, 1);
     let less = given(&response).expect("a smaller assignment");
     assert_eq!(less.values().map(BTreeSet::len).sum::<usize>(), 2);
-    assert_eq!(b.report(&mut w), None);
+    assert_eq!(b.heartbeat(&mut w), None);
     assert_eq!(b.count(), 0, "assigned before it was revoked");
     a.has = before;
-    assert_eq!(a.report(&mut w), None);
+    assert_eq!(a.heartbeat(&mut w), None);
     assert_eq!((a.epoch, b.count()), (1, 0), "a has not given them up yet");
     a.has = less;
-    assert_eq!(a.report(&mut w), None);
+    assert_eq!(a.heartbeat(&mut w), None);
     assert_eq!(a.epoch, 2);
-    assert_eq!(b.report(&mut w), None);
+    assert_eq!(b.heartbeat(&mut w), None);
     assert_eq!((a.count(), b.count(), disjoint(&[&a, &b])), (2, 2, true));
     assert_eq!(w.state(), "Stable");
 }
@@ -112,7 +112,7 @@ fn every_partition_has_one_owner_after_members_join_and_leave() {
     let settle = |w: &mut World, clients: &mut Vec<Client>| {
         for _ in 0..6 {
             for client in clients.iter_mut() {
-                assert_eq!(client.report(w), None);
+                assert_eq!(client.heartbeat(w), None);
             }
             assert!(disjoint(&clients.iter().collect::<Vec<_>>()));
         }
@@ -128,9 +128,9 @@ fn every_partition_has_one_owner_after_members_join_and_leave() {
     // One member is silent for longer than its session timeout.
     for _ in 0..10 {
         w.pass(5_000);
-        assert_eq!(clients[1].report(&mut w), None);
+        assert_eq!(clients[1].heartbeat(&mut w), None);
     }
-    assert_eq!(clients[0].report(&mut w), Some(UnknownMemberId));
+    assert_eq!(clients[0].heartbeat(&mut w), Some(UnknownMemberId));
     clients.remove(0);
     assert_eq!(settle(&mut w, &mut clients), 6);
     // A topic gets more partitions, and another one is created.
@@ -145,7 +145,7 @@ fn requests_with_something_wrong_get_kafkas_errors() {
     let mut wrong = |change: &dyn Fn(&mut ConsumerGroupHeartbeatRequest)| {
         let mut request = client.joining(&["t"]);
         change(&mut request);
-        let response = w.consumer_join_or_stay(request);
+        let response = w.consumer_heartbeat(request);
         assert!(response.error_message.is_some());
         error(response.error_code)
     };
@@ -173,21 +173,21 @@ fn a_wrong_member_epoch_is_fenced() {
     assert_eq!(b.join(&mut w, &["t"]), None);
     let old = Client { id: a.id.clone(), epoch: a.epoch, has: a.has.clone() };
     for _ in 0..3 {
-        assert_eq!(a.report(&mut w), None);
-        assert_eq!(b.report(&mut w), None);
+        assert_eq!(a.heartbeat(&mut w), None);
+        assert_eq!(b.heartbeat(&mut w), None);
     }
     assert_eq!(a.epoch, 2);
     let mut ahead = Client { id: "a".into(), epoch: 3, has: a.has.clone() };
-    assert_eq!(ahead.report(&mut w), Some(FencedMemberEpoch));
+    assert_eq!(ahead.heartbeat(&mut w), Some(FencedMemberEpoch));
     // The previous epoch is accepted after a lost response, unless the member owns partitions that were taken from it.
     let mut lost = Client { id: "a".into(), epoch: 1, has: a.has.clone() };
-    assert_eq!(lost.report(&mut w), None);
+    assert_eq!(lost.heartbeat(&mut w), None);
     assert_eq!(lost.epoch, 2);
     let mut zombie = Client { has: old.has, ..Client { id: old.id, epoch: 1, has: Given::new() } };
-    assert_eq!(zombie.report(&mut w), Some(FencedMemberEpoch));
+    assert_eq!(zombie.heartbeat(&mut w), Some(FencedMemberEpoch));
     assert_eq!(Client::new("nobody").leave(&mut w, -1), Some(UnknownMemberId));
     let mut nobody = Client { epoch: 2, ..Client::new("nobody") };
-    assert_eq!(nobody.report(&mut w), Some(UnknownMemberId));
+    assert_eq!(nobody.heartbeat(&mut w), Some(UnknownMemberId));
 }
 
 #[test]
@@ -199,12 +199,12 @@ fn a_member_that_does_not_revoke_in_time_is_fenced() {
     assert_eq!(b.join(&mut w, &["t"]), None);
     for _ in 0..8 {
         a.has = all.clone();
-        let _ = a.report(&mut w);
-        assert_eq!(b.report(&mut w), None);
+        let _ = a.heartbeat(&mut w);
+        assert_eq!(b.heartbeat(&mut w), None);
         w.pass(4_000);
     }
-    assert_eq!(a.report(&mut w), Some(UnknownMemberId));
-    assert_eq!(b.report(&mut w), None);
+    assert_eq!(a.heartbeat(&mut w), Some(UnknownMemberId));
+    assert_eq!(b.heartbeat(&mut w), None);
     assert_eq!(b.count(), 4);
 }
 
@@ -214,35 +214,35 @@ fn a_returning_static_member_keeps_its_partitions() {
     let (mut a, mut b) = (Client::new("a"), Client::new("b"));
     let mut request = a.joining(&["t"]);
     request.instance_id = Some(text("i"));
-    let response = w.consumer_join_or_stay(request);
+    let response = w.consumer_heartbeat(request);
     assert_eq!(a.take(response), None);
     assert_eq!(b.join(&mut w, &["t"]), None);
     for _ in 0..3 {
         let mut request = a.request();
         request.instance_id = Some(text("i"));
-        let response = w.consumer_join_or_stay(request);
+        let response = w.consumer_heartbeat(request);
         assert_eq!(a.take(response), None);
-        assert_eq!(b.report(&mut w), None);
+        assert_eq!(b.heartbeat(&mut w), None);
     }
     assert_eq!((a.count(), b.count()), (2, 2));
     // Another process with the same instance id must wait until this one has left.
     let mut other = Client::new("a2");
     let mut joining = other.joining(&["t"]);
     joining.instance_id = Some(text("i"));
-    assert_eq!(error(w.consumer_join_or_stay(joining.clone()).error_code), Some(UnreleasedInstanceId));
+    assert_eq!(error(w.consumer_heartbeat(joining.clone()).error_code), Some(UnreleasedInstanceId));
     let mut leaving = a.request();
     (leaving.member_epoch, leaving.instance_id) = (-2, Some(text("i")));
-    assert_eq!(error(w.consumer_join_or_stay(leaving).error_code), None);
-    assert_eq!(b.report(&mut w), None);
+    assert_eq!(error(w.consumer_heartbeat(leaving).error_code), None);
+    assert_eq!(b.heartbeat(&mut w), None);
     assert_eq!(b.count(), 2, "its partitions are kept for it");
     w.fail_over();
-    let response = w.consumer_join_or_stay(joining);
+    let response = w.consumer_heartbeat(joining);
     assert_eq!(other.take(response), None);
     assert_eq!((&other.has, disjoint(&[&other, &b])), (&a.has, true));
     // Its predecessor is fenced.
     let mut zombie = a.request();
     zombie.instance_id = Some(text("i"));
-    assert_eq!(error(w.consumer_join_or_stay(zombie).error_code), Some(FencedInstanceId));
+    assert_eq!(error(w.consumer_heartbeat(zombie).error_code), Some(FencedInstanceId));
 }
 
 #[test]
@@ -251,11 +251,11 @@ fn a_static_member_that_does_not_return_loses_its_partitions() {
     let mut a = Client::new("a");
     let mut request = a.joining(&["t"]);
     request.instance_id = Some(text("i"));
-    let response = w.consumer_join_or_stay(request);
+    let response = w.consumer_heartbeat(request);
     assert_eq!(a.take(response), None);
     let mut leaving = a.request();
     (leaving.member_epoch, leaving.instance_id) = (-2, Some(text("i")));
-    assert_eq!(error(w.consumer_join_or_stay(leaving).error_code), None);
+    assert_eq!(error(w.consumer_heartbeat(leaving).error_code), None);
     w.pass(46_000);
     assert_eq!(w.state(), "Empty");
 }
@@ -279,7 +279,7 @@ fn commits_need_the_members_current_epoch() {
     w.version = NEWEST;
     let mut found = |member: Option<&str>, epoch: i32| {
         let token = w.ask(GroupRequest::Fetch(fetch(Some("t"), member, epoch)));
-        let Some(GroupResponse::Fetch(found)) = w.responses.get(&token) else { panic!("no answer") };
+        let Some(GroupResponse::Fetch(found)) = w.responses.get(&token) else { panic!("no response") };
         match error(found.error_code) {
             Some(error) => Err(error),
             None => Ok(found.topics[0].partitions[0].committed_offset),
@@ -300,7 +300,7 @@ fn an_empty_group_can_change_its_protocol() {
     let mut w = world_with(GroupConfig { consumer_migration_policy: MigrationPolicy::Disabled, ..config });
     let mut a = Client::new("a");
     assert_eq!(a.join(&mut w, &["t"]), None);
-    assert_eq!(w.report("a", 1), Some(UnknownMemberId), "it does not use the classic protocol");
+    assert_eq!(w.heartbeat("a", 1), Some(UnknownMemberId), "it does not use the classic protocol");
     let token = w.join("");
     assert_eq!(error(w.joined(token).error_code), Some(InconsistentGroupProtocol), "the group has a member");
     let token = w.sync("a", 1, &[]);
@@ -325,9 +325,9 @@ fn a_deleted_group_leaves_no_state() {
     let mut w = world();
     let leave = |w: &mut World| {
         let mut a = Client::new("a");
-        assert_eq!((a.join(w, &["t"]), a.report(w)), (None, None));
+        assert_eq!((a.join(w, &["t"]), a.heartbeat(w)), (None, None));
         assert_eq!(w.coordinator.checked.len(), 1);
-        let response = w.consumer_join_or_stay(a.request().with_member_epoch(-1));
+        let response = w.consumer_heartbeat(a.request().with_member_epoch(-1));
         assert_eq!(error(response.error_code), None);
     };
     leave(&mut w);
@@ -346,15 +346,15 @@ fn members_can_subscribe_by_pattern() {
     let mut a = Client::new("a");
     let mut request = a.joining(&[]);
     (request.subscribed_topic_names, request.subscribed_topic_regex) = (None, Some(text("t+")));
-    let response = w.consumer_join_or_stay(request);
+    let response = w.consumer_heartbeat(request);
     assert_eq!((a.take(response), a.count()), (None, 0));
-    assert_eq!(a.report(&mut w), None);
+    assert_eq!(a.heartbeat(&mut w), None);
     assert_eq!((a.count(), a.has.len()), (5, 2));
     w.topics.put("ttt", 4, 2);
-    assert_eq!(a.report(&mut w), None);
+    assert_eq!(a.heartbeat(&mut w), None);
     assert_eq!((a.count(), a.has.contains_key(&4)), (7, true));
     w.fail_over();
-    assert_eq!(a.report(&mut w), None);
+    assert_eq!(a.heartbeat(&mut w), None);
     assert_eq!(a.count(), 7);
 }
 
@@ -366,11 +366,11 @@ fn a_new_pattern_counts_from_the_next_heartbeat_even_with_another_coordinator() 
     // Its pattern adds no topic to those of the group.
     let mut request = b.joining(&["t"]);
     request.subscribed_topic_regex = Some(text("u+"));
-    let response = w.consumer_join_or_stay(request);
+    let response = w.consumer_heartbeat(request);
     assert_eq!((b.take(response), b.count(), w.state().as_str()), (None, 4, "Assigning"));
     w.fail_over();
     assert_eq!(w.state(), "Assigning");
-    assert_eq!(b.report(&mut w), None);
+    assert_eq!(b.heartbeat(&mut w), None);
     assert_ne!(w.state(), "Assigning");
 }
 
@@ -381,14 +381,14 @@ fn patterns_are_resolved_once_after_a_change_of_metadata() {
     for (client, pattern) in clients.iter_mut().zip(["t+", "u+"]) {
         let mut request = client.joining(&[]);
         (request.subscribed_topic_names, request.subscribed_topic_regex) = (None, Some(text(pattern)));
-        let response = w.consumer_join_or_stay(request);
+        let response = w.consumer_heartbeat(request);
         assert_eq!(client.take(response), None);
     }
-    clients.iter_mut().for_each(|client| assert_eq!(client.report(&mut w), None));
+    clients.iter_mut().for_each(|client| assert_eq!(client.heartbeat(&mut w), None));
     let listed = |w: &mut World, clients: &mut [Client]| {
         let before = w.topics.listed.get();
         for n in 0..6 {
-            assert_eq!(clients[n % 2].report(w), None);
+            assert_eq!(clients[n % 2].heartbeat(w), None);
         }
         w.topics.listed.get() - before
     };
@@ -400,10 +400,10 @@ fn patterns_are_resolved_once_after_a_change_of_metadata() {
     // A topic that a member reads, but whose record is refused: it is found again later.
     w.topics.put("tt", 8, 1);
     w.broken = Some(NotEnoughReplicas);
-    assert_eq!(clients[1].report(&mut w), Some(CoordinatorNotAvailable));
+    assert_eq!(clients[1].heartbeat(&mut w), Some(CoordinatorNotAvailable));
     w.broken = None;
     for n in 0..6 {
-        assert_eq!(clients[n % 2].report(&mut w), None);
+        assert_eq!(clients[n % 2].heartbeat(&mut w), None);
     }
     assert!(clients[0].has.contains_key(&8));
 }
@@ -413,11 +413,11 @@ fn an_unchanged_heartbeat_does_no_lookups_and_keeps_the_session() {
     let mut w = world();
     let mut a = Client::new("a");
     assert_eq!(a.join(&mut w, &["t"]), None);
-    assert_eq!(a.report(&mut w), None);
+    assert_eq!(a.heartbeat(&mut w), None);
     let looked_up = w.topics.looked_up.get();
     for _ in 0..3 {
         w.pass(40_000);
-        let response = w.consumer_join_or_stay(a.request());
+        let response = w.consumer_heartbeat(a.request());
         assert_eq!((error(response.error_code), response.member_epoch), (None, a.epoch));
         assert_eq!(response.member_id.as_deref(), Some("a"));
         assert_eq!((response.heartbeat_interval_ms, given(&response)), (5_000, None));
@@ -425,26 +425,26 @@ fn an_unchanged_heartbeat_does_no_lookups_and_keeps_the_session() {
     // A full request gets a full response.
     let mut full = a.joining(&["t"]);
     (full.member_epoch, full.topic_partitions) = (a.epoch, Some(owned(&a.has)));
-    assert_eq!(given(&w.consumer_join_or_stay(full.clone())), Some(a.has.clone()));
+    assert_eq!(given(&w.consumer_heartbeat(full.clone())), Some(a.has.clone()));
     assert_eq!(w.topics.looked_up.get(), looked_up);
     // Any difference counts: the subscription, the epoch, the topics.
     full.subscribed_topic_names = Some(vec![text("u").into()]);
-    let response = w.consumer_join_or_stay(full);
+    let response = w.consumer_heartbeat(full);
     assert_eq!((response.member_epoch, error(response.error_code)), (a.epoch, None), "it must first give up t");
     assert_eq!(given(&response), Some(Given::new()));
     assert_eq!(a.take(response), None);
-    assert_eq!(a.report(&mut w), None);
+    assert_eq!(a.heartbeat(&mut w), None);
     assert_eq!((a.epoch, a.has.keys().copied().collect::<Vec<_>>()), (2, vec![2]));
-    assert_eq!(a.report(&mut w), None);
+    assert_eq!(a.heartbeat(&mut w), None);
     let mut ahead = Client { epoch: 3, ..Client::new("a") };
-    assert_eq!(ahead.report(&mut w), Some(FencedMemberEpoch));
+    assert_eq!(ahead.heartbeat(&mut w), Some(FencedMemberEpoch));
     w.topics.put("u", 2, 3);
-    assert_eq!(a.report(&mut w), None);
+    assert_eq!(a.heartbeat(&mut w), None);
     assert_eq!((a.epoch, a.count()), (3, 3));
     // A wrong instance id is fenced even if the member id is known.
     let mut fenced = a.request();
     fenced.instance_id = Some(text("i"));
-    assert_eq!(error(w.consumer_join_or_stay(fenced).error_code), Some(UnknownMemberId));
+    assert_eq!(error(w.consumer_heartbeat(fenced).error_code), Some(UnknownMemberId));
 }
 
 #[test]
@@ -462,14 +462,14 @@ fn only_the_configured_assignors_are_offered_and_the_first_is_the_default() {
             assert_eq!(Client::new(id).join(&mut w, &["t", "u"]), None);
         }
         let token = w.ask(GroupRequest::ConsumerDescribe(vec!["g".into()]));
-        let Some(GroupResponse::ConsumerDescribe(groups)) = w.responses.get(&token) else { panic!("no answer") };
+        let Some(GroupResponse::ConsumerDescribe(groups)) = w.responses.get(&token) else { panic!("no response") };
         assert_eq!(&*groups[0].assignor_name, default, "{configured:?}");
         // With ranges, the first member gets the remainder of each topic.
         let topics = groups[0].members[0].target_assignment.topic_partitions.iter();
         let count: usize = topics.map(|topic| topic.partitions.len()).sum();
         assert_eq!(count, if default == "range" { 3 } else { 2 }, "{configured:?}");
         let request = Client::new("d").joining(&["t"]).with_server_assignor(Some(text("uniform")));
-        assert_eq!(error(w.consumer_join_or_stay(request).error_code), uniform, "{configured:?}");
+        assert_eq!(error(w.consumer_heartbeat(request).error_code), uniform, "{configured:?}");
     }
 }
 
@@ -479,7 +479,7 @@ fn a_consumer_group_can_be_described() {
     let mut a = Client::new("a");
     assert_eq!(a.join(&mut w, &["t"]), None);
     let token = w.ask(GroupRequest::ConsumerDescribe(vec!["g".into(), "h".into(), "".into()]));
-    let Some(GroupResponse::ConsumerDescribe(groups)) = w.responses.get(&token) else { panic!("no answer") };
+    let Some(GroupResponse::ConsumerDescribe(groups)) = w.responses.get(&token) else { panic!("no response") };
     let errors: Vec<_> = groups.iter().map(|g| error(g.error_code)).collect();
     assert_eq!(errors, [None, Some(GroupIdNotFound), Some(InvalidGroupId)]);
     let group = &groups[0];
@@ -491,7 +491,7 @@ fn a_consumer_group_can_be_described() {
     assert_eq!(member.assignment, member.target_assignment);
     assert_eq!(a.leave(&mut w, -1), None);
     let token = w.ask(GroupRequest::DeleteGroups(vec!["g".into()]));
-    let Some(GroupResponse::DeleteGroups(rows)) = w.responses.get(&token) else { panic!("no answer") };
+    let Some(GroupResponse::DeleteGroups(rows)) = w.responses.get(&token) else { panic!("no response") };
     assert_eq!(rows[0].error_code, 0);
     w.fail_over();
     assert_eq!(w.state(), "Dead");
@@ -556,13 +556,13 @@ fn group_configs_override_the_defaults() {
     w.topics.put("t", 1, 2);
     let mut member = Client::new("a");
     assert_eq!(member.join(&mut w, &["t"]), None);
-    assert_eq!(w.consumer_join_or_stay(member.request()).heartbeat_interval_ms, 5_000);
+    assert_eq!(w.consumer_heartbeat(member.request()).heartbeat_interval_ms, 5_000);
     w.pass(44_000);
-    assert_eq!(member.report(&mut w), None);
+    assert_eq!(member.heartbeat(&mut w), None);
     w.topics.configs = [("consumer.session.timeout.ms", 10_000), ("consumer.heartbeat.interval.ms", 1_000)].into();
-    assert_eq!(w.consumer_join_or_stay(member.request()).heartbeat_interval_ms, 1_000);
+    assert_eq!(w.consumer_heartbeat(member.request()).heartbeat_interval_ms, 1_000);
     w.pass(9_000);
-    assert_eq!(member.report(&mut w), None);
+    assert_eq!(member.heartbeat(&mut w), None);
     w.pass(11_000);
-    assert_eq!(member.report(&mut w), Some(UnknownMemberId));
+    assert_eq!(member.heartbeat(&mut w), Some(UnknownMemberId));
 }

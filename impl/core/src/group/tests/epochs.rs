@@ -16,7 +16,7 @@ fn partitions_of(client: &Client) -> Vec<i32> {
 /// The first member has had all partitions in epoch 1, and has half of them in epoch 2.
 fn pair(w: &mut World) -> (Client, Client) {
     let (mut a, mut b) = (Client::new("a"), Client::new("b"));
-    assert_eq!([a.join(w, &["t"]), b.join(w, &["t"]), a.report(w), a.report(w), b.report(w)], [None; 5]);
+    assert_eq!([a.join(w, &["t"]), b.join(w, &["t"]), a.heartbeat(w), a.heartbeat(w), b.heartbeat(w)], [None; 5]);
     assert_eq!((a.epoch, a.count(), b.count()), (2, 2, 2));
     (a, b)
 }
@@ -28,7 +28,7 @@ fn an_earlier_epoch_commits_only_for_partitions_that_the_member_has_had_since() 
     let (kept, moved) = (partitions_of(&a)[0], partitions_of(&b)[0]);
     assert_eq!([1, 2, 3].map(|epoch| commit_error(&mut w, "a", epoch, kept)), [None, None, Some(StaleMemberEpoch)]);
     assert_eq!(commit_error(&mut w, "a", 1, moved), Some(StaleMemberEpoch));
-    assert_eq!([b.leave(&mut w, -1), a.report(&mut w)], [None; 2]);
+    assert_eq!([b.leave(&mut w, -1), a.heartbeat(&mut w)], [None; 2]);
     assert_eq!((a.epoch, a.count()), (3, 4));
     for _ in 0..2 {
         assert_eq!([0, 1, 2].map(|epoch| commit_error(&mut w, "a", epoch, kept)), [Some(StaleMemberEpoch), None, None]);

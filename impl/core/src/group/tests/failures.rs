@@ -32,7 +32,7 @@ fn reads_are_answered_while_the_partition_cannot_commit() {
     w.ask(GroupRequest::DeleteGroups(vec!["g".into()]));
     w.step(|c, at, fx| c.high_watermark(at, halfway, fx));
     let token = w.ask(GroupRequest::Fetch(fetch(None, None, -1)));
-    let Some(GroupResponse::Fetch(all)) = w.responses.get(&token) else { panic!("no answer") };
+    let Some(GroupResponse::Fetch(all)) = w.responses.get(&token) else { panic!("no response") };
     assert_eq!((all.topics.len(), all.topics[0].partitions[0].committed_offset), (1, 6));
     w.replicate();
     assert_eq!((w.offset("t"), w.offset("u")), (-1, -1));
@@ -70,7 +70,7 @@ fn sync_after_a_failover() -> (World, String, Token) {
 #[test]
 fn a_loaded_assignment_is_sent_once_it_is_committed() {
     let (mut w, a, token) = sync_after_a_failover();
-    assert_eq!(w.report(&a, 1), None, "heartbeats do not wait");
+    assert_eq!(w.heartbeat(&a, 1), None, "heartbeats do not wait");
     w.replicate();
     assert_eq!(&*w.synced(token).assignment, b"a");
     // Later records do not hold it back.
@@ -102,7 +102,7 @@ fn requests_not_replicated_in_time_get_an_error() {
     let fetch = w.ask(GroupRequest::Fetch(fetch(Some("t"), None, -1)));
     w.pass(5_000);
     // Consumers before 3.9 would give up on COORDINATOR_NOT_AVAILABLE here.
-    let Some(GroupResponse::Fetch(found)) = w.responses.get(&fetch) else { panic!("no answer") };
+    let Some(GroupResponse::Fetch(found)) = w.responses.get(&fetch) else { panic!("no response") };
     assert_eq!(error(found.error_code), Some(NotCoordinator));
     // The record is in the log all the same.
     w.replicate();
@@ -118,7 +118,7 @@ fn an_assignment_not_replicated_in_time_causes_another_rebalance() {
     let token = w.sync(&a, generation, &[(&a, b"a")]);
     w.pass(5_000);
     assert_eq!(error(w.synced(token).error_code), Some(CoordinatorNotAvailable));
-    assert_eq!(w.report(&a, generation), Some(RebalanceInProgress));
+    assert_eq!(w.heartbeat(&a, generation), Some(RebalanceInProgress));
     // The record is replicated after all, but belongs to a past generation.
     w.replicate();
     assert_eq!(w.state(), "PreparingRebalance");
@@ -196,7 +196,7 @@ fn a_group_with_a_late_record_stays_and_only_its_creator_gets_an_error() {
     let token = w.join("");
     let me = w.joined(token).member_id.to_string();
     w.pass(5_000);
-    assert_eq!(w.report(&me, 1), None);
+    assert_eq!(w.heartbeat(&me, 1), None);
     w.replicate();
     assert_eq!(w.state(), "CompletingRebalance");
 }
@@ -205,7 +205,7 @@ fn a_group_with_a_late_record_stays_and_only_its_creator_gets_an_error() {
 #[test]
 fn a_session_timeout_is_retried_after_a_failed_write() {
     let mut w = world();
-    let token = w.consumer_join_or_stay(consumer("a", None, 0));
+    let token = w.consumer_heartbeat(consumer("a", None, 0));
     assert_eq!(token.member_epoch, 1);
     w.broken = Some(NotEnoughReplicas);
     w.pass(50_000);
@@ -218,23 +218,23 @@ fn a_session_timeout_is_retried_after_a_failed_write() {
 #[test]
 fn a_failed_leave_keeps_the_members_session() {
     let mut w = world();
-    w.consumer_join_or_stay(consumer("a", Some("i"), 0));
+    w.consumer_heartbeat(consumer("a", Some("i"), 0));
     w.broken = Some(NotEnoughReplicas);
-    let refused = w.consumer_join_or_stay(consumer("a", Some("i"), -1));
+    let refused = w.consumer_heartbeat(consumer("a", Some("i"), -1));
     assert_eq!(error(refused.error_code), Some(CoordinatorNotAvailable));
     w.broken = None;
     // The same holds for a member that another was to replace.
-    assert_eq!(w.consumer_join_or_stay(consumer("a", Some("i"), -2)).error_code, 0);
+    assert_eq!(w.consumer_heartbeat(consumer("a", Some("i"), -2)).error_code, 0);
     w.broken = Some(NotEnoughReplicas);
-    let refused = w.consumer_join_or_stay(consumer("b", Some("i"), 0));
+    let refused = w.consumer_heartbeat(consumer("b", Some("i"), 0));
     assert_eq!(error(refused.error_code), Some(CoordinatorNotAvailable));
     w.broken = None;
     w.pass(46_000);
     assert_eq!(w.state(), "Empty");
     // And for one where only the leave failed.
-    w.consumer_join_or_stay(consumer("a", None, 0));
+    w.consumer_heartbeat(consumer("a", None, 0));
     w.broken = Some(NotEnoughReplicas);
-    w.consumer_join_or_stay(consumer("a", None, -1));
+    w.consumer_heartbeat(consumer("a", None, -1));
     w.broken = None;
     assert_eq!(w.state(), "Stable");
     w.pass(46_000);
@@ -244,51 +244,51 @@ fn a_failed_leave_keeps_the_members_session() {
 #[test]
 fn a_member_that_revokes_nothing_is_removed_once_writes_succeed() {
     let mut w = world();
-    let first = w.consumer_join_or_stay(consumer("a", None, 0));
+    let first = w.consumer_heartbeat(consumer("a", None, 0));
     let has = given(&first).expect("all of it");
-    w.consumer_join_or_stay(consumer("b", None, 0));
+    w.consumer_heartbeat(consumer("b", None, 0));
     let mut keeps = consumer("a", None, 1);
     (keeps.rebalance_timeout_ms, keeps.topic_partitions) = (-1, Some(owned(&has)));
     let mut waits = consumer("b", None, 2);
     (waits.rebalance_timeout_ms, waits.topic_partitions) = (-1, Some(vec![]));
     for request in [&keeps, &waits, &waits] {
-        w.consumer_join_or_stay(request.clone());
+        w.consumer_heartbeat(request.clone());
     }
     w.broken = Some(NotEnoughReplicas);
     for _ in 0..4 {
         w.pass(10_000);
         for request in [&keeps, &waits] {
-            assert_eq!(w.consumer_join_or_stay(request.clone()).error_code, 0, "its heartbeat writes nothing");
+            assert_eq!(w.consumer_heartbeat(request.clone()).error_code, 0, "its heartbeat writes nothing");
         }
     }
     w.broken = None;
     w.pass(1_000);
-    assert_eq!(error(w.consumer_join_or_stay(keeps).error_code), Some(UnknownMemberId));
+    assert_eq!(error(w.consumer_heartbeat(keeps).error_code), Some(UnknownMemberId));
 }
 
 #[test]
 fn a_failed_write_does_not_extend_the_rebalance_timeout() {
     let mut w = world();
-    let has = given(&w.consumer_join_or_stay(consumer("a", None, 0))).expect("all of it");
-    w.consumer_join_or_stay(consumer("b", None, 0));
-    let mut report = consumer("a", None, 1);
-    (report.rebalance_timeout_ms, report.topic_partitions) = (-1, Some(owned(&has)));
-    let kept = given(&w.consumer_join_or_stay(report.clone())).expect("half of it");
+    let has = given(&w.consumer_heartbeat(consumer("a", None, 0))).expect("all of it");
+    w.consumer_heartbeat(consumer("b", None, 0));
+    let mut request = consumer("a", None, 1);
+    (request.rebalance_timeout_ms, request.topic_partitions) = (-1, Some(owned(&has)));
+    let kept = given(&w.consumer_heartbeat(request.clone())).expect("half of it");
     // It has given up one half, and must give up more at the next epoch.
-    w.consumer_join_or_stay(consumer("c", None, 0));
-    w.consumer_join_or_stay(consumer("d", None, 0));
-    report.topic_partitions = Some(owned(&kept));
+    w.consumer_heartbeat(consumer("c", None, 0));
+    w.consumer_heartbeat(consumer("d", None, 0));
+    request.topic_partitions = Some(owned(&kept));
     w.broken = Some(NotEnoughReplicas);
-    assert_eq!(error(w.consumer_join_or_stay(report.clone()).error_code), Some(CoordinatorNotAvailable));
+    assert_eq!(error(w.consumer_heartbeat(request.clone()).error_code), Some(CoordinatorNotAvailable));
     w.broken = None;
     // From here on it does not report its partitions.
-    report.topic_partitions = None;
+    request.topic_partitions = None;
     for _ in 0..2 {
         w.pass(14_000);
-        assert_eq!(w.consumer_join_or_stay(report.clone()).error_code, 0);
+        assert_eq!(w.consumer_heartbeat(request.clone()).error_code, 0);
     }
     w.pass(4_000);
-    assert_eq!(error(w.consumer_join_or_stay(report).error_code), Some(UnknownMemberId));
+    assert_eq!(error(w.consumer_heartbeat(request).error_code), Some(UnknownMemberId));
 }
 
 #[test]
@@ -301,10 +301,10 @@ fn a_static_member_keeps_its_old_id_if_the_new_one_cannot_be_stored() {
     let again = w.ask(GroupRequest::Join(join("", Some("i"))));
     let refused = w.joined(again);
     assert_eq!((error(refused.error_code), &*refused.member_id), (Some(CoordinatorNotAvailable), ""));
-    assert_eq!(w.report(&old, 1), None);
+    assert_eq!(w.heartbeat(&old, 1), None);
     w.broken = None;
     w.fail_over();
-    assert_eq!(w.report(&old, 1), None);
+    assert_eq!(w.heartbeat(&old, 1), None);
 }
 
 #[test]
@@ -335,7 +335,7 @@ fn a_new_coordinator_continues_from_the_log() {
     assert_eq!(w.committed(token), [None]);
     w.fail_over();
     assert_eq!(w.offset("t"), 12);
-    assert_eq!((w.report(&a, generation), w.report(&b, generation)), (None, None));
+    assert_eq!((w.heartbeat(&a, generation), w.heartbeat(&b, generation)), (None, None));
     let again = w.sync(&b, generation, &[]);
     assert_eq!(&*w.synced(again).assignment, b"b");
     let token = w.commit(&b, generation, "t", 13);
@@ -354,24 +354,24 @@ fn sessions_restart_with_a_new_coordinator() {
     w.pass(9_000);
     w.fail_over();
     w.pass(9_000);
-    assert_eq!((w.report(&a, generation), w.report(&b, generation)), (None, None));
+    assert_eq!((w.heartbeat(&a, generation), w.heartbeat(&b, generation)), (None, None));
     w.pass(11_000);
-    assert_eq!(w.report(&a, generation), Some(UnknownMemberId));
+    assert_eq!(w.heartbeat(&a, generation), Some(UnknownMemberId));
     assert_eq!(w.state(), "Empty");
 }
 
 #[test]
 fn a_static_member_that_leaves_while_revoking_keeps_its_place_until_its_session_ends() {
     let mut w = world();
-    let has = given(&w.consumer_join_or_stay(consumer("a", Some("i"), 0))).expect("all of it");
-    w.consumer_join_or_stay(consumer("b", None, 0));
+    let has = given(&w.consumer_heartbeat(consumer("a", Some("i"), 0))).expect("all of it");
+    w.consumer_heartbeat(consumer("b", None, 0));
     let mut keeps = consumer("a", Some("i"), 1);
     (keeps.rebalance_timeout_ms, keeps.topic_partitions) = (-1, Some(owned(&has)));
-    assert_eq!(w.consumer_join_or_stay(keeps).error_code, 0);
-    assert_eq!(w.consumer_join_or_stay(consumer("a", Some("i"), -2)).error_code, 0);
+    assert_eq!(w.consumer_heartbeat(keeps).error_code, 0);
+    assert_eq!(w.consumer_heartbeat(consumer("a", Some("i"), -2)).error_code, 0);
     w.pass(31_000);
     // The membership has not changed since, or the group would have another epoch.
-    let back = w.consumer_join_or_stay(consumer("c", Some("i"), 0));
+    let back = w.consumer_heartbeat(consumer("c", Some("i"), 0));
     assert_eq!((error(back.error_code), back.member_epoch), (None, 2));
 }
 
@@ -385,7 +385,7 @@ fn members_that_do_not_contact_the_new_coordinator_are_removed() {
     w.pass(1_000);
     assert_eq!(w.state(), "Empty");
     let mut w = world();
-    w.consumer_join_or_stay(consumer("a", None, 0));
+    w.consumer_heartbeat(consumer("a", None, 0));
     w.fail_over();
     w.pass(44_000);
     assert_eq!(w.state(), "Stable");
@@ -393,16 +393,16 @@ fn members_that_do_not_contact_the_new_coordinator_are_removed() {
     assert_eq!(w.state(), "Empty");
     // A member that contacts the new coordinator, but gives nothing up, has no more than its rebalance timeout.
     let mut w = world();
-    let has = given(&w.consumer_join_or_stay(consumer("a", None, 0))).expect("all of it");
-    w.consumer_join_or_stay(consumer("b", None, 0));
+    let has = given(&w.consumer_heartbeat(consumer("a", None, 0))).expect("all of it");
+    w.consumer_heartbeat(consumer("b", None, 0));
     let mut keeps = consumer("a", None, 1);
     (keeps.rebalance_timeout_ms, keeps.topic_partitions) = (-1, Some(owned(&has)));
-    assert_eq!(w.consumer_join_or_stay(keeps.clone()).error_code, 0);
+    assert_eq!(w.consumer_heartbeat(keeps.clone()).error_code, 0);
     w.fail_over();
     w.pass(29_000);
-    assert_eq!(w.consumer_join_or_stay(keeps.clone()).error_code, 0);
+    assert_eq!(w.consumer_heartbeat(keeps.clone()).error_code, 0);
     w.pass(1_000);
-    assert_eq!(error(w.consumer_join_or_stay(keeps).error_code), Some(UnknownMemberId));
+    assert_eq!(error(w.consumer_heartbeat(keeps).error_code), Some(UnknownMemberId));
 }
 
 #[test]

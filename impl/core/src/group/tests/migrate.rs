@@ -70,8 +70,8 @@ impl Old {
     }
 
     /// A heartbeat, and the client's reaction to the response.
-    fn report(&mut self, w: &mut World) {
-        match w.report(&self.id, self.generation) {
+    fn heartbeat(&mut self, w: &mut World) {
+        match w.heartbeat(&self.id, self.generation) {
             None => {}
             Some(RebalanceInProgress) => _ = self.join(w),
             other => panic!("{other:?}"),
@@ -128,9 +128,9 @@ fn members_migrate_one_by_one_to_the_newer_protocol_and_back() {
     // The others keep reading until they learn of the newcomer, and then give up its partitions.
     for _ in 0..4 {
         all(&[&a, &b], &[&c]);
-        a.report(&mut w);
-        b.report(&mut w);
-        assert_eq!(c.report(&mut w), None);
+        a.heartbeat(&mut w);
+        b.heartbeat(&mut w);
+        assert_eq!(c.heartbeat(&mut w), None);
         w.fail_over();
     }
     assert_eq!((all(&[&a, &b], &[&c]), w.state()), (vec![0, 1, 2, 3], "Stable".into()));
@@ -148,16 +148,16 @@ fn members_migrate_one_by_one_to_the_newer_protocol_and_back() {
     let mut d = Client::new("d");
     assert_eq!(d.join(&mut w, &["t"]), None);
     for _ in 0..4 {
-        b.report(&mut w);
-        assert_eq!((c.report(&mut w), d.report(&mut w)), (None, None));
+        b.heartbeat(&mut w);
+        assert_eq!((c.heartbeat(&mut w), d.heartbeat(&mut w)), (None, None));
     }
     assert_eq!(all(&[&b], &[&c, &d]), [0, 1, 2, 3]);
     // And back: they leave, and the remaining members form a classic group again.
     assert_eq!((c.leave(&mut w, -1), w.state()), (None, "Assigning".into()));
-    b.report(&mut w);
+    b.heartbeat(&mut w);
     let generation = b.generation;
     assert_eq!(d.leave(&mut w, -1), None);
-    assert_eq!((w.state(), w.report(&b.id, generation)), ("PreparingRebalance".into(), Some(RebalanceInProgress)));
+    assert_eq!((w.state(), w.heartbeat(&b.id, generation)), ("PreparingRebalance".into(), Some(RebalanceInProgress)));
     let token = b.ask(&mut w);
     assert_eq!(b.take(&w, token), None);
     assert_eq!((b.generation, &*w.joined(token).leader), (generation + 1, b.id.as_str()));
@@ -174,20 +174,20 @@ fn the_rebalance_after_a_downgrade_survives_a_failover() {
     let mut c = Client::new("c");
     assert_eq!(c.join(&mut w, &["t"]), None);
     for _ in 0..4 {
-        a.report(&mut w);
-        b.report(&mut w);
-        assert_eq!(c.report(&mut w), None);
+        a.heartbeat(&mut w);
+        b.heartbeat(&mut w);
+        assert_eq!(c.heartbeat(&mut w), None);
     }
     assert_eq!(c.leave(&mut w, -1), None);
     w.fail_over();
-    assert_eq!(w.report(&a.id, a.generation), Some(RebalanceInProgress));
+    assert_eq!(w.heartbeat(&a.id, a.generation), Some(RebalanceInProgress));
     let (first, second) = (a.ask(&mut w), b.ask(&mut w));
     assert_eq!((a.take(&w, first), b.take(&w, second), a.generation), (None, None, 4));
     // It is stable once it has its assignment, and stays so.
     let given = [(a.id.clone(), assignment(&[0, 1])), (b.id.clone(), assignment(&[2, 3]))];
     assert_eq!(a.sync(&mut w, &given.each_ref().map(|(id, given)| (id.as_str(), given.clone()))), None);
     w.fail_over();
-    assert_eq!((w.report(&a.id, 4), w.state()), (None, "Stable".into()));
+    assert_eq!((w.heartbeat(&a.id, 4), w.state()), (None, "Stable".into()));
 }
 
 #[test]
@@ -215,9 +215,9 @@ fn members_waiting_for_a_classic_rebalance_must_join_again() {
         };
         assert_eq!(error(told), Some(RebalanceInProgress));
         for _ in 0..4 {
-            b.report(&mut w);
-            a.report(&mut w);
-            assert_eq!(c.report(&mut w), None);
+            b.heartbeat(&mut w);
+            a.heartbeat(&mut w);
+            assert_eq!(c.heartbeat(&mut w), None);
         }
         assert_eq!(all(&[&a, &b], &[&c]), [0, 1, 2, 3], "{joined}");
         // The classic group's timers have no effect.
@@ -247,7 +247,7 @@ fn failed_upgrades_name_their_reason() {
         let mut w = world_with(GroupConfig { initial_rebalance_delay_ms: 0, ..config });
         prepare(&mut w);
         let before = (w.log.len(), w.state());
-        let response = w.consumer_join_or_stay(Client::new("c").joining(&["t"]));
+        let response = w.consumer_heartbeat(Client::new("c").joining(&["t"]));
         assert_eq!(error(response.error_code), Some(GroupIdNotFound));
         assert_eq!((w.log.len(), w.state()), before);
         response.error_message.map(|m| m.to_string()).unwrap_or_default()
@@ -302,14 +302,14 @@ fn a_slow_classic_member_of_a_consumer_group_is_removed() {
     let live = |w: &mut World, c: &mut Client, ms: u64| {
         for _ in 0..ms / 5_000 {
             w.pass(5_000);
-            assert_eq!(c.report(w), None);
+            assert_eq!(c.heartbeat(w), None);
         }
     };
     // It is silent for longer than its own session timeout.
     let mut a = Old::new(None);
     assert_eq!(a.join(&mut w), None);
     live(&mut w, &mut c, 15_000);
-    assert_eq!(w.report(&a.id, a.generation), Some(UnknownMemberId));
+    assert_eq!(w.heartbeat(&a.id, a.generation), Some(UnknownMemberId));
     // It joins, but does not ask for its assignment.
     let mut a = Old::new(None);
     let token = a.ask(&mut w);
@@ -318,24 +318,24 @@ fn a_slow_classic_member_of_a_consumer_group_is_removed() {
     assert_eq!(a.take(&w, token), None);
     for _ in 0..13 {
         live(&mut w, &mut c, 5_000);
-        w.report(&a.id, a.generation);
+        w.heartbeat(&a.id, a.generation);
     }
-    assert_eq!(w.report(&a.id, a.generation), Some(UnknownMemberId));
+    assert_eq!(w.heartbeat(&a.id, a.generation), Some(UnknownMemberId));
     // It sends heartbeats, but does not join again when it should.
     let mut a = Old::new(None);
     assert_eq!(a.join(&mut w), None);
     live(&mut w, &mut c, 5_000);
-    a.report(&mut w);
+    a.heartbeat(&mut w);
     let mut d = Client::new("d");
     assert_eq!(d.join(&mut w, &["t"]), None);
     for _ in 0..13 {
         live(&mut w, &mut c, 5_000);
-        assert_eq!(d.report(&mut w), None);
-        w.report(&a.id, a.generation);
+        assert_eq!(d.heartbeat(&mut w), None);
+        w.heartbeat(&a.id, a.generation);
     }
-    assert_eq!(w.report(&a.id, a.generation), Some(UnknownMemberId));
+    assert_eq!(w.heartbeat(&a.id, a.generation), Some(UnknownMemberId));
     live(&mut w, &mut c, 10_000);
-    assert_eq!((d.report(&mut w), all(&[], &[&c, &d])), (None, vec![0, 1, 2, 3]));
+    assert_eq!((d.heartbeat(&mut w), all(&[], &[&c, &d])), (None, vec![0, 1, 2, 3]));
 }
 
 #[test]
@@ -350,11 +350,11 @@ fn a_failed_downgrade_is_retried() {
     assert_eq!(w.state(), "Reconciling");
     for _ in 0..9 {
         w.pass(5_000);
-        w.report(&a.id, a.generation);
+        w.heartbeat(&a.id, a.generation);
     }
     w.broken = None;
     w.pass(1_000);
-    assert_eq!((w.state(), w.report(&a.id, a.generation)), ("PreparingRebalance".into(), Some(RebalanceInProgress)));
+    assert_eq!((w.state(), w.heartbeat(&a.id, a.generation)), ("PreparingRebalance".into(), Some(RebalanceInProgress)));
     // All that it reported is kept, even what its record lacks.
     let Some(Group::Classic(group)) = w.coordinator.groups.get("g") else { panic!("a classic group") };
     assert_eq!(group.members.values().map(|m| m.protocols.len()).collect::<Vec<_>>(), [2]);
@@ -371,7 +371,7 @@ fn a_static_member_migrates_under_its_instance_id() {
     let mut new = Client::new("new");
     let mut request = new.joining(&["t"]);
     request.instance_id = Some(text("i"));
-    let response = w.consumer_join_or_stay(request);
+    let response = w.consumer_heartbeat(request);
     assert_eq!((new.take(response), new.count()), (None, 4));
     let mut zombie = join(&old.id, Some("i"));
     zombie.protocols.truncate(1);
@@ -417,10 +417,10 @@ fn requests_of_classic_members_with_something_wrong_get_kafkas_errors() {
     assert_eq!(sync(a.generation + 1, "range"), Some(IllegalGeneration));
     assert_eq!(sync(a.generation, "roundrobin"), Some(InconsistentGroupProtocol));
     assert_eq!(sync(a.generation, "range"), None);
-    assert_eq!(w.report(&a.id, a.generation - 1), Some(IllegalGeneration));
-    assert_eq!(w.report("c", c.epoch), Some(UnknownMemberId), "it does not use the classic protocol");
+    assert_eq!(w.heartbeat(&a.id, a.generation - 1), Some(IllegalGeneration));
+    assert_eq!(w.heartbeat("c", c.epoch), Some(UnknownMemberId), "it does not use the classic protocol");
     let token = w.ask(GroupRequest::ConsumerDescribe(vec!["g".into()]));
-    let Some(GroupResponse::ConsumerDescribe(found)) = w.responses.get(&token) else { panic!("no answer") };
+    let Some(GroupResponse::ConsumerDescribe(found)) = w.responses.get(&token) else { panic!("no response") };
     let kinds = found[0].members.iter().map(|m| (m.member_id == text("c"), m.member_type));
     assert!(kinds.into_iter().all(|(newer, kind)| i8::from(newer) == kind));
 }

@@ -125,7 +125,7 @@ impl World {
             match fx.remove(0) {
                 GroupEffect::Trace(_) => {}
                 GroupEffect::Reply { token, response } => {
-                    assert!(self.responses.insert(token, response).is_none(), "request {token} was answered twice");
+                    assert!(self.responses.insert(token, response).is_none(), "request {token} got two responses");
                 }
                 GroupEffect::Append { records } => {
                     let outcome = match self.broken {
@@ -197,14 +197,14 @@ impl World {
     fn joined(&self, token: Token) -> JoinGroupResponse {
         match self.responses.get(&token) {
             Some(GroupResponse::Join(response)) => response.clone(),
-            other => panic!("no JoinGroup answer: {other:?}"),
+            other => panic!("no JoinGroup response: {other:?}"),
         }
     }
 
     fn synced(&self, token: Token) -> SyncGroupResponse {
         match self.responses.get(&token) {
             Some(GroupResponse::Sync(response)) => response.clone(),
-            other => panic!("no SyncGroup answer: {other:?}"),
+            other => panic!("no SyncGroup response: {other:?}"),
         }
     }
 
@@ -240,14 +240,14 @@ impl World {
         self.ask(GroupRequest::Sync(request))
     }
 
-    fn report(&mut self, member: &str, generation: i32) -> Option<ResponseError> {
+    fn heartbeat(&mut self, member: &str, generation: i32) -> Option<ResponseError> {
         let mut request = HeartbeatRequest::default();
         (request.group_id, request.member_id) = (group_id(), text(member));
         request.generation_id = generation;
         let token = self.ask(GroupRequest::Heartbeat(request));
         match self.responses.get(&token) {
             Some(GroupResponse::Heartbeat(response)) => error(response.error_code),
-            other => panic!("no Heartbeat answer: {other:?}"),
+            other => panic!("no Heartbeat response: {other:?}"),
         }
     }
 
@@ -262,7 +262,7 @@ impl World {
         let token = self.ask(GroupRequest::Leave(request));
         match self.responses.get(&token) {
             Some(GroupResponse::Leave(response)) => response.clone(),
-            other => panic!("no LeaveGroup answer: {other:?}"),
+            other => panic!("no LeaveGroup response: {other:?}"),
         }
     }
 
@@ -274,7 +274,7 @@ impl World {
         assert_eq!(self.synced(s).error_code, 0);
         let (b, second) = self.newcomer();
         assert!(self.waits(second), "the first member has not rejoined");
-        assert_eq!(self.report(&a, one.generation_id), Some(ResponseError::RebalanceInProgress));
+        assert_eq!(self.heartbeat(&a, one.generation_id), Some(ResponseError::RebalanceInProgress));
         let first = self.join(&a);
         let (one, two) = (self.joined(first), self.joined(second));
         assert_eq!((one.generation_id, two.generation_id), (2, 2));
@@ -297,7 +297,7 @@ impl World {
             Some(GroupResponse::Commit(response)) => {
                 response.topics.iter().flat_map(|t| &t.partitions).map(|p| error(p.error_code)).collect()
             }
-            other => panic!("no OffsetCommit answer: {other:?}"),
+            other => panic!("no OffsetCommit response: {other:?}"),
         }
     }
 
@@ -306,18 +306,18 @@ impl World {
         let token = self.ask(GroupRequest::Fetch(fetch(Some(topic), None, -1)));
         match self.responses.get(&token) {
             Some(GroupResponse::Fetch(response)) => response.topics[0].partitions[0].committed_offset,
-            other => panic!("no OffsetFetch answer: {other:?}"),
+            other => panic!("no OffsetFetch response: {other:?}"),
         }
     }
 
-    fn consumer_join_or_stay(&mut self, request: ConsumerGroupHeartbeatRequest) -> ConsumerGroupHeartbeatResponse {
+    fn consumer_heartbeat(&mut self, request: ConsumerGroupHeartbeatRequest) -> ConsumerGroupHeartbeatResponse {
         let before = self.version;
         self.version = 1;
         let token = self.ask(GroupRequest::ConsumerHeartbeat(request));
         self.version = before;
         match self.responses.get(&token) {
             Some(GroupResponse::ConsumerHeartbeat(response)) => response.clone(),
-            other => panic!("no ConsumerGroupHeartbeat answer: {other:?}"),
+            other => panic!("no ConsumerGroupHeartbeat response: {other:?}"),
         }
     }
 
@@ -327,7 +327,7 @@ impl World {
             Some(GroupResponse::List(Ok(groups))) => {
                 groups.iter().find(|g| g.group_id == group_id()).map_or("Dead".into(), |g| g.group_state.to_string())
             }
-            other => panic!("no ListGroups answer: {other:?}"),
+            other => panic!("no ListGroups response: {other:?}"),
         }
     }
 }

@@ -19,7 +19,7 @@ fn a_consumer_without_a_group_can_store_offsets() {
     assert_eq!((w.offset("t"), w.offset("u")), (7, -1));
     assert_eq!(w.state(), "Empty");
     let token = w.ask(GroupRequest::Fetch(fetch(None, None, -1)));
-    let Some(GroupResponse::Fetch(all)) = w.responses.get(&token) else { panic!("no answer") };
+    let Some(GroupResponse::Fetch(all)) = w.responses.get(&token) else { panic!("no response") };
     assert_eq!((all.topics.len(), &**all.topics[0].name, all.topics[0].partitions[0].committed_offset), (1, "t", 7));
 }
 
@@ -81,7 +81,7 @@ fn metadata_and_leader_epoch_are_returned() {
     w.ask(GroupRequest::Commit(request));
     w.fail_over();
     let token = w.ask(GroupRequest::Fetch(fetch(Some("t"), None, -1)));
-    let Some(GroupResponse::Fetch(found)) = w.responses.get(&token) else { panic!("no answer") };
+    let Some(GroupResponse::Fetch(found)) = w.responses.get(&token) else { panic!("no response") };
     let row = &found.topics[0].partitions[0];
     let metadata = row.metadata.as_ref().map(|m| m.as_str());
     assert_eq!((row.committed_offset, row.committed_leader_epoch, metadata), (9, 4, Some("a note")));
@@ -106,7 +106,7 @@ fn offsets_of_subscribed_topics_cannot_be_deleted() {
             request.topics.push(row);
         }
         let token = w.ask(GroupRequest::DeleteOffsets(request));
-        let Some(GroupResponse::DeleteOffsets(response)) = w.responses.get(&token) else { panic!("no answer") };
+        let Some(GroupResponse::DeleteOffsets(response)) = w.responses.get(&token) else { panic!("no response") };
         let rows = response.topics.iter().flat_map(|t| &t.partitions).map(|p| error(p.error_code)).collect::<Vec<_>>();
         (error(response.error_code), rows)
     };
@@ -128,7 +128,7 @@ fn an_empty_group_keeps_its_offsets_for_the_whole_retention() {
     // The group is active for longer than the retention: nothing expires.
     for _ in 0..(8 * day() / 9_000) {
         w.pass(9_000);
-        assert_eq!((w.report(&a, generation), w.report(&b, generation)), (None, None));
+        assert_eq!((w.heartbeat(&a, generation), w.heartbeat(&b, generation)), (None, None));
     }
     assert_eq!(w.offset("t"), 3);
     w.leave(&[(&a, None), (&b, None)]);
@@ -193,13 +193,13 @@ fn groups_without_commits_also_expire_in_several_batches() {
         request.group_id = text(&format!("{i}{}", "g".repeat(250))).into();
         (request.member_id, request.rebalance_timeout_ms) = (text("m"), 1_000);
         (request.subscribed_topic_names, request.topic_partitions) = (Some(vec![text("t").into()]), Some(vec![]));
-        assert_eq!(w.consumer_join_or_stay(request.clone()).error_code, 0);
+        assert_eq!(w.consumer_heartbeat(request.clone()).error_code, 0);
         (request.member_epoch, request.topic_partitions) = (-1, None);
-        assert_eq!(w.consumer_join_or_stay(request).error_code, 0);
+        assert_eq!(w.consumer_heartbeat(request).error_code, 0);
     }
     let groups = |w: &mut World| {
         let token = w.ask(GroupRequest::List { states: vec![], types: vec![] });
-        let Some(GroupResponse::List(Ok(groups))) = w.responses.get(&token) else { panic!("no answer") };
+        let Some(GroupResponse::List(Ok(groups))) = w.responses.get(&token) else { panic!("no response") };
         groups.len()
     };
     assert_eq!(groups(&mut w), 1_500);
