@@ -13,6 +13,7 @@ BUILD = ROOT / "target/clients"
 KAFKA_VERSION = "4.4.0"
 # Many JVMs run at once, each for a short time.
 JVM_FLAGS = ["-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"]
+JAVA = ["java", *JVM_FLAGS]
 
 
 def run(*command: str | Path) -> None:
@@ -44,8 +45,7 @@ def java() -> list[str]:
     jars, classes = BUILD / "java/lib/*", BUILD / "java/recipes"
     run("mvn", "-q", "-B", "-f", SOURCES / "java/pom.xml", "dependency:copy-dependencies@libraries")
     run("javac", "-Xlint:all", "-Werror", "-cp", jars, "-d", classes, HERE / "clients/Application.java")
-    quiet = "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn"
-    return ["java", *JVM_FLAGS, quiet, "-cp", f"{classes}:{jars}", "Application"]
+    return [*JAVA, "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn", "-cp", f"{classes}:{jars}", "Application"]
 
 
 # Each returns the command that starts the client's program.

@@ -2,7 +2,7 @@
 //!
 //! A *script* is a list of requests, each described by a sentence. It is played to a fresh cluster, and the responses
 //! are normalised: values that differ between runs become placeholders. `recorded/` holds the responses of Apache
-//! Kafka. [`simulated`] plays the scripts to our broker in a simulation, and [`portable`] plays those that are safe to
+//! Kafka. [`simulated`] plays the scripts to our broker in a simulation, and [`portable`] plays the safe ones to
 //! any cluster. The crate `bellwether-recorder` makes the recordings.
 //!
 //! This crate has its own protocol schema, generated from Kafka's definitions, so it also detects mistakes in the

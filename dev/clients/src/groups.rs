@@ -255,12 +255,12 @@ impl Members<'_> {
     }
 }
 
-type Stories = Arc<Mutex<Vec<Arc<Mutex<Report>>>>>;
+type Reports = Arc<Mutex<Vec<Arc<Mutex<Report>>>>>;
 
 /// Polls the committed offsets continuously, from outside the group.
 struct Watch {
     polled: Arc<Mutex<PolledOffsets>>,
-    reports: Stories,
+    reports: Reports,
     task: JoinHandle<()>,
 }
 
@@ -278,7 +278,7 @@ impl Watch {
     async fn start(bootstrap: &[String], partitions: i32) -> anyhow::Result<Watch> {
         let config = ClientConfig { patience: Duration::from_secs(1), ..ClientConfig::default() };
         let admin = Admin::connect(bootstrap, config).await?;
-        let (polled, reports) = (Arc::new(Mutex::new(PolledOffsets::default())), Stories::default());
+        let (polled, reports) = (Arc::new(Mutex::new(PolledOffsets::default())), Reports::default());
         let (into, of) = (polled.clone(), reports.clone());
         let task = tokio::spawn(async move {
             loop {
@@ -312,7 +312,7 @@ impl Watch {
 async fn poll(
     admin: &Admin,
     partitions: i32,
-    reports: &Stories,
+    reports: &Reports,
     polled: &Mutex<PolledOffsets>,
 ) -> Result<(), bellwether_client::ClientError> {
     let mut acknowledged = BTreeMap::new();

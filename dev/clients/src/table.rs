@@ -142,7 +142,7 @@ pub(crate) fn markdown(rows: &[Row]) -> String {
         let _ = writeln!(text, "## {title}\n\n| client | {} |", COMPRESSIONS.join(" | "));
         let _ = writeln!(text, "|---|{}", "---|".repeat(COMPRESSIONS.len()));
         for row in rows {
-            let cells: Vec<String> = COMPRESSIONS.iter().map(|c| progress(row, scenario, c)).collect();
+            let cells: Vec<String> = COMPRESSIONS.iter().map(|c| cell_text(row, scenario, c)).collect();
             let promise = match (scenario, row.client.sends) {
                 (Scenario::Kill, Sends::Idempotent) => ", idempotent",
                 (Scenario::Kill, Sends::AtLeastOnce) => ", at least once",
@@ -205,7 +205,7 @@ fn item(fault: &str) -> String {
     text + "\n"
 }
 
-fn progress(row: &Row, scenario: Scenario, compression: &str) -> String {
+fn cell_text(row: &Row, scenario: Scenario, compression: &str) -> String {
     let found = row.cells.iter().find(|((of, name), _)| *of == scenario && *name == compression);
     match found.map(|(_, cell)| cell) {
         Some(Cell::Good { again: 0 }) => "ok".into(),

@@ -17,8 +17,8 @@ use system::{Running, SYSTEMS, System};
 /// Run the conformance suite on each system, with its defaults. Nodes that have a process of their own are killed
 /// and paused.
 ///
-/// Exit codes: 0 Apache Kafka and our broker fail exactly their known checks; 1 they fail other checks, or pass a known
-/// failure; 2 a system could not be run.
+/// Exit codes: 0 Apache Kafka and our broker fail exactly the checks that they are known to fail; 1 their results
+/// differ from that; 2 a system could not be run.
 #[derive(Parser)]
 #[command(max_term_width = 120, after_help = "Example: cargo xtask systems --out docs/systems.md")]
 struct Args {
@@ -113,8 +113,8 @@ fn conform(args: &Args, program: &Path, running: &Running, name: &str) -> anyhow
     Ok(report)
 }
 
-/// Whether the run has failed exactly the known checks. Also checks with another client that the run has left no topic
-/// behind.
+/// Whether the run is complete, has failed exactly the checks that the system is known to fail, and has left no topic
+/// behind. Always true for a system without a list of known failures.
 fn is_as_known(system: &System, running: &Running, report: &Value) -> anyhow::Result<bool> {
     let Some(known) = system.known_failures else { return Ok(true) };
     let topics = tokio::runtime::Runtime::new()?

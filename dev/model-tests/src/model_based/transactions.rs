@@ -72,7 +72,7 @@ struct DetailedStep {
     /// Identifies the attempt of the step's record by the index of the step that began the attempt. The model's own
     /// numbers are not stable.
     attempt: usize,
-    /// For [`Action::Forget`]: producers that have been silent since this time are forgotten, in ms since 1970.
+    /// For [`Action::Forget`]: producers whose last write is before this time are forgotten. In ms since 1970.
     since: i64,
 }
 

@@ -73,7 +73,7 @@ pub(super) enum Effect {
     Append { end: i64 },
 }
 
-/// An response, as far as the model has it.
+/// A response, as far as the model has it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Response {
     /// An error code, or 0 for a success without content.

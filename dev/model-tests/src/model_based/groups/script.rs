@@ -413,7 +413,7 @@ fn offsets(group: &Group) -> impl Iterator<Item = GroupOffset> {
     stored.map(|(p, committed)| GroupOffset { partition: partition(p), offset: committed.offset.into() })
 }
 
-/// Whether a client waits for an response that its coordinator has not sent.
+/// Whether a client waits for a response that its coordinator has not sent.
 fn waits(state: &State, member: MemberId) -> bool {
     let (client, known) = (state.client(member), state.group.member(member));
     client.reply.wait > 0 || (known.joined || known.synced) && client.stage != Stage::Gone

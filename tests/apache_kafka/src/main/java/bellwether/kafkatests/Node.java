@@ -91,7 +91,10 @@ final class Node {
         isReady = true;
     }
 
-    /** Starts one process at a time: a process that is being started still holds the sockets that another node has just taken over. */
+    /**
+     * Starts one process at a time: a process that is being started still holds the sockets that another node has just
+     * taken over.
+     */
     private void launch() throws IOException {
         synchronized (LAUNCHING) {
             settings = new NodeSettings(server);
