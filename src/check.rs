@@ -1,5 +1,6 @@
 //! `bellwether check`: explores the models, or their mutants, and prints which properties hold.
 
+mod summary;
 mod text;
 
 use std::io::IsTerminal as _;
@@ -9,25 +10,25 @@ use std::time::{Duration, Instant};
 
 use anyhow::anyhow;
 use bellwether_model::bound;
-use bellwether_model::check::{self, MODELS, Mutants, Report, Request};
-use bellwether_model::exchange::Exchange;
+use bellwether_model::check::{self, Examination, MODELS, Mutants, Report, Request};
+use bellwether_model::exchange::{Counterexample, ReducedSearch, reduced_searches};
 use bellwether_model::kafka::Protocol;
 use bellwether_model::keys::keys;
 use bellwether_trace::{Invariant, Rule};
 use clap::builder::PossibleValuesParser;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
-use maud::html;
+use maud::{Markup, html};
 use serde_json::json;
 
+use self::summary::Summary;
 use crate::report::{itf, page, print, save};
-
-pub(crate) use text::write_exchange;
 
 /// Explore every state of a model within a bound, and check the model's properties in each state.
 ///
-/// The last line says which promises the configuration does not make, and which kinds of faults were not explored.
+/// The report begins with the result and the worst counterexample. It then says what the settings do not guarantee, and
+/// which kinds of faults were not explored.
 ///
-/// Exit codes: 0 what is promised holds; 1 a property is violated, or a mutant is not caught; 2 wrong usage; 3 stopped
+/// Exit codes: 0 no invariant is violated; 1 an invariant is violated, or a mutant is not caught; 2 wrong usage; 3 stopped
 /// before every state was explored, so nothing is claimed to hold.
 #[derive(clap::Args, Debug)]
 #[command(after_help = "Examples:
@@ -49,13 +50,13 @@ pub struct Args {
     /// Explore nothing: list the keys of a model's bound, with their meanings and defaults
     #[arg(long, value_name = "MODEL", value_parser = PossibleValuesParser::new(MODELS), conflicts_with_all = ["models", "bound", "mutant", "html", "itf"])]
     bounds: Option<String>,
-    /// The protocol
+    /// Which protocol to explore
     #[arg(long = "as", value_enum, default_value_t = As::Design, conflicts_with = "mutant")]
     protocol: As,
     /// Disable one rule, or each rule in turn, and show what breaks
     #[arg(long, value_name = "RULE|all", value_parser = mutants)]
     mutant: Option<Mutants>,
-    /// With --mutant RULE or --as kafka-4.4: continue past other violations until this invariant breaks
+    /// With --mutant RULE or --as kafka-4.4: continue past other violations until this invariant is violated
     #[arg(long, value_name = "INVARIANT")]
     breaks: Option<Invariant>,
     /// Number of threads; at most 256 are used [default: one per processor]
@@ -67,7 +68,8 @@ pub struct Args {
     /// Stop an exploration after this many seconds
     #[arg(long, value_name = "SECONDS")]
     max_seconds: Option<u64>,
-    /// Explore every order of steps in the model of replication, even those that cannot change a verdict
+    /// Turn off the reduction: in the model of replication, also explore the orders of steps that cannot change a
+    /// result
     #[arg(long)]
     no_reduction: bool,
     /// Treat symmetric states as distinct. Implies --no-reduction
@@ -76,7 +78,7 @@ pub struct Args {
     /// Also write the counterexamples as a page, with a sequence diagram and each node's state after each step
     #[arg(long, value_name = "FILE")]
     html: Option<PathBuf>,
-    /// Also write the first counterexample in the Informal Trace Format of Quint and Apalache
+    /// Also write one counterexample in the Informal Trace Format of Quint and Apalache
     #[arg(long, value_name = "FILE")]
     itf: Option<PathBuf>,
     /// Output format
@@ -102,9 +104,9 @@ enum Scope {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
 pub(crate) enum As {
-    /// Our design, which our broker follows
+    /// Bellwether's protocol, which its broker follows
     Design,
-    /// Apache Kafka 4.4, which lacks some of its rules
+    /// Apache Kafka 4.4, which lacks some rules of Bellwether's protocol
     #[value(name = "kafka-4.4")]
     Kafka44,
 }
@@ -135,7 +137,7 @@ impl BoundArgs {
     }
 }
 
-/// A pasted bound may be quoted, and so come as one argument.
+/// Splits an argument into pairs. A pasted bound may be quoted, and then arrives as one argument.
 fn pairs(text: &str) -> Result<Pairs, String> {
     let pair = |word: &str| match word.split_once('=') {
         Some((key, "")) => Err(format!("{key} has no value")),
@@ -160,6 +162,15 @@ pub(crate) fn bytes(text: &str) -> Result<u64, String> {
     };
     let number: u64 = digits.parse().map_err(|_| format!("'{text}' is not a number of bytes"))?;
     number.checked_mul(unit).ok_or_else(|| format!("'{text}' is too large"))
+}
+
+/// The JSON form of the report.
+#[derive(serde::Serialize)]
+struct Json<'a> {
+    #[serde(flatten)]
+    found: &'a Examination,
+    summary: &'a str,
+    reduced: &'a [ReducedSearch<'a>],
 }
 
 /// Runs the exploration and prints the report.
@@ -195,26 +206,39 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     let found = check::examine_with(&request, args.protocol.into(), !args.no_reduction, Some(&tick));
     bar.finish_and_clear();
     let (found, elapsed) = (found.map_err(|why| anyhow!(why))?, start.elapsed());
+    let reduced = if args.no_reduction || args.no_symmetry { Vec::new() } else { reduced_searches(&found) };
+    let summary = Summary::new(&found, request.mutants, reduced.len(), elapsed);
     print(&match args.format {
-        Format::Human => text::report(&found, &request, elapsed),
-        Format::Json => format!("{}\n", serde_json::to_string(&found)?),
+        Format::Human => text::report(&found, &summary),
+        Format::Json => {
+            let json = Json { found: &found, summary: &summary.result, reduced: &reduced };
+            format!("{}\n", serde_json::to_string(&json)?)
+        }
     })?;
-
-    let violations = found.counterexamples.iter().filter(|exchange| exchange.promised);
-    let shown: Vec<&Exchange> = violations.chain(text::worst_harm(&found)).collect();
     if let Some(path) = &args.html {
-        let body = html! {
-            h1 { "bellwether check" }
-            @if let Some(protocol) = text::protocol(&found) { p { (protocol) } }
-            @for sentence in text::conclusion(&found, &request, elapsed, "below") { p { (sentence) } }
-            @for exchange in &shown { (page::exchange(exchange)) }
-        };
-        save(path, &page::page("bellwether check", body))?;
+        save(path, &page::page("bellwether check", body(&summary)))?;
     }
     if let Some(path) = &args.itf {
-        itf::save_first(path, shown.first().copied())?;
+        let first_violation = found.counterexamples.iter().find(|example| example.promised);
+        itf::save_first(path, first_violation.or(summary.worst_allowed))?;
     }
     Ok(exit_code(&found.report))
+}
+
+fn body(summary: &Summary<'_>) -> Markup {
+    let section = |example: &Counterexample| {
+        let bound = bound::line(&example.bound);
+        let origin = html! { "The model " (example.model) ", in the bound " code { (bound) } ":" };
+        html! { h2 { (summary::title(example)) } (page::counterexample(example, origin, true)) }
+    };
+    html! {
+        h1 { "bellwether check" }
+        p.verdict { (summary.result) }
+        @for example in summary.counterexamples().take(1) { (section(example)) }
+        @if !summary.notes.is_empty() { h2 { "What the result covers" } }
+        @for note in &summary.notes { p { (note) } }
+        @for example in summary.counterexamples().skip(1) { (section(example)) }
+    }
 }
 
 fn exit_code(report: &Report) -> ExitCode {
@@ -227,7 +251,7 @@ fn exit_code(report: &Report) -> ExitCode {
     }
 }
 
-/// Shown only on a terminal, and never with JSON output.
+/// A spinner for work of unknown length. It is shown only on a terminal, and never with JSON output.
 pub(crate) fn progress_bar(human: bool) -> ProgressBar {
     let shown = human && std::io::stderr().is_terminal();
     let target = if shown { ProgressDrawTarget::stderr() } else { ProgressDrawTarget::hidden() };

@@ -20,7 +20,7 @@ use crate::check::{As, BoundArgs, Format};
 use crate::report::diagram::diagram;
 use crate::report::print;
 
-/// Walk through a model in a browser, a step at a time. Runs until it is interrupted.
+/// Step through a model in a browser. Runs until it is interrupted.
 ///
 /// Exit codes: 2 wrong usage, or the address is taken.
 #[derive(clap::Args, Debug)]
@@ -36,7 +36,7 @@ pub struct Args {
     /// Disable this rule. Without --bound, the bound is the one that tests the rule
     #[arg(long, value_name = "RULE")]
     mutant: Option<Rule>,
-    /// The protocol
+    /// Which protocol to explore
     #[arg(long = "as", value_enum, default_value_t = As::Design)]
     protocol: As,
     /// Where to serve: an address of this machine's loopback interface. Port 0 picks a free one
@@ -47,7 +47,8 @@ pub struct Args {
     format: Format,
 }
 
-/// The Explorer shows states and actions through `Debug`, which gets no model. A process explores only one.
+/// The model is global because the Explorer shows states and actions through `Debug`, which cannot be given a model.
+/// Each process explores only one.
 static STEPPER: OnceLock<Box<dyn Stepper>> = OnceLock::new();
 
 fn model() -> &'static dyn Stepper {
@@ -89,16 +90,17 @@ fn listen(address: &str) -> anyhow::Result<TcpListener> {
     Ok(listener)
 }
 
-/// A free address for the Explorer's own server, which cannot report the port that it got. A web page could try every
-/// port, but not every loopback address too. Systems other than Linux may have only one.
+/// A free address for the Explorer's own server, which cannot report the port that it binds. The address is random,
+/// because a hostile web page could try every port of 127.0.0.1, but not of every loopback address. Systems other than
+/// Linux may have only 127.0.0.1.
 fn hidden_address() -> std::io::Result<SocketAddr> {
     let [a, b, c, ..] = RandomState::new().hash_one(0).to_le_bytes();
     let random = TcpListener::bind((Ipv4Addr::new(127, a, b, c.clamp(1, 254)), 0));
     random.or_else(|_| TcpListener::bind((Ipv4Addr::LOCALHOST, 0)))?.local_addr()
 }
 
-/// The Explorer widens its list to fit the longest step, which would push the state out of the window. The diagram is the
-/// only markup that it takes from us.
+/// Without this style, the Explorer widens its list to fit the longest step, which pushes the state out of the window.
+/// The style travels with the diagram, because the Explorer accepts no other markup.
 const LAYOUT: &str =
     "<style>.main-flex-left { flex: 0 0 36%; min-width: 0; } .main-flex-left * { white-space: normal; }
 .main-flex-right { min-width: 0; } svg.diagram { max-width: 100%; height: auto; }</style>";
@@ -152,7 +154,7 @@ impl Model for Bellwether {
 
     fn as_svg(&self, path: Path<State, Action>) -> Option<String> {
         let steps: Vec<Step> = path.into_actions().iter().filter_map(Action::step).collect();
-        Some(format!("{LAYOUT}{}", steps.first().map(|first| diagram(&first.nodes, &steps).0).unwrap_or_default()))
+        Some(format!("{LAYOUT}{}", steps.first().map(|first| diagram(&first.nodes, &steps, &[]).0).unwrap_or_default()))
     }
 
     fn properties(&self) -> Vec<Property<Self>> {

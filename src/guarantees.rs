@@ -1,39 +1,37 @@
-//! `bellwether guarantees`: derives which promises hold in which configuration, and writes or checks the page about it.
-//! With a user's own settings, [`own`] answers for these instead.
+//! `bellwether guarantees`: shows which guarantees hold in which configuration, and writes or checks that table's page.
+//! If the user gives their own settings, [`own`] shows the answers for those settings instead.
 
-mod answers;
-mod clients;
-mod cluster;
+mod args;
 mod own;
 mod pages;
-mod question;
-mod server;
-mod spring;
-mod words;
+mod sentences;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
-use bellwether_model::guarantees::{self, Limits, Question, Reading, Report, Setting, shares};
+use bellwether_model::guarantees::{self, ConsumerSetting, Limits, Report, Setting, shares};
 use bellwether_model::{groups, replication, transactions};
 use clap::builder::PossibleValuesParser;
 
+use self::args::OwnArgs;
 use crate::check::{Format, bytes, progress_bar};
-use crate::report::print;
+use crate::report::{counted, print};
 
 /// Say whether your settings can lose, repeat or reorder a record, or derive the table for all configurations.
 ///
-/// With any option under "Your own settings", the answer is a few sentences about them, each with its example or its
-/// bounds, and with the smallest change of settings that helps. Missing settings have Kafka's defaults.
+/// With any option under "Your own settings", the command answers for your settings. Each answer comes with an example
+/// or with the bounds that were explored, and with the smallest change that helps. Missing settings have Kafka's
+/// defaults.
 ///
-/// Without one, the table is derived, which takes minutes. Its configurations combine acks, min.insync.replicas, the kind of election, idempotence, and crashes that lose
-/// records; for consumer groups, when members commit; for transactions, the protocol version, who commits the offsets,
-/// and the isolation level. Each row is an exploration of the full protocol: "may" comes with a shortest example,
+/// Without such an option, the command derives the table, which takes minutes. The rows for replication combine acks,
+/// min.insync.replicas, the kind of election, idempotence, and crashes that lose unflushed data. The rows for consumer
+/// groups differ in when members commit. The rows for transactions combine the protocol version, who commits the
+/// offsets, and the isolation level. Each row explores the full protocol: "may" comes with a shortest example, and
 /// "never" with the bounds that were explored completely.
 ///
-/// Exit codes: 0 everything is answered; 1 a required promise does not hold, the table allows what Kafka's
+/// Exit codes: 0 everything is answered; 1 a required guarantee does not hold, the table allows what Kafka's
 /// documentation rules out, or the page is stale; 2 wrong usage; 3 stopped before everything was decided.
 #[derive(clap::Args, Debug)]
 #[command(after_help = "Examples:
@@ -48,7 +46,7 @@ pub struct Args {
     /// transactions for exactly once, shares for share groups
     #[arg(value_name = "MODEL", value_parser = PossibleValuesParser::new([replication::NAME, groups::NAME, transactions::NAME, shares::NAME]), conflicts_with_all = ["write", "check"])]
     models: Vec<String>,
-    /// Write the page with the tables to this file. If the file links to witnesses.md, the witnesses go there
+    /// Write the page with the tables to this file. If the file links to witnesses.md, the examples go there
     #[arg(long, value_name = "FILE", conflicts_with = "check")]
     write: Option<PathBuf>,
     /// Fail if this file, or the witnesses.md that it links to, differs from the generated page
@@ -67,7 +65,7 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t = Format::Human)]
     format: Format,
     #[command(flatten)]
-    own: question::OwnArgs,
+    own: OwnArgs,
 }
 
 /// Answers for the user's settings, or derives the table and prints it.
@@ -77,7 +75,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         max_memory: args.max_memory.unwrap_or(u64::MAX),
         max_time: args.max_seconds.map_or(Duration::MAX, Duration::from_secs),
     };
-    if args.own != question::OwnArgs::default() {
+    if args.own != OwnArgs::default() {
         return own::run(&args.own, limits, args.format);
     }
     // Read the page first: a missing file should fail at once, not after minutes of work.
@@ -88,24 +86,18 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     let start = Instant::now();
     let asked = |model: &str| args.models.is_empty() || args.models.iter().any(|m| m == model);
     let settings = if asked(replication::NAME) { Setting::all() } else { Vec::new() };
-    let readings = if asked(groups::NAME) { Reading::all() } else { Vec::new() };
+    let consumers = if asked(groups::NAME) { ConsumerSetting::all() } else { Vec::new() };
     let bar = progress_bar(args.format == Format::Human);
-    let told = |nth: usize, s: &Setting| {
-        let (acks, min) = (s.acks.name(), s.min_insync_replicas);
-        let mut what =
-            format!("acks={acks}, min.insync.replicas={min}, {}, {} lossy", s.election.words(), s.lossy_crashes);
-        if s.idempotence {
-            what.push_str(", idempotence");
-        }
-        bar.set_prefix(format!("row {} of {}: {what}", nth + 1, settings.len()));
+    let on_row = |nth: usize, s: &Setting| {
+        bar.set_prefix(format!("row {} of {}: {s}", nth + 1, settings.len()));
     };
     let tick = |depth: u32, states: u64, _: u64| {
         bar.set_message(format!("{}: {states} states, depth {depth}", bar.prefix()));
         bar.tick();
     };
-    let table = guarantees::derive(&settings, &limits, &told, Some(&tick));
+    let table = guarantees::derive(&settings, &limits, &on_row, Some(&tick));
     bar.set_prefix("consumers");
-    let table = table.with_consumers(guarantees::derive_readings(&readings, &limits, Some(&tick)));
+    let table = table.with_consumers(guarantees::derive_consumers(&consumers, &limits, Some(&tick)));
     bar.set_prefix("transactions");
     let rows = asked(transactions::NAME).then(|| guarantees::transactions::derive(&limits, Some(&tick)));
     bar.set_prefix("share groups");
@@ -137,32 +129,22 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     Ok(if report.table.ok && !stale { ExitCode::SUCCESS } else { ExitCode::from(1) })
 }
 
+/// The result, the rows that contradict Kafka's documentation, and then the tables.
 fn human(report: &Report, elapsed: Duration) -> String {
-    let (table, mut out) = (&report.table, report.lines());
-    for row in &table.rows {
-        let promised = Question::ALL.into_iter().filter(|q| row.config.promised(*q));
-        for witness in promised.filter_map(|q| row.witness.as_ref()?.of(q)) {
-            out.push_str(&format!("\nBROKEN, though Kafka promises it: {:?}\n{}", row.config, witness.numbered()));
+    let (rows, violations) = (counted(report.row_count(), "configuration"), report.violations());
+    let result = match violations.len() {
+        0 if report.complete() => {
+            format!("{rows}: Bellwether's protocol keeps Kafka's documented guarantees within the explored bounds")
         }
-    }
-    let said = if report.broken() {
-        "a promise of Kafka's documentation is broken"
-    } else if report.complete() {
-        "every row is decided"
-    } else {
-        "INCOMPLETE: entries marked ? are undecided"
+        0 => format!("INCOMPLETE: a search was stopped, so the entries marked ? in these {rows} are undecided"),
+        _ => format!("VIOLATED: a guarantee that Kafka documents does not hold in these {rows}"),
     };
-    for row in table.consumers.iter().filter(|r| r.broken()) {
-        out.push_str(&format!("\nBROKEN, though Kafka promises it: {:?}\n", row.config));
-        row.witness.values().for_each(|w| out.push_str(&w.numbered()));
-    }
-    for row in report.transactions.iter().filter(|r| r.broken()) {
-        out.push_str(&format!("\nBROKEN, though Kafka promises it: {:?}\n", row.config));
-    }
-    for row in report.shares.iter().filter(|r| r.broken()) {
-        out.push_str(&format!("\nBROKEN, though Kafka promises it: {}\n", row.fault));
-    }
-    let rows = table.rows.len() + table.consumers.len() + report.transactions.len() + report.shares.len();
-    out.push_str(&format!("{rows} rows, {:.1} s: {said}\n", elapsed.as_secs_f64()));
-    out
+    let kafka =
+        if report.kafka_differs() { "; in the model of Apache Kafka 4.4, some guarantees do not hold" } else { "" };
+    let violations: String = violations.iter().map(|violation| format!("\n{violation}")).collect();
+    format!(
+        "{result}{kafka} ({:.1} s).\n{violations}\n{}",
+        elapsed.as_secs_f64(),
+        report.lines().trim_start_matches('\n')
+    )
 }

@@ -10,7 +10,6 @@ mod guarantees;
 mod proxy;
 mod report;
 mod serve;
-mod settings;
 mod spec;
 mod sweep;
 mod validate;
@@ -18,6 +17,7 @@ mod verify;
 
 use std::process::ExitCode;
 
+use bellwether_lint::settings;
 use clap::{Parser, Subcommand};
 
 #[global_allocator]
@@ -26,7 +26,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 /// Kafka you can check: a model, a broker, and the traces that hold them together.
 ///
 /// Exit codes: 0 everything that was checked holds; 1 a violation was found; 2 wrong usage or unsuitable environment; 3
-/// stopped early.
+/// the check is incomplete.
 #[derive(Parser)]
 #[command(version, max_term_width = 120)]
 struct Cli {

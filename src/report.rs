@@ -1,5 +1,6 @@
 //! How results are shown: on the terminal, as a page with sequence diagrams, and for other tools.
 
+pub(crate) mod counterexample;
 pub(crate) mod diagram;
 pub(crate) mod itf;
 pub(crate) mod junit;
@@ -22,18 +23,37 @@ pub(crate) fn print(text: &str) -> anyhow::Result<()> {
     }
 }
 
-/// Someone else's text for one line of a terminal or of XML: without control characters, and not endless.
+/// Makes untrusted text safe for one line of a terminal or of XML: escapes control characters, and shortens it.
 pub(crate) fn plain(text: &str) -> String {
-    const MOST: usize = 1_200;
+    const MAX_CHARACTERS: usize = 1_200;
     let shown = |c: char| match c {
         '\n' => " ".to_owned(),
         _ if c.is_control() || ['\u{fffe}', '\u{ffff}'].contains(&c) => c.escape_unicode().to_string(),
         _ => c.to_string(),
     };
-    text.chars().take(MOST).map(shown).chain(text.chars().nth(MOST).map(|_| "…".to_owned())).collect()
+    text.chars()
+        .take(MAX_CHARACTERS)
+        .map(shown)
+        .chain(text.chars().nth(MAX_CHARACTERS).map(|_| "…".to_owned()))
+        .collect()
 }
 
-/// A long run must not end in a file that cannot be written.
+/// A number with its noun, such as "1 state" or "2,048 states".
+pub(crate) fn counted(count: impl ToString, noun: &str) -> String {
+    let mut digits = count.to_string();
+    for at in (1..digits.len()).rev().skip(2).step_by(3) {
+        digits.insert(at, ',');
+    }
+    format!("{digits} {noun}{}", if digits == "1" { "" } else { "s" })
+}
+
+/// The text with its first letter in upper case.
+pub(crate) fn capitalised(text: &str) -> String {
+    let mut characters = text.chars();
+    characters.next().into_iter().flat_map(char::to_uppercase).chain(characters).collect()
+}
+
+/// Fails if a file cannot be written. Commands call this first, so that a long run does not lose its results.
 pub(crate) fn check_writable(path: &Path) -> anyhow::Result<()> {
     let is_new = !path.exists();
     let opened = std::fs::File::options().append(true).create(true).open(path);
@@ -44,7 +64,7 @@ pub(crate) fn check_writable(path: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Shown only on a terminal, and never with JSON output.
+/// A progress bar of known length. It is shown only on a terminal, and never with JSON output.
 pub(crate) fn progress_bar(format: Format, length: usize) -> ProgressBar {
     let shown = format == Format::Human && std::io::stderr().is_terminal();
     let target = if shown { ProgressDrawTarget::stderr() } else { ProgressDrawTarget::hidden() };
@@ -64,4 +84,15 @@ pub(crate) fn shard(text: &str) -> Result<(u32, u32), String> {
 
 pub(crate) fn save(path: &Path, text: &str) -> anyhow::Result<()> {
     std::fs::write(path, text).with_context(|| format!("cannot write {}", path.display()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn counts_have_separators_and_plurals() {
+        let all = [1, 999, 1_000, 2_208_786].map(|count| counted(count, "state"));
+        assert_eq!(all, ["1 state", "999 states", "1,000 states", "2,208,786 states"]);
+    }
 }

@@ -21,7 +21,7 @@ use crate::report::print;
 
 /// List the rules and invariants, search them, or explain one.
 ///
-/// Exit codes: 0 something was found; 2 nothing was, or wrong usage.
+/// Exit codes: 0 something was found; 2 nothing was found, or wrong usage.
 #[derive(clap::Args, Debug)]
 #[command(after_help = "Examples:
   bellwether spec fetch.leader-epoch
@@ -48,7 +48,7 @@ struct Section {
     text: &'static str,
 }
 
-/// Prints the list, one section or what a search finds, or writes the pages.
+/// Prints the list, one section or the results of a search, or writes the pages.
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     let (sections, asked) = (sections(), args.words.join(" "));
     let text = if let Some(directory) = &args.html {
@@ -105,7 +105,7 @@ fn sections_of(file: &'static str, page: &'static str) -> Vec<Section> {
     found
 }
 
-fn judge(rule: Rule) -> &'static str {
+fn checked_by(rule: Rule) -> &'static str {
     match rule.judge() {
         Judge::Model | Judge::ModelAlone => "model",
         Judge::Test => "test",
@@ -133,7 +133,7 @@ fn list(sections: &[Section], format: Format) -> String {
     }
     let mut out = String::from("Rules: the guards of the protocol, each checked by the model or by tests.\n\n");
     for rule in Rule::ALL {
-        let _ = writeln!(out, "  {:<34}{:<11}{}", rule.id(), judge(*rule), rule.statement());
+        let _ = writeln!(out, "  {:<34}{:<11}{}", rule.id(), checked_by(*rule), rule.statement());
     }
     out.push_str("\nInvariants: what the rules ensure, always or sometimes.\n\n");
     for invariant in Invariant::ALL {
@@ -149,7 +149,7 @@ fn list(sections: &[Section], format: Format) -> String {
 
 fn facts_of_rule(rule: Rule) -> Value {
     let name = format!("{rule:?}");
-    json!({"id": rule.id(), "name": name, "statement": rule.statement(), "judge": judge(rule), "model": rule.model(),
+    json!({"id": rule.id(), "name": name, "statement": rule.statement(), "judge": checked_by(rule), "model": rule.model(),
         "broker": rule.judge() != Judge::ModelAlone, "source": rule.source()})
 }
 
@@ -182,7 +182,7 @@ fn explain(section: &Section, format: Format) -> String {
     }
     let mut out = format!("{}[{}]", section.what, section.id);
     match (rule, invariant) {
-        (Some(rule), _) => _ = write!(out, "  checked by: {}", judge(rule)),
+        (Some(rule), _) => _ = write!(out, "  checked by: {}", checked_by(rule)),
         (_, Some(invariant)) => _ = write!(out, "  kind: {}", kind(invariant)),
         _ => {}
     }
@@ -190,9 +190,9 @@ fn explain(section: &Section, format: Format) -> String {
     if let Some(mutant) = rule.and_then(planned) {
         let _ = write!(out, "\nWithout this rule, in the model with the bound {}: ", bound::line(&mutant.bound));
         let _ = match mutant.fate {
-            Fate::Caught(Some(invariant)) => writeln!(out, "{invariant} breaks."),
-            Fate::Caught(None) => writeln!(out, "an invariant breaks."),
-            Fate::Explained(why) => writeln!(out, "nothing breaks. {why}"),
+            Fate::Caught(Some(invariant)) => writeln!(out, "{invariant} is violated."),
+            Fate::Caught(None) => writeln!(out, "an invariant is violated."),
+            Fate::Explained(why) => writeln!(out, "no invariant is violated. {why}"),
         };
         let _ = writeln!(out, "To reproduce: bellwether check --mutant {}", mutant.rule);
     }

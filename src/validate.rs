@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use self::input::Topics;
 use crate::check::Format;
-use crate::report::{self, print, save};
+use crate::report::{self, counted, print, save};
 
 /// Check recorded traces: is each one a behaviour of the model?
 ///
@@ -28,7 +28,7 @@ pub struct Args {
     /// Trace files, or directories with files that end in .ndjson
     #[arg(required = true, value_name = "TRACE")]
     traces: Vec<PathBuf>,
-    /// Also write the verdicts as a page, with a sequence diagram and each node's state before a rejection
+    /// Also write the results as a page, with a sequence diagram and each node's state before a rejection
     #[arg(long, value_name = "FILE")]
     html: Option<PathBuf>,
     /// Output format
@@ -36,9 +36,9 @@ pub struct Args {
     format: Format,
 }
 
-/// Validates the traces and prints the verdicts.
+/// Validates the traces and prints the results.
 pub fn run(args: Args) -> anyhow::Result<ExitCode> {
-    // The error's own text already has its cause.
+    // The error's message already includes its cause, so do not print the chain of causes too.
     let runs = read_runs(&input::files(&args.traces)?).map_err(|error| anyhow::anyhow!("{error}"))?;
     let (mut verdicts, mut topics, mut sections) = (Vec::new(), Vec::new(), Vec::new());
     for run in runs {
@@ -52,7 +52,11 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
         Format::Json => format!("{}\n", report(&verdicts, &topics)),
     })?;
     if let Some(path) = &args.html {
-        let body = html! { h1 { "bellwether validate" } @for section in sections { (section) } };
+        let body = html! {
+            h1 { "bellwether validate" }
+            p.verdict { (result(&verdicts, &topics)) }
+            @for nth in rejected_first(&verdicts) { (sections[nth]) }
+        };
         save(path, &report::page::page("bellwether validate", body))?;
     }
     Ok(if verdicts.iter().all(|v| v.accepted) { ExitCode::SUCCESS } else { ExitCode::from(1) })
@@ -67,7 +71,7 @@ fn report(verdicts: &[Verdict], topics: &[Topics]) -> Value {
             let rejected_at = verdict.rejected_at.as_ref().filter(|r| r.file == *file).map(|r| {
                 json!({
                     "line": r.line, "event": r.event, "id": r.id, "why": r.why, "nearest": r.nearest,
-                    "last_state": r.last_state, "exchange": r.exchange,
+                    "last_state": r.last_state, "last_events": r.exchange, "exchange": r.exchange,
                     "topic": r.partition.and_then(|tp| topics.name(tp.topic)),
                     "partition": r.partition.map(|tp| tp.partition),
                 })
@@ -83,6 +87,7 @@ fn report(verdicts: &[Verdict], topics: &[Topics]) -> Value {
     json!({
         "command": "validate",
         "ok": verdicts.iter().all(|v| v.accepted),
+        "summary": result(verdicts, topics),
         "traces": traces,
         "coverage": {
             "actions": coverage.actions, "outcomes": coverage.outcomes,
@@ -98,6 +103,29 @@ fn coverage(verdicts: &[Verdict]) -> Coverage {
     })
 }
 
+/// The indices of the runs, with the rejected ones first.
+fn rejected_first(verdicts: &[Verdict]) -> Vec<usize> {
+    let mut order: Vec<usize> = (0..verdicts.len()).collect();
+    order.sort_by_key(|nth| verdicts[*nth].accepted);
+    order
+}
+
+/// The result in one sentence, with the reason for the first rejection.
+fn result(verdicts: &[Verdict], topics: &[Topics]) -> String {
+    let traces = counted(verdicts.len(), "trace");
+    let mut rejections = verdicts.iter().zip(topics).filter_map(|(v, topics)| Some((v.rejected_at.as_ref()?, topics)));
+    let Some((first, topics)) = rejections.next() else {
+        let events = counted(verdicts.iter().map(Verdict::events).sum::<u64>(), "event");
+        return format!("{traces} with {events} accepted: the model allows every event.");
+    };
+    let (place, why) = (format!("{}:{}", first.file.display(), first.line), topics.named(&reason(first)));
+    match rejections.count() {
+        0 if verdicts.len() == 1 => format!("The trace is REJECTED at {place}: {why}"),
+        0 => format!("1 of {traces} REJECTED, at {place}: {why}"),
+        more => format!("{} of {traces} REJECTED, the first at {place}: {why}", more + 1),
+    }
+}
+
 fn heading(verdict: &Verdict) -> String {
     let files: Vec<String> = verdict.files.iter().map(|(f, _)| f.display().to_string()).collect();
     let word = if verdict.accepted { "accepted" } else { "REJECTED" };
@@ -108,14 +136,15 @@ pub(crate) fn reason(rejected: &RejectedAt) -> String {
     format!("{}{}", rejected.id.as_ref().map(|id| format!("[{id}] ")).unwrap_or_default(), rejected.why)
 }
 
-/// The id stays, because the trace file has only that.
+/// Names the partition of a rejected event. It also gives the topic's id, because events in the trace file have only
+/// the id.
 fn partition(rejected: &RejectedAt, topics: &Topics) -> Option<String> {
     rejected.partition.map(|tp| format!("partition {} (topic id {})", topics.named(&tp.to_string()), tp.topic))
 }
 
 fn human(verdicts: &[Verdict], topics: &[Topics]) -> String {
-    let mut out = String::new();
-    for (verdict, topics) in verdicts.iter().zip(topics) {
+    let mut out = format!("{}\n\n", result(verdicts, topics));
+    for (verdict, topics) in rejected_first(verdicts).into_iter().map(|nth| (&verdicts[nth], &topics[nth])) {
         out += &format!("{}\n", heading(verdict));
         let Some(r) = &verdict.rejected_at else { continue };
         let event = topics.named(if r.shown.is_empty() { &r.event } else { &r.shown });
@@ -131,14 +160,14 @@ fn human(verdicts: &[Verdict], topics: &[Topics]) -> String {
         };
         list("the model would have allowed:", &mut r.nearest.iter().map(String::as_str));
         list("the last good state:", &mut r.last_state.lines());
-        list("the exchange (line, node, event):", &mut r.exchange.iter().map(String::as_str));
+        list("the last events (line, node, event):", &mut r.exchange.iter().map(String::as_str));
         out.push('\n');
     }
     if verdicts.iter().all(|v| v.accepted) {
         let coverage = coverage(verdicts);
         let (seen, missing) = (coverage.actions.len(), coverage.missing_actions());
         out += &format!("{seen} of {} actions of the model occurred", seen + missing.len());
-        out += &if missing.is_empty() { ".\n".into() } else { format!("; never: {}.\n", missing.join(", ")) };
+        out += &if missing.is_empty() { ".\n".into() } else { format!("; these did not: {}.\n", missing.join(", ")) };
     }
     out
 }

@@ -2,6 +2,7 @@
 
 mod support;
 
+use std::collections::BTreeSet;
 use std::process::Output;
 
 use serde_json::Value;
@@ -43,7 +44,7 @@ fn a_mutant_is_reported_with_the_invariant_it_breaks() {
     assert_eq!((&mutant["rule"], &mutant["explained"]), (&"truncate.by-epoch".into(), &Value::Null));
     assert_eq!(mutant["caught_by"], "replication.strong-isr");
     let text = String::from_utf8(check(&["--mutant", "truncate.by-epoch"]).stdout).unwrap();
-    assert!(text.contains("broker 0: high watermark 0 → 1") && text.contains("1 caught"), "{text}");
+    assert!(text.contains("broker 0: high watermark 0 → 1") && text.starts_with("The mutant is caught: "), "{text}");
 }
 
 #[test]
@@ -83,7 +84,11 @@ fn the_steps_of_the_findings_and_the_tour_are_those_that_their_commands_print() 
         let printed = String::from_utf8(check(&args).stdout).unwrap();
         let steps = |text: &str| -> Vec<String> {
             let is_step = |line: &&str| line.split_once(". ").is_some_and(|(number, _)| number.parse::<u8>().is_ok());
-            text.lines().map(str::trim).filter(is_step).map(str::to_owned).collect()
+            text.lines()
+                .map(|line| line.trim().trim_start_matches(['F', 'C', 'R', 'X', ' ']))
+                .filter(is_step)
+                .map(str::to_owned)
+                .collect()
         };
         let shown = steps(block("```text\n"));
         assert!(!shown.is_empty());
@@ -91,7 +96,7 @@ fn the_steps_of_the_findings_and_the_tour_are_those_that_their_commands_print() 
     }
 }
 
-/// A single broker loses what it has acknowledged, which breaks no promise.
+/// A single broker loses what it has acknowledged, which violates no guarantee.
 const ALONE: &[&str] = &["replication", "--bound", "brokers=1", "min-isr=1", "crashes=1", "lossy=1"];
 
 fn text(args: &[&str]) -> (String, Option<i32>) {
@@ -100,25 +105,73 @@ fn text(args: &[&str]) -> (String, Option<i32>) {
 }
 
 #[test]
-fn the_last_line_names_what_is_not_promised_and_not_explored() {
+fn the_report_opens_with_the_result_and_the_worst_problem() {
     let (printed, code) = text(ALONE);
-    let last = printed.lines().last().unwrap();
-    assert_eq!(code, Some(0));
-    assert!(last.contains("NOT PROMISED: that a record acknowledged with acks=all survives (steps above)"), "{last}");
-    assert!(last.contains("NOT EXPLORED: clean stops, ") && !last.contains("everything holds"), "{last}");
-    assert!(printed.contains("Broker 0 leads, and lacks record 0, which was acknowledged with acks=all."), "{printed}");
+    let lines: Vec<&str> = printed.lines().collect();
+    let result = "1 configuration: no invariant is violated, but these settings do not guarantee that a record \
+                  acknowledged with acks=all survives";
+    assert!(code == Some(0) && lines[0].contains(result), "{printed}");
+    assert_eq!(lines[2], "Broker 0 leads, and lacks record 0, which was acknowledged with acks=all.");
+    assert!(printed.contains("\nF    4. broker 0: stops") && printed.contains("\nF  step 4: a fault "), "{printed}");
     assert!(printed.contains("broker 0: is leader with ISR {0}, epoch 2, log [], high watermark 0"), "{printed}");
+    assert!(printed.contains("\nNot explored: clean stops, "), "{printed}");
 
-    let (calm, _) = text(&["--bound", "records=1"]);
-    assert!(
-        calm.contains("what was explored holds. NOT EXPLORED: crashes, ") && !calm.contains("NOT PROMISED"),
-        "{calm}"
-    );
+    let (safe, _) = text(&["--bound", "records=1"]);
+    assert!(safe.contains("no invariant is violated (") && safe.contains("\nNot explored: crashes, "), "{safe}");
+    assert!(!safe.contains("guarantee"), "{safe}");
+    let (stopped, _) = text(&["--bound", "records=1", "--max-seconds", "0"]);
+    assert!(stopped.starts_with("INCOMPLETE: "), "{stopped}");
+}
+
+/// The marks of the first counterexample, each as `step kind rule`.
+fn marks(args: &[&str]) -> Vec<String> {
+    let mark = |mark: &Value| {
+        let [kind, rule] = ["kind", "rule"].map(|key| mark[key].as_str().unwrap_or_default());
+        format!("{} {kind} {rule}", mark["step"]).trim_end().to_owned()
+    };
+    json(args).0["counterexamples"][0]["marks"].as_array().unwrap().iter().map(mark).collect()
 }
 
 #[test]
-fn each_model_reports_the_harm_that_a_configuration_allows() {
-    for (bound, harm) in [
+fn a_counterexample_marks_its_faults_the_steps_of_the_missing_rule_and_the_violation() {
+    let rule = "acks.all-high-watermark";
+    let refused = marks(&["--mutant", rule, "--breaks", "acks.all-is-durable", "--bound", "elections=1 reads=false"]);
+    assert_eq!(refused, ["1 fault", "3 refused acks.all-high-watermark", "4 violation"]);
+    assert_eq!(marks(&["--mutant", "truncate.by-epoch"]), ["1 fault", "14 changed truncate.by-epoch", "17 violation"]);
+    assert_eq!(marks(ALONE), ["4 fault", "9 violation"]);
+}
+
+/// A failure to recover is exempt: its rule may add a step that the path lacks, which leaves nothing to mark.
+#[test]
+fn the_counterexample_of_every_mutant_marks_a_step_of_its_rule() {
+    let (report, _) = json(&["--mutant", "all"]);
+    let is_safety = |found: &&Value| !found["invariant"].as_str().unwrap().ends_with(".convergence");
+    let all: Vec<&Value> = report["counterexamples"].as_array().unwrap().iter().filter(is_safety).collect();
+    let is_marked =
+        |found: &Value| found["marks"].as_array().unwrap().iter().any(|mark| mark["rule"] == found["mutant"]);
+    let unmarked: Vec<&Value> = all.iter().filter(|found| !is_marked(found)).map(|found| &found["mutant"]).collect();
+    assert!(all.len() > 100 && unmarked.is_empty(), "{unmarked:?}");
+}
+
+#[test]
+fn the_report_says_when_the_reduction_was_used() {
+    let bound = ["--bound", "brokers=2 elections=1"];
+    let states = |report: &Value| report["models"][0]["distinct"].as_u64().unwrap();
+    let (reduced, full) = (json(&bound).0, json(&[&["--no-reduction"], &bound[..]].concat()).0);
+    assert!(states(&reduced) < states(&full) && reduced["reduced"][0]["bound"] == reduced["models"][0]["bound"]);
+    assert!(text(&bound).0.contains("\nThe search used the reduction"));
+    for option in [&["--no-reduction"][..], &["--no-symmetry"], &["--as", "kafka-4.4"], &["--bound", "stale=1"]] {
+        let args = [option, &bound[..]].concat();
+        assert!(
+            json(&args).0["reduced"] == serde_json::json!([]) && !text(&args).0.contains("reduction"),
+            "{option:?}"
+        );
+    }
+}
+
+#[test]
+fn each_model_reports_the_anomaly_that_a_configuration_allows() {
+    for (bound, anomaly) in [
         ("acks=1 brokers=1 min-isr=1 crashes=1 lossy=1", "acks.one-is-lost"),
         ("acks=1 brokers=1 resends=1", "producer.duplicates"),
         ("members=2 partitions=1 records=1 crashes=1", "offsets.processed-twice"),
@@ -126,8 +179,9 @@ fn each_model_reports_the_harm_that_a_configuration_allows() {
         ("static wipe pre-vote=false", "quorum.leader-completeness"),
     ] {
         let (report, code) = json(&["--bound", bound]);
-        let found = report["counterexamples"].as_array().unwrap().iter().find(|found| found["invariant"] == harm);
-        assert_eq!((code, found.map(|found| &found["promised"])), (Some(0), Some(&false.into())), "{bound}");
+        let found = report["counterexamples"].as_array().unwrap().iter().find(|found| found["invariant"] == anomaly);
+        let guaranteed = found.map(|found| (found["guaranteed"].as_bool(), found["promised"].as_bool()));
+        assert_eq!((code, guaranteed), (Some(0), Some((Some(false), Some(false)))), "{bound}");
     }
 }
 
@@ -145,15 +199,19 @@ fn a_printed_bound_can_be_pasted_and_its_keys_are_listed() {
 }
 
 #[test]
-fn kafka_breaks_what_the_design_keeps() {
+fn kafka_violates_what_bellwethers_protocol_guarantees() {
     let bound = ["--bound", "brokers=2 min-isr=1 shrinks=1 fences=1 copies=1"];
     let (design, code) = json(&bound);
     assert_eq!((code, &design["as"]), (Some(0), &"design".into()));
     let (kafka, code) = json(&[&["--as", "kafka-4.4"], &bound[..]].concat());
     assert_eq!(
-        (code, &kafka["as"], &kafka["counterexamples"][0]["promised"]),
+        (code, &kafka["as"], &kafka["counterexamples"][0]["guaranteed"]),
         (Some(1), &"kafka-4.4".into(), &true.into())
     );
+    assert!(kafka["summary"].as_str().unwrap().starts_with("VIOLATED: "), "{}", kafka["summary"]);
+    let rules =
+        kafka["counterexamples"][0]["marks"].as_array().unwrap().iter().filter_map(|mark| mark["rule"].as_str());
+    assert_eq!(BTreeSet::from_iter(rules), BTreeSet::from(["alter-partition.refused-epoch"]), "only this rule matters");
     let both = ["check", "replication", "groups", "--as", "kafka-4.4", "--breaks", "acks.all-is-durable"];
     assert_eq!(bellwether(both).status.code(), Some(2), "groups must not be left out silently");
 }
@@ -167,6 +225,10 @@ fn a_counterexample_is_written_as_a_page_and_for_quint() {
     let page = std::fs::read_to_string(page).unwrap();
     assert_eq!(page.matches(r#"<g class="step">"#).count(), steps.len());
     assert!(page.contains("<mark>log [record 0 of epoch 0]</mark>") && page.contains("is in the ISR"), "{page}");
+    let places =
+        [r#"class="verdict""#, r#"class="wrong""#, "<svg", "<mark>C</mark> step 14: "].map(|part| page.find(part));
+    assert!(places[0].is_some() && places.is_sorted(), "{places:?}");
+    assert_eq!(page.matches(r#"<rect class="cause""#).count(), 3);
 
     let trace: Value = serde_json::from_slice(&std::fs::read(&itf).unwrap()).unwrap();
     let states = trace["states"].as_array().unwrap();

@@ -31,7 +31,7 @@ fn source(folders: &[&str]) -> String {
     source_without(folders, &[])
 }
 
-/// The same without files of these names.
+/// Like [`source`], but skips files with these names.
 fn source_without(folders: &[&str], left_out: &[&str]) -> String {
     let mut folders: Vec<PathBuf> = folders.iter().map(|folder| root().join(folder)).collect();
     let mut paths = Vec::new();
@@ -65,8 +65,8 @@ fn of_models(text: impl Fn(&'static str) -> String) -> BTreeMap<&'static str, St
     MODELS.iter().map(|model| (*model, text(model))).collect()
 }
 
-/// The step functions of the models. This excludes the choice of actions to try, which reads rules to try fewer, and
-/// the mutants, which list all rules.
+/// The step functions of the models. This leaves out `model.rs`, which reads rules only to try fewer actions, and
+/// `mutants.rs`, which lists all rules.
 fn steps() -> BTreeMap<&'static str, String> {
     of_models(|model| source_without(&[&format!("model/src/{model}")], &["model.rs", "mutants.rs"]))
 }
@@ -290,56 +290,56 @@ fn unread_rules_are_reported() {
 // Mutants and invariants.
 
 /// Rules without a mutant, and mutants that do not match their rule or its section.
-fn unfit_mutants(sections: &[Section], mutant: impl Fn(Rule) -> Option<Planned>) -> Vec<String> {
-    let mut unfit = Vec::new();
+fn mismatched_mutants(sections: &[Section], mutant: impl Fn(Rule) -> Option<Planned>) -> Vec<String> {
+    let mut mismatched = Vec::new();
     for rule in Rule::ALL.iter().copied() {
         let prose = sections.iter().find(|s| s.what == "rule" && s.id == rule.id());
         let says_alone = prose.is_some_and(|s| s.text.contains("*Alone.* "));
         match (rule.judge(), mutant(rule)) {
             (Judge::Model | Judge::ModelAlone, None) => {
-                unfit.push(format!("{rule}: the model has no mutant without it"))
+                mismatched.push(format!("{rule}: the model has no mutant without it"))
             }
-            (Judge::Test, Some(_)) => unfit.push(format!("{rule}: has a mutant, so the model checks it")),
+            (Judge::Test, Some(_)) => mismatched.push(format!("{rule}: has a mutant, so the model checks it")),
             (Judge::Test, None) => {}
             (Judge::Model | Judge::ModelAlone, Some(mutant)) => {
                 if (mutant.rule, mutant.model) != (rule, rule.model()) {
-                    unfit.push(format!("{rule}: its mutant lacks {}, of the model {}", mutant.rule, mutant.model));
+                    mismatched.push(format!("{rule}: its mutant lacks {}, of the model {}", mutant.rule, mutant.model));
                 }
-                // If the protocol works without a single rule, that is a finding. Its section must say so, with the
-                // reason and the bound.
+                // If the protocol works without a rule, that is a finding. The section of the rule must say so, with
+                // the reason and the bound.
                 if matches!(mutant.fate, Fate::Explained(_)) != says_alone {
                     let fate = mutant.fate;
-                    unfit.push(format!("{rule}: the mutant is {fate:?}, the section has *Alone.*: {says_alone}"));
+                    mismatched.push(format!("{rule}: the mutant is {fate:?}, the section has *Alone.*: {says_alone}"));
                 }
                 let bound = format!("`{}`", line(&mutant.bound));
                 if says_alone && !prose.is_some_and(|s| s.text.replace('\n', " ").contains(&bound)) {
-                    unfit.push(format!("{rule}: *Alone.* does not say that nothing breaks in {bound}"));
+                    mismatched.push(format!("{rule}: *Alone.* does not say that nothing breaks in {bound}"));
                 }
             }
         }
     }
-    unfit
+    mismatched
 }
 
 #[test]
 fn every_rule_of_a_model_has_a_mutant_and_its_section_states_the_result() {
-    fail_with(unfit_mutants(&all_sections(), planned));
+    fail_with(mismatched_mutants(&all_sections(), planned));
 }
 
 #[test]
 fn missing_mutants_and_sections_with_a_wrong_result_are_reported() {
     let sections = all_sections();
     let none_for = |lacking: Rule| move |rule| planned(rule).filter(|_| rule != lacking);
-    assert_eq!(unfit_mutants(&sections, none_for(Rule::ReadHighWatermark)).len(), 1);
+    assert_eq!(mismatched_mutants(&sections, none_for(Rule::ReadHighWatermark)).len(), 1);
     let explained = |rule| {
         let harmless = Fate::Explained("only for this test");
         planned(rule).map(|m| if rule == Rule::ReadHighWatermark { Planned { fate: harmless, ..m } } else { m })
     };
-    assert_eq!(unfit_mutants(&sections, explained).len(), 1);
+    assert_eq!(mismatched_mutants(&sections, explained).len(), 1);
 }
 
-/// Invariants that no mutant in the table breaks first: another one breaks earlier or in the same state. Each comes
-/// with a rule and a bound in which a longer search breaks it.
+/// Invariants that no mutant in the table violates first, because another invariant fails earlier or in the same state.
+/// Each comes with a rule and a bound in which a longer search violates it.
 const LATER: &[(Invariant, Rule, Bound)] = &[
     (
         Invariant::OneLeaderPerEpoch,
@@ -399,27 +399,28 @@ fn holds_in(properties: &str) -> Option<&str> {
 }
 
 /// Invariants without a predicate in the model, or without a mutant that breaks them unless their section explains why.
-fn idle_invariants(sections: &[Section], predicates: &BTreeMap<&str, String>, mutants: &[Planned]) -> Vec<String> {
-    let mut idle = Vec::new();
+fn untested_invariants(sections: &[Section], predicates: &BTreeMap<&str, String>, mutants: &[Planned]) -> Vec<String> {
+    let mut untested = Vec::new();
     for invariant in Invariant::ALL.iter().copied() {
         if !names(&predicates[invariant.model()], &format!("Invariant::{invariant:?}")) {
-            idle.push(format!("{invariant}: the model has no predicate for it"));
+            untested.push(format!("{invariant}: the model has no predicate for it"));
         }
         let broken = mutants.iter().any(|m| m.fate == Fate::Caught(Some(invariant)))
             || LATER.iter().any(|(later, ..)| *later == invariant);
         let prose = sections.iter().find(|s| s.what == "invariant" && s.id == invariant.id());
         let explained = prose.is_some_and(|s| s.text.contains("*No mutant.* "));
         if invariant.kind() != Kind::Sometimes && broken == explained {
-            idle.push(format!("{invariant}: broken by a mutant: {broken}, the section has *No mutant.*: {explained}"));
+            untested
+                .push(format!("{invariant}: broken by a mutant: {broken}, the section has *No mutant.*: {explained}"));
         }
     }
-    idle
+    untested
 }
 
 #[test]
 fn every_invariant_has_a_predicate_and_a_mutant_or_an_explanation() {
     let mutants: Vec<Planned> = Rule::ALL.iter().filter_map(|rule| planned(*rule)).collect();
-    fail_with(idle_invariants(&all_sections(), &predicates(), &mutants));
+    fail_with(untested_invariants(&all_sections(), &predicates(), &mutants));
 }
 
 #[test]
@@ -430,13 +431,13 @@ fn invariants_without_a_predicate_or_a_mutant_are_reported() {
     let mutants: Vec<Planned> = Rule::ALL.iter().filter_map(|rule| planned(*rule)).collect();
     let strong = Fate::Caught(Some(Invariant::StrongIsr));
     let without: Vec<Planned> = mutants.iter().filter(|m| m.fate != strong).cloned().collect();
-    assert_eq!(idle_invariants(&sections, &code, &mutants), [""; 0]);
-    assert_eq!(idle_invariants(&sections, &code, &without).len(), 1);
+    assert_eq!(untested_invariants(&sections, &code, &mutants), [""; 0]);
+    assert_eq!(untested_invariants(&sections, &code, &without).len(), 1);
     let lacking = of_models(|model| code[model].replace("Invariant::StrongIsr=>", ""));
-    assert_eq!(idle_invariants(&sections, &lacking, &mutants).len(), 1);
+    assert_eq!(untested_invariants(&sections, &lacking, &mutants).len(), 1);
     let elsewhere = of_models(|_| code["groups"].clone());
     let others = Invariant::ALL.iter().filter(|invariant| invariant.model() != "groups");
-    assert_eq!(idle_invariants(&sections, &elsewhere, &mutants).len(), others.count());
+    assert_eq!(untested_invariants(&sections, &elsewhere, &mutants).len(), others.count());
     assert_eq!(holds_in("fn promised() {\n A\n}\npub fn holds() {\n B\n}\nfn c() {\n C\n}\n"), Some("() {\n B"));
 }
 
@@ -483,11 +484,11 @@ fn wrong_versions_in_the_manual_are_reported() {
     assert_eq!(wrong_versions(&page.replace("| Produce | 0–11 | |\n", ""), wire).len(), 1);
 }
 
-// The second opinion.
+// The TLA+ specifications.
 
-/// Runs `compare.py --names`, which needs no TLC and fails if the TLA+ twin lacks a name. So the gate notices missing
-/// names.
-fn names_of_the_twin(model: &str, script: &str) -> std::process::Output {
+/// Runs `compare.py --names`, which fails if the TLA+ specification lacks a rule or a key of the bound. It needs no
+/// TLC, so the gate can run it.
+fn compare_names(model: &str, script: &str) -> std::process::Output {
     std::process::Command::new("python3")
         .args([script, "--names", "--model", model, "--engine", env!("CARGO_BIN_EXE_bellwether")])
         .current_dir(root())
@@ -496,13 +497,13 @@ fn names_of_the_twin(model: &str, script: &str) -> std::process::Output {
 }
 
 #[test]
-fn the_twin_mentions_every_rule_and_bound() {
-    let out = names_of_the_twin("replication", "specs/tla/compare.py");
+fn the_tla_specification_mentions_every_rule_and_bound() {
+    let out = compare_names("replication", "specs/tla/compare.py");
     assert!(out.status.success(), "{}", String::from_utf8_lossy(&out.stderr));
 }
 
 #[test]
-fn rules_and_bounds_missing_from_the_twin_are_reported() {
+fn rules_and_bounds_missing_from_the_tla_specification_are_reported() {
     let (dir, folder) = (tempfile::tempdir().unwrap(), root().join("specs/tla"));
     // The script looks for its files in its own folder.
     for entry in fs::read_dir(&folder).unwrap().map(Result::unwrap) {
@@ -516,8 +517,8 @@ fn rules_and_bounds_missing_from_the_twin_are_reported() {
             text.lines().filter(|l| !l.trim_start().starts_with(line.trim())).map(|l| format!("{l}\n")).collect();
         assert_ne!(shorter.lines().count(), text.lines().count(), "{name} is not a line of its own");
         fs::write(&script, shorter).unwrap();
-        let out = names_of_the_twin("replication", script.to_str().unwrap());
-        let said = String::from_utf8_lossy(&out.stderr).into_owned();
-        assert!(out.status.code() == Some(2) && said.contains(name), "{said}");
+        let out = compare_names("replication", script.to_str().unwrap());
+        let stderr = String::from_utf8_lossy(&out.stderr).into_owned();
+        assert!(out.status.code() == Some(2) && stderr.contains(name), "{stderr}");
     }
 }

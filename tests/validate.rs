@@ -34,7 +34,8 @@ fn good_traces_are_accepted() {
         assert_eq!((&trace["accepted"], &trace["rejected_at"]), (&true.into(), &Value::Null));
         assert!(trace["events"].as_u64().unwrap() > 100 && trace["seconds"].is_number());
     }
-    assert_eq!(validate(&[], &files).status.code(), Some(0));
+    let output = validate(&[], &files);
+    assert!(output.status.success() && output.stdout.starts_with(b"3 traces with "), "{output:?}");
 }
 
 #[test]
@@ -49,9 +50,25 @@ fn a_bad_trace_is_rejected_with_line_and_rule_id() {
     let output = validate(&[], std::slice::from_ref(&file));
     assert_eq!(output.status.code(), Some(1));
     let text = String::from_utf8(output.stdout).unwrap();
-    for expected in ["REJECTED", ":17  read", "[read.high-watermark]", "the last good state", "the exchange"] {
+    for expected in ["REJECTED", ":17  read", "[read.high-watermark]", "the last good state", "the last events"] {
         assert!(text.contains(expected), "{expected} is missing in:\n{text}");
     }
+}
+
+#[test]
+fn the_report_opens_with_the_result_and_the_rejected_trace() {
+    let files = [corpus("good/broker-three-nodes.ndjson"), corpus("bad/read.high-watermark.ndjson")];
+    let dir = tempfile::tempdir().unwrap();
+    let page = dir.path().join("page.html");
+    let text = String::from_utf8(validate(&["--html", page.to_str().unwrap()], &files).stdout).unwrap();
+    let lines: Vec<&str> = text.lines().collect();
+    let result = format!("1 of 2 traces REJECTED, at {}:17: [read.high-watermark] The high", files[1].display());
+    assert!(lines[0].starts_with(&result) && lines[2].starts_with("REJECTED "), "{text}");
+
+    let page = std::fs::read_to_string(page).unwrap();
+    let places =
+        ["1 of 2 traces", "<h2>REJECTED", r#"<rect class="cause""#, "<h2>accepted"].map(|part| page.find(part));
+    assert!(places[0].is_some() && places.is_sorted(), "{places:?}");
 }
 
 #[test]

@@ -1,8 +1,10 @@
-//! A path of a model for readers: who sends what to whom, the state of each node after each step, and what is wrong in
-//! the end.
+//! Prepares a counterexample for readers: what went wrong, who sends what to whom, which steps cause the problem, and
+//! the state of each node after each step.
 
 mod groups;
+mod marks;
 mod quorum;
+mod reduction;
 mod replication;
 mod shares;
 mod transactions;
@@ -16,9 +18,15 @@ use serde::{Serialize, Serializer};
 use crate::bound::Value;
 use crate::engine::{Explore, Trail};
 use crate::replication::Record;
+use crate::rules::Rules;
 use crate::set::Set;
+use marks::{Transition, marks};
 
-/// One thing that is known of a node.
+pub(crate) use Counterexample as Exchange;
+pub use marks::{Mark, MarkKind};
+pub use reduction::{ReducedSearch, reduced_searches};
+
+/// One value in a node's state, such as its log or its epoch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "the variants are named after what they hold")]
 pub enum Fact {
@@ -56,7 +64,7 @@ impl fmt::Display for Fact {
     }
 }
 
-/// A server or a client. It has the same facts in every state of a path.
+/// A server or a client. The names of its facts are the same in every state of a path.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Node {
     /// Its name in the steps.
@@ -78,12 +86,12 @@ impl fmt::Display for Node {
     }
 }
 
-/// A step, and the nodes after it. Its JSON is its text.
+/// A step, and the nodes after it. In JSON, a step is just its text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Step {
     /// The step in words.
     pub text: String,
-    /// The node that takes it, then the receiver if it is a message. Empty for a remark.
+    /// The node that takes the step, followed by the receiver if the step is a message. Empty for a remark.
     pub parties: Vec<String>,
     /// The nodes afterwards.
     pub nodes: Vec<Node>,
@@ -98,16 +106,17 @@ impl Serialize for Step {
 /// A path to a state in which something is wrong.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
-pub struct Exchange {
+pub struct Counterexample {
     /// The model.
     pub model: &'static str,
     /// The bound.
     pub bound: BTreeMap<&'static str, Value>,
-    /// The rule that is switched off, if it is a mutant's.
+    /// The rule that is switched off, if the path comes from a mutant.
     pub mutant: Option<&'static str>,
-    /// The invariant that it is about; None for a deadlock.
+    /// The invariant that the path is about. `None` for a deadlock.
     pub invariant: Option<&'static str>,
-    /// False if the configuration allows what happens.
+    /// Whether the settings guarantee that this cannot happen. JSON has it as `promised` and as `guaranteed`.
+    #[serde(flatten, serialize_with = "under_both_names")]
     pub promised: bool,
     /// What is wrong in the end, in a sentence.
     pub wrong: String,
@@ -116,88 +125,127 @@ pub struct Exchange {
     pub start: Vec<Node>,
     /// The steps.
     pub steps: Vec<Step>,
+    /// The steps that cause the problem.
+    pub marks: Vec<Mark>,
 }
 
-impl Exchange {
-    /// The nodes in the end.
+fn under_both_names<S: Serializer>(guaranteed: &bool, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map([("promised", guaranteed), ("guaranteed", guaranteed)])
+}
+
+impl Counterexample {
+    /// The nodes after the last step.
     pub fn end(&self) -> &[Node] {
         self.steps.last().map_or(&self.start, |step| &step.nodes)
     }
 
-    /// Replays a trail that breaks a promised invariant, or ends in a deadlock.
+    /// Replays a path that the engine has found for an invariant, or for a deadlock.
     pub(crate) fn of<M: Show>(
         (name, model): (&'static str, &M),
         bound: BTreeMap<&'static str, Value>,
         invariant: Option<Invariant>,
         trail: &Trail,
-    ) -> Exchange {
+    ) -> Counterexample {
         let mut state = model.init_states().swap_remove(0);
-        let (start, mut steps) = (model.nodes(&state), Vec::new());
+        let (start, mut steps, mut path) = (model.nodes(&state), Vec::new(), Vec::new());
         for (nth, text) in trail.steps.iter().enumerate() {
-            // After its choices, a trail that does not recover has the steps of recovery, between two remarks.
-            let action = || match trail.choices.get(nth) {
+            // A path that fails to recover continues after its choices with a remark, the steps of recovery, and
+            // another remark. A remark is not a step of the model, so no step's text matches it.
+            let action = match trail.choices.get(nth) {
                 Some(choice) => enabled(model, &state).into_iter().nth(*choice),
                 None => model.heal(&state),
             };
-            let next = action().and_then(|action| model.next_state(&state, action));
-            let taken = action().zip(next).map(|(action, next)| (model.step(&state, &action, &next), next));
-            match taken.filter(|(step, _)| step.text == *text) {
-                Some((step, next)) => {
+            let taken = action.and_then(|action| {
+                let after = model.next_state(&state, action.clone())?;
+                Some((model.step(&state, &action, &after), action, after))
+            });
+            match taken.filter(|(step, ..)| step.text == *text) {
+                Some((step, action, after)) => {
                     steps.push(step);
-                    state = next;
+                    let before = std::mem::replace(&mut state, after.clone());
+                    path.push(Transition { step: nth + 1, before, action, after });
                 }
                 None => steps.push(Step { text: text.clone(), parties: Vec::new(), nodes: model.nodes(&state) }),
             }
         }
         let wrong = match invariant {
-            None => "No step is possible, but work remains.".to_owned(),
+            None => "The model deadlocks: work remains, but no step is possible.".to_owned(),
             Some(invariant) => model.wrong(invariant, &state).unwrap_or_else(|| match invariant.kind() {
                 Kind::Sometimes => invariant.statement().to_owned(),
-                _ => format!("This is false here: \"{}\"", invariant.statement()),
+                Kind::Always => format!("The last state violates this invariant: \"{}\"", invariant.statement()),
+                Kind::Convergence => {
+                    format!("The system never recovers, which violates this invariant: \"{}\"", invariant.statement())
+                }
             }),
         };
+        // A failure to recover is a property of the whole path, so no single step is the violation.
+        let marks = marks(model, &path, invariant.is_none_or(|invariant| invariant.kind() != Kind::Convergence));
         let invariant = invariant.map(Invariant::id);
-        Exchange { model: name, bound, mutant: None, invariant, promised: true, wrong, start, steps }
+        Counterexample { model: name, bound, mutant: None, invariant, promised: true, wrong, start, steps, marks }
     }
 
-    /// Takes these choices, and also returns the state in which they end. The caller says what is wrong with it.
+    /// Replays the choices of a shortest path, and also returns the last state. The caller fills in `wrong`.
     pub(crate) fn replayed<M: Show>(
         (name, model): (&'static str, &M),
         bound: BTreeMap<&'static str, Value>,
         choices: &[usize],
-    ) -> Option<(Exchange, M::State)> {
+    ) -> Option<(Counterexample, M::State)> {
         let mut state = model.init_states().swap_remove(0);
-        let (start, mut steps) = (model.nodes(&state), Vec::new());
+        let (start, mut steps, mut path) = (model.nodes(&state), Vec::new(), Vec::new());
         for choice in choices {
-            let action = || enabled(model, &state).into_iter().nth(*choice);
-            let next = model.next_state(&state, action()?)?;
-            steps.push(model.step(&state, &action()?, &next));
-            state = next;
+            let action = enabled(model, &state).into_iter().nth(*choice)?;
+            let after = model.next_state(&state, action.clone())?;
+            steps.push(model.step(&state, &action, &after));
+            let before = std::mem::replace(&mut state, after.clone());
+            path.push(Transition { step: steps.len(), before, action, after });
         }
-        let wrong = String::new();
-        let exchange =
-            Exchange { model: name, bound, mutant: None, invariant: None, promised: false, wrong, start, steps };
-        Some((exchange, state))
+        let (wrong, marks) = (String::new(), marks(model, &path, true));
+        let counterexample = Counterexample {
+            model: name,
+            bound,
+            mutant: None,
+            invariant: None,
+            promised: false,
+            wrong,
+            start,
+            steps,
+            marks,
+        };
+        Some((counterexample, state))
     }
 }
 
-/// The actions of a state.
+/// The actions that the model tries in a state.
 pub(crate) fn enabled<M: Explore>(model: &M, state: &M::State) -> Vec<M::Action> {
     let mut actions = Vec::new();
     model.actions(state, &mut actions);
     actions
 }
 
-/// How a model is shown.
-pub(crate) trait Show: Explore {
+/// What a model provides so that its paths can be shown.
+pub(crate) trait Show: Explore<State: Clone + PartialEq, Action: Clone> {
     fn nodes(&self, state: &Self::State) -> Vec<Node>;
 
-    /// What is wrong in a state, if more can be said than the invariant's statement.
+    /// The rules that are switched on.
+    fn rules(&self) -> Rules;
+
+    /// The same model and bound with other rules.
+    fn with_rules(&self, rules: Rules) -> Self;
+
+    /// Whether a step is a fault: it uses up a fault that the bound allows, or delivers a late message.
+    fn is_fault(&self, before: &Self::State, action: &Self::Action, after: &Self::State) -> bool;
+
+    /// The state after an action, for comparing what the action does under two sets of rules.
+    fn effect(&self, state: &Self::State, action: &Self::Action) -> Option<Self::State> {
+        self.next_state(state, action.clone())
+    }
+
+    /// Says what is wrong in a state, if the model can be more specific than the invariant's statement.
     fn wrong(&self, _invariant: Invariant, _state: &Self::State) -> Option<String> {
         None
     }
 
-    /// Most models begin the text of a step with `sender → receiver:` or `node:`.
+    /// The nodes that take part in a step. Most models begin its text with `sender → receiver:` or `node:`.
     fn parties(&self, _before: &Self::State, _action: &Self::Action, text: &str) -> Vec<String> {
         text.split_once(": ").map_or_else(Vec::new, |(head, _)| head.split(" → ").map(str::to_owned).collect())
     }

@@ -1,14 +1,16 @@
-//! What `bellwether guarantees` derives: which promise holds in which configuration, by exploring the full protocol.
+//! Derives the table of `bellwether guarantees`: which guarantee holds in which configuration.
 //!
-//! A row is a configuration, and each of its answers a separate exploration: either a shortest exchange that breaks the
-//! promise, or the bounds that were exhausted without finding one.
+//! A row is a configuration, and each of its answers comes from exploring the full protocol. The evidence is either a
+//! *witness*, which is a shortest path that violates the guarantee, or the list of bounds that were explored completely
+//! without finding such a path.
 
 #[doc(hidden)]
 pub mod advice;
+mod bounds;
 mod consumers;
-mod ladder;
 mod page;
-mod promise;
+mod question;
+mod released;
 mod report;
 #[doc(hidden)]
 pub mod shares;
@@ -25,9 +27,11 @@ use crate::engine::{Options, Progress, explore};
 use crate::replication::bounds::Bound;
 use crate::replication::{Acks, Noted};
 
-pub use consumers::{Fault, Reading, ReadingRow, derive_readings};
+pub use consumers::{ConsumerRow, ConsumerSetting, Fault, derive_consumers};
 pub use page::{lines, page};
-pub use promise::{Promise, Question};
+pub use question::{GuaranteeModel, Question};
+#[doc(hidden)]
+pub use released::*;
 pub use report::Report;
 #[doc(hidden)]
 pub use split::{WITNESSES, split};
@@ -71,7 +75,8 @@ pub struct Setting {
     pub min_insync_replicas: u32,
     /// Who may become leader.
     pub election: Election,
-    /// Maximum number of crashes that lose unflushed records.
+    /// Maximum number of crashes that lose unflushed data. JSON also has it as `crashes_with_data_loss`.
+    #[serde(flatten, serialize_with = "under_both_names")]
     pub lossy_crashes: u32,
     /// enable.idempotence: producers number their batches (KIP-98). It requires acks=all.
     pub idempotence: bool,
@@ -79,6 +84,10 @@ pub struct Setting {
 
 fn acks_name<S: serde::Serializer>(acks: &Acks, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(acks.name())
+}
+
+fn under_both_names<S: serde::Serializer>(crashes: &u32, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map([("lossy_crashes", crashes), ("crashes_with_data_loss", crashes)])
 }
 
 impl Setting {
@@ -101,13 +110,13 @@ impl Setting {
         all
     }
 
-    /// Whether Kafka's documentation promises the answer `never` or `same`: the derived answer must not be weaker.
+    /// Whether Kafka's documentation guarantees the answer `never` or `same`. The derived answer must not be weaker.
     ///
-    /// With acks=all, producers and consumers are promised everything as long as elections are clean and nothing is
-    /// lost; with eligible leader replicas, up to min.insync.replicas - 1 losses (KIP-966). With acks=0 and acks=1,
-    /// producers are promised nothing about a record's fate. No duplicates takes idempotence, or a producer that never
-    /// retries; no reordering takes the same, or one request in flight.
-    pub fn promised(&self, question: Question) -> bool {
+    /// With acks=all, no record is lost or changed as long as elections are clean and no crash loses data. With
+    /// eligible leader replicas, up to min.insync.replicas - 1 crashes may lose data (KIP-966). With acks=0 or acks=1,
+    /// a producer has no guarantee that its record survives. To rule out duplicates, a producer must be idempotent or
+    /// never retry. To rule out reordering, it must do the same or have only one request in flight.
+    pub fn guaranteed(&self, question: Question) -> bool {
         match question {
             Question::Duplicate | Question::Reorder => return self.idempotence || self.acks == Acks::None,
             Question::ReorderInFlight1 => return true,
@@ -125,7 +134,7 @@ impl Setting {
 /// Limits of each exploration.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
-    /// Threads.
+    /// The number of threads.
     pub threads: usize,
     /// Stop an exploration when its tables take up this many bytes.
     pub max_memory: u64,
@@ -150,12 +159,12 @@ impl Limits {
 pub struct Table {
     /// `guarantees`.
     pub command: &'static str,
-    /// Whether every row is complete, and none promises less than Kafka's documentation.
+    /// Whether every row is complete, and no row guarantees less than Kafka's documentation.
     pub ok: bool,
     /// One row per configuration.
     pub rows: Vec<Row>,
     /// What the consumers of a group get: one row per consumer configuration.
-    pub consumers: Vec<ReadingRow>,
+    pub consumers: Vec<ConsumerRow>,
 }
 
 /// The answers for one configuration.
@@ -174,7 +183,7 @@ pub struct Row {
     pub reorder: Option<&'static str>,
     /// The same with one request in flight.
     pub reorder_in_flight_1: Option<&'static str>,
-    /// A shortest exchange for each promise that can fail; null if none can.
+    /// A shortest example for each guarantee that can be violated. `None` if all guarantees hold.
     pub witness: Option<Witnesses>,
     /// Number of distinct states explored for this row. Explorations shared between rows count in each of them.
     pub distinct: u64,
@@ -213,7 +222,7 @@ impl Witnesses {
     }
 }
 
-/// A shortest path, within its bound, to a state that breaks a promise.
+/// A shortest path, within its bound, to a state that violates a guarantee.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[allow(missing_docs, reason = "the names are the output contract, the same as for `check`")]
 pub struct Witness {
@@ -266,43 +275,44 @@ impl Answer {
 }
 
 /// A finished exploration: the model, the question and the result.
-struct Made {
+struct Finished {
     bound: Bound,
     noted: Noted,
     question: Question,
     exploration: Exploration,
     witness: Option<Witness>,
-    /// Whether it answers every question about retries: no log has a duplicate or a reordered record.
-    calm: bool,
+    /// Whether the exploration found neither a duplicate nor a reordered record, which answers every question about
+    /// retries.
+    settles_retries: bool,
 }
 
-/// Derives the rows of some configurations. Calls `told` with each row's index (from 0) before working on it.
+/// Derives the rows of some configurations. Calls `on_row` with each row's index (from 0) before working on it.
 pub fn derive(
     settings: &[Setting],
     limits: &Limits,
-    told: &dyn Fn(usize, &Setting),
+    on_row: &dyn Fn(usize, &Setting),
     progress: Option<Progress<'_>>,
 ) -> Table {
-    let mut made = Vec::new();
+    let mut finished = Vec::new();
     let rows: Vec<Row> = settings
         .iter()
         .enumerate()
         .map(|(nth, setting)| {
-            told(nth, setting);
-            row(*setting, limits, &mut made, progress)
+            on_row(nth, setting);
+            row(*setting, limits, &mut finished, progress)
         })
         .collect();
-    Table { command: "guarantees", ok: false, rows, consumers: Vec::new() }.judged()
+    Table { command: "guarantees", ok: false, rows, consumers: Vec::new() }.with_ok()
 }
 
 impl Table {
-    /// Adds what consumers get.
+    /// Adds the rows about consumer groups.
     #[must_use]
-    pub fn with_consumers(self, consumers: Vec<ReadingRow>) -> Table {
-        Table { consumers, ..self }.judged()
+    pub fn with_consumers(self, consumers: Vec<ConsumerRow>) -> Table {
+        Table { consumers, ..self }.with_ok()
     }
 
-    fn judged(mut self) -> Table {
+    fn with_ok(mut self) -> Table {
         self.ok = self.complete() && !self.broken();
         self
     }
@@ -314,9 +324,9 @@ impl Table {
 
     /// Whether something can happen that Kafka's documentation rules out.
     pub fn broken(&self) -> bool {
-        let broken = |r: &Row, q: Question| r.config.promised(q) && r.word(q) == Some(q.words().1);
+        let broken = |r: &Row, q: Question| r.config.guaranteed(q) && r.word(q) == Some(q.words().1);
         let rows = self.rows.iter().any(|r| Question::ALL.iter().any(|q| broken(r, *q)));
-        rows || self.consumers.iter().any(ReadingRow::broken)
+        rows || self.consumers.iter().any(ConsumerRow::broken)
     }
 }
 
@@ -344,8 +354,8 @@ impl Row {
     }
 }
 
-fn row(setting: Setting, limits: &Limits, made: &mut Vec<Made>, progress: Option<Progress<'_>>) -> Row {
-    let answers = Question::ALL.map(|question| answer(&setting, question, limits, made, progress));
+fn row(setting: Setting, limits: &Limits, finished: &mut Vec<Finished>, progress: Option<Progress<'_>>) -> Row {
+    let answers = Question::ALL.map(|question| answer(&setting, question, limits, finished, progress));
     let words = [0, 1, 2, 3, 4].map(|i| answers[i].word(Question::ALL[i]));
     let complete = answers.iter().all(Answer::complete);
     let distinct = answers.iter().flat_map(|a| &a.explored).map(|e| e.distinct).sum();
@@ -392,21 +402,21 @@ fn answer(
     setting: &Setting,
     question: Question,
     limits: &Limits,
-    made: &mut Vec<Made>,
+    finished: &mut Vec<Finished>,
     progress: Option<Progress<'_>>,
 ) -> Answer {
-    let noted = promise::noted(setting, question);
+    let noted = question::noted(setting, question);
     let mut answer = Answer { witness: None, explored: Vec::new() };
-    for bound in ladder::bounds(setting, question).into_iter().chain(ladder::further(setting, question)) {
+    for bound in bounds::basic(setting, question).into_iter().chain(bounds::larger(setting, question)) {
         // Rows that ask the same question of the same model share the exploration.
-        let answers = |m: &Made| m.question == question || m.calm && question.is_about_resends();
-        let known = made.iter().position(|m| (m.bound, m.noted) == (bound, noted) && answers(m));
+        let answers = |m: &Finished| m.question == question || m.settles_retries && question.is_about_resends();
+        let known = finished.iter().position(|m| (m.bound, m.noted) == (bound, noted) && answers(m));
         let at = known.unwrap_or_else(|| {
-            made.push(make(bound, noted, question, limits, progress));
-            made.len() - 1
+            finished.push(run_exploration(bound, noted, question, limits, progress));
+            finished.len() - 1
         });
-        answer.explored.push(made[at].exploration.clone());
-        answer.witness = made[at].witness.clone();
+        answer.explored.push(finished[at].exploration.clone());
+        answer.witness = finished[at].witness.clone();
         if answer.witness.is_some() {
             break;
         }
@@ -414,18 +424,24 @@ fn answer(
     answer
 }
 
-fn make(bound: Bound, noted: Noted, question: Question, limits: &Limits, progress: Option<Progress<'_>>) -> Made {
+fn run_exploration(
+    bound: Bound,
+    noted: Noted,
+    question: Question,
+    limits: &Limits,
+    progress: Option<Progress<'_>>,
+) -> Finished {
     let options = Options { stop_at: 1, ..limits.options() };
-    let outcome = explore(&Promise::new(bound, noted, question), &options, progress);
+    let outcome = explore(&GuaranteeModel::new(bound, noted, question), &options, progress);
     let (distinct, depth, exhausted) = (outcome.distinct, outcome.depth, outcome.complete());
-    let calm = question.is_about_resends() && exhausted && outcome.discoveries.iter().all(Option::is_none);
+    let settles_retries = question.is_about_resends() && exhausted && outcome.discoveries.iter().all(Option::is_none);
     let trail = outcome.discoveries.into_iter().next().flatten();
-    Made {
+    Finished {
         bound,
         noted,
         question,
         exploration: Exploration { bound: bound.values(), distinct, depth, exhausted },
         witness: trail.map(|t| Witness { bound: bound.values(), depth: t.depth, steps: t.steps }),
-        calm,
+        settles_retries,
     }
 }

@@ -1,4 +1,4 @@
-//! The files behind `--write` and `--check`: one page, or two if the page links to its witnesses.
+//! Writes and checks the files of `--write` and `--check`: one page, or two if the page links to witnesses.md.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 use anyhow::Context as _;
 use bellwether_model::guarantees::{WITNESSES, split};
 
-/// The files that hold the generated `page` at `path`, with their text. A file keeps the form that it has, and a new one
-/// holds everything: nobody gets a second file without asking for it.
+/// The files for the generated `page`, with their contents. The page is split in two only if the `old` text at `path`
+/// links to witnesses.md, so that nobody gets a second file without asking for it.
 fn files(path: &Path, old: &str, page: &str) -> Vec<(PathBuf, String)> {
     if !old.contains(&format!("]({WITNESSES}#")) {
         return vec![(path.to_owned(), page.to_owned())];
@@ -38,7 +38,8 @@ pub(super) fn stale(path: &Path, old: &str, page: &str) -> Vec<PathBuf> {
 mod tests {
     use super::*;
 
-    const PAGE: &str = "# Guarantees\n\nmay ([1](#witness-1))\n\n## The witnesses\n\n### Witness 1\n\n1. crash\n";
+    const PAGE: &str =
+        "# Guarantees\n\nmay ([1](#example-1))\n\n## Examples for replication\n\n### Example 1\n\n1. crash\n";
 
     #[test]
     fn a_new_file_holds_everything() {
@@ -55,7 +56,7 @@ mod tests {
     fn a_page_that_links_to_its_witnesses_is_written_and_checked_with_them() {
         let dir = tempfile::tempdir().unwrap();
         let (path, witnesses) = (dir.path().join("page.md"), dir.path().join(WITNESSES));
-        let tables = "# Guarantees\n\nmay ([1](witnesses.md#witness-1))\n";
+        let tables = "# Guarantees\n\nmay ([1](witnesses.md#example-1))\n";
         fs::write(&path, tables).unwrap();
         assert_eq!(stale(&path, tables, PAGE), [witnesses.as_path()], "they are missing");
 

@@ -1,21 +1,25 @@
 //! A sequence diagram as SVG: a line for each node, an arrow or a dot for each step, and the step's text beside it.
 
-use bellwether_model::exchange::{Node, Step};
+use bellwether_model::exchange::{Mark, Node, Step};
 use maud::{Markup, html};
+
+use super::counterexample::symbols;
 
 /// Sizes, in pixels.
 const LANE: usize = 86;
 const HEAD: usize = 34;
 const LINE: usize = 17;
 const GAP: usize = 9;
-const NUMBER: usize = 34;
+/// The column with the marks and the number of a step.
+const NUMBER: usize = 64;
 /// A line of text has at most this many characters, unless one word is longer.
 const COLUMNS: usize = 72;
 /// The width of a character, with room to spare.
 const CHARACTER: usize = 8;
 
-/// Draws the steps. `nodes` gives the order of the lines; nodes that take no step are left out.
-pub(crate) fn diagram(nodes: &[Node], steps: &[Step]) -> Markup {
+/// Draws the steps, and highlights those with `marks`. `nodes` gives the order of the lines. A node that takes part in
+/// no step is left out.
+pub(crate) fn diagram(nodes: &[Node], steps: &[Step], marks: &[Mark]) -> Markup {
     let lanes = lanes(nodes, steps);
     let x = |name: &String| lanes.iter().position(|lane| *lane == name).unwrap_or(0) * LANE + LANE / 2;
     let text_at = lanes.len() * LANE + NUMBER;
@@ -37,6 +41,11 @@ pub(crate) fn diagram(nodes: &[Node], steps: &[Step]) -> Markup {
             }
             @for (nth, (step, y, lines)) in rows.iter().enumerate() {
                 g.step {
+                    @let symbols = symbols(marks, nth + 1);
+                    @if !symbols.is_empty() {
+                        rect.cause x="0" y=(y - LINE / 2 - 2) width=(width) height=(lines.len() * LINE + 4) {}
+                        text.symbols x=(text_at - NUMBER) y=(y + 4) font-weight="bold" { (symbols) }
+                    }
                     @match &step.parties[..] {
                         [from, to] if from != to => (arrow(x(from), x(to), *y)),
                         [node, ..] => circle cx=(x(node)) cy=(y) r="4" {},
@@ -89,7 +98,8 @@ mod tests {
     #[test]
     fn a_message_is_an_arrow_to_its_receiver_and_names_stay_text() {
         let nodes = ["b", "idle", "<a>"].map(|name| Node { name: name.into(), facts: Vec::new() });
-        let svg = diagram(&nodes, &[step("<script>", &["<a>", "b"]), step("alone", &["b"]), step("a remark", &[])]).0;
+        let svg =
+            diagram(&nodes, &[step("<script>", &["<a>", "b"]), step("alone", &["b"]), step("a remark", &[])], &[]).0;
         assert!(svg.contains(r#"<line x1="129" x2="52""#) && svg.contains(r#"points="43,"#), "{svg}");
         assert_eq!((svg.matches("<polygon").count(), svg.matches(r#"<circle cx="43""#).count()), (1, 1));
         assert!(!svg.contains("idle") && !svg.contains("<a>") && svg.contains("&lt;script&gt;"), "{svg}");

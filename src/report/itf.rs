@@ -3,30 +3,30 @@
 use std::path::Path;
 
 use bellwether_model::bound;
-use bellwether_model::exchange::{Exchange, Fact, Node};
+use bellwether_model::exchange::{Counterexample, Fact, Node};
 use serde_json::{Map, Value, json};
 
 /// The variable that has the text of the last step.
 const STEP: &str = "step";
 
 /// Writes the first counterexample of a command, or says that there is none.
-pub(crate) fn save_first(path: &Path, first: Option<&Exchange>) -> anyhow::Result<()> {
-    let Some(exchange) = first else {
+pub(crate) fn save_first(path: &Path, first: Option<&Counterexample>) -> anyhow::Result<()> {
+    let Some(example) = first else {
         eprintln!("there is no counterexample, so {} was not written", path.display());
         return Ok(());
     };
-    super::save(path, &format!("{:#}\n", itf(exchange)))
+    super::save(path, &format!("{:#}\n", itf(example)))
 }
 
 /// Each node is a variable, whose value is a record of its facts.
-fn itf(exchange: &Exchange) -> Value {
-    let steps = exchange.steps.iter().map(|step| (step.text.as_str(), &step.nodes));
-    let all = std::iter::once(("", &exchange.start)).chain(steps);
+fn itf(example: &Counterexample) -> Value {
+    let steps = example.steps.iter().map(|step| (step.text.as_str(), &step.nodes));
+    let all = std::iter::once(("", &example.start)).chain(steps);
     let states: Vec<Value> = all.enumerate().map(|(index, (step, nodes))| state(index, step, nodes)).collect();
-    let variables = exchange.start.iter().map(|node| identifier(&node.name)).chain([STEP.to_owned()]);
-    let source = format!("Bellwether's model {} in the bound {}", exchange.model, bound::line(&exchange.bound));
+    let variables = example.start.iter().map(|node| identifier(&node.name)).chain([STEP.to_owned()]);
+    let source = format!("Bellwether's model {} in the bound {}", example.model, bound::line(&example.bound));
     json!({
-        "#meta": {"format": "ITF", "source": source, "status": "violation", "description": exchange.wrong},
+        "#meta": {"format": "ITF", "source": source, "status": "violation", "description": example.wrong},
         "vars": variables.collect::<Vec<_>>(),
         "states": states,
     })
@@ -43,7 +43,8 @@ fn state(index: usize, step: &str, nodes: &[Node]) -> Value {
     state.into()
 }
 
-/// The Python reader of the format turns fields into attributes, so `is` cannot be one.
+/// Turns a name into an identifier. The format's Python reader makes attributes of fields, so the keyword `is` is
+/// renamed.
 fn identifier(name: &str) -> String {
     let name = if name == "is" { "status" } else { name };
     name.to_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "_")

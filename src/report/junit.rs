@@ -15,9 +15,9 @@ pub(crate) struct Case {
 
 pub(crate) enum CaseResult {
     Passed,
-    /// A line, and the details.
+    /// A one-line message, and the details.
     Failed(String, String),
-    /// It should have run, and did not.
+    /// The case should have run, but did not.
     Error(String),
     Skipped(String),
 }
@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_a_cluster_said_cannot_break_the_file() {
+    fn text_from_a_cluster_cannot_break_the_file() {
         let result = CaseResult::Failed("a \"<b>\" \0".into(), "]]> & \u{1b}\u{ffff}".into());
         let xml = junit(
             "s",

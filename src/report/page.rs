@@ -1,9 +1,9 @@
 //! Self-contained HTML pages: no scripts, and nothing that is loaded from elsewhere.
 
-use bellwether_model::bound;
-use bellwether_model::exchange::{Exchange, Node, Step};
+use bellwether_model::exchange::{Counterexample, Mark, Node, Step};
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
+use super::counterexample::legend;
 use super::diagram::diagram;
 
 const STYLE: &str = "
@@ -21,6 +21,8 @@ mark { background: var(--mark); color: inherit; font-weight: 600; }
 summary { cursor: pointer; font-weight: 600; margin: 1rem 0 0.5rem; }
 .verdict { font-size: 1.2em; font-weight: 600; }
 .legend { font-size: 0.87em; }
+ul.legend { list-style: none; padding: 0; }
+rect.cause { fill: var(--mark); }
 .checks td:nth-child(2) { white-space: nowrap; }
 .failed a { color: var(--wrong); font-weight: 600; }
 .wrong { border-left: 4px solid var(--wrong); padding: 0.4rem 0.8rem; font-size: 1.1em; }
@@ -43,24 +45,22 @@ pub(crate) fn page(title: &str, body: Markup) -> String {
     page.0
 }
 
-/// A counterexample of a model, with its heading.
-pub(crate) fn exchange(exchange: &Exchange) -> Markup {
+/// A counterexample of a model. `origin` says where it comes from. With `open`, the table of states is unfolded.
+pub(crate) fn counterexample(example: &Counterexample, origin: Markup, open: bool) -> Markup {
     html! {
-        h2 {
-            @match (exchange.invariant, exchange.promised) {
-                (None, _) => "A deadlock",
-                (Some(invariant), true) => { (invariant) " breaks" }
-                (Some(invariant), false) => { "What this configuration allows (" (invariant) ")" }
-            }
-            @if let Some(rule) = exchange.mutant { " without the rule " (rule) }
-        }
-        p { "The model " (exchange.model) ", in the bound " code { (bound::line(&exchange.bound)) } "." }
-        (steps(&exchange.start, &exchange.steps, &exchange.wrong, true))
+        p.wrong { (example.wrong) }
+        @if !origin.0.is_empty() { p { (origin) } }
+        (marked_steps(&example.start, &example.steps, &example.marks, open))
     }
 }
 
-/// A diagram, what is wrong at its end, and the nodes after each step. `open`: that table is not folded away.
+/// What went wrong, and the steps that led there, without marks.
 pub(crate) fn steps(start: &[Node], steps: &[Step], wrong: &str, open: bool) -> Markup {
+    html! { p.wrong { (wrong) } (marked_steps(start, steps, &[], open)) }
+}
+
+/// A diagram, the legend of its marks, and a table of the nodes after each step. With `open`, the table is unfolded.
+pub(crate) fn marked_steps(start: &[Node], steps: &[Step], marks: &[Mark], open: bool) -> Markup {
     let mut columns: Vec<&str> = Vec::new();
     for node in start.iter().chain(steps.iter().flat_map(|step| &step.nodes)) {
         if !columns.contains(&node.name.as_str()) {
@@ -69,8 +69,10 @@ pub(crate) fn steps(start: &[Node], steps: &[Step], wrong: &str, open: bool) -> 
     }
     let before = std::iter::once(start).chain(steps.iter().map(|step| &step.nodes[..]));
     html! {
-        @if !steps.is_empty() { div.wide tabindex="0" { (diagram(start, steps)) } }
-        p.wrong { (wrong) }
+        @if !steps.is_empty() { div.wide tabindex="0" { (diagram(start, steps, marks)) } }
+        @if !marks.is_empty() {
+            ul.legend { @for (symbol, meaning) in legend(marks) { li { mark { (symbol) } " " (meaning) } } }
+        }
         @if !columns.is_empty() {
             details open[open] {
                 summary { "Each node after each step, with changes marked" }

@@ -29,7 +29,7 @@ enum Section {
     Clients,
 }
 
-/// Draws the operations. `shown` prepares each text.
+/// Draws the operations. `shown` makes each text safe to display.
 pub(crate) fn timeline(operations: &[Operation], shown: &dyn Fn(&str) -> String) -> Markup {
     let end = operations.iter().map(|operation| operation.ended.unwrap_or(operation.began)).max().unwrap_or_default();
     let end = end.max(Duration::from_millis(100));
@@ -80,7 +80,7 @@ pub(crate) fn timeline(operations: &[Operation], shown: &dyn Fn(&str) -> String)
         p.legend {
             span style={ "color:" (FAULT) } { "■" } " a fault. A partition's row shows its leaders. "
             span style={ "color:" (SUCCESS) } { "■" } " operations that succeeded. "
-            span style={ "color:" (ERROR) } { "■" } " one that got an error or no answer, which is normal during faults."
+            span style={ "color:" (ERROR) } { "■" } " an operation that got an error or no response, which is normal during faults."
         }
     }
 }
@@ -105,7 +105,8 @@ fn leaders(changes: &[&Operation], nodes: &[&str], y: usize, x: &dyn Fn(Option<D
     }
 }
 
-/// A mark for each moment in which operations ended, or began without ever ending. An error hides a success.
+/// Draws a mark where operations ended, or where an operation began that never ended. If a success and an error share a
+/// mark, it shows the error.
 fn marks(operations: &[&Operation], y: usize, x: &dyn Fn(Duration) -> usize, shown: &dyn Fn(&str) -> String) -> Markup {
     let mut marks: BTreeMap<usize, Option<&Operation>> = BTreeMap::new();
     for operation in operations {

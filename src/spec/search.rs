@@ -21,7 +21,7 @@ pub(super) fn search<'a>(sections: &'a [Section], words: &[String]) -> Vec<&'a S
     found.into_iter().map(|(_, section)| section).collect()
 }
 
-/// Names of settings and ids are kept whole.
+/// Cuts the ending off a word. Names of settings and ids are kept whole.
 fn stem(word: &str) -> String {
     let word = word.to_lowercase();
     let is_plain = word.chars().all(char::is_alphabetic);

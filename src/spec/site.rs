@@ -15,7 +15,7 @@ use super::pages::PAGES;
 use crate::check::progress_bar;
 use crate::report::{page, save};
 
-/// What follows a section, by the anchor of its heading.
+/// The markup to add at the end of a section, by the anchor of its heading.
 type Additions = BTreeMap<String, Markup>;
 
 /// Explores every mutant, and writes all pages. Returns their number.
@@ -49,22 +49,22 @@ fn mutants(mutants: Mutants, shows_progress: bool) -> anyhow::Result<Additions> 
     bar.finish_and_clear();
     let mut additions = Additions::new();
     for mutant in found.report.models.iter().flat_map(|model| &model.mutants) {
-        let exchange = found.counterexamples.iter().find(|exchange| exchange.mutant == Some(mutant.rule));
+        let example = found.counterexamples.iter().find(|example| example.mutant == Some(mutant.rule));
         let shown = html! {
-            p { em { "Its mutant." } " In the bound " code { (line(&mutant.bound)) } ", "
+            p { em { "Without this rule." } " In the bound " code { (line(&mutant.bound)) } ", "
                 @match mutant.caught_by {
-                    Some(invariant) => { a href=(link_to(invariant)) { (invariant) } " breaks:" }
-                    None => { "nothing breaks in " (mutant.distinct) " states." }
+                    Some(invariant) => { a href=(link_to(invariant)) { (invariant) } " is violated:" }
+                    None => { "no invariant is violated in " (mutant.distinct) " states." }
                 }
             }
-            @if let Some(exchange) = exchange { (page::steps(&exchange.start, &exchange.steps, &exchange.wrong, false)) }
+            @if let Some(example) = example { (page::counterexample(example, html! {}, false)) }
         };
         additions.insert(anchor(&format!("rule[{}]", mutant.rule)), shown);
     }
     Ok(additions)
 }
 
-/// Rules and invariants are on pages at the top of the folder.
+/// The link to an invariant from a rule. The pages of both are at the top of the directory.
 fn link_to(invariant: &str) -> String {
     let heading = format!("invariant[{invariant}]");
     let page = PAGES.iter().find(|(_, text)| text.contains(&format!("### {heading}")));
@@ -82,7 +82,7 @@ fn anchor(heading: &str) -> String {
     kept.collect::<String>().to_lowercase().replace(' ', "-")
 }
 
-/// The address that a link of a page gets; None if it leads to a file of the repository that is not among the pages.
+/// Translates a link of a page. `None` if it leads to a file of the repository that is not one of the pages.
 fn address(page: &str, link: &str) -> Option<String> {
     if link.starts_with('#') || link.contains("://") {
         return Some(link.to_owned());
@@ -100,7 +100,7 @@ fn address(page: &str, link: &str) -> Option<String> {
     PAGES.iter().any(|(path, _)| *path == target).then(|| format!("{}{}{fragment}", top(page), file_of(&target)))
 }
 
-/// The way from a page to the top of the directory.
+/// The relative path from a page to the top of the directory.
 fn top(page: &str) -> String {
     "../".repeat(page.matches('/').count() - 1)
 }

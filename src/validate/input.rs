@@ -53,7 +53,7 @@ impl Topics {
         self.0.get(&id).map(String::as_str)
     }
 
-    /// The text with names in place of ids. Control characters in a name are escaped.
+    /// Replaces the topic ids in a text with the topics' names, in which control characters are escaped.
     pub(super) fn named(&self, text: &str) -> String {
         let ends_word = |c: char| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '_');
         let named = |piece: &str| {

@@ -1,6 +1,6 @@
-//! A run's part of the page of `validate --html`.
+//! The section of `validate --html` for one run.
 
-use bellwether_model::exchange::{Fact, Node, Step};
+use bellwether_model::exchange::{Fact, Mark, MarkKind, Node, Step};
 use bellwether_oracle::reader::Run;
 use bellwether_oracle::{Moment, Verdict, last_moments};
 use maud::{Markup, html};
@@ -25,12 +25,19 @@ fn named_rejection(verdict: &Verdict, run: Option<&Run>, topics: &Topics) -> Mar
         nodes: nodes(&topics.named(&state)),
     };
     let steps: Vec<Step> = run.map(last_moments).unwrap_or_default().into_iter().map(step).collect();
+    // The oracle stops at the first event that the model does not allow, so that event is the last step.
+    let marks = Vec::from_iter((!steps.is_empty()).then_some(Mark {
+        step: steps.len(),
+        kind: MarkKind::Violation,
+        rule: None,
+    }));
     html! {
+        p.wrong { (topics.named(&super::reason(rejected))) }
         p {
-            "The model does not explain line " (rejected.line) " of " (rejected.file.display()) ". "
+            "The model does not allow line " (rejected.line) " of " (rejected.file.display()) ". "
             @if let Some(partition) = super::partition(rejected, topics) { "These are the last events of " (partition) "." }
         }
-        (page::steps(&[], &steps, &topics.named(&super::reason(rejected)), true))
+        (page::marked_steps(&[], &steps, &marks, true))
         @if !rejected.nearest.is_empty() {
             h3 { "The model would have allowed" }
             ul { @for event in &rejected.nearest { li { code { (topics.named(event)) } } } }
@@ -38,7 +45,8 @@ fn named_rejection(verdict: &Verdict, run: Option<&Run>, topics: &Topics) -> Mar
     }
 }
 
-/// The oracle describes a state in lines, most of which begin with `node:`. Commas outside brackets separate facts.
+/// Parses the oracle's description of a state. Most of its lines begin with a node's name and a colon. Commas outside
+/// brackets separate the facts.
 fn nodes(state: &str) -> Vec<Node> {
     let node = |line: &str| {
         let (name, facts) = line.trim().split_once(": ").unwrap_or(("other", line));

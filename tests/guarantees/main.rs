@@ -1,5 +1,6 @@
-//! `bellwether guarantees` from outside: explorations that are cut short, and its page options. (Whether the page is up
-//! to date is a separate step of the gate, since it takes an optimised build; the model's tests cover parts of it.)
+//! `bellwether guarantees` from outside: explorations that are cut short, and its page options.
+//!
+//! A separate step of the gate checks that the page is up to date, because that needs an optimised build.
 
 mod own;
 #[path = "../support/mod.rs"]
@@ -34,6 +35,7 @@ fn a_table_cut_short_exits_with_3_and_is_not_written() {
     assert!(idempotent.clone().all(|r| r["config"]["acks"] == "all") && idempotent.count() == 24);
     let last = rows.iter().find(|r| r["config"]["acks"] == "all" && r["config"]["election"] == "clean-elr").unwrap();
     assert_eq!((&last["config"]["min_insync_replicas"], &last["config"]["lossy_crashes"]), (&1.into(), &0.into()));
+    assert!(rows.iter().all(|row| row["config"]["crashes_with_data_loss"] == row["config"]["lossy_crashes"]));
 }
 
 #[test]
@@ -59,4 +61,5 @@ fn rows_about_transactions_that_are_cut_short_never_say_never() {
 
     let text = String::from_utf8(guarantees(&["transactions", "--max-seconds", "0"]).stdout).unwrap();
     assert!(text.contains("lost?, duplicated?, torn?") && !text.contains("never"), "{text}");
+    assert!(text.starts_with("INCOMPLETE: "), "{text}");
 }

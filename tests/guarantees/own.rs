@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::support::{BELLWETHER, launch_broker};
 
 const SAFE: &str = "default.replication.factor=3\nmin.insync.replicas=2\n";
-/// Saves the searches, for tests of how files are read.
+/// Skips the searches, for tests of how files are read.
 const ONLY_READ: &str = "--max-seconds 0";
 
 /// Runs the command in a directory with these files.
@@ -26,7 +26,7 @@ fn ask_about(files: &[(&str, &[u8])], options: &str) -> (i32, Value) {
     (output.status.code().unwrap(), json.unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr))))
 }
 
-/// The same for a file of the brokers, and one for both clients.
+/// Like [`ask_about`], with one file for the brokers and one for both clients.
 #[track_caller]
 fn ask(server: &str, clients: &str, options: &str) -> (i32, Value) {
     let files = [("server", server.as_bytes()), ("clients", clients.as_bytes())];
@@ -38,7 +38,7 @@ fn of<'a>(json: &'a Value, question: &str) -> &'a Value {
 }
 
 #[test]
-fn no_loss_holds_only_with_safe_settings_in_our_design() {
+fn no_loss_holds_only_with_safe_settings_in_bellwethers_protocol() {
     let (code, safe) = ask(SAFE, "acks=all", "--require no-loss");
     let lost = of(&safe, "lost");
     assert_eq!((code, &safe["required"], &lost["answer"]), (0, &json!({"no-loss": true}), &json!("never")));
@@ -67,7 +67,7 @@ fn nothing_can_be_required_of_a_file_that_was_not_understood() {
     for (name, text) in unread {
         assert_eq!(code(name, text), Some(2), "{text}");
     }
-    // Without time to search, nothing is refused and nothing is shown.
+    // These files are accepted. The exit code is 3 only because the searches have no time.
     for text in ["", "client.id=orders\nlinger.ms=5\n"] {
         assert_eq!(code("app.properties", text), Some(3), "{text}");
     }
@@ -80,18 +80,50 @@ fn may_lose(server: &str, producer: &str, options: &str, change: &Value) {
     let lost = of(&json, "lost");
     assert_eq!((code, &json["ok"], &lost["answer"], &lost["change"]), (1, &json!(false), &json!("may"), change));
     assert!(lost["example"]["wrong"].as_str().unwrap().contains("lacks record 0"), "{lost}");
+    let marks = lost["example"]["marks"].as_array().unwrap();
+    assert!(marks.iter().any(|mark| mark["kind"] == "fault"), "{lost}");
+    assert_eq!(marks.iter().any(|mark| mark["rule"].is_string()), change.is_null(), "{lost}");
     assert_eq!(lost["finding"].is_null(), !change.is_null(), "{lost}");
 }
 
 #[test]
-fn the_text_begins_with_the_protocol_and_names_what_is_recorded() {
+fn the_text_names_the_protocol_and_what_is_recorded() {
     let text = |options| String::from_utf8(run(&[("server", SAFE.as_bytes())], options).stdout).unwrap();
     let design = text("--config server --require in-order");
-    assert!(design.starts_with("These answers are for our design (--as design)"), "{design}");
+    assert!(design.starts_with("What is required (in-order) holds within the explored bounds.\n"), "{design}");
+    assert!(design.contains("These answers are for Bellwether's protocol (--as design)"), "{design}");
     assert!(design.contains("(specs/findings/reelected-leader.md)") && design.contains("from a recorded exploration"));
     assert!(design.ends_with("Required: in-order holds in the explored bounds.\n"), "{design}");
     let kafka = text("--config server --as kafka-4.4");
-    assert!(kafka.contains("No setting removes it.") && kafka.contains("29. "), "{kafka}");
+    assert!(kafka.contains("No setting rules it out.") && kafka.contains("29. "), "{kafka}");
+}
+
+#[test]
+fn the_text_opens_with_the_result_and_the_worst_problem() {
+    let opening = |producer: &str, options: &str| {
+        let files = [("server", SAFE.as_bytes()), ("producer", producer.as_bytes())];
+        let output = run(&files, &format!("--config server --producer producer {options}"));
+        String::from_utf8(output.stdout).unwrap().lines().step_by(2).take(2).collect::<Vec<_>>().join(" | ")
+    };
+    assert_eq!(
+        opening("", ""),
+        "With these settings, a consumer group may miss a record, and 1 other problem is possible; in the model of \
+         Apache Kafka 4.4, an acknowledged record may be lost. | A consumer group may miss a record."
+    );
+    assert_eq!(
+        opening("acks=1", "--require in-order"),
+        "The required guarantee in-order does not hold: the producer may reorder records. | The producer may reorder \
+         records."
+    );
+    assert!(opening("ack=1", "").contains("some settings were not understood"));
+    assert!(opening("", "--require no-loss --max-seconds 0").starts_with("INCOMPLETE: "));
+}
+
+#[test]
+fn the_released_name_of_the_flag_for_crashes_works_and_is_hidden() {
+    let (_, json) = ask(SAFE, "", &format!("--lossy-stops 2 {ONLY_READ}"));
+    assert!(json["assumptions"][0].as_str().unwrap().contains("two crashes may lose"), "{}", json["assumptions"]);
+    assert!(!String::from_utf8(run(&[], "--help").stdout).unwrap().contains("lossy"));
 }
 
 #[test]
@@ -184,16 +216,16 @@ fn bad_input_is_refused_with_its_place() {
         ("f", b"", "groups --config f", "cannot be used with"),
     ] {
         let output = run(&[(name, bytes)], options);
-        let said = String::from_utf8_lossy(&output.stderr);
+        let stderr = String::from_utf8_lossy(&output.stderr);
         assert!(
-            output.status.code() == Some(2) && output.stdout.is_empty() && said.contains(error),
-            "{options}: {said}"
+            output.status.code() == Some(2) && output.stdout.is_empty() && stderr.contains(error),
+            "{options}: {stderr}"
         );
     }
 }
 
 #[test]
-fn a_search_that_is_stopped_never_lets_a_promise_hold() {
+fn a_search_that_is_stopped_never_lets_a_guarantee_hold() {
     let (code, json) = ask(SAFE, "", "--require no-duplicate --max-seconds 0");
     assert_eq!(
         (code, &json["required"]["no-duplicate"], &of(&json, "repeated")["answer"]),
@@ -245,7 +277,7 @@ mod deep {
         let unclean = json!(["unclean.leader.election.enable=false"]);
         may_lose("unclean.leader.election.enable=true", "acks=all", "", &unclean);
         may_lose("eligible.leader.replicas.version=0", "", "", &json!(["eligible.leader.replicas.version=1"]));
-        may_lose("", "", "--lossy-stops 2", &json!(["min.insync.replicas=3"]));
+        may_lose("", "", "--crashes-with-data-loss 2", &json!(["min.insync.replicas=3"]));
         let all_three = json!(["acks=all", "3 replicas", "min.insync.replicas=2"]);
         may_lose("", "acks=0", "--replicas 1 --topic-config min.insync.replicas=1", &all_three);
     }

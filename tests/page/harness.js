@@ -11,7 +11,7 @@ import { chromium } from "playwright-core";
 
 export const BELLWETHER =
   process.env.BELLWETHER_BINARY ?? fileURLToPath(new URL("../../target/release/bellwether", import.meta.url));
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /**
  * The program that a variable names, or else the first of these on the PATH.
@@ -73,9 +73,9 @@ export async function start(test, command) {
       body: JSON.stringify(body),
     };
     const response = await fetch(url + path, post);
-    const answer = await response.json();
-    assert.ok(response.ok, answer.error);
-    return answer;
+    const reply = await response.json();
+    assert.ok(response.ok, reply.error);
+    return reply;
   }
 
   /**
@@ -117,7 +117,7 @@ export async function start(test, command) {
  */
 export async function open(test, browser, url) {
   const page = await browser.newPage({ viewport: { width: 1366, height: 900 } });
-  page.setDefaultTimeout(PATIENCE_MS);
+  page.setDefaultTimeout(TIMEOUT_MS);
   /** @type {Error[]} */
   const errors = [];
   page.on("pageerror", (error) => errors.push(error));

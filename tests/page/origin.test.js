@@ -10,7 +10,7 @@ const browser = await launch();
 after(() => browser.close());
 
 /**
- * Runs in the browser. Tries to change, read and embed, and returns which attempts got an answer.
+ * Runs in the browser. Tries to change, read and embed, and returns which attempts got a response.
  * @param {string} url
  */
 async function attempt(url) {

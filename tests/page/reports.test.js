@@ -58,6 +58,8 @@ test("a counterexample has a diagram, a sentence and a row for each step", async
   const steps = await page.locator("g.step").count();
   assert.ok(steps > 5);
   assert.equal(await page.locator("tbody tr").count(), steps + 1);
+  assert.ok((await page.locator("rect.cause").count()) > 1);
+  assert.match(await page.locator("ul.legend").innerText(), /^F steps? .*: a fault/);
   assert.deepEqual(await cutOff(page), []);
   await picture(page, "check");
 });
@@ -91,11 +93,11 @@ test("the answers for a configuration lead to their examples and findings", asyn
   assert.match(await page.locator("h2:target + p").innerText(), /is then elected again/);
 });
 
-test("a passing run of simulated days has a time line with its faults", async (t) => {
-  const page = await written(t, ["conform", "--seed", "3"], 0, "days.html");
+test("a passing simulation has a time line with its faults", async (t) => {
+  const page = await written(t, ["conform", "--seed", "3"], 0, "simulation.html");
   assert.match(await page.locator("main").innerText(), /1 of 1 traces accepted/);
   assert.match(await page.locator("svg.timeline").textContent() ?? "", /node 1/);
-  await picture(page, "conform-days");
+  await picture(page, "conform-simulation");
 });
 
 test("a failed check of a cluster leads to its diagram", async (t) => {

@@ -3,10 +3,12 @@
 use bellwether_trace::Invariant;
 
 use super::{Fact, Node, Show};
-use crate::groups::{Group, Groups, Stage, State};
+use crate::groups::state::Used;
+use crate::groups::{Action, Group, Groups, Stage, State};
+use crate::rules::Rules;
 
 impl Groups {
-    /// A text for each partition.
+    /// A fact with one entry for each partition.
     fn by_partition(&self, text: impl Fn(usize) -> String) -> Fact {
         Fact::Texts((0..self.bound.partitions as usize).map(|nth| format!("p{nth}: {}", text(nth))).collect())
     }
@@ -60,6 +62,21 @@ impl Show for Groups {
             nodes.push(Node::new("all clients", [("have processed records", processed)]));
         }
         nodes
+    }
+
+    fn rules(&self) -> Rules {
+        self.config.rules
+    }
+
+    fn with_rules(&self, rules: Rules) -> Self {
+        let mut model = self.clone();
+        model.config.rules = rules;
+        model
+    }
+
+    fn is_fault(&self, before: &State, action: &Action, after: &State) -> bool {
+        let faults = |state: &State| Used { joins: 0, ..state.used };
+        faults(before) != faults(after) || matches!(action, Action::Arrive { .. })
     }
 
     fn wrong(&self, invariant: Invariant, state: &State) -> Option<String> {

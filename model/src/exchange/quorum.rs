@@ -1,7 +1,10 @@
 //! The nodes of the quorum, and which of them take part in a step.
 
+use bellwether_trace::Invariant;
+
 use super::{Fact, Node, Show};
 use crate::quorum::{Action, Quorum, State};
+use crate::rules::Rules;
 
 impl Show for Quorum {
     fn nodes(&self, state: &State) -> Vec<Node> {
@@ -23,6 +26,27 @@ impl Show for Quorum {
             Node::new(format!("node {id}"), facts)
         };
         Quorum::nodes(self).map(shown).collect()
+    }
+
+    fn rules(&self) -> Rules {
+        self.rules
+    }
+
+    fn with_rules(&self, rules: Rules) -> Self {
+        let mut model = self.clone();
+        model.rules = rules;
+        model
+    }
+
+    fn is_fault(&self, before: &State, action: &Action, after: &State) -> bool {
+        let used = |State { used, .. }: &State| used.changes + used.resigns + used.crashes + used.lost + used.late;
+        used(after) > used(before)
+            || matches!(action, Action::Arrive { .. } | Action::Wipe { .. } | Action::Stop { .. } | Action::Cut { .. })
+    }
+
+    fn wrong(&self, invariant: Invariant, _: &State) -> Option<String> {
+        let lacks_record = invariant == Invariant::QuorumLeaderCompleteness;
+        lacks_record.then(|| "A leader of the quorum lacks a committed metadata record.".to_owned())
     }
 
     fn parties(&self, before: &State, action: &Action, text: &str) -> Vec<String> {

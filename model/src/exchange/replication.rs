@@ -3,10 +3,12 @@
 use bellwether_trace::Invariant;
 
 use super::{Fact, Node, Show};
-use crate::replication::kafka::{KafkaReplication, KafkaState};
+use crate::replication::kafka::{KafkaAction, KafkaReplication, KafkaState};
 use crate::replication::producers::{in_order, no_duplicate};
 use crate::replication::properties::excused;
-use crate::replication::{BrokerId, Log, Packed, PackedLog, Replication};
+use crate::replication::step::step;
+use crate::replication::{Action, BrokerId, Log, Packed, PackedLog, Replication};
+use crate::rules::Rules;
 
 fn records(log: &PackedLog) -> Fact {
     Fact::Log((0..log.end()).filter_map(|at| log.record(at)).collect())
@@ -31,7 +33,7 @@ fn broker(state: &Packed, id: BrokerId) -> Node {
 }
 
 impl Replication {
-    /// The first record that clients count on and that a broker lacks, and why they count on it.
+    /// Describes the first record that clients rely on and that this broker lacks, and says why they rely on it.
     fn lacked(&self, state: &Packed, broker: BrokerId, invariant: Invariant) -> Option<String> {
         let read = if self.bound.reads { "a consumer has read" } else { "a replica has deleted as committed" };
         let all = "was acknowledged with acks=all";
@@ -68,6 +70,31 @@ impl Show for Replication {
         nodes.extend(state.ids().map(|id| broker(state, id)));
         nodes.extend(Some(producer).filter(|producer| !producer.facts.is_empty()).into_iter().chain(consumer));
         nodes
+    }
+
+    fn rules(&self) -> Rules {
+        self.config.rules
+    }
+
+    fn with_rules(&self, rules: Rules) -> Self {
+        let mut model = self.clone();
+        model.config.rules = rules;
+        model
+    }
+
+    fn is_fault(&self, before: &Packed, action: &Action, after: &Packed) -> bool {
+        let used = |Packed { used, .. }: &Packed| {
+            let of_brokers = used.crashes + used.stops + used.shutdowns + used.fences + used.shrinks;
+            let of_operators = used.elections + used.reassigns + used.configures;
+            of_brokers + of_operators + used.resends + used.beats + used.copies
+        };
+        used(after) > used(before)
+            || matches!(action, Action::Receive { nth: 1.., .. } | Action::Fetched { nth: 1.., .. })
+    }
+
+    /// Leaves out the normalisation of the state. What it discards depends on the rules, and is no effect of the step.
+    fn effect(&self, state: &Packed, action: &Action) -> Option<Packed> {
+        step(state, action, &self.config).ok()
     }
 
     fn wrong(&self, invariant: Invariant, state: &Packed) -> Option<String> {
@@ -122,6 +149,29 @@ impl Show for Replication {
 impl Show for KafkaReplication {
     fn nodes(&self, state: &KafkaState) -> Vec<Node> {
         self.shared.nodes(&state.shared)
+    }
+
+    fn rules(&self) -> Rules {
+        self.shared.config.rules
+    }
+
+    fn with_rules(&self, rules: Rules) -> Self {
+        let mut model = self.clone();
+        model.shared.config.rules = rules;
+        model
+    }
+
+    fn is_fault(&self, before: &KafkaState, action: &KafkaAction, after: &KafkaState) -> bool {
+        matches!(action, KafkaAction::Shared(action) if self.shared.is_fault(&before.shared, action, &after.shared))
+    }
+
+    fn effect(&self, state: &KafkaState, action: &KafkaAction) -> Option<KafkaState> {
+        // No rule applies to the two steps that only Kafka has.
+        let mut next = state.clone();
+        if let KafkaAction::Shared(action) = action {
+            next.shared = self.shared.effect(&state.shared, action)?;
+        }
+        Some(next)
     }
 
     fn wrong(&self, invariant: Invariant, state: &KafkaState) -> Option<String> {

@@ -3,10 +3,11 @@
 use bellwether_trace::Invariant;
 
 use super::{Fact, Node, Show};
-use crate::shares::Shares;
+use crate::rules::Rules;
 use crate::shares::describe::entries;
 use crate::shares::properties::{skipped, unfinished};
-use crate::shares::state::{Role, State};
+use crate::shares::state::{Role, State, Used};
+use crate::shares::{Action, Shares};
 
 impl Show for Shares {
     fn nodes(&self, state: &State) -> Vec<Node> {
@@ -37,12 +38,33 @@ impl Show for Shares {
         nodes
     }
 
+    fn rules(&self) -> Rules {
+        self.config.rules
+    }
+
+    fn with_rules(&self, rules: Rules) -> Self {
+        let mut model = self.clone();
+        model.config.rules = rules;
+        model
+    }
+
+    fn is_fault(&self, before: &State, action: &Action, after: &State) -> bool {
+        let faults = |state: &State| Used { renews: 0, ..state.used };
+        faults(before) != faults(after) || matches!(action, Action::Misfire { .. } | Action::ReleaseAgain { .. })
+    }
+
     fn wrong(&self, invariant: Invariant, state: &State) -> Option<String> {
         match invariant {
-            Invariant::ShareNothingSkipped => {
-                Some(format!("The offsets {} are left behind, although nobody has finished them.", skipped(state)))
+            Invariant::ShareNothingSkipped => Some(format!(
+                "The records at offsets {} are skipped, although no member has finished them.",
+                skipped(state)
+            )),
+            Invariant::ShareConvergence => {
+                Some(format!("The records at offsets {} are never finished.", unfinished(state)))
             }
-            Invariant::ShareConvergence => Some(format!("The offsets {} are never finished.", unfinished(state))),
+            Invariant::ShareConfirmedFinal => {
+                Some("The leader delivers a record again after it was confirmed as accepted or rejected.".to_owned())
+            }
             _ => None,
         }
     }

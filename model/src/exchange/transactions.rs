@@ -1,9 +1,12 @@
 //! The nodes of a transaction: the processes, the coordinator and the two partitions.
 
+use bellwether_trace::Invariant;
+
 use super::{Fact, Node, Show, Step};
 use crate::engine::Explore as _;
+use crate::rules::Rules;
 use crate::transactions::pipeline::{Pipeline, PipelineAction, PipelineState};
-use crate::transactions::{Fate, OFFSETS, OUTPUT, State, Transactions};
+use crate::transactions::{Action, Fate, OFFSETS, OUTPUT, State, Transactions};
 
 fn partition(name: &str, state: &State, partition: u8, committed: (&'static str, Fact)) -> Node {
     let nth = usize::from(partition);
@@ -30,6 +33,29 @@ impl Show for Transactions {
         ]);
         nodes
     }
+
+    fn rules(&self) -> Rules {
+        self.config.rules
+    }
+
+    fn with_rules(&self, rules: Rules) -> Self {
+        let mut model = self.clone();
+        model.config.rules = rules;
+        model
+    }
+
+    fn is_fault(&self, before: &State, action: &Action, after: &State) -> bool {
+        before.used != after.used || matches!(action, Action::Arrive { .. })
+    }
+
+    fn wrong(&self, invariant: Invariant, _: &State) -> Option<String> {
+        let sentence = match invariant {
+            Invariant::TxnAllOrNothing => "A transaction is committed in only some of its partitions.",
+            Invariant::TxnExactlyOnce => "An input below the committed offset has no committed output, or several.",
+            _ => return None,
+        };
+        Some(sentence.to_owned())
+    }
 }
 
 impl Show for Pipeline {
@@ -37,7 +63,23 @@ impl Show for Pipeline {
         self.protocol.nodes(&state.protocol)
     }
 
-    /// A pipeline's own words are short, to fit the table of guarantees.
+    fn rules(&self) -> Rules {
+        self.protocol.rules()
+    }
+
+    fn with_rules(&self, rules: Rules) -> Self {
+        Pipeline { protocol: self.protocol.with_rules(rules), commit: self.commit }
+    }
+
+    fn is_fault(&self, before: &PipelineState, action: &PipelineAction, after: &PipelineState) -> bool {
+        match action {
+            PipelineAction::Protocol(action) => self.protocol.is_fault(&before.protocol, action, &after.protocol),
+            PipelineAction::DelayCommit(_) | PipelineAction::CommitArrives => true,
+            PipelineAction::Commit(_) => false,
+        }
+    }
+
+    /// A pipeline abbreviates its steps to fit the table of guarantees, so this uses the protocol's full text.
     fn step(&self, before: &PipelineState, action: &PipelineAction, after: &PipelineState) -> Step {
         match action {
             PipelineAction::Protocol(action) => self.protocol.step(&before.protocol, action, &after.protocol),

@@ -1,10 +1,10 @@
-//! Answers for one user's settings: what may go wrong, how, and which change of settings removes it.
+//! Answers for one user's settings: what can go wrong, how it happens, and which change of settings prevents it.
 //!
-//! Each answer is a ladder of searches. The first search that finds a harm gives the example, and "never" means that
-//! all of them were exhausted.
+//! Each answer comes from a list of searches in different bounds. The first search that finds the anomaly provides the
+//! example. "Never" means that every search was completed without finding it.
 
 mod availability;
-mod ladder;
+mod plan;
 mod recorded;
 mod search;
 mod setup;
@@ -18,24 +18,24 @@ use serde::Serialize;
 use super::{Limits, Question, Setting};
 use crate::bound::Value;
 use crate::engine::Progress;
-use crate::exchange::Exchange;
+use crate::exchange::Counterexample;
 use crate::kafka::Protocol;
 use crate::keys;
 use crate::replication::Acks;
-use search::{Found, Search};
+use search::{Search, SearchResult};
 
 pub use availability::{Availability, availability};
 pub use recorded::{RECORDED, record};
-pub use setup::{Change, Consumer, Idempotence, Log, MOST_LOSSY_STOPS, Producer, Setup, Topic};
+pub use setup::{Change, Consumer, Idempotence, Log, MAX_CRASHES_WITH_DATA_LOSS, Producer, Setup, Topic};
 
 /// What a user wants to rule out.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Harm {
+pub enum Anomaly {
     /// An acknowledged record of this log is lost.
     Lost(Log),
     /// The producer's retries write a record twice.
     Repeated,
-    /// They write a record after a later one.
+    /// The producer's retries write a record after a later one.
     Reordered,
     /// A group never processes a record that is in the log.
     Missed,
@@ -43,19 +43,19 @@ pub enum Harm {
     Twice,
 }
 
-/// Whether a harm can happen.
+/// Whether an anomaly can happen. The variants are ordered from best to worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Possibility {
-    /// In no state of the explored bounds.
+    /// The anomaly happens in no state of the explored bounds.
     Never,
     /// A search was stopped by a limit.
     Undecided,
-    /// It can.
+    /// The anomaly can happen.
     May,
 }
 
-/// A harm that Apache Kafka allows, because it lacks one of our rules.
+/// An anomaly that Apache Kafka allows, because it lacks one of Bellwether's rules.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Finding {
@@ -77,8 +77,9 @@ const REQUEST_TWICE: Finding = Finding {
     page: "findings/request-twice.md",
     cause: "the controller accepts a late copy of an ISR change that it has refused",
 };
-/// For a difference that turns up in a bound that was not made for it.
-const UNNAMED: Finding = Finding { rule: None, page: "kafka.md", cause: "it lacks some rules of our design" };
+/// Stands in when Kafka differs in a bound that was not chosen for a known finding.
+const UNNAMED: Finding =
+    Finding { rule: None, page: "kafka.md", cause: "it lacks some rules of Bellwether's protocol" };
 
 /// A bound that was searched.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -94,21 +95,22 @@ pub struct Explored {
     pub recorded: bool,
 }
 
-/// The answer about one harm.
+/// The answer about one anomaly.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Answer {
-    /// The harm.
-    pub harm: Harm,
+    /// The anomaly.
+    pub anomaly: Anomaly,
     /// Whether it can happen.
     pub possibility: Possibility,
-    /// A shortest example within its bound. A record with acks=0 may also be lost on its way, which has none.
-    pub example: Option<Exchange>,
+    /// A shortest example within its bound. A record with acks=0 can also be lost on its way to the broker. The model
+    /// has no such step, so that "may" can lack an example.
+    pub example: Option<Counterexample>,
     /// Why it can happen, if only Apache Kafka's protocol allows it.
     pub finding: Option<Finding>,
-    /// The fewest changes after which the answer is "never"; None if there are none, or if none are needed.
+    /// The fewest changes after which the answer is "never". `None` if no change helps or none is needed.
     pub remedy: Option<Vec<Change>>,
-    /// Why it can happen on Apache Kafka, although our design rules it out with these settings or after the remedy.
+    /// Why it can happen on Apache Kafka, although Bellwether's protocol rules it out with these settings or after the remedy.
     pub on_kafka: Option<Finding>,
     /// The searches, in order.
     pub explored: Vec<Explored>,
@@ -134,109 +136,113 @@ pub struct Advisor<'a> {
     limits: Limits,
     progress: Option<Progress<'a>>,
     /// The results so far, by [`Search::key`].
-    known: BTreeMap<String, Found>,
+    known: BTreeMap<String, SearchResult>,
 }
 
-/// The result of a ladder.
-struct Climb {
+/// The searches behind an answer, and their combined result.
+struct Evidence {
     possibility: Possibility,
-    /// The searches that were made. If the harm can happen, the last one has found it.
-    made: Vec<Search>,
+    /// The searches that were run. If the anomaly can happen, the last search has found it.
+    searched: Vec<Search>,
 }
 
 impl<'a> Advisor<'a> {
-    /// An advisor that takes the results of long searches from [`RECORDED`].
+    /// An advisor that looks up the results of long searches in [`RECORDED`].
     pub fn new(limits: Limits, progress: Option<Progress<'a>>) -> Self {
         Advisor { limits, progress, known: recorded::read(RECORDED) }
     }
 
-    /// An advisor that makes every search itself.
+    /// An advisor that runs every search itself.
     pub fn without_records(limits: Limits) -> Self {
         Advisor { limits, progress: None, known: BTreeMap::new() }
     }
 
     /// Answers one question.
-    pub fn answer(&mut self, setup: &Setup, harm: Harm, protocol: Protocol) -> Answer {
-        let climb = self.climb(setup, harm, protocol);
-        let finding = if protocol == Protocol::Design { None } else { self.finding(setup, harm) };
-        let may = climb.possibility == Possibility::May;
-        // A change that repairs the settings is worth making, even if a finding remains.
+    pub fn answer(&mut self, setup: &Setup, anomaly: Anomaly, protocol: Protocol) -> Answer {
+        let evidence = self.evidence(setup, anomaly, protocol);
+        let finding = if protocol == Protocol::Design { None } else { self.finding(setup, anomaly) };
+        let may = evidence.possibility == Possibility::May;
+        // If the settings are at fault, propose what repairs them in Bellwether's protocol, even if Kafka still has a
+        // finding afterwards.
         let judge = if finding.is_some() { protocol } else { Protocol::Design };
-        let remedy = if may { self.remedy(setup, harm, judge) } else { None };
+        let remedy = if may { self.remedy(setup, anomaly, judge) } else { None };
         let on_kafka = match &remedy {
-            Some(changes) => self.finding(&setup.changed(changes), harm),
+            Some(changes) => self.finding(&setup.changed(changes), anomaly),
             None if may => None,
-            None => self.finding(setup, harm),
+            None => self.finding(setup, anomaly),
         };
-        // A "never" also says that Kafka does not differ, unless it names a finding.
-        let is_open = !may && self.climb(setup, harm, Protocol::Kafka44).possibility == Possibility::Undecided;
+        // A "never" without a finding also claims that Kafka does not differ, so the search of Kafka's model must be
+        // decided too.
+        let is_undecided =
+            !may && self.evidence(setup, anomaly, Protocol::Kafka44).possibility == Possibility::Undecided;
         let example = |search: &Search| search.example(self.known[&search.key()].choices.as_deref()?);
         let explored = |search: &Search| search.explored(&self.known[&search.key()]);
         Answer {
-            harm,
-            possibility: if is_open { Possibility::Undecided } else { climb.possibility },
-            example: climb.made.last().and_then(example),
+            anomaly,
+            possibility: if is_undecided { Possibility::Undecided } else { evidence.possibility },
+            example: evidence.searched.last().and_then(example),
             finding,
             remedy,
             on_kafka,
-            explored: climb.made.iter().map(explored).collect(),
+            explored: evidence.searched.iter().map(explored).collect(),
         }
     }
 
-    /// Why Apache Kafka allows a harm that our design rules out.
-    fn finding(&mut self, setup: &Setup, harm: Harm) -> Option<Finding> {
-        if self.climb(setup, harm, Protocol::Design).possibility != Possibility::Never {
+    /// Why Apache Kafka allows an anomaly that Bellwether's protocol rules out.
+    fn finding(&mut self, setup: &Setup, anomaly: Anomaly) -> Option<Finding> {
+        if self.evidence(setup, anomaly, Protocol::Design).possibility != Possibility::Never {
             return None;
         }
-        let kafka = self.climb(setup, harm, Protocol::Kafka44);
-        let last = kafka.made.last().filter(|_| kafka.possibility == Possibility::May)?;
+        let kafka = self.evidence(setup, anomaly, Protocol::Kafka44);
+        let last = kafka.searched.last().filter(|_| kafka.possibility == Possibility::May)?;
         Some(last.finding.unwrap_or(UNNAMED))
     }
 
-    fn climb(&mut self, setup: &Setup, harm: Harm, protocol: Protocol) -> Climb {
-        let mut searches = ladder::searches(setup, harm);
+    fn evidence(&mut self, setup: &Setup, anomaly: Anomaly, protocol: Protocol) -> Evidence {
+        let mut searches = plan::searches(setup, anomaly);
         if protocol != Protocol::Design {
-            // The order only saves time, and chooses the example: first what the settings allow, then the findings.
-            let design = self.climb(setup, harm, Protocol::Design);
-            let allowed = design.made.last().filter(|_| design.possibility == Possibility::May);
+            // The order does not change the answer, but it saves time and chooses the example. First comes the bound in
+            // which the settings are at fault, then the bounds of the findings.
+            let design = self.evidence(setup, anomaly, Protocol::Design);
+            let allowed = design.searched.last().filter(|_| design.possibility == Possibility::May);
             searches.sort_by_key(|search| (Some(search) != allowed, search.finding.is_none()));
         }
-        let mut climb = Climb { possibility: Possibility::Never, made: Vec::new() };
+        let mut evidence = Evidence { possibility: Possibility::Never, searched: Vec::new() };
         for search in searches {
             let search = Search { protocol, ..search };
-            climb.possibility = climb.possibility.max(self.found(&search).possibility());
-            climb.made.push(search);
-            if climb.possibility == Possibility::May {
+            evidence.possibility = evidence.possibility.max(self.found(&search).possibility());
+            evidence.searched.push(search);
+            if evidence.possibility == Possibility::May {
                 break;
             }
         }
-        // The model has no record that fails to arrive, and with acks=0 nobody would notice one.
-        if harm == Harm::Lost(Log::Topic) && setup.producer.acks == Acks::None {
-            climb.possibility = Possibility::May;
+        // The model never drops a produce request. With acks=0 that can happen, and the producer would not notice.
+        if anomaly == Anomaly::Lost(Log::Topic) && setup.producer.acks == Acks::None {
+            evidence.possibility = Possibility::May;
         }
-        climb
+        evidence
     }
 
-    fn found(&mut self, search: &Search) -> &Found {
+    fn found(&mut self, search: &Search) -> &SearchResult {
         self.known.entry(search.key()).or_insert_with(|| search.run(&self.limits, self.progress))
     }
 
     /// Tries the sets of changes by size. Within a size, the order of [`Setup::changes`] decides.
-    fn remedy(&mut self, setup: &Setup, harm: Harm, protocol: Protocol) -> Option<Vec<Change>> {
-        let all = setup.changes(harm);
+    fn remedy(&mut self, setup: &Setup, anomaly: Anomaly, protocol: Protocol) -> Option<Vec<Change>> {
+        let all = setup.changes(anomaly);
         let mut sets: Vec<u32> = (1..1 << all.len()).collect();
         sets.sort_by_key(|set| set.count_ones());
         let chosen = |set: u32| (0..).zip(&all).filter(|(nth, _)| set >> nth & 1 == 1).map(|(_, c)| *c).collect();
         sets.into_iter().map(chosen).find(|changes: &Vec<Change>| {
             let changed = setup.changed(changes);
-            changed.producer.is_valid() && self.climb(&changed, harm, protocol).possibility == Possibility::Never
+            changed.producer.is_valid() && self.evidence(&changed, anomaly, protocol).possibility == Possibility::Never
         })
     }
 }
 
-/// The finding for which a "never" or "same" of the table does not hold on Apache Kafka, with three replicas.
+/// The finding that turns a "never" or "same" of the table into "may" on Apache Kafka, with three replicas.
 pub(super) fn on_kafka(setting: &Setting, question: Question) -> Option<Finding> {
-    let search = ladder::reelection(setting, question)?;
+    let search = plan::reelection(setting, question)?;
     let mut advisor = Advisor::new(Limits { threads: 1, max_memory: u64::MAX, max_time: Duration::MAX }, None);
     let found = advisor.found(&Search { protocol: Protocol::Kafka44, ..search });
     search.finding.filter(|_| found.choices.is_some())

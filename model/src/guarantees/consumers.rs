@@ -1,5 +1,5 @@
-//! What the consumers of a group get of each record, depending on whether they commit before or after processing.
-//! Derived from the group model, for each protocol and each kind of fault.
+//! Whether a consumer group can skip a record or process it twice, depending on whether its members commit before or
+//! after processing. The answers come from the group model, for each protocol and each kind of fault.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -21,7 +21,8 @@ use crate::set::Set;
 pub enum Fault {
     /// Only joins: no fault. Clients drop records they are processing when a partition is revoked.
     RebalanceCareless,
-    /// The same, but clients finish those records before they give up a partition, as in all cases below.
+    /// Only joins, but clients finish their records before they give up a partition. They also do so with all faults
+    /// below.
     Rebalance,
     /// The coordinator moves to another broker.
     Failover,
@@ -37,7 +38,7 @@ pub enum Fault {
 
 /// A consumer configuration and a fault.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-pub struct Reading {
+pub struct ConsumerSetting {
     /// group.protocol: `classic` or `consumer`.
     pub protocol: &'static str,
     /// Whether clients commit `after` processing a record, or `before`.
@@ -48,14 +49,14 @@ pub struct Reading {
 
 /// The answers for one consumer configuration.
 #[derive(Clone, PartialEq, Debug, Serialize)]
-pub struct ReadingRow {
+pub struct ConsumerRow {
     /// The configuration.
-    pub config: Reading,
+    pub config: ConsumerSetting,
     /// Can a record below the committed offset remain unprocessed for good? `never`, `may`, or null: undecided.
     pub skipped: Option<&'static str>,
     /// Can a record be processed twice?
     pub twice: Option<&'static str>,
-    /// A shortest exchange for each, under the names of these two fields.
+    /// A shortest example for each `may`, under the key `skipped` or `twice`.
     pub witness: BTreeMap<&'static str, Witness>,
     /// The exploration behind the answers.
     pub explored: Exploration,
@@ -90,24 +91,24 @@ impl Fault {
     }
 }
 
-impl Reading {
+impl ConsumerSetting {
     /// Every configuration in the table.
-    pub fn all() -> Vec<Reading> {
+    pub fn all() -> Vec<ConsumerSetting> {
         let mut all = Vec::new();
         for commit in ["after", "before"] {
             for protocol in ["classic", "consumer"] {
-                all.extend(Fault::ALL.map(|fault| Reading { protocol, commit, fault }));
+                all.extend(Fault::ALL.map(|fault| ConsumerSetting { protocol, commit, fault }));
             }
         }
         all
     }
 
-    /// Whether Kafka's documentation promises the answer `never` to (skipped, twice): at least once means that nothing
-    /// is skipped, at most once that nothing is processed twice. The documentation does not mention late requests, and
-    /// it does say that offsets expire.
-    pub fn promised(&self) -> (bool, bool) {
-        let told = !matches!(self.fault, Fault::Late | Fault::Retention);
-        (self.commit == "after", self.commit == "before" && told)
+    /// Whether Kafka's documentation guarantees the answer `never`, for skipped and for repeated records. At least once
+    /// means that nothing is skipped, and at most once that nothing is processed twice. Two faults are exempt from at
+    /// most once: the documentation does not mention late requests, and it says that offsets expire.
+    pub fn guaranteed(&self) -> (bool, bool) {
+        let is_covered = !matches!(self.fault, Fault::Late | Fault::Retention);
+        (self.commit == "after", self.commit == "before" && is_covered)
     }
 
     /// The bound to explore: one partition, two records, and two clients that join (for retention, one that joins
@@ -134,8 +135,8 @@ impl Reading {
     }
 }
 
-/// The questions for the group model: can a record be skipped, and can one be processed twice? The third asks whether
-/// auto.offset.reset can matter once the group has begun to read.
+/// The questions for the group model: can a record be skipped, and can a record be processed twice? A third question
+/// asks whether auto.offset.reset can matter after the group has begun to read.
 pub(super) struct SkippedTwice;
 
 /// Whether a client has found no offset, although the first record is processed and the second is not.
@@ -157,11 +158,15 @@ impl Ask<Groups> for SkippedTwice {
 }
 
 /// Derives the rows of some consumer configurations.
-pub fn derive_readings(readings: &[Reading], limits: &Limits, progress: Option<Progress<'_>>) -> Vec<ReadingRow> {
-    readings.iter().map(|reading| row(*reading, limits, progress)).collect()
+pub fn derive_consumers(
+    settings: &[ConsumerSetting],
+    limits: &Limits,
+    progress: Option<Progress<'_>>,
+) -> Vec<ConsumerRow> {
+    settings.iter().map(|setting| row(*setting, limits, progress)).collect()
 }
 
-fn row(config: Reading, limits: &Limits, progress: Option<Progress<'_>>) -> ReadingRow {
+fn row(config: ConsumerSetting, limits: &Limits, progress: Option<Progress<'_>>) -> ConsumerRow {
     let bound = config.bound();
     let outcome = explore(&Asked { model: Groups::new(bound), question: SkippedTwice }, &limits.options(), progress);
     let (distinct, depth, exhausted) = (outcome.distinct, outcome.depth, outcome.complete());
@@ -173,7 +178,7 @@ fn row(config: Reading, limits: &Limits, progress: Option<Progress<'_>>) -> Read
             witness.insert(name, Witness { bound: bound.values(), depth: t.depth, steps: t.steps });
         }
     }
-    ReadingRow {
+    ConsumerRow {
         config,
         skipped: answers[0],
         twice: answers[1],
@@ -184,16 +189,16 @@ fn row(config: Reading, limits: &Limits, progress: Option<Progress<'_>>) -> Read
     }
 }
 
-impl ReadingRow {
+impl ConsumerRow {
     /// Whether something can happen that Kafka's documentation rules out.
     pub fn broken(&self) -> bool {
-        let (skipped, twice) = self.config.promised();
+        let (skipped, twice) = self.config.guaranteed();
         skipped && self.skipped == Some("may") || twice && self.twice == Some("may")
     }
 }
 
 /// The rows as text for a terminal.
-pub(super) fn lines(rows: &[ReadingRow]) -> String {
+pub(super) fn lines(rows: &[ConsumerRow]) -> String {
     let mut out = String::new();
     if rows.is_empty() {
         return out;
@@ -212,8 +217,8 @@ pub(super) fn lines(rows: &[ReadingRow]) -> String {
     out
 }
 
-/// The rows as a section of the page, with each exchange printed once.
-pub(super) fn write(out: &mut String, rows: &[ReadingRow]) -> std::fmt::Result {
+/// The rows as a section of the page, with each example printed once.
+pub(super) fn write(out: &mut String, rows: &[ConsumerRow]) -> std::fmt::Result {
     if rows.is_empty() {
         return Ok(());
     }
@@ -222,21 +227,21 @@ pub(super) fn write(out: &mut String, rows: &[ReadingRow]) -> std::fmt::Result {
         out,
         "\n| commit | protocol | what goes wrong | skipped | twice | states | depth |\n|---|---|---|---|---|---:|---:|"
     )?;
-    let mut told: Vec<(&Witness, Vec<String>)> = Vec::new();
+    let mut examples: Vec<(&Witness, Vec<String>)> = Vec::new();
     for r in rows {
         let c = &r.config;
         let mut cell = |name: &'static str, answer: Option<&'static str>| {
             let Some(witness) = r.witness.get(name) else { return format!("**{}**", answer.unwrap_or("?")) };
             let of = format!("{name}: commit {}, {}, {}", c.commit, c.protocol, c.fault.words());
-            let at = match told.iter().position(|(w, _)| w.steps == witness.steps) {
+            let at = match examples.iter().position(|(w, _)| w.steps == witness.steps) {
                 Some(at) => at,
                 None => {
-                    told.push((witness, Vec::new()));
-                    told.len() - 1
+                    examples.push((witness, Vec::new()));
+                    examples.len() - 1
                 }
             };
-            told[at].1.push(of);
-            format!("may ([{0}](#exchange-{0}))", at + 1)
+            examples[at].1.push(of);
+            format!("may ([{0}](#group-example-{0}))", at + 1)
         };
         let (skipped, twice) = (cell("skipped", r.skipped), cell("twice", r.twice));
         let (commit, protocol, fault) = (c.commit, c.protocol, c.fault.words());
@@ -246,8 +251,8 @@ pub(super) fn write(out: &mut String, rows: &[ReadingRow]) -> std::fmt::Result {
             r.distinct, r.explored.depth
         )?;
     }
-    for (n, (witness, of)) in told.iter().enumerate() {
-        writeln!(out, "\n### Exchange {}\n", n + 1)?;
+    for (n, (witness, of)) in examples.iter().enumerate() {
+        writeln!(out, "\n### Group example {}\n", n + 1)?;
         for row in of {
             writeln!(out, "- {row}")?;
         }

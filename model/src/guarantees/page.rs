@@ -1,6 +1,6 @@
 //! The table as a page of the book, and as text for a terminal.
 
-use std::fmt::Write as _;
+use std::fmt::{self, Write as _};
 
 use super::advice::{self, Finding};
 use super::{Election, Exploration, Question, Row, Setting, Table, Witness};
@@ -25,7 +25,7 @@ impl Row {
         (self.word(question).unwrap_or("?"), self.witness.as_ref().and_then(|w| w.of(question)))
     }
 
-    /// The finding for which Apache Kafka does not keep a promise that this row keeps.
+    /// The finding that explains why Apache Kafka does not keep a guarantee that holds in this row.
     pub(super) fn on_kafka(&self, question: Question) -> Option<Finding> {
         let holds = self.word(question) == Some(question.words().0);
         holds.then(|| advice::on_kafka(&self.config, question)).flatten()
@@ -36,8 +36,8 @@ impl Row {
         format!("acks={}, {}, {}", c.acks.name(), c.min_insync_replicas, c.election.words())
     }
 
-    /// What a question is about, as the page lists it. Retries behave the same in many rows, so the page lists them
-    /// once.
+    /// The label of an answer on the page. Retries behave the same in many rows, so their label names only the
+    /// producer.
     fn of(&self, question: Question) -> String {
         let what = question.what();
         if question.is_about_resends() {
@@ -48,8 +48,15 @@ impl Row {
     }
 
     /// Whether the page lists this answer: loss and re-reads are the same with idempotence as without it.
-    fn is_told(&self, question: Question) -> bool {
+    fn is_listed(&self, question: Question) -> bool {
         question.is_about_resends() || !self.config.idempotence
+    }
+}
+
+impl fmt::Display for Setting {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (producer, election, losses) = (self.producer(), self.election.words(), losses(self.lossy_crashes));
+        write!(f, "{producer}, min.insync.replicas={}, {election}, {losses}", self.min_insync_replicas)
     }
 }
 
@@ -61,7 +68,7 @@ impl Setting {
 }
 
 impl Question {
-    fn what(self) -> &'static str {
+    pub(super) fn what(self) -> &'static str {
         match self {
             Question::Lose => "lost",
             Question::Reread => "read again",
@@ -71,7 +78,7 @@ impl Question {
         }
     }
 
-    /// The question that the same explorations may have answered.
+    /// An earlier question whose explorations may also have answered this one.
     fn same_states(self) -> Option<Question> {
         match self {
             Question::Lose | Question::Reread | Question::Duplicate => None,
@@ -82,20 +89,20 @@ impl Question {
 }
 
 impl Witness {
-    /// The exchange as a numbered list.
+    /// The steps as a numbered list.
     pub fn numbered(&self) -> String {
         self.steps.iter().enumerate().map(|(i, step)| format!("{:>2}. {step}\n", i + 1)).collect()
     }
 }
 
-/// The distinct exchanges of a table, in the order of its rows, numbered from 1.
+/// The distinct witnesses of a table, in the order of its rows, numbered from 1.
 struct Witnesses<'a>(Vec<(&'a Witness, Vec<String>)>);
 
 impl<'a> Witnesses<'a> {
     fn of(table: &'a Table) -> Self {
         let mut all: Vec<(&Witness, Vec<String>)> = Vec::new();
         for row in &table.rows {
-            for question in Question::ALL.into_iter().filter(|q| row.is_told(*q)) {
+            for question in Question::ALL.into_iter().filter(|q| row.is_listed(*q)) {
                 let Some(witness) = row.answer(question).1 else { continue };
                 let of = row.of(question);
                 match all.iter_mut().find(|(w, _)| w.steps == witness.steps) {
@@ -112,7 +119,7 @@ impl<'a> Witnesses<'a> {
         let (word, witness) = row.answer(question);
         let number = witness.and_then(|w| self.0.iter().position(|(known, _)| known.steps == w.steps));
         match number.map(|n| n + 1) {
-            Some(n) => format!("{word} ([{n}](#witness-{n}))"),
+            Some(n) => format!("{word} ([{n}](#example-{n}))"),
             None => match row.on_kafka(question) {
                 Some(finding) => format!("**{word}** ([Kafka: {}]({}))", question.words().1, finding.page),
                 None => format!("**{word}**"),
@@ -177,7 +184,7 @@ pub fn page(table: &Table) -> String {
     out
 }
 
-fn write_page(out: &mut String, table: &Table) -> std::fmt::Result {
+fn write_page(out: &mut String, table: &Table) -> fmt::Result {
     let witnesses = Witnesses::of(table);
     out.push_str(include_str!("page/head.md.in"));
     writeln!(out, "\n| acks | min.insync.replicas | election | lost: 0 | 1 | 2 | read again: 0 | 1 | 2 |")?;
@@ -195,7 +202,7 @@ fn write_page(out: &mut String, table: &Table) -> std::fmt::Result {
     }
     out.push_str(include_str!("page/producers.md.in"));
     write_producers(out, table, &witnesses)?;
-    out.push_str(include_str!("page/beside.md.in"));
+    out.push_str(include_str!("page/compared.md.in"));
     write_documented(out, table)?;
     writeln!(out, "\n| producer | documented | derived |\n|---|---|---|")?;
     for (what, question, acks, idempotence, documented) in DOCUMENTED_OF_PRODUCERS {
@@ -203,9 +210,12 @@ fn write_page(out: &mut String, table: &Table) -> std::fmt::Result {
         writeln!(out, "| {what} | {documented} | {} |", words(table.rows.iter().filter(of), *question))?;
     }
     out.push_str(include_str!("page/differences.md.in"));
-    writeln!(out, "\n## The witnesses\n\nEach is a shortest exchange within its bound. Some prove several answers.")?;
+    writeln!(
+        out,
+        "\n## Examples for replication\n\nEach example is a shortest one within its bound. Some prove several answers."
+    )?;
     for (n, (witness, rows)) in witnesses.0.iter().enumerate() {
-        writeln!(out, "\n### Witness {}\n", n + 1)?;
+        writeln!(out, "\n### Example {}\n", n + 1)?;
         for of in rows {
             writeln!(out, "- {of}")?;
         }
@@ -215,12 +225,12 @@ fn write_page(out: &mut String, table: &Table) -> std::fmt::Result {
     super::consumers::write(out, &table.consumers)
 }
 
-/// The bounds behind each promise that was not broken.
-fn write_exhausted(out: &mut String, table: &Table) -> std::fmt::Result {
-    out.push_str(include_str!("page/exhausted.md.in"));
+/// Lists the bounds that were explored for each guarantee that holds.
+fn write_exhausted(out: &mut String, table: &Table) -> fmt::Result {
+    out.push_str(include_str!("page/explored.md.in"));
     for question in Question::ALL {
         let mut all: Vec<(String, Vec<&Exploration>)> = Vec::new();
-        for row in table.rows.iter().filter(|r| r.is_told(question) && r.answer(question).1.is_none()) {
+        for row in table.rows.iter().filter(|r| r.is_listed(question) && r.answer(question).1.is_none()) {
             let name = row.of(question);
             let of = match all.iter().position(|(known, _)| *known == name) {
                 Some(at) => at,
@@ -237,13 +247,13 @@ fn write_exhausted(out: &mut String, table: &Table) -> std::fmt::Result {
         }
         for (name, explored) in all {
             let states: u64 = explored.iter().map(|e| e.distinct).sum();
-            // Two in flight include the case of one, and duplicates and reordering are looked for in the same states.
-            let told = table.rows.iter().any(|r| {
-                r.is_told(question)
+            // Two requests in flight include the case of one, and one search looks for both duplicates and reordering.
+            let is_repeated = table.rows.iter().any(|r| {
+                r.is_listed(question)
                     && r.of(question) == name
                     && question.same_states().is_some_and(|q| r.explored(q) == r.explored(question))
             });
-            if told {
+            if is_repeated {
                 writeln!(
                     out,
                     "\n{name}: in the same states as for \"{}\"",
@@ -261,8 +271,8 @@ fn write_exhausted(out: &mut String, table: &Table) -> std::fmt::Result {
     Ok(())
 }
 
-/// What Kafka's documentation says about configurations (acks, min.insync.replicas, election): label, question, rows,
-/// words.
+/// A statement of Kafka's documentation: a label, the question, the rows that it covers (acks, min.insync.replicas,
+/// election), and the statement in words.
 type Documented = (&'static str, Question, &'static [(Acks, u32, Election)], &'static str);
 
 /// What Kafka's documentation says about some configurations. The page prints the derived answers next to it.
@@ -334,7 +344,7 @@ const DOCUMENTED: &[Documented] = &[
     ),
 ];
 
-/// The same for producers: label, question, acks, idempotence, words.
+/// The documentation's statements about producers: a label, the question, acks, idempotence, and the statement.
 const DOCUMENTED_OF_PRODUCERS: &[(&str, Question, Acks, bool, &str)] = &[
     ("acks=0, twice", Question::Duplicate, Acks::None, false, "no, because nothing is retried"),
     ("acks=0, out of order", Question::Reorder, Acks::None, false, "no, only gaps"),
@@ -357,11 +367,11 @@ fn words<'a>(rows: impl Iterator<Item = &'a Row>, question: Question) -> String 
 }
 
 /// One line per kind of producer: the answer if all of its rows agree, otherwise every distinct answer.
-fn write_producers(out: &mut String, table: &Table, witnesses: &Witnesses<'_>) -> std::fmt::Result {
-    let mut told: Vec<String> = Vec::new();
+fn write_producers(out: &mut String, table: &Table, witnesses: &Witnesses<'_>) -> fmt::Result {
+    let mut listed: Vec<String> = Vec::new();
     for row in &table.rows {
         let name = row.config.producer();
-        if told.contains(&name) {
+        if listed.contains(&name) {
             continue;
         }
         write!(out, "| {name} |")?;
@@ -376,12 +386,12 @@ fn write_producers(out: &mut String, table: &Table, witnesses: &Witnesses<'_>) -
             write!(out, " {} |", cells.join(", "))?;
         }
         writeln!(out)?;
-        told.push(name);
+        listed.push(name);
     }
     Ok(())
 }
 
-fn write_documented(out: &mut String, table: &Table) -> std::fmt::Result {
+fn write_documented(out: &mut String, table: &Table) -> fmt::Result {
     for (what, question, which, documented) in DOCUMENTED {
         write!(out, "| {what} | {documented} |")?;
         for n in 0..=2 {

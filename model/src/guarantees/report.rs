@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::advice::Finding;
-use super::{Question, Row, Table, lines, page, shares, transactions};
+use super::{Question, Row, Table, Witness, lines, page, shares, transactions};
 
 /// Everything that `bellwether guarantees` derives. Its JSON form is the command's output contract.
 #[derive(Clone, PartialEq, Debug, Serialize)]
@@ -20,7 +20,7 @@ pub struct Report {
     kafka: Vec<Difference>,
 }
 
-/// An answer of the table that is "never" or "same" only in our design.
+/// An answer of the table that is "never" or "same" only in Bellwether's protocol.
 #[derive(Clone, PartialEq, Debug, Serialize)]
 struct Difference {
     /// The index of its row.
@@ -68,13 +68,49 @@ impl Report {
             || self.shares.iter().any(shares::Row::broken)
     }
 
+    /// The number of rows of all models.
+    #[doc(hidden)]
+    pub fn row_count(&self) -> usize {
+        self.table.rows.len() + self.table.consumers.len() + self.transactions.len() + self.shares.len()
+    }
+
+    /// Describes each row that allows what Kafka's documentation rules out, with the steps that lead there.
+    #[doc(hidden)]
+    pub fn violations(&self) -> Vec<String> {
+        fn describe<'a>(row: String, witnesses: impl IntoIterator<Item = &'a Witness>) -> String {
+            let steps: String = witnesses.into_iter().map(Witness::numbered).collect();
+            format!("VIOLATED, although Kafka guarantees it: {row}\n{steps}")
+        }
+        let mut all = Vec::new();
+        for row in &self.table.rows {
+            for question in Question::ALL.into_iter().filter(|question| row.config.guaranteed(*question)) {
+                let witness = row.witness.as_ref().and_then(|witnesses| witnesses.of(question));
+                all.extend(witness.map(|witness| describe(format!("{} ({})", question.what(), row.config), [witness])));
+            }
+        }
+        let consumers = self.table.consumers.iter().filter(|row| row.broken());
+        all.extend(consumers.map(|row| describe(format!("{:?}", row.config), row.witness.values())));
+        let transactions = self.transactions.iter().filter(|row| row.broken());
+        all.extend(transactions.map(|row| describe(format!("{:?}", row.config), row.witness.values())));
+        let shares = self.shares.iter().filter(|row| row.broken());
+        all.extend(shares.map(|row| describe(row.fault.to_owned(), &row.design.witnesses)));
+        all
+    }
+
+    /// Whether the model of Apache Kafka 4.4 violates a guarantee that holds in Bellwether's protocol.
+    #[doc(hidden)]
+    pub fn kafka_differs(&self) -> bool {
+        !self.kafka.is_empty() || self.shares.iter().any(|row| !row.kafka.witnesses.is_empty())
+    }
+
     /// All rows as text for a terminal.
     pub fn lines(&self) -> String {
         let mut out = lines(&self.table) + &transactions::lines(&self.transactions);
         if let Some(Difference { finding, .. }) = self.kafka.first() {
             out += &format!(
-                "\nThis is our design. On Apache Kafka 4.4, {} of the answers under \"lost\" and \"read again\" do not hold \
-                 with three replicas:\n{} (specs/{}).\nspecs/guarantees.md marks them.\n",
+                "\nThese answers are for Bellwether's protocol. On Apache Kafka 4.4, {} of the answers under \
+                 \"lost\" and \"read again\" do not hold with three replicas:\n{} (specs/{}).\n\
+                 specs/guarantees.md marks them.\n",
                 self.kafka.len(),
                 finding.cause,
                 finding.page
@@ -83,7 +119,7 @@ impl Report {
         out + &shares::lines(&self.shares)
     }
 
-    /// The tables and their witnesses as one page. `specs/` has them as two.
+    /// The tables and their witnesses as one page. In `specs/`, that page is split in two.
     pub fn page(&self) -> String {
         page(&self.table) + &transactions::section(&self.transactions) + &shares::section(&self.shares)
     }

@@ -1,4 +1,4 @@
-//! What the members of a share group get of each record, in our design and in Apache Kafka's.
+//! Whether a share group can skip a record or deliver it again, in Bellwether's protocol and in Apache Kafka's.
 
 use std::fmt::Write as _;
 
@@ -57,11 +57,11 @@ pub struct Row {
 #[derive(Clone, PartialEq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Answers {
-    /// Can the group pass a record that is not finished?
+    /// Can the start offset pass a record that is not finished?
     pub skipped: Option<&'static str>,
     /// Can the current leader deliver a record after its accept was confirmed?
     pub again: Option<&'static str>,
-    /// A shortest exchange for each answer that is `may`, in this order.
+    /// A shortest example for each answer that is `may`, in this order.
     pub witnesses: Vec<Witness>,
     /// The exploration behind the answers.
     pub explored: Exploration,
@@ -95,7 +95,7 @@ impl Row {
         self.answers().iter().all(Option::is_some)
     }
 
-    /// Whether our design allows what KIP-932 rules out.
+    /// Whether Bellwether's protocol allows what KIP-932 rules out.
     pub fn broken(&self) -> bool {
         !self.design.witnesses.is_empty()
     }

@@ -4,13 +4,13 @@
 #[doc(hidden)]
 pub const WITNESSES: &str = "witnesses.md";
 
-/// The sections that move, by the start of their headings, with the start of their anchors.
+/// The sections that move to the evidence: how their headings begin, and how their anchors begin.
 const MOVED: [(&str, &str); 5] = [
-    ("## The witnesses", "the-witnesses"),
-    ("### Witness ", "witness-"),
+    ("## Examples for replication", "examples-for-replication"),
+    ("### Example ", "example-"),
     ("## What was explored", "what-was-explored"),
-    ("### Exchange ", "exchange-"),
-    ("### Exchanges with transactions", "exchanges-with-transactions"),
+    ("### Group example ", "group-example-"),
+    ("### Examples for transactions", "examples-for-transactions"),
 ];
 
 /// Returns the tables of a page, and the page [`WITNESSES`] to which they link.
@@ -22,10 +22,10 @@ pub fn split(page: &str) -> (String, String) {
         if line.starts_with('#') {
             moves = MOVED.iter().any(|(heading, _)| line.starts_with(heading));
         }
-        // The exchanges leave the sections of their tables, so they need their own.
+        // These examples are subsections of their tables. On the other page, they need sections of their own.
         let line = match line {
-            "### Exchange 1\n" => "## Exchanges in groups\n\n### Exchange 1\n",
-            "### Exchanges with transactions\n" => "## Exchanges with transactions\n",
+            "### Group example 1\n" => "## Examples for consumer groups\n\n### Group example 1\n",
+            "### Examples for transactions\n" => "## Examples for transactions\n",
             _ => line,
         };
         if moves { &mut evidence } else { &mut tables }.push_str(line);

@@ -1,5 +1,5 @@
-//! What the readers of a transactional process get of each input. Derived from the model of transactions, for each
-//! protocol version, way to commit offsets, isolation level and kind of fault.
+//! Whether the output of a transactional process can be lost, duplicated or torn. The answers come from the model of
+//! transactions, for each protocol version, way to commit offsets, isolation level and kind of fault.
 
 mod text;
 
@@ -38,7 +38,7 @@ pub enum Fault {
     Zombie,
     /// The coordinator aborts a transaction that takes too long.
     Timeout,
-    /// A message arrives after its sender has given it up.
+    /// A message arrives after its sender has given up on it.
     Late,
     /// A late message and an abort.
     LateAndAbort,
@@ -70,9 +70,9 @@ pub struct Row {
     pub lost: Option<&'static str>,
     /// Can a reader get the same output of an input twice?
     pub duplicated: Option<&'static str>,
-    /// Can one record of a transaction take effect, and the other one never?
+    /// Can one record of a transaction take effect, while the other one never does?
     pub torn: Option<&'static str>,
-    /// A shortest exchange for each `may`, under the names of these three fields.
+    /// A shortest example for each `may`, under the names of these three fields.
     pub witness: BTreeMap<&'static str, Witness>,
     /// The exploration behind the answers. Both isolation levels share it.
     pub explored: Exploration,
@@ -109,9 +109,9 @@ impl Fault {
 }
 
 impl Setting {
-    /// Whether Kafka promises `never` to each of [`QUESTIONS`]. Late messages are the known exception: for the protocol
+    /// Whether Kafka guarantees `never` to each of [`QUESTIONS`]. Late messages are the known exception: for the protocol
     /// before KIP-890 (KAFKA-17754), and for a consumer's commits.
-    fn promised(&self) -> [bool; 3] {
+    fn guaranteed(&self) -> [bool; 3] {
         let late = self.fault.bound().late > 0;
         if late && self.transaction_version < 2 {
             return [false; 3];
@@ -151,10 +151,10 @@ impl Row {
     /// Whether something can happen that Kafka's documentation rules out.
     pub fn broken(&self) -> bool {
         self.config
-            .promised()
+            .guaranteed()
             .into_iter()
             .zip(self.answers())
-            .any(|(promised, answer)| promised && answer == Some("may"))
+            .any(|(guaranteed, answer)| guaranteed && answer == Some("may"))
     }
 
     fn answers(&self) -> [Option<&'static str>; 3] {
@@ -199,7 +199,7 @@ mod tests {
 
     use super::*;
 
-    /// The row that promises exactly once, without one rule.
+    /// The row that guarantees exactly once, without one rule.
     fn without(rule: Rule, fault: Fault) -> Row {
         let model =
             Pipeline { protocol: Transactions::mutant(fault.bound(), rule), commit: OffsetCommit::InTransaction };

@@ -1,11 +1,11 @@
-//! The derived table: what it must say, that it can say the opposite, and that its page is up to date.
+//! The derived table: its answers, that it notices a violated guarantee, and that its page is up to date.
 
 use std::time::Duration;
 
 use bellwether_model::engine::{Options, explore};
 use bellwether_model::guarantees::transactions::{self, Fault, Isolation, OffsetCommit};
 use bellwether_model::guarantees::{
-    Election, Limits, Promise, Question, Report, Setting, Table, answer_of, derive, page, split,
+    Election, GuaranteeModel, Limits, Question, Report, Setting, Table, answer_of, derive, page, split,
 };
 use bellwether_model::replication::bounds::NOTHING;
 use bellwether_model::replication::{Acks, Bound, Noted};
@@ -43,7 +43,7 @@ fn every_configuration_has_one_row() {
 }
 
 #[test]
-fn records_are_lost_by_one_lossy_crash_without_an_elr_and_by_two_with_it() {
+fn records_are_lost_by_one_crash_with_data_loss_without_an_elr_and_by_two_with_it() {
     for (election, losses) in [(Election::Clean, 1), (Election::CleanElr, 2)] {
         let table = table(&[setting(Acks::All, 2, election, losses)]);
         let row = &table.rows[0];
@@ -59,11 +59,11 @@ fn records_are_lost_by_one_lossy_crash_without_an_elr_and_by_two_with_it() {
 }
 
 #[test]
-fn one_lossy_crash_of_two_brokers_loses_records_only_without_an_elr() {
+fn a_crash_with_data_loss_among_two_brokers_loses_records_only_without_an_elr() {
     let one = Bound { brokers: 2, records: 1, acks_all: true, crashes: 1, lossy: 1, shrinks: 1, ..NOTHING };
     for elr in [true, false] {
-        let promise = Promise::new(Bound { elr, ..one }, Noted::Acknowledged, Question::Lose);
-        let outcome = explore(&promise, &Options { stop_at: 1, ..Options::default() }, None);
+        let model = GuaranteeModel::new(Bound { elr, ..one }, Noted::Acknowledged, Question::Lose);
+        let outcome = explore(&model, &Options { stop_at: 1, ..Options::default() }, None);
         assert_eq!((outcome.complete(), outcome.discoveries[0].is_none()), (elr, elr));
     }
 }
@@ -74,8 +74,8 @@ fn acks_0_and_1_lose_records_of_a_deposed_leader_without_any_crash() {
         let bound = Bound { brokers: 2, records: 1, elections: 1, min_isr: min, ..NOTHING };
         let bound = Bound { acks0: acks == Acks::None, acks1: acks == Acks::One, ..bound };
         let steps = |noted| {
-            let promise = Promise::new(bound, noted, Question::Lose);
-            explore(&promise, &Options::default(), None).discoveries[0].as_ref().map(|t| t.steps.clone())
+            let model = GuaranteeModel::new(bound, noted, Question::Lose);
+            explore(&model, &Options::default(), None).discoveries[0].as_ref().map(|t| t.steps.clone())
         };
         let lost = steps(Noted::Sent).unwrap();
         assert!(lost.len() == 3 && lost[1].contains(&format!("broker 0: produce, acks={}", acks.name())), "{lost:?}");
@@ -104,7 +104,7 @@ fn retries_cause_duplicates_and_reordering_only_without_idempotence() {
     let settings =
         [plain(Acks::None), plain(Acks::One), plain(Acks::All), Setting { idempotence: true, ..plain(Acks::All) }];
     let (never, may) = (Some("never"), Some("may"));
-    let mut made = Vec::new();
+    let mut finished = Vec::new();
     for (setting, again) in settings.into_iter().zip([never, may, may, never]) {
         // Other tests cover loss and re-reads; these answers take longer.
         let answers = [Question::Duplicate, Question::Reorder, Question::ReorderInFlight1]
@@ -112,14 +112,14 @@ fn retries_cause_duplicates_and_reordering_only_without_idempotence() {
         let words = answers.each_ref().map(|(word, ..)| *word);
         assert_eq!(words, [again, again, never], "{setting:?}");
         for (question, (word, witness, explored)) in Question::ALL[2..].iter().zip(answers) {
-            assert!(setting.promised(*question) == (word == never), "{setting:?} {question:?}");
+            assert!(setting.guaranteed(*question) == (word == never), "{setting:?} {question:?}");
             assert_eq!(witness.is_some(), word == may);
             assert!(explored.iter().all(|e| e.exhausted) || word == may);
-            made.extend(witness.map(|w| (setting.acks.name(), *question, w)));
+            finished.extend(witness.map(|w| (setting.acks.name(), *question, w)));
         }
     }
-    assert_eq!(made.len(), 4);
-    for (acks, question, witness) in made {
+    assert_eq!(finished.len(), 4);
+    for (acks, question, witness) in finished {
         assert_eq!(witness.steps.len(), 2, "{acks}: {:?}", witness.steps);
         assert!(witness.steps[1].contains("record 0 again: at offset 1"), "{:?}", witness.steps);
         let late = witness.steps[0].contains("record 1: at offset 0") && witness.steps[0].contains("did not arrive");
@@ -128,15 +128,18 @@ fn retries_cause_duplicates_and_reordering_only_without_idempotence() {
 }
 
 #[test]
-fn a_table_that_promises_less_than_kafkas_documentation_is_broken() {
+fn a_table_that_guarantees_less_than_kafkas_documentation_is_broken() {
     let mut table = table(&[setting(Acks::All, 2, Election::Clean, 1)]);
     assert!(!table.broken());
     table.rows[0].config.lossy_crashes = 0;
     assert!(table.broken());
+    let violations = Report::new(table.clone(), Vec::new()).violations();
+    let expected = "it: lost (acks=all, min.insync.replicas=2, clean, no ELR, no loss)\n 1. ";
+    assert!(violations.len() == 2 && violations[0].contains(expected), "{violations:?}");
     table.rows[0].config.acks = Acks::One;
     assert!(table.broken(), "records that were read stay the same with any acks");
     table.rows[0].reread = Some("same");
-    assert!(!table.broken(), "acks=1 promises nothing");
+    assert!(!table.broken(), "acks=1 guarantees nothing");
     table.rows[0].config.acks = Acks::None;
     assert!(table.broken(), "acks=0 never retries");
     table.rows[0].config = Setting { acks: Acks::All, idempotence: true, lossy_crashes: 1, ..table.rows[0].config };
@@ -152,8 +155,8 @@ fn exactly_once_needs_kip_890_offsets_in_the_transaction_and_read_committed() {
     let mut rows = transactions::derive(&LIMITS, None);
     let (section, witnesses) = split(&transactions::section(&rows));
     assert!(TABLES.contains(&section), "specs/guarantees.md is stale");
-    let (head, exchanges) = witnesses.split_once("\n## ").unwrap();
-    assert!(WITNESSES.starts_with(head) && WITNESSES.ends_with(exchanges), "specs/witnesses.md is stale");
+    let (head, examples) = witnesses.split_once("\n## ").unwrap();
+    assert!(WITNESSES.starts_with(head) && WITNESSES.ends_with(examples), "specs/witnesses.md is stale");
     assert!(Report::new(table(&[]), rows.clone()).table.ok);
 
     let setup = |row: &transactions::Row| (row.config.transaction_version, row.config.commit, row.config.isolation);
@@ -162,7 +165,7 @@ fn exactly_once_needs_kip_890_offsets_in_the_transaction_and_read_committed() {
         assert_eq!(safe, setup(row) == (2, OffsetCommit::InTransaction, Isolation::ReadCommitted), "{:?}", row.config);
     }
 
-    // KAFKA-17754 is known in the older protocol. In the newer one it would break a promise.
+    // KAFKA-17754 is known in the older protocol. In the newer one it would violate a guarantee.
     let older = (1, OffsetCommit::InTransaction, Isolation::ReadCommitted);
     let late = rows.iter_mut().find(|row| setup(row) == older && row.config.fault == Fault::Late).unwrap();
     assert_eq!(late.torn, Some("may"));
@@ -187,6 +190,16 @@ fn the_page_has_the_rows_of_share_groups_and_only_kafka_breaks_them() {
     assert!(!Report::new(table(&[]), Vec::new()).with_shares(cut_short).table.ok);
 }
 
+#[test]
+fn the_page_has_the_prose_of_its_templates() {
+    let (expected, _) = split(&page(&table(&[])));
+    let prose = |page: &str| {
+        let lines = page.lines().filter(|l| !l.starts_with('|'));
+        lines.take_while(|l| *l != "## Consumers of a group").map(str::to_owned).collect::<Vec<_>>()
+    };
+    assert_eq!(prose(TABLES), prose(&format!("{expected}\n")), "specs/guarantees.md is stale");
+}
+
 mod deep {
     use super::*;
 
@@ -202,16 +215,9 @@ mod deep {
             assert_eq!(resent.clone().count(), if row.config.acks == Acks::None { 0 } else { 2 });
             for w in [&witness.lose, &witness.reread].into_iter().chain(resent) {
                 let w = w.as_ref().unwrap_or_else(|| panic!("a witness of {:?}", row.config));
-                let exchange = w.numbered();
-                assert!(WITNESSES.contains(&exchange), "specs/witnesses.md is stale: {:?}\n{exchange}", row.config);
+                let example = w.numbered();
+                assert!(WITNESSES.contains(&example), "specs/witnesses.md is stale: {:?}\n{example}", row.config);
             }
         }
-        // The prose around the table is part of the page.
-        let (now, _) = split(&page(&table));
-        let prose = |page: &str| {
-            let lines = page.lines().filter(|l| !l.starts_with('|'));
-            lines.take_while(|l| *l != "## Consumers of a group").map(str::to_owned).collect::<Vec<_>>()
-        };
-        assert_eq!(prose(TABLES), prose(&format!("{now}\n")), "specs/guarantees.md is stale");
     }
 }

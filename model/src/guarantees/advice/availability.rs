@@ -1,4 +1,4 @@
-//! How many replicas may be down: the model's brokers crash one after the other, and then a record is written.
+//! Finds how many replicas may be down: crashes the model's brokers one by one, and writes a record after each crash.
 
 use serde::Serialize;
 use stateright::Model as _;
@@ -9,15 +9,15 @@ use crate::replication::bounds::{MAX_BROKERS, NOTHING};
 use crate::replication::{Acks, Action, Bound, Log as _, Packed, Replication, healing_rank};
 
 /// Far more steps than any recovery of five brokers takes.
-const MOST_STEPS: usize = 1_000;
+const MAX_STEPS: usize = 1_000;
 
-/// The most replicas of a partition that may be down, once the cluster has noticed it.
+/// How many replicas of a partition may be down, once the controller has fenced them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Availability {
-    /// With so many down, a producer's record is accepted.
+    /// With this many replicas down, writes still succeed.
     pub writes: u32,
-    /// With so many down, consumers also get it.
+    /// With this many replicas down, consumers still get new records.
     pub reads: u32,
     /// False if the topic has more replicas than the model, so that more may be down.
     pub exact: bool,
@@ -55,13 +55,13 @@ pub fn availability(topic: Topic, acks: Acks, elr: bool) -> Availability {
     most
 }
 
-/// Takes such a step if there is one, and then every step of recovery except restarts.
+/// Takes the first wanted step, and then every step of recovery except restarts. `None` if no wanted step is possible.
 fn take(model: &Replication, state: &Packed, is_wanted: impl Fn(&Action) -> bool) -> Option<Packed> {
     let mut state = model.next_state(state, enabled(model, state).into_iter().find(is_wanted)?)?;
-    for _ in 0..MOST_STEPS {
+    for _ in 0..MAX_STEPS {
         let rank = |action: &Action| match action {
             Action::Restart { .. } => None,
-            // The bound allows it only for a broker that is down.
+            // The bound allows fencing only for a broker that is down.
             Action::Fence { .. } => Some(0),
             _ => healing_rank(&state, action),
         };

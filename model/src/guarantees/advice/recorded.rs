@@ -1,12 +1,12 @@
 //! The results of long searches, kept so that an answer takes seconds. A line has the search's key, its number of
-//! states, and `never` or the choices that lead to the harm.
+//! states, and `never` or the choices that lead to the anomaly.
 
 use std::collections::BTreeMap;
 
 use bellwether_trace::IntoMap as _;
 
-use super::search::{Found, Search};
-use super::{Advisor, Consumer, Harm, Idempotence, Log, MOST_LOSSY_STOPS, Producer, Setup, Topic, ladder};
+use super::search::{Search, SearchResult};
+use super::{Advisor, Anomaly, Consumer, Idempotence, Log, MAX_CRASHES_WITH_DATA_LOSS, Producer, Setup, Topic, plan};
 use crate::guarantees::{Question, Setting};
 use crate::kafka::Protocol;
 use crate::replication::Acks;
@@ -14,10 +14,10 @@ use crate::replication::Acks;
 /// What [`record`] returned for the current models.
 pub const RECORDED: &str = include_str!("recorded.txt");
 
-/// Searches with fewer states take a fraction of a second, and are made each time.
-const LEAST_STATES: u64 = 10_000;
+/// Searches with fewer states take a fraction of a second, and are run each time.
+const MIN_STATES: u64 = 10_000;
 
-pub(super) fn read(text: &str) -> BTreeMap<String, Found> {
+pub(super) fn read(text: &str) -> BTreeMap<String, SearchResult> {
     let entry = |line: &str| {
         let [key, distinct, result] = line.split(" | ").collect::<Vec<_>>()[..] else { return None };
         let choices = match result {
@@ -25,24 +25,25 @@ pub(super) fn read(text: &str) -> BTreeMap<String, Found> {
             _ => Some(result.split(' ').map(|choice| choice.parse().ok()).collect::<Option<_>>()?),
         };
         let exhausted = choices.is_none();
-        Some((key.to_owned(), Found { distinct: distinct.parse().ok()?, exhausted, choices, recorded: true }))
+        Some((key.to_owned(), SearchResult { distinct: distinct.parse().ok()?, exhausted, choices, recorded: true }))
     };
     text.lines().filter_map(entry).into_map()
 }
 
-/// Makes every search of the replication model that an answer or the table can need, and returns the long ones.
+/// Runs every search of the replication model that an answer or the table can need. Returns the results of the long
+/// searches, in the format of [`RECORDED`].
 pub fn record(mut advisor: Advisor<'_>) -> String {
     for setup in setups() {
-        for harm in [Harm::Lost(Log::Topic), Harm::Repeated, Harm::Reordered] {
-            advisor.climb(&setup, harm, Protocol::Kafka44);
+        for anomaly in [Anomaly::Lost(Log::Topic), Anomaly::Repeated, Anomaly::Reordered] {
+            advisor.evidence(&setup, anomaly, Protocol::Kafka44);
         }
     }
     for setting in Setting::all() {
-        for search in Question::ALL.into_iter().filter_map(|question| ladder::reelection(&setting, question)) {
+        for search in Question::ALL.into_iter().filter_map(|question| plan::reelection(&setting, question)) {
             advisor.found(&Search { protocol: Protocol::Kafka44, ..search });
         }
     }
-    let line = |(key, found): (&String, &Found)| {
+    let line = |(key, found): (&String, &SearchResult)| {
         let result = match &found.choices {
             Some(choices) => choices.iter().map(usize::to_string).collect::<Vec<_>>().join(" "),
             None if found.exhausted => "never".to_owned(),
@@ -50,10 +51,10 @@ pub fn record(mut advisor: Advisor<'_>) -> String {
         };
         format!("{key} | {} | {result}\n", found.distinct)
     };
-    advisor.known.iter().filter(|(_, found)| found.distinct >= LEAST_STATES || !found.is_decided()).map(line).collect()
+    advisor.known.iter().filter(|(_, found)| found.distinct >= MIN_STATES || !found.is_decided()).map(line).collect()
 }
 
-impl Found {
+impl SearchResult {
     fn is_decided(&self) -> bool {
         self.exhausted || self.choices.is_some()
     }
@@ -79,10 +80,18 @@ fn setups() -> Vec<Setup> {
     for (replicas, min_isr) in [(1, 1), (2, 1), (2, 2), (3, 1), (3, 2), (3, 3)] {
         for (unclean, elr) in [(false, false), (false, true), (true, false), (true, true)] {
             let topic = Topic { replicas, min_isr, unclean };
-            for lossy_stops in 0..=MOST_LOSSY_STOPS {
+            for crashes_with_data_loss in 0..=MAX_CRASHES_WITH_DATA_LOSS {
                 let (offsets, transactions, kip_890) = (topic, topic, true);
-                let with =
-                    |&producer| Setup { topic, offsets, transactions, elr, kip_890, lossy_stops, producer, consumer };
+                let with = |&producer| Setup {
+                    topic,
+                    offsets,
+                    transactions,
+                    elr,
+                    kip_890,
+                    crashes_with_data_loss,
+                    producer,
+                    consumer,
+                };
                 all.extend(producers.iter().map(with));
             }
         }
@@ -102,20 +111,20 @@ mod tests {
 
     /// The recorded searches, by key.
     fn searches() -> BTreeMap<String, Search> {
-        let harms = [Harm::Lost(Log::Topic), Harm::Repeated, Harm::Reordered];
+        let anomalies = [Anomaly::Lost(Log::Topic), Anomaly::Repeated, Anomaly::Reordered];
         let mut all: Vec<Search> = Vec::new();
         for setup in setups() {
-            all.extend(harms.iter().flat_map(|harm| ladder::searches(&setup, *harm)));
+            all.extend(anomalies.iter().flat_map(|anomaly| plan::searches(&setup, *anomaly)));
         }
         for setting in Setting::all() {
-            all.extend(Question::ALL.into_iter().filter_map(|question| ladder::reelection(&setting, question)));
+            all.extend(Question::ALL.into_iter().filter_map(|question| plan::reelection(&setting, question)));
         }
         let both = |search| [Protocol::Design, Protocol::Kafka44].map(|protocol| Search { protocol, ..search });
         all.into_iter().flat_map(both).map(|search| (search.key(), search)).collect()
     }
 
     #[test]
-    fn every_recorded_example_leads_to_its_harm() {
+    fn every_recorded_example_leads_to_its_anomaly() {
         let (searches, records) = (searches(), read(RECORDED));
         assert_eq!(records.len(), RECORDED.lines().count());
         for (key, found) in records {

@@ -1,4 +1,4 @@
-//! One search: a model in a bound, until it finds one harm.
+//! One search: explores a model in one bound until it finds one anomaly.
 
 use std::collections::BTreeMap;
 
@@ -8,11 +8,11 @@ use stateright::{Expectation, Property};
 use super::{Explored, Finding, Possibility};
 use crate::bound::{self, Value};
 use crate::engine::{Ask, Asked, Explore, Options, Progress, explore};
-use crate::exchange::{Exchange, Show};
+use crate::exchange::{Counterexample, Show};
 use crate::groups::{self, Groups};
 use crate::guarantees::consumers::SkippedTwice;
 use crate::guarantees::transactions::{Isolation, OffsetCommit};
-use crate::guarantees::{Limits, Promise, Question};
+use crate::guarantees::{GuaranteeModel, Limits, Question};
 use crate::kafka::Protocol;
 use crate::replication::kafka::{KafkaReplication, KafkaState};
 use crate::replication::{self, Noted};
@@ -21,7 +21,7 @@ use crate::transactions::{self, Transactions};
 
 /// The properties of [`SkippedTwice`], in its order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum GroupHarm {
+pub(super) enum GroupAnomaly {
     Skipped,
     Twice,
     Reset,
@@ -31,8 +31,8 @@ pub(super) enum GroupHarm {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Goal {
     Log(Question, replication::Bound),
-    Group(GroupHarm, groups::Bound),
-    /// An output that readers get twice, or else one that they never get.
+    Group(GroupAnomaly, groups::Bound),
+    /// With `twice`, an output that readers get twice. Otherwise, an output that they never get.
     Pipeline {
         twice: bool,
         isolation: Isolation,
@@ -44,21 +44,21 @@ pub(super) enum Goal {
 pub(super) struct Search {
     pub(super) goal: Goal,
     pub(super) protocol: Protocol,
-    /// The finding that this bound was made for.
+    /// The finding that this bound was chosen to show.
     pub(super) finding: Option<Finding>,
 }
 
 /// The result of a search.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Found {
+pub(super) struct SearchResult {
     pub(super) distinct: u64,
     pub(super) exhausted: bool,
-    /// A shortest path to the harm, as in [`crate::engine::Trail::choices`].
+    /// A shortest path to the anomaly, as in [`crate::engine::Trail::choices`].
     pub(super) choices: Option<Vec<usize>>,
     pub(super) recorded: bool,
 }
 
-impl Found {
+impl SearchResult {
     pub(super) fn possibility(&self) -> Possibility {
         match self.choices {
             Some(_) => Possibility::May,
@@ -73,11 +73,12 @@ impl Search {
         Search { goal, protocol: Protocol::Design, finding: None }
     }
 
-    /// Names the search on one line. The model of transactions is the same in both protocols.
+    /// Identifies the search in `recorded.txt`. The key includes the `Debug` names of variants, so renaming one makes
+    /// the file stale. The model of transactions is the same in both protocols.
     pub(super) fn key(&self) -> String {
         let what = match self.goal {
             Goal::Log(question, _) => format!("{:?} {question:?}", self.protocol),
-            Goal::Group(harm, _) => format!("{:?} {harm:?}", self.protocol),
+            Goal::Group(anomaly, _) => format!("{:?} {anomaly:?}", self.protocol),
             Goal::Pipeline { twice, isolation, .. } => format!("{isolation:?} twice={twice}"),
         };
         format!("{what} {}", bound::line(&self.place().1))
@@ -91,65 +92,70 @@ impl Search {
         }
     }
 
-    pub(super) fn explored(&self, found: &Found) -> Explored {
+    pub(super) fn explored(&self, found: &SearchResult) -> Explored {
         let (model, bound) = self.place();
         Explored { model, bound, distinct: found.distinct, recorded: found.recorded }
     }
 
-    pub(super) fn run(&self, limits: &Limits, progress: Option<Progress<'_>>) -> Found {
+    pub(super) fn run(&self, limits: &Limits, progress: Option<Progress<'_>>) -> SearchResult {
         match (self.goal, self.protocol) {
-            (Goal::Log(question, bound), Protocol::Design) => find(&promise(question, bound), 0, limits, progress),
+            (Goal::Log(question, bound), Protocol::Design) => find(&in_design(question, bound), 0, limits, progress),
             (Goal::Log(question, bound), _) => find(&on_kafka(question, bound), 0, limits, progress),
-            (Goal::Group(harm, bound), _) => find(&self.group(bound), harm as usize, limits, progress),
+            (Goal::Group(anomaly, bound), _) => find(&self.group(bound), anomaly as usize, limits, progress),
             (Goal::Pipeline { twice, isolation, bound }, _) => {
                 find(&pipeline(bound), pipeline_property(twice, isolation), limits, progress)
             }
         }
     }
 
-    /// Takes the steps of a path. None if they do not lead to the harm.
-    pub(super) fn example(&self, choices: &[usize]) -> Option<Exchange> {
+    /// Replays a path. `None` if it does not lead to the anomaly.
+    pub(super) fn example(&self, choices: &[usize]) -> Option<Counterexample> {
         match (self.goal, self.protocol) {
             (Goal::Log(question, bound), Protocol::Design) => {
-                let asked = promise(question, bound);
+                let asked = in_design(question, bound);
                 self.replay(&asked.model, choices, |state| asked.broken(state))
             }
             (Goal::Log(question, bound), _) => {
                 let asked = on_kafka(question, bound);
                 self.replay(&asked.model, choices, |state| broken_on_kafka(&asked, state))
             }
-            (Goal::Group(harm, bound), _) => {
+            (Goal::Group(anomaly, bound), _) => {
                 let asked = self.group(bound);
-                let is_harmed = asked.question.properties()[harm as usize].condition;
-                self.replay(&asked.model, choices, |state| is_harmed(&asked, state))
+                let is_reached = asked.question.properties()[anomaly as usize].condition;
+                self.replay(&asked.model, choices, |state| is_reached(&asked, state))
             }
             (Goal::Pipeline { twice, isolation, bound }, _) => {
                 let model = pipeline(bound);
-                let is_harmed = stateright::Model::properties(&model)[pipeline_property(twice, isolation)].condition;
-                self.replay(&model, choices, |state| is_harmed(&model, state))
+                let is_reached = stateright::Model::properties(&model)[pipeline_property(twice, isolation)].condition;
+                self.replay(&model, choices, |state| is_reached(&model, state))
             }
         }
     }
 
-    fn replay<M: Show>(&self, model: &M, choices: &[usize], is_harmed: impl Fn(&M::State) -> bool) -> Option<Exchange> {
+    fn replay<M: Show>(
+        &self,
+        model: &M,
+        choices: &[usize],
+        is_reached: impl Fn(&M::State) -> bool,
+    ) -> Option<Counterexample> {
         let (name, bound) = self.place();
-        let (mut exchange, end) = Exchange::replayed((name, model), bound, choices)?;
-        let told = |invariant| model.wrong(invariant, &end);
-        exchange.wrong = match self.goal {
-            Goal::Log(Question::Lose, bound) if !bound.acks_all => told(Invariant::AckedOneIsLost)?,
-            Goal::Log(Question::Lose | Question::Reread, _) => told(Invariant::AckedAllIsDurable)?,
-            Goal::Log(Question::Duplicate, _) => told(Invariant::ProducerDuplicates)?,
-            Goal::Log(..) => told(Invariant::ProducerReorders)?,
-            Goal::Group(GroupHarm::Skipped, _) => told(Invariant::RecordSkipped)?,
-            Goal::Group(GroupHarm::Twice, _) => told(Invariant::ProcessedTwice)?,
-            Goal::Group(GroupHarm::Reset, _) => {
+        let (mut example, end) = Counterexample::replayed((name, model), bound, choices)?;
+        let describe = |invariant| model.wrong(invariant, &end);
+        example.wrong = match self.goal {
+            Goal::Log(Question::Lose, bound) if !bound.acks_all => describe(Invariant::AckedOneIsLost)?,
+            Goal::Log(Question::Lose | Question::Reread, _) => describe(Invariant::AckedAllIsDurable)?,
+            Goal::Log(Question::Duplicate, _) => describe(Invariant::ProducerDuplicates)?,
+            Goal::Log(..) => describe(Invariant::ProducerReorders)?,
+            Goal::Group(GroupAnomaly::Skipped, _) => describe(Invariant::RecordSkipped)?,
+            Goal::Group(GroupAnomaly::Twice, _) => describe(Invariant::ProcessedTwice)?,
+            Goal::Group(GroupAnomaly::Reset, _) => {
                 "The group has no offset, so this client starts at the end of the log, and nobody processes record 1."
                     .to_owned()
             }
             Goal::Pipeline { twice: true, .. } => "A reader gets the output of one input twice.".to_owned(),
             Goal::Pipeline { .. } => "The committed offset has passed an input that has no output.".to_owned(),
         };
-        is_harmed(&end).then_some(exchange)
+        is_reached(&end).then_some(example)
     }
 
     fn group(&self, bound: groups::Bound) -> Asked<Groups, SkippedTwice> {
@@ -160,37 +166,42 @@ impl Search {
 }
 
 /// Explores until the property with this index is discovered.
-fn find<M: Explore + Sync>(model: &M, property: usize, limits: &Limits, progress: Option<Progress<'_>>) -> Found {
+fn find<M: Explore + Sync>(
+    model: &M,
+    property: usize,
+    limits: &Limits,
+    progress: Option<Progress<'_>>,
+) -> SearchResult {
     let mut outcome = explore(model, &Options { stop_at: 1 << property, ..limits.options() }, progress);
-    // Past a violation or a deadlock, there could be harms that the search cannot reach.
+    // A violation or a deadlock may hide anomalies that lie beyond it.
     let always = |(property, _): &(Property<M>, _)| property.expectation == Expectation::Always;
     let violated = model.properties().into_iter().zip(&outcome.discoveries).filter(always).any(|(_, at)| at.is_some());
     let exhausted = outcome.complete() && !violated && outcome.deadlock.is_none();
     let choices = outcome.discoveries.swap_remove(property).map(|trail| trail.choices);
-    Found { distinct: outcome.distinct, exhausted, choices, recorded: false }
+    SearchResult { distinct: outcome.distinct, exhausted, choices, recorded: false }
 }
 
-fn promise(question: Question, bound: replication::Bound) -> Promise {
+fn in_design(question: Question, bound: replication::Bound) -> GuaranteeModel {
     let noted = match question {
         Question::Lose if bound.acks0 => Noted::Sent,
         Question::Lose => Noted::Acknowledged,
         _ => Noted::Nothing,
     };
-    Promise::new(bound, noted, question)
+    GuaranteeModel::new(bound, noted, question)
 }
 
-fn on_kafka(question: Question, bound: replication::Bound) -> Asked<KafkaReplication, Promise> {
-    let (mut model, question) = (KafkaReplication::new(bound), promise(question, bound));
+fn on_kafka(question: Question, bound: replication::Bound) -> Asked<KafkaReplication, GuaranteeModel> {
+    let (mut model, question) = (KafkaReplication::new(bound), in_design(question, bound));
     model.shared.config.noted = question.model.config.noted;
     Asked { model, question }
 }
 
-fn broken_on_kafka(asked: &Asked<KafkaReplication, Promise>, state: &KafkaState) -> bool {
+fn broken_on_kafka(asked: &Asked<KafkaReplication, GuaranteeModel>, state: &KafkaState) -> bool {
     asked.question.broken(&state.shared)
 }
 
-impl Ask<KafkaReplication> for Promise {
-    fn properties(&self) -> Vec<Property<Asked<KafkaReplication, Promise>>> {
+impl Ask<KafkaReplication> for GuaranteeModel {
+    fn properties(&self) -> Vec<Property<Asked<KafkaReplication, GuaranteeModel>>> {
         vec![Property::sometimes("broken", broken_on_kafka)]
     }
 }
@@ -199,7 +210,8 @@ fn pipeline(bound: transactions::Bound) -> Pipeline {
     Pipeline { protocol: Transactions::new(bound), commit: OffsetCommit::InTransaction }
 }
 
-/// After its one invariant, a pipeline has three questions for each isolation level: lost, duplicated and torn.
+/// The index of a pipeline's property. Its one invariant comes first, followed by three questions for each isolation
+/// level: lost, duplicated and torn.
 fn pipeline_property(twice: bool, isolation: Isolation) -> usize {
     1 + 3 * isolation as usize + usize::from(twice)
 }

@@ -1,15 +1,15 @@
 //! A user's settings, as far as the models know them, and the changes that an answer may propose.
 
-use super::Harm;
+use super::Anomaly;
 use crate::replication::Acks;
 
-/// The most stops that may lose unflushed records. More cannot be explored in reasonable time.
-pub const MOST_LOSSY_STOPS: u32 = 2;
+/// The most crashes that may lose unflushed data. More cannot be explored in reasonable time.
+pub const MAX_CRASHES_WITH_DATA_LOSS: u32 = 2;
 
 /// The logs that an application depends on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Log {
-    /// Its own topic.
+    /// The application's own topic.
     Topic,
     /// `__consumer_offsets`.
     Offsets,
@@ -34,9 +34,10 @@ impl Topic {
         self.min_isr.min(self.replicas)
     }
 
-    /// The topic that is explored in its place: this one, or a weaker one that has few enough states.
+    /// The settings to explore for this topic: its own, or weaker ones if its own have too many states.
     pub fn explored(&self, elr: bool) -> Topic {
-        // A third copy counts only if it is sure to be elected. Elsewhere, the examples with it are too long to find.
+        // A third copy helps only if its replica is sure to be elected, which needs an ELR and clean elections. In
+        // other settings, examples with three copies are too long to find.
         let most = if elr && !self.unclean { 3 } else { 2 };
         Topic { replicas: self.replicas.min(3), min_isr: self.effective_min_isr().min(most), unclean: self.unclean }
     }
@@ -58,15 +59,15 @@ pub enum Idempotence {
 pub struct Producer {
     /// acks.
     pub acks: Acks,
-    /// Whether it numbers its batches.
+    /// enable.idempotence.
     pub idempotence: Idempotence,
-    /// Whether it ever sends a batch again.
+    /// Whether the producer ever retries a batch.
     pub retries: bool,
-    /// The most requests in flight.
+    /// max.in.flight.requests.per.connection.
     pub in_flight: u32,
-    /// The most that its client allows with idempotence.
+    /// The largest `in_flight` that the client allows with idempotence.
     pub idempotent_in_flight: u32,
-    /// Whether it writes in transactions, which also commit the offsets of its input.
+    /// Whether the producer writes in transactions, which also commit the offsets of its input.
     pub transactional: bool,
 }
 
@@ -86,7 +87,7 @@ impl Producer {
         self.idempotence != Idempotence::Off && self.conflicts().is_empty()
     }
 
-    /// Whether its client would start.
+    /// Whether the client would start with these settings.
     pub fn is_valid(&self) -> bool {
         self.is_idempotent() || self.idempotence != Idempotence::On && !self.transactional
     }
@@ -97,11 +98,11 @@ impl Producer {
 pub struct Consumer {
     /// Whether an offset can be committed before its record is processed.
     pub commits_first: bool,
-    /// Whether they start at the end of the log if the group has no offset.
+    /// Whether the consumers start at the end of the log if the group has no offset.
     pub resets_to_latest: bool,
-    /// Whether they use the protocol of KIP-848.
+    /// Whether the consumers use the protocol of KIP-848.
     pub new_protocol: bool,
-    /// Whether they, and the readers of their output, use read_committed.
+    /// Whether the consumers, and the readers of their output, use read_committed.
     pub read_committed: bool,
 }
 
@@ -118,15 +119,15 @@ pub struct Setup {
     pub elr: bool,
     /// Whether transaction.version is 2 (KIP-890).
     pub kip_890: bool,
-    /// Number of stops that may lose unflushed records, up to [`MOST_LOSSY_STOPS`].
-    pub lossy_stops: u32,
+    /// Number of crashes that may lose unflushed data, up to [`MAX_CRASHES_WITH_DATA_LOSS`].
+    pub crashes_with_data_loss: u32,
     /// The producer.
     pub producer: Producer,
     /// The consumers.
     pub consumer: Consumer,
 }
 
-/// A change of one setting. None makes another promise weaker: it never lowers replication, or turns off retries.
+/// A change of one setting. No change weakens another guarantee: none lowers replication or turns off retries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[allow(missing_docs, reason = "each is named after the field that it sets")]
 pub enum Change {
@@ -187,20 +188,20 @@ impl Setup {
         self
     }
 
-    /// The changes that may help against a harm, the most usual first.
-    pub(super) fn changes(&self, harm: Harm) -> Vec<Change> {
+    /// The changes that may help against an anomaly, the most usual first.
+    pub(super) fn changes(&self, anomaly: Anomaly) -> Vec<Change> {
         let of_log = |log| {
             let (two, three) = (Change::MinIsr(log, 2), Change::MinIsr(log, 3));
             vec![Change::CleanElections(log), Change::Replicas(log, 3), two, Change::Elr, three]
         };
         let idempotence = [self.producer.conflicts(), vec![Change::Idempotence]].concat();
-        let mut all = match harm {
-            Harm::Lost(Log::Topic) => [vec![Change::AcksAll], of_log(Log::Topic)].concat(),
-            Harm::Lost(log) => of_log(log),
-            Harm::Repeated => idempotence,
-            Harm::Reordered => [idempotence, vec![Change::InFlight(1)]].concat(),
-            Harm::Missed => vec![Change::CommitAfter, Change::ResetToEarliest, Change::Kip890],
-            Harm::Twice => {
+        let mut all = match anomaly {
+            Anomaly::Lost(Log::Topic) => [vec![Change::AcksAll], of_log(Log::Topic)].concat(),
+            Anomaly::Lost(log) => of_log(log),
+            Anomaly::Repeated => idempotence,
+            Anomaly::Reordered => [idempotence, vec![Change::InFlight(1)]].concat(),
+            Anomaly::Missed => vec![Change::CommitAfter, Change::ResetToEarliest, Change::Kip890],
+            Anomaly::Twice => {
                 let own = vec![Change::Transactions, Change::ReadCommitted, Change::Kip890];
                 [own, idempotence, of_log(Log::Offsets)].concat()
             }

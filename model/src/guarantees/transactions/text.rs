@@ -2,30 +2,29 @@
 
 use super::{Fault, Isolation, OffsetCommit, QUESTIONS, Row};
 
-/// The rows and their exchanges for a terminal.
+/// The rows and their examples for a terminal.
 pub fn lines(rows: &[Row]) -> String {
     if rows.is_empty() {
         return String::new();
     }
-    let line = |[version, commit, fault, isolation, verdict, states]: [&str; 6]| {
-        format!("{version:<8} {commit:<19} {fault:<24} {isolation:<17} {verdict:<38} {states:>6}\n")
+    let line = |[version, commit, fault, isolation, cell, states]: [&str; 6]| {
+        format!("{version:<8} {commit:<19} {fault:<24} {isolation:<17} {cell:<38} {states:>6}\n")
     };
-    let head = line(["version", "offset commit", "what goes wrong", "isolation", "may be (exchange)", "states"]);
+    let head = line(["version", "offset commit", "what goes wrong", "isolation", "may be (example)", "states"]);
     let mut out = format!("\n{head}");
-    let mut exchanges = Exchanges::default();
+    let mut examples = Examples::default();
     for row in rows {
         let [version, commit, fault] = labels(row);
         let isolation = match row.config.isolation {
             Isolation::ReadCommitted => "read_committed",
             Isolation::ReadUncommitted => "read_uncommitted",
         };
-        out +=
-            &line([&version, &commit, &fault, isolation, &exchanges.verdict(row, "never"), &row.distinct.to_string()]);
+        out += &line([&version, &commit, &fault, isolation, &examples.cell(row, "never"), &row.distinct.to_string()]);
     }
-    if !exchanges.0.is_empty() {
-        out += "\nShortest exchanges (A and B are processes, X and Y output partitions):\n";
+    if !examples.0.is_empty() {
+        out += "\nShortest examples (A and B are processes, X and Y output partitions):\n";
     }
-    out.extend((1..).zip(&exchanges.0).map(|(n, steps)| format!("{n:>3}. {steps}\n")));
+    out.extend((1..).zip(&examples.0).map(|(n, steps)| format!("{n:>3}. {steps}\n")));
     out
 }
 
@@ -37,23 +36,23 @@ pub fn section(rows: &[Row]) -> String {
     let mut out = include_str!("../page/transactions.md.in").to_owned();
     out += "\n| version | offset commit | what goes wrong | read_committed | read_uncommitted | states |\n";
     out += "|---|---|---|---|---|---:|\n";
-    let mut exchanges = Exchanges::default();
+    let mut examples = Examples::default();
     for levels in rows.chunk_by(|a, b| labels(a) == labels(b)) {
-        let verdicts: Vec<String> = levels.iter().map(|row| exchanges.verdict(row, "**never**")).collect();
-        out += &format!("| {} | {} | {} |\n", labels(&levels[0]).join(" | "), verdicts.join(" | "), levels[0].distinct);
+        let cells: Vec<String> = levels.iter().map(|row| examples.cell(row, "**never**")).collect();
+        out += &format!("| {} | {} | {} |\n", labels(&levels[0]).join(" | "), cells.join(" | "), levels[0].distinct);
     }
-    out += include_str!("../page/exchanges.md.in");
-    out.extend((1..).zip(&exchanges.0).map(|(n, steps)| format!("| {n} | {steps} |\n")));
+    out += include_str!("../page/transaction-examples.md.in");
+    out.extend((1..).zip(&examples.0).map(|(n, steps)| format!("| {n} | {steps} |\n")));
     out
 }
 
-/// The distinct exchanges that verdicts refer to, numbered from 1.
+/// The distinct examples that cells refer to, numbered from 1.
 #[derive(Default)]
-struct Exchanges(Vec<String>);
+struct Examples(Vec<String>);
 
-impl Exchanges {
-    /// What may happen in a row, with the number of each exchange, and what is undecided. Otherwise `never`.
-    fn verdict(&mut self, row: &Row, never: &str) -> String {
+impl Examples {
+    /// What may happen in a row, with the number of each example, and what is undecided. Otherwise `never`.
+    fn cell(&mut self, row: &Row, never: &str) -> String {
         let mut parts = Vec::new();
         for (question, answer) in QUESTIONS.into_iter().zip(row.answers()) {
             if let Some(witness) = row.witness.get(question) {

@@ -1,6 +1,6 @@
 //! Finds the settings of Kafka's Java clients in a Spring Boot application's file.
 
-use super::clients::may_matter;
+use crate::clients::may_matter;
 use crate::settings::{Entry, Notes, same_name};
 
 /// Spring's own names, below `spring.kafka.producer` or `.consumer`, and the client's setting that each becomes.
@@ -13,14 +13,14 @@ const TYPED: [(&str, &str); 6] = [
     ("isolation-level", "isolation.level"),
 ];
 
-/// Parts of Spring whose clients are set up in another way.
+/// Parts of Spring that configure their Kafka clients differently.
 const OTHER_CLIENTS: [&str; 2] = ["spring.cloud.stream", "spring.kafka.streams"];
 
-pub(super) fn is_spring(documents: &[Vec<Entry>]) -> bool {
+pub(crate) fn is_spring(documents: &[Vec<Entry>]) -> bool {
     documents.iter().flatten().any(|entry| below(&entry.key, "spring").is_some())
 }
 
-/// Other libraries have `retries` too.
+/// Tells Kafka settings from those of other libraries, which also have keys such as `retries`.
 fn is_about_kafka(entry: &Entry) -> bool {
     let key = entry.key.to_lowercase();
     key.contains("kafka") || key.ends_with(".acks")
@@ -30,7 +30,7 @@ fn is_typed(entry: &Entry) -> bool {
     TYPED.iter().any(|(name, _)| entry.resembles(name))
 }
 
-/// The rest of a key after these parts, in any of the spellings that Spring accepts.
+/// Strips the prefix `parts` from a key, in any spelling that Spring accepts.
 fn below<'a>(key: &'a str, parts: &str) -> Option<&'a str> {
     let rest = parts.split('.').try_fold(key, |rest, part| {
         let (first, rest) = rest.split_at(rest.find(['.', '[', '_'])?);
@@ -39,8 +39,8 @@ fn below<'a>(key: &'a str, parts: &str) -> Option<&'a str> {
     Some(rest.trim_matches(['[', ']']))
 }
 
-/// The settings of the `producer` or the `consumer`, under Java's names. Those that take precedence come last.
-pub(super) fn client_entries(documents: &[Vec<Entry>], role: &str, notes: &mut Notes) -> Vec<Entry> {
+/// The settings of the `producer` or the `consumer`, under Java's names. Entries with higher precedence come later.
+pub(crate) fn client_entries(documents: &[Vec<Entry>], role: &str, notes: &mut Notes) -> Vec<Entry> {
     let (own, own_properties) = (format!("spring.kafka.{role}"), format!("spring.kafka.{role}.properties"));
     let mut ranked = Vec::new();
     for document in documents {
@@ -73,10 +73,12 @@ pub(super) fn client_entries(documents: &[Vec<Entry>], role: &str, notes: &mut N
                 (0, key.to_owned())
             } else if let Some(key) = below(&entry.key, &own) {
                 let typed = TYPED.iter().find(|(name, _)| same_name(name, key));
-                // Spring ignores any other name here. The prefix keeps it from being read, and gets it a note.
+                // Spring ignores any other name here. With the prefix, the entry is not read as a setting but gets a
+                // note.
                 (1, typed.map_or_else(|| format!("{role}.{key}"), |(_, java)| (*java).to_owned()))
             } else if below(&entry.key, "spring").is_none() && is_about_kafka(entry) {
-                // The application's own key, which its code may pass to the client. It can only get a note.
+                // The application defines this key itself, and may pass it to the client. We cannot know, so it gets a
+                // note.
                 (0, entry.key.clone())
             } else {
                 continue;

@@ -1,9 +1,9 @@
-//! The searches behind each answer. They are the table's smaller ones, fitted to the user's settings.
+//! Chooses the searches for each answer: the table's basic bounds, adapted to the user's settings.
 
-use super::search::{Goal, GroupHarm, Search};
-use super::{Harm, Log, REELECTED, REQUEST_TWICE, Setup};
+use super::search::{Goal, GroupAnomaly, Search};
+use super::{Anomaly, Log, REELECTED, REQUEST_TWICE, Setup};
 use crate::guarantees::transactions::{self, Isolation};
-use crate::guarantees::{Election, Fault, Question, Reading, Setting, ladder};
+use crate::guarantees::{ConsumerSetting, Election, Fault, Question, Setting, bounds};
 use crate::replication::bounds::NOTHING;
 use crate::replication::{Acks, Bound};
 
@@ -18,18 +18,18 @@ const GROUP_FAULTS: [Fault; 7] = [
     Fault::Retention,
 ];
 
-/// The searches for a harm in our design, in order.
-pub(super) fn searches(setup: &Setup, harm: Harm) -> Vec<Search> {
+/// The searches for an anomaly in Bellwether's protocol, in order.
+pub(super) fn searches(setup: &Setup, anomaly: Anomaly) -> Vec<Search> {
     let transactional = setup.producer.transactional;
-    let all = match harm {
-        Harm::Lost(log) => lost(setup, log),
-        Harm::Repeated => resent(setup, Question::Duplicate),
-        Harm::Reordered => resent(setup, Question::Reorder),
-        Harm::Missed if transactional => [in_transactions(setup, false), reset(setup)].concat(),
-        Harm::Missed => [in_group(setup, &GROUP_FAULTS, GroupHarm::Skipped), reset(setup)].concat(),
+    let all = match anomaly {
+        Anomaly::Lost(log) => lost(setup, log),
+        Anomaly::Repeated => resent(setup, Question::Duplicate),
+        Anomaly::Reordered => resent(setup, Question::Reorder),
+        Anomaly::Missed if transactional => [in_transactions(setup, false), reset(setup)].concat(),
+        Anomaly::Missed => [in_group(setup, &GROUP_FAULTS, GroupAnomaly::Skipped), reset(setup)].concat(),
         // The model of transactions assumes that a committed offset stays.
-        Harm::Twice if transactional => [in_transactions(setup, true), lost(setup, Log::Offsets)].concat(),
-        Harm::Twice => in_group(setup, &GROUP_FAULTS, GroupHarm::Twice),
+        Anomaly::Twice if transactional => [in_transactions(setup, true), lost(setup, Log::Offsets)].concat(),
+        Anomaly::Twice => in_group(setup, &GROUP_FAULTS, GroupAnomaly::Twice),
     };
     // With few replicas, some bounds become equal.
     all.iter().enumerate().filter(|(nth, search)| !all[..*nth].contains(search)).map(|(_, search)| *search).collect()
@@ -50,10 +50,10 @@ fn lost(setup: &Setup, log: Log) -> Vec<Search> {
         acks: setup.acks(log),
         min_insync_replicas: topic.min_isr,
         election: election(topic.unclean, setup.elr),
-        lossy_crashes: setup.lossy_stops,
+        lossy_crashes: setup.crashes_with_data_loss,
         idempotence: false,
     };
-    let mut bounds = ladder::bounds(&setting, Question::Lose);
+    let mut bounds = bounds::basic(&setting, Question::Lose);
     if topic.min_isr > 2 {
         // Two brokers cannot hold three copies, and three with a crash and a slow follower have too many states.
         bounds.retain(|bound| bound.brokers > 2 && (bound.crashes == 0 || bound.shrinks == 0));
@@ -72,8 +72,8 @@ fn lost(setup: &Setup, log: Log) -> Vec<Search> {
     searches
 }
 
-/// Three elections among three replicas, if the question is about them. Every replica stays in sync, so it makes no
-/// difference who else could be elected.
+/// The search for the finding about a re-elected leader: three elections among three replicas. `None` if that finding
+/// cannot affect the question. Every replica stays in sync, so the kind of election makes no difference.
 pub(super) fn reelection(setting: &Setting, question: Question) -> Option<Search> {
     let base = Bound { records: 1, elections: 3, min_isr: setting.min_insync_replicas, ..NOTHING };
     let bound = match question {
@@ -84,19 +84,19 @@ pub(super) fn reelection(setting: &Setting, question: Question) -> Option<Search
     Some(Search { finding: Some(REELECTED), ..Search::new(Goal::Log(question, bound)) })
 }
 
-/// A leader appends the same whatever min.insync.replicas is, so the searches use the value that allows the most.
+/// The searches for duplicates or reordering. They use min.insync.replicas=1, with which a leader accepts the most.
 fn resent(setup: &Setup, question: Question) -> Vec<Search> {
     let producer = &setup.producer;
     let setting = Setting {
-        // A producer that never retries writes what one with acks=0 writes.
+        // A producer that never retries writes the same logs as a producer with acks=0.
         acks: if producer.retries { producer.acks } else { Acks::None },
         min_insync_replicas: 1,
         election: election(setup.topic.unclean, false),
-        lossy_crashes: setup.lossy_stops,
+        lossy_crashes: setup.crashes_with_data_loss,
         idempotence: producer.is_idempotent(),
     };
     let one_in_flight = question == Question::Reorder && producer.in_flight == 1;
-    let bounds = ladder::bounds(&setting, if one_in_flight { Question::ReorderInFlight1 } else { question });
+    let bounds = bounds::basic(&setting, if one_in_flight { Question::ReorderInFlight1 } else { question });
     let search = |bound: Bound| {
         let brokers = bound.brokers.min(setup.topic.replicas);
         Search::new(Goal::Log(question, Bound { brokers, ..bound }))
@@ -104,17 +104,17 @@ fn resent(setup: &Setup, question: Question) -> Vec<Search> {
     bounds.into_iter().map(search).collect()
 }
 
-fn in_group(setup: &Setup, faults: &[Fault], harm: GroupHarm) -> Vec<Search> {
+fn in_group(setup: &Setup, faults: &[Fault], anomaly: GroupAnomaly) -> Vec<Search> {
     let protocol = if setup.consumer.new_protocol { "consumer" } else { "classic" };
     let commit = if setup.consumer.commits_first && !setup.producer.transactional { "before" } else { "after" };
-    let search = |&fault| Search::new(Goal::Group(harm, Reading { protocol, commit, fault }.bound()));
+    let search = |&fault| Search::new(Goal::Group(anomaly, ConsumerSetting { protocol, commit, fault }.bound()));
     faults.iter().map(search).collect()
 }
 
-/// The two ways in which a group that has begun to read can be without an offset.
+/// A group that has begun to read can lack an offset after a crash before its first commit, or after offsets expire.
 fn reset(setup: &Setup) -> Vec<Search> {
     let faults: &[Fault] = if setup.consumer.resets_to_latest { &[Fault::Crash, Fault::Retention] } else { &[] };
-    in_group(setup, faults, GroupHarm::Reset)
+    in_group(setup, faults, GroupAnomaly::Reset)
 }
 
 fn in_transactions(setup: &Setup, twice: bool) -> Vec<Search> {

@@ -8,18 +8,18 @@ use bellwether_client::{Client, ClientConfig, ClientError, ResponseError};
 use bellwether_model::guarantees::advice::Topic;
 
 use super::server::{self, CLEANUP, COMPACTED, FEATURES, MIN_ISR, Server, UNCLEAN};
-use crate::settings::{self, Entry, Notes, printable};
+use crate::settings::{self, Entry, Notes, abbreviated, printable};
 
-/// What was read of a cluster.
-pub(super) struct Cluster {
-    pub(super) server: Server,
-    pub(super) topics: BTreeMap<String, Topic>,
+/// The settings of a running cluster.
+pub(crate) struct Cluster {
+    pub(crate) server: Server,
+    pub(crate) topics: BTreeMap<String, Topic>,
     /// The topics whose settings could not be read, each with the error.
-    pub(super) unread: BTreeMap<String, String>,
+    pub(crate) unread: BTreeMap<String, String>,
 }
 
-/// `command_config` has the entries of Kafka's usual client file.
-pub(super) fn read(bootstrap: &[String], command_config: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Cluster> {
+/// Connects to a cluster and reads its settings. `command_config` has the entries of `--command-config`.
+pub(crate) fn read(bootstrap: &[String], command_config: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Cluster> {
     let defaults = ClientConfig {
         client_id: "bellwether-guarantees".to_owned(),
         request_timeout: Duration::from_secs(30),
@@ -46,8 +46,9 @@ async fn read_brokers(client: &Client, notes: &mut Notes) -> anyhow::Result<Serv
     let Some((id, first)) = brokers.first_key_value() else { bail!("the cluster has no broker") };
     for name in server::NAMES {
         if let Some((other, _)) = brokers.iter().find(|(_, configs)| configs.get(name) != first.get(name)) {
-            notes
-                .push(format!("Brokers {id} and {other} differ in {name}. The answers may depend on which was asked."));
+            notes.push(format!(
+                "Brokers {id} and {other} differ in {name}. The answers may depend on which broker was asked."
+            ));
         }
     }
     let features = FEATURES.map(|name| (name.to_owned(), levels.get(name).copied().unwrap_or(0).to_string()));
@@ -65,7 +66,7 @@ async fn read_topics(client: &Client, server: Server, notes: &mut Notes) -> anyh
         let own = own.unwrap_or_else(|| Err(ClientError::Incomplete("DescribeConfigs".into())));
         let (topic, own) = match topic.and_then(|topic| Ok((topic, own?))) {
             Ok(both) => both,
-            // It was deleted a moment ago.
+            // The topic was deleted after it was listed.
             Err(error) if error.broker_error() == Some(ResponseError::UnknownTopicOrPartition) => continue,
             Err(error) => {
                 cluster.unread.insert(name, error.to_string());
@@ -85,19 +86,13 @@ async fn read_topics(client: &Client, server: Server, notes: &mut Notes) -> anyh
         cluster.topics.insert(name, read);
     }
     if !compacted.is_empty() {
-        notes.push(format!("Compaction was not explored: {COMPACTED}. It is on for {}.", some_of(&compacted)));
+        notes.push(format!("Compaction was not explored: {COMPACTED}. It is on for {}.", abbreviated(&compacted)));
     }
     if !behind.is_empty() {
-        notes.push(format!("The answers assume that all replicas are in sync. They are not in {}.", some_of(&behind)));
+        notes.push(format!(
+            "The answers assume that all replicas are in sync. Some replicas are out of sync in {}.",
+            abbreviated(&behind)
+        ));
     }
     Ok(cluster)
-}
-
-/// The first few names, and how many more there are.
-pub(super) fn some_of(names: &[String]) -> String {
-    let first: Vec<String> = names.iter().take(5).map(|name| printable(name)).collect();
-    match names.len() - first.len() {
-        0 => first.join(", "),
-        more => format!("{} and {more} more", first.join(", ")),
-    }
 }

@@ -2,38 +2,39 @@
 
 use bellwether_model::guarantees::advice::{Change, Log, Topic};
 
-use super::clients;
+use crate::clients;
 use crate::settings::{Entry, Notes, Settings};
 
 const REPLICAS: &str = "default.replication.factor";
-pub(super) const MIN_ISR: &str = "min.insync.replicas";
-pub(super) const UNCLEAN: &str = "unclean.leader.election.enable";
+pub(crate) const MIN_ISR: &str = "min.insync.replicas";
+pub(crate) const UNCLEAN: &str = "unclean.leader.election.enable";
 const OFFSETS_REPLICAS: &str = "offsets.topic.replication.factor";
 const TRANSACTIONS_REPLICAS: &str = "transaction.state.log.replication.factor";
 const TRANSACTIONS_MIN_ISR: &str = "transaction.state.log.min.isr";
 const REPLICA_SELECTOR: &str = "replica.selector.class";
-pub(super) const CLEANUP: &str = "cleanup.policy";
-/// In Kafka these two are features of the cluster. A file may name them all the same.
-pub(super) const FEATURES: [&str; 2] = ["eligible.leader.replicas.version", "transaction.version"];
+pub(crate) const CLEANUP: &str = "cleanup.policy";
+/// In Kafka these are feature levels of the cluster, not settings. We let a file set them anyway.
+pub(crate) const FEATURES: [&str; 2] = ["eligible.leader.replicas.version", "transaction.version"];
 
 /// The settings of a broker that the answers depend on.
-pub(super) const NAMES: [&str; 7] =
+pub(crate) const NAMES: [&str; 7] =
     [REPLICAS, MIN_ISR, UNCLEAN, OFFSETS_REPLICAS, TRANSACTIONS_REPLICAS, TRANSACTIONS_MIN_ISR, REPLICA_SELECTOR];
 
-pub(super) const COMPACTED: &str = "a consumer that falls behind misses the records that compaction removes";
-const FLUSHED: &str = "was not used. If every record is flushed before it is acknowledged, try --lossy-stops 0.";
+pub(crate) const COMPACTED: &str = "a consumer that falls behind misses the records that compaction removes";
+const FLUSHED: &str =
+    "was not used. If every record is flushed before it is acknowledged, try --crashes-with-data-loss 0.";
 
-/// How a cluster creates its topics, and its features.
+/// A cluster's defaults for new topics, and its feature levels.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) struct Server {
-    pub(super) topic: Topic,
-    pub(super) offsets: Topic,
-    pub(super) transactions: Topic,
-    pub(super) elr: bool,
-    pub(super) kip_890: bool,
+pub(crate) struct Server {
+    pub(crate) topic: Topic,
+    pub(crate) offsets: Topic,
+    pub(crate) transactions: Topic,
+    pub(crate) elr: bool,
+    pub(crate) kip_890: bool,
 }
 
-pub(super) fn server(entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Server> {
+pub(crate) fn server(entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Server> {
     let mut settings = Settings::new(entries);
     let is_set = |value: &str| !value.is_empty();
     let zookeeper =
@@ -50,7 +51,7 @@ pub(super) fn server(entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<S
     let server = Server {
         topic,
         offsets: Topic { replicas: settings.number(OFFSETS_REPLICAS, 1)?.unwrap_or(3), ..topic },
-        // Kafka creates this one with settings of its own (`TransactionStateManager.transactionTopicConfigs`).
+        // Kafka gives this topic its own settings (`TransactionStateManager.transactionTopicConfigs`).
         transactions: Topic {
             replicas: settings.number(TRANSACTIONS_REPLICAS, 1)?.unwrap_or(3),
             min_isr: settings.number(TRANSACTIONS_MIN_ISR, 1)?.unwrap_or(2),
@@ -63,8 +64,8 @@ pub(super) fn server(entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<S
     Ok(server)
 }
 
-/// A topic with these settings of its own.
-pub(super) fn topic(default: Topic, entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Topic> {
+/// Applies a topic's own settings to the brokers' defaults.
+pub(crate) fn topic(default: Topic, entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Topic> {
     let mut settings = Settings::new(entries);
     settings.warn("flush.messages", |value| value == "1", FLUSHED);
     settings.warn(CLEANUP, is_compacted, &format!("was not explored: {COMPACTED}."));
@@ -76,7 +77,7 @@ pub(super) fn topic(default: Topic, entries: Vec<Entry>, notes: &mut Notes) -> a
     Ok(Topic { min_isr, unclean, ..default })
 }
 
-pub(super) fn is_compacted(policy: &str) -> bool {
+pub(crate) fn is_compacted(policy: &str) -> bool {
     policy.contains("compact")
 }
 
@@ -85,7 +86,8 @@ fn misplaced() -> Vec<(&'static str, String)> {
     of_clients.chain([("replication.factor", "the request that creates a topic (--replicas)".to_owned())]).collect()
 }
 
-pub(super) fn internal_name(log: Log) -> Option<&'static str> {
+/// The name of an internal topic. `None` for the application's own topic.
+pub fn internal_name(log: Log) -> Option<&'static str> {
     match log {
         Log::Topic => None,
         Log::Offsets => Some("__consumer_offsets"),
@@ -93,9 +95,10 @@ pub(super) fn internal_name(log: Log) -> Option<&'static str> {
     }
 }
 
-/// A change to the settings of a cluster. `exists` tells which logs are created already, so that brokers' defaults no
-/// longer decide about them.
-pub(super) fn word(change: Change, exists: impl Fn(Log) -> bool) -> Option<String> {
+/// Describes a change as a setting of the cluster. `None` if the change is to a client.
+///
+/// `exists` says whether a log is already created. Changing the brokers' defaults has no effect on such a log.
+pub(crate) fn describe(change: Change, exists: impl Fn(Log) -> bool) -> Option<String> {
     let of = |log| internal_name(log).map(|name| format!(" for {name}")).unwrap_or_default();
     Some(match change {
         Change::Replicas(log, count) if exists(log) => format!("{count} replicas{}", of(log)),

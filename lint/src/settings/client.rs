@@ -1,4 +1,4 @@
-//! Kafka's usual file for a client, which every command that talks to someone else's cluster takes.
+//! Reads `--command-config`, the properties file with which Kafka's own tools connect to a cluster.
 
 use std::time::Duration;
 
@@ -7,11 +7,11 @@ use bellwether_client::{ClientConfig, ClientSecurity};
 
 use super::{Entry, Settings};
 
-/// A distant cluster needs several round trips for TLS and a login, and perhaps a token first.
+/// The timeout for connecting with TLS or SASL. Both take several round trips, and a login may have to fetch a token.
 const SECURED_CONNECT: Duration = Duration::from_secs(15);
 
-/// `defaults` with the entries of `--command-config`.
-pub(crate) fn config(entries: Vec<Entry>, defaults: ClientConfig) -> anyhow::Result<ClientConfig> {
+/// Applies the entries of `--command-config` to `defaults`.
+pub fn config(entries: Vec<Entry>, defaults: ClientConfig) -> anyhow::Result<ClientConfig> {
     let (security, mut settings) = (security(&entries)?, Settings::new(entries));
     let timeout = settings.number("request.timeout.ms", 1)?.map(|ms| Duration::from_millis(ms.into()));
     let is_plain = security.protocol() == Default::default();
@@ -25,7 +25,7 @@ pub(crate) fn config(entries: Vec<Entry>, defaults: ClientConfig) -> anyhow::Res
 }
 
 /// TLS and SASL from the entries of `--command-config`.
-pub(crate) fn security(entries: &[Entry]) -> anyhow::Result<ClientSecurity> {
+pub fn security(entries: &[Entry]) -> anyhow::Result<ClientSecurity> {
     let pair = |entry: &Entry| match entry.is("security.protocol") {
         true => ("security.protocol".to_owned(), entry.word()),
         false => (entry.key.clone(), entry.value.clone()),

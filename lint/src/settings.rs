@@ -1,20 +1,20 @@
-//! Looks up the settings that a command depends on, and names those that seem to matter but were not understood.
+//! Looks up settings by name, and reports entries that seem to matter but were not understood.
 
-pub(crate) mod client;
-pub(crate) mod file;
+pub mod client;
+pub mod file;
 
 use anyhow::anyhow;
 
-/// The most characters of a user's text that a message repeats.
-const MOST_SHOWN: usize = 250;
+/// A message quotes at most this many characters of a user's text.
+const MAX_QUOTED: usize = 250;
 
 /// A setting as a user gave it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Entry {
-    /// Where it stands: `server.properties: line 3`.
-    pub(crate) place: String,
-    pub(crate) key: String,
-    pub(crate) value: String,
+pub struct Entry {
+    /// Where the setting comes from, such as `server.properties: line 3`.
+    pub place: String,
+    pub key: String,
+    pub value: String,
 }
 
 impl Entry {
@@ -22,17 +22,18 @@ impl Entry {
         same_name(&self.key, name)
     }
 
-    /// Whether its key looks like this name: misspelt, after a prefix, as a constant of Java, or as a call.
+    /// Whether the key looks like `name`: misspelt, with a prefix, as a Java constant, or as a function call.
     pub(crate) fn resembles(&self, name: &str) -> bool {
         let key = self.key.split('(').next().unwrap_or_default().trim_end_matches("_CONFIG");
         let [all, name] = [key, name].map(|text| letters(text).collect::<String>());
-        // No other setting of Kafka's has this word, so it counts wherever it is in a key.
+        // No other Kafka setting contains the word "acks", so a match anywhere in the key counts.
         let word_ends = || key.match_indices(|c: char| !c.is_lowercase()).map(|(at, _)| at);
         let has_acks = || name == "acks" && word_ends().any(|end| ends_with_word(&key[..end], &name));
         is_typo(&all, &name) || ends_with_word(key, &name) || has_acks()
     }
 
-    /// Whether its value sets this name, as a file inside a ConfigMap does, or is the name of a container's variable.
+    /// Whether the value refers to the setting `name`. A ConfigMap can hold a whole properties file in one value, and a
+    /// container lists the names of its variables as values.
     pub(crate) fn mentions(&self, name: &str) -> bool {
         let name: String = letters(name).collect();
         let is_variable = self.key.ends_with("env.name") && ends_with_word(&self.value, &name);
@@ -40,17 +41,17 @@ impl Entry {
         is_variable || keys.any(|key| ends_with_word(key, &name))
     }
 
-    /// Its value without quotes, in lower case.
+    /// The value without quotes, in lower case.
     pub(crate) fn word(&self) -> String {
         self.value.trim().trim_matches(['"', '\'']).to_lowercase()
     }
 
-    /// A sentence about it, which begins with its key. It never has the value, which may be a secret.
+    /// A message that begins with the place and the key. It leaves out the value, which may be a secret.
     pub(crate) fn note(&self, rest: &str) -> String {
         format!("{}: {} {rest}", self.place, printable(&self.key))
     }
 
-    pub(crate) fn wrong(&self, expected: &str) -> anyhow::Error {
+    pub(crate) fn invalid(&self, expected: &str) -> anyhow::Error {
         anyhow!(self.note(&format!("is '{}', but must be {expected}", printable(self.value.trim()))))
     }
 }
@@ -70,18 +71,27 @@ fn placeholder_default(value: &str) -> Option<&str> {
     Some(default)
 }
 
-/// A user's text for a terminal: short, and without control characters.
-pub(crate) fn printable(text: &str) -> String {
+/// Makes a user's text safe for a terminal: shortens it, and escapes control characters.
+pub fn printable(text: &str) -> String {
     let shown = |c: char| if c.is_control() { c.escape_default().to_string() } else { c.to_string() };
-    let more = if text.chars().nth(MOST_SHOWN).is_some() { "…" } else { "" };
-    text.chars().take(MOST_SHOWN).map(shown).collect::<String>() + more
+    let more = if text.chars().nth(MAX_QUOTED).is_some() { "…" } else { "" };
+    text.chars().take(MAX_QUOTED).map(shown).collect::<String>() + more
 }
 
-/// What a reader tells the user about the settings.
+/// The first few names, and how many more there are.
+pub fn abbreviated(names: &[String]) -> String {
+    let first: Vec<String> = names.iter().take(5).map(|name| printable(name)).collect();
+    match names.len() - first.len() {
+        0 => first.join(", "),
+        more => format!("{} and {more} more", first.join(", ")),
+    }
+}
+
+/// Messages for the user about how the settings were read.
 #[derive(Default, Debug)]
 pub(crate) struct Notes {
     pub(crate) all: Vec<String>,
-    /// Those about something that was not read, and may change the answers.
+    /// The notes about settings that were not read and may change the answers.
     pub(crate) unread: Vec<String>,
 }
 
@@ -96,7 +106,7 @@ impl Notes {
     }
 }
 
-/// The entries of one source. Of several with the same name, the last counts.
+/// The entries of one source. If a name occurs several times, the last entry wins.
 pub(crate) struct Settings {
     unread: Vec<Entry>,
     asked: Vec<&'static str>,
@@ -125,7 +135,7 @@ impl Settings {
         let Some(entry) = self.get(name) else { return Ok(None) };
         let chosen = choices.iter().find(|(word, _)| *word == entry.word()).map(|(_, meaning)| Some(*meaning));
         let words: Vec<&str> = choices.iter().map(|(word, _)| *word).collect();
-        chosen.ok_or_else(|| entry.wrong(&format!("one of {}", words.join(", "))))
+        chosen.ok_or_else(|| entry.invalid(&format!("one of {}", words.join(", "))))
     }
 
     pub(crate) fn switch(&mut self, name: &'static str) -> anyhow::Result<Option<bool>> {
@@ -139,18 +149,21 @@ impl Settings {
             word => word.parse::<u64>().ok().map(|number| u32::try_from(number).unwrap_or(u32::MAX)),
         };
         let number = number.filter(|number| *number >= least).map(Some);
-        number.ok_or_else(|| entry.wrong(&format!("a number of at least {least}")))
+        number.ok_or_else(|| entry.invalid(&format!("a number of at least {least}")))
     }
 
-    /// Notes a setting that the models do not know, if it has a value that matters. Returns whether it has.
+    /// Adds the note `why` if a setting that the models lack has a value that `matters`. Returns whether it added the
+    /// note.
     pub(crate) fn warn(&mut self, name: &'static str, matters: fn(&str) -> bool, why: &str) -> bool {
         let entry = self.get(name).filter(|entry| matters(&entry.word()));
         self.notes.extend(entry.iter().map(|entry| entry.note(why)));
         entry.is_some()
     }
 
-    /// Adds the notes. `misplaced` has names that belong elsewhere, and `spellings` those that other clients have for these
-    /// settings, each with its owner.
+    /// Hands over the notes, and adds a note for each unused entry that looks like a mistake.
+    ///
+    /// `misplaced` lists settings that belong in another file. `spellings` lists other clients' names for the settings
+    /// that were looked up. Each name comes with a description of its owner.
     pub(crate) fn finish(self, misplaced: &[(&str, String)], spellings: &[(&str, String)], notes: &mut Notes) {
         notes.all.extend(self.notes);
         let owner = |of: &[(&str, String)], entry: &Entry| {
@@ -177,8 +190,8 @@ fn is_typo(key: &str, known: &str) -> bool {
     key.len().abs_diff(known.len()) <= most && strsim::osa_distance(key, known) <= most
 }
 
-/// Whether a text ends with these letters as a word of their own, as the names of environment variables and of
-/// frameworks' settings do. Punctuation or a capital letter starts a word.
+/// Whether `text` ends with `word` as a separate word, as `KAFKA_ACKS` and `producerAcks` end with `acks`. Punctuation
+/// or a capital letter starts a word.
 fn ends_with_word(text: &str, word: &str) -> bool {
     let mut backwards = text.char_indices().rev().filter(|(_, c)| c.is_alphanumeric());
     let mut start = text.len();

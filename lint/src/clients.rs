@@ -1,10 +1,13 @@
-//! The defaults and spellings of each client. Its settings are translated to those of Java, and read under these.
+//! Each client's defaults, and its names for the settings.
+//!
+//! A client's entries are first translated to the names and values of the Java client. One reader then serves all
+//! clients.
 
 use anyhow::bail;
 use bellwether_model::guarantees::advice::{Change, Consumer, Idempotence, Producer};
 use bellwether_model::replication::Acks;
 
-use super::server;
+use crate::readers::server;
 use crate::settings::{Entry, Notes, Settings, same_name};
 
 const ACKS: &str = "acks";
@@ -13,7 +16,7 @@ const RETRIES: &str = "retries";
 const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
 const TRANSACTIONAL_ID: &str = "transactional.id";
 const AUTO_COMMIT: &str = "enable.auto.commit";
-/// Java lacks this one. With it, an offset is due for the next automatic commit before its record is processed.
+/// The Java client lacks this setting. If it is on, an automatic commit can include a record that is not processed yet.
 const AUTO_STORE: &str = "enable.auto.offset.store";
 const RESET: &str = "auto.offset.reset";
 const ISOLATION: &str = "isolation.level";
@@ -22,7 +25,7 @@ const PROTOCOL: &str = "group.protocol";
 const OF_PRODUCERS: [&str; 5] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT, TRANSACTIONAL_ID];
 const OF_CONSUMERS: [&str; 5] = [AUTO_COMMIT, AUTO_STORE, RESET, ISOLATION, PROTOCOL];
 
-/// How keys begin that show a framework whose clients have defaults of their own.
+/// Key prefixes that reveal a framework which changes the defaults of its clients.
 const FRAMEWORKS: [(&str, &str); 5] = [
     ("connector.class", "Kafka Connect"),
     ("key.converter", "Kafka Connect"),
@@ -35,11 +38,12 @@ const OF_SHARE_CONSUMERS: [&str; 2] = ["share.acknowledgement.mode", "share.acqu
 const NOT_FOR_SHARES: &str =
     "is for a share group, but these answers are for a consumer group. See `bellwether guarantees shares`.";
 
-/// The settings of clients that are often looked for in a broker's file.
-pub(super) const NAMES: [&str; 6] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT, AUTO_COMMIT, RESET];
+/// Client settings that people often put into a broker's file by mistake.
+pub(crate) const NAMES: [&str; 6] = [ACKS, IDEMPOTENCE, RETRIES, IN_FLIGHT, AUTO_COMMIT, RESET];
 
+/// A Kafka client library.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
-pub(super) enum Client {
+pub enum Client {
     Java,
     Librdkafka,
     FranzGo,
@@ -48,7 +52,8 @@ pub(super) enum Client {
     Kafkajs,
 }
 
-/// A client's name for a setting, Java's name for it, and the values that differ. The first of each is the usual one.
+/// A client's name for a setting, the Java client's name, and pairs of the client's value and Java's value. If several
+/// names or values mean the same, advice uses the first.
 type Spelling = (&'static str, &'static str, &'static [(&'static str, &'static str)]);
 
 /// For an option whose presence turns something off.
@@ -128,7 +133,7 @@ const KAFKAJS: &[Spelling] = &[
 ];
 
 /// Whether an entry may set something that the answers depend on, in any client's spelling.
-pub(super) fn may_matter(entry: &Entry) -> bool {
+pub(crate) fn may_matter(entry: &Entry) -> bool {
     let spellings = <Client as clap::ValueEnum>::value_variants().iter().flat_map(|client| client.spellings());
     let mut names = OF_PRODUCERS.into_iter().chain(OF_CONSUMERS).chain(spellings.map(|(own, ..)| *own));
     names.any(|name| entry.resembles(name) || entry.mentions(name))
@@ -137,7 +142,7 @@ pub(super) fn may_matter(entry: &Entry) -> bool {
 fn note_frameworks(entries: &[Entry], notes: &mut Notes) {
     for (start, framework) in FRAMEWORKS {
         let shows = |entry: &&Entry| entry.key.starts_with(start) || entry.key.contains(&format!(".{start}"));
-        // One that may matter gets a note of its own.
+        // An entry that may matter gets its own note later.
         if let Some(entry) = entries.iter().filter(shows).find(|entry| !may_matter(entry)) {
             notes.push_unread(entry.note(&format!("was not understood: it is a setting of {framework}.")));
         }
@@ -145,7 +150,7 @@ fn note_frameworks(entries: &[Entry], notes: &mut Notes) {
 }
 
 impl Client {
-    pub(super) fn name(self) -> String {
+    pub fn name(self) -> String {
         clap::ValueEnum::to_possible_value(&self).map(|value| value.get_name().to_owned()).unwrap_or_default()
     }
 
@@ -160,7 +165,8 @@ impl Client {
         }
     }
 
-    /// Five in flight also stands for the larger defaults of librdkafka and KafkaJS, which idempotence lowers.
+    /// librdkafka and KafkaJS allow more than five requests in flight by default, and idempotence lowers that default.
+    /// Five stands in for these larger numbers.
     fn default_producer(self) -> Producer {
         let (acks, idempotence, in_flight, idempotent_in_flight) = match self {
             Client::Java | Client::KafkaPython => (Acks::All, Idempotence::IfPossible, 5, 5),
@@ -172,7 +178,7 @@ impl Client {
         Producer { acks, idempotence, retries: true, in_flight, idempotent_in_flight, transactional: false }
     }
 
-    pub(super) fn producer(self, entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Producer> {
+    pub(crate) fn producer(self, entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Producer> {
         note_frameworks(&entries, notes);
         let (mut settings, mut producer) = (self.translated(entries), self.default_producer());
         let acks = [("all", Acks::All), ("-1", Acks::All), ("1", Acks::One), ("0", Acks::None)];
@@ -188,21 +194,26 @@ impl Client {
         };
         self.finish(settings, &OF_PRODUCERS, notes);
 
-        // Java gives up idempotence for acks and retries, but not for the number of requests in flight.
+        // The Java client turns its default idempotence off if acks or retries conflict with it. With too many requests
+        // in flight, it refuses to start instead.
         let too_many = producer.in_flight > producer.idempotent_in_flight && producer.idempotence != Idempotence::Off;
-        let needs = self.words(&producer.conflicts());
+        let needs = self.describe_all(&producer.conflicts());
         if producer.idempotence == Idempotence::Off && producer.transactional {
-            bail!("the client {} would not start: transactions need {}", self.name(), self.word(Change::Idempotence));
+            bail!(
+                "the client {} would not start: transactions need {}",
+                self.name(),
+                self.describe(Change::Idempotence)
+            );
         } else if !producer.is_valid() || self == Client::Java && too_many {
             bail!("the client {} would not start: idempotence is on, and needs {needs}", self.name());
         } else if producer.idempotence == Idempotence::IfPossible && !producer.is_idempotent() {
-            notes.push(format!("The client silently turns idempotence off, because that needs {needs}."));
+            notes.push(format!("The client silently turns idempotence off, because idempotence needs {needs}."));
         }
         Ok(producer)
     }
 
-    pub(super) fn consumer(self, entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Consumer> {
-        // A group that starts some time back can miss a record, like one that starts at the end.
+    pub(crate) fn consumer(self, entries: Vec<Entry>, notes: &mut Notes) -> anyhow::Result<Consumer> {
+        // With `by_duration`, a group can miss a record, just as with `latest`.
         let by_duration = |entry: Entry| match entry.is(RESET) && entry.word().starts_with("by_duration:") {
             true => Entry { value: "latest".to_owned(), ..entry },
             false => entry,
@@ -233,7 +244,7 @@ impl Client {
     fn translated(self, entries: Vec<Entry>) -> Settings {
         let translate = |entry: Entry| {
             let Some((_, java, values)) = self.spellings().iter().find(|(own, ..)| entry.is(own)) else { return entry };
-            // Go's values come with their package, and may be calls: `kgo.NewOffset().AtEnd()`.
+            // In Go, a value has its package as a prefix and may be a call: `kgo.NewOffset().AtEnd()`.
             let word = entry.word();
             let last = word.rsplit('.').next().unwrap_or_default().trim_end_matches("()");
             let same = |own: &str| own.eq_ignore_ascii_case(last);
@@ -243,7 +254,7 @@ impl Client {
         Settings::new(entries.into_iter().map(translate).collect())
     }
 
-    /// Adds the notes on what was not read. `java` has the settings that were looked for.
+    /// Adds the notes about unused entries. `java` lists the settings that were looked up, by Java's names.
     fn finish(self, settings: Settings, java: &[&str], notes: &mut Notes) {
         let mut misplaced: Vec<_> = server::NAMES.iter().map(|name| (*name, "brokers or topics".to_owned())).collect();
         let mut spellings = Vec::new();
@@ -263,7 +274,7 @@ impl Client {
         settings.finish(&misplaced, &spellings, notes);
     }
 
-    /// A setting of Java's, as this client spells it.
+    /// Translates a setting of the Java client to this client's name and value.
     fn spell(self, name: &str, value: &str) -> String {
         let Some((own, _, values)) = self.spellings().iter().find(|(_, java, _)| *java == name) else {
             return format!("{name}={value}");
@@ -271,12 +282,12 @@ impl Client {
         format!("{own}={}", values.iter().find(|(_, java)| *java == value).map_or(value, |(own, _)| own))
     }
 
-    fn words(self, changes: &[Change]) -> String {
-        changes.iter().map(|change| self.word(*change)).collect::<Vec<_>>().join(" and ")
+    fn describe_all(self, changes: &[Change]) -> String {
+        changes.iter().map(|change| self.describe(*change)).collect::<Vec<_>>().join(" and ")
     }
 
-    /// A change to the settings of a client; empty for other changes.
-    pub(super) fn word(self, change: Change) -> String {
+    /// Describes a change as this client's setting. Empty if the change is to the cluster.
+    pub(crate) fn describe(self, change: Change) -> String {
         match change {
             Change::AcksAll => self.spell(ACKS, "all"),
             Change::Retries => self.spell(RETRIES, "10"),
@@ -310,7 +321,7 @@ mod tests {
     fn each_client_reads_the_changes_that_are_proposed_for_it() {
         for &client in Client::value_variants() {
             let written = |changes: &[Change]| {
-                changes.iter().flat_map(|change| entries(&client.word(*change)).into_iter().take(1)).collect()
+                changes.iter().flat_map(|change| entries(&client.describe(*change)).into_iter().take(1)).collect()
             };
             let mut notes = Notes::default();
             let changes =

@@ -1,4 +1,4 @@
-//! The bounds in which each promise is checked, in order; the first with a witness settles the question.
+//! The bounds in which each guarantee is checked, in order. The first bound with a witness settles the question.
 
 use super::{Question, Setting};
 use crate::replication::bounds::NOTHING;
@@ -6,14 +6,14 @@ use crate::replication::{Acks, Bound};
 
 /// The bounds of a question, in order. They do not depend on the expected answer.
 ///
-/// Every crash counts as lossy, whether or not it loses anything, except that there is always at least one crash: after
-/// an unclean shutdown the controller cannot know what is left, and treats all of them alike (KIP-966).
-pub(super) fn bounds(setting: &Setting, question: Question) -> Vec<Bound> {
+/// Every crash counts as one that loses data, even if it loses nothing: after an unclean shutdown, the controller
+/// cannot know what is left on the disk (KIP-966). A configuration that allows no data loss still has one crash.
+pub(super) fn basic(setting: &Setting, question: Question) -> Vec<Bound> {
     if question.is_about_resends() {
         return resends(setting, question);
     }
     let reads = question == Question::Reread;
-    let calm = Bound {
+    let no_faults = Bound {
         brokers: 3,
         records: 1,
         // To a consumer acks=0 and acks=1 look the same: the leader appends at once in both cases.
@@ -26,18 +26,18 @@ pub(super) fn bounds(setting: &Setting, question: Question) -> Vec<Bound> {
         elr: setting.election.has_elr(),
         ..NOTHING
     };
-    let crash = Bound { crashes: setting.lossy_crashes.max(1), lossy: setting.lossy_crashes, ..calm };
+    let crash = Bound { crashes: setting.lossy_crashes.max(1), lossy: setting.lossy_crashes, ..no_faults };
     // Two brokers have few states, and are enough for most of what can go wrong. This bound adds an election.
     let mut bounds = vec![Bound { brokers: 2, shrinks: 1, elections: 1, ..crash }];
-    if calm.unclean && calm.min_isr > 1 {
-        // A third replica that has fallen behind and leads while the others are away: with an ELR, both have to be
-        // away.
-        let (shrinks, fences) = if calm.elr { (1, 2) } else { (2, 1) };
-        bounds.push(Bound { shrinks, fences, ..calm });
+    if no_faults.unclean && no_faults.min_isr > 1 {
+        // Lets a third replica fall behind and become leader while the other two are unavailable. With an ELR, both of
+        // them have to be fenced.
+        let (shrinks, fences) = if no_faults.elr { (1, 2) } else { (2, 1) };
+        bounds.push(Bound { shrinks, fences, ..no_faults });
     }
     bounds.extend([
         crash,
-        Bound { shrinks: 1, elections: 1, ..calm },
+        Bound { shrinks: 1, elections: 1, ..no_faults },
         Bound { brokers: 2, records: 2, elections: 1, ..crash },
         Bound { brokers: 2, fences: 1, shrinks: 1, ..crash },
     ]);
@@ -48,8 +48,8 @@ pub(super) fn bounds(setting: &Setting, question: Question) -> Vec<Bound> {
 }
 
 /// Larger bounds, for the table. They need the reduction, which the model of Apache Kafka does not have.
-pub(super) fn further(setting: &Setting, question: Question) -> Vec<Bound> {
-    let known = bounds(setting, question);
+pub(super) fn larger(setting: &Setting, question: Question) -> Vec<Bound> {
+    let known = basic(setting, question);
     let Some(&crash) = known.iter().rfind(|bound| bound.crashes > 0) else { return Vec::new() };
     let crash = Bound { brokers: 3, shrinks: 0, fences: 0, ..crash };
     if question.is_about_resends() {
@@ -63,10 +63,12 @@ pub(super) fn further(setting: &Setting, question: Question) -> Vec<Bound> {
     ]
 }
 
-/// A producer that retries when it gets an error or no response. Two requests in flight include the case of one.
+/// The bounds for a producer that retries after an error or a missing response. Two requests in flight include the case
+/// of one.
 ///
-/// acks=all is explored on its own first, since it may have a witness. acks=1 can append everything that acks=all can,
-/// and waiting for a response changes no log: so what acks=1 rules out, acks=all rules out too.
+/// acks=all gets one bound of its own first, because it may have a witness. The other bounds use acks=1: a leader
+/// appends with acks=1 everything that it appends with acks=all, and waiting for a response changes no log. So whatever
+/// is impossible with acks=1 is also impossible with acks=all.
 fn resends(setting: &Setting, question: Question) -> Vec<Bound> {
     let plain = setting.acks != Acks::None && !setting.idempotence;
     let base = Bound {
@@ -90,7 +92,7 @@ fn resends(setting: &Setting, question: Question) -> Vec<Bound> {
         Bound { records: 3, resends: 2, elections: 1, ..base },
         Bound { brokers: 3, elections: 1, ..base },
         Bound { brokers: 1, records: 3, resends: 2, crashes, lossy, ..stops },
-        // An unclean election picks a replica that has fallen behind, and so loses records without a lossy crash.
+        // An unclean election picks a replica that has fallen behind, and so loses records even if no crash loses data.
         if stops.unclean { Bound { shrinks: 1, ..stops } } else { Bound { lossy: lossy.min(1), ..stops } },
     ]);
     bounds
@@ -101,10 +103,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_bound_fits_and_stays_within_the_rows_lossy_crashes() {
+    fn every_bound_fits_and_stays_within_the_rows_crashes_with_data_loss() {
         for setting in Setting::all() {
             for question in Question::ALL {
-                let bounds = [bounds(&setting, question), further(&setting, question)].concat();
+                let bounds = [basic(&setting, question), larger(&setting, question)].concat();
                 assert!(bounds.iter().all(|b| b.check().is_ok() && b.lossy <= setting.lossy_crashes));
                 assert!(bounds.iter().any(|b| b.lossy == setting.lossy_crashes && b.crashes >= b.lossy));
                 // Every question is explored with an election and with three replicas.

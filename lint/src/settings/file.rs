@@ -10,30 +10,30 @@ use saphyr_parser::{Event, Parser};
 
 use super::{Entry, Notes, printable};
 
-/// The largest file.
-const MOST_BYTES: u64 = 1 << 20;
-/// The most that the keys and values of a YAML file may take once they are joined, and its aliases are replaced.
-const MOST_EXPANDED: usize = 16 << 20;
+/// The size limit of a file.
+const MAX_BYTES: u64 = 1 << 20;
+/// The size limit of a YAML file after its nested keys are joined and its aliases are expanded.
+const MAX_EXPANDED: usize = 16 << 20;
 
-/// A setting on its line.
+/// A line number, a key and a value.
 type Line = (usize, String, String);
 
-/// Endings of files that hold prose or a program. Java's parser would find a key on each of their lines.
-const NO_SETTINGS: [&str; 15] =
+/// Extensions of files that hold prose or code. Java's properties parser would accept each of their lines as a key.
+const OTHER_EXTENSIONS: [&str; 15] =
     ["adoc", "cs", "go", "html", "java", "js", "kt", "markdown", "md", "py", "rs", "rst", "tf", "ts", "xml"];
 
 /// The entries of each document in a file.
-pub(crate) fn read(path: &Path) -> anyhow::Result<Vec<Vec<Entry>>> {
+pub fn read(path: &Path) -> anyhow::Result<Vec<Vec<Entry>>> {
     read_with_notes(path, &mut Notes::default())
 }
 
-/// Like [`read`], with a note if the file seems to hold something else than settings.
+/// Like [`read`], but adds a note if the file does not seem to hold settings.
 pub(crate) fn read_with_notes(path: &Path, notes: &mut Notes) -> anyhow::Result<Vec<Vec<Entry>>> {
     let name = printable(&path.display().to_string());
     let mut bytes = Vec::new();
     let file = std::fs::File::open(path);
-    file.and_then(|file| file.take(MOST_BYTES + 1).read_to_end(&mut bytes)).with_context(|| name.clone())?;
-    ensure!(bytes.len() as u64 <= MOST_BYTES, "{name}: a file of settings may have at most 1 MiB");
+    file.and_then(|file| file.take(MAX_BYTES + 1).read_to_end(&mut bytes)).with_context(|| name.clone())?;
+    ensure!(bytes.len() as u64 <= MAX_BYTES, "{name}: a file of settings may have at most 1 MiB");
     let extension = path.extension().unwrap_or_default().to_ascii_lowercase();
     let is_yaml = ["yml", "yaml", "json"].iter().any(|known| extension == *known);
     let at_line = |(line, why): Malformed| anyhow!("{name}: line {line}: {why}");
@@ -44,16 +44,16 @@ pub(crate) fn read_with_notes(path: &Path, notes: &mut Notes) -> anyhow::Result<
         true => key.is_empty() && !value.is_empty(),
         false => lines.get(line - 1).is_some_and(|line| is_prose_or_code(line)),
     };
-    if NO_SETTINGS.iter().any(|other| extension == *other) && !text.trim().is_empty() {
+    if OTHER_EXTENSIONS.iter().any(|other| extension == *other) && !text.trim().is_empty() {
         notes.push_unread(format!("{name} was not understood: only properties, YAML and JSON are read."));
     } else if let Some((line, ..)) = documents.iter().flatten().find(is_no_setting) {
-        notes.push_unread(format!("{name}: line {line} was not understood: it is no KEY=VALUE."));
+        notes.push_unread(format!("{name}: line {line} was not understood: it does not have the form KEY=VALUE."));
     }
     let entry = |(line, key, value): Line| Entry { place: format!("{name}: line {line}"), key, value };
     Ok(documents.into_iter().map(|lines| lines.into_iter().map(entry).collect()).collect())
 }
 
-/// Java takes a blank for a separator too, so a sentence is a key with a value.
+/// Java also accepts a space as the separator, so it would parse a sentence as a key with a value.
 fn is_prose_or_code(line: &str) -> bool {
     let key = line.split(['=', ':']).next().unwrap_or_default();
     let words: Vec<&str> = key.split_whitespace().collect();
@@ -76,11 +76,11 @@ fn java(text: &str) -> Result<Vec<Vec<Line>>, Malformed> {
     Ok(documents)
 }
 
-/// A mapping or a list that has begun.
-struct Open {
-    /// The length of the path before its own key.
+/// A YAML mapping or list whose end the parser has not reached yet.
+struct Collection {
+    /// The length of the path without this collection's key.
     outer: usize,
-    /// The index of its first line.
+    /// The index of this collection's first entry in [`Flattener::lines`].
     first: usize,
     anchor: usize,
     is_list: bool,
@@ -92,9 +92,9 @@ struct Open {
 #[derive(Default)]
 struct Flattener {
     lines: Vec<Line>,
-    open: Vec<Open>,
+    open: Vec<Collection>,
     path: String,
-    /// What each anchor stands for, with keys relative to it.
+    /// The entries that each anchor stands for. Their keys are relative to the anchor.
     anchors: HashMap<usize, Vec<Line>>,
     expanded: usize,
 }
@@ -138,7 +138,7 @@ impl Flattener {
         Ok(())
     }
 
-    /// The part of the path that the next value gets. Items of a list, and what `<<` merges in, get none.
+    /// The suffix that the next value adds to the path. It is empty for list items and for the merge key `<<`.
     fn next_key(&mut self) -> String {
         let key = self.open.last_mut().and_then(|open| open.key.take());
         key.filter(|key| key != "<<").map_or_else(String::new, |key| format!(".{key}"))
@@ -156,7 +156,7 @@ impl Flattener {
     fn begin(&mut self, anchor: usize, is_list: bool) {
         let (outer, own) = (self.path.len(), self.next_key());
         self.path.push_str(&own);
-        self.open.push(Open { outer, first: self.lines.len(), anchor, is_list, key: None });
+        self.open.push(Collection { outer, first: self.lines.len(), anchor, is_list, key: None });
     }
 
     fn end(&mut self) -> Result<(), &'static str> {
@@ -174,8 +174,8 @@ impl Flattener {
 
     fn count(&mut self, bytes: usize) -> Result<(), &'static str> {
         self.expanded += bytes + size_of::<Line>();
-        if self.expanded > MOST_EXPANDED {
-            Err("with its keys and aliases written out, it has over 16 MiB")
+        if self.expanded > MAX_EXPANDED {
+            Err("the file exceeds 16 MiB once its keys and aliases are expanded")
         } else {
             Ok(())
         }

@@ -1,4 +1,5 @@
-//! A promise as a model: the replication of a partition, and the single question whether the promise can be broken.
+//! A guarantee as a model: the replication of one partition, with the single question whether the guarantee can be
+//! violated.
 
 use stateright::{Expectation, Property};
 
@@ -33,14 +34,14 @@ impl Question {
         if self == Question::Reread { ("same", "may-change") } else { ("never", "may") }
     }
 
-    /// Whether it is about the effects of retries.
+    /// Whether the question is about the effects of retries.
     pub fn is_about_resends(self) -> bool {
         !matches!(self, Question::Lose | Question::Reread)
     }
 }
 
 /// The replication of one partition, with one question.
-pub type Promise = Asked<Replication, Question>;
+pub type GuaranteeModel = Asked<Replication, Question>;
 
 /// Which records the model has to remember to answer the question.
 pub(super) fn noted(setting: &Setting, question: Question) -> Noted {
@@ -51,7 +52,7 @@ pub(super) fn noted(setting: &Setting, question: Question) -> Noted {
     }
 }
 
-impl Promise {
+impl GuaranteeModel {
     /// The full protocol within a bound.
     pub fn new(bound: Bound, noted: Noted, question: Question) -> Self {
         let mut model = Replication::new(bound);
@@ -64,7 +65,7 @@ impl Promise {
         state.brokers.iter().any(|b| !no_duplicate(&b.log) || !in_order(&b.log, state.sent))
     }
 
-    /// Whether a state breaks the promise.
+    /// Whether a state violates the guarantee.
     pub fn broken(&self, state: &Packed) -> bool {
         let current = state.current_leader().map(|l| &state.brokers[usize::from(l)].log);
         let lacks = |record: &PackedLog| current.is_some_and(|log| log.common_prefix(record) < record.end());
@@ -86,12 +87,12 @@ impl Promise {
 }
 
 impl Ask<Replication> for Question {
-    fn properties(&self) -> Vec<Property<Promise>> {
+    fn properties(&self) -> Vec<Property<GuaranteeModel>> {
         let sometimes = |name, condition| Property { expectation: Expectation::Sometimes, name, condition };
-        let mut properties = vec![sometimes("broken", Promise::broken)];
+        let mut properties = vec![sometimes("broken", GuaranteeModel::broken)];
         if self.is_about_resends() {
             // If this never happens, the other questions about retries are answered too.
-            properties.push(sometimes("has_duplicates_or_reordering", Promise::has_duplicates_or_reordering));
+            properties.push(sometimes("has_duplicates_or_reordering", GuaranteeModel::has_duplicates_or_reordering));
         }
         properties
     }

@@ -1,0 +1,189 @@
+//! Asks the models about a user's settings, and decides from the answers whether a guarantee holds.
+//!
+//! Topics with equal settings share their searches, and topics with equal answers are reported together.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use bellwether_model::guarantees::advice::{
+    Advisor, Anomaly, Answer, Availability, Log, Possibility, Setup, Topic, availability,
+};
+
+use crate::question::{Question, log_of};
+
+/// A guarantee that a user can require.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, clap::ValueEnum)]
+pub enum Guarantee {
+    /// No acknowledged record is lost; with --bootstrap, in any topic that exists
+    NoLoss,
+    /// The producer's retries write no record twice
+    NoDuplicate,
+    /// The producer's retries do not reorder records
+    InOrder,
+    /// no-loss, and a consumer group misses no record
+    AtLeastOnce,
+    /// at-least-once and no-duplicate, no output appears twice, and no transaction's state is lost
+    ExactlyOnce,
+}
+
+impl Guarantee {
+    /// Its name on the command line.
+    pub fn name(self) -> String {
+        clap::ValueEnum::to_possible_value(&self).map(|value| value.get_name().to_owned()).unwrap_or_default()
+    }
+
+    /// Whether the anomaly of this answer would violate the guarantee.
+    pub fn depends_on(self, answer: Scoped<'_>) -> bool {
+        let anomaly = answer.answer.anomaly;
+        match self {
+            // An internal topic counts only if the cluster has it.
+            Guarantee::NoLoss => answer.group.is_some_and(|group| group.log == Log::Topic || !group.topics.is_empty()),
+            Guarantee::NoDuplicate => anomaly == Anomaly::Repeated,
+            Guarantee::InOrder => anomaly == Anomaly::Reordered,
+            Guarantee::AtLeastOnce => anomaly == Anomaly::Missed || Guarantee::NoLoss.depends_on(answer),
+            Guarantee::ExactlyOnce => {
+                matches!(anomaly, Anomaly::Repeated | Anomaly::Twice | Anomaly::Lost(Log::Transactions))
+                    || Guarantee::AtLeastOnce.depends_on(answer)
+            }
+        }
+    }
+}
+
+/// An answer, and the topics that it applies to.
+#[derive(Clone, Copy)]
+pub struct Scoped<'a> {
+    pub answer: &'a Answer,
+    /// `None` for an answer about the clients.
+    pub group: Option<&'a TopicGroup>,
+}
+
+/// Topics that get the same answer.
+pub struct TopicGroup {
+    pub log: Log,
+    /// The names of the topics. Empty for a topic that does not exist yet.
+    pub topics: Vec<String>,
+    /// The distinct settings of the topics, all with the same replication factor. The example uses the first.
+    pub settings: Vec<Topic>,
+    pub lost: Answer,
+    pub availability: Availability,
+    /// The availability after the changes that `lost` proposes.
+    pub availability_after_remedy: Option<Availability>,
+}
+
+/// All answers for one user's settings.
+pub struct Answers {
+    /// The user's own topics, with the worst answer first, and then the internal topics.
+    groups: Vec<TopicGroup>,
+    /// Whether records are repeated, reordered, missed or processed twice. Each answer is the worst among the topics.
+    clients: Vec<Answer>,
+    /// Whether every topic could be read.
+    has_all_topics: bool,
+}
+
+impl Answers {
+    /// Asks the models.
+    pub fn of(question: &Question, advisor: &mut Advisor<'_>) -> Answers {
+        let mut alike: BTreeMap<Topic, Vec<String>> = BTreeMap::new();
+        let mut internal = Vec::new();
+        for (name, topic) in question.topics.iter().flatten() {
+            match log_of(name) {
+                Log::Topic => alike.entry(*topic).or_default().push(name.clone()),
+                _ => internal.push(name.clone()),
+            }
+        }
+        if alike.is_empty() {
+            alike.insert(question.setup.topic, Vec::new());
+        }
+        let setups: Vec<Setup> = alike.keys().map(|&topic| Setup { topic, ..question.setup }).collect();
+        let mut answer = |setup: &Setup, anomaly| advisor.answer(setup, anomaly, question.protocol);
+
+        let mut groups: Vec<TopicGroup> = Vec::new();
+        for (setup, topics) in setups.iter().zip(alike.into_values()) {
+            let group = TopicGroup::new(setup, Log::Topic, topics, answer(setup, Anomaly::Lost(Log::Topic)));
+            match groups.iter_mut().find(|other| other.has_same_answer(&group)) {
+                Some(other) => {
+                    other.topics.extend(group.topics);
+                    other.settings.extend(group.settings);
+                }
+                None => groups.push(group),
+            }
+        }
+        groups.iter_mut().for_each(|group| group.topics.sort());
+        groups.sort_by_key(|group| Reverse(group.lost.possibility));
+        for log in [Log::Offsets, Log::Transactions] {
+            let names = internal.iter().filter(|name| log_of(name) == log).cloned().collect();
+            groups.push(TopicGroup::new(&question.setup, log, names, answer(&question.setup, Anomaly::Lost(log))));
+        }
+        let worst = |anomaly| {
+            let all = setups.iter().map(|setup| answer(setup, anomaly));
+            all.max_by_key(|answer| (answer.possibility, answer.on_kafka.is_some()))
+        };
+        let clients = [Anomaly::Repeated, Anomaly::Reordered, Anomaly::Missed, Anomaly::Twice]
+            .into_iter()
+            .filter_map(worst)
+            .collect();
+        Answers { groups, clients, has_all_topics: question.unread.is_empty() }
+    }
+
+    /// The answers about the user's topics, then about the clients, then about the internal topics.
+    pub fn all(&self) -> impl Iterator<Item = Scoped<'_>> {
+        let groups = |own: bool| {
+            let chosen = self.groups.iter().filter(move |group| (group.log == Log::Topic) == own);
+            chosen.map(|group| Scoped { answer: &group.lost, group: Some(group) })
+        };
+        groups(true).chain(self.clients.iter().map(|answer| Scoped { answer, group: None })).chain(groups(false))
+    }
+
+    /// The answers in the order "may", undecided, "never". Within each kind, the answers that decide a required
+    /// guarantee come first, and then those about a loss.
+    pub fn worst_first(&self, required: &[Guarantee]) -> Vec<Scoped<'_>> {
+        let mut all: Vec<_> = self.all().collect();
+        let is_required = |scoped| required.iter().any(|guarantee| guarantee.depends_on(scoped));
+        all.sort_by_key(|&scoped| Reverse((scoped.answer.possibility, is_required(scoped), scoped.group.is_some())));
+        all
+    }
+
+    /// Whether every topic was read and every answer is decided.
+    pub fn is_complete(&self) -> bool {
+        self.has_all_topics && self.all().all(|scoped| scoped.answer.possibility != Possibility::Undecided)
+    }
+
+    /// Whether a guarantee can be violated. If a topic could not be read, the result is never "never".
+    pub fn violates(&self, guarantee: Guarantee) -> Possibility {
+        let relevant = self.all().filter(|scoped| guarantee.depends_on(*scoped));
+        let worst = relevant.map(|scoped| scoped.answer.possibility).max();
+        let least = if self.has_all_topics { Possibility::Never } else { Possibility::Undecided };
+        worst.map_or(Possibility::Undecided, |worst| worst.max(least))
+    }
+}
+
+impl TopicGroup {
+    fn new(setup: &Setup, log: Log, topics: Vec<String>, lost: Answer) -> TopicGroup {
+        let available = |setup: &Setup| availability(setup.log(log), setup.acks(log), setup.elr);
+        let availability_after_remedy = lost.remedy.as_ref().map(|changes| available(&setup.changed(changes)));
+        TopicGroup {
+            log,
+            topics,
+            settings: vec![setup.log(log)],
+            availability: available(setup),
+            availability_after_remedy,
+            lost,
+        }
+    }
+
+    fn has_same_answer(&self, other: &TopicGroup) -> bool {
+        let summary = |group: &TopicGroup| {
+            let Answer { possibility, finding, remedy, on_kafka, .. } = &group.lost;
+            (
+                group.settings[0].replicas,
+                group.availability,
+                group.availability_after_remedy,
+                *possibility,
+                *finding,
+                remedy.clone(),
+                *on_kafka,
+            )
+        };
+        summary(self) == summary(other)
+    }
+}

@@ -1,0 +1,338 @@
+//! Turns the answers into sentences, for the terminal, the page and the JSON.
+
+use bellwether_lint::answers::{Answers, Guarantee, Scoped, TopicGroup};
+use bellwether_lint::clients::Client;
+use bellwether_lint::question::{Question, internal_name};
+use bellwether_lint::settings::{abbreviated, printable};
+use bellwether_model::bound;
+use bellwether_model::guarantees::advice::{Anomaly, Answer, Availability, Explored, Finding, Log, Possibility, Topic};
+use bellwether_model::kafka::Protocol;
+use bellwether_model::replication::{self, Acks};
+
+use crate::report::capitalised;
+
+/// One answer, in words.
+pub(super) struct Explanation<'a> {
+    pub(super) answer: &'a Answer,
+    /// The topics that the answer is about. `None` for an answer about the clients.
+    pub(super) group: Option<&'a TopicGroup>,
+    /// The answer in one sentence.
+    pub(super) headline: String,
+    /// The sentences after the headline: which settings to change, and where Apache Kafka differs.
+    pub(super) advice: Vec<String>,
+    /// What a reader needs to know to understand the example or the bounds.
+    pub(super) details: Vec<String>,
+}
+
+/// The result in one sentence. It names the worst problem, and never sounds safer than the answers below it.
+pub(super) fn result(question: &Question, answers: &Answers, required: &[Guarantee]) -> String {
+    let all = answers.worst_first(required);
+    let problem = |scoped: &Scoped<'_>| {
+        let topics = scoped.group.and_then(|group| subject(question, group)).map(|topics| format!(" ({topics})"));
+        clause(question, scoped.answer.anomaly, Possibility::May) + &topics.unwrap_or_default()
+    };
+    let possible: Vec<_> = all.iter().filter(|scoped| scoped.answer.possibility == Possibility::May).collect();
+    let violated =
+        required.iter().find(|guarantee| possible.first().is_some_and(|worst| guarantee.depends_on(**worst)));
+    if let Some((guarantee, worst)) = violated.zip(possible.first()) {
+        return format!("The required guarantee {} does not hold: {}.", guarantee.name(), problem(worst));
+    }
+    let names = required.iter().map(|guarantee| guarantee.name()).collect::<Vec<_>>().join(", ");
+    let mut sentence = match possible.first() {
+        Some(worst) if required.is_empty() => match possible.len() - 1 {
+            0 => format!("With these settings, {}", problem(worst)),
+            1 => format!("With these settings, {}, and 1 other problem is possible", problem(worst)),
+            more => format!("With these settings, {}, and {more} other problems are possible", problem(worst)),
+        },
+        _ if !answers.is_complete() => return "INCOMPLETE: a search was stopped, or a topic could not be read.".into(),
+        _ if required.is_empty() => "No problem is possible within the explored bounds".to_owned(),
+        _ => format!("What is required ({names}) holds within the explored bounds"),
+    };
+    // A loss that remains on Apache Kafka must not hide behind a milder problem, or behind a pass.
+    let matters = |scoped: &&Scoped<'_>| match required {
+        [] => possible.first().is_none_or(|worst| worst.answer.anomaly != Anomaly::Lost(Log::Topic)),
+        _ => required.iter().any(|guarantee| guarantee.depends_on(**scoped)),
+    };
+    let never = all.iter().filter(|scoped| scoped.answer.possibility == Possibility::Never);
+    if let Some(differs) = never.filter(matters).find(|scoped| scoped.answer.on_kafka.is_some()) {
+        sentence += &format!("; in the model of Apache Kafka 4.4, {}", problem(differs));
+    }
+    if !answers.is_complete() {
+        sentence += "; the answers are INCOMPLETE";
+    }
+    if question.has_unread_settings {
+        sentence += "; some settings were not understood (see the notes)";
+    }
+    sentence + "."
+}
+
+/// Says which protocol the answers are for.
+pub(super) fn protocol(question: &Question) -> &'static str {
+    match question.protocol {
+        Protocol::Design => {
+            "These answers are for Bellwether's protocol (--as design), which has rules that Apache Kafka lacks. Each \
+             answer says where Kafka 4.4 differs."
+        }
+        _ => {
+            "These answers are for the model of Apache Kafka 4.4 (--as kafka-4.4), which lacks some rules of \
+             Bellwether's protocol (specs/kafka.md)."
+        }
+    }
+}
+
+/// Explains these answers. Only the first answer that refers to a finding gives its cause.
+pub(super) fn explain<'a>(question: &Question, all: Vec<Scoped<'a>>, is_complete: bool) -> Vec<Explanation<'a>> {
+    let mut explained = Vec::new();
+    let explain = |Scoped { answer, group }: Scoped<'a>| {
+        let topics = group.and_then(|group| subject(question, group)).map(|topics| capitalised(&topics) + ": ");
+        Explanation {
+            answer,
+            group,
+            headline: topics.unwrap_or_default() + &headline(question, answer),
+            advice: advice(question, answer, is_complete, &mut explained),
+            details: details(question, answer, group),
+        }
+    };
+    all.into_iter().map(explain).collect()
+}
+
+/// Names the topics of a group. `None` for the one topic that a user's files describe.
+fn subject(question: &Question, group: &TopicGroup) -> Option<String> {
+    let is_cluster = question.topics.is_some();
+    match (internal_name(group.log), &group.topics[..]) {
+        (Some(name), []) if is_cluster => Some(format!("{name}, once it is created")),
+        (Some(name), _) => Some(name.to_owned()),
+        (None, []) => is_cluster.then(|| "a new topic".to_owned()),
+        (None, [name]) => Some(format!("topic {}", printable(name))),
+        (None, names) => Some(format!("{} topics ({})", names.len(), abbreviated(names))),
+    }
+}
+
+fn headline(question: &Question, answer: &Answer) -> String {
+    let is_undecided = answer.possibility == Possibility::Undecided;
+    let prefix = if is_undecided { "UNDECIDED, because a search was stopped: " } else { "" };
+    format!("{prefix}{}.", capitalised(&clause(question, answer.anomaly, answer.possibility)))
+}
+
+fn clause(question: &Question, anomaly: Anomaly, possibility: Possibility) -> String {
+    let producer = &question.setup.producer;
+    let (subject, never, may) = match anomaly {
+        Anomaly::Lost(Log::Topic) if producer.acks == Acks::None => ("a record sent with acks=0", "", "be lost"),
+        Anomaly::Lost(Log::Topic) => ("an acknowledged record", "is never lost", "be lost"),
+        Anomaly::Lost(Log::Offsets) => ("a committed offset", "is never lost", "be lost"),
+        Anomaly::Lost(Log::Transactions) => ("a transaction's state", "is never lost", "be lost"),
+        Anomaly::Repeated => ("the producer", "never writes a record twice", "write a record twice"),
+        Anomaly::Reordered => ("the producer", "never reorders records", "reorder records"),
+        Anomaly::Missed => {
+            ("a consumer group", "never misses a record, as long as the log loses none", "miss a record")
+        }
+        Anomaly::Twice if producer.transactional => {
+            ("a record's output", "never appears twice, as long as no log loses a record", "appear twice")
+        }
+        Anomaly::Twice => ("a consumer group", "never processes a record twice", "process a record twice"),
+    };
+    match possibility {
+        Possibility::Never => format!("{subject} {never}"),
+        Possibility::May => format!("{subject} may {may}"),
+        Possibility::Undecided => format!("{subject} might {may}"),
+    }
+}
+
+/// `explained` lists the findings whose cause an earlier answer has given.
+fn advice(question: &Question, answer: &Answer, is_complete: bool, explained: &mut Vec<Finding>) -> Vec<String> {
+    let mut all = Vec::new();
+    let mut see = |finding: Finding| {
+        let cause = if explained.contains(&finding) { String::new() } else { format!(": {}", finding.cause) };
+        explained.push(finding);
+        format!("{cause} (specs/{})", finding.page)
+    };
+    all.extend(
+        answer.finding.map(|finding| format!("This comes from a rule that Apache Kafka lacks{}.", see(finding))),
+    );
+    match (&answer.remedy, answer.possibility) {
+        (Some(changes), _) => all.push(format!("To rule it out: {}.", question.describe(changes).join(", "))),
+        // A search that was stopped may have hidden a remedy.
+        (None, Possibility::May) if is_complete => all.push("No setting rules it out.".to_owned()),
+        (None, _) => {}
+    }
+    let still = if answer.remedy.is_some() { " even then" } else { "" };
+    let on_kafka = |finding| format!("On Apache Kafka 4.4 it may happen{still}{}.", see(finding));
+    all.extend(answer.on_kafka.map(on_kafka));
+    all
+}
+
+fn details(question: &Question, answer: &Answer, group: Option<&TopicGroup>) -> Vec<String> {
+    let mut all = Vec::new();
+    if let Some(group) = group {
+        all.extend(about_topics(question, group));
+    }
+    let limit = match answer.anomaly {
+        Anomaly::Lost(Log::Topic)
+            if question.client == Client::Librdkafka && question.setup.producer.is_idempotent() =>
+        {
+            "librdkafka can also report a producer's first batch as delivered although no broker took it \
+             (bellwether spec idempotence.first-sequence)."
+        }
+        Anomaly::Lost(_) if answer.example.is_none() && answer.possibility == Possibility::May => {
+            "Nothing is acknowledged, so nobody notices a record that does not arrive."
+        }
+        Anomaly::Repeated => {
+            "This is about one run of the producer. A record that the application itself sends again is a new record."
+        }
+        Anomaly::Reordered if question.setup.producer.is_idempotent() && question.setup.producer.in_flight > 1 => {
+            "A partition that does not know the producer may take its second batch, and then refuse the first. \
+             Kafka 4.4 does so even if the log is empty (bellwether spec idempotence.first-sequence). What the \
+             client does next was not explored."
+        }
+        Anomaly::Reordered => "This assumes that no request arrives after the producer has given up on it.",
+        Anomaly::Twice if answer.example.as_ref().is_some_and(|example| example.model == replication::NAME) => {
+            "The record in the example is a committed offset. Once it is lost, its input is processed again."
+        }
+        Anomaly::Missed if answer.possibility == Possibility::Never => {
+            "This assumes that retention and compaction remove no record before it is read."
+        }
+        _ => "",
+    };
+    all.extend((!limit.is_empty()).then(|| limit.to_owned()));
+    all
+}
+
+fn about_topics(question: &Question, group: &TopicGroup) -> Vec<String> {
+    let (first, mut all) = (group.settings[0], Vec::new());
+    if group.topics.len() > 1 {
+        all.push(format!(
+            "Topics: {}.",
+            group.topics.iter().map(|name| printable(name)).collect::<Vec<_>>().join(", ")
+        ));
+    }
+    all.push(format!("Settings: {}.", group.settings.iter().map(settings).collect::<Vec<_>>().join("; or ")));
+    let explored = first.explored(question.setup.elr);
+    if explored != (Topic { min_isr: first.effective_min_isr(), ..first }) {
+        all.push(format!(
+            "These settings have too many states, so weaker settings were explored: {}.",
+            settings(&explored)
+        ));
+    }
+    let brokers =
+        group.lost.example.iter().flat_map(|example| &example.start).filter(|node| node.name.starts_with("broker"));
+    if (1..explored.replicas as usize).contains(&brokers.count()) {
+        all.push("The example needs only some of the replicas. The others have left the ISR.".to_owned());
+    }
+    if let Some((after, changes)) = group.availability_after_remedy.zip(group.lost.remedy.as_ref()) {
+        let mut setup = question.setup;
+        setup.topic = first;
+        let replicas = setup.changed(changes).log(group.log).replicas;
+        all.push(format!("After the change: {}", available(group.log, replicas, after)));
+    }
+    all
+}
+
+/// What the answers are based on, apart from the topics' replication.
+pub(super) fn assumptions(question: &Question) -> Vec<String> {
+    let (setup, on) = (&question.setup, |on: bool| if on { "on" } else { "off" });
+    let (producer, consumer) = (&setup.producer, &setup.consumer);
+    let commit = match (producer.transactional, consumer.commits_first) {
+        (true, _) => "commits offsets in the producer's transactions",
+        (false, true) => "may commit before it has processed a record",
+        (false, false) => "commits after it has processed a record",
+    };
+    vec![
+        format!(
+            "Cluster: eligible leader replicas {}, transaction.version {}; {} may lose unflushed data \
+             (--crashes-with-data-loss); a majority of the controllers keeps running.",
+            on(setup.elr),
+            if setup.kip_890 { "2" } else { "below 2" },
+            ["no crash", "one crash", "two crashes"][setup.crashes_with_data_loss as usize],
+        ),
+        format!(
+            "Producer ({}): acks={}, idempotence {}, retries {}, {} in flight.",
+            question.client.name(),
+            producer.acks.name(),
+            on(producer.is_idempotent()),
+            on(producer.retries),
+            if producer.in_flight == 1 { "one request" } else { "several requests" },
+        ),
+        format!(
+            "Consumer: {commit}; without an offset it {}; {}; group.protocol={}.",
+            if consumer.resets_to_latest { "starts at the end" } else { "skips nothing" },
+            if consumer.read_committed { "read_committed" } else { "read_uncommitted" },
+            if consumer.new_protocol { "consumer" } else { "classic" },
+        ),
+    ]
+}
+
+/// The notes, and the topics that could not be read.
+pub(super) fn warnings(question: &Question) -> Vec<String> {
+    let names: Vec<String> = question.unread.keys().cloned().collect();
+    let unread = question
+        .unread
+        .values()
+        .next()
+        .map(|why| format!("INCOMPLETE: no answer for {} ({why}).", abbreviated(&names)));
+    question.notes.iter().cloned().chain(unread).collect()
+}
+
+impl Explanation<'_> {
+    /// How many brokers may be down.
+    pub(super) fn availability(&self) -> Option<String> {
+        self.group.map(|group| available(group.log, group.settings[0].replicas, group.availability))
+    }
+
+    /// The kinds of faults that the bounds allow, and the kinds that they leave out.
+    pub(super) fn faults(&self) -> String {
+        let (with, without) = self.answer.faults();
+        let list = |faults: Vec<&str>| if faults.is_empty() { "none".to_owned() } else { faults.join(", ") };
+        format!("Faults in the bounds: {}. Not explored: {}.", list(with), list(without))
+    }
+
+    /// The bounds that were explored for a "never", or the bound of the example.
+    pub(super) fn bounds(&self) -> Vec<String> {
+        let explored = &self.answer.explored;
+        let shown = if self.answer.example.is_some() { &explored[explored.len() - 1..] } else { explored };
+        let line = |explored: &Explored| {
+            let recorded = if explored.recorded { ", from a recorded exploration" } else { "" };
+            format!("{} {} ({} states{recorded})", explored.model, bound::line(&explored.bound), explored.distinct)
+        };
+        shown.iter().map(line).collect()
+    }
+}
+
+fn settings(topic: &Topic) -> String {
+    let Topic { replicas, min_isr, unclean } = *topic;
+    let capped = if min_isr > replicas { format!(" (in effect {replicas})") } else { String::new() };
+    let elections = if unclean { "unclean" } else { "clean" };
+    format!("replication factor {replicas}, min.insync.replicas={min_isr}{capped}, {elections} elections")
+}
+
+fn available(log: Log, replicas: u32, most: Availability) -> String {
+    let what = match log {
+        Log::Topic => "Writes",
+        Log::Offsets => "Commits",
+        Log::Transactions => "Transactions",
+    };
+    let (writes, stop) = (most.writes, most.writes + 1);
+    let unseen = match most.reads < writes {
+        true => format!(" With more than {} down, consumers get no new records.", most.reads),
+        false => String::new(),
+    };
+    match (most.exact, writes) {
+        (false, _) => format!("{what} continue with at least {writes} of a partition's {replicas} brokers down."),
+        (true, 0) if replicas == 1 => format!("{what} stop when a partition's only broker is down."),
+        (true, 0) => format!("{what} stop when 1 of a partition's {replicas} brokers is down."),
+        (true, _) => {
+            format!(
+                "{what} continue with {writes} of a partition's {replicas} brokers down, and stop with {stop}.{unseen}"
+            )
+        }
+    }
+}
+
+/// Says whether a required guarantee holds.
+pub(super) fn requirement(guarantee: Guarantee, answers: &Answers) -> String {
+    let result = match answers.violates(guarantee) {
+        Possibility::Never => "holds in the explored bounds",
+        Possibility::Undecided => "is UNDECIDED",
+        Possibility::May => "DOES NOT HOLD",
+    };
+    format!("Required: {} {result}.", guarantee.name())
+}
