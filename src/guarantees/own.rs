@@ -39,7 +39,8 @@ pub(super) fn run(args: &OwnArgs, limits: Limits, format: Format) -> anyhow::Res
             let required = args.require.iter().map(|guarantee| (guarantee.name(), holds(answers.violates(*guarantee))));
             let all = json!({
                 "command": "guarantees", "ok": !is_violated && answers.is_complete(), "complete": answers.is_complete(),
-                "protocol": question.protocol, "client": question.client.name(), "assumptions": sentences::assumptions(&question),
+                "protocol": question.protocol, "client": question.client.name(),
+                "assumptions": sentences::assumptions(&question),
                 "answers": in_order.iter().map(|item| answer(&question, item)).collect::<Vec<_>>(),
                 "required": required.collect::<Value>(), "notes": question.notes, "unread": question.unread,
                 "summary": result, "seconds": start.elapsed().as_secs_f64(),
@@ -118,7 +119,10 @@ fn answer(question: &Question, item: &Explanation<'_>) -> Value {
         Anomaly::Twice => "twice",
     };
     let (faults, unexplored) = answer.faults();
-    let example = |Counterexample { model, bound, steps, wrong, marks, .. }: &Counterexample| json!({"model": model, "bound": bound, "steps": steps, "wrong": wrong, "marks": marks});
+    let example = |example: &Counterexample| {
+        let Counterexample { model, bound, steps, wrong, marks, .. } = example;
+        json!({"model": model, "bound": bound, "steps": steps, "wrong": wrong, "marks": marks})
+    };
     json!({
         "question": name, "answer": (answer.possibility != Possibility::Undecided).then_some(answer.possibility),
         "sentence": item.headline, "topics": item.group.map(|group| &group.topics),

@@ -110,7 +110,8 @@ pub struct Answer {
     pub finding: Option<Finding>,
     /// The fewest changes after which the answer is "never". `None` if no change helps or none is needed.
     pub remedy: Option<Vec<Change>>,
-    /// Why it can happen on Apache Kafka, although Bellwether's protocol rules it out with these settings or after the remedy.
+    /// Why the anomaly can happen on Apache Kafka, although Bellwether's protocol rules it out with these settings or
+    /// after the remedy.
     pub on_kafka: Option<Finding>,
     /// The searches, in order.
     pub explored: Vec<Explored>,
