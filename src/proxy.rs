@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use bellwether_broker::HostPort;
-use bellwether_control::{Door, Proxy, ProxySecurity, Requests, Target};
+use bellwether_control::{ControlService, Proxy, ProxySecurity, Requests, Target};
 use bellwether_security::authority::Authority;
 use bellwether_security::tls::ServerTls;
 use tokio::net::TcpListener;
@@ -47,15 +47,15 @@ pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     bellwether_broker::raise_descriptors();
     serve::run(async {
         let mut stop = args.serve.stop()?;
-        let (door, listener) = tokio::select! {
+        let (service, listener) = tokio::select! {
             started = start(&args, began) => started?,
             () = stop.requested() => return Ok(ExitCode::SUCCESS),
         };
         if let Some(listener) = listener {
-            tokio::spawn(door.clone().serve(listener));
+            tokio::spawn(service.clone().serve(listener));
         }
         stop.requested().await;
-        serve::log_warnings(&door);
+        serve::log_warnings(&service);
         Ok(ExitCode::SUCCESS)
     })
 }
@@ -76,7 +76,7 @@ impl Args {
 }
 
 /// The proxy relays for as long as the result lives.
-async fn start(args: &Args, began: Instant) -> anyhow::Result<(Arc<Door>, Option<TcpListener>)> {
+async fn start(args: &Args, began: Instant) -> anyhow::Result<(Arc<ControlService>, Option<TcpListener>)> {
     let (listener, requests) = (args.serve.listen().await?, Requests::new());
     if listener.is_some() {
         requests.watch_application();
@@ -91,5 +91,5 @@ async fn start(args: &Args, began: Instant) -> anyhow::Result<(Arc<Door>, Option
     .await?;
     let addresses: Vec<_> = proxy.nodes().into_iter().map(|node| node.address).collect();
     args.serve.print_ready(&addresses.join(","), listener.as_ref(), began)?;
-    Ok((Door::new(proxy, requests, Vec::new()), listener))
+    Ok((ControlService::new(proxy, requests, Vec::new()), listener))
 }

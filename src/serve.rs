@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use anyhow::Context as _;
 use bellwether_broker::HostPort;
-use bellwether_control::Door;
+use bellwether_control::ControlService;
 use tokio::net::TcpListener;
 use tokio::runtime::Builder;
 use tokio::signal::unix::{Signal, SignalKind, signal};
@@ -64,8 +64,8 @@ pub(crate) fn start_log() {
 }
 
 /// Logs the faults that are still listed at the end, and never struck.
-pub(crate) fn log_warnings(door: &Door) {
-    door.warnings().iter().for_each(|warning| tracing::warn!("{warning}"));
+pub(crate) fn log_warnings(service: &ControlService) {
+    service.warnings().iter().for_each(|warning| tracing::warn!("{warning}"));
 }
 
 /// Runs a server to its end.

@@ -1,32 +1,23 @@
 //! `bellwether sweep`: runs a test again with each fault that Kafka could cause at each of its requests.
 
-mod job;
-mod process;
 mod publish;
 
 use std::ffi::OsString;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use bellwether_broker::Config;
 use bellwether_control::NewTopic;
 use bellwether_control::fields::millis;
-use bellwether_control::sweep::{Expectation, Next, Options, Planner, Schedule};
+use bellwether_control::runner::{self, Progress, Setup};
+use bellwether_control::sweep::{Expectation, Options, Schedule};
 use tokio::signal::unix::{SignalKind, signal};
-use tokio::task::JoinSet;
 
 use crate::check::Format;
 use crate::report::{check_writable, progress_bar, shard};
 use crate::{broker, serve};
-use job::Job;
-
-/// The time limit of the run without faults. Later runs get a multiple of its duration, and at least `LEAST_TIME`.
-const FIRST_TIME: Duration = Duration::from_secs(600);
-const LEAST_TIME: Duration = Duration::from_secs(30);
-const TIMES_AS_LONG: u32 = 5;
 
 /// Find the fault that breaks your application.
 ///
@@ -113,18 +104,22 @@ fn duration(text: &str) -> Result<Duration, String> {
 }
 
 impl Args {
-    fn configuration(&self) -> anyhow::Result<Config> {
+    fn setup(&self) -> anyhow::Result<Setup> {
         let mut config = Config::default();
         broker::as_test_cluster(&mut config, self.nodes)?;
         broker::quicken_coordinators(&mut config)?;
         self.config.iter().try_for_each(|file| config.read_file(file))?;
         self.set.iter().try_for_each(|pair| config.set_pair(pair))?;
-        (config.broker, config.controller, config.log_dir) = (true, true, None);
-        config.voters.clear();
-        config.advertised.clear();
-        config.listen_on(serve::loopback(0));
-        config.check()?;
-        Ok(config)
+        Ok(Setup {
+            test: self.test.clone(),
+            app: self.app.clone(),
+            config,
+            nodes: self.nodes,
+            topics: self.topics.clone(),
+            verify: self.verify,
+            jobs: self.jobs,
+            timeout: self.timeout,
+        })
     }
 
     fn options(&self) -> Options {
@@ -138,53 +133,31 @@ impl Args {
 
 pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     args.junit.iter().chain(&args.html).try_for_each(|path| check_writable(path))?;
-    let (args, began) = (Arc::new(args), Instant::now());
+    let began = Instant::now();
     serve::run_on_this_thread(async {
-        let mut planner = Planner::new(args.options());
-        let [mut interrupt, mut terminate, mut hang_up] =
-            [signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?, signal(SignalKind::hangup())?];
-        let mut running = JoinSet::new();
-        let outcome = tokio::select! {
-            outcome = sweep(&args, &mut planner, &mut running) => outcome,
-            _ = interrupt.recv() => Ok(()),
-            _ = terminate.recv() => Ok(()),
-            _ = hang_up.recv() => Ok(()),
+        let (setup, stop) = (args.setup()?, until_signal()?);
+        let bar = progress_bar(args.format, 1).with_finish(indicatif::ProgressFinish::AndClear);
+        let show_progress = move |progress: Progress<'_>| match progress {
+            Progress::Started(schedule) => bar.set_message(schedule.to_string()),
+            Progress::Ended { done, left } => bar.update(|state| {
+                state.set_len(done + left);
+                state.set_pos(done);
+            }),
         };
-        // This ends the processes of each run.
-        running.shutdown().await;
-        outcome?;
-        publish::publish(&args, &planner.report(), began.elapsed())
+        let report = runner::sweep(setup, args.options(), stop, show_progress).await?;
+        publish::publish(&args, &report, began.elapsed())
     })
 }
 
-async fn sweep(
-    args: &Arc<Args>,
-    planner: &mut Planner,
-    running: &mut JoinSet<anyhow::Result<job::Ended>>,
-) -> anyhow::Result<()> {
-    let (config, bar) =
-        (args.configuration()?, progress_bar(args.format, 1).with_finish(indicatif::ProgressFinish::AndClear));
-    let (mut idle, mut limit) = (Vec::new(), args.timeout.or(args.only.as_ref().map(|_| 4 * LEAST_TIME)));
-    loop {
-        while running.len() < args.jobs.get()
-            && let Next::Run(trial) = planner.next_trial()
-        {
-            let job = match idle.pop() {
-                Some(job) => job,
-                None => Job::start(args.clone(), &config).await?,
-            };
-            bar.set_message(trial.schedule().to_string());
-            running.spawn(job.run(trial, limit.unwrap_or(FIRST_TIME)));
+/// Completes at the first SIGINT, SIGTERM or SIGHUP. From this call on, these signals do not end the process.
+fn until_signal() -> std::io::Result<impl Future<Output = ()>> {
+    let [mut interrupt, mut terminate, mut hang_up] =
+        [signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?, signal(SignalKind::hangup())?];
+    Ok(async move {
+        tokio::select! {
+            _ = interrupt.recv() => {}
+            _ = terminate.recv() => {}
+            _ = hang_up.recv() => {}
         }
-        let Some(ended) = running.join_next().await else { return Ok(()) };
-        let job::Ended { job, trial, failure, output, took, observed } = ended??;
-        limit.get_or_insert((TIMES_AS_LONG * took).max(LEAST_TIME));
-        planner.record(trial, failure, output, took, observed);
-        idle.push(job);
-        let (done, left) = planner.progress();
-        bar.update(|state| {
-            state.set_len(done + left);
-            state.set_pos(done);
-        });
-    }
+    })
 }

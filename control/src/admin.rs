@@ -1,14 +1,15 @@
 //! What the control address does through Kafka's protocol, so that it works on any cluster.
 
-mod disturb;
 mod elect;
 mod groups;
+mod interfere;
 mod joining;
+mod metadata;
 mod records;
 mod sessions;
 mod shares;
+mod startup_topics;
 mod state;
-mod survey;
 mod topic_contents;
 mod topics;
 mod unclean;
@@ -23,11 +24,13 @@ use bellwether_trace::NodeId;
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes, messages};
 use tokio::time::{Instant, sleep, timeout, timeout_at};
 
-use crate::{Error, NodeFault, NodeState, Target};
+use crate::error::Error;
+use crate::target::{NodeFault, NodeState, Target};
 
 pub use groups::Key;
 pub use records::MAX_RECORDS;
 pub use sessions::Members;
+pub(crate) use startup_topics::StartupTopics;
 pub use topics::NewTopic;
 pub use views::{
     Assigned, BrokerView, Data, GroupView, HeaderView, MemberView, OffsetView, PartitionView, RecordView, Records,
@@ -55,7 +58,7 @@ impl Admin {
         Admin { target }
     }
 
-    async fn ask<Q: Question>(&self, node: NodeId, request: Q) -> Result<Q::Answer, Error> {
+    async fn ask<Q: AdminRequest>(&self, node: NodeId, request: Q) -> Result<Q::Response, Error> {
         ask(self.target.as_ref(), node, request).await
     }
 
@@ -95,35 +98,35 @@ impl Admin {
 }
 
 /// Sends a request to a broker, and limits the time for its answer.
-pub(crate) async fn ask<Q: Question>(target: &dyn Target, node: NodeId, request: Q) -> Result<Q::Answer, Error> {
+pub(crate) async fn ask<Q: AdminRequest>(target: &dyn Target, node: NodeId, request: Q) -> Result<Q::Response, Error> {
     let asked = target.ask(node, Q::VERSIONS, request.into());
     let silent = |_| Error::Unavailable(format!("node {node} does not answer"));
-    let response = timeout(Q::PATIENCE, asked).await.map_err(silent)??;
-    Q::answer(response).ok_or_else(|| Error::Unavailable(format!("node {node} answered another request")))
+    let kind = timeout(Q::TIMEOUT, asked).await.map_err(silent)??;
+    Q::response(kind).ok_or_else(|| Error::Unavailable(format!("node {node} answered another request")))
 }
 
 /// A request, with the versions in which its fields mean what this module expects.
-pub(crate) trait Question: Into<RequestKind> {
-    type Answer;
+pub(crate) trait AdminRequest: Into<RequestKind> {
+    type Response;
     const VERSIONS: std::ops::RangeInclusive<i16>;
-    const PATIENCE: Duration;
-    fn answer(response: ResponseKind) -> Option<Self::Answer>;
+    const TIMEOUT: Duration;
+    fn response(kind: ResponseKind) -> Option<Self::Response>;
 }
 
-macro_rules! questions {
-    ($($key:ident $request:ident $response:ident $versions:expr, $patience:expr;)*) => {$(
-        impl Question for messages::$request {
-            type Answer = messages::$response;
+macro_rules! admin_requests {
+    ($($key:ident $request:ident $response_type:ident $versions:expr, $limit:expr;)*) => {$(
+        impl AdminRequest for messages::$request {
+            type Response = messages::$response_type;
             const VERSIONS: std::ops::RangeInclusive<i16> = $versions;
-            const PATIENCE: Duration = $patience;
-            fn answer(response: ResponseKind) -> Option<Self::Answer> {
-                if let ResponseKind::$key(answer) = response { Some(answer) } else { None }
+            const TIMEOUT: Duration = $limit;
+            fn response(kind: ResponseKind) -> Option<Self::Response> {
+                if let ResponseKind::$key(response) = kind { Some(response) } else { None }
             }
         }
     )*};
 }
 
-questions! {
+admin_requests! {
     AlterPartitionReassignments AlterPartitionReassignmentsRequest AlterPartitionReassignmentsResponse 0..=0, SLOW;
     AlterShareGroupOffsets AlterShareGroupOffsetsRequest AlterShareGroupOffsetsResponse 0..=0, SLOW;
     ConsumerGroupDescribe ConsumerGroupDescribeRequest ConsumerGroupDescribeResponse 0..=1, QUICK;

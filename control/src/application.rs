@@ -7,12 +7,13 @@ mod members;
 mod reads;
 mod writes;
 
+use std::collections::BTreeMap;
+
 use bellwether_wire::batch;
 use bytes::Bytes;
 use serde::Serialize;
 
-use crate::Door;
-use crate::requests::Deed;
+use crate::summary::RequestSummary;
 pub(crate) use members::Members;
 use reads::Reads;
 use writes::Writes;
@@ -25,13 +26,13 @@ const FOLLOWED: usize = 10_000;
 const KEY_CHARS: usize = 80;
 
 /// A topic and a partition.
-type Place = (String, i32);
+type TopicPartition = (String, i32);
 
 /// What went wrong, the worst first. The list grows.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
-pub enum Mishap {
+pub enum FindingKind {
     /// Acknowledged records are no longer in the log.
     Lost,
     /// A group committed an offset past records that it never fetched.
@@ -53,7 +54,7 @@ pub enum Mishap {
 #[non_exhaustive]
 pub struct Finding {
     /// Its kind.
-    pub kind: Mishap,
+    pub kind: FindingKind,
     /// The client's id.
     pub client_id: String,
     /// The topic.
@@ -69,12 +70,12 @@ pub struct Finding {
 }
 
 impl Finding {
-    fn new(kind: Mishap, client: &str, why: &str) -> Finding {
+    fn new(kind: FindingKind, client: &str, why: &str) -> Finding {
         let why = format!("Client '{}' {why}.", client.escape_debug());
         Finding { kind, client_id: client.to_owned(), topic: None, partition: None, offset: None, key: None, why }
     }
 
-    fn at(mut self, (topic, partition): &Place, offset: Option<i64>, key: Option<String>) -> Finding {
+    fn at(mut self, (topic, partition): &TopicPartition, offset: Option<i64>, key: Option<String>) -> Finding {
         self.why += &format!(" It begins in {}-{partition}", topic.escape_debug());
         self.why.extend(offset.map(|offset| format!(" at offset {offset}")));
         self.why.extend(key.as_ref().map(|key| format!(", with the key '{}'", key.escape_debug())));
@@ -85,11 +86,11 @@ impl Finding {
 
 /// The findings that no later request can undo.
 #[derive(Default)]
-struct Found(Vec<Finding>);
+struct Findings(Vec<Finding>);
 
-impl Found {
+impl Findings {
     /// Keeps one finding of a kind for each client and partition. `finding` may be costly.
-    fn add(&mut self, kind: Mishap, client: &str, place: &Place, finding: impl FnOnce() -> Finding) {
+    fn add(&mut self, kind: FindingKind, client: &str, place: &TopicPartition, finding: impl FnOnce() -> Finding) {
         let alike = || self.0.iter().filter(|found| found.kind == kind);
         let is_same = |found: &Finding| {
             (found.client_id.as_str(), found.topic.as_ref(), found.partition) == (client, Some(&place.0), Some(place.1))
@@ -108,7 +109,7 @@ pub(crate) struct Application {
     watches_records: bool,
     writes: Writes,
     reads: Reads,
-    found: Found,
+    found: Findings,
 }
 
 impl Application {
@@ -121,16 +122,16 @@ impl Application {
     }
 
     /// A request has arrived.
-    pub fn begin(&mut self, deed: &Deed) {
-        self.members.begin(deed);
+    pub fn begin(&mut self, summary: &RequestSummary) {
+        self.members.begin(summary);
     }
 
     /// A request has ended, with or without an answer.
-    pub fn end(&mut self, deed: &Deed) {
-        self.members.end(deed);
+    pub fn end(&mut self, summary: &RequestSummary) {
+        self.members.end(summary);
         if self.watches_records {
-            self.writes.end(deed, &self.members, &mut self.found);
-            self.reads.end(deed, &mut self.found);
+            self.writes.end(summary, &self.members, &mut self.found);
+            self.reads.end(summary, &mut self.found);
         }
     }
 
@@ -138,27 +139,30 @@ impl Application {
     pub fn group_of(&self, client: &str, topic: &str) -> Option<String> {
         self.reads.group_of(client, topic).map(str::to_owned)
     }
-}
 
-impl Door {
-    /// What has gone wrong for the clients since the last reset. None unless their records are watched.
-    pub(crate) async fn findings(&self) -> Option<Vec<Finding>> {
-        let acknowledged = {
-            let application = self.requests.application.lock();
-            application.watches_records.then(|| application.writes.ends())?
-        };
-        let ends = self.admin.log_ends(acknowledged.keys()).await;
-        let application = self.requests.application.lock();
-        let mut found = Found(application.found.0.clone());
-        // Records that were acknowledged after the question may lie beyond its answer.
-        for (place, end) in ends.iter().filter(|(place, end)| acknowledged.get(*place).is_some_and(|own| own > *end)) {
-            application.writes.lost_from(place, *end, &mut found);
+    /// The offset that each log must reach to hold all acknowledged records. `None` unless records are watched.
+    pub fn acknowledged_ends(&self) -> Option<BTreeMap<TopicPartition, i64>> {
+        self.watches_records.then(|| self.writes.ends())
+    }
+
+    /// All findings, the worst first. `log_ends` must have been measured after `acknowledged` was taken.
+    pub fn findings(
+        &self,
+        acknowledged: &BTreeMap<TopicPartition, i64>,
+        log_ends: &BTreeMap<TopicPartition, i64>,
+    ) -> Vec<Finding> {
+        let mut found = Findings(self.found.0.clone());
+        // A record that was acknowledged after the measurement may lie beyond the measured end without being lost.
+        for (place, end) in
+            log_ends.iter().filter(|(place, end)| acknowledged.get(*place).is_some_and(|own| own > *end))
+        {
+            self.writes.lost_from(place, *end, &mut found);
         }
-        application.writes.committed_despite_failures(&mut found);
+        self.writes.committed_despite_failures(&mut found);
         let mut all = found.0;
-        all.extend(application.members.findings());
+        all.extend(self.members.findings());
         all.sort_by_key(|finding| finding.kind);
-        Some(all)
+        all
     }
 }
 

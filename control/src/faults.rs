@@ -3,7 +3,7 @@
 //! Changes to nodes take turns. Once begun, each runs to its end in a task of its own.
 
 mod list;
-mod unstruck;
+mod unapplied;
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -16,10 +16,10 @@ use parking_lot::Mutex;
 use serde_json::{Value, json};
 use tokio::sync::Mutex as Turn;
 
+use crate::error::Error;
 use crate::fields::Values;
-use crate::permissions::Withdrawal;
-use crate::requests::{Armed, RequestFault, Requests};
-use crate::{Error, NodeFault, NodeView, Pending, Processes, Target};
+use crate::requests::{Armed, RequestFault, Requests, Withdrawal};
+use crate::target::{NodeFault, NodeView, Pending, Processes, Target};
 use list::{Effect, Entry, List, is_down, stronger};
 
 /// The faults of a cluster. Everything else reaches the cluster through this [`Target`], so the list also notices
@@ -75,7 +75,7 @@ impl Faults {
             Effect::Requests(armed) => Some((&entry.values, armed.as_ref())),
             Effect::Node(..) => None,
         });
-        let mut warnings = unstruck::warnings(on_requests, &self.requests);
+        let mut warnings = unapplied::warnings(on_requests, &self.requests);
         if !warnings.is_empty() && self.has_brokers_elsewhere() {
             warnings.iter_mut().for_each(|warning| warning.push_str(" It sees no requests to other processes."));
         }
@@ -314,9 +314,9 @@ fn show_removed(id: u64, entry: Option<&Entry>) -> Value {
     entry.map_or_else(|| json!({"id": id, "active": false}), |entry| entry.show(id))
 }
 
-fn with_warnings(mut answer: Value, warnings: Vec<String>) -> Value {
-    if let Value::Object(fields) = &mut answer {
+fn with_warnings(mut response: Value, warnings: Vec<String>) -> Value {
+    if let Value::Object(fields) = &mut response {
         fields.insert("warnings".into(), warnings.into());
     }
-    answer
+    response
 }

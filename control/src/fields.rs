@@ -1,7 +1,6 @@
 //! What can be sent to the control address. One table drives the checks of requests, the command line and its help.
 
 mod json;
-mod spelling;
 mod table;
 mod types;
 
@@ -10,11 +9,11 @@ use std::time::Duration;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
 
-use crate::Error;
-use crate::requests::{api_name, apis, error_codes, error_name};
+use crate::error::Error;
+use crate::names::{api_name, apis, error_codes, error_name};
+use crate::spelling::{quote, unknown};
 
 pub(crate) use json::object;
-pub(crate) use spelling::{nearest, quote, unknown};
 pub(crate) use table::{Condition, KINDS, Kind, MAX_PARTITIONS, OnAccess, OnCluster, OnNode, OnRequest, WAITS};
 pub use table::{OFFSETS, RECORDS, REQUESTS, RESET, TOPIC};
 pub use types::{Type, millis};

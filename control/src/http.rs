@@ -3,6 +3,7 @@
 pub(crate) mod explorer;
 mod guards;
 mod server;
+mod watching;
 
 use std::sync::Arc;
 
@@ -14,12 +15,15 @@ use axum::middleware::map_request;
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
 use serde_json::{Value, json};
+use tokio::net::TcpListener;
 
+use crate::error::Error;
 use crate::faults::finish;
-use crate::fields::{self, KINDS, OFFSETS, RECORDS, REQUESTS, RESET, TOPIC, WAITS, quote, unknown};
-use crate::{Door, Error, page};
-
-pub(crate) use server::serve;
+use crate::fields::{self, KINDS, OFFSETS, RECORDS, REQUESTS, RESET, TOPIC, WAITS};
+use crate::service::ControlService;
+use crate::spelling::{quote, unknown};
+use crate::sweep::Session;
+pub(crate) use guards::TOKEN_VARIABLE;
 
 /// The paths and their methods, for error messages.
 const PATHS: [(&str, &str); 19] = [
@@ -44,8 +48,8 @@ const PATHS: [(&str, &str); 19] = [
     ("/health", "GET"),
 ];
 
-type Shared = State<Arc<Door>>;
-type Answer = Result<Json, Error>;
+type Shared = State<Arc<ControlService>>;
+type JsonResult = Result<Json, Error>;
 
 struct Json(Value);
 
@@ -72,7 +76,15 @@ fn failure(status: StatusCode, reason: &str) -> Response {
     (status, Json(json!({"error": reason}))).into_response()
 }
 
-pub(crate) fn routes(door: Arc<Door>) -> Router {
+impl ControlService {
+    /// Serves HTTP until the future is dropped. Public host names must be listed in `BELLWETHER_CONTROL_HOSTS`.
+    pub async fn serve(self: Arc<Self>, listener: TcpListener) {
+        server::serve(listener, routes(self)).await;
+    }
+}
+
+fn routes(service: Arc<ControlService>) -> Router {
+    let session = Arc::new(Session::new(service.clone()));
     Router::new()
         .route("/faults", get(list).post(inject).delete(clear_all))
         .route("/faults/{id}", get(show).delete(clear))
@@ -80,8 +92,8 @@ pub(crate) fn routes(door: Arc<Door>) -> Router {
         .route("/topics", post(create_topic))
         .route("/reset", post(reset))
         .route("/offsets", post(reset_offsets))
-        .route("/sweep", post(begin_sweep))
-        .route("/sweep/next", post(continue_sweep))
+        .route("/sweep", post(begin_sweep).with_state(session.clone()))
+        .route("/sweep/next", post(continue_sweep).with_state(session))
         .route_layer(map_request(without_query))
         .route("/verdict", get(verdict))
         .route("/application", get(application))
@@ -93,8 +105,8 @@ pub(crate) fn routes(door: Arc<Door>) -> Router {
         .route("/acls", get(acls))
         .route("/kinds", get(|| async { Json(fields::catalogue()) }))
         .route("/health", get(health))
-        .merge(page::routes())
-        .with_state(door)
+        .merge(watching::routes())
+        .with_state(service)
         .method_not_allowed_fallback(wrong_method)
         .fallback(wrong_path)
 }
@@ -108,104 +120,104 @@ async fn without_query(request: Request) -> Result<Request, Error> {
     Ok(request)
 }
 
-async fn list(State(door): Shared) -> Json {
-    Json(json!({"faults": door.faults.all()}))
+async fn list(State(service): Shared) -> Json {
+    Json(json!({"faults": service.faults.all()}))
 }
 
-async fn show(State(door): Shared, uri: Uri) -> Answer {
-    door.faults.get(fault_id(&uri)?).map(Json)
+async fn show(State(service): Shared, uri: Uri) -> JsonResult {
+    service.faults.get(fault_id(&uri)?).map(Json)
 }
 
-async fn inject(State(door): Shared, body: Bytes) -> Answer {
+async fn inject(State(service): Shared, body: Bytes) -> JsonResult {
     let (kind, values) = fields::choose(KINDS, "kind", &body)?;
-    door.change(|door| door.inject(kind, values)).await.map(Json)
+    service.change(|service| service.inject(kind, values)).await.map(Json)
 }
 
-async fn clear(State(door): Shared, uri: Uri) -> Answer {
+async fn clear(State(service): Shared, uri: Uri) -> JsonResult {
     let id = fault_id(&uri)?;
-    door.requests.note(format!("fault {id} is cleared"));
-    finish(async move { door.faults.clear(id).await }).await.map(Json)
+    service.requests.note(format!("fault {id} is cleared"));
+    finish(async move { service.faults.clear(id).await }).await.map(Json)
 }
 
-async fn clear_all(State(door): Shared, body: Bytes) -> Answer {
+async fn clear_all(State(service): Shared, body: Bytes) -> JsonResult {
     if !fields::object(&body)?.is_empty() {
         return Err(Error::Invalid("DELETE /faults takes no fields; DELETE /faults/ID clears one fault".into()));
     }
-    if !door.faults.all().is_empty() {
-        door.requests.note("all faults are cleared".into());
+    if !service.faults.all().is_empty() {
+        service.requests.note("all faults are cleared".into());
     }
-    finish(async move { door.faults.clear_all().await }).await.map(Json)
+    finish(async move { service.faults.clear_all().await }).await.map(Json)
 }
 
-async fn wait(State(door): Shared, body: Bytes) -> Answer {
+async fn wait(State(service): Shared, body: Bytes) -> JsonResult {
     let (condition, values) = fields::choose(WAITS, "until", &body)?;
-    door.wait(condition, values).await.map(Json)
+    service.wait(condition, values).await.map(Json)
 }
 
-async fn create_topic(State(door): Shared, body: Bytes) -> Answer {
+async fn create_topic(State(service): Shared, body: Bytes) -> JsonResult {
     let values = TOPIC.check(fields::object(&body)?)?;
-    door.change(|door| door.create_topic(values)).await.map(Json)
+    service.change(|service| service.create_topic(values)).await.map(Json)
 }
 
-async fn reset(State(door): Shared, body: Bytes) -> Answer {
-    door.reset(RESET.check(fields::object(&body)?)?).await.map(Json)
+async fn reset(State(service): Shared, body: Bytes) -> JsonResult {
+    service.reset(RESET.check(fields::object(&body)?)?).await.map(Json)
 }
 
-async fn verdict(State(door): Shared) -> Answer {
-    door.verdict().await.map(Json)
+async fn verdict(State(service): Shared) -> JsonResult {
+    service.verdict().await.map(Json)
 }
 
-async fn application(State(door): Shared) -> Answer {
-    door.application().await.map(Json)
+async fn application(State(service): Shared) -> JsonResult {
+    service.application().await.map(Json)
 }
 
-async fn timeline(State(door): Shared) -> Json {
-    Json(json!({"timeline": door.requests.timeline()}))
+async fn timeline(State(service): Shared) -> Json {
+    Json(json!({"timeline": service.requests.timeline()}))
 }
 
-async fn begin_sweep(State(door): Shared, body: Bytes) -> Answer {
-    finish(async move { door.begin_sweep(&body).await }).await.map(Json)
+async fn begin_sweep(State(session): State<Arc<Session>>, body: Bytes) -> JsonResult {
+    finish(async move { session.begin(&body).await }).await.map(Json)
 }
 
-async fn continue_sweep(State(door): Shared, body: Bytes) -> Answer {
-    finish(async move { door.continue_sweep(&body).await }).await.map(Json)
+async fn continue_sweep(State(session): State<Arc<Session>>, body: Bytes) -> JsonResult {
+    finish(async move { session.next(&body).await }).await.map(Json)
 }
 
-async fn warnings(State(door): Shared) -> Json {
-    Json(json!({"warnings": door.warnings()}))
+async fn warnings(State(service): Shared) -> Json {
+    Json(json!({"warnings": service.warnings()}))
 }
 
-async fn state(State(door): Shared) -> Json {
-    Json(json!(door.admin.state().await))
+async fn state(State(service): Shared) -> Json {
+    Json(json!(service.admin.state().await))
 }
 
-async fn records(State(door): Shared, uri: Uri) -> Answer {
-    door.records(&RECORDS.check_query(uri.query().unwrap_or_default())?).await.map(Json)
+async fn records(State(service): Shared, uri: Uri) -> JsonResult {
+    service.records(&RECORDS.check_query(uri.query().unwrap_or_default())?).await.map(Json)
 }
 
-async fn produce(State(door): Shared, body: Bytes) -> Answer {
-    door.change(|door| async move { door.produce(&body).await }).await.map(Json)
+async fn produce(State(service): Shared, body: Bytes) -> JsonResult {
+    service.change(|service| async move { service.produce(&body).await }).await.map(Json)
 }
 
-async fn reset_offsets(State(door): Shared, body: Bytes) -> Answer {
+async fn reset_offsets(State(service): Shared, body: Bytes) -> JsonResult {
     let values = OFFSETS.check(fields::object(&body)?)?;
-    door.change(|door| async move { door.reset_offsets(&values).await }).await.map(Json)
+    service.change(|service| async move { service.reset_offsets(&values).await }).await.map(Json)
 }
 
-async fn requests(State(door): Shared, uri: Uri) -> Answer {
+async fn requests(State(service): Shared, uri: Uri) -> JsonResult {
     let after = REQUESTS.check_query(uri.query().unwrap_or_default())?.get("after");
-    Ok(Json(json!({"requests": door.requests.log(after.unwrap_or(0))})))
+    Ok(Json(json!({"requests": service.requests.log(after.unwrap_or(0))})))
 }
 
-async fn acls(State(door): Shared) -> Answer {
-    let (acls, is_complete) = door.requests.permissions.least(false)?;
+async fn acls(State(service): Shared) -> JsonResult {
+    let (acls, is_complete) = service.requests.permissions.least(false)?;
     let warning = (!is_complete)
         .then_some("The list is incomplete: there were too many permissions, or names that are too long.");
     Ok(Json(json!({"acls": acls, "complete": is_complete, "warnings": warning.as_slice()})))
 }
 
-async fn health(State(door): Shared) -> Answer {
-    door.health().map(Json)
+async fn health(State(service): Shared) -> JsonResult {
+    service.health().map(Json)
 }
 
 async fn wrong_method(method: Method, uri: Uri) -> Response {

@@ -1,7 +1,7 @@
 //! The nodes in this process as a [`Target`].
 
 mod delete;
-mod others;
+mod remote;
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -17,13 +17,16 @@ use bellwether_wire::{RequestKind, ResponseKind, api};
 use tokio::sync::Mutex;
 use tokio::time::timeout;
 
-use crate::{Error, NodeFault, NodeState, NodeView, Party, Pending, Processes, Recorder, Requests, Target};
-use others::Others;
+use crate::error::Error;
+use crate::requests::Requests;
+use crate::target::{NodeFault, NodeState, NodeView, Party, Pending, Processes, Target};
+use crate::verdict::Recorder;
+use remote::RemoteBrokers;
 
 /// The limit for all jumps between two resets: a hundred years.
 const FURTHEST: Duration = Duration::from_secs(100 * 366 * 86_400);
 /// The limit for a jump or a reset.
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The configurations that show how many brokers a cluster is meant to have.
 const REPLICATION: [&str; 4] = [
@@ -36,7 +39,7 @@ const REPLICATION: [&str; 4] = [
 /// Nodes in this process that fail on request.
 pub struct Local {
     cluster: ControlledCluster,
-    others: Arc<Others>,
+    remote: Arc<RemoteBrokers>,
     processes: Option<Processes>,
     recorder: Arc<Recorder>,
     /// Held while a fault begins or ends.
@@ -73,8 +76,8 @@ impl Local {
         let given = REPLICATION.iter().filter_map(|name| config.given.get(name)?.parse().ok());
         let processes = Processes { brokers: given.max().unwrap_or(1), may_be_alone: cluster.is_whole() };
         let processes = nodes.is_none().then_some(processes);
-        let others = Others::new(cluster.client_security());
-        Ok(Arc::new(Local { cluster, others, processes, recorder, changing: Mutex::default() }))
+        let remote = RemoteBrokers::new(cluster.client_security());
+        Ok(Arc::new(Local { cluster, remote, processes, recorder, changing: Mutex::default() }))
     }
 
     /// Waits until all nodes serve clients.
@@ -91,7 +94,7 @@ impl Local {
 
     fn node(&self, id: NodeId) -> Result<&ControlledNode, Error> {
         let found = self.cluster.nodes().iter().find(|node| node.id() == id);
-        found.map(Arc::as_ref).ok_or_else(|| match self.others.upstream(id) {
+        found.map(Arc::as_ref).ok_or_else(|| match self.remote.upstream(id) {
             Some(_) => Error::elsewhere(id),
             None => Error::NotFound(format!("this process has no node {id}")),
         })
@@ -99,7 +102,7 @@ impl Local {
 
     /// A node that is down has no metadata, so the brokers that it knew count too.
     fn is_whole(&self) -> bool {
-        self.cluster.is_whole() && self.others.is_empty()
+        self.cluster.is_whole() && self.remote.is_empty()
     }
 
     fn set_cut(&self, from: Party, to: Party, is_cut: bool) -> Result<(), Error> {
@@ -132,8 +135,8 @@ impl Target for Local {
     }
 
     fn brokers(&self) -> Vec<NodeView> {
-        self.others.refresh(&self.cluster);
-        let mut brokers = self.others.views();
+        self.remote.refresh(&self.cluster);
+        let mut brokers = self.remote.views();
         // A whole cluster does not count on a broker that is gone, such as one from an earlier run with more nodes.
         brokers.retain(|broker| self.processes.is_some() || broker.state == NodeState::Running);
         brokers.extend(self.cluster.nodes().iter().filter(|node| node.is_broker()).map(|node| view(node)));
@@ -147,7 +150,7 @@ impl Target for Local {
 
     fn ask(&self, node: NodeId, versions: RangeInclusive<i16>, request: RequestKind) -> Pending<'_, ResponseKind> {
         Box::pin(async move {
-            if let Some(other) = self.others.upstream(node) {
+            if let Some(other) = self.remote.upstream(node) {
                 return other.ask(versions, &request).await;
             }
             let key = request.api_key();
@@ -166,7 +169,7 @@ impl Target for Local {
         Box::pin(async move {
             let (_changing, node) = (self.changing.lock().await, self.node(id)?);
             // The node may be about to lose its metadata.
-            self.others.refresh(&self.cluster);
+            self.remote.refresh(&self.cluster);
             let disk = node.host().disk();
             match fault {
                 NodeFault::Stop => node.stop().await,
@@ -217,7 +220,7 @@ impl Target for Local {
                 return Err(Error::Refused("all jumps together must not exceed 100 years".into()));
             }
             let late = |_| Error::TimedOut("the clocks have jumped, but the logs are still being cleaned".into());
-            timeout(PATIENCE, self.cluster.jump(by)).await.map_err(late)
+            timeout(TIMEOUT, self.cluster.jump(by)).await.map_err(late)
         })
     }
 
@@ -230,7 +233,7 @@ impl Target for Local {
                 self.lift_faults();
                 self.recorder.reset();
                 self.cluster.start_anew().await?;
-                return Ok(timeout(PATIENCE, self.ready()).await.map_err(late)??);
+                return Ok(timeout(TIMEOUT, self.ready()).await.map_err(late)??);
             }
             for node in self.lift_faults() {
                 node.stop().await;
@@ -238,7 +241,7 @@ impl Target for Local {
             for node in self.cluster.nodes() {
                 node.start().await?;
             }
-            timeout(PATIENCE, self.ready()).await.map_err(late)??;
+            timeout(TIMEOUT, self.ready()).await.map_err(late)??;
             self.delete_topics().await
         })
     }

@@ -4,84 +4,65 @@ mod brokers;
 mod faults;
 mod groups;
 mod layout;
+mod location;
 mod parts;
-mod place;
 mod records;
 mod requests;
 mod topics;
 mod verdict;
 
-use std::sync::Arc;
-
-use axum::Router;
-use axum::extract::{RawQuery, State};
-use axum::http::{StatusCode, header};
-use axum::response::{Html, IntoResponse, Response};
-use axum::routing::get;
 use maud::{Markup, html};
 use serde_json::Value;
 
-use crate::{Door, Error, NodeView, admin, metrics};
+use crate::admin;
+use crate::error::Error;
+use crate::service::ControlService;
+use crate::target::NodeView;
+use location::{Location, View};
 use parts::{heading, known, link, name, number, visible};
-use place::{Place, View};
 
-/// Allows nothing inline and nothing from another origin.
-const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; \
-                      base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+pub const STYLE: &str = include_str!("page/assets/page.css");
+pub const SCRIPT: &str = include_str!("page/assets/page.js");
+pub const ICON: &str = include_str!("page/assets/icon.svg");
 
-/// The page, its files, and `/metrics`. None of these routes changes anything.
-pub fn routes() -> Router<Arc<Door>> {
-    let file = |media_type: &'static str, text: &'static str| get(([(header::CONTENT_TYPE, media_type)], text));
-    Router::new()
-        .route("/", get(page))
-        .route("/page.css", file("text/css; charset=utf-8", include_str!("page/assets/page.css")))
-        .route("/page.js", file("text/javascript; charset=utf-8", include_str!("page/assets/page.js")))
-        .route("/icon.svg", file("image/svg+xml", include_str!("page/assets/icon.svg")))
-        .route("/metrics", get(scrape))
-}
-
-async fn scrape(State(door): State<Arc<Door>>) -> Result<Response, Error> {
-    let (state, counters) = (door.admin.state().await, door.requests.counters());
-    // With thousands of partitions, this would hold up a thread that also serves clients.
-    let text = tokio::task::spawn_blocking(move || metrics::render(&state, &counters)).await;
-    let text = text.map_err(|error| Error::Unavailable(format!("the metrics could not be written: {error}")))?;
-    Ok(([(header::CONTENT_TYPE, metrics::CONTENT_TYPE)], text).into_response())
-}
-
-async fn page(State(door): State<Arc<Door>>, RawQuery(query): RawQuery) -> Response {
-    let place = Place::parse(&query.unwrap_or_default());
-    let (view, status) = match view(&door, &place).await {
-        Ok(view) => (view, StatusCode::OK),
-        Err(error) => (failure(&error), error.into_response().status()),
+/// The HTML document for a URL's query. If the view cannot be shown, the document explains the error that comes with it.
+pub async fn render(service: &ControlService, query: &str) -> (String, Option<Error>) {
+    let location = Location::parse(query);
+    let (view, error) = match view(service, &location).await {
+        Ok(view) => (view, None),
+        Err(error) => (failure(&error), Some(error)),
     };
-    let document = layout::document(&place, view, door.faults.all());
-    (status, [(header::CONTENT_SECURITY_POLICY, POLICY)], Html(document.into_string())).into_response()
+    (layout::document(&location, view, service.faults.all()).into_string(), error)
 }
 
-async fn view(door: &Door, place: &Place) -> Result<Markup, Error> {
-    let admin = &door.admin;
-    match place.view()? {
-        View::Cluster => Ok(cluster(place, &admin.state().await, &admin.controllers(), &door.faults.all())),
-        View::Broker(id) => brokers::view(place, &admin.state().await, &door.faults.all(), id),
+async fn view(service: &ControlService, location: &Location) -> Result<Markup, Error> {
+    let admin = &service.admin;
+    match location.view()? {
+        View::Cluster => Ok(cluster(location, &admin.state().await, &admin.controllers(), &service.faults.all())),
+        View::Broker(id) => brokers::view(location, &admin.state().await, &service.faults.all(), id),
         View::Topic(topic) => {
-            topics::view(place, &admin.state().await, topic, &admin.settings(topic).await.unwrap_or_default())
+            topics::view(location, &admin.state().await, topic, &admin.settings(topic).await.unwrap_or_default())
         }
-        View::Records(topic, from) => Ok(records::of_topic(place, topic, admin.window(topic, from).await?)),
-        View::Partition(topic, index) => Ok(records::view(place, admin.records(topic, index, records::LIMIT).await?)),
-        View::Group(id) => groups::view(place, &admin.state().await, id),
-        View::Requests => {
-            Ok(requests::view(place, door.requests.log(0), door.requests.permissions.least(true).unwrap_or_default().0))
+        View::Records(topic, from) => Ok(records::of_topic(location, topic, admin.window(topic, from).await?)),
+        View::Partition(topic, index) => {
+            Ok(records::view(location, admin.records(topic, index, records::LIMIT).await?))
         }
-        View::Verdict => match door.verdict().await {
-            Ok(verdict) => Ok(verdict::view(place, &verdict)),
+        View::Group(id) => groups::view(location, &admin.state().await, id),
+        View::Requests => Ok(requests::view(
+            location,
+            service.requests.log(0),
+            service.requests.permissions.least(true).unwrap_or_default().0,
+        )),
+        View::Verdict => match service.verdict().await {
+            Ok(verdict) => Ok(verdict::view(location, &verdict)),
             Err(error) => {
-                Ok(verdict::of_application(place, &door.application().await.map_err(|_| error.clone())?, &error))
+                Ok(verdict::of_application(location, &service.application().await.map_err(|_| error.clone())?, &error))
             }
         },
     }
 }
 
-fn cluster(place: &Place, state: &admin::State, controllers: &[NodeView], faults: &[Value]) -> Markup {
+fn cluster(location: &Location, state: &admin::State, controllers: &[NodeView], faults: &[Value]) -> Markup {
     let answers = state.brokers.iter().any(|broker| broker.answers);
     let addresses = html! {
         @for (at, broker) in state.brokers.iter().enumerate() { @if at > 0 { "," wbr; } (broker.address) }
@@ -94,11 +75,11 @@ fn cluster(place: &Place, state: &admin::State, controllers: &[NodeView], faults
     ];
     html! {
         (heading("Cluster", html! {}, &facts))
-        (brokers::table(place, state, faults))
-        @if !controllers.is_empty() { (brokers::controllers(place, controllers)) }
+        (brokers::table(location, state, faults))
+        @if !controllers.is_empty() { (brokers::controllers(location, controllers)) }
         @if answers {
-            (topics::table(place, state))
-            (groups::table(place, state))
+            (topics::table(location, state))
+            (groups::table(location, state))
         } @else {
             p.note.warn { "No broker answers, so topics and groups are unknown. Start one, or clear the faults." }
         }
@@ -115,6 +96,6 @@ fn failure(error: &Error) -> Markup {
     html! {
         h1 { (title) }
         p.note.warn.sentence { (visible(&error.to_string())) }
-        p { (link(&Place::default(), "Back to the cluster")) }
+        p { (link(&Location::default(), "Back to the cluster")) }
     }
 }

@@ -16,7 +16,9 @@ use bellwether_security::tls::ServerTls;
 use bellwether_trace::NodeId;
 use bellwether_wire::{RequestKind, ResponseKind};
 
-use crate::{Error, NodeFault, NodeView, Party, Pending, Requests, Target};
+use crate::error::Error;
+use crate::requests::Requests;
+use crate::target::{NodeFault, NodeView, Party, Pending, Target};
 use broker::is_down;
 use cluster::Cluster;
 

@@ -2,15 +2,14 @@
 
 mod armed;
 mod connection;
-mod deed;
 mod failure;
 mod fault;
 mod journal;
 mod levels;
-mod names;
+mod permissions;
 mod record;
 mod results;
-mod standing;
+mod schedule;
 mod timeline;
 mod topics;
 
@@ -21,18 +20,18 @@ use bellwether_broker::tap::{ConnectionTap, Tap};
 use bellwether_trace::NodeId;
 use parking_lot::Mutex;
 
+use crate::admin::{NewTopic, StartupTopics};
 use crate::application::Application;
-use crate::permissions::Permissions;
-use crate::sweep::Run;
-use crate::{Error, NewTopic};
+use crate::error::Error;
+pub use crate::names::{api_name, apis, error_codes, error_name, parse_api, parse_error};
 pub use armed::Armed;
 use connection::Connection;
-pub(crate) use deed::{Deed, Open, Presence, Row};
 pub use fault::{Action, LONGEST_DELAY, RequestFault, Selector, When};
 use journal::Journal;
 pub use journal::{Counters, LoggedPartition, LoggedRequest, Outcome, RequestCounters, TopicCounters};
-pub use names::{api_name, apis, error_codes, error_name, parse_api, parse_error};
-pub(crate) use standing::StandingTopics;
+use permissions::Permissions;
+pub(crate) use permissions::{NeededAcl, Withdrawal, Withdrawn};
+pub(crate) use schedule::{FaultSchedule, ScheduledFault};
 use topics::Topics;
 
 /// The client id with which a control address asks brokers in other processes. Their faults and logs leave it out.
@@ -47,11 +46,11 @@ pub struct Requests {
     faults: Mutex<Vec<Arc<Armed>>>,
     topics: Mutex<Topics>,
     journal: Mutex<Journal>,
-    standing: Mutex<StandingTopics>,
+    startup_topics: Mutex<StartupTopics>,
     pub(crate) application: Mutex<Application>,
     pub(crate) permissions: Arc<Permissions>,
-    /// The run of a sweep that is under way.
-    pub(crate) sweep: Mutex<Option<Arc<Run>>>,
+    /// Set while a sweep runs its test.
+    pub(crate) schedule: Mutex<Option<Arc<dyn FaultSchedule>>>,
 }
 
 impl Requests {
@@ -67,7 +66,7 @@ impl Requests {
 
     /// Sets the topics that other processes are told to create after a reset.
     pub(crate) fn announce(&self, topics: &[NewTopic]) {
-        *self.standing.lock() = StandingTopics(topics.to_vec());
+        *self.startup_topics.lock() = StartupTopics(topics.to_vec());
     }
 
     /// Puts a fault into effect, under an id that the caller keeps unique. The result counts its strikes.
@@ -95,7 +94,7 @@ impl Requests {
     /// The recent requests with a `seq` above `after`, oldest first.
     pub fn log(&self, after: u64) -> Vec<LoggedRequest> {
         let journal = self.journal.lock();
-        journal.struck.iter().chain(&journal.log).filter(|request| request.seq > after).cloned().collect()
+        journal.older_with_fault.iter().chain(&journal.log).filter(|request| request.seq > after).cloned().collect()
     }
 
     /// Follows records and offsets from now on, for the verdict on the application.

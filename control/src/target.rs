@@ -7,7 +7,7 @@ use std::time::Duration;
 use bellwether_trace::NodeId;
 use bellwether_wire::{RequestKind, ResponseKind};
 
-use crate::Error;
+use crate::error::Error;
 
 /// The result of an operation on a [`Target`].
 pub type Pending<'a, T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send + 'a>>;

@@ -1,5 +1,7 @@
 //! Connections to a broker in another process, and our own requests to it.
 
+pub(crate) mod frames;
+
 use std::io;
 use std::ops::RangeInclusive;
 use std::pin::Pin;
@@ -17,12 +19,12 @@ use parking_lot::Mutex;
 use tokio::io::{AsyncRead as _, ReadBuf};
 use tokio::time::timeout;
 
-use crate::Error;
-use crate::frames::{self, MAX_RESPONSE, invalid};
+use crate::error::Error;
 use crate::requests::CONTROL_CLIENT;
+use frames::{MAX_RESPONSE, invalid};
 
 /// Time for a broker to accept a connection, or to list the brokers.
-const PATIENCE: Duration = Duration::from_secs(15);
+const TIMEOUT: Duration = Duration::from_secs(15);
 /// Number of unused connections that are kept.
 const IDLE: usize = 4;
 
@@ -61,7 +63,7 @@ impl Upstream {
 
     async fn connect_with(&self, security: &ClientSecurity) -> Result<Connected, Error> {
         let HostPort { host, port } = self.address.lock().clone();
-        let connected = timeout(PATIENCE, security.connect((&host, port), self.client_id)).await;
+        let connected = timeout(TIMEOUT, security.connect((&host, port), self.client_id)).await;
         connected.unwrap_or_else(|late| Err(late.into())).map_err(|error| self.unavailable(&error))
     }
 
@@ -93,7 +95,7 @@ impl Upstream {
     /// The live brokers of its cluster, sorted by id.
     pub(crate) async fn brokers(&self) -> Result<Vec<(NodeId, HostPort)>, Error> {
         let request = MetadataRequest::default().with_topics(Some(Vec::new())).into();
-        let response = timeout(PATIENCE, self.ask(1..=13, &request)).await;
+        let response = timeout(TIMEOUT, self.ask(1..=13, &request)).await;
         let mut brokers = Vec::new();
         if let ResponseKind::Metadata(metadata) = response.map_err(|late| self.unavailable(&late.into()))?? {
             brokers.extend(metadata.brokers.iter().filter_map(|one| {

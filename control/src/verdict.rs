@@ -5,7 +5,7 @@
 
 mod checker;
 mod file;
-mod promises;
+mod guarantees;
 mod report;
 
 use std::io;
@@ -16,7 +16,8 @@ use bellwether_broker::TraceSink;
 use bellwether_trace::{Event, FORMAT, Header, Line, NodeId, Rule};
 use parking_lot::Mutex;
 
-use crate::{Error, Target};
+use crate::error::Error;
+use crate::target::Target;
 use checker::Checker;
 use file::TraceFile;
 
@@ -79,7 +80,7 @@ impl Recorder {
         let checker = checker.ok_or_else(|| Error::Refused("a verdict needs a broker started with --verify".into()))?;
         let findings = tokio::task::spawn_blocking(move || checker.findings(&sink.unwritten())).await;
         let findings = findings.map_err(|error| Error::Unavailable(format!("the oracle failed: {error}")))?;
-        let flushed = promises::flushed_topics(target, &findings.interim.partitions).await;
+        let flushed = guarantees::flushed_topics(target, &findings.interim.partitions).await;
         Ok(report::of(&findings, &flushed))
     }
 }

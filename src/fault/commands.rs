@@ -1,13 +1,13 @@
 //! The subcommands of `bellwether fault`, and the call that each one makes.
 
 use anyhow::{Context as _, bail};
+use bellwether_control::client::{ADDRESS_VARIABLE, Call, DEFAULT_ADDRESS, Method};
 use bellwether_control::fields::{self, Field, Form, OFFSETS, RECORDS, REQUESTS, RESET, TOPIC, Type};
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use serde_json::{Value, json};
-use ureq::http::Method;
 
-use super::{ADDRESS_VARIABLE, Call, DEFAULT_ADDRESS, show};
+use super::show::{self, Show};
 use crate::check::Format;
 
 const EPILOGUE: &str = "\
@@ -129,15 +129,16 @@ fn argument(field: &'static Field) -> Arg {
     }
 }
 
-pub(super) fn call(matches: &ArgMatches) -> anyhow::Result<Call> {
+/// The call that the arguments ask for, and how to show its response.
+pub(super) fn call(matches: &ArgMatches) -> anyhow::Result<(Call, Show)> {
     let (name, given) = matches.subcommand().context("no command was given")?;
-    let get = |path: &str, show| Call { method: Method::GET, path: path.into(), body: Value::Null, show };
-    let post = |path: &str, body, show| Call { method: Method::POST, path: path.into(), body, show };
+    let get = |path: &str, show: Show| (Call { method: Method::GET, path: path.into(), body: Value::Null }, show);
+    let post = |path: &str, body, show: Show| (Call { method: Method::POST, path: path.into(), body }, show);
     Ok(match name {
         "list" => get("/faults", show::faults),
         "clear" => {
             let path = given.get_one::<u64>("id").map_or("/faults".into(), |id| format!("/faults/{id}"));
-            Call { method: Method::DELETE, path, body: Value::Null, show: show::faults }
+            (Call { method: Method::DELETE, path, body: Value::Null }, show::faults)
         }
         "wait" => post("/wait", tagged("until", fields::waits(), given)?, show::waited),
         "topic" => post("/topics", body(&TOPIC, given)?, show::topic),

@@ -2,6 +2,9 @@
 
 use serde_json::Value;
 
+/// Turns the JSON of a response into lines.
+pub(super) type Show = fn(&Value) -> Vec<String>;
+
 /// A value as plain text. Names and records come from clients, so control characters are escaped.
 pub(super) fn text(value: &Value) -> String {
     match value {
@@ -49,22 +52,22 @@ fn cells<const N: usize>(object: &Value, names: [&str; N]) -> [String; N] {
     names.map(|name| text(&object[name]))
 }
 
-pub(super) fn warnings(answer: &Value) -> impl Iterator<Item = String> {
-    items(&answer["warnings"]).map(text)
+pub(super) fn warnings(response: &Value) -> impl Iterator<Item = String> {
+    items(&response["warnings"]).map(text)
 }
 
 pub(super) fn done(_: &Value) -> Vec<String> {
     vec!["ok".into()]
 }
 
-pub(super) fn acls(answer: &Value) -> Vec<String> {
-    items(&answer["acls"]).map(|acl| text(&acl["options"])).collect()
+pub(super) fn acls(response: &Value) -> Vec<String> {
+    items(&response["acls"]).map(|acl| text(&acl["options"])).collect()
 }
 
 /// One fault, or a list.
-pub(super) fn faults(answer: &Value) -> Vec<String> {
-    match answer["faults"].as_array() {
-        None => vec![fault(answer)],
+pub(super) fn faults(response: &Value) -> Vec<String> {
+    match response["faults"].as_array() {
+        None => vec![fault(response)],
         Some(faults) if faults.is_empty() => vec!["no faults".into()],
         Some(faults) => faults.iter().map(fault).collect(),
     }
@@ -80,10 +83,10 @@ fn fault(fault: &Value) -> String {
     format!("fault {id}: {kind}{} ({state}{struck})", pairs(fault, &["id", "kind", "struck", "active", "warnings"]))
 }
 
-pub(super) fn waited(answer: &Value) -> Vec<String> {
+pub(super) fn waited(response: &Value) -> Vec<String> {
     let heading =
-        format!("{}:{}", text(&answer["until"]), pairs(answer, &["until", "timeout_ms", "times", "warnings"]));
-    let partitions = items(&answer["partitions"])
+        format!("{}:{}", text(&response["until"]), pairs(response, &["until", "timeout_ms", "times", "warnings"]));
+    let partitions = items(&response["partitions"])
         .map(|seen| format!("  partition {}:{}", text(&seen["partition"]), pairs(seen, &["partition"])));
     std::iter::once(heading).chain(partitions).collect()
 }
@@ -128,40 +131,40 @@ fn data(data: &Value) -> String {
     format!("{prefix}{}{}", text(&data["text"]), if data["truncated"] == true { "…" } else { "" })
 }
 
-pub(super) fn all_records(answer: &Value) -> Vec<String> {
-    let rows = items(&answer["records"]).map(|record| {
+pub(super) fn all_records(response: &Value) -> Vec<String> {
+    let rows = items(&response["records"]).map(|record| {
         let [partition, offset] = cells(record, ["partition", "offset"]);
         [partition, offset, data(&record["key"]), data(&record["value"])]
     });
     table(["partition", "offset", "key", "value"], rows)
 }
 
-pub(super) fn produced(answer: &Value) -> Vec<String> {
-    vec![format!("wrote {} record(s) to {}", items(&answer["records"]).count(), text(&answer["topic"]))]
+pub(super) fn produced(response: &Value) -> Vec<String> {
+    vec![format!("wrote {} record(s) to {}", items(&response["records"]).count(), text(&response["topic"]))]
 }
 
-pub(super) fn timeline(answer: &Value) -> Vec<String> {
-    items(&answer["timeline"]).map(text).collect()
+pub(super) fn timeline(response: &Value) -> Vec<String> {
+    items(&response["timeline"]).map(text).collect()
 }
 
-pub(super) fn application(answer: &Value) -> Vec<String> {
-    let lines = findings(answer);
+pub(super) fn application(response: &Value) -> Vec<String> {
+    let lines = findings(response);
     if lines.is_empty() { vec!["The requests of the clients show nothing wrong.".into()] } else { lines }
 }
 
-fn findings(answer: &Value) -> Vec<String> {
-    items(&answer["application"]).map(|finding| cells(finding, ["kind", "why"]).join(": ")).collect()
+fn findings(response: &Value) -> Vec<String> {
+    items(&response["application"]).map(|finding| cells(finding, ["kind", "why"]).join(": ")).collect()
 }
 
-pub(super) fn records(answer: &Value) -> Vec<String> {
-    let rows = items(&answer["records"]).map(|record| {
+pub(super) fn records(response: &Value) -> Vec<String> {
+    let rows = items(&response["records"]).map(|record| {
         let [offset, timestamp, marker] = cells(record, ["offset", "timestamp", "marker"]);
         [offset, timestamp, marker, data(&record["key"]), data(&record["value"])]
     });
     table(["offset", "timestamp", "marker", "key", "value"], rows)
 }
 
-pub(super) fn requests(answer: &Value) -> Vec<String> {
+pub(super) fn requests(response: &Value) -> Vec<String> {
     let columns = ["seq", "node", "client_id", "api", "topics", "group", "outcome", "fault", "errors", "partitions"];
     let row = |request: &Value| {
         let place = |of: &Value| format!("{}@{}", text(&of["partition"]), text(&of["offset"]));
@@ -169,15 +172,15 @@ pub(super) fn requests(answer: &Value) -> Vec<String> {
         row[9] = text(&items(&request["partitions"]).map(place).collect());
         row
     };
-    table(columns, items(&answer["requests"]).map(row))
+    table(columns, items(&response["requests"]).map(row))
 }
 
 pub(super) fn verdict(verdict: &Value) -> Vec<String> {
     let mut lines: Vec<_> = verdict["summary"].as_str().unwrap_or_default().lines().map(printable).collect();
     lines.extend(items(&verdict["lost"]).map(|lost| format!("lost:{}", pairs(lost, &[]))));
     lines.extend(findings(verdict));
-    for promise in items(&verdict["not_promised"]) {
-        let [topic, id, why] = cells(promise, ["topic", "id", "why"]);
+    for guarantee in items(&verdict["not_promised"]) {
+        let [topic, id, why] = cells(guarantee, ["topic", "id", "why"]);
         lines.push(format!("not promised for {topic}: {id}: {why}"));
     }
     lines

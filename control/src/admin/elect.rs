@@ -10,7 +10,8 @@ use bellwether_wire::messages::{
 };
 
 use super::{Admin, Key, PartitionView, STEP, retry, succeeded, text, topics};
-use crate::{Error, NodeState, NodeView};
+use crate::error::Error;
+use crate::target::{NodeState, NodeView};
 
 /// The election of one replica.
 pub(super) struct Election<'a> {
@@ -35,7 +36,7 @@ impl Admin {
     ) -> Result<NodeId, Error> {
         topics::check_name(topic)?;
         leader.map_or(Ok(()), |node| self.check_node(node))?;
-        let before = self.survey(Some(&[topic])).await.partition(topic, partition)?;
+        let before = self.metadata(Some(&[topic])).await.partition(topic, partition)?;
         let winner = choose(topic, &before, &self.target.brokers(), leader, unclean).map_err(Error::Refused)?;
         let election = Election { admin: self, topic, before, winner };
         if unclean {
@@ -55,7 +56,7 @@ impl Admin {
         if to.is_none() && self.ids().len() == 1 {
             return Err(Error::Refused("a coordinator cannot move in a cluster of one node".into()));
         }
-        let node = self.elect(key.topic(), self.home(key).await?.partition, to, false).await?;
+        let node = self.elect(key.topic(), self.partition_of(key).await?.partition, to, false).await?;
         retry(STEP, || self.coordinates(node, key)).await?;
         Ok(node)
     }
@@ -127,10 +128,10 @@ impl Election<'_> {
             .with_partition_index(partition)
             .with_replicas(Some(replicas.iter().copied().map(BrokerId).collect()));
         let topic = ReassignableTopic::default().with_name(text(self.topic)).with_partitions(vec![order]);
-        let answer =
+        let response =
             self.admin.ask(node, AlterPartitionReassignmentsRequest::default().with_topics(vec![topic])).await?;
-        succeeded(&what, answer.error_code, answer.error_message.as_deref())?;
-        let mut results = answer.responses.iter().flat_map(|topic| &topic.partitions);
+        succeeded(&what, response.error_code, response.error_message.as_deref())?;
+        let mut results = response.responses.iter().flat_map(|topic| &topic.partitions);
         results.try_for_each(|result| succeeded(&what, result.error_code, result.error_message.as_deref()))
     }
 
@@ -140,10 +141,10 @@ impl Election<'_> {
             TopicPartitions::default().with_topic(text(self.topic)).with_partitions(vec![self.before.partition]);
         let request =
             ElectLeadersRequest::default().with_election_type(unclean.into()).with_topic_partitions(Some(vec![topic]));
-        let answer = self.admin.ask(self.admin.any_node().await?, request).await?;
+        let response = self.admin.ask(self.admin.any_node().await?, request).await?;
         let what = format!("electing node {} for {}", self.winner, self.name());
-        succeeded(&what, answer.error_code, None)?;
-        let results = answer.replica_election_results.iter().flat_map(|topic| &topic.partition_result);
+        succeeded(&what, response.error_code, None)?;
+        let results = response.replica_election_results.iter().flat_map(|topic| &topic.partition_result);
         let mut results = results.filter(|result| result.error_code != ResponseError::ElectionNotNeeded.code());
         results.try_for_each(|result| succeeded(&what, result.error_code, result.error_message.as_deref()))
     }

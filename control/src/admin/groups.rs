@@ -18,7 +18,7 @@ use super::state::Numbers;
 use super::{
     Admin, Assigned, GroupView, MemberView, OffsetView, PartitionView, SLOW, TopicView, not_yet, retry, succeeded, text,
 };
-use crate::Error;
+use crate::error::Error;
 
 pub(super) const OFFSETS_TOPIC: &str = "__consumer_offsets";
 
@@ -49,40 +49,40 @@ impl Key {
 impl Admin {
     /// The coordinator of a group or transactional id, which need not exist yet.
     pub async fn coordinator(&self, key: &Key) -> Result<NodeId, Error> {
-        self.home(key).await?.led(key.topic())
+        self.partition_of(key).await?.led(key.topic())
     }
 
     /// The partition that stores a key. Has the cluster create the coordinators' topic, as the first client would.
-    pub(super) async fn home(&self, key: &Key) -> Result<PartitionView, Error> {
-        match self.existing_home(key).await {
+    pub(super) async fn partition_of(&self, key: &Key) -> Result<PartitionView, Error> {
+        match self.existing_partition_of(key).await {
             Err(Error::NotFound(_)) => self.check_controller().await?,
             found => return found,
         }
         let kind = i8::from(matches!(key, Key::Transaction(_)));
         let request = FindCoordinatorRequest::default().with_key(text(key.id())).with_key_type(kind);
         retry(SLOW, || async {
-            let answer = self.ask(self.any_node().await?, request.clone()).await?;
-            succeeded("finding the coordinator", answer.error_code, None)?;
+            let response = self.ask(self.any_node().await?, request.clone()).await?;
+            succeeded("finding the coordinator", response.error_code, None)?;
             self.served(key.topic(), None).await?;
-            self.existing_home(key).await.map_err(not_yet)
+            self.existing_partition_of(key).await.map_err(not_yet)
         })
         .await
     }
 
-    async fn existing_home(&self, key: &Key) -> Result<PartitionView, Error> {
+    async fn existing_partition_of(&self, key: &Key) -> Result<PartitionView, Error> {
         if !(1..=LONGEST_STRING).contains(&key.id().len()) {
             return Err(Error::Invalid(format!("a group or transactional id has 1 to {LONGEST_STRING} bytes")));
         }
-        let topic = self.survey(Some(&[key.topic()])).await.topic(key.topic())?;
-        let home = home_in(&topic, key.id()).cloned();
-        home.ok_or_else(|| Error::Unavailable(format!("{} has no partitions", topic.name)))
+        let topic = self.metadata(Some(&[key.topic()])).await.topic(key.topic())?;
+        let partition = partition_in(&topic, key.id()).cloned();
+        partition.ok_or_else(|| Error::Unavailable(format!("{} has no partitions", topic.name)))
     }
 
     /// The running coordinator of a group, or `None` if the cluster has never had a group.
     async fn group_coordinator(&self, group: &str) -> Result<Option<NodeId>, Error> {
-        let node = match self.existing_home(&Key::Group(group.into())).await {
+        let node = match self.existing_partition_of(&Key::Group(group.into())).await {
             Err(Error::NotFound(_)) => return Ok(None),
-            home => home?.led(OFFSETS_TOPIC)?,
+            partition => partition?.led(OFFSETS_TOPIC)?,
         };
         let runs = self.running().contains(&node);
         super::require(runs, || format!("node {node}, the coordinator of group {group:?}, is not running"))?;
@@ -92,9 +92,9 @@ impl Admin {
     /// Succeeds if this node has loaded the key's partition as its coordinator.
     pub(super) async fn coordinates(&self, node: NodeId, key: &Key) -> Result<(), Error> {
         let Key::Transaction(id) = key else { return self.committed(node, vec![text(key.id())]).await.map(drop) };
-        let answer =
+        let response =
             self.ask(node, DescribeTransactionsRequest::default().with_transactional_ids(vec![text(id)])).await?;
-        let codes = answer.transaction_states.iter().map(|state| state.error_code);
+        let codes = response.transaction_states.iter().map(|state| state.error_code);
         let mut codes = codes.filter(|code| *code != ResponseError::TransactionalIdNotFound.code());
         codes.try_for_each(|code| succeeded("describing the transaction", code, None))
     }
@@ -117,7 +117,7 @@ impl Admin {
         let listed = self.ask(node, ListGroupsRequest::default()).await?.groups;
         let mut ids: Vec<_> = listed.into_iter().map(|group| group.group_id).collect();
         // A node that is cut off still lists the groups that have moved.
-        ids.retain(|id| home_in(offsets, id).is_some_and(|home| home.leader == Some(node)));
+        ids.retain(|id| partition_in(offsets, id).is_some_and(|partition| partition.leader == Some(node)));
         if ids.is_empty() {
             return Ok(Vec::new());
         }
@@ -152,14 +152,14 @@ impl Admin {
         if others.is_empty() {
             return Ok(groups);
         }
-        let answer = match self.ask(node, ConsumerGroupDescribeRequest::default().with_group_ids(others.clone())).await
-        {
-            // The cluster has only the classic protocol.
-            Err(Error::Refused(_)) => return Ok(groups),
-            answer => answer?,
-        };
+        let response =
+            match self.ask(node, ConsumerGroupDescribeRequest::default().with_group_ids(others.clone())).await {
+                // The cluster has only the classic protocol.
+                Err(Error::Refused(_)) => return Ok(groups),
+                response => response?,
+            };
         let absent = [ResponseError::GroupIdNotFound.code(), ResponseError::UnsupportedVersion.code()];
-        for group in answer.groups.iter().filter(|group| !absent.contains(&group.error_code)) {
+        for group in response.groups.iter().filter(|group| !absent.contains(&group.error_code)) {
             succeeded("describing the group", group.error_code, None)?;
             groups.push(consumer(node, group));
         }
@@ -189,7 +189,7 @@ impl Admin {
     }
 }
 
-fn home_in<'a>(topic: &'a TopicView, id: &str) -> Option<&'a PartitionView> {
+fn partition_in<'a>(topic: &'a TopicView, id: &str) -> Option<&'a PartitionView> {
     topic.partitions.get(partition_for(id, topic.partitions.len() as i32) as usize)
 }
 

@@ -7,11 +7,11 @@ use std::time::Duration;
 use bellwether_trace::NodeId;
 use tokio::time::{Instant, sleep};
 
-use super::survey::Quorum;
+use super::metadata::Quorum;
 use super::topics::REPLICAS;
-use super::{Admin, NewTopic, STEP, not_yet, require, retry};
-use crate::requests::StandingTopics;
-use crate::{Error, Processes};
+use super::{Admin, NewTopic, STEP, StartupTopics, not_yet, require, retry};
+use crate::error::Error;
+use crate::target::Processes;
 
 /// How long after one node another may take to register, if they were started together.
 const SETTLE: Duration = Duration::from_secs(2);
@@ -57,9 +57,9 @@ impl Admin {
     /// `quiet` is the time since the number of running brokers last grew.
     async fn create_missing(&self, topics: &[NewTopic], processes: Processes, quiet: Duration) -> Result<(), Error> {
         let names: Vec<_> = topics.iter().map(|topic| topic.name.as_str()).collect();
-        let survey = self.survey(Some(&names)).await;
-        require(!survey.answers.is_empty(), || "no broker answers".into())?;
-        let missing: Vec<_> = topics.iter().filter(|topic| survey.topic(&topic.name).is_err()).cloned().collect();
+        let metadata = self.metadata(Some(&names)).await;
+        require(!metadata.responses.is_empty(), || "no broker answers".into())?;
+        let missing: Vec<_> = topics.iter().filter(|topic| metadata.topic(&topic.name).is_err()).cloned().collect();
         // A broker that is down can get replicas too, but no leaderships.
         let brokers = if quiet < STEP { self.running().len() } else { self.ids().len() };
         for NewTopic { name, replicas, .. } in &missing {
@@ -88,12 +88,12 @@ impl Admin {
 
     /// Holds when the voters that are likely to be brokers too have joined the quorum. Gives them a moment, and at
     /// most `patience`, to register.
-    pub(super) async fn voters_have_joined(&self, patience: Duration) -> Result<(), Error> {
+    pub(super) async fn voters_have_joined(&self, limit: Duration) -> Result<(), Error> {
         let quorum = self.quorum().await?;
         let mut absent = self.voters_that_may_register(&quorum);
         absent.retain(|voter| quorum.unheard.contains(voter));
         require(absent.is_empty(), || format!("nodes {absent:?} have not joined the cluster"))?;
-        let until = Instant::now() + patience.min(REGISTER);
+        let until = Instant::now() + limit.min(REGISTER);
         while !self.voters_that_may_register(&quorum).is_empty() && Instant::now() < until {
             sleep(LOOK_EVERY).await;
         }
@@ -110,12 +110,12 @@ impl Admin {
     }
 
     /// The topics that the running brokers in other processes were started with.
-    pub(crate) async fn standing_topics_of_others(&self) -> Result<Vec<NewTopic>, Error> {
+    pub(crate) async fn startup_topics_of_others(&self) -> Result<Vec<NewTopic>, Error> {
         retry(STEP, || async {
             let mut topics = Vec::new();
             for node in self.running().into_iter().filter(|node| !self.is_own(*node)) {
-                let question = StandingTopics::question(node);
-                topics.extend(StandingTopics::of_answer(&self.ask(node, question).await.map_err(not_yet)?));
+                let request = StartupTopics::request(node);
+                topics.extend(StartupTopics::from_response(&self.ask(node, request).await.map_err(not_yet)?));
             }
             Ok(topics)
         })

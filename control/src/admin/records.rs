@@ -14,7 +14,7 @@ use bellwether_wire::{Batch, ResponseError};
 
 use super::state::Measure;
 use super::{Admin, Data, HeaderView, PartitionView, RecordView, Records, TopicView, require, succeeded, text, topics};
-use crate::Error;
+use crate::error::Error;
 
 /// The most records that [`Admin::records`] returns.
 pub const MAX_RECORDS: usize = 200;
@@ -44,10 +44,10 @@ impl Admin {
         if !(1..=MAX_RECORDS).contains(&limit) {
             return Err(Error::Invalid(format!("the limit must be between 1 and {MAX_RECORDS}")));
         }
-        let survey = self.survey(Some(&[topic])).await;
-        let found = survey.partition(topic, partition)?;
-        let mut topics = [TopicView { partitions: vec![found.clone()], ..survey.topic(topic)? }];
-        self.measure(&survey, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
+        let metadata = self.metadata(Some(&[topic])).await;
+        let found = metadata.partition(topic, partition)?;
+        let mut topics = [TopicView { partitions: vec![found.clone()], ..metadata.topic(topic)? }];
+        self.measure(&metadata, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
         let [TopicView { partitions, .. }] = topics;
         self.log(topic, partitions.first().unwrap_or(&found))?.last(limit).await
     }
@@ -151,10 +151,10 @@ impl Log<'_> {
             .with_topic(text(self.topic))
             .with_partitions(vec![partition.with_partition_max_bytes(FETCH_BYTES)]);
         let request = FetchRequest::default().with_isolation_level(read_committed.into()).with_topics(vec![topic]);
-        let answer = self.admin.ask(self.leader, request).await?;
+        let response = self.admin.ask(self.leader, request).await?;
         let what = format!("reading {}-{}", self.topic, self.partition);
-        succeeded(&what, answer.error_code, None)?;
-        let data = answer.responses.into_iter().flat_map(|topic| topic.partitions).next().unwrap_or_default();
+        succeeded(&what, response.error_code, None)?;
+        let data = response.responses.into_iter().flat_map(|topic| topic.partitions).next().unwrap_or_default();
         require(data.error_code != ResponseError::OffsetOutOfRange.code(), || format!("the log changed while {what}"))?;
         succeeded(&what, data.error_code, None)?;
         let batches = batch::split_fetched(&data.records.unwrap_or_default());

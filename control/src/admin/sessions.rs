@@ -8,7 +8,8 @@ use futures_util::future::try_join_all;
 
 use super::shares::SHARE;
 use super::{Admin, MemberView, STEP, require, retry, succeeded, text};
-use crate::{Error, NodeFault};
+use crate::error::Error;
+use crate::target::NodeFault;
 
 /// A choice among the members of a group.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -55,9 +56,9 @@ impl Admin {
                     .await
                     .map(drop);
             }
-            let answer = self.ask(group.coordinator, request.clone()).await?;
+            let response = self.ask(group.coordinator, request.clone()).await?;
             let gone = [ResponseError::UnknownMemberId.code(), ResponseError::FencedInstanceId.code()];
-            let codes = answer.members.iter().map(|member| member.error_code).chain([answer.error_code]);
+            let codes = response.members.iter().map(|member| member.error_code).chain([response.error_code]);
             codes.filter(|code| !gone.contains(code)).try_for_each(|code| succeeded("removing a member", code, None))
         })
         .await?;
@@ -79,8 +80,8 @@ impl Admin {
         }
         self.target.apply(node, NodeFault::Pause).await?;
         let fenced = retry(STEP, || async {
-            let survey = self.survey(Some(&[])).await;
-            let known = survey.fenced(node) && survey.current().all(|(_, known)| !known.brokers.contains(&node));
+            let metadata = self.metadata(Some(&[])).await;
+            let known = metadata.fenced(node) && metadata.current().all(|(_, known)| !known.brokers.contains(&node));
             require(known, || format!("node {node} is not fenced; broker.session.timeout.ms may be too long"))
         })
         .await;

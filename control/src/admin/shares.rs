@@ -18,7 +18,7 @@ use bellwether_wire::messages::{
 
 use super::groups::{positions, view};
 use super::{Admin, Assigned, GroupView, Key, MemberView, SLOW, retry, succeeded, text};
-use crate::Error;
+use crate::error::Error;
 
 /// The protocol of a share group in its [`GroupView`].
 pub(super) const SHARE: &str = "share";
@@ -28,14 +28,14 @@ const GROUP: i8 = 32;
 impl Admin {
     /// Describes those of the groups that are share groups.
     pub(super) async fn share_groups(&self, node: NodeId, ids: Vec<GroupId>) -> Result<Vec<GroupView>, Error> {
-        let answer = match self.ask(node, ShareGroupDescribeRequest::default().with_group_ids(ids)).await {
+        let response = match self.ask(node, ShareGroupDescribeRequest::default().with_group_ids(ids)).await {
             // The cluster has no share groups.
             Err(Error::Refused(_)) => return Ok(Vec::new()),
-            answer => answer?,
+            response => response?,
         };
         let absent = [ResponseError::GroupIdNotFound.code(), ResponseError::UnsupportedVersion.code()];
         let mut groups = Vec::new();
-        for group in answer.groups.iter().filter(|group| !absent.contains(&group.error_code)) {
+        for group in response.groups.iter().filter(|group| !absent.contains(&group.error_code)) {
             succeeded("describing the group", group.error_code, None)?;
             groups.push(view(
                 node,
@@ -52,10 +52,10 @@ impl Admin {
     pub(super) async fn add_starts(&self, group: &mut GroupView) -> Result<(), Error> {
         let asked = DescribeShareGroupOffsetsRequestGroup::default().with_group_id(text(&group.id)).with_topics(None);
         let request = DescribeShareGroupOffsetsRequest::default().with_groups(vec![asked]);
-        let answer = self.ask(group.coordinator, request).await?.groups.pop().unwrap_or_default();
-        succeeded("describing the start offsets", answer.error_code, None)?;
+        let response = self.ask(group.coordinator, request).await?.groups.pop().unwrap_or_default();
+        succeeded("describing the start offsets", response.error_code, None)?;
         let (mut starts, mut lags) = (BTreeMap::<_, BTreeMap<_, _>>::new(), BTreeMap::new());
-        for topic in &answer.topics {
+        for topic in &response.topics {
             for p in &topic.partitions {
                 succeeded("describing the start offsets", p.error_code, None)?;
                 if p.start_offset >= 0 {
@@ -88,12 +88,12 @@ impl Admin {
             .with_partitions(starts.iter().map(row).collect());
         let request = AlterShareGroupOffsetsRequest::default().with_group_id(text(group)).with_topics(vec![rows]);
         retry(SLOW, || async {
-            let answer = self.ask(self.coordinator(&Key::Group(group.into())).await?, request.clone()).await?;
-            if answer.error_code == ResponseError::NonEmptyGroup.code() {
+            let response = self.ask(self.coordinator(&Key::Group(group.into())).await?, request.clone()).await?;
+            if response.error_code == ResponseError::NonEmptyGroup.code() {
                 return Err(Error::Refused(format!("group {group:?} has members: stop them first")));
             }
-            succeeded("setting the start offsets", answer.error_code, answer.error_message.as_deref())?;
-            let mut results = answer.responses.iter().flat_map(|topic| &topic.partitions);
+            succeeded("setting the start offsets", response.error_code, response.error_message.as_deref())?;
+            let mut results = response.responses.iter().flat_map(|topic| &topic.partitions);
             results.try_for_each(|result| succeeded("setting the start offsets", result.error_code, None))
         })
         .await

@@ -8,7 +8,7 @@ use bellwether_wire::messages::{BrokerId, DescribeLogDirsRequest, ListOffsetsReq
 use futures_util::future::join_all;
 
 use super::groups::OFFSETS_TOPIC;
-use super::survey::Survey;
+use super::metadata::ClusterMetadata;
 use super::{Admin, BrokerView, GroupView, PartitionView, State, TopicView, text};
 
 /// A number for each partition, by topic.
@@ -30,10 +30,11 @@ impl Admin {
     }
 
     async fn state_of_brokers(&self) -> State {
-        let survey = self.survey(None).await;
-        let mut topics = survey.topics();
-        let measured = self.measure(&survey, &mut topics, &[Measure::LogStart, Measure::HighWatermark, Measure::Size]);
-        let ((), mut groups) = tokio::join!(measured, self.groups(&survey));
+        let metadata = self.metadata(None).await;
+        let mut topics = metadata.topics();
+        let measured =
+            self.measure(&metadata, &mut topics, &[Measure::LogStart, Measure::HighWatermark, Measure::Size]);
+        let ((), mut groups) = tokio::join!(measured, self.groups(&metadata));
         for group in &mut groups {
             for offset in group.offsets.iter_mut().filter(|offset| offset.lag.is_none()) {
                 let topic = topics.binary_search_by(|t| t.name.cmp(&offset.topic)).ok().and_then(|at| topics.get(at));
@@ -44,34 +45,34 @@ impl Admin {
         let own = self.target.nodes();
         let brokers = self.target.brokers().into_iter().map(|node| BrokerView {
             in_other_process: own.binary_search_by_key(&node.id, |own| own.id).is_err(),
-            answers: survey.answers.contains_key(&node.id),
-            fenced: survey.fenced(node.id),
+            answers: metadata.responses.contains_key(&node.id),
+            fenced: metadata.fenced(node.id),
             id: node.id,
             address: node.address,
             state: node.state,
         });
-        let cluster_id = survey.answers.values().find_map(|known| known.cluster_id.clone());
+        let cluster_id = metadata.responses.values().find_map(|known| known.cluster_id.clone());
         State { cluster_id, controller: None, brokers: brokers.collect(), topics, groups }
     }
 
-    async fn groups(&self, survey: &Survey) -> Vec<GroupView> {
-        let Ok(offsets) = survey.topic(OFFSETS_TOPIC) else { return Vec::new() };
-        let found = join_all(survey.answers.keys().map(|node| self.groups_of(*node, &offsets))).await;
+    async fn groups(&self, metadata: &ClusterMetadata) -> Vec<GroupView> {
+        let Ok(offsets) = metadata.topic(OFFSETS_TOPIC) else { return Vec::new() };
+        let found = join_all(metadata.responses.keys().map(|node| self.groups_of(*node, &offsets))).await;
         let mut groups: Vec<_> = found.into_iter().flatten().flatten().collect();
         groups.sort_by(|a, b| a.id.cmp(&b.id));
         groups
     }
 
     /// Fills in what the leaders say, with one request for each leader and measure.
-    pub(super) async fn measure(&self, survey: &Survey, topics: &mut [TopicView], measures: &[Measure]) {
-        let mut questions = Vec::new();
-        for node in survey.answers.keys() {
+    pub(super) async fn measure(&self, metadata: &ClusterMetadata, topics: &mut [TopicView], measures: &[Measure]) {
+        let mut wanted = Vec::new();
+        for node in metadata.responses.keys() {
             if topics.iter().flat_map(|topic| &topic.partitions).any(|p| p.leader == Some(*node)) {
-                questions.extend(measures.iter().map(|measure| (*node, *measure)));
+                wanted.extend(measures.iter().map(|measure| (*node, *measure)));
             }
         }
-        let answers = join_all(questions.iter().map(|(node, measure)| self.numbers(*node, topics, *measure))).await;
-        for ((node, measure), numbers) in questions.into_iter().zip(answers) {
+        let responses = join_all(wanted.iter().map(|(node, measure)| self.numbers(*node, topics, *measure))).await;
+        for ((node, measure), numbers) in wanted.into_iter().zip(responses) {
             for topic in topics.iter_mut() {
                 let Some(numbers) = numbers.get(&topic.name) else { continue };
                 for p in topic.partitions.iter_mut().filter(|p| p.leader == Some(node)) {
@@ -103,9 +104,9 @@ impl Admin {
     }
 
     async fn sizes(&self, node: NodeId) -> Numbers {
-        let answer = self.ask(node, DescribeLogDirsRequest::default().with_topics(None)).await.unwrap_or_default();
+        let response = self.ask(node, DescribeLogDirsRequest::default().with_topics(None)).await.unwrap_or_default();
         let mut numbers = Numbers::new();
-        for topic in answer.results.iter().flat_map(|dir| &dir.topics) {
+        for topic in response.results.iter().flat_map(|dir| &dir.topics) {
             let sizes =
                 topic.partitions.iter().filter(|p| !p.is_future_key).map(|p| (p.partition_index, p.partition_size));
             numbers.entry(topic.name.to_string()).or_default().extend(sizes);

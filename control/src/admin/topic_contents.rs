@@ -14,7 +14,7 @@ use super::{
     Admin, HeaderView, MAX_RECORDS, PartitionView, RecordView, TopicView, not_yet, require, retry, succeeded, text,
     topics,
 };
-use crate::Error;
+use crate::error::Error;
 
 /// The replica id that asks for the end of a log instead of its high watermark (`ListOffsetsRequest.DEBUGGING_REPLICA_ID`).
 const DEBUGGING: i32 = -2;
@@ -27,9 +27,9 @@ const OWN_SETTING: i8 = 1;
 impl Admin {
     async fn measured(&self, topic: &str) -> Result<Vec<PartitionView>, Error> {
         topics::check_name(topic)?;
-        let survey = self.survey(Some(&[topic])).await;
-        let mut topics = [survey.topic(topic)?];
-        self.measure(&survey, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
+        let metadata = self.metadata(Some(&[topic])).await;
+        let mut topics = [metadata.topic(topic)?];
+        self.measure(&metadata, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
         let [TopicView { partitions, .. }] = topics;
         Ok(partitions)
     }
@@ -146,8 +146,8 @@ impl Admin {
         if topics.is_empty() {
             return ends;
         }
-        let survey = self.survey(Some(&Vec::from_iter(topics.iter().copied()))).await;
-        for TopicView { name, partitions, .. } in topics.into_iter().filter_map(|topic| survey.topic(topic).ok()) {
+        let metadata = self.metadata(Some(&Vec::from_iter(topics.iter().copied()))).await;
+        for TopicView { name, partitions, .. } in topics.into_iter().filter_map(|topic| metadata.topic(topic).ok()) {
             for leader in partitions.iter().filter_map(|p| p.leader).collect::<BTreeSet<_>>() {
                 let led = partitions.iter().filter(|p| p.leader == Some(leader));
                 let led =
@@ -160,7 +160,7 @@ impl Admin {
         }
         for (leader, topics) in by_leader.into_iter().filter(|(leader, _)| self.running().contains(leader)) {
             let request = ListOffsetsRequest::default().with_replica_id(DEBUGGING.into()).with_topics(topics);
-            for topic in self.ask(leader, request).await.map(|answer| answer.topics).unwrap_or_default() {
+            for topic in self.ask(leader, request).await.map(|response| response.topics).unwrap_or_default() {
                 let known = topic.partitions.iter().filter(|p| p.error_code == 0);
                 ends.extend(known.map(|p| ((topic.name.to_string(), p.partition_index), p.offset)));
             }

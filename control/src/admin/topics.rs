@@ -8,7 +8,7 @@ use bellwether_wire::messages::create_topics_request::{CreatableTopic, Creatable
 use bellwether_wire::{LONGEST_STRING, ResponseError};
 
 use super::{Admin, SLOW, STEP, TopicView, retry, succeeded, text};
-use crate::Error;
+use crate::error::Error;
 
 /// The most partitions that a controller creates at once.
 const MAX_PARTITIONS: i32 = 10_000;
@@ -122,8 +122,8 @@ impl Admin {
     }
 
     async fn check_absent(&self, names: &[&str]) -> Result<(), Error> {
-        let survey = self.survey(Some(names)).await;
-        names.iter().try_for_each(|name| match survey.topic(name) {
+        let metadata = self.metadata(Some(names)).await;
+        names.iter().try_for_each(|name| match metadata.topic(name) {
             Ok(_) => Err(Error::Refused(format!("topic {name:?} already exists"))),
             Err(Error::NotFound(_)) => Ok(()),
             Err(error) => Err(error),

@@ -13,7 +13,8 @@ use bellwether_trace::NodeId;
 
 use super::elect::Election;
 use super::{PartitionView, STEP, require, retry};
-use crate::{Error, NodeFault, Party};
+use crate::error::Error;
+use crate::target::{NodeFault, Party};
 
 impl Election<'_> {
     pub(super) async fn unclean(&self) -> Result<(), Error> {
@@ -32,7 +33,7 @@ impl Election<'_> {
         // A topic that allows unclean elections has one as soon as the leader is fenced.
         self.prefer_winner().await?;
 
-        let mut outcome = self.depose(leader, &followers, followers_vote).await;
+        let mut outcome = self.take_down_isr(leader, &followers, followers_vote).await;
         if outcome.is_ok() {
             outcome = self.take_over().await;
         }
@@ -52,7 +53,7 @@ impl Election<'_> {
     }
 
     async fn partition(&self) -> Result<PartitionView, Error> {
-        self.admin.survey(Some(&[self.topic])).await.partition(self.topic, self.before.partition)
+        self.admin.metadata(Some(&[self.topic])).await.partition(self.topic, self.before.partition)
     }
 
     /// The leader and its in-sync followers, once the winner and all nodes that do not run have left the ISR.
@@ -82,7 +83,7 @@ impl Election<'_> {
         Ok(!without(leader, followers))
     }
 
-    async fn depose(&self, leader: NodeId, followers: &[NodeId], followers_vote: bool) -> Result<(), Error> {
+    async fn take_down_isr(&self, leader: NodeId, followers: &[NodeId], followers_vote: bool) -> Result<(), Error> {
         let target = &self.admin.target;
         for node in followers {
             target.apply(*node, NodeFault::Stop).await?;

@@ -3,7 +3,7 @@
 use bellwether_trace::NodeId;
 use serde::Serialize;
 
-use crate::NodeState;
+use crate::target::NodeState;
 
 /// The state of a cluster.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]

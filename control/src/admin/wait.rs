@@ -9,8 +9,9 @@ use tokio::time::Instant;
 
 use super::state::Measure;
 use super::{Admin, PartitionView, TopicView, not_yet, require, retry, topics};
-use crate::fields::quote;
-use crate::{Error, NodeState};
+use crate::error::Error;
+use crate::spelling::quote;
+use crate::target::NodeState;
 
 /// The longest wait.
 const LONGEST: Duration = Duration::from_secs(24 * 3600);
@@ -97,12 +98,12 @@ impl Admin {
     }
 
     pub(super) async fn all_served(&self, names: &[&str], partition: Option<i32>) -> Result<Vec<TopicView>, Error> {
-        let survey = self.survey(Some(names)).await;
-        let topics: Result<Vec<_>, _> = names.iter().map(|name| survey.agreed(name, partition)).collect();
+        let metadata = self.metadata(Some(names)).await;
+        let topics: Result<Vec<_>, _> = names.iter().map(|name| metadata.agreed(name, partition)).collect();
         let mut topics = topics.map_err(not_yet)?;
         // A broker shows new metadata before its replicas have acted on it. Unlike the high watermark, the log's start
         // is available from a new leader with too few replicas in sync.
-        self.measure(&survey, &mut topics, &[Measure::LogStart]).await;
+        self.measure(&metadata, &mut topics, &[Measure::LogStart]).await;
         for TopicView { name, partitions, .. } in &topics {
             for p in partitions {
                 require(p.log_start.is_some(), || format!("the leader of {name}-{} does not serve it", p.partition))?;
@@ -157,9 +158,9 @@ impl Admin {
     async fn consumed(&self, group: &str, topic: &str) -> Result<Value, Error> {
         topics::check_name(topic)?;
         let (committed, finished) = self.progress(group, topic).await?;
-        let survey = self.survey(Some(&[topic])).await;
-        let mut topics = [survey.topic(topic)?];
-        self.measure(&survey, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
+        let metadata = self.metadata(Some(&[topic])).await;
+        let mut topics = [metadata.topic(topic)?];
+        self.measure(&metadata, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
         let [TopicView { partitions, .. }] = topics;
         for p in partitions.into_iter().filter(|p| !finished.contains(&p.partition)) {
             let mut log = self.log(topic, &p)?;
@@ -216,15 +217,15 @@ impl Admin {
     }
 
     pub(super) async fn ready(&self, nodes: &[NodeId]) -> Result<(), Error> {
-        let (survey, controllers, brokers) = (self.survey(Some(&[])).await, self.controllers(), self.ids());
+        let (metadata, controllers, brokers) = (self.metadata(Some(&[])).await, self.controllers(), self.ids());
         for node in nodes {
             if let Some(controller) = controllers.iter().find(|controller| controller.id == *node) {
                 require(controller.state == NodeState::Running, || format!("node {node} is not running"))?;
                 continue;
             }
             require(brokers.contains(node), || format!("node {node} has not registered as a broker"))?;
-            require(survey.answers.contains_key(node), || format!("node {node} does not serve clients"))?;
-            let listed = survey.current().all(|(_, known)| known.brokers.contains(node));
+            require(metadata.responses.contains_key(node), || format!("node {node} does not serve clients"))?;
+            let listed = metadata.current().all(|(_, known)| known.brokers.contains(node));
             require(listed, || format!("node {node} is fenced"))?;
         }
         Ok(())

@@ -11,7 +11,7 @@ use bytes::Bytes;
 
 use super::state::Measure;
 use super::{Admin, Key, PartitionView, SLOW, TopicView, require, retry, succeeded, text, topics};
-use crate::Error;
+use crate::error::Error;
 
 /// A record to write. Without a partition, it goes where a Java producer would put its key, or else to partition 0.
 pub(crate) struct NewRecord {
@@ -32,7 +32,7 @@ impl Admin {
     /// Writes one batch to each partition, with acks=all. Returns the partition and the offset of each record.
     pub(crate) async fn produce(&self, topic: &str, records: Vec<NewRecord>) -> Result<Vec<(i32, i64)>, Error> {
         topics::check_name(topic)?;
-        let count = retry(SLOW, || async { self.survey(Some(&[topic])).await.topic(topic) }).await?.partitions.len();
+        let count = retry(SLOW, || async { self.metadata(Some(&[topic])).await.topic(topic) }).await?.partitions.len();
         let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as i64;
         let (mut batches, mut places) = (BTreeMap::<i32, Vec<_>>::new(), Vec::new());
         for NewRecord { partition, key, value } in records {
@@ -62,17 +62,17 @@ impl Admin {
         let data = PartitionProduceData::default().with_index(partition).with_records(Some(batch));
         let data = TopicProduceData::default().with_name(text(topic)).with_partition_data(vec![data]);
         let request = ProduceRequest::default().with_acks(-1).with_timeout_ms(10_000).with_topic_data(vec![data]);
-        let answer = match self.ask(leader, request).await {
-            Ok(answer) => {
-                answer.responses.into_iter().flat_map(|topic| topic.partition_responses).next().unwrap_or_default()
+        let response = match self.ask(leader, request).await {
+            Ok(response) => {
+                response.responses.into_iter().flat_map(|topic| topic.partition_responses).next().unwrap_or_default()
             }
             Err(error) => return Ok(Err(error)),
         };
         let what = format!("writing to {topic}-{partition}");
-        require(answer.error_code != ResponseError::NotEnoughReplicas.code(), || {
+        require(response.error_code != ResponseError::NotEnoughReplicas.code(), || {
             format!("{what} needs more replicas in sync")
         })?;
-        Ok(succeeded(&what, answer.error_code, answer.error_message.as_deref()).map(|()| answer.base_offset))
+        Ok(succeeded(&what, response.error_code, response.error_message.as_deref()).map(|()| response.base_offset))
     }
 
     /// Sets the committed offsets of a group without members, for one partition of a topic or for all. Returns them.
@@ -84,10 +84,10 @@ impl Admin {
         to: Position,
     ) -> Result<BTreeMap<i32, i64>, Error> {
         topics::check_name(topic)?;
-        let survey = self.survey(Some(&[topic])).await;
-        let mut topics = [survey.topic(topic)?];
-        partition.map(|partition| survey.partition(topic, partition)).transpose()?;
-        self.measure(&survey, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
+        let metadata = self.metadata(Some(&[topic])).await;
+        let mut topics = [metadata.topic(topic)?];
+        partition.map(|partition| metadata.partition(topic, partition)).transpose()?;
+        self.measure(&metadata, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
         let [TopicView { partitions, .. }] = topics;
         let target = |p: &PartitionView| {
             let offsets = self.log(topic, p)?.offsets;
@@ -110,8 +110,8 @@ impl Admin {
             .with_partitions(offsets.iter().map(row).collect());
         let request = OffsetCommitRequest::default().with_group_id(text(group)).with_topics(vec![rows]);
         retry(SLOW, || async {
-            let answer = self.ask(self.coordinator(&Key::Group(group.into())).await?, request.clone()).await?;
-            answer.topics.iter().flat_map(|topic| &topic.partitions).try_for_each(|result| {
+            let response = self.ask(self.coordinator(&Key::Group(group.into())).await?, request.clone()).await?;
+            response.topics.iter().flat_map(|topic| &topic.partitions).try_for_each(|result| {
                 if result.error_code == ResponseError::UnknownMemberId.code() {
                     return Err(Error::Refused(format!("group {group:?} has members: stop them first")));
                 }

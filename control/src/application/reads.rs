@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, HashMap};
 
 use bellwether_wire::ApiKey;
 
-use super::{FOLLOWED, Finding, Found, Mishap, Place, key_of, records};
-use crate::requests::{Deed, Row};
+use super::{FOLLOWED, Finding, FindingKind, Findings, TopicPartition, key_of, records};
+use crate::summary::{PartitionSummary, RequestSummary};
 
 /// Number of separate ranges that are kept for a group and partition. Beyond it, the oldest are joined.
 const RANGES: usize = 100;
@@ -16,7 +16,7 @@ pub(super) struct Reads {
     /// if clients with this id have asked for several groups.
     groups: HashMap<(String, String), Option<String>>,
     /// By group.
-    progress: HashMap<(String, Place), Progress>,
+    progress: HashMap<(String, TopicPartition), Progress>,
 }
 
 #[derive(Default)]
@@ -61,55 +61,56 @@ impl Reads {
     }
 
     /// A row's progress, if its client is known to read for one group.
-    fn progress(&mut self, client: &str, row: &Row) -> Option<(String, Place, &mut Progress)> {
+    fn progress(&mut self, client: &str, row: &PartitionSummary) -> Option<(String, TopicPartition, &mut Progress)> {
         let key = (self.group_of(client, &row.topic)?.to_owned(), (row.topic.clone(), row.partition));
         let is_followed = self.progress.len() < FOLLOWED || self.progress.contains_key(&key);
         is_followed.then(|| (key.0.clone(), key.1.clone(), self.progress.entry(key).or_default()))
     }
 
-    pub(super) fn end(&mut self, deed: &Deed, found: &mut Found) {
-        match deed.api {
+    pub(super) fn end(&mut self, summary: &RequestSummary, found: &mut Findings) {
+        match summary.api {
             ApiKey::OffsetFetch if self.groups.len() < FOLLOWED => {
-                for topic in &deed.topics {
-                    let known = self.groups.entry((deed.client.clone(), topic.clone())).or_insert(deed.group.clone());
-                    known.take_if(|known| Some(&*known) != deed.group.as_ref());
+                for topic in &summary.topics {
+                    let known =
+                        self.groups.entry((summary.client.clone(), topic.clone())).or_insert(summary.group.clone());
+                    known.take_if(|known| Some(&*known) != summary.group.as_ref());
                 }
             }
-            ApiKey::Fetch => deed.rows.values().for_each(|row| self.fetch(deed, row, found)),
+            ApiKey::Fetch => summary.rows.values().for_each(|row| self.fetch(summary, row, found)),
             ApiKey::OffsetCommit | ApiKey::TxnOffsetCommit => {
-                deed.rows.values().for_each(|row| self.commit(deed, row, found))
+                summary.rows.values().for_each(|row| self.commit(summary, row, found))
             }
-            ApiKey::DeleteTopics => self.progress.retain(|(_, (topic, _)), _| !deed.topics.contains(topic)),
+            ApiKey::DeleteTopics => self.progress.retain(|(_, (topic, _)), _| !summary.topics.contains(topic)),
             _ => {}
         }
     }
 
-    fn fetch(&mut self, deed: &Deed, row: &Row, found: &mut Found) {
-        let Some((group, place, progress)) = self.progress(&deed.client, row) else { return };
+    fn fetch(&mut self, summary: &RequestSummary, row: &PartitionSummary, found: &mut Findings) {
+        let Some((group, place, progress)) = self.progress(&summary.client, row) else { return };
         progress.position = row.asked.or(progress.position);
-        let Some((first, end)) = row.stored.filter(|_| row.told == Some(0)) else { return };
+        let Some((first, end)) = row.stored.filter(|_| row.reported_error == Some(0)) else { return };
         let Some(offset) = progress.deliver(progress.position.filter(|from| *from < end).unwrap_or(first), end) else {
             return;
         };
         // Only markers may have come again.
         let Some(record) = records(&row.batches).find(|record| record.offset >= offset) else { return };
-        found.add(Mishap::DeliveredTwice, &deed.client, &place, || {
+        found.add(FindingKind::DeliveredTwice, &summary.client, &place, || {
             let why = format!("got records that the group '{}' had been sent before", group.escape_debug());
-            Finding::new(Mishap::DeliveredTwice, &deed.client, &why).at(&place, Some(offset), key_of(&record))
+            Finding::new(FindingKind::DeliveredTwice, &summary.client, &why).at(&place, Some(offset), key_of(&record))
         });
     }
 
-    fn commit(&mut self, deed: &Deed, row: &Row, found: &mut Found) {
-        let (Some(group), Some((offset, _))) = (&deed.group, row.stored) else { return };
+    fn commit(&mut self, summary: &RequestSummary, row: &PartitionSummary, found: &mut Findings) {
+        let (Some(group), Some((offset, _))) = (&summary.group, row.stored) else { return };
         let place = (row.topic.clone(), row.partition);
         let is_clear = !self.groups.iter().any(|((_, topic), group)| *topic == row.topic && group.is_none());
         let Some(progress) = self.progress.get_mut(&(group.clone(), place.clone())) else { return };
         // Without a member, it is an operator who moves the group.
-        if let Some(unread) = progress.commit(offset).filter(|_| is_clear && !deed.members.is_empty()) {
-            found.add(Mishap::CommittedUnread, &deed.client, &place, || {
+        if let Some(unread) = progress.commit(offset).filter(|_| is_clear && !summary.members.is_empty()) {
+            found.add(FindingKind::CommittedUnread, &summary.client, &place, || {
                 let group = group.escape_debug();
                 let why = format!("committed offset {offset}, past records that the group '{group}' never fetched");
-                Finding::new(Mishap::CommittedUnread, &deed.client, &why).at(&place, Some(unread), None)
+                Finding::new(FindingKind::CommittedUnread, &summary.client, &why).at(&place, Some(unread), None)
             });
         }
     }

@@ -6,20 +6,21 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use bellwether_wire::{ApiKey, ResponseError, batch};
 use bytes::Bytes;
 
-use super::{FOLLOWED, Finding, Found, Members, Mishap, Place, key_of, records};
-use crate::requests::{Deed, Row, error_name};
+use super::{FOLLOWED, Finding, FindingKind, Findings, Members, TopicPartition, key_of, records};
+use crate::names::error_name;
+use crate::summary::{PartitionSummary, RequestSummary};
 
 /// The latest acknowledged batches that are followed, and the latest of each partition that went wrong.
 const ACKNOWLEDGED: usize = 100_000;
-const DOUBTFUL: usize = 16;
+const UNACKNOWLEDGED: usize = 16;
 /// Of the acknowledged batches, this many bytes are kept to name their keys.
 const KEPT_BYTES: usize = 32 << 20;
 
 #[derive(Default)]
 pub(super) struct Writes {
-    partitions: HashMap<Place, Partition>,
+    partitions: HashMap<TopicPartition, Partition>,
     /// The partitions and offsets of the acknowledged batches, oldest first, and the bytes that are kept of them.
-    order: VecDeque<(Place, i64)>,
+    order: VecDeque<(TopicPartition, i64)>,
     bytes: usize,
 }
 
@@ -27,7 +28,7 @@ pub(super) struct Writes {
 struct Partition {
     /// By their first offsets.
     acknowledged: BTreeMap<i64, Acknowledged>,
-    doubtful: VecDeque<Doubtful>,
+    unacknowledged: VecDeque<Unacknowledged>,
 }
 
 struct Acknowledged {
@@ -38,7 +39,7 @@ struct Acknowledged {
 }
 
 /// A batch that was not acknowledged.
-struct Doubtful {
+struct Unacknowledged {
     client: String,
     /// The hashes of its records that have not been sent again, each with its offset in the batch and its key.
     records: HashMap<u64, (i64, Option<String>)>,
@@ -58,25 +59,25 @@ fn hash(record: &batch::Record) -> u64 {
 }
 
 impl Writes {
-    pub(super) fn end(&mut self, deed: &Deed, members: &Members, found: &mut Found) {
-        match deed.api {
-            ApiKey::Produce if deed.transaction.is_none() => {
-                deed.rows.values().for_each(|row| self.write(deed, row, found))
+    pub(super) fn end(&mut self, summary: &RequestSummary, members: &Members, found: &mut Findings) {
+        match summary.api {
+            ApiKey::Produce if summary.transaction.is_none() => {
+                summary.rows.values().for_each(|row| self.write(summary, row, found))
             }
-            ApiKey::OffsetCommit if deed.took_effect && !deed.members.is_empty() => {
+            ApiKey::OffsetCommit if summary.took_effect && !summary.members.is_empty() => {
                 // In some clients, a producer and a consumer cannot have the same id.
-                let doubtful = self.partitions.values_mut().flat_map(|partition| &mut partition.doubtful);
-                let is_own = |client: &str| client == deed.client || !members.is_member(client);
-                for batch in doubtful.filter(|batch| batch.refusal.is_some() && is_own(&batch.client)) {
-                    batch.committed.clone_from(&deed.group);
+                let unacknowledged = self.partitions.values_mut().flat_map(|partition| &mut partition.unacknowledged);
+                let is_own = |client: &str| client == summary.client || !members.is_member(client);
+                for batch in unacknowledged.filter(|batch| batch.refusal.is_some() && is_own(&batch.client)) {
+                    batch.committed.clone_from(&summary.group);
                 }
             }
-            ApiKey::DeleteTopics => self.partitions.retain(|(topic, _), _| !deed.topics.contains(topic)),
+            ApiKey::DeleteTopics => self.partitions.retain(|(topic, _), _| !summary.topics.contains(topic)),
             _ => {}
         }
     }
 
-    fn write(&mut self, deed: &Deed, row: &Row, found: &mut Found) {
+    fn write(&mut self, summary: &RequestSummary, row: &PartitionSummary, found: &mut Findings) {
         let place = (row.topic.clone(), row.partition);
         let Some(bytes) = row.batches.first() else { return };
         if self.partitions.len() >= FOLLOWED && !self.partitions.contains_key(&place) {
@@ -85,7 +86,7 @@ impl Writes {
         let partition = self.partitions.entry(place.clone()).or_default();
         let crc = batch::parse_header(bytes).map_or(0, |header| header.crc);
         if let Some((first, end)) = row.stored {
-            partition.settle_doubts(&deed.client, row, first, (&place, found));
+            partition.match_retries(&summary.client, row, first, (&place, found));
             let overlapping = partition.acknowledged.range(..end).rev().take_while(|(_, batch)| batch.end > first);
             // The broker answers an idempotent retry with the offset of the first copy.
             let replaced = overlapping.filter(|(at, batch)| (**at, batch.crc) != (first, crc));
@@ -96,31 +97,32 @@ impl Writes {
                 }
             }
         }
-        match (row.stored, row.told) {
+        match (row.stored, row.reported_error) {
             (Some((first, end)), Some(0)) => {
                 let batch = if self.bytes + bytes.len() <= KEPT_BYTES { bytes.clone() } else { Bytes::new() };
                 self.bytes += batch.len();
-                let earlier =
-                    partition.acknowledged.insert(first, Acknowledged { client: deed.client.clone(), end, crc, batch });
+                let earlier = partition
+                    .acknowledged
+                    .insert(first, Acknowledged { client: summary.client.clone(), end, crc, batch });
                 self.bytes -= earlier.map_or(0, |earlier| earlier.batch.len());
                 self.order.push_back((place, first));
                 self.forget_oldest();
             }
-            (stored, told) => {
+            (stored, reported_error) => {
                 let is_final =
                     |code: &i16| ResponseError::try_from_code(*code).is_some_and(|error| !error.is_retriable());
-                let refusal = told.filter(is_final).filter(|_| stored.is_none());
+                let refusal = reported_error.filter(is_final).filter(|_| stored.is_none());
                 if stored.is_some() || refusal.is_some() {
                     let records = records(&row.batches).map(|record| (hash(&record), (record.offset, key_of(&record))));
-                    let (client, stored) = (deed.client.clone(), stored.map(|(first, _)| first));
-                    partition.doubtful.push_back(Doubtful {
+                    let (client, stored) = (summary.client.clone(), stored.map(|(first, _)| first));
+                    partition.unacknowledged.push_back(Unacknowledged {
                         client,
                         records: records.collect(),
                         stored,
                         refusal,
                         committed: None,
                     });
-                    partition.doubtful.drain(..partition.doubtful.len().saturating_sub(DOUBTFUL));
+                    partition.unacknowledged.drain(..partition.unacknowledged.len().saturating_sub(UNACKNOWLEDGED));
                 }
             }
         }
@@ -136,35 +138,36 @@ impl Writes {
     }
 
     /// Where each log must reach.
-    pub(super) fn ends(&self) -> BTreeMap<Place, i64> {
-        let end =
-            |(place, own): (&Place, &Partition)| Some((place.clone(), own.acknowledged.values().next_back()?.end));
+    pub(super) fn ends(&self) -> BTreeMap<TopicPartition, i64> {
+        let end = |(place, own): (&TopicPartition, &Partition)| {
+            Some((place.clone(), own.acknowledged.values().next_back()?.end))
+        };
         self.partitions.iter().filter_map(end).collect()
     }
 
     /// Reports the first acknowledged record at or beyond the end of a log.
-    pub(super) fn lost_from(&self, place: &Place, end: i64, found: &mut Found) {
+    pub(super) fn lost_from(&self, place: &TopicPartition, end: i64, found: &mut Findings) {
         let batches = self.partitions.get(place).into_iter().flat_map(|partition| &partition.acknowledged);
         for (first, batch) in batches.filter(|(_, batch)| batch.end > end) {
             batch.report(place, *first, end.max(*first), found);
         }
     }
 
-    pub(super) fn committed_despite_failures(&self, found: &mut Found) {
+    pub(super) fn committed_despite_failures(&self, found: &mut Findings) {
         for (place, batch) in
-            self.partitions.iter().flat_map(|(place, own)| own.doubtful.iter().map(move |b| (place, b)))
+            self.partitions.iter().flat_map(|(place, own)| own.unacknowledged.iter().map(move |b| (place, b)))
         {
             let (Some(group), Some(code), Some((_, key))) =
                 (&batch.committed, batch.refusal, batch.records.values().min())
             else {
                 continue;
             };
-            found.add(Mishap::CommittedAfterFailedWrite, &batch.client, place, || {
+            found.add(FindingKind::CommittedAfterFailedWrite, &batch.client, place, || {
                 let (error, group) = (error_name(code), group.escape_debug());
                 let why = format!(
                     "never repeated a write that failed with {error}, but the group '{group}' committed after it"
                 );
-                Finding::new(Mishap::CommittedAfterFailedWrite, &batch.client, &why).at(place, None, key.clone())
+                Finding::new(FindingKind::CommittedAfterFailedWrite, &batch.client, &why).at(place, None, key.clone())
             });
         }
     }
@@ -172,35 +175,41 @@ impl Writes {
 
 impl Partition {
     /// A batch was stored at `first`. Its records may be those of one that was not acknowledged.
-    fn settle_doubts(&mut self, client: &str, row: &Row, first: i64, (place, found): (&Place, &mut Found)) {
-        if self.doubtful.is_empty() {
+    fn match_retries(
+        &mut self,
+        client: &str,
+        row: &PartitionSummary,
+        first: i64,
+        (place, found): (&TopicPartition, &mut Findings),
+    ) {
+        if self.unacknowledged.is_empty() {
             return;
         }
         for record in records(&row.batches) {
             let (hash, offset) = (hash(&record), first.saturating_add(record.offset));
-            for batch in &mut self.doubtful {
+            for batch in &mut self.unacknowledged {
                 let Some((index, key)) = batch.records.remove(&hash) else { continue };
                 let earlier = batch.stored.map(|stored| stored.saturating_add(index));
                 if let Some(earlier) = earlier.filter(|earlier| *earlier < offset && batch.client == client) {
-                    found.add(Mishap::AppendedTwice, client, place, || {
+                    found.add(FindingKind::AppendedTwice, client, place, || {
                         let why =
                             format!("got no acknowledgement for offset {earlier}, and appended the same records again");
-                        Finding::new(Mishap::AppendedTwice, client, &why).at(place, Some(offset), key)
+                        Finding::new(FindingKind::AppendedTwice, client, &why).at(place, Some(offset), key)
                     });
                 }
             }
         }
-        self.doubtful.retain(|batch| !batch.records.is_empty());
+        self.unacknowledged.retain(|batch| !batch.records.is_empty());
     }
 }
 
 impl Acknowledged {
     /// The batch began at `first`, and is lost from `offset` on.
-    fn report(&self, place: &Place, first: i64, offset: i64, found: &mut Found) {
-        found.add(Mishap::Lost, &self.client, place, || {
+    fn report(&self, place: &TopicPartition, first: i64, offset: i64, found: &mut Findings) {
+        found.add(FindingKind::Lost, &self.client, place, || {
             let record = records(std::slice::from_ref(&self.batch)).nth(offset.abs_diff(first) as usize);
             let finding =
-                Finding::new(Mishap::Lost, &self.client, "wrote records that were acknowledged and then lost");
+                Finding::new(FindingKind::Lost, &self.client, "wrote records that were acknowledged and then lost");
             finding.at(place, Some(offset), record.as_ref().and_then(key_of))
         });
     }

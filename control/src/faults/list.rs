@@ -8,9 +8,10 @@ use bellwether_trace::NodeId;
 use serde_json::Value;
 use tokio::task::AbortHandle;
 
+use crate::error::Error;
 use crate::fields::Values;
 use crate::requests::Armed;
-use crate::{Error, NodeFault, Party};
+use crate::target::{NodeFault, Party};
 
 const MAX_FAULTS: usize = 1000;
 

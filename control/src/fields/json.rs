@@ -5,8 +5,8 @@ use std::fmt;
 use serde::de::{self, Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde_json::{Map, Value};
 
-use super::spelling::{describe, quote};
-use crate::Error;
+use crate::error::Error;
+use crate::spelling::{describe, quote};
 
 /// The object in a body. An empty body is an empty object.
 pub(crate) fn object(body: &[u8]) -> Result<Map<String, Value>, Error> {

@@ -4,11 +4,11 @@ use std::fmt;
 
 use serde_json::{Map, Value, json};
 
-use super::spelling::{describe, quote, unknown};
 use super::{Field, TOPIC};
-use crate::Error;
 use crate::admin::NewTopic;
-use crate::requests::{api_name, error_name, parse_api, parse_error};
+use crate::error::Error;
+use crate::names::{api_name, error_name, parse_api, parse_error};
+use crate::spelling::{describe, quote, unknown};
 
 /// Bytes of a name or an id.
 const MAX_TEXT: usize = 1024;

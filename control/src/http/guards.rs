@@ -6,12 +6,12 @@ use axum::http::{HeaderMap, HeaderValue, Method, Request};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use bellwether_security::Secret;
 
-use crate::fields::quote;
+use crate::spelling::quote;
 
 /// Lists more host names to answer to, separated by commas. `*` allows all.
 const HOSTS_VARIABLE: &str = "BELLWETHER_CONTROL_HOSTS";
 /// If it is set, every request but those for `/health` must have it.
-pub(super) const TOKEN_VARIABLE: &str = "BELLWETHER_CONTROL_TOKEN";
+pub(crate) const TOKEN_VARIABLE: &str = "BELLWETHER_CONTROL_TOKEN";
 /// Domains in which the public DNS has no names.
 const PRIVATE_DOMAINS: [&str; 4] = [".localhost", ".internal", ".svc", ".cluster.local"];
 
@@ -59,7 +59,7 @@ impl Guards {
         let all = |name: &'static str| {
             request.headers().get_all(name).into_iter().map(|value| String::from_utf8_lossy(value.as_bytes()))
         };
-        if let Some(host) = all("host").find(|host| !self.answers_to(&name_of(host))) {
+        if let Some(host) = all("host").find(|host| !self.accepts_host(&name_of(host))) {
             return Err(format!(
                 "the host name {} is not allowed; use an IP address, or start Bellwether with the name in \
                  {HOSTS_VARIABLE}",
@@ -84,7 +84,7 @@ impl Guards {
 
     /// Whoever owns a public name can point it at this address, and their page then has our origin (DNS rebinding).
     /// A name without a dot is not public: it is `localhost`, or a service of Compose or of a CI job.
-    fn answers_to(&self, name: &str) -> bool {
+    fn accepts_host(&self, name: &str) -> bool {
         !name.contains('.')
             || name.parse::<Ipv4Addr>().is_ok()
             || name.trim_matches(['[', ']']).parse::<Ipv6Addr>().is_ok()

@@ -56,7 +56,7 @@ struct Server {
 }
 
 /// Serves until the future is dropped.
-pub(crate) async fn serve(listener: TcpListener, routes: Router) {
+pub(super) async fn serve(listener: TcpListener, routes: Router) {
     let guards = Guards::from_environment();
     if guards.token.is_none() && listener.local_addr().is_ok_and(|own| !own.ip().to_canonical().is_loopback()) {
         tracing::warn!(
@@ -86,16 +86,19 @@ pub(super) async fn serve_with(listener: TcpListener, routes: Router, guards: Gu
             open.swap_remove(longest);
         }
         let idle_since = Arc::new(Mutex::new(Some(Instant::now())));
-        open.push(Connection { task: tokio::spawn(server.clone().converse(stream, idle_since.clone())), idle_since });
+        open.push(Connection {
+            task: tokio::spawn(server.clone().serve_connection(stream, idle_since.clone())),
+            idle_since,
+        });
     }
 }
 
 impl Server {
     /// Errors of the connection only end it. Hyper answers what is not HTTP by itself.
-    async fn converse(self: Arc<Self>, mut stream: TcpStream, idle_since: IdleSince) {
+    async fn serve_connection(self: Arc<Self>, mut stream: TcpStream, idle_since: IdleSince) {
         let _ = stream.set_nodelay(true);
         let watched = idle_since.clone();
-        let service = service_fn(move |request| self.clone().answer(request, idle_since.clone()));
+        let service = service_fn(move |request| self.clone().respond(request, idle_since.clone()));
         let http = http1::Builder::new().max_buf_size(MAX_HEAD).serve_connection(TokioIo::new(&mut stream), service);
         tokio::select! {
             _ = http => {}
@@ -105,7 +108,7 @@ impl Server {
         let _ = timeout(LINGER, tokio::io::copy(&mut stream, &mut tokio::io::sink())).await;
     }
 
-    async fn answer(
+    async fn respond(
         self: Arc<Self>,
         request: Request<Incoming>,
         idle_since: IdleSince,

@@ -8,15 +8,16 @@ use bellwether_wire::ResponseError;
 use bellwether_wire::messages::{DeleteTopicsRequest, MetadataRequest};
 use tokio::time::{sleep, timeout};
 
-use super::{Local, PATIENCE};
+use super::{Local, TIMEOUT};
 use crate::admin::{ask, require, retry};
-use crate::{Error, NodeState, Target as _};
+use crate::error::Error;
+use crate::target::{NodeState, Target as _};
 
 impl Local {
     /// Deletes all topics, including those that hold groups and transactions, until no running broker knows any.
     pub(super) async fn delete_topics(&self) -> Result<(), Error> {
         // The first attempt has no limit of its own.
-        let deleted = retry(PATIENCE, || async {
+        let deleted = retry(TIMEOUT, || async {
             let brokers = self.brokers();
             let running: Vec<_> = brokers.iter().filter(|broker| broker.state == NodeState::Running).collect();
             require(brokers.is_empty() || !running.is_empty(), || "no broker is running".into())?;
@@ -26,7 +27,7 @@ impl Local {
             Ok(())
         });
         let late = |_| Error::TimedOut("a broker still lists the deleted topics".into());
-        timeout(2 * PATIENCE, deleted).await.map_err(late)?
+        timeout(2 * TIMEOUT, deleted).await.map_err(late)?
     }
 
     async fn delete_topics_of(&self, node: NodeId) -> Result<(), Error> {

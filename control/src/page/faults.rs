@@ -7,7 +7,7 @@ use maud::{Markup, html};
 use serde_json::{Value, json};
 
 use super::parts::{Tone, badge, fault_button, name, number};
-use crate::requests::{api_name, apis, error_codes, error_name};
+use crate::names::{api_name, apis, error_codes, error_name};
 
 /// Number of faults in the list.
 const LISTED: usize = 50;

@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use maud::{Markup, Render, html};
 use serde_json::json;
 
+use super::location::Location;
 use super::parts::{Table, Tone, badge, fault_button, heading, known, link, name, number};
-use super::place::Place;
 use super::topics::{partition_link, topic_link};
-use crate::Error;
 use crate::admin::{GroupView, MemberView, OffsetView, State};
+use crate::error::Error;
 
-pub fn table(place: &Place, state: &State) -> Markup {
+pub fn table(location: &Location, state: &State) -> Markup {
     let table = Table {
         title: "Groups",
         columns: &["Group", "State", "Protocol", "#Coordinator", "#Members", "#Lag"],
@@ -20,7 +20,7 @@ pub fn table(place: &Place, state: &State) -> Markup {
     let row = |group: &GroupView| {
         html! {
             tr data-key=(group.id) {
-                td.text { (link(&Place::of("group", &group.id), name(&group.id))) }
+                td.text { (link(&Location::of("group", &group.id), name(&group.id))) }
                 td { (status(group)) }
                 td { (group.protocol) }
                 td.number { (group.coordinator) }
@@ -29,16 +29,16 @@ pub fn table(place: &Place, state: &State) -> Markup {
             }
         }
     };
-    table.filter(place, &state.groups, |group| format!("{} {}", group.id, group.state), row)
+    table.filter(location, &state.groups, |group| format!("{} {}", group.id, group.state), row)
 }
 
-pub fn view(place: &Place, state: &State, id: &str) -> Result<Markup, Error> {
+pub fn view(location: &Location, state: &State, id: &str) -> Result<Markup, Error> {
     let group = state.groups.iter().find(|group| group.id == id);
     let group = group.ok_or_else(|| Error::NotFound(format!("no coordinator reports a group '{id}'")))?;
     let facts = [
         ("State", status(group)),
         ("Protocol", group.protocol.render()),
-        ("Coordinator", link(&Place::of("node", group.coordinator), format!("Broker {}", group.coordinator))),
+        ("Coordinator", link(&Location::of("node", group.coordinator), format!("Broker {}", group.coordinator))),
         ("Lag", lag(group)),
     ];
     let fault = |kind| json!({"kind": kind, "group": id});
@@ -64,8 +64,8 @@ pub fn view(place: &Place, state: &State, id: &str) -> Result<Markup, Error> {
     let topics: BTreeSet<&str> = group.offsets.iter().map(|offset| offset.topic.as_str()).collect();
     Ok(html! {
         (heading(html! { span.muted { "Group " } (name(id)) }, buttons, &facts))
-        (members.show(place, &group.members, |member| member_row(id, member)))
-        (offsets.filter(place, &group.offsets, |o| format!("{} {}", o.topic, o.partition), offset_row))
+        (members.show(location, &group.members, |member| member_row(id, member)))
+        (offsets.filter(location, &group.offsets, |o| format!("{} {}", o.topic, o.partition), offset_row))
         @if !topics.is_empty() { (reset_form(group, &topics)) }
     })
 }

@@ -4,7 +4,7 @@ use maud::{DOCTYPE, Markup, html};
 use serde_json::Value;
 
 use super::faults;
-use super::place::Place;
+use super::location::Location;
 
 const TABS: [(&str, Option<&str>); 3] =
     [("Cluster", None), ("Requests", Some("requests")), ("Verdict", Some("verdict"))];
@@ -12,8 +12,8 @@ const TABS: [(&str, Option<&str>); 3] =
 const RESET_QUESTION: &str =
     "Reset clears all faults and the request log. Unless this is a proxy, it also deletes all topics and groups.";
 
-pub fn document(place: &Place, view: Markup, faults: Vec<Value>) -> Markup {
-    let subject = ["topic", "group", "view"].into_iter().find_map(|name| place.get(name));
+pub fn document(location: &Location, view: Markup, faults: Vec<Value>) -> Markup {
+    let subject = ["topic", "group", "view"].into_iter().find_map(|name| location.get(name));
     html! {
         (DOCTYPE)
         html lang="en" {
@@ -26,7 +26,7 @@ pub fn document(place: &Place, view: Markup, faults: Vec<Value>) -> Markup {
                 script type="module" src="/page.js" {}
             }
             body {
-                (bar(place))
+                (bar(location))
                 p id="offline" role="alert" {}
                 noscript { p.note.warn { "Without JavaScript this page does not refresh, and its buttons do nothing." } }
                 .columns {
@@ -39,15 +39,15 @@ pub fn document(place: &Place, view: Markup, faults: Vec<Value>) -> Markup {
     }
 }
 
-fn bar(place: &Place) -> Markup {
+fn bar(location: &Location) -> Markup {
     html! {
         header.bar {
             a.skip href="#faults" { "Skip to faults" }
             b.brand { img src="/icon.svg" alt="" width="24" height="24"; "Bellwether" }
             nav id="tabs" data-live aria-label="Views" {
                 @for (label, view) in TABS {
-                    a data-view href=(view.map_or("/".into(), |view| Place::of("view", view).href()))
-                        aria-current=[(place.get("view") == view).then_some("page")] { (label) }
+                    a data-view href=(view.map_or("/".into(), |view| Location::of("view", view).href()))
+                        aria-current=[(location.get("view") == view).then_some("page")] { (label) }
                 }
                 a.narrow-only href="#faults" { "Faults" }
                 a href="/metrics" { "Metrics" }

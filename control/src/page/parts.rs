@@ -3,7 +3,7 @@
 use maud::{Markup, Render, html};
 use serde_json::Value;
 
-use super::place::Place;
+use super::location::Location;
 
 /// Number of rows that a table shows at a time.
 const ROWS: usize = 50;
@@ -21,20 +21,20 @@ pub struct Table<'a> {
 
 impl Table<'_> {
     /// Shows the items in order. Each row needs a `data-key`, by which the script recognises it.
-    pub fn show<T>(&self, place: &Place, items: &[T], row: impl Fn(&T) -> Markup) -> Markup {
-        self.render(place, &items.iter().collect::<Vec<_>>(), html! {}, row)
+    pub fn show<T>(&self, location: &Location, items: &[T], row: impl Fn(&T) -> Markup) -> Markup {
+        self.render(location, &items.iter().collect::<Vec<_>>(), html! {}, row)
     }
 
     /// Adds a search box, which keeps the items whose `text` contains all of its words. A minus negates a word.
     pub fn filter<T>(
         &self,
-        place: &Place,
+        location: &Location,
         items: &[T],
         text: impl Fn(&T) -> String,
         row: impl Fn(&T) -> Markup,
     ) -> Markup {
         let name = self.title.to_lowercase();
-        let typed = place.get(&name).unwrap_or("");
+        let typed = location.get(&name).unwrap_or("");
         let words = typed.to_lowercase();
         let matches = |item: &&T| {
             let text = text(item).to_lowercase();
@@ -50,7 +50,7 @@ impl Table<'_> {
             }
         };
         let empty = if items.is_empty() { self.empty } else { "Nothing matches this filter." };
-        Table { empty, ..*self }.render(place, &items.iter().filter(matches).collect::<Vec<_>>(), search, row)
+        Table { empty, ..*self }.render(location, &items.iter().filter(matches).collect::<Vec<_>>(), search, row)
     }
 
     /// The query parameter that holds the page number.
@@ -58,14 +58,14 @@ impl Table<'_> {
         format!("{}-page", self.title.to_lowercase())
     }
 
-    fn render<T>(&self, place: &Place, items: &[&T], tools: Markup, row: impl Fn(&T) -> Markup) -> Markup {
+    fn render<T>(&self, location: &Location, items: &[&T], tools: Markup, row: impl Fn(&T) -> Markup) -> Markup {
         let pages = items.len().div_ceil(ROWS).max(1);
-        let page = place.get(&self.pager()).and_then(|page| page.parse().ok()).unwrap_or(1).clamp(1, pages);
+        let page = location.get(&self.pager()).and_then(|page| page.parse().ok()).unwrap_or(1).clamp(1, pages);
         let first = (page - 1) * ROWS;
         let turn = |label: &str, rel: &str, to: usize| {
             html! {
                 @if (1..=pages).contains(&to) {
-                    a data-view data-key=(rel) rel=(rel) href=(place.with(&self.pager(), to).href()) { (label) }
+                    a data-view data-key=(rel) rel=(rel) href=(location.with(&self.pager(), to).href()) { (label) }
                 } @else {
                     span.muted data-key=(rel) { (label) }
                 }
@@ -111,8 +111,8 @@ pub fn fault_button(label: &str, fault: &Value, done: &str) -> Markup {
     html! { button data-key=(label) data-call="POST /faults" data-body=(fault.to_string()) data-done=(done) { (label) } }
 }
 
-pub fn link(place: &Place, label: impl Render) -> Markup {
-    html! { a data-view href=(place.href()) { (label) } }
+pub fn link(location: &Location, label: impl Render) -> Markup {
+    html! { a data-view href=(location.href()) { (label) } }
 }
 
 /// How good a state is. The stylesheet has a class for each.

@@ -3,8 +3,8 @@
 use maud::{Markup, html};
 use serde_json::Value;
 
+use super::location::Location;
 use super::parts::{Table, Tone, badge, heading, name, number, split, time, visible};
-use super::place::Place;
 use super::topics::topic_link;
 use crate::admin::{Data, RecordView, Records};
 
@@ -13,7 +13,7 @@ pub const LIMIT: usize = 50;
 /// Number of characters shown of a key or value before it is expanded.
 const PREVIEW_CHARS: usize = 160;
 
-pub fn view(place: &Place, mut log: Records) -> Markup {
+pub fn view(location: &Location, mut log: Records) -> Markup {
     log.records.reverse();
     let title = html! { (topic_link(&log.topic)) span.muted { " / " } "Partition " (log.partition) };
     let facts = [("Log start", number(log.log_start)), ("High watermark", number(log.high_watermark))];
@@ -25,13 +25,13 @@ pub fn view(place: &Place, mut log: Records) -> Markup {
     html! {
         (heading(title, html! {}, &facts))
         @if log.truncated { p.note.warn { "Some records are left out because they are too large." } }
-        (table.show(place, &log.records, row))
+        (table.show(location, &log.records, row))
     }
 }
 
 /// The records of all partitions: the newest first, or in order after a seek.
-pub fn of_topic(place: &Place, topic: &str, (mut records, is_partial): (Vec<RecordView>, bool)) -> Markup {
-    let from = place.get("from").unwrap_or("");
+pub fn of_topic(location: &Location, topic: &str, (mut records, is_partial): (Vec<RecordView>, bool)) -> Markup {
+    let from = location.get("from").unwrap_or("");
     records.sort_by_key(|record| (record.timestamp, record.offset));
     if from.trim().parse::<i64>().is_err() {
         records.reverse();
@@ -52,7 +52,7 @@ pub fn of_topic(place: &Place, topic: &str, (mut records, is_partial): (Vec<Reco
         @if is_partial {
             p.note.warn data-key="partial" { "The topic has more records than are shown and searched. Enter an offset to see others." }
         }
-        (table.filter(place, &records, searchable, |record| cells(record, true)))
+        (table.filter(location, &records, searchable, |record| cells(record, true)))
         section data-key="write" {
             header.row { h2 { "Write a record" } }
             form.fields.padded autocomplete="off" autocapitalize="off" spellcheck="false" {

@@ -2,13 +2,12 @@
 
 use maud::{Markup, html};
 
+use super::location::Location;
 use super::parts::{Table, Tone, badge, link, name, time, visible};
-use super::place::Place;
 use super::topics::topic_link;
-use crate::permissions::NeededAcl;
-use crate::requests::{LoggedRequest, Outcome};
+use crate::requests::{LoggedRequest, NeededAcl, Outcome};
 
-pub fn view(place: &Place, mut log: Vec<LoggedRequest>, mut acls: Vec<NeededAcl>) -> Markup {
+pub fn view(location: &Location, mut log: Vec<LoggedRequest>, mut acls: Vec<NeededAcl>) -> Markup {
     log.reverse();
     acls.retain(|acl| acl.denied > 0);
     let denied =
@@ -21,8 +20,8 @@ pub fn view(place: &Place, mut log: Vec<LoggedRequest>, mut acls: Vec<NeededAcl>
     html! {
         h1 { "Recent requests" }
         p.muted { "Filter by API, client id, topic, group or result. A minus excludes a word, as in “-fetch”." }
-        @if !acls.is_empty() { (denied.filter(place, &acls, |acl| format!("{} {}", acl.api, acl.options), denial)) }
-        (table.filter(place, &log, searchable, row))
+        @if !acls.is_empty() { (denied.filter(location, &acls, |acl| format!("{} {}", acl.api, acl.options), denial)) }
+        (table.filter(location, &log, searchable, row))
     }
 }
 
@@ -47,7 +46,7 @@ fn row(request: &LoggedRequest) -> Markup {
             td.text {
                 @for topic in &request.topics { (topic_link(topic)) " " }
                 @for partition in &request.partitions { span.muted { (name(&partition.to_string())) } " " }
-                @if let Some(id) = &request.group { span.muted { "group " } (link(&Place::of("group", id), name(id))) }
+                @if let Some(id) = &request.group { span.muted { "group " } (link(&Location::of("group", id), name(id))) }
                 @if let Some(id) = &request.transactional_id { span.muted { " transaction " } (name(id)) }
             }
             td.number { (format!("{:.1}", request.duration_ms)) }

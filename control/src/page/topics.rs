@@ -3,10 +3,10 @@
 use maud::{Markup, html};
 use serde_json::json;
 
+use super::location::Location;
 use super::parts::{Table, Tone, badge, bytes, fault_button, heading, known, link, list, name, number};
-use super::place::Place;
-use crate::Error;
 use crate::admin::{PartitionView, State, TopicView};
+use crate::error::Error;
 
 #[derive(Clone, Copy, PartialEq)]
 enum Health {
@@ -17,7 +17,7 @@ enum Health {
     InSync,
 }
 
-pub fn table(place: &Place, state: &State) -> Markup {
+pub fn table(location: &Location, state: &State) -> Markup {
     let mut topics: Vec<&TopicView> = state.topics.iter().collect();
     topics.sort_by_key(|topic| topic.internal);
     let table = Table {
@@ -37,10 +37,15 @@ pub fn table(place: &Place, state: &State) -> Markup {
             }
         }
     };
-    table.filter(place, &topics, |topic| topic.name.clone(), row)
+    table.filter(location, &topics, |topic| topic.name.clone(), row)
 }
 
-pub fn view(place: &Place, state: &State, wanted: &str, settings: &[(String, String, bool)]) -> Result<Markup, Error> {
+pub fn view(
+    location: &Location,
+    state: &State,
+    wanted: &str,
+    settings: &[(String, String, bool)],
+) -> Result<Markup, Error> {
     let topic = state.topics.iter().find(|topic| topic.name == wanted);
     let topic = topic.ok_or_else(|| Error::NotFound(format!("no broker reports a topic '{wanted}'")))?;
     let facts = [("State", health(topic)), ("Size", known(total(topic, |p| p.size).map(bytes)))];
@@ -70,20 +75,20 @@ pub fn view(place: &Place, state: &State, wanted: &str, settings: &[(String, Str
             }
         }
     };
-    let records = link(&Place::of("topic", wanted).with("view", "records"), "Records of all partitions");
+    let records = link(&Location::of("topic", wanted).with("view", "records"), "Records of all partitions");
     Ok(html! {
         (heading(html! { span.muted { "Topic " } (name(wanted)) }, records, &facts))
-        (table.filter(place, &topic.partitions, text, |p| partition_row(wanted, p)))
-        (configuration.filter(place, settings, |(key, ..)| key.clone(), setting))
+        (table.filter(location, &topic.partitions, text, |p| partition_row(wanted, p)))
+        (configuration.filter(location, settings, |(key, ..)| key.clone(), setting))
     })
 }
 
 pub fn topic_link(topic: &str) -> Markup {
-    link(&Place::of("topic", topic), name(topic))
+    link(&Location::of("topic", topic), name(topic))
 }
 
 pub fn partition_link(topic: &str, partition: i32) -> Markup {
-    link(&Place::of("topic", topic).with("partition", partition), format!("Partition {partition}"))
+    link(&Location::of("topic", topic).with("partition", partition), format!("Partition {partition}"))
 }
 
 fn partition_row(topic: &str, p: &PartitionView) -> Markup {

@@ -3,11 +3,11 @@
 use maud::{Markup, html};
 use serde_json::Value;
 
+use super::location::Location;
 use super::parts::{Table, Tone, badge, heading, known, name, number, visible};
-use super::place::Place;
-use crate::Error;
+use crate::error::Error;
 
-pub fn view(place: &Place, verdict: &Value) -> Markup {
+pub fn view(location: &Location, verdict: &Value) -> Markup {
     let items = |field| list(verdict, field);
     let result = match (items("violations"), verdict.get("ok").and_then(Value::as_bool)) {
         ([], Some(true)) if !items("lost").is_empty() => badge(Tone::Bad, "records lost"),
@@ -25,29 +25,29 @@ pub fn view(place: &Place, verdict: &Value) -> Markup {
     let cells = |item: &Value| html! { td { code { (text(item, "id")) } } td.text.long { (text(item, "why")) } };
     html! {
         (heading("Verdict", html! {}, &facts))
-        @if !items("lost").is_empty() { (losses(place, items("lost"))) }
+        @if !items("lost").is_empty() { (losses(location, items("lost"))) }
         p { (text(verdict, "summary")) }
         @for warning in items("warnings").iter().filter_map(Value::as_str) { p.note.warn { (visible(warning)) } }
-        (findings(place, verdict))
-        (broken.show(place, items("violations"), |item| html! { tr { (cells(item)) } }))
-        (never_made.show(place, items("not_promised"), |item| html! {
+        (findings(location, verdict))
+        (broken.show(location, items("violations"), |item| html! { tr { (cells(item)) } }))
+        (never_made.show(location, items("not_promised"), |item| html! {
             tr { td.text { (name(&text(item, "topic"))) } (cells(item)) }
         }))
     }
 }
 
 /// Behind the proxy, only the clients can be judged.
-pub fn of_application(place: &Place, verdict: &Value, why: &Error) -> Markup {
+pub fn of_application(location: &Location, verdict: &Value, why: &Error) -> Markup {
     html! {
         h1 { "Verdict" }
-        (findings(place, verdict))
+        (findings(location, verdict))
         p.muted.sentence { (visible(&why.to_string())) }
     }
 }
 
-fn losses(place: &Place, lost: &[Value]) -> Markup {
+fn losses(location: &Location, lost: &[Value]) -> Markup {
     let table = Table { title: "Lost records", columns: &["Topic", "#Partition", "#Records", "#Acks"], empty: "" };
-    table.show(place, lost, |loss| {
+    table.show(location, lost, |loss| {
         html! {
             tr {
                 td.text { (name(&text(loss, "topic"))) }
@@ -57,13 +57,13 @@ fn losses(place: &Place, lost: &[Value]) -> Markup {
     })
 }
 
-fn findings(place: &Place, verdict: &Value) -> Markup {
+fn findings(location: &Location, verdict: &Value) -> Markup {
     let table = Table {
         title: "Application",
         columns: &["Finding", "What happened"],
         empty: "The requests of the clients show nothing wrong.",
     };
-    table.show(place, list(verdict, "application"), |finding| {
+    table.show(location, list(verdict, "application"), |finding| {
         let kind = text(finding, "kind");
         let tone = if kind == "lost" || kind.starts_with("committed") { Tone::Bad } else { Tone::Warn };
         html! { tr { td { (badge(tone, kind)) } td.text.long { (text(finding, "why")) } } }

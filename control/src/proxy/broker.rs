@@ -12,8 +12,9 @@ use parking_lot::Mutex;
 use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio::sync::watch;
 
+use crate::error::Error;
+use crate::target::{NodeFault, NodeState};
 use crate::upstream::Upstream;
-use crate::{Error, NodeFault, NodeState};
 
 const BACKLOG: u32 = 1024;
 

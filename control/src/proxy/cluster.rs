@@ -16,8 +16,9 @@ use tokio::time::sleep;
 use super::broker::Broker;
 use super::relay::relay;
 use super::{CLIENT_ID, ProxySecurity};
+use crate::error::Error;
+use crate::requests::Requests;
 use crate::upstream::Upstream;
-use crate::{Error, Requests};
 
 const MAX_BROKERS: usize = 1000;
 /// Connections of clients, to all ports together. Further ones are closed.
@@ -76,9 +77,9 @@ impl Cluster {
     /// Opens a port for each live broker, and keeps looking for more.
     pub(super) async fn start(self: &Arc<Self>) -> Result<(), Error> {
         let live =
-            self.first_answer(self.bootstrap.iter().map(|server| server.address.lock().clone()).collect()).await?;
+            self.first_response(self.bootstrap.iter().map(|server| server.address.lock().clone()).collect()).await?;
         // Before any port is open, so that a cluster that advertises the proxy's own address cannot make it call itself.
-        self.first_answer(live.iter().take(MAX_BROKERS).map(|(_, real)| real.clone()).collect()).await.map_err(
+        self.first_response(live.iter().take(MAX_BROKERS).map(|(_, real)| real.clone()).collect()).await.map_err(
             |error| Error::Unavailable(format!("the cluster answers, but not at its advertised.listeners: {error}")),
         )?;
         for (id, real) in live {
@@ -199,7 +200,7 @@ impl Cluster {
     }
 
     /// Asks all these servers for the live brokers at once.
-    async fn first_answer(&self, servers: Vec<HostPort>) -> Result<Vec<(NodeId, HostPort)>, Error> {
+    async fn first_response(&self, servers: Vec<HostPort>) -> Result<Vec<(NodeId, HostPort)>, Error> {
         let mut asked: JoinSet<_> = servers
             .into_iter()
             .map(|server| self.upstream(server))
@@ -207,9 +208,9 @@ impl Cluster {
             .collect();
         let mut outcome = Err(Error::Invalid("the proxy needs a bootstrap server".into()));
         while outcome.is_err()
-            && let Some(Ok(answer)) = asked.join_next().await
+            && let Some(Ok(response)) = asked.join_next().await
         {
-            outcome = answer;
+            outcome = response;
         }
         outcome
     }

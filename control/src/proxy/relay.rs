@@ -18,8 +18,8 @@ use tokio::time::timeout;
 use super::broker::Broker;
 use super::cluster::Cluster;
 use super::rewrite;
-use crate::frames::{self, MAX_RESPONSE, invalid};
-use crate::{NodeFault, Party};
+use crate::target::{NodeFault, Party};
+use crate::upstream::frames::{self, MAX_RESPONSE, invalid};
 
 /// Maximum number of a connection's unanswered requests, and their size in bytes. A larger request goes alone.
 const PIPELINE: usize = 256;
@@ -61,14 +61,14 @@ pub(super) async fn relay(cluster: &Arc<Cluster>, broker: &Broker, client: TcpSt
         Err(error) => return tracing::warn!(node = broker.id, %error, "closing a client's connection"),
     };
     let (queue, awaited) = mpsc::channel(PIPELINE);
-    let mut answering = pin!(pass_responses(cluster, broker, from_broker, to_client, awaited));
+    let mut responding = pin!(pass_responses(cluster, broker, from_broker, to_client, awaited));
     let (side, outcome) = tokio::select! {
         biased;
         outcome = pass_requests(cluster, broker, from_client, to_broker, queue) => {
-            let _ = timeout(LINGER, answering).await;
+            let _ = timeout(LINGER, responding).await;
             ("client", outcome)
         }
-        outcome = &mut answering => ("broker", outcome),
+        outcome = &mut responding => ("broker", outcome),
     };
     match outcome {
         Err(error) if error.kind() == io::ErrorKind::InvalidData => {

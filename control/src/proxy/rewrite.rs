@@ -10,7 +10,7 @@ use bellwether_wire::{ApiKey, ResponseError, WireError, encode_request};
 use bytes::Bytes;
 
 use super::cluster::Cluster;
-use crate::frames::invalid;
+use crate::upstream::frames::invalid;
 
 /// The response as the client gets it. One that cannot be rewritten is an error, so no real address slips through.
 pub(super) fn response(cluster: &Arc<Cluster>, exchange: Exchange, frame: Bytes) -> io::Result<Vec<Bytes>> {

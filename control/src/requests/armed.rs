@@ -104,7 +104,7 @@ impl Armed {
 
 impl Claim {
     /// Counts the strike, once. Returns false if the fault was removed before it struck.
-    pub(super) fn strike(&mut self) -> bool {
+    pub(super) fn apply(&mut self) -> bool {
         if !self.used && !*self.armed.ended.borrow() {
             self.used = true;
             self.armed.struck.send_modify(|struck| *struck += 1);

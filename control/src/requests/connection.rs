@@ -14,8 +14,8 @@ use tokio::time::Instant;
 use super::armed::{Armed, Claim};
 use super::failure::Failures;
 use super::record::Record;
-use super::{Action, CONTROL_CLIENT, Open, Outcome, Requests, SWEEP_FAULT, When};
-use crate::sweep::Strike;
+use super::{Action, CONTROL_CLIENT, Outcome, Requests, SWEEP_FAULT, ScheduledFault, When};
+use crate::summary::ConnectionGuard;
 
 /// A client's connection to a node.
 #[derive(Clone)]
@@ -23,7 +23,7 @@ pub(super) struct Connection {
     requests: Arc<Requests>,
     node: NodeId,
     throttled: Arc<Mutex<Throttled>>,
-    open: Arc<Open>,
+    open: Arc<ConnectionGuard>,
 }
 
 #[derive(Default)]
@@ -35,7 +35,7 @@ struct Throttled {
 }
 
 /// A request on its way, with the faults that chose it.
-struct Passage {
+struct InFlight {
     connection: Connection,
     request: RequestTree,
     parts: Vec<Part>,
@@ -47,7 +47,7 @@ struct Passage {
     ending: Option<Claim>,
     forwarded: bool,
     /// The fault of a sweep.
-    strike: Option<Strike>,
+    scheduled: Option<Box<dyn ScheduledFault>>,
 }
 
 impl Connection {
@@ -65,9 +65,9 @@ impl ConnectionTap for Connection {
             }
             match RequestTree::read(&frame) {
                 Ok(request) if request.client_id == CONTROL_CLIENT => {
-                    untouched(self.requests.standing.lock().answer(self.node, request.exchange, frame))
+                    untouched(self.requests.startup_topics.lock().respond(self.node, request.exchange, frame))
                 }
-                Ok(request) => Passage::new(self.clone(), request, topic_name).before().await,
+                Ok(request) => InFlight::new(self.clone(), request, topic_name).before().await,
                 Err(error) => {
                     tracing::warn!(%error, "faults cannot apply to a request");
                     untouched(None)
@@ -85,13 +85,13 @@ fn untouched(response: Option<Bytes>) -> Tapped {
     Tapped { forward, finish: Box::new(finish), next: Next::AsUsual }
 }
 
-impl Passage {
-    fn new(connection: Connection, request: RequestTree, topic_name: TopicName<'_>) -> Passage {
+impl InFlight {
+    fn new(connection: Connection, request: RequestTree, topic_name: TopicName<'_>) -> InFlight {
         let Connection { requests, node, open, .. } = &connection;
         let parts = requests.topics.lock().parts(*node, &request, topic_name);
         let record = Record::new(requests.clone(), *node, &request, &parts, open.0.clone());
         let (delays, throttles, failures) = Default::default();
-        Passage {
+        InFlight {
             connection,
             request,
             parts,
@@ -101,23 +101,26 @@ impl Passage {
             failures,
             ending: None,
             forwarded: false,
-            strike: None,
+            scheduled: None,
         }
     }
 
     /// Lets a sweep strike, if this request is one of its points.
-    async fn meet_sweep(&mut self) {
-        let Some(run) = self.connection.requests.sweep.lock().clone() else { return };
-        self.strike = run.meet(self.connection.node, &self.record.deed).await;
-        self.record.entry.swept = self.strike.as_ref().map(Strike::name);
+    async fn consult_schedule(&mut self) {
+        let Some(schedule) = self.connection.requests.schedule.lock().clone() else { return };
+        self.scheduled = schedule.intercept(self.connection.node, &self.record.summary).await;
+        self.record.entry.swept = self.scheduled.as_ref().map(|fault| fault.name());
     }
 
     /// Offers the request to the fault of a sweep, and then to each other one, oldest first.
     fn offer(&mut self) {
-        let Passage { connection, request, parts, record, delays, throttles, failures, ending, strike, .. } = self;
+        let InFlight { connection, request, parts, record, delays, throttles, failures, ending, scheduled, .. } = self;
         let (Connection { requests, node, throttled, .. }, exchange) = (&*connection, request.exchange);
         let has_waited = exchange.api == ApiKey::Fetch && std::mem::take(&mut throttled.lock().fetch);
-        let swept = strike.as_ref().and_then(Strike::on_request).map(|fault| Arc::new(Armed::new(SWEEP_FAULT, fault)));
+        let swept = scheduled
+            .as_ref()
+            .and_then(|fault| fault.on_request())
+            .map(|fault| Arc::new(Armed::new(SWEEP_FAULT, fault)));
         let faults = requests.faults.lock().clone();
         for armed in swept.iter().chain(&faults) {
             let selector = &armed.fault.selector;
@@ -127,7 +130,7 @@ impl Passage {
                 continue;
             }
             match armed.fault.action {
-                Action::Count if armed.claim().is_some_and(|mut claim| claim.strike()) => {
+                Action::Count if armed.claim().is_some_and(|mut claim| claim.apply()) => {
                     record.entry.fault = Some(armed.id)
                 }
                 Action::Delay(time, _) => delays.extend(armed.claim().map(|claim| (claim, time))),
@@ -141,14 +144,14 @@ impl Passage {
 
     async fn before(mut self) -> Tapped {
         if self.request.exchange.api != ApiKey::Fetch {
-            self.meet_sweep().await;
+            self.consult_schedule().await;
         }
         self.offer();
         self.delay(When::Before).await;
         let forward = if self.ends(When::Before) {
             Forward::Nothing
         } else {
-            self.record.entry.fault = self.failures.strike(When::Before).or(self.record.entry.fault);
+            self.record.entry.fault = self.failures.record_applied(When::Before).or(self.record.entry.fault);
             self.failures.withhold(&mut self.request, &self.parts)
         };
         self.forwarded = forward != Forward::Nothing;
@@ -182,21 +185,21 @@ impl Passage {
             }
         }
         // Only its response tells whether a fetch is a point.
-        if self.record.deed.fetched().next().is_some() {
-            self.meet_sweep().await;
-            if self.strike.as_ref().is_some_and(Strike::loses_answer) {
+        if self.record.summary.fetched().next().is_some() {
+            self.consult_schedule().await;
+            if self.scheduled.as_ref().is_some_and(|fault| fault.loses_response()) {
                 return self.end().await;
             }
         }
-        if let Some(strike) = &self.strike {
-            strike.after_effect().await;
+        if let Some(scheduled) = &self.scheduled {
+            scheduled.after_effect().await;
         }
         if !self.ends(When::Before) {
             self.delay(When::After).await;
         }
         let throttled = next != Next::Never && self.throttle();
         response.iter().for_each(|response| self.failures.forget_misses(exchange, &self.parts, response));
-        let failed = self.failures.strike(When::After).or(self.failures.strike(When::Before));
+        let failed = self.failures.record_applied(When::After).or(self.failures.record_applied(When::Before));
         self.record.entry.fault = failed.or(self.record.entry.fault);
         if next == Next::Never {
             return self.end().await;
@@ -207,14 +210,14 @@ impl Passage {
         }
         self.record.entry.outcome = if response.is_some() { Outcome::Answered } else { Outcome::OneWay };
         if let Some(response) = &response {
-            self.record.answered(exchange.api, &self.parts, response);
+            self.record.responded(exchange.api, &self.parts, response);
         }
         reply
     }
 
     async fn delay(&mut self, when: When) {
         for (claim, time) in &mut self.delays {
-            if claim.armed.fault.action.when() == when && claim.strike() {
+            if claim.armed.fault.action.when() == when && claim.apply() {
                 self.record.entry.fault = Some(claim.armed.id);
                 claim.armed.hold(Instant::now() + *time).await;
             }
@@ -224,17 +227,17 @@ impl Passage {
     /// Whether a drop or a hang strikes at this point.
     fn ends(&mut self, when: When) -> bool {
         let is_due = |claim: &Claim| claim.armed.fault.action.when() == when;
-        self.ending.take_if(|claim| is_due(claim) && !claim.strike());
-        let struck = self.ending.as_ref().filter(|claim| is_due(claim)).map(|claim| claim.armed.id);
-        self.record.entry.fault = struck.or(self.record.entry.fault);
-        struck.is_some()
+        self.ending.take_if(|claim| is_due(claim) && !claim.apply());
+        let applied = self.ending.as_ref().filter(|claim| is_due(claim)).map(|claim| claim.armed.id);
+        self.record.entry.fault = applied.or(self.record.entry.fault);
+        applied.is_some()
     }
 
     /// Ends the connection: for a drop, after a hang, or to report an error under acks=0, as Kafka does.
     async fn end(mut self) -> Reply {
         self.ends(When::After);
-        if !self.strike.as_ref().is_some_and(Strike::kills) {
-            self.record.deed.presence.cut();
+        if !self.scheduled.as_ref().is_some_and(|fault| fault.kills()) {
+            self.record.summary.connection_state.cut_by_fault();
         }
         if let Some(claim) = self.ending.take_if(|claim| matches!(claim.armed.fault.action, Action::Hang(_))) {
             self.record.entry.outcome = Outcome::Hung;
@@ -246,7 +249,7 @@ impl Passage {
 
     /// Mutes the connection. Returns whether a throttle struck.
     fn throttle(&mut self) -> bool {
-        self.throttles.retain_mut(|(claim, _)| claim.strike());
+        self.throttles.retain_mut(|(claim, _)| claim.apply());
         for (claim, time) in &self.throttles {
             self.record.entry.fault = Some(claim.armed.id);
             let mut throttled = self.connection.throttled.lock();

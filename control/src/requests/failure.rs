@@ -13,7 +13,7 @@ use super::armed::{Armed, Claim};
 use super::fault::{Selector, When};
 use super::levels::Level;
 use super::results;
-use super::topics::{key_in, key_of};
+use crate::summary::{key_in, key_of};
 
 /// The errors that strike one request. Each part gets at most one.
 #[derive(Default)]
@@ -27,7 +27,7 @@ struct Failure {
     chosen: BTreeSet<usize>,
     failed: BTreeSet<usize>,
     /// Only the response tells whether the error has a place. Such requests change nothing.
-    is_blind: bool,
+    needs_response: bool,
 }
 
 impl Failures {
@@ -38,7 +38,7 @@ impl Failures {
         let is_taken = |at: usize, part: &Part| {
             // Faults for different topics share a request for all topics.
             let shares =
-                |older: &Failure| older.is_blind && asks_for_all(exchange, part) && older.selector() != selector;
+                |older: &Failure| older.needs_response && asks_for_all(exchange, part) && older.selector() != selector;
             let is_narrow = |level| matches!(level, Level::Part | Level::Topic | Level::Described);
             self.0.iter().any(|older| {
                 older.failed.contains(&at) && !(is_narrow(level) && is_narrow(older.level) && shares(older))
@@ -55,7 +55,7 @@ impl Failures {
         if chosen.is_empty() {
             return;
         }
-        let is_blind = match level {
+        let needs_response = match level {
             Level::Described | Level::Directory => true,
             Level::Part | Level::Topic => chosen.iter().all(|(_, part)| asks_for_all(exchange, part)),
             _ => false,
@@ -64,7 +64,7 @@ impl Failures {
         let chosen: BTreeSet<_> = chosen.into_iter().map(|(at, _)| at).collect();
         let with_them = indexed().filter(|(_, part)| unit(part).is_some_and(|unit| units.contains(&unit)));
         let failed = with_them.map(|(at, _)| at).chain(chosen.iter().copied()).collect();
-        self.0.extend(armed.claim().map(|claim| Failure { claim, code, level, chosen, failed, is_blind }));
+        self.0.extend(armed.claim().map(|claim| Failure { claim, code, level, chosen, failed, needs_response }));
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -72,15 +72,15 @@ impl Failures {
     }
 
     /// Counts the strikes that are due, and forgets faults that were removed first. Returns the oldest that struck.
-    pub(super) fn strike(&mut self, when: When) -> Option<u64> {
-        self.0.retain_mut(|failure| failure.when() != when || failure.claim.strike());
+    pub(super) fn record_applied(&mut self, when: When) -> Option<u64> {
+        self.0.retain_mut(|failure| failure.when() != when || failure.claim.apply());
         self.0.iter().find(|failure| failure.when() == when).map(|failure| failure.claim.armed.id)
     }
 
     /// Forgets the errors for which the broker's response has no place, so that they do not count as strikes.
     pub(super) fn forget_misses(&mut self, exchange: Exchange, parts: &[Part], response: &ResponseTree) {
         self.0.retain(|failure| match failure.level {
-            _ if !failure.is_blind => true,
+            _ if !failure.needs_response => true,
             Level::Directory => response.body.structs("results").next().is_some(),
             _ => !failure.in_response(exchange, parts, response).is_empty(),
         });
@@ -169,7 +169,7 @@ impl Failures {
 
 impl Failure {
     fn when(&self) -> When {
-        if self.is_blind { When::After } else { self.claim.armed.fault.action.when() }
+        if self.needs_response { When::After } else { self.claim.armed.fault.action.when() }
     }
 
     fn selector(&self) -> &Selector {

@@ -6,8 +6,8 @@ use bellwether_trace::NodeId;
 use bellwether_wire::ApiKey;
 use bellwether_wire::tree::{self, Part, Role};
 
-use super::names::{api_name, apis, nearest};
-use crate::Error;
+use crate::error::Error;
+use crate::names::{api_name, apis, nearest};
 
 /// The longest delay or throttle.
 pub const LONGEST_DELAY: Duration = Duration::from_secs(24 * 60 * 60);

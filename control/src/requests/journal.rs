@@ -9,7 +9,7 @@ use super::timeline::Timeline;
 /// Number of requests in the log.
 const LOGGED: usize = 1000;
 /// This many requests that a fault has struck stay in the log, however old they are.
-const STRUCK: usize = 200;
+const WITH_FAULT: usize = 200;
 /// Number of topics, of partitions, and of errors, in a log entry.
 pub(super) const LISTED: usize = 16;
 /// Characters that are kept of a name. Every valid topic name fits.
@@ -54,7 +54,7 @@ pub struct LoggedRequest {
 }
 
 impl LoggedRequest {
-    pub(crate) fn is_struck(&self) -> bool {
+    pub(crate) fn has_fault(&self) -> bool {
         self.fault.is_some() || self.swept.is_some()
     }
 }
@@ -137,7 +137,7 @@ pub struct TopicCounters {
 pub(super) struct Journal {
     last: u64,
     /// Struck requests that are older than all of `log`.
-    pub(super) struck: VecDeque<LoggedRequest>,
+    pub(super) older_with_fault: VecDeque<LoggedRequest>,
     pub(super) log: VecDeque<LoggedRequest>,
     pub(super) timeline: Timeline,
     pub(super) counters: Counters,
@@ -165,10 +165,10 @@ impl Journal {
         self.last += 1;
         request.seq = self.last;
         if self.log.len() == LOGGED {
-            self.struck.extend(self.log.pop_front().filter(LoggedRequest::is_struck));
+            self.older_with_fault.extend(self.log.pop_front().filter(LoggedRequest::has_fault));
         }
-        if self.struck.len() > STRUCK {
-            self.struck.pop_front();
+        if self.older_with_fault.len() > WITH_FAULT {
+            self.older_with_fault.pop_front();
         }
         self.log.push_back(request);
     }

@@ -10,16 +10,16 @@ use bellwether_wire::tree::{Part, RequestTree, ResponseTree, Role, Struct};
 use bellwether_wire::{ApiKey, Uuid, batch};
 use bytes::Bytes;
 
-use super::deed::{Deed, Presence, Row, names_by_id};
+use super::Requests;
 use super::journal::{LISTED, LoggedPartition, LoggedRequest, Outcome, TopicCounters, shortened};
 use super::timeline::now_ms;
-use super::topics::key_in;
-use super::{Requests, api_name, error_name};
+use crate::names::{api_name, error_name};
+use crate::summary::{ConnectionState, PartitionSummary, RequestSummary, key_in, names_by_id};
 
 /// Goes into the journal when it is dropped, so that a request whose connection ends is recorded too.
 pub(super) struct Record {
     pub(super) entry: LoggedRequest,
-    pub(super) deed: Deed,
+    pub(super) summary: RequestSummary,
     traffic: Vec<(String, TopicCounters)>,
     requests: Arc<Requests>,
     began: Instant,
@@ -32,7 +32,7 @@ impl Record {
         node: NodeId,
         request: &RequestTree,
         parts: &[Part],
-        presence: Presence,
+        connection_state: ConnectionState,
     ) -> Record {
         let names = |role| parts.iter().filter_map(move |part| part.text(role));
         let mut seen = BTreeSet::new();
@@ -54,15 +54,15 @@ impl Record {
             outcome: Outcome::Closed,
         };
         let resets = requests.journal.lock().resets;
-        let deed = Deed::of(request, parts, presence);
-        requests.application.lock().begin(&deed);
-        Record { entry, deed, traffic: Vec::new(), requests, began: Instant::now(), resets }
+        let summary = RequestSummary::of(request, parts, connection_state);
+        requests.application.lock().begin(&summary);
+        Record { entry, summary, traffic: Vec::new(), requests, began: Instant::now(), resets }
     }
 
     /// Counts the batches of a request that the broker got, except those that its response rejects.
     pub(super) fn handled(&mut self, request: &RequestTree, parts: &[Part], response: Option<&ResponseTree>) {
         if let Some(response) = response {
-            self.deed.handled(parts, response);
+            self.summary.handled(parts, response);
         }
         if request.exchange.api != ApiKey::Produce {
             return;
@@ -89,9 +89,10 @@ impl Record {
     }
 
     /// Notes the response that the client gets.
-    pub(super) fn answered(&mut self, api: ApiKey, parts: &[Part], response: &ResponseTree) {
-        self.deed.answered(response);
-        self.entry.errors = self.deed.told.iter().flatten().copied().take(LISTED).map(error_name).collect();
+    pub(super) fn responded(&mut self, api: ApiKey, parts: &[Part], response: &ResponseTree) {
+        self.summary.responded(response);
+        self.entry.errors =
+            self.summary.reported_errors.iter().flatten().copied().take(LISTED).map(error_name).collect();
         if matches!(api, ApiKey::Fetch | ApiKey::ShareFetch) {
             let names = names_by_id(parts);
             for topic in response.body.structs("responses") {
@@ -112,8 +113,8 @@ impl Record {
 
 impl Drop for Record {
     fn drop(&mut self) {
-        let is_fetch = self.deed.api == ApiKey::Fetch;
-        let rows = self.deed.rows.values().filter(|row| !is_fetch || row.stored.is_some());
+        let is_fetch = self.summary.api == ApiKey::Fetch;
+        let rows = self.summary.rows.values().filter(|row| !is_fetch || row.stored.is_some());
         let entry = LoggedRequest {
             duration_ms: self.began.elapsed().as_micros() as f64 / 1e3,
             partitions: rows.take(LISTED).map(logged).collect(),
@@ -128,14 +129,14 @@ impl Drop for Record {
         };
         let mut journal = self.requests.journal.lock();
         if journal.resets == self.resets {
-            journal.timeline.request(&entry, &self.deed);
+            journal.timeline.request(&entry, &self.summary);
             journal.record(entry, take(&mut self.traffic));
-            self.requests.application.lock().end(&self.deed);
+            self.requests.application.lock().end(&self.summary);
         }
     }
 }
 
-fn logged(row: &Row) -> LoggedPartition {
+fn logged(row: &PartitionSummary) -> LoggedPartition {
     let (first, end) = row.stored.filter(|_| !row.batches.is_empty()).unzip();
     LoggedPartition { topic: shortened(&row.topic), partition: row.partition, offset: first.max(row.asked), end }
 }

@@ -5,8 +5,8 @@ use std::time::SystemTime;
 
 use bellwether_wire::ApiKey;
 
-use super::deed::Deed;
 use super::{LoggedRequest, Outcome};
+use crate::summary::RequestSummary;
 
 /// Number of lines that are kept. Faults go last.
 const LINES: usize = 100;
@@ -41,26 +41,30 @@ impl Timeline {
     }
 
     /// Adds a request, if it is worth a line.
-    pub(super) fn request(&mut self, request: &LoggedRequest, deed: &Deed) {
+    pub(super) fn request(&mut self, request: &LoggedRequest, summary: &RequestSummary) {
         self.began_ms.get_or_insert(request.time_ms);
         let errors: Vec<&str> = request.errors.iter().map(String::as_str).filter(|e| !ROUTINE.contains(e)).collect();
         let result = match request.outcome {
             Outcome::Answered | Outcome::OneWay if errors.is_empty() => None,
             Outcome::Answered | Outcome::OneWay => Some(errors.join(", ")),
             // Clients give up their waiting fetches when they close.
-            Outcome::Closed if !request.is_struck() && matches!(deed.api, ApiKey::Fetch | ApiKey::ShareFetch) => return,
-            Outcome::Closed | Outcome::Hung if deed.took_effect => Some("it took effect, but got no answer".to_owned()),
+            Outcome::Closed if !request.has_fault() && matches!(summary.api, ApiKey::Fetch | ApiKey::ShareFetch) => {
+                return;
+            }
+            Outcome::Closed | Outcome::Hung if summary.took_effect => {
+                Some("it took effect, but got no answer".to_owned())
+            }
             Outcome::Closed | Outcome::Hung => Some("no answer".to_owned()),
         };
-        let what = match deed.api {
-            ApiKey::ConsumerGroupHeartbeat | ApiKey::ShareGroupHeartbeat if deed.joins => "joins",
-            _ if deed.leaves => "leaves",
+        let what = match summary.api {
+            ApiKey::ConsumerGroupHeartbeat | ApiKey::ShareGroupHeartbeat if summary.joins => "joins",
+            _ if summary.leaves => "leaves",
             ApiKey::SyncGroup if result.is_none() => "gets its partitions in",
             ApiKey::OffsetCommit | ApiKey::TxnOffsetCommit if result.is_none() => "commits in",
-            _ if deed.acknowledges && result.is_none() => "acknowledges in",
-            ApiKey::EndTxn if deed.commits => "commits",
+            _ if summary.acknowledges && result.is_none() => "acknowledges in",
+            ApiKey::EndTxn if summary.commits => "commits",
             ApiKey::EndTxn => "aborts",
-            _ if result.is_some() || request.is_struck() => "",
+            _ if result.is_some() || request.has_fault() => "",
             _ => return,
         };
         let client = if request.client_id.is_empty() { "a client" } else { &request.client_id };
@@ -70,12 +74,12 @@ impl Timeline {
             (None, Some(id)) if request.partitions.is_empty() => text += &format!(" transaction {id}"),
             _ => {}
         }
-        let subject = Some(format!("{text} {result:?}")).filter(|_| !request.is_struck());
+        let subject = Some(format!("{text} {result:?}")).filter(|_| !request.has_fault());
         request.partitions.iter().for_each(|partition| text += &format!(" {partition}"));
         text.extend(result.map(|result| format!(": {result}")));
         text.extend(request.fault.map(|id| format!(" (fault {id})")));
         text.extend(request.swept.map(|name| format!(" ({name})")));
-        self.push(Line { time_ms: now_ms(), text, is_fault: request.is_struck(), subject, times: 1 });
+        self.push(Line { time_ms: now_ms(), text, is_fault: request.has_fault(), subject, times: 1 });
     }
 
     fn push(&mut self, mut line: Line) {

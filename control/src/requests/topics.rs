@@ -4,16 +4,17 @@ use std::collections::{BTreeMap, HashMap};
 
 use bellwether_broker::tap::TopicName;
 use bellwether_trace::NodeId;
-use bellwether_wire::tree::{Part, RequestTree, Role, Struct};
+use bellwether_wire::tree::{Part, RequestTree, Struct};
 use bellwether_wire::{ApiKey, Uuid};
 use bytes::Bytes;
+
+use crate::summary::{LONGEST_TOPIC, PartitionKey, key_in, key_of};
 
 /// Number of topic names in each of two generations. The older one is forgotten when the newer one is full.
 const NAMES: usize = 100_000;
 /// Limits on the fetch sessions that are followed, and on the partitions of all of them. The least recently used go.
 const SESSIONS: usize = 10_000;
 const SESSION_PARTITIONS: usize = 500_000;
-const LONGEST_TOPIC: usize = 249;
 /// A share session with a longer group or member id is not followed.
 const LONGEST_ID: usize = 1024;
 
@@ -39,9 +40,6 @@ struct Session {
     parts: BTreeMap<PartitionKey, Part>,
     used: u64,
 }
-
-/// A topic's id or else its name, and a partition's index.
-pub(super) type PartitionKey = (Option<Uuid>, String, i64);
 
 impl Topics {
     /// The parts of a request with the names of their topics. An incremental fetch has all parts of its session.
@@ -130,21 +128,6 @@ impl Session {
             }
         }
     }
-}
-
-/// The key of a part that is a partition.
-pub(super) fn key_of(part: &Part) -> Option<PartitionKey> {
-    key(part.topic_id(), part.text(Role::Topic), part.partition()?.into())
-}
-
-/// The key of a partition that is listed below this topic.
-pub(super) fn key_in(topic: &Struct, index: i64) -> Option<PartitionKey> {
-    key(topic.id("topic_id"), topic.text("topic").or(topic.text("name")), index)
-}
-
-fn key(id: Option<Uuid>, name: Option<&str>, index: i64) -> Option<PartitionKey> {
-    let name = if id.is_some() { "" } else { name.filter(|name| name.len() <= LONGEST_TOPIC)? };
-    Some((id, name.to_owned(), index))
 }
 
 /// The session that a request refers to, and its epoch: 0 starts afresh, and -1 closes it.

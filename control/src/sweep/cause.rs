@@ -2,9 +2,9 @@
 
 use bellwether_wire::ApiKey;
 
-use super::blow::Blow;
+use super::fault::SweepFault;
 use super::schedule::Schedule;
-use crate::application::{Finding, Mishap};
+use crate::application::{Finding, FindingKind};
 
 /// Why a test most likely failed. Schedules with the same cause are reported once.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -75,20 +75,20 @@ const PASSING_ERROR: Cause = Cause {
 impl Cause {
     pub(super) fn of(schedule: &Schedule, findings: &[Finding], has_transactions: bool) -> Cause {
         let has = |kind| findings.iter().any(|finding| finding.kind == kind);
-        let Some((blow, api)) = schedule.0.last().map(|(point, blow)| (*blow, point.series.api())) else {
+        let Some((fault, api)) = schedule.0.last().map(|(point, fault)| (*fault, point.series.api())) else {
             return PASSING_ERROR;
         };
-        match (blow, api) {
-            _ if has(Mishap::AppendedTwice) => RETRIED_WRITE,
-            (Blow::LeaderDies, _) => UNREPLICATED,
-            (Blow::UncleanElection, _) => UNCLEAN,
+        match (fault, api) {
+            _ if has(FindingKind::AppendedTwice) => RETRIED_WRITE,
+            (SweepFault::LeaderDies, _) => UNREPLICATED,
+            (SweepFault::UncleanElection, _) => UNCLEAN,
             (_, ApiKey::ShareFetch | ApiKey::ShareAcknowledge) => UNACCEPTED,
             _ if has_transactions => ABORTED,
-            (Blow::Refused, _) => FAILED_WRITE,
-            (Blow::KillAfter, ApiKey::OffsetCommit) => EARLY_COMMIT,
-            _ if has(Mishap::DeliveredTwice) => REDELIVERY,
-            (Blow::KillBefore | Blow::KillAfter, _) => EARLY_COMMIT,
-            (Blow::SessionEnds | Blow::Rebalance, _) | (_, ApiKey::OffsetCommit) => FAILED_COMMIT,
+            (SweepFault::Refused, _) => FAILED_WRITE,
+            (SweepFault::KillAfter, ApiKey::OffsetCommit) => EARLY_COMMIT,
+            _ if has(FindingKind::DeliveredTwice) => REDELIVERY,
+            (SweepFault::KillBefore | SweepFault::KillAfter, _) => EARLY_COMMIT,
+            (SweepFault::SessionEnds | SweepFault::Rebalance, _) | (_, ApiKey::OffsetCommit) => FAILED_COMMIT,
             (_, ApiKey::Produce) => FAILED_WRITE,
             _ => PASSING_ERROR,
         }

@@ -5,7 +5,9 @@ use std::time::Duration;
 use bellwether_trace::NodeId;
 
 use crate::admin::{require, retry};
-use crate::{Door, Error, NodeFault, Party, Target as _};
+use crate::error::Error;
+use crate::service::ControlService;
+use crate::target::{NodeFault, Party, Target as _};
 
 /// How long the cluster may take to elect a leader, or to serve a topic.
 pub(super) const RECOVERS: Duration = Duration::from_secs(30);
@@ -14,53 +16,61 @@ pub(super) const RECOVERS: Duration = Duration::from_secs(30);
 type Partition = (String, i32);
 
 /// What keeps a node's records from its followers.
-fn cuts(door: &Door, node: NodeId) -> Vec<NodeFault> {
-    let others = door.faults.brokers().into_iter().filter(|other| other.id != node);
+fn cuts(service: &ControlService, node: NodeId) -> Vec<NodeFault> {
+    let others = service.faults.brokers().into_iter().filter(|other| other.id != node);
     others.map(|other| NodeFault::CutTo(Party::Node(other.id))).collect()
 }
 
 /// A follower that is in sync.
-async fn follower(door: &Door, leader: NodeId, (topic, partition): &Partition) -> Result<NodeId, Error> {
-    let other = door.admin.in_sync_replicas(topic, *partition).await?.into_iter().find(|node| *node != leader);
+async fn follower(service: &ControlService, leader: NodeId, (topic, partition): &Partition) -> Result<NodeId, Error> {
+    let other = service.admin.in_sync_replicas(topic, *partition).await?.into_iter().find(|node| *node != leader);
     other.ok_or_else(|| Error::Refused(format!("{topic}-{partition} has no other replica in sync")))
 }
 
-pub(super) async fn cut_off(door: &Door, leader: NodeId, partition: &Partition) -> Result<(), Error> {
-    follower(door, leader, partition).await?;
-    for fault in cuts(door, leader) {
-        door.faults.apply(leader, fault).await?;
+pub(super) async fn cut_off(service: &ControlService, leader: NodeId, partition: &Partition) -> Result<(), Error> {
+    follower(service, leader, partition).await?;
+    for fault in cuts(service, leader) {
+        service.faults.apply(leader, fault).await?;
     }
     Ok(())
 }
 
 /// Kills a leader that is cut off, and starts it again once another one leads.
-pub(super) async fn replace(door: &Door, leader: NodeId, (topic, partition): &Partition) -> Result<(), Error> {
-    door.faults.apply(leader, NodeFault::Kill).await?;
-    door.requests.note(format!("node {leader} dies"));
+pub(super) async fn replace(
+    service: &ControlService,
+    leader: NodeId,
+    (topic, partition): &Partition,
+) -> Result<(), Error> {
+    service.faults.apply(leader, NodeFault::Kill).await?;
+    service.requests.note(format!("node {leader} dies"));
     let elected = retry(RECOVERS, || async {
-        require(door.admin.leader(topic, *partition).await? != leader, || format!("node {leader} still leads"))
+        require(service.admin.leader(topic, *partition).await? != leader, || format!("node {leader} still leads"))
     });
     let elected = elected.await;
-    for fault in cuts(door, leader).into_iter().chain([NodeFault::Kill]) {
-        door.faults.heal(leader, fault).await?;
+    for fault in cuts(service, leader).into_iter().chain([NodeFault::Kill]) {
+        service.faults.heal(leader, fault).await?;
     }
     elected
 }
 
 /// Returns when the follower has left the ISR, so that a write with acks=all succeeds without it.
-pub(super) async fn stop_follower(door: &Door, leader: NodeId, partition: &Partition) -> Result<(), Error> {
-    let (node, (topic, index)) = (follower(door, leader, partition).await?, partition);
-    door.faults.apply(node, NodeFault::Stop).await?;
+pub(super) async fn stop_follower(
+    service: &ControlService,
+    leader: NodeId,
+    partition: &Partition,
+) -> Result<(), Error> {
+    let (node, (topic, index)) = (follower(service, leader, partition).await?, partition);
+    service.faults.apply(node, NodeFault::Stop).await?;
     retry(RECOVERS, || async {
-        require(!door.admin.in_sync_replicas(topic, *index).await?.contains(&node), || {
+        require(!service.admin.in_sync_replicas(topic, *index).await?.contains(&node), || {
             format!("node {node} is in sync")
         })
     })
     .await
 }
 
-pub(super) async fn elect_stopped(door: &Door, (topic, partition): &Partition) -> Result<(), Error> {
-    let node = door.admin.elect(topic, *partition, None, true).await?;
-    door.requests.note(format!("node {node} is elected uncleanly"));
+pub(super) async fn elect_stopped(service: &ControlService, (topic, partition): &Partition) -> Result<(), Error> {
+    let node = service.admin.elect(topic, *partition, None, true).await?;
+    service.requests.note(format!("node {node} is elected uncleanly"));
     Ok(())
 }

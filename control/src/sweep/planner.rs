@@ -7,13 +7,13 @@ use std::time::Duration;
 
 use bellwether_wire::ApiKey;
 
-use super::blow::Blow;
 use super::cause::Cause;
+use super::fault::SweepFault;
 use super::report::{Failure, Report, ScheduleResult, Tried, counted};
-use super::run::{Contents, Observed, Seen};
+use super::run::{Contents, Observed, SeriesCount};
 use super::schedule::{Point, Schedule, Series};
-use crate::Error;
-use crate::fields::quote;
+use crate::error::Error;
+use crate::spelling::quote;
 
 /// A schedule that has failed is repeated this often.
 const REPEATS: usize = 2;
@@ -126,7 +126,7 @@ pub struct Planner {
     is_alone: bool,
     baseline: BTreeMap<String, Contents>,
     /// Faults that have failed at some request of a series.
-    failed: BTreeSet<(Series, Blow)>,
+    failed: BTreeSet<(Series, SweepFault)>,
     report: Report,
 }
 
@@ -160,7 +160,8 @@ impl Planner {
     pub fn next_trial(&mut self) -> Next {
         while let Some(trial) = self.queue.pop_front().filter(|_| self.report.unusable.is_none()) {
             let is_first_try = matches!(trial.purpose, Purpose::Try);
-            let has_failed = |(point, blow): &(Point, Blow)| self.failed.contains(&(point.series.clone(), *blow));
+            let has_failed =
+                |(point, fault): &(Point, SweepFault)| self.failed.contains(&(point.series.clone(), *fault));
             if is_first_try && trial.schedule.0.iter().any(has_failed) {
                 self.report.tried.push(Tried::new(trial.schedule, ScheduleResult::Skipped, Duration::ZERO));
             } else if self.running > 0 && (!is_first_try || self.is_alone) {
@@ -188,8 +189,8 @@ impl Planner {
         let differs = |(topic, expectation): &(String, Expectation)| {
             expectation.difference(topic, self.baseline.get(topic)?, observed.contents.get(topic)?)
         };
-        let why = failure.or(observed.broken_promise.clone()).or_else(|| self.options.expect.iter().find_map(differs));
-        let is_reached = observed.struck == schedule.0.len();
+        let why = failure.or(observed.violation.clone()).or_else(|| self.options.expect.iter().find_map(differs));
+        let is_reached = observed.applied == schedule.0.len();
         let failure = why.map(|why| Failure {
             cause: Cause::of(&schedule, &observed.findings, observed.has_transactions),
             schedule: schedule.clone(),
@@ -200,7 +201,7 @@ impl Planner {
             is_steady: true,
             also: Vec::new(),
         });
-        if let Some(failure) = failure.as_ref().filter(|_| observed.struck == 0) {
+        if let Some(failure) = failure.as_ref().filter(|_| observed.applied == 0) {
             let is_first = matches!(purpose, Purpose::Baseline) || self.report.runs == 1;
             let what = if is_first {
                 "the test fails without faults"
@@ -244,10 +245,10 @@ impl Planner {
     }
 
     fn fail(&mut self, mut failure: Failure) -> ScheduleResult {
-        if let [(point, blow)] = &failure.schedule.0[..]
+        if let [(point, fault)] = &failure.schedule.0[..]
             && failure.is_steady
         {
-            self.failed.insert((point.series.clone(), *blow));
+            self.failed.insert((point.series.clone(), *fault));
         }
         match self.report.failures.iter_mut().find(|known| known.cause == failure.cause) {
             Some(known) if failure.is_steady && !known.is_steady => {
@@ -283,9 +284,9 @@ impl Planner {
         }
         let mut all: Vec<_> = observed.series.iter().flat_map(|seen| self.faults_of(seen)).collect();
         // What follows a fault at a fetch depends on the client's timing, so another schedule repeats a failure better.
-        all.sort_by_key(|(point, blow)| (point.series.api() == ApiKey::Fetch, point.count > 1, *blow));
+        all.sort_by_key(|(point, fault)| (point.series.api() == ApiKey::Fetch, point.count > 1, *fault));
         self.report.points = observed.series.iter().map(|seen| seen.count).sum();
-        for schedule in all.into_iter().map(|fault| Schedule(vec![fault])) {
+        for schedule in all.into_iter().map(|scheduled| Schedule(vec![scheduled])) {
             let hash =
                 schedule.to_string().bytes().fold(0_u32, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()));
             if self.options.shard.is_none_or(|(part, of)| hash % of.max(1) + 1 == part) {
@@ -299,26 +300,26 @@ impl Planner {
     }
 
     /// Of many alike, the first request gets every fault. The second, the middle one and the last get some.
-    fn faults_of(&self, seen: &Seen) -> Vec<(Point, Blow)> {
+    fn faults_of(&self, seen: &SeriesCount) -> Vec<(Point, SweepFault)> {
         let (last, all) = (seen.count, self.options.all_points);
         let counts: BTreeSet<u64> =
             if all { (1..=last).collect() } else { [1, last.min(2), last.div_ceil(2), last].into() };
         let at = |count| {
-            let blows = seen.blows.iter().filter(move |blow| all || count == 1 || blow.depends_on_progress());
-            blows.map(move |blow| (Point { series: seen.series.clone(), count }, *blow))
+            let faults = seen.faults.iter().filter(move |fault| all || count == 1 || fault.depends_on_progress());
+            faults.map(move |fault| (Point { series: seen.series.clone(), count }, *fault))
         };
         counts.into_iter().flat_map(at).collect()
     }
 
     /// A second fault strikes the next request of each series after the first fault, which may be a retry.
-    fn plan_pairs(&mut self, first: &Schedule, series: &[Seen]) {
-        let [fault] = &first.0[..] else { return };
-        if !self.options.pairs || self.options.only.is_some() || (fault.0.count > 1 && !self.options.all_points) {
+    fn plan_pairs(&mut self, first: &Schedule, series: &[SeriesCount]) {
+        let [scheduled] = &first.0[..] else { return };
+        if !self.options.pairs || self.options.only.is_some() || (scheduled.0.count > 1 && !self.options.all_points) {
             return;
         }
         for seen in series.iter().filter(|seen| seen.count > seen.before_fault) {
             let point = Point { series: seen.series.clone(), count: seen.before_fault + 1 };
-            seen.blows.iter().for_each(|blow| self.plan(Schedule(vec![fault.clone(), (point.clone(), *blow)])));
+            seen.faults.iter().for_each(|fault| self.plan(Schedule(vec![scheduled.clone(), (point.clone(), *fault)])));
         }
     }
 

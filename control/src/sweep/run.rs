@@ -6,23 +6,27 @@ use std::time::Duration;
 
 use bellwether_trace::NodeId;
 use bellwether_wire::ApiKey;
+use futures_util::future::BoxFuture;
 use parking_lot::Mutex;
 use tokio::runtime::Handle;
 use tokio::sync::OwnedMutexGuard;
 use tokio::task::JoinSet;
 use tokio::time::sleep;
 
-use super::blow::{Blow, Circumstances};
+use super::fault::{Circumstances, SweepFault};
 use super::leaders::{self, RECOVERS};
 use super::planner::{Options, Trial};
 use super::schedule::{Point, Schedule, Series};
-use crate::admin::{Data, Key};
-use crate::application::{Finding, Mishap};
-use crate::requests::{Deed, RequestFault, Selector};
-use crate::{Door, Error, NewTopic, Target as _};
+use crate::admin::{Data, Key, NewTopic};
+use crate::application::{Finding, FindingKind};
+use crate::error::Error;
+use crate::requests::{FaultSchedule, RequestFault, ScheduledFault, Selector};
+use crate::service::ControlService;
+use crate::summary::RequestSummary;
+use crate::target::Target as _;
 
 /// How often a run looks for clients that have vanished.
-const TIDY_EVERY: Duration = Duration::from_millis(10);
+const CLEAN_UP_EVERY: Duration = Duration::from_millis(10);
 /// A client without a connection has vanished if it has been silent for this long.
 const SILENCE: Duration = Duration::from_secs(1);
 /// The time for an answer to reach its client, before the node dies or tells of a fault.
@@ -42,30 +46,30 @@ pub struct Observed {
     pub(super) has_clients: bool,
     pub(super) has_transactions: bool,
     /// In the order of their first requests.
-    pub(super) series: Vec<Seen>,
+    pub(super) series: Vec<SeriesCount>,
     /// The number of faults that struck.
-    pub(super) struck: usize,
+    pub(super) applied: usize,
     pub(super) findings: Vec<Finding>,
     pub(super) timeline: Vec<String>,
     pub(super) contents: BTreeMap<String, Contents>,
     /// The summary of a verdict on the broker that is bad.
-    pub(super) broken_promise: Option<String>,
+    pub(super) violation: Option<String>,
 }
 
 /// A series of requests in a run.
 #[derive(Clone, Debug)]
-pub(super) struct Seen {
+pub(super) struct SeriesCount {
     pub series: Series,
     pub count: u64,
     /// How many had come when the first fault struck.
     pub before_fault: u64,
     /// The faults that can strike its first request.
-    pub blows: Vec<Blow>,
+    pub faults: Vec<SweepFault>,
 }
 
 /// A run that is under way.
 pub struct Run {
-    door: Weak<Door>,
+    service: Weak<ControlService>,
     /// That of the control address. A node's own ends when the node is killed.
     runtime: Handle,
     schedule: Schedule,
@@ -83,23 +87,23 @@ pub struct Run {
 #[derive(Default)]
 struct State {
     observed: Observed,
-    places: HashMap<Series, usize>,
+    series_index: HashMap<Series, usize>,
     tasks: JoinSet<()>,
     /// The leaders that a fault has yet to replace.
     elections: JoinSet<()>,
 }
 
 /// A fault that is striking a request.
-pub(crate) struct Strike {
+struct DueFault {
     run: Arc<Run>,
-    blow: Blow,
-    aim: Aim,
+    fault: SweepFault,
+    context: RequestContext,
     _fetching: Option<OwnedMutexGuard<()>>,
 }
 
 /// What a fault needs to know of its request.
 #[derive(Clone)]
-struct Aim {
+struct RequestContext {
     node: NodeId,
     api: ApiKey,
     topic: Option<(String, i32)>,
@@ -108,7 +112,7 @@ struct Aim {
     transaction: Option<String>,
 }
 
-impl Door {
+impl ControlService {
     /// Empties the cluster, creates its topics and these, and lets the faults of a trial wait for their points.
     pub async fn begin_run(
         self: &Arc<Self>,
@@ -116,71 +120,66 @@ impl Door {
         topics: Vec<NewTopic>,
         crash: Option<Crash>,
     ) -> Result<Arc<Run>, Error> {
-        self.end_run();
+        if let Some(earlier) = self.requests.schedule.lock().take() {
+            earlier.cancel();
+        }
         self.requests.watch_application();
         self.clone().reset_to(topics).await?;
         let is_local = self.faults.jump(Duration::ZERO).await.is_ok();
         let (schedule, options) = (trial.schedule.clone(), trial.options.clone());
-        let (door, runtime, (state, fencing, fetching)) = (Arc::downgrade(self), Handle::current(), Default::default());
-        let run = Arc::new(Run { door, runtime, schedule, options, crash, is_local, state, fencing, fetching });
-        run.state.lock().tasks.spawn(tidy(Arc::downgrade(&run)));
-        *self.requests.sweep.lock() = Some(run.clone());
+        let (service, runtime, (state, fencing, fetching)) =
+            (Arc::downgrade(self), Handle::current(), Default::default());
+        let run = Arc::new(Run { service, runtime, schedule, options, crash, is_local, state, fencing, fetching });
+        run.state.lock().tasks.spawn(clean_up_after_clients(Arc::downgrade(&run)));
+        *self.requests.schedule.lock() = Some(run.clone());
         Ok(run)
-    }
-
-    /// No fault of a sweep strikes from here on.
-    pub(crate) fn end_run(&self) {
-        if let Some(run) = self.requests.sweep.lock().take() {
-            let State { tasks, elections, .. } = &mut *run.state.lock();
-            [tasks, elections].into_iter().for_each(JoinSet::abort_all);
-        }
     }
 }
 
 /// Spares the test the timeouts of clients that have left without a word.
-async fn tidy(run: Weak<Run>) {
-    while let Some((run, door)) = run.upgrade().and_then(|run| run.door.upgrade().map(|door| (run, door))) {
-        let members = door.requests.application.lock().members.in_the_way(SILENCE);
+async fn clean_up_after_clients(run: Weak<Run>) {
+    while let Some((run, service)) = run.upgrade().and_then(|run| run.service.upgrade().map(|service| (run, service))) {
+        let members = service.requests.application.lock().members.blocking(SILENCE);
         for (group, member) in members {
-            if door.admin.expel(&group, &member).await.is_ok() {
-                door.requests.note(format!("the session of a vanished member of group {group} ends"));
+            if service.admin.remove_member(&group, &member).await.is_ok() {
+                service.requests.note(format!("the session of a vanished member of group {group} ends"));
             }
-            door.requests.application.lock().members.forget(&group, &member);
+            service.requests.application.lock().members.forget(&group, &member);
         }
         let fencing = run.fencing.lock().await;
-        let transactions = door.requests.application.lock().members.abandoned(SILENCE);
+        let transactions = service.requests.application.lock().members.abandoned(SILENCE);
         for id in transactions {
-            if door.admin.fence(&id).await.is_ok() {
-                door.requests.note(format!("the transaction of the vanished producer {id} is aborted"));
+            if service.admin.fence(&id).await.is_ok() {
+                service.requests.note(format!("the transaction of the vanished producer {id} is aborted"));
             }
-            door.requests.application.lock().members.abort(&id);
+            service.requests.application.lock().members.abort(&id);
         }
         drop(fencing);
-        drop((run, door));
-        sleep(TIDY_EVERY).await;
+        drop((run, service));
+        sleep(CLEAN_UP_EVERY).await;
     }
 }
 
 impl Run {
     /// Adds a line to the time line.
     pub fn note(&self, text: &str) {
-        self.door.upgrade().iter().for_each(|door| door.requests.note(text.to_owned()));
+        self.service.upgrade().iter().for_each(|service| service.requests.note(text.to_owned()));
     }
 
     /// Ends the run when its test has ended.
     pub async fn end(&self) -> Result<Observed, Error> {
-        let door = self.door.upgrade().ok_or_else(|| Error::Unavailable("the cluster has stopped".into()))?;
-        door.requests.sweep.lock().take();
+        let service = self.service.upgrade().ok_or_else(|| Error::Unavailable("the cluster has stopped".into()))?;
+        service.requests.schedule.lock().take();
         let elections = std::mem::take(&mut self.state.lock().elections);
         elections.join_all().await;
         let mut observed = std::mem::take(&mut self.state.lock().observed);
-        observed.has_clients = !door.requests.counters().requests.is_empty();
-        observed.timeline = door.requests.timeline();
+        observed.has_clients = !service.requests.counters().requests.is_empty();
+        observed.timeline = service.requests.timeline();
         for (topic, _) in &self.options.expect {
             let text =
                 |data: Option<Data>| data.map(|data| if data.binary { format!("0x{}", data.text) } else { data.text });
             let contents = observed.contents.entry(topic.clone()).or_default();
-            let records = match door.admin.committed_records(topic, 0, RECOVERS).await {
+            let records = match service.admin.committed_records(topic, 0, RECOVERS).await {
                 Err(Error::NotFound(_)) => Vec::new(),
                 records => records?,
             };
@@ -188,108 +187,126 @@ impl Run {
                 .into_iter()
                 .for_each(|record| *contents.entry((text(record.key), text(record.value))).or_default() += 1);
         }
-        observed.findings = door.findings().await.unwrap_or_default();
+        observed.findings = service.findings().await.unwrap_or_default();
         // The sweep itself kills what a test leaves running.
-        observed.findings.retain(|finding| finding.kind != Mishap::VanishedMember);
-        let verdict = door.faults.verdict().await.ok().filter(|verdict| verdict.pointer("/violations/0").is_some());
-        observed.broken_promise = verdict.and_then(|verdict| Some(verdict.get("summary")?.as_str()?.to_owned()));
+        observed.findings.retain(|finding| finding.kind != FindingKind::VanishedMember);
+        let verdict = service.faults.verdict().await.ok().filter(|verdict| verdict.pointer("/violations/0").is_some());
+        observed.violation = verdict.and_then(|verdict| Some(verdict.get("summary")?.as_str()?.to_owned()));
         self.state.lock().tasks.abort_all();
         Ok(observed)
     }
 
-    /// Counts a request. If a fault is due at it, this does what must happen first, and returns the fault.
-    pub(crate) async fn meet(self: Arc<Self>, node: NodeId, deed: &Deed) -> Option<Strike> {
-        let door = self.door.upgrade()?;
-        if let Some(id) = deed.transaction.as_ref().filter(|_| deed.api == ApiKey::InitProducerId) {
+    /// Implements [`FaultSchedule::intercept`].
+    async fn due_fault(self: Arc<Self>, node: NodeId, summary: &RequestSummary) -> Option<DueFault> {
+        let service = self.service.upgrade()?;
+        if let Some(id) = summary.transaction.as_ref().filter(|_| summary.api == ApiKey::InitProducerId) {
             let _fencing = self.fencing.lock().await;
-            door.requests.application.lock().members.abort(id);
+            service.requests.application.lock().members.abort(id);
         }
-        if matches!(deed.api, ApiKey::Heartbeat | ApiKey::ConsumerGroupHeartbeat) && self.fetching.try_lock().is_err() {
+        if matches!(summary.api, ApiKey::Heartbeat | ApiKey::ConsumerGroupHeartbeat)
+            && self.fetching.try_lock().is_err()
+        {
             drop(self.fetching.lock().await);
             sleep(HEAD_START).await;
         }
-        if self.options.spare.iter().any(|prefix| deed.client.starts_with(prefix)) {
+        if self.options.spare.iter().any(|prefix| summary.client.starts_with(prefix)) {
             return None;
         }
         let mut due = None;
-        for (subject, aim) in aims(&door, node, deed) {
-            let is_classic = |group: &String| door.requests.application.lock().members.is_classic(group);
+        for (subject, context) in contexts(&service, node, summary) {
+            let is_classic = |group: &String| service.requests.application.lock().members.is_classic(group);
             let circumstances = Circumstances {
-                is_replicated: door.faults.brokers().len() >= 3,
+                is_replicated: service.faults.brokers().len() >= 3,
                 is_local: self.is_local,
                 may_be_unclean: self.options.unclean,
                 can_kill: self.crash.is_some(),
-                is_member: !aim.members.is_empty(),
-                is_classic: aim.group.as_ref().is_some_and(is_classic),
+                is_member: !context.members.is_empty(),
+                is_classic: context.group.as_ref().is_some_and(is_classic),
             };
-            let blows = Blow::all_for(deed, circumstances);
-            let Some(point) = self.count(Series::new(&deed.client, deed.api, &subject), &blows, deed) else { continue };
-            let planned = self.schedule.0.iter().find(|(own, blow)| *own == point && blows.contains(blow));
-            due = due.or(planned.map(|(_, blow)| (*blow, aim)));
+            let faults = SweepFault::all_for(summary, circumstances);
+            let Some(point) = self.count(Series::new(&summary.client, summary.api, &subject), &faults, summary) else {
+                continue;
+            };
+            let planned = self.schedule.0.iter().find(|(own, fault)| *own == point && faults.contains(fault));
+            due = due.or(planned.map(|(_, fault)| (*fault, context)));
         }
-        let (blow, aim) = due?;
-        let fetching = if aim.api == ApiKey::Fetch { Some(self.fetching.clone().lock_owned().await) } else { None };
-        let (prepares, aimed) = (self.clone(), aim.clone());
-        let prepared = self.runtime.spawn(async move { prepares.prepare(&door, blow, &aimed).await }).await.ok()?;
+        let (fault, context) = due?;
+        let fetching = if context.api == ApiKey::Fetch { Some(self.fetching.clone().lock_owned().await) } else { None };
+        let (prepares, own_context) = (self.clone(), context.clone());
+        let prepared =
+            self.runtime.spawn(async move { prepares.prepare(&service, fault, &own_context).await }).await.ok()?;
         if let Err(error) = prepared {
-            self.note(&format!("{} is not possible here: {error}", blow.name()));
+            self.note(&format!("{} is not possible here: {error}", fault.name()));
             return None;
         }
         let observed = &mut self.state.lock().observed;
-        observed.struck += 1;
-        if observed.struck == 1 {
+        observed.applied += 1;
+        if observed.applied == 1 {
             observed.series.iter_mut().for_each(|seen| seen.before_fault = seen.count);
         }
-        Some(Strike { run: self.clone(), blow, aim, _fetching: fetching })
+        Some(DueFault { run: self.clone(), fault, context, _fetching: fetching })
     }
 
-    fn count(&self, series: Series, blows: &[Blow], deed: &Deed) -> Option<Point> {
-        let State { observed, places, .. } = &mut *self.state.lock();
-        if blows.is_empty() || (places.len() >= SERIES && !places.contains_key(&series)) {
+    fn count(&self, series: Series, faults: &[SweepFault], summary: &RequestSummary) -> Option<Point> {
+        let State { observed, series_index, .. } = &mut *self.state.lock();
+        if faults.is_empty() || (series_index.len() >= SERIES && !series_index.contains_key(&series)) {
             return None;
         }
-        observed.has_transactions |= deed.transaction.is_some();
-        let place = *places.entry(series.clone()).or_insert_with(|| {
-            observed.series.push(Seen { series: series.clone(), count: 0, before_fault: 0, blows: blows.to_vec() });
+        observed.has_transactions |= summary.transaction.is_some();
+        let index = *series_index.entry(series.clone()).or_insert_with(|| {
+            observed.series.push(SeriesCount {
+                series: series.clone(),
+                count: 0,
+                before_fault: 0,
+                faults: faults.to_vec(),
+            });
             observed.series.len() - 1
         });
-        let seen = observed.series.get_mut(place)?;
+        let seen = observed.series.get_mut(index)?;
         seen.count += 1;
         Some(Point { series, count: seen.count })
     }
 
     /// What a fault does to the cluster or the application before its request goes on.
-    async fn prepare(&self, door: &Door, blow: Blow, aim: &Aim) -> Result<(), Error> {
-        let (group, id) = (aim.group.as_deref().unwrap_or_default(), aim.transaction.as_deref().unwrap_or_default());
-        match (blow, &aim.topic) {
-            (Blow::SessionEnds, _) => {
-                for member in &aim.members {
-                    door.admin.expel(group, member).await?;
+    async fn prepare(
+        &self,
+        service: &ControlService,
+        fault: SweepFault,
+        context: &RequestContext,
+    ) -> Result<(), Error> {
+        let (group, id) =
+            (context.group.as_deref().unwrap_or_default(), context.transaction.as_deref().unwrap_or_default());
+        match (fault, &context.topic) {
+            (SweepFault::SessionEnds, _) => {
+                for member in &context.members {
+                    service.admin.remove_member(group, member).await?;
                 }
             }
-            (Blow::LockExpires, _) => door.faults.jump(door.admin.lock_duration(group).await?).await?,
-            (Blow::Rebalance, _) => door.admin.rebalance(group).await?,
-            (Blow::Fenced, _) => door.admin.fence(id).await?,
-            (Blow::TransactionTimesOut, _) => {
-                let timeout = door.requests.application.lock().members.timeout_of(id);
+            (SweepFault::LockExpires, _) => service.faults.jump(service.admin.lock_duration(group).await?).await?,
+            (SweepFault::Rebalance, _) => service.admin.rebalance(group).await?,
+            (SweepFault::Fenced, _) => service.admin.fence(id).await?,
+            (SweepFault::TransactionTimesOut, _) => {
+                let timeout = service.requests.application.lock().members.timeout_of(id);
                 let timeout = timeout.ok_or_else(|| Error::Refused("the producer's timeout is not known".into()))?;
-                door.faults.jump(timeout + Duration::from_millis(1)).await?;
+                service.faults.jump(timeout + Duration::from_millis(1)).await?;
             }
-            (Blow::LeaderMoves, Some((topic, partition))) => {
-                door.admin.elect(topic, *partition, None, false).await?;
+            (SweepFault::LeaderMoves, Some((topic, partition))) => {
+                service.admin.elect(topic, *partition, None, false).await?;
             }
-            (Blow::CoordinatorMoves, _) => {
+            (SweepFault::CoordinatorMoves, _) => {
                 let key =
-                    if aim.api == ApiKey::EndTxn { Key::Transaction(id.into()) } else { Key::Group(group.into()) };
-                door.admin.move_coordinator(&key, None).await?;
+                    if context.api == ApiKey::EndTxn { Key::Transaction(id.into()) } else { Key::Group(group.into()) };
+                service.admin.move_coordinator(&key, None).await?;
             }
-            (Blow::LeaderDies, Some(partition)) => leaders::cut_off(door, aim.node, partition).await?,
-            (Blow::UncleanElection, Some(partition)) => leaders::stop_follower(door, aim.node, partition).await?,
-            (Blow::KillBefore, _) => self.kill().await,
+            (SweepFault::LeaderDies, Some(partition)) => leaders::cut_off(service, context.node, partition).await?,
+            (SweepFault::UncleanElection, Some(partition)) => {
+                leaders::stop_follower(service, context.node, partition).await?
+            }
+            (SweepFault::KillBefore, _) => self.kill().await,
             _ => {}
         }
-        if matches!(blow, Blow::Fenced | Blow::TransactionTimesOut) {
-            door.requests.application.lock().members.abort(id);
+        if matches!(fault, SweepFault::Fenced | SweepFault::TransactionTimesOut) {
+            service.requests.application.lock().members.abort(id);
         }
         Ok(())
     }
@@ -302,60 +319,82 @@ impl Run {
 }
 
 /// A request counts in the series of each topic that it writes or reads, or else in that of its group or producer.
-fn aims(door: &Door, node: NodeId, deed: &Deed) -> Vec<(String, Aim)> {
-    let (api, transaction) = (deed.api, deed.transaction.clone());
-    let aim = Aim { node, api, topic: None, group: deed.group.clone(), members: deed.members.clone(), transaction };
+fn contexts(service: &ControlService, node: NodeId, summary: &RequestSummary) -> Vec<(String, RequestContext)> {
+    let (api, transaction) = (summary.api, summary.transaction.clone());
+    let context = RequestContext {
+        node,
+        api,
+        topic: None,
+        group: summary.group.clone(),
+        members: summary.members.clone(),
+        transaction,
+    };
     if !matches!(api, ApiKey::Produce | ApiKey::Fetch) {
-        return vec![(deed.group.clone().or(deed.transaction.clone()).unwrap_or_default(), aim)];
+        return vec![(summary.group.clone().or(summary.transaction.clone()).unwrap_or_default(), context)];
     }
-    let rows = deed.rows.values().rev().filter(|row| !row.batches.is_empty());
+    let rows = summary.rows.values().rev().filter(|row| !row.batches.is_empty());
     let topics: BTreeMap<&String, i32> = rows.map(|row| (&row.topic, row.partition)).collect();
-    let application = door.requests.application.lock();
+    let application = service.requests.application.lock();
     let of_topic = |(topic, partition): (&String, i32)| {
-        let group = application.group_of(&deed.client, topic).filter(|_| api == ApiKey::Fetch);
-        let members = group.iter().flat_map(|group| application.members.ids_of(group, &deed.client)).collect();
-        (topic.clone(), Aim { topic: Some((topic.clone(), partition)), group, members, ..aim.clone() })
+        let group = application.group_of(&summary.client, topic).filter(|_| api == ApiKey::Fetch);
+        let members = group.iter().flat_map(|group| application.members.ids_of(group, &summary.client)).collect();
+        (topic.clone(), RequestContext { topic: Some((topic.clone(), partition)), group, members, ..context.clone() })
     };
     topics.into_iter().map(of_topic).collect()
 }
 
-impl Strike {
-    pub(crate) fn name(&self) -> &'static str {
-        self.blow.name()
+impl FaultSchedule for Run {
+    fn intercept(
+        self: Arc<Self>,
+        node: NodeId,
+        request: &RequestSummary,
+    ) -> BoxFuture<'_, Option<Box<dyn ScheduledFault>>> {
+        Box::pin(async move { Some(Box::new(self.due_fault(node, request).await?) as Box<dyn ScheduledFault>) })
     }
 
-    pub(crate) fn kills(&self) -> bool {
-        self.blow.kills()
+    fn cancel(&self) {
+        let State { tasks, elections, .. } = &mut *self.state.lock();
+        [tasks, elections].into_iter().for_each(JoinSet::abort_all);
+    }
+}
+
+impl ScheduledFault for DueFault {
+    fn name(&self) -> &'static str {
+        self.fault.name()
     }
 
-    pub(crate) fn loses_answer(&self) -> bool {
-        self.blow == Blow::LostAnswer
+    fn kills(&self) -> bool {
+        self.fault.kills()
     }
 
-    /// What happens to the request itself.
-    pub(crate) fn on_request(&self) -> Option<RequestFault> {
+    fn loses_response(&self) -> bool {
+        self.fault == SweepFault::LostResponse
+    }
+
+    fn on_request(&self) -> Option<RequestFault> {
         let selector =
-            Selector { topic: self.aim.topic.as_ref().map(|(topic, _)| topic.clone()), ..Selector::default() };
-        self.blow.action(self.aim.api).map(|action| RequestFault::new(selector, action))
+            Selector { topic: self.context.topic.as_ref().map(|(topic, _)| topic.clone()), ..Selector::default() };
+        self.fault.action(self.context.api).map(|action| RequestFault::new(selector, action))
     }
 
-    /// The broker has handled the request, and the client has no answer yet.
-    pub(crate) async fn after_effect(&self) {
-        match (self.blow, self.run.door.upgrade(), self.aim.topic.clone()) {
-            (Blow::KillAfter, ..) => self.run.kill().await,
-            (Blow::LeaderDies | Blow::UncleanElection, Some(door), Some(partition)) => {
-                let (run, node, blow) = (self.run.clone(), self.aim.node, self.blow);
-                let replaces = async move {
-                    sleep(HEAD_START).await;
-                    let outcome = match blow {
-                        Blow::LeaderDies => leaders::replace(&door, node, &partition).await,
-                        _ => leaders::elect_stopped(&door, &partition).await,
+    fn after_effect(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async {
+            match (self.fault, self.run.service.upgrade(), self.context.topic.clone()) {
+                (SweepFault::KillAfter, ..) => self.run.kill().await,
+                (SweepFault::LeaderDies | SweepFault::UncleanElection, Some(service), Some(partition)) => {
+                    let (run, node, fault) = (self.run.clone(), self.context.node, self.fault);
+                    let replaces = async move {
+                        sleep(HEAD_START).await;
+                        let outcome = match fault {
+                            SweepFault::LeaderDies => leaders::replace(&service, node, &partition).await,
+                            _ => leaders::elect_stopped(&service, &partition).await,
+                        };
+                        outcome.unwrap_or_else(|error| run.note(&format!("the leader was not replaced: {error}")));
                     };
-                    outcome.unwrap_or_else(|error| run.note(&format!("the leader was not replaced: {error}")));
-                };
-                self.run.state.lock().elections.spawn_on(replaces, &self.run.runtime);
+                    self.run.state.lock().elections.spawn_on(replaces, &self.run.runtime);
+                }
+                _ => {}
             }
-            _ => {}
-        }
+        })
     }
 }

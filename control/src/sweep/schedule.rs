@@ -5,10 +5,10 @@ use std::str::FromStr;
 
 use bellwether_wire::ApiKey;
 
-use super::blow::Blow;
-use crate::Error;
-use crate::fields::{quote, unknown};
-use crate::requests::{api_name, parse_api};
+use super::fault::SweepFault;
+use crate::error::Error;
+use crate::names::{api_name, parse_api};
+use crate::spelling::{quote, unknown};
 
 /// The requests of one client and API for one topic, group or transactional id.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -28,11 +28,11 @@ pub(super) struct Point {
 
 /// The faults of one run, each at its point. It is written as `CLIENT:API:SUBJECT:COUNT:FAULT`, with `+` between two.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
-pub struct Schedule(pub(super) Vec<(Point, Blow)>);
+pub struct Schedule(pub(super) Vec<(Point, SweepFault)>);
 
 impl Series {
     pub fn new(client: &str, api: ApiKey, subject: &str) -> Series {
-        Series { client: lasting(client, true), api: api as i16, subject: lasting(subject, false) }
+        Series { client: stable_name(client, true), api: api as i16, subject: stable_name(subject, false) }
     }
 
     pub fn api(&self) -> ApiKey {
@@ -42,7 +42,7 @@ impl Series {
 
 /// A name without what may differ from run to run: each UUID or long number becomes `N`. Clients also number themselves
 /// within a process, as in `producer-7`, so with `is_client` every number does.
-pub(super) fn lasting(name: &str, is_client: bool) -> String {
+pub(super) fn stable_name(name: &str, is_client: bool) -> String {
     /// Shorter words of hexadecimal digits are taken to be chosen by hand.
     const RANDOM: usize = 8;
     let (mut words, mut kept) = (name.split_inclusive(|c: char| !c.is_ascii_alphanumeric()).peekable(), String::new());
@@ -97,7 +97,7 @@ impl Schedule {
 
     /// What happens in it, as a sentence without its full stop.
     pub fn words(&self) -> String {
-        let each = self.0.iter().map(|(point, blow)| format!("{} {}", point.words(), blow.words(point.series.api())));
+        let each = self.0.iter().map(|(point, fault)| format!("{} {}", point.words(), fault.words(point.series.api())));
         if self.is_clean() { "there were no faults".into() } else { each.collect::<Vec<_>>().join("; then ") }
     }
 }
@@ -119,9 +119,9 @@ fn unescaped(text: &str) -> String {
 
 impl fmt::Display for Schedule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (nth, (Point { series, count }, blow)) in self.0.iter().enumerate() {
+        for (nth, (Point { series, count }, fault)) in self.0.iter().enumerate() {
             let (client, api, subject) = (escaped(&series.client), api_name(series.api()), escaped(&series.subject));
-            write!(f, "{}{client}:{api}:{subject}:{count}:{}", if nth > 0 { "+" } else { "" }, blow.name())?;
+            write!(f, "{}{client}:{api}:{subject}:{count}:{}", if nth > 0 { "+" } else { "" }, fault.name())?;
         }
         Ok(())
     }
@@ -137,10 +137,10 @@ impl FromStr for Schedule {
                 return Err(wrong());
             };
             let count = count.parse().ok().filter(|count| *count > 0).ok_or_else(wrong)?;
-            let blow = Blow::ALL.into_iter().find(|(_, own)| own.eq_ignore_ascii_case(name));
-            let (blow, _) =
-                blow.ok_or_else(|| Error::Invalid(unknown("fault", name, Blow::ALL.map(|(_, name)| name))))?;
-            Ok((Point { series: Series::new(&unescaped(client), parse_api(api)?, &unescaped(subject)), count }, blow))
+            let fault = SweepFault::ALL.into_iter().find(|(_, own)| own.eq_ignore_ascii_case(name));
+            let (fault, _) =
+                fault.ok_or_else(|| Error::Invalid(unknown("fault", name, SweepFault::ALL.map(|(_, name)| name))))?;
+            Ok((Point { series: Series::new(&unescaped(client), parse_api(api)?, &unescaped(subject)), count }, fault))
         };
         text.trim().split('+').map(one).collect::<Result<_, _>>().map(Schedule)
     }
@@ -152,16 +152,19 @@ mod tests {
 
     #[test]
     fn names_lose_what_differs_between_runs() {
-        assert_eq!(lasting("producer-17", true), "producer-N");
-        assert_eq!(lasting("app-3f2b8c1e-aaaa-4bbb-8ccc-0123456789ab-StreamThread-1", true), "app-N-StreamThread-N");
-        assert_eq!(lasting("orders-2.v1", false), "orders-2.v1");
-        assert_eq!(lasting("test_1798374606906é", false), "test_Né");
+        assert_eq!(stable_name("producer-17", true), "producer-N");
+        assert_eq!(
+            stable_name("app-3f2b8c1e-aaaa-4bbb-8ccc-0123456789ab-StreamThread-1", true),
+            "app-N-StreamThread-N"
+        );
+        assert_eq!(stable_name("orders-2.v1", false), "orders-2.v1");
+        assert_eq!(stable_name("test_1798374606906é", false), "test_Né");
     }
 
     #[test]
     fn a_schedule_is_read_back_from_its_line() {
         let point = Point { series: Series::new("-my app:é", ApiKey::OffsetCommit, "a+b=c&d"), count: 22 };
-        let schedule = Schedule(vec![(point.clone(), Blow::SessionEnds), (point, Blow::LostAnswer)]);
+        let schedule = Schedule(vec![(point.clone(), SweepFault::SessionEnds), (point, SweepFault::LostResponse)]);
         assert!(schedule.to_string().starts_with("%2Dmy%20app%3A%C3%A9:OffsetCommit:a%2Bb%3Dc%26d:22:session-ends+"));
         assert_eq!(schedule.to_string().parse(), Ok(schedule.clone()));
         assert!(schedule.words().starts_with("the 22nd OffsetCommit of group a+b=c&d (client -my app:é) came after"));

@@ -26,7 +26,7 @@ pub(super) struct Checker {
 }
 
 /// What is known about a run.
-pub(super) struct Findings {
+pub(super) struct OracleResult {
     pub(super) interim: Interim,
     /// The number of events that the oracle was given.
     pub(super) events: u64,
@@ -83,10 +83,10 @@ impl Checker {
     }
 
     /// Judges everything that was submitted before this call.
-    pub(super) fn findings(&self, unwritten: &[(TopicPartition, LogEnd)]) -> Findings {
+    pub(super) fn findings(&self, unwritten: &[(TopicPartition, LogEnd)]) -> OracleResult {
         let progress = self.catch_up();
         let incomplete = progress.incomplete.clone().or_else(|| progress.controllers.is_empty().then(elsewhere));
-        Findings { interim: progress.oracle.interim(unwritten), events: progress.events, incomplete }
+        OracleResult { interim: progress.oracle.interim(unwritten), events: progress.events, incomplete }
     }
 
     fn catch_up(&self) -> MutexGuard<'_, Progress> {

@@ -5,14 +5,14 @@ use std::collections::BTreeSet;
 use bellwether_oracle::RejectedAt;
 use serde_json::{Value, json};
 
-use super::checker::Findings;
-use super::promises::not_promised;
+use super::checker::OracleResult;
+use super::guarantees::not_guaranteed;
 
 /// Stands for the id of a violation that no single rule explains.
 const UNEXPLAINED: &str = "unexplained";
 
-pub(super) fn of(findings: &Findings, flushed: &BTreeSet<String>) -> Value {
-    let Findings { interim, events, incomplete } = findings;
+pub(super) fn of(findings: &OracleResult, flushed: &BTreeSet<String>) -> Value {
+    let OracleResult { interim, events, incomplete } = findings;
     let violations = interim.rejected_at.iter().map(|rejected| {
         json!({ "id": id(rejected), "why": rejected.why, "event": rejected.shown, "exchange": rejected.exchange })
     });
@@ -24,7 +24,7 @@ pub(super) fn of(findings: &Findings, flushed: &BTreeSet<String>) -> Value {
         "complete": incomplete.is_none(),
         "events": events,
         "violations": Vec::from_iter(violations),
-        "not_promised": not_promised(&interim.partitions, flushed),
+        "not_promised": not_guaranteed(&interim.partitions, flushed),
         "lost": Vec::from_iter(lost),
         "summary": summary(findings),
     })
@@ -34,7 +34,7 @@ fn id(rejected: &RejectedAt) -> &str {
     rejected.id.as_deref().unwrap_or(UNEXPLAINED)
 }
 
-fn summary(Findings { interim, events, incomplete }: &Findings) -> String {
+fn summary(OracleResult { interim, events, incomplete }: &OracleResult) -> String {
     if let Some(rejected) = &interim.rejected_at {
         return format!("The broker broke a promise ({}). {}", id(rejected), rejected.why);
     }

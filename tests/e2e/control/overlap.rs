@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use bellwether_control::{Door, Error, NodeFault, NodeState, NodeView, Party, Pending, Requests, Target};
+use bellwether_control::{ControlService, Error, NodeFault, NodeState, NodeView, Party, Pending, Requests, Target};
 use bellwether_wire::{RequestKind, ResponseKind};
 use serde_json::{Value, json};
 use tokio::runtime::Runtime;
@@ -81,7 +81,7 @@ impl Scene {
         let (runtime, cluster) = (Runtime::new().unwrap(), Arc::new(Notebook::default()));
         let listener = runtime.block_on(tokio::net::TcpListener::bind("127.0.0.1:0")).unwrap();
         let address = listener.local_addr().unwrap().to_string();
-        runtime.spawn(Door::new(cluster.clone(), Requests::new(), Vec::new()).serve(listener));
+        runtime.spawn(ControlService::new(cluster.clone(), Requests::new(), Vec::new()).serve(listener));
         Scene { cluster, address, _runtime: runtime }
     }
 

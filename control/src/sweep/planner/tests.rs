@@ -8,16 +8,21 @@ use super::*;
 fn sweep(options: Options, writes: u64, fails: impl Fn(&str, usize) -> bool) -> Report {
     let (mut planner, mut lines) = (Planner::new(options), Vec::new());
     while let Next::Run(trial) = planner.next_trial() {
-        let (line, faults) = (trial.schedule.to_string(), &trial.schedule.0);
-        let blows = vec![Blow::LostAnswer, Blow::Refused, Blow::LostRequest, Blow::ErrorBefore];
-        let before_fault = faults.first().map_or(0, |(point, _)| point.count);
-        let series =
-            vec![Seen { series: Series::new("shop", ApiKey::Produce, "t"), count: writes, before_fault, blows }];
-        let struck = faults.iter().filter(|(point, _)| point.count <= writes).count();
+        let (line, scheduled) = (trial.schedule.to_string(), &trial.schedule.0);
+        let faults =
+            vec![SweepFault::LostResponse, SweepFault::Refused, SweepFault::LostRequest, SweepFault::ErrorBefore];
+        let before_fault = scheduled.first().map_or(0, |(point, _)| point.count);
+        let series = vec![SeriesCount {
+            series: Series::new("shop", ApiKey::Produce, "t"),
+            count: writes,
+            before_fault,
+            faults,
+        }];
+        let applied = scheduled.iter().filter(|(point, _)| point.count <= writes).count();
         let failure =
             fails(&line, lines.iter().filter(|earlier| **earlier == line).count()).then(|| "exit 1".to_owned());
         lines.push(line);
-        let observed = Observed { has_clients: true, series, struck, ..Observed::default() };
+        let observed = Observed { has_clients: true, series, applied, ..Observed::default() };
         planner.record(trial, failure, String::new(), Duration::ZERO, observed);
     }
     planner.report()

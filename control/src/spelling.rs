@@ -12,7 +12,7 @@ pub(crate) fn quote(word: &str) -> String {
 }
 
 /// A value, as the end of "must be …, not …".
-pub(super) fn describe(value: &Value) -> String {
+pub(crate) fn describe(value: &Value) -> String {
     match value {
         Value::String(text) if text.is_empty() => "an empty string".into(),
         Value::String(text) => format!("the string {}", quote(text)),

@@ -6,10 +6,11 @@ use bytes::Bytes;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::Door;
-use crate::Error;
+use super::ControlService;
 use crate::admin::{NewRecord, Position};
-use crate::fields::{Values, parse, quote};
+use crate::error::Error;
+use crate::fields::{Values, parse};
+use crate::spelling::quote;
 
 const DEFAULT_RECORDS: usize = 20;
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -48,7 +49,7 @@ fn bytes(data: Option<Value>) -> Result<Option<Bytes>, Error> {
     .transpose()
 }
 
-impl Door {
+impl ControlService {
     pub(crate) async fn produce(&self, body: &[u8]) -> Result<Value, Error> {
         let Produce { topic, records, partition, key, value } = parse(body)?;
         if records.is_some() && (key.is_some() || value.is_some()) {

@@ -10,29 +10,32 @@ use bellwether_wire::messages::describe_configs_request::DescribeConfigsResource
 use bellwether_wire::{ResponseKind, StrBytes};
 use serde::Serialize;
 
-use crate::{NodeState, Target};
+use crate::target::{NodeState, Target};
 
 const FLUSH_MESSAGES: &str = "flush.messages";
 /// The resource type of topics in DescribeConfigs.
 const TOPIC: i8 = 2;
-const PATIENCE: Duration = Duration::from_secs(5);
+const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A promise that a topic does not make.
 #[derive(Serialize)]
-pub(super) struct NotPromised<'a> {
+pub(super) struct NotGuaranteed<'a> {
     topic: &'a str,
     id: &'static str,
     why: String,
 }
 
 /// One entry for each topic and promise. The coordinators' topics appear only if they have lost records.
-pub(super) fn not_promised<'a>(partitions: &'a [PartitionUsage], flushed: &BTreeSet<String>) -> Vec<NotPromised<'a>> {
+pub(super) fn not_guaranteed<'a>(
+    partitions: &'a [PartitionUsage],
+    flushed: &BTreeSet<String>,
+) -> Vec<NotGuaranteed<'a>> {
     const INTERNAL: [&str; 3] = ["__consumer_offsets", "__share_group_state", "__transaction_state"];
     let internal = |p: &PartitionUsage| INTERNAL.contains(&p.topic.as_str());
     let mut found: BTreeMap<_, BTreeSet<String>> = BTreeMap::new();
     for p in partitions.iter().filter(|p| !internal(p) || !p.lost.is_empty()) {
-        let mut note = |promise: Invariant, risk: &'static str, cause: &str| {
-            found.entry((p.topic.as_str(), promise.id(), risk)).or_default().insert(cause.into());
+        let mut note = |guarantee: Invariant, risk: &'static str, cause: &str| {
+            found.entry((p.topic.as_str(), guarantee.id(), risk)).or_default().insert(cause.into());
         };
         let loss = "Acknowledged records may be lost";
         for cause in threats(p, flushed.contains(&p.topic)) {
@@ -49,7 +52,7 @@ pub(super) fn not_promised<'a>(partitions: &'a [PartitionUsage], flushed: &BTree
         }
     }
     let why = |risk: &str, causes: BTreeSet<String>| format!("{risk}: {}.", Vec::from_iter(causes).join("; "));
-    found.into_iter().map(|((topic, id, risk), causes)| NotPromised { topic, id, why: why(risk, causes) }).collect()
+    found.into_iter().map(|((topic, id, risk), causes)| NotGuaranteed { topic, id, why: why(risk, causes) }).collect()
 }
 
 /// What can take committed records from a partition.
@@ -85,9 +88,9 @@ pub(super) async fn flushed_topics(target: &dyn Target, partitions: &[PartitionU
     let request = DescribeConfigsRequest::default().with_resources(resources.collect());
     let node = target.nodes().into_iter().find(|node| node.state == NodeState::Running);
     let Some(node) = node.filter(|_| !partitions.is_empty()) else { return BTreeSet::new() };
-    let answer = tokio::time::timeout(PATIENCE, target.ask(node.id, 1..=4, request.into())).await;
-    let Ok(Ok(ResponseKind::DescribeConfigs(answer))) = answer else { return BTreeSet::new() };
-    let flushed = answer.results.iter().filter(|topic| {
+    let response = tokio::time::timeout(TIMEOUT, target.ask(node.id, 1..=4, request.into())).await;
+    let Ok(Ok(ResponseKind::DescribeConfigs(response))) = response else { return BTreeSet::new() };
+    let flushed = response.results.iter().filter(|topic| {
         topic.configs.iter().any(|c| c.name.as_str() == FLUSH_MESSAGES && c.value.as_deref() == Some("1"))
     });
     flushed.map(|topic| topic.resource_name.to_string()).collect()

@@ -9,10 +9,14 @@ use bellwether_wire::tree::{Part, RequestTree, ResponseTree, Role, Struct};
 use bellwether_wire::{ApiKey, Uuid};
 use bytes::Bytes;
 
-use super::topics::{PartitionKey, key_in};
+/// The longest name that Kafka allows for a topic.
+pub(crate) const LONGEST_TOPIC: usize = 249;
+
+/// Identifies a partition as a request does: by the topic's id or else its name, and by the partition's index.
+pub(crate) type PartitionKey = (Option<Uuid>, String, i64);
 
 /// A request, as far as it matters to an application.
-pub(crate) struct Deed {
+pub(crate) struct RequestSummary {
     pub api: ApiKey,
     pub client: String,
     pub group: Option<String>,
@@ -32,17 +36,17 @@ pub(crate) struct Deed {
     pub commits: bool,
     /// For InitProducerId.
     pub timeout_ms: Option<i64>,
-    pub rows: BTreeMap<PartitionKey, Row>,
+    pub rows: BTreeMap<PartitionKey, PartitionSummary>,
     /// Whether the broker has handled it without an error.
     pub took_effect: bool,
     /// The errors that the client was told. None if it got no response.
-    pub told: Option<Vec<i16>>,
-    pub presence: Presence,
+    pub reported_errors: Option<Vec<i16>>,
+    pub connection_state: ConnectionState,
 }
 
 /// A partition of a Produce, a Fetch or a commit.
 #[derive(Default)]
-pub(crate) struct Row {
+pub(crate) struct PartitionSummary {
     pub topic: String,
     pub partition: i32,
     /// The offset that a fetch asks for, or that is committed.
@@ -52,29 +56,29 @@ pub(crate) struct Row {
     /// The offsets of these batches in the log, if they are there.
     pub stored: Option<(i64, i64)>,
     /// The error that the client was told, or 0.
-    pub told: Option<i16>,
+    pub reported_error: Option<i16>,
 }
 
 /// Whether a client's connection is still open.
 #[derive(Clone, Default, Debug)]
-pub(crate) struct Presence(Arc<[AtomicBool; 2]>);
+pub(crate) struct ConnectionState(Arc<[AtomicBool; 2]>);
 
-/// Marks its [`Presence`] as closed when it is dropped.
+/// Marks its [`ConnectionState`] as closed when it is dropped.
 #[derive(Default)]
-pub(crate) struct Open(pub Presence);
+pub(crate) struct ConnectionGuard(pub ConnectionState);
 
-impl Drop for Open {
+impl Drop for ConnectionGuard {
     fn drop(&mut self) {
         let [closed, _] = &*self.0.0;
         closed.store(true, Ordering::Relaxed);
     }
 }
 
-impl Presence {
+impl ConnectionState {
     /// A fault closes the connection, so the client may well be back.
-    pub(super) fn cut(&self) {
-        let [_, cut] = &*self.0;
-        cut.store(true, Ordering::Relaxed);
+    pub(crate) fn cut_by_fault(&self) {
+        let [_, cut_by_fault] = &*self.0;
+        cut_by_fault.store(true, Ordering::Relaxed);
     }
 
     pub(crate) fn is_closed(&self) -> bool {
@@ -84,8 +88,8 @@ impl Presence {
 
     /// Whether the connection has ended, and no fault on its requests was the cause.
     pub(crate) fn has_vanished(&self) -> bool {
-        let [_, cut] = &*self.0;
-        self.is_closed() && !cut.load(Ordering::Relaxed)
+        let [_, cut_by_fault] = &*self.0;
+        self.is_closed() && !cut_by_fault.load(Ordering::Relaxed)
     }
 }
 
@@ -112,17 +116,17 @@ fn partitions(body: &Struct, [topics, partitions, index]: Layout) -> impl Iterat
     })
 }
 
-fn has_verdicts(partition: &Struct) -> bool {
+fn has_acknowledgements(partition: &Struct) -> bool {
     partition.structs("acknowledgement_batches").next().is_some()
 }
 
 /// The names of the topics that a request gives by id.
-pub(super) fn names_by_id(parts: &[Part]) -> HashMap<Uuid, &str> {
+pub(crate) fn names_by_id(parts: &[Part]) -> HashMap<Uuid, &str> {
     parts.iter().filter_map(|part| Some((part.topic_id()?, part.text(Role::Topic)?))).collect()
 }
 
-impl Deed {
-    pub(super) fn of(request: &RequestTree, parts: &[Part], presence: Presence) -> Deed {
+impl RequestSummary {
+    pub(crate) fn of(request: &RequestTree, parts: &[Part], connection_state: ConnectionState) -> RequestSummary {
         let (api, body) = (request.exchange.api, &request.body);
         let first = |role| parts.iter().find_map(|part| part.text(role)).map(str::to_owned);
         let mut topics: Vec<&str> = parts.iter().filter_map(|part| part.text(Role::Topic)).collect();
@@ -130,7 +134,7 @@ impl Deed {
         topics.dedup();
         let members = std::iter::once(body).chain(body.structs("members")).filter_map(|of| of.text("member_id"));
         let epoch = body.int("member_epoch");
-        let mut deed = Deed {
+        let mut summary = RequestSummary {
             api,
             client: request.client_id.clone(),
             group: first(Role::Group),
@@ -142,42 +146,42 @@ impl Deed {
                 || (matches!(api, ApiKey::ConsumerGroupHeartbeat | ApiKey::ShareGroupHeartbeat) && epoch == Some(0)),
             leaves: api == ApiKey::LeaveGroup || epoch.is_some_and(|epoch| epoch < 0),
             acknowledges: matches!(api, ApiKey::ShareFetch | ApiKey::ShareAcknowledge)
-                && body.structs("topics").flat_map(|topic| topic.structs("partitions")).any(has_verdicts),
+                && body.structs("topics").flat_map(|topic| topic.structs("partitions")).any(has_acknowledgements),
             acks: body.int("acks"),
             commits: body.int("committed") == Some(1),
             timeout_ms: body.int("transaction_timeout_ms"),
             rows: BTreeMap::new(),
             took_effect: false,
-            told: None,
-            presence,
+            reported_errors: None,
+            connection_state,
         };
         let names = names_by_id(parts);
         for (key, asked) in layouts(api).into_iter().flat_map(|(layout, _)| partitions(body, layout)) {
-            let row = deed.row(key, &names);
+            let row = summary.row(key, &names);
             row.asked = asked.int("fetch_offset").or(asked.int("committed_offset"));
             row.batches = asked.bytes("records").to_vec();
         }
-        deed
+        summary
     }
 
-    fn row(&mut self, key: PartitionKey, names: &HashMap<Uuid, &str>) -> &mut Row {
-        self.rows.entry(key).or_insert_with_key(|(id, name, partition)| Row {
+    fn row(&mut self, key: PartitionKey, names: &HashMap<Uuid, &str>) -> &mut PartitionSummary {
+        self.rows.entry(key).or_insert_with_key(|(id, name, partition)| PartitionSummary {
             topic: id.and_then(|id| names.get(&id).copied()).unwrap_or(name).to_owned(),
             partition: *partition as i32,
-            ..Row::default()
+            ..PartitionSummary::default()
         })
     }
 
     /// Takes note of the broker's own response, before any fault has changed it.
-    pub(super) fn handled(&mut self, parts: &[Part], response: &ResponseTree) {
+    pub(crate) fn handled(&mut self, parts: &[Part], response: &ResponseTree) {
         self.took_effect = response.errors().is_empty();
         if let Some(id) = response.body.text("member_id").filter(|id| self.joins && !id.is_empty()) {
             self.members = vec![id.to_owned()];
         }
         let (api, names) = (self.api, names_by_id(parts));
-        for (key, answer) in layouts(api).into_iter().flat_map(|(_, layout)| partitions(&response.body, layout)) {
-            let fetched = answer.bytes("records");
-            if answer.int("error_code") != Some(0) || (api == ApiKey::Fetch && fetched.is_empty()) {
+        for (key, result) in layouts(api).into_iter().flat_map(|(_, layout)| partitions(&response.body, layout)) {
+            let fetched = result.bytes("records");
+            if result.int("error_code") != Some(0) || (api == ApiKey::Fetch && fetched.is_empty()) {
                 continue;
             }
             let row = self.row(key, &names);
@@ -188,7 +192,7 @@ impl Deed {
                 }
                 ApiKey::Produce => {
                     let count = offsets_of(&row.batches).map(|(first, end)| end.saturating_sub(first));
-                    let base = answer.int("base_offset").filter(|base| *base >= 0);
+                    let base = result.int("base_offset").filter(|base| *base >= 0);
                     base.zip(count).map(|(base, count)| (base, base.saturating_add(count)))
                 }
                 _ => row.asked.map(|offset| (offset, offset)),
@@ -197,19 +201,34 @@ impl Deed {
     }
 
     /// Takes note of the response that the client gets.
-    pub(super) fn answered(&mut self, response: &ResponseTree) {
-        self.told = Some(response.errors());
-        for (key, answer) in layouts(self.api).into_iter().flat_map(|(_, layout)| partitions(&response.body, layout)) {
+    pub(crate) fn responded(&mut self, response: &ResponseTree) {
+        self.reported_errors = Some(response.errors());
+        for (key, result) in layouts(self.api).into_iter().flat_map(|(_, layout)| partitions(&response.body, layout)) {
             if let Some(row) = self.rows.get_mut(&key) {
-                row.told = answer.int("error_code").map(|code| code as i16);
+                row.reported_error = result.int("error_code").map(|code| code as i16);
             }
         }
     }
 
     /// The partitions of a fetch that have records.
-    pub(crate) fn fetched(&self) -> impl Iterator<Item = &Row> {
+    pub(crate) fn fetched(&self) -> impl Iterator<Item = &PartitionSummary> {
         self.rows.values().filter(|row| self.api == ApiKey::Fetch && row.stored.is_some())
     }
+}
+
+/// The key of a part that is a partition.
+pub(crate) fn key_of(part: &Part) -> Option<PartitionKey> {
+    key(part.topic_id(), part.text(Role::Topic), part.partition()?.into())
+}
+
+/// The key of a partition that is listed below this topic.
+pub(crate) fn key_in(topic: &Struct, index: i64) -> Option<PartitionKey> {
+    key(topic.id("topic_id"), topic.text("topic").or(topic.text("name")), index)
+}
+
+fn key(id: Option<Uuid>, name: Option<&str>, index: i64) -> Option<PartitionKey> {
+    let name = if id.is_some() { "" } else { name.filter(|name| name.len() <= LONGEST_TOPIC)? };
+    Some((id, name.to_owned(), index))
 }
 
 /// The first offset of the whole batches in these pieces, and the one after their last. Only headers are copied.

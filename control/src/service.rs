@@ -2,29 +2,28 @@
 
 mod inject;
 mod records;
-mod sweep;
 mod topics;
 mod wait;
 
 use std::sync::Arc;
 
-use parking_lot::Mutex;
 use serde_json::{Value, json};
-use tokio::net::TcpListener;
 use tokio::sync::{RwLock, Semaphore, watch};
 
 use crate::admin::{Admin, NewTopic};
+use crate::application::Finding;
+use crate::error::Error;
 use crate::faults::{Faults, finish};
 use crate::fields::Values;
 use crate::requests::Requests;
-use crate::{Error, NodeState, Target, http};
+use crate::target::{NodeState, Target};
 
 /// Calls in progress. Together they leave connections free for the calls that answer at once.
 const MAX_CHANGES: usize = 64;
 const MAX_WAITS: usize = 128;
 
 /// The control address of a cluster.
-pub struct Door {
+pub struct ControlService {
     pub(crate) faults: Faults,
     pub(crate) admin: Admin,
     pub(crate) requests: Arc<Requests>,
@@ -36,15 +35,14 @@ pub struct Door {
     resets_waiting: watch::Sender<usize>,
     changes: Semaphore,
     waits: Semaphore,
-    sweeping: Mutex<Option<sweep::Sweeping>>,
 }
 
-impl Door {
-    /// A control address for this cluster. `topics` are created by [`Door::prepare`] and after each reset.
-    pub fn new(target: Arc<dyn Target>, requests: Arc<Requests>, topics: Vec<NewTopic>) -> Arc<Door> {
+impl ControlService {
+    /// A control address for this cluster. `topics` are created by [`ControlService::prepare`] and after each reset.
+    pub fn new(target: Arc<dyn Target>, requests: Arc<Requests>, topics: Vec<NewTopic>) -> Arc<ControlService> {
         requests.announce(&topics);
         let faults = Faults::new(target, requests.clone());
-        Arc::new(Door {
+        Arc::new(ControlService {
             admin: Admin::new(Arc::new(faults.clone())),
             faults,
             requests,
@@ -53,7 +51,6 @@ impl Door {
             resets_waiting: watch::Sender::new(0),
             changes: Semaphore::new(MAX_CHANGES),
             waits: Semaphore::new(MAX_WAITS),
-            sweeping: Mutex::default(),
         })
     }
 
@@ -70,14 +67,12 @@ impl Door {
         self.faults.warnings()
     }
 
-    /// Serves HTTP until the future is dropped. Public host names must be listed in `BELLWETHER_CONTROL_HOSTS`.
-    pub async fn serve(self: Arc<Self>, listener: TcpListener) {
-        http::serve(listener, http::routes(self)).await;
-    }
-
     /// Runs a change to its end even if its client hangs up. Only a reset interrupts it, so that nothing begun by one
     /// test delays or disturbs the next.
-    pub(crate) async fn change<F>(self: Arc<Self>, change: impl FnOnce(Arc<Door>) -> F) -> Result<Value, Error>
+    pub(crate) async fn change<F>(
+        self: Arc<Self>,
+        change: impl FnOnce(Arc<ControlService>) -> F,
+    ) -> Result<Value, Error>
     where
         F: Future<Output = Result<Value, Error>> + Send + 'static,
     {
@@ -102,8 +97,13 @@ impl Door {
     }
 
     pub(crate) async fn reset(self: Arc<Self>, values: Values) -> Result<Value, Error> {
-        let topics = topics::after_reset(&values, &self.topics, self.faults.brokers().len())?;
+        let topics = self.topics_after_reset(&values)?;
         self.reset_to(topics).await
+    }
+
+    /// The topics that a reset with these fields creates.
+    pub(crate) fn topics_after_reset(&self, values: &Values) -> Result<Vec<NewTopic>, Error> {
+        topics::after_reset(values, &self.topics, self.faults.brokers().len())
     }
 
     /// Empties the cluster, and creates these topics.
@@ -113,7 +113,7 @@ impl Door {
             let _access = self.access.write().await;
             self.resets_waiting.send_modify(|waiting| *waiting -= 1);
             let warnings = self.faults.reset_and_warn().await?;
-            topics::add_others(&mut topics, self.admin.standing_topics_of_others().await?, self.faults.brokers().len());
+            topics::add_others(&mut topics, self.admin.startup_topics_of_others().await?, self.faults.brokers().len());
             Ok(json!({"topics": self.admin.ensure_topics(&topics).await?, "warnings": warnings}))
         })
         .await
@@ -132,6 +132,13 @@ impl Door {
     pub(crate) async fn application(&self) -> Result<Value, Error> {
         let unwatched = || Error::Refused("a verdict needs a broker started with --verify".into());
         Ok(json!({"application": self.findings().await.ok_or_else(unwatched)?}))
+    }
+
+    /// What has gone wrong for the clients since the last reset. `None` unless their records are watched.
+    pub(crate) async fn findings(&self) -> Option<Vec<Finding>> {
+        let acknowledged = self.requests.application.lock().acknowledged_ends()?;
+        let ends = self.admin.log_ends(acknowledged.keys()).await;
+        Some(self.requests.application.lock().findings(&acknowledged, &ends))
     }
 
     /// Nodes that fail on request are healthy: a container must not be replaced in the middle of a test.

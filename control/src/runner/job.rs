@@ -4,18 +4,22 @@ use std::fs::File;
 use std::io::{Read as _, Seek as _, SeekFrom};
 use std::path::Path;
 use std::process::Command;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
-use bellwether_broker::Config;
-use bellwether_control::sweep::{Crash, Observed, Run, Trial};
-use bellwether_control::{Door, Local, Recorder, Requests, Target as _};
+use parking_lot::Mutex;
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
 
-use super::Args;
+use super::Setup;
 use super::process::Group;
+use crate::local::Local;
+use crate::requests::Requests;
+use crate::service::ControlService;
+use crate::sweep::{Crash, Observed, Run, Trial};
+use crate::target::Target as _;
+use crate::verdict::Recorder;
 
 /// How often the processes are looked at.
 const POLL: Duration = Duration::from_millis(2);
@@ -25,8 +29,8 @@ const RESTARTS: u32 = 5;
 const OUTPUT: u64 = 16 << 10;
 
 pub(super) struct Job {
-    args: Arc<Args>,
-    door: Arc<Door>,
+    setup: Arc<Setup>,
+    service: Arc<ControlService>,
     variables: [(&'static str, String); 2],
     /// Serves the control address.
     _server: JoinSet<()>,
@@ -42,6 +46,12 @@ pub(super) struct Ended {
     pub observed: Observed,
 }
 
+/// The files that receive standard output and standard error.
+struct Outputs {
+    test: File,
+    app: File,
+}
+
 /// The application's process.
 #[derive(Default)]
 enum App {
@@ -54,24 +64,21 @@ enum App {
     Over,
 }
 
-fn lock(app: &Mutex<App>) -> MutexGuard<'_, App> {
-    app.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
 impl Job {
-    pub async fn start(args: Arc<Args>, config: &Config) -> anyhow::Result<Job> {
-        let (nodes, requests) = (usize::from(args.nodes), Requests::new());
-        let recorder = Recorder::new(args.verify, None, None, Vec::new(), config.node_ids(nodes)?.collect())?;
+    pub async fn start(setup: Arc<Setup>) -> anyhow::Result<Job> {
+        let config = &setup.config;
+        let (nodes, requests) = (usize::from(setup.nodes), Requests::new());
+        let recorder = Recorder::new(setup.verify, None, None, Vec::new(), config.node_ids(nodes)?.collect())?;
         let local = Local::start(Some(nodes), config, recorder, requests.clone()).await?;
         local.ready().await?;
         let addresses: Vec<_> = local.nodes().into_iter().map(|node| node.address).collect();
-        let (door, listener) =
-            (Door::new(local, requests, args.topics.clone()), TcpListener::bind("127.0.0.1:0").await?);
+        let (service, listener) =
+            (ControlService::new(local, requests, setup.topics.clone()), TcpListener::bind("127.0.0.1:0").await?);
         let variables =
             [("BELLWETHER_BOOTSTRAP", addresses.join(",")), ("BELLWETHER_CONTROL", listener.local_addr()?.to_string())];
         let mut server = JoinSet::new();
-        server.spawn(door.clone().serve(listener));
-        Ok(Job { args, door, variables, _server: server })
+        server.spawn(service.clone().serve(listener));
+        Ok(Job { setup, service, variables, _server: server })
     }
 
     pub async fn run(self, trial: Trial, limit: Duration) -> anyhow::Result<Ended> {
@@ -81,19 +88,20 @@ impl Job {
         let victim = Arc::downgrade(&app);
         let crash: Crash = Arc::new(move || {
             for app in victim.upgrade().iter() {
-                let app = &mut *lock(app);
+                let app = &mut *app.lock();
                 if matches!(app, App::Running(_)) {
                     *app = App::Killed;
                 }
             }
         });
-        let crash = self.args.app.as_ref().map(|_| crash);
-        let run = self.door.begin_run(&trial, self.args.topics.clone(), crash).await?;
-        let (mut outputs, began) = ([tempfile::tempfile()?, tempfile::tempfile()?], Instant::now());
+        let crash = self.setup.app.as_ref().map(|_| crash);
+        let run = self.service.begin_run(&trial, self.setup.topics.clone(), crash).await?;
+        let mut outputs = Outputs { test: tempfile::tempfile()?, app: tempfile::tempfile()? };
+        let began = Instant::now();
         let failure = self.watch(&run, &app, (folder.path(), &outputs), limit).await?;
         let (took, observed) = (began.elapsed(), run.end().await?);
-        *lock(&app) = App::Over;
-        let [of_test, of_app] = [tail(&mut outputs[0])?, tail(&mut outputs[1])?];
+        *app.lock() = App::Over;
+        let [of_test, of_app] = [tail(&mut outputs.test)?, tail(&mut outputs.app)?];
         let output = of_app.lines().map(|line| format!("[app] {line}\n")).collect::<String>() + &of_test;
         Ok(Ended { job: self, trial, failure, output, took, observed })
     }
@@ -112,21 +120,21 @@ impl Job {
         &self,
         run: &Run,
         app: &Mutex<App>,
-        (folder, outputs): (&Path, &[File; 2]),
+        (folder, outputs): (&Path, &Outputs),
         limit: Duration,
     ) -> anyhow::Result<Option<String>> {
-        let (program, arguments) = self.args.test.split_first().context("there is no test")?;
+        let (program, arguments) = self.setup.test.split_first().context("there is no test")?;
         let (test, began, mut failures) =
-            (self.spawn(Command::new(program).args(arguments), folder, &outputs[0])?, Instant::now(), 0);
+            (self.spawn(Command::new(program).args(arguments), folder, &outputs.test)?, Instant::now(), 0);
         while !test.has_ended() {
             if began.elapsed() > limit {
                 return Ok(Some(format!("the test did not end within {:.1} s", limit.as_secs_f64())));
             }
-            if let Some(line) = &self.args.app {
-                let app = &mut *lock(app);
+            if let Some(line) = &self.setup.app {
+                let app = &mut *app.lock();
                 *app = match std::mem::take(app) {
                     App::Due => {
-                        App::Running(self.spawn(Command::new("sh").arg("-c").arg(line), folder, &outputs[1])?)
+                        App::Running(self.spawn(Command::new("sh").arg("-c").arg(line), folder, &outputs.app)?)
                     }
                     App::Killed => {
                         run.note("the application is killed, and starts again");

@@ -1,7 +1,8 @@
 //! Warns about faults that never struck. A test with such a fault passes without meeting the failure it is about.
 
-use crate::fields::{Values, nearest, quote};
+use crate::fields::Values;
 use crate::requests::{Armed, LoggedRequest, Requests};
+use crate::spelling::{nearest, quote};
 
 /// The fields that a warning repeats, so that the user recognises the fault.
 const SHOWN: [&str; 10] =
@@ -13,8 +14,8 @@ pub(super) fn warnings<'a>(
     requests: &Requests,
 ) -> Vec<String> {
     let mut log = None;
-    let unstruck = faults.into_iter().filter(|(_, armed)| armed.struck() == 0);
-    unstruck.map(|(values, armed)| warning(values, armed, log.get_or_insert_with(|| requests.log(0)))).collect()
+    let unapplied = faults.into_iter().filter(|(_, armed)| armed.struck() == 0);
+    unapplied.map(|(values, armed)| warning(values, armed, log.get_or_insert_with(|| requests.log(0)))).collect()
 }
 
 fn warning(values: &Values, armed: &Armed, log: &[LoggedRequest]) -> String {

@@ -2,7 +2,7 @@
 
 use bellwether_wire::{ApiKey, ResponseError, tree};
 
-use crate::Error;
+use crate::error::Error;
 
 /// Characters of an unknown name that are compared and quoted.
 const LONGEST_NAME: usize = 64;
@@ -62,7 +62,7 @@ pub fn parse_error(name: &str) -> Result<i16, Error> {
 }
 
 /// The known name that is most like this one.
-pub(super) fn nearest(name: &str, known: impl Iterator<Item = String>) -> String {
+pub(crate) fn nearest(name: &str, known: impl Iterator<Item = String>) -> String {
     let name = folded(name);
     let likeness = |known: &str| strsim::jaro_winkler(&name, known) + strsim::sorensen_dice(&name, known);
     let rated = known.map(|known| (likeness(&folded(&known)), known));

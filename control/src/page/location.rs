@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use bellwether_trace::NodeId;
 
-use crate::Error;
+use crate::error::Error;
 
 /// The query parameters of a page.
 #[derive(Clone, Default)]
-pub struct Place(BTreeMap<String, String>);
+pub struct Location(BTreeMap<String, String>);
 
 /// The subject of a page.
 #[derive(Clone, Copy)]
@@ -24,19 +24,19 @@ pub enum View<'a> {
     Verdict,
 }
 
-impl Place {
-    pub fn parse(query: &str) -> Place {
-        Place(form_urlencoded::parse(query.as_bytes()).into_owned().collect())
+impl Location {
+    pub fn parse(query: &str) -> Location {
+        Location(form_urlencoded::parse(query.as_bytes()).into_owned().collect())
     }
 
-    pub fn of(name: &str, value: impl ToString) -> Place {
-        Place::default().with(name, value)
+    pub fn of(name: &str, value: impl ToString) -> Location {
+        Location::default().with(name, value)
     }
 
-    pub fn with(&self, name: &str, value: impl ToString) -> Place {
-        let mut place = self.clone();
-        place.0.insert(name.to_string(), value.to_string());
-        place
+    pub fn with(&self, name: &str, value: impl ToString) -> Location {
+        let mut location = self.clone();
+        location.0.insert(name.to_string(), value.to_string());
+        location
     }
 
     pub fn get(&self, name: &str) -> Option<&str> {

@@ -6,16 +6,16 @@ use bellwether_wire::messages::leave_group_request::MemberIdentity;
 use bellwether_wire::messages::{DescribeGroupsRequest, InitProducerIdRequest, JoinGroupRequest, LeaveGroupRequest};
 
 use super::{Admin, Key, QUICK, SLOW, require, retry, succeeded, text};
-use crate::Error;
+use crate::error::Error;
 
 /// The instance id of the member that causes a rebalance.
-const VISITOR: &str = "bellwether-visitor";
+const TEMPORARY_MEMBER: &str = "bellwether-visitor";
 /// For that member, and for the producer that fences another one.
 const TIMEOUT_MS: i32 = 10_000;
 
 impl Admin {
     /// Removes a member as the end of its session would, even one that only has an id so far.
-    pub(crate) async fn expel(&self, group: &str, member: &str) -> Result<(), Error> {
+    pub(crate) async fn remove_member(&self, group: &str, member: &str) -> Result<(), Error> {
         retry(SLOW, || async {
             match self.share_group(group).await? {
                 Some(group) => self.leave_share_group(&group, member).await,
@@ -27,8 +27,8 @@ impl Admin {
 
     async fn leave(&self, group: &str, member: MemberIdentity) -> Result<(), Error> {
         let request = LeaveGroupRequest::default().with_group_id(text(group)).with_members(vec![member]);
-        let answer = self.ask(self.coordinator(&Key::Group(group.into())).await?, request).await?;
-        let mut codes = answer.members.iter().map(|member| member.error_code).chain([answer.error_code]);
+        let response = self.ask(self.coordinator(&Key::Group(group.into())).await?, request).await?;
+        let mut codes = response.members.iter().map(|member| member.error_code).chain([response.error_code]);
         codes.try_for_each(|code| succeeded("removing a member", code, None))
     }
 
@@ -41,16 +41,16 @@ impl Admin {
         let metadata = stable.members.first().map(|member| member.member_metadata.clone()).unwrap_or_default();
         let join = JoinGroupRequest::default()
             .with_group_id(text(group))
-            .with_group_instance_id(Some(text(VISITOR)))
+            .with_group_instance_id(Some(text(TEMPORARY_MEMBER)))
             .with_session_timeout_ms(TIMEOUT_MS)
             .with_rebalance_timeout_ms(TIMEOUT_MS)
             .with_protocol_type(stable.protocol_type)
             .with_protocols(vec![
                 JoinGroupRequestProtocol::default().with_name(stable.protocol_data).with_metadata(metadata),
             ]);
-        let visitor = MemberIdentity::default().with_group_instance_id(Some(text(VISITOR)));
+        let temporary = MemberIdentity::default().with_group_instance_id(Some(text(TEMPORARY_MEMBER)));
         let leave = retry(QUICK, || async {
-            self.leave(group, visitor.clone()).await.map_err(|error| Error::Unavailable(error.to_string()))
+            self.leave(group, temporary.clone()).await.map_err(|error| Error::Unavailable(error.to_string()))
         });
         tokio::join!(self.ask(node, join), leave).1
     }

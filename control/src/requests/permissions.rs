@@ -8,8 +8,9 @@ use bellwether_core::{Operation, ResourceKind};
 use parking_lot::Mutex;
 use serde::Serialize;
 
-use crate::Error;
-use crate::requests::{Armed, api_name};
+use super::Armed;
+use crate::error::Error;
+use crate::names::api_name;
 
 /// The most permissions that are remembered.
 const MAX_NEEDED: usize = 10_000;

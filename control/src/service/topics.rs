@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_core::{TOPIC_CONFIGS, TopicConfig};
 
-use crate::fields::{MAX_PARTITIONS, Values, quote, unknown};
-use crate::{Error, NewTopic};
+use crate::admin::NewTopic;
+use crate::error::Error;
+use crate::fields::{MAX_PARTITIONS, Values};
+use crate::spelling::{quote, unknown};
 
 pub(super) fn from_fields(values: &Values) -> Result<NewTopic, Error> {
     let topic = NewTopic {
@@ -25,10 +27,10 @@ pub(super) fn from_fields(values: &Values) -> Result<NewTopic, Error> {
 
 /// The topics of a reset, and the standing ones that they do not replace. The controller would find mistakes in them
 /// only after everything has been deleted.
-pub(super) fn after_reset(values: &Values, standing: &[NewTopic], nodes: usize) -> Result<Vec<NewTopic>, Error> {
+pub(super) fn after_reset(values: &Values, startup_topics: &[NewTopic], nodes: usize) -> Result<Vec<NewTopic>, Error> {
     let given = values.get::<Vec<_>>("topics").unwrap_or_default().into_iter();
     let given: Vec<_> = given.map(|fields| from_fields(&Values(fields))).collect::<Result<_, _>>()?;
-    let kept = standing.iter().filter(|topic| given.iter().all(|other| other.name != topic.name));
+    let kept = startup_topics.iter().filter(|topic| given.iter().all(|other| other.name != topic.name));
     let topics: Vec<_> = given.iter().chain(kept).cloned().collect();
     let mut names = BTreeMap::new();
     for NewTopic { name, replicas, .. } in &topics {

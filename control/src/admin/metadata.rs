@@ -11,19 +11,20 @@ use bellwether_wire::messages::{DescribeQuorumRequest, MetadataRequest, Metadata
 use futures_util::future::{join_all, select_ok};
 
 use super::{Admin, PartitionView, QUICK, TopicView, require, succeeded, text, topics};
-use crate::{Error, NodeState, NodeView};
+use crate::error::Error;
+use crate::target::{NodeState, NodeView};
 
 /// How long to wait for a controller that probably does not exist.
 const DOUBTFUL: Duration = Duration::from_millis(250);
 
 /// What the running nodes know.
-pub(super) struct Survey {
+pub(super) struct ClusterMetadata {
     running: Vec<NodeId>,
-    pub(super) answers: BTreeMap<NodeId, Known>,
+    pub(super) responses: BTreeMap<NodeId, NodeMetadata>,
 }
 
 /// What one node knows.
-pub(super) struct Known {
+pub(super) struct NodeMetadata {
     pub(super) cluster_id: Option<String>,
     pub(super) brokers: BTreeSet<NodeId>,
     topics: BTreeMap<String, TopicView>,
@@ -41,29 +42,32 @@ impl Admin {
     /// The leader of a partition, even if it is down and the cluster has yet to notice.
     pub async fn leader(&self, topic: &str, partition: i32) -> Result<NodeId, Error> {
         topics::check_name(topic)?;
-        self.survey(Some(&[topic])).await.partition(topic, partition)?.led(topic)
+        self.metadata(Some(&[topic])).await.partition(topic, partition)?.led(topic)
     }
 
     /// The size of a partition's ISR.
     pub(crate) async fn in_sync_replicas(&self, topic: &str, partition: i32) -> Result<Vec<NodeId>, Error> {
-        Ok(self.survey(Some(&[topic])).await.partition(topic, partition)?.isr.clone())
+        Ok(self.metadata(Some(&[topic])).await.partition(topic, partition)?.isr.clone())
     }
 
     /// Asks every running node about these topics, or about all. Creates none.
-    pub(super) async fn survey(&self, topics: Option<&[&str]>) -> Survey {
+    pub(super) async fn metadata(&self, topics: Option<&[&str]>) -> ClusterMetadata {
         let named = |name: &&str| MetadataRequestTopic::default().with_name(Some(text(name)));
         let request = MetadataRequest::default()
             .with_topics(topics.map(|topics| topics.iter().map(named).collect()))
             .with_allow_auto_topic_creation(false);
         let running = self.running();
         let ask_all = || join_all(running.iter().map(|node| self.ask(*node, request.clone())));
-        let mut answers = ask_all().await;
-        if answers.iter().all(Result::is_err) {
+        let mut responses = ask_all().await;
+        if responses.iter().all(Result::is_err) {
             // It may be this process that has stalled.
-            answers = ask_all().await;
+            responses = ask_all().await;
         }
-        let answers = running.iter().zip(answers).filter_map(|(node, answer)| Some((*node, Known::of(answer.ok()?))));
-        Survey { answers: answers.collect(), running }
+        let responses = running
+            .iter()
+            .zip(responses)
+            .filter_map(|(node, response)| Some((*node, NodeMetadata::of(response.ok()?))));
+        ClusterMetadata { responses: responses.collect(), running }
     }
 
     /// The quorum, from the first node that reaches its leader.
@@ -71,10 +75,10 @@ impl Admin {
         let running = self.running();
         require(!running.is_empty(), || "no node is running".into())?;
         // In several processes, the brokers say nothing about the controllers.
-        let patience = if self.most_run() || self.target.processes().is_some() { QUICK } else { DOUBTFUL };
+        let limit = if self.most_run() || self.target.processes().is_some() { QUICK } else { DOUBTFUL };
         let first = select_ok(running.into_iter().map(|node| Box::pin(self.quorum_through(node))));
-        match tokio::time::timeout(patience, first).await {
-            Ok(answer) => answer.map(|(quorum, _)| quorum),
+        match tokio::time::timeout(limit, first).await {
+            Ok(response) => response.map(|(quorum, _)| quorum),
             Err(_) => Err(Error::Unavailable("there is no active controller".into())),
         }
     }
@@ -82,9 +86,9 @@ impl Admin {
     async fn quorum_through(&self, node: NodeId) -> Result<Quorum, Error> {
         let log = TopicData::default().with_topic_name(text("__cluster_metadata"));
         let log = log.with_partitions(vec![PartitionData::default()]);
-        let answer = self.ask(node, DescribeQuorumRequest::default().with_topics(vec![log])).await?;
-        succeeded("finding the controller", answer.error_code, None)?;
-        let log = answer.topics.iter().flat_map(|topic| &topic.partitions).find(|log| log.error_code == 0);
+        let response = self.ask(node, DescribeQuorumRequest::default().with_topics(vec![log])).await?;
+        succeeded("finding the controller", response.error_code, None)?;
+        let log = response.topics.iter().flat_map(|topic| &topic.partitions).find(|log| log.error_code == 0);
         let log = log.ok_or_else(|| Error::Unavailable("there is no active controller".into()))?;
         let voters = log.current_voters.iter();
         let unheard = voters.clone().filter(|voter| voter.log_end_offset < 0).map(|voter| voter.replica_id.0).collect();
@@ -131,7 +135,7 @@ impl Admin {
         if let [only] = self.running().as_slice() {
             return Ok(*only);
         }
-        self.survey(Some(&[])).await.current().next().map(|(node, _)| node).ok_or_else(nobody)
+        self.metadata(Some(&[])).await.current().next().map(|(node, _)| node).ok_or_else(no_node_responds)
     }
 }
 
@@ -142,17 +146,17 @@ impl Quorum {
     }
 }
 
-impl Survey {
+impl ClusterMetadata {
     /// Whether at least half of the nodes that answered leave this one out.
     pub(super) fn fenced(&self, node: NodeId) -> bool {
-        let listed = self.answers.values().filter(|known| known.brokers.contains(&node)).count();
-        !self.answers.is_empty() && 2 * listed <= self.answers.len()
+        let listed = self.responses.values().filter(|known| known.brokers.contains(&node)).count();
+        !self.responses.is_empty() && 2 * listed <= self.responses.len()
     }
 
     /// The answers of the nodes that are not fenced. If all are, those are the best there is.
-    pub(super) fn current(&self) -> impl Iterator<Item = (NodeId, &Known)> {
-        let all = self.answers.keys().all(|node| self.fenced(*node));
-        self.answers.iter().map(|(node, known)| (*node, known)).filter(move |(node, _)| all || !self.fenced(*node))
+    pub(super) fn current(&self) -> impl Iterator<Item = (NodeId, &NodeMetadata)> {
+        let all = self.responses.keys().all(|node| self.fenced(*node));
+        self.responses.iter().map(|(node, known)| (*node, known)).filter(move |(node, _)| all || !self.fenced(*node))
     }
 
     /// All topics that were asked for and exist.
@@ -166,7 +170,7 @@ impl Survey {
         let views: Vec<_> = self.current().filter_map(|(node, known)| Some((node, known.topics.get(name)?))).collect();
         let Some((_, widest)) = views.iter().max_by_key(|(_, topic)| topic.partitions.len()) else {
             let missing = Error::NotFound(format!("there is no topic {name:?}"));
-            return Err(if self.answers.is_empty() { nobody() } else { missing });
+            return Err(if self.responses.is_empty() { no_node_responds() } else { missing });
         };
         let latest = |at| {
             let seen = views.iter().filter_map(|(node, topic)| Some((*node, topic.partitions.get::<usize>(at)?)));
@@ -191,12 +195,12 @@ impl Survey {
         }
         for p in &topic.partitions {
             let leader = p.led(name)?;
-            let runs = self.answers.contains_key(&leader);
+            let runs = self.responses.contains_key(&leader);
             require(runs, || format!("node {leader}, the leader of {name}-{}, does not answer", p.partition))?;
         }
         for node in self.running.iter().filter(|node| !self.fenced(**node)) {
-            require(self.answers.contains_key(node), || format!("node {node} does not answer"))?;
-            let known = self.answers.get(node).and_then(|known| known.topics.get(name));
+            require(self.responses.contains_key(node), || format!("node {node} does not answer"))?;
+            let known = self.responses.get(node).and_then(|known| known.topics.get(name));
             for p in &topic.partitions {
                 let same = known.and_then(|known| known.partitions.get(p.partition as usize)) == Some(p);
                 require(same, || format!("node {node} has other metadata for {name}-{}", p.partition))?;
@@ -206,15 +210,15 @@ impl Survey {
     }
 }
 
-impl Known {
-    fn of(response: MetadataResponse) -> Known {
+impl NodeMetadata {
+    fn of(response: MetadataResponse) -> NodeMetadata {
         let topics = response.topics.iter().filter(|topic| topic.error_code == 0).filter_map(|topic| {
             let name = topic.name.as_ref()?.to_string();
             let mut partitions: Vec<_> = topic.partitions.iter().map(PartitionView::of).collect();
             partitions.sort_by_key(|p| p.partition);
             Some((name.clone(), TopicView { name, internal: topic.is_internal, partitions }))
         });
-        Known {
+        NodeMetadata {
             topics: topics.collect(),
             brokers: response.brokers.iter().map(|broker| broker.node_id.0).collect(),
             cluster_id: response.cluster_id.map(|id| id.to_string()),
@@ -243,6 +247,6 @@ impl PartitionView {
     }
 }
 
-fn nobody() -> Error {
+fn no_node_responds() -> Error {
     Error::Unavailable("no node answers".into())
 }

@@ -4,14 +4,15 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Instant;
 
+use parking_lot::Mutex;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{Door, topics};
+use super::{Next, Options, Planner, Run, Schedule, Trial};
 use crate::admin::NewTopic;
+use crate::error::Error;
 use crate::fields::{RESET, parse};
-use crate::sweep::{Next, Options, Planner, Run, Schedule, Trial};
-use crate::{Error, Target as _};
+use crate::service::ControlService;
 
 /// The variable with which a test repeats one schedule. The broker inherits it, so no package has to read it.
 const ONLY: &str = "BELLWETHER_SCHEDULE";
@@ -30,23 +31,33 @@ struct Begin {
 
 #[derive(Deserialize, Default)]
 #[serde(default, deny_unknown_fields)]
-struct Outcome {
+struct RunResult {
     /// Why the test failed.
     failure: Option<String>,
     output: String,
 }
 
+/// The sweep that a test runner drives over HTTP. There is at most one at a time.
+pub(crate) struct Session {
+    service: Arc<ControlService>,
+    active: Mutex<Option<Active>>,
+}
+
 /// A sweep whose test is running.
-pub(super) struct Sweeping {
+struct Active {
     planner: Planner,
     topics: Vec<NewTopic>,
     began: Instant,
     current: (Trial, Arc<Run>, Instant),
 }
 
-impl Door {
+impl Session {
+    pub(crate) fn new(service: Arc<ControlService>) -> Session {
+        Session { service, active: Mutex::default() }
+    }
+
     /// Begins a sweep, in place of any that is under way.
-    pub(crate) async fn begin_sweep(self: Arc<Self>, body: &[u8]) -> Result<Value, Error> {
+    pub(crate) async fn begin(&self, body: &[u8]) -> Result<Value, Error> {
         let begin: Begin = parse(body)?;
         let only = begin.only.or(std::env::var(ONLY).ok()).filter(|line| !line.trim().is_empty());
         let expect = begin.expect.into_iter().map(|(topic, how)| Ok((topic, how.parse()?)));
@@ -64,26 +75,21 @@ impl Door {
             shard: None,
         };
         let fields = RESET.check([("topics".to_owned(), begin.topics)].into_iter().collect())?;
-        let topics = topics::after_reset(&fields, &self.topics, self.faults.brokers().len())?;
+        let topics = self.service.topics_after_reset(&fields)?;
         self.advance(Planner::new(options), topics, Instant::now()).await
     }
 
     /// Takes the outcome of the current run, and begins the next one.
-    pub(crate) async fn continue_sweep(self: Arc<Self>, body: &[u8]) -> Result<Value, Error> {
-        let Outcome { failure, output } = parse(body)?;
-        let sweeping = self.sweeping.lock().take();
-        let Sweeping { mut planner, topics, began, current: (trial, run, since) } =
-            sweeping.ok_or_else(|| Error::Refused("no sweep is under way: begin one with POST /sweep".into()))?;
+    pub(crate) async fn next(&self, body: &[u8]) -> Result<Value, Error> {
+        let RunResult { failure, output } = parse(body)?;
+        let active = self.active.lock().take();
+        let Active { mut planner, topics, began, current: (trial, run, since) } =
+            active.ok_or_else(|| Error::Refused("no sweep is under way: begin one with POST /sweep".into()))?;
         planner.record(trial, failure, output, since.elapsed(), run.end().await?);
         self.advance(planner, topics, began).await
     }
 
-    async fn advance(
-        self: Arc<Self>,
-        mut planner: Planner,
-        topics: Vec<NewTopic>,
-        began: Instant,
-    ) -> Result<Value, Error> {
+    async fn advance(&self, mut planner: Planner, topics: Vec<NewTopic>, began: Instant) -> Result<Value, Error> {
         let Next::Run(trial) = planner.next_trial() else {
             let (report, took) = (planner.report(), began.elapsed());
             let again = |schedule: &Schedule| format!("run the test with {ONLY}={schedule}");
@@ -91,10 +97,9 @@ impl Door {
                 json!({"done": true, "ok": report.is_ok(), "text": report.text(took, &again), "report": report.json(took, &again)}),
             );
         };
-        let run = self.begin_run(&trial, topics.clone(), None).await?;
-        let answer =
-            json!({"done": false, "schedule": trial.schedule().to_string(), "words": trial.schedule().words()});
-        *self.sweeping.lock() = Some(Sweeping { planner, topics, began, current: (trial, run, Instant::now()) });
-        Ok(answer)
+        let run = self.service.begin_run(&trial, topics.clone(), None).await?;
+        let step = json!({"done": false, "schedule": trial.schedule().to_string(), "words": trial.schedule().words()});
+        *self.active.lock() = Some(Active { planner, topics, began, current: (trial, run, Instant::now()) });
+        Ok(step)
     }
 }

@@ -12,27 +12,28 @@ use futures_util::future::select_ok;
 use parking_lot::Mutex;
 use tokio::sync::Semaphore;
 
+use crate::error::Error;
 use crate::requests::CONTROL_CLIENT;
+use crate::target::{NodeState, NodeView};
 use crate::upstream::Upstream;
-use crate::{Error, NodeState, NodeView};
 
-pub(super) struct Others {
-    known: Mutex<BTreeMap<NodeId, Other>>,
+pub(super) struct RemoteBrokers {
+    known: Mutex<BTreeMap<NodeId, RemoteBroker>>,
     /// How the nodes of this process log in to other brokers.
     security: ClientSecurity,
     /// One round of questions at a time.
     asking: Arc<Semaphore>,
 }
 
-struct Other {
+struct RemoteBroker {
     for_clients: HostPort,
     fenced: bool,
     upstream: Arc<Upstream>,
 }
 
-impl Others {
-    pub(super) fn new(security: ClientSecurity) -> Arc<Others> {
-        Arc::new(Others { known: Mutex::default(), security, asking: Arc::new(Semaphore::new(1)) })
+impl RemoteBrokers {
+    pub(super) fn new(security: ClientSecurity) -> Arc<RemoteBrokers> {
+        Arc::new(RemoteBrokers { known: Mutex::default(), security, asking: Arc::new(Semaphore::new(1)) })
     }
 
     /// Catches up with the nodes of this process, or else begins to ask the others.
@@ -46,9 +47,9 @@ impl Others {
             && let Ok(turn) = self.asking.clone().try_acquire_owned()
             && let Ok(runtime) = tokio::runtime::Handle::try_current()
         {
-            let (others, own) = (self.clone(), cluster.nodes().iter().map(|node| node.id()).collect());
+            let (remote, own) = (self.clone(), cluster.nodes().iter().map(|node| node.id()).collect());
             runtime.spawn(async move {
-                others.ask_around(own).await;
+                remote.ask_remote_brokers(own).await;
                 drop(turn);
             });
         }
@@ -60,7 +61,7 @@ impl Others {
 
     /// A broker counts as running until it is fenced: nothing else tells that its process has ended.
     pub(super) fn views(&self) -> Vec<NodeView> {
-        let view = |(id, other): (&NodeId, &Other)| {
+        let view = |(id, other): (&NodeId, &RemoteBroker)| {
             let state = if other.fenced { NodeState::Down } else { NodeState::Running };
             NodeView::new(*id, other.for_clients.to_string(), state)
         };
@@ -71,7 +72,7 @@ impl Others {
         self.known.lock().get(&id).map(|other| other.upstream.clone())
     }
 
-    async fn ask_around(&self, own: Vec<NodeId>) {
+    async fn ask_remote_brokers(&self, own: Vec<NodeId>) {
         let upstreams: Vec<_> = self.known.lock().iter().map(|(id, other)| (*id, other.upstream.clone())).collect();
         let ask = |(id, upstream): (NodeId, Arc<Upstream>)| {
             Box::pin(async move {
@@ -96,7 +97,7 @@ impl Others {
         let mut known = self.known.lock();
         let other = known.entry(id).or_insert_with(|| {
             let upstream = Arc::new(Upstream::new(for_nodes.clone(), CONTROL_CLIENT, self.security.clone()));
-            Other { for_clients: for_nodes.clone(), fenced, upstream }
+            RemoteBroker { for_clients: for_nodes.clone(), fenced, upstream }
         });
         *other.upstream.address.lock() = for_nodes;
         other.fenced = fenced;

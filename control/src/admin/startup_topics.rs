@@ -11,7 +11,7 @@ use bellwether_wire::tree::Exchange;
 use bellwether_wire::{ApiKey, RequestKind, decode_request, encode_response};
 use bytes::Bytes;
 
-use crate::NewTopic;
+use super::NewTopic;
 
 const KEY: &str = "bellwether.standing.topic";
 /// `ConfigResource.Type.BROKER`.
@@ -19,21 +19,21 @@ const BROKER: i8 = 4;
 
 /// The topics that a process creates at its start and after each reset.
 #[derive(Default)]
-pub(crate) struct StandingTopics(pub(super) Vec<NewTopic>);
+pub(crate) struct StartupTopics(pub(crate) Vec<NewTopic>);
 
-impl StandingTopics {
-    pub(crate) fn question(node: NodeId) -> DescribeConfigsRequest {
+impl StartupTopics {
+    pub(crate) fn request(node: NodeId) -> DescribeConfigsRequest {
         let broker = DescribeConfigsResource::default().with_resource_type(BROKER);
         let broker = broker.with_resource_name(node.to_string().into()).with_configuration_keys(Some(vec![KEY.into()]));
         DescribeConfigsRequest::default().with_resources(vec![broker])
     }
 
     /// The response frame, if the request is the question.
-    pub(super) fn answer(&self, node: NodeId, exchange: Exchange, frame: Bytes) -> Option<Bytes> {
+    pub(crate) fn respond(&self, node: NodeId, exchange: Exchange, frame: Bytes) -> Option<Bytes> {
         let Exchange { api: api @ ApiKey::DescribeConfigs, version, correlation_id, .. } = exchange else {
             return None;
         };
-        let RequestKind::DescribeConfigs(request) = decode_request(frame).ok()?.body else { return None };
+        let RequestKind::DescribeConfigs(received) = decode_request(frame).ok()?.body else { return None };
         let entry = |NewTopic { name, partitions, replicas, .. }: &NewTopic| {
             let replicas = replicas.map(|replicas| format!(":{replicas}")).unwrap_or_default();
             let text = format!("{name}:{partitions}{replicas}");
@@ -41,11 +41,11 @@ impl StandingTopics {
         };
         let result = DescribeConfigsResult::default().with_configs(self.0.iter().map(entry).collect());
         let response = DescribeConfigsResponse::default().with_results(vec![result]).into();
-        encode_response(api, version, correlation_id, None, &response).ok().filter(|_| request == Self::question(node))
+        encode_response(api, version, correlation_id, None, &response).ok().filter(|_| received == Self::request(node))
     }
 
-    pub(crate) fn of_answer(answer: &DescribeConfigsResponse) -> impl Iterator<Item = NewTopic> {
-        let entries = answer.results.iter().flat_map(|result| &result.configs).filter(|entry| *entry.name == *KEY);
+    pub(crate) fn from_response(response: &DescribeConfigsResponse) -> impl Iterator<Item = NewTopic> {
+        let entries = response.results.iter().flat_map(|result| &result.configs).filter(|entry| *entry.name == *KEY);
         entries.filter_map(|entry| entry.value.as_ref()?.parse().ok())
     }
 }

@@ -8,17 +8,18 @@ use bellwether_core::{Operation, ResourceKind};
 use bellwether_trace::NodeId;
 use serde_json::Value;
 
-use super::Door;
+use super::ControlService;
 use crate::admin::{Key, Members, Until};
+use crate::error::Error;
 use crate::fields::{Kind, OnAccess, OnCluster, OnNode, OnRequest, Values};
-use crate::permissions::{Withdrawal, Withdrawn};
-use crate::requests::{Action, RequestFault, Selector, When, parse_api, parse_error};
-use crate::{Error, NodeFault, Party, Target as _};
+use crate::names::{parse_api, parse_error};
+use crate::requests::{Action, RequestFault, Selector, When, Withdrawal, Withdrawn};
+use crate::target::{NodeFault, Party, Target as _};
 
 /// A killed broker can register again only when its old session has ended, which may need a new controller first.
 const RESTART_TIMEOUT: Duration = Duration::from_secs(30);
 
-impl Door {
+impl ControlService {
     pub(crate) async fn inject(self: Arc<Self>, kind: Kind, values: Values) -> Result<Value, Error> {
         let fault = self.carry_out(kind, values).await?;
         self.requests.note(described(&fault));

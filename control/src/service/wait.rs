@@ -6,14 +6,14 @@ use serde_json::Value;
 use tokio::sync::SemaphorePermit;
 
 use super::inject::described;
-use super::{Door, MAX_WAITS};
-use crate::Error;
+use super::{ControlService, MAX_WAITS};
 use crate::admin::Until;
+use crate::error::Error;
 use crate::fields::{Condition, Values};
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
 
-impl Door {
+impl ControlService {
     /// Returns the call's fields, and what was seen.
     pub(crate) async fn wait(&self, condition: Condition, mut values: Values) -> Result<Value, Error> {
         let _place = self.place_to_wait()?;

@@ -1,0 +1,40 @@
+//! The hook through which a sweep injects its faults. The sweep is a higher layer, so it implements these traits.
+
+use std::sync::Arc;
+
+use bellwether_trace::NodeId;
+use futures_util::future::BoxFuture;
+
+use super::RequestFault;
+use crate::summary::RequestSummary;
+
+/// Sees every request of a client, and chooses the requests that get a fault.
+pub(crate) trait FaultSchedule: Send + Sync {
+    /// Counts a request. If a fault is due, prepares the cluster for the fault and returns it. The request waits meanwhile.
+    fn intercept(
+        self: Arc<Self>,
+        node: NodeId,
+        request: &RequestSummary,
+    ) -> BoxFuture<'_, Option<Box<dyn ScheduledFault>>>;
+
+    /// Stops the schedule's background tasks.
+    fn cancel(&self);
+}
+
+/// A fault that a [`FaultSchedule`] has chosen for one request.
+pub(crate) trait ScheduledFault: Send + Sync {
+    /// The fault's name in the request log.
+    fn name(&self) -> &'static str;
+
+    /// Whether the fault kills the client, so that the client will not reconnect.
+    fn kills(&self) -> bool;
+
+    /// Whether the connection closes instead of carrying the response.
+    fn loses_response(&self) -> bool;
+
+    /// What happens to the request itself, if anything.
+    fn on_request(&self) -> Option<RequestFault>;
+
+    /// Runs after the broker has handled the request, and before the client gets the response.
+    fn after_effect(&self) -> BoxFuture<'_, ()>;
+}

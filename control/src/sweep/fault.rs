@@ -1,0 +1,161 @@
+//! The faults of a sweep, and the requests at which Kafka could cause each of them.
+
+use bellwether_wire::{ApiKey, ResponseError};
+
+use crate::names::error_name;
+use crate::requests::{Action, When};
+use crate::summary::RequestSummary;
+
+/// One fault at one request.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub(super) enum SweepFault {
+    LostResponse,
+    Refused,
+    SessionEnds,
+    LockExpires,
+    TransactionTimesOut,
+    KillBefore,
+    KillAfter,
+    LeaderDies,
+    Rebalance,
+    Fenced,
+    LostRequest,
+    ErrorBefore,
+    ErrorAfter,
+    LeaderMoves,
+    CoordinatorMoves,
+    UncleanElection,
+}
+
+/// What a run knows when a request arrives, besides the request.
+#[derive(Clone, Copy)]
+pub(super) struct Circumstances {
+    /// Leaders can move and die.
+    pub is_replicated: bool,
+    /// The nodes are in this process, so they can be stopped and their clocks can jump.
+    pub is_local: bool,
+    pub can_kill: bool,
+    /// Records that were acknowledged with acks=all may be lost.
+    pub may_be_unclean: bool,
+    /// The sender is a member of a group, and that group has the classic protocol.
+    pub is_member: bool,
+    pub is_classic: bool,
+}
+
+impl SweepFault {
+    /// In the order in which they are tried: those that find the most come first.
+    pub const ALL: [(SweepFault, &str); 16] = [
+        (SweepFault::LostResponse, "lost-answer"),
+        (SweepFault::Refused, "refused"),
+        (SweepFault::SessionEnds, "session-ends"),
+        (SweepFault::LockExpires, "lock-expires"),
+        (SweepFault::TransactionTimesOut, "transaction-times-out"),
+        (SweepFault::KillBefore, "kill-before"),
+        (SweepFault::KillAfter, "kill-after"),
+        (SweepFault::LeaderDies, "leader-dies"),
+        (SweepFault::Rebalance, "rebalance"),
+        (SweepFault::Fenced, "fenced"),
+        (SweepFault::LostRequest, "lost-request"),
+        (SweepFault::ErrorBefore, "error-before"),
+        (SweepFault::ErrorAfter, "error-after"),
+        (SweepFault::LeaderMoves, "leader-moves"),
+        (SweepFault::CoordinatorMoves, "coordinator-moves"),
+        (SweepFault::UncleanElection, "unclean-election"),
+    ];
+
+    pub fn name(self) -> &'static str {
+        SweepFault::ALL.iter().find(|(own, _)| *own == self).map_or("", |(_, name)| name)
+    }
+
+    /// Whether it is tried at later requests of a kind too. The others end in the same retries wherever they strike.
+    pub fn depends_on_progress(self) -> bool {
+        self <= SweepFault::KillAfter
+    }
+
+    pub fn kills(self) -> bool {
+        matches!(self, SweepFault::KillBefore | SweepFault::KillAfter)
+    }
+
+    /// Those that can strike a request. It is no point if there are none.
+    pub fn all_for(summary: &RequestSummary, at: Circumstances) -> Vec<SweepFault> {
+        use ApiKey::*;
+        let (api, waits_for_replicas) = (summary.api, summary.acks == Some(-1));
+        let is_commit = matches!(api, OffsetCommit | TxnOffsetCommit);
+        let writes = is_commit || summary.acknowledges || matches!(api, Produce | EndTxn);
+        let in_transaction = summary.transaction.is_some() && writes;
+        let is_part = matches!(api, AddPartitionsToTxn | AddOffsetsToTxn | InitProducerId);
+        let joins = (summary.joins || api == SyncGroup) && !summary.members.is_empty();
+        let applies = |fault: &SweepFault| match fault {
+            SweepFault::LostResponse => (writes && summary.acks != Some(0)) || is_part || joins || api == Fetch,
+            SweepFault::LostRequest => writes,
+            SweepFault::Refused => api == Produce,
+            SweepFault::ErrorBefore => {
+                writes && !summary.acknowledges && summary.acks.is_none_or(|_| waits_for_replicas)
+            }
+            SweepFault::ErrorAfter => api == OffsetCommit || waits_for_replicas,
+            SweepFault::SessionEnds => (is_commit || api == Fetch) && at.is_member,
+            SweepFault::Rebalance => (is_commit || api == Fetch) && at.is_member && at.is_classic,
+            SweepFault::LockExpires => summary.acknowledges && at.is_local,
+            SweepFault::TransactionTimesOut => in_transaction && at.is_local,
+            SweepFault::Fenced => in_transaction && api != TxnOffsetCommit,
+            SweepFault::KillBefore | SweepFault::KillAfter => writes && at.can_kill,
+            SweepFault::LeaderMoves => api == Produce && at.is_replicated,
+            SweepFault::LeaderDies => api == Produce && !waits_for_replicas && at.is_replicated && at.is_local,
+            SweepFault::UncleanElection => waits_for_replicas && at.is_replicated && at.is_local && at.may_be_unclean,
+            SweepFault::CoordinatorMoves => matches!(api, OffsetCommit | EndTxn) && at.is_replicated,
+        };
+        SweepFault::ALL.into_iter().map(|(fault, _)| fault).filter(applies).collect()
+    }
+
+    fn error(self, api: ApiKey) -> Option<ResponseError> {
+        match (self, api) {
+            (SweepFault::Refused, _) => Some(ResponseError::TopicAuthorizationFailed),
+            (SweepFault::ErrorBefore, ApiKey::Produce) => Some(ResponseError::NotEnoughReplicas),
+            (SweepFault::ErrorBefore, _) => Some(ResponseError::CoordinatorLoadInProgress),
+            (SweepFault::ErrorAfter, ApiKey::Produce) => Some(ResponseError::RequestTimedOut),
+            // A commit that was not replicated in time (`CoordinatorOperationExceptionHelper`).
+            (SweepFault::ErrorAfter, _) => Some(ResponseError::CoordinatorNotAvailable),
+            _ => None,
+        }
+    }
+
+    /// What happens to the request itself.
+    pub fn action(self, api: ApiKey) -> Option<Action> {
+        let when = if self == SweepFault::ErrorAfter { When::After } else { When::Before };
+        match self {
+            SweepFault::LostRequest | SweepFault::KillBefore => Some(Action::Drop(When::Before)),
+            SweepFault::LostResponse | SweepFault::KillAfter => Some(Action::Drop(When::After)),
+            _ => self.error(api).map(|error| Action::Error(error.code(), when)),
+        }
+    }
+
+    /// The rest of a sentence that begins with the request.
+    pub fn words(self, api: ApiKey) -> String {
+        let error = self.error(api).map(|error| error_name(error.code())).unwrap_or_default();
+        match (self, api == ApiKey::Fetch) {
+            (SweepFault::LostResponse, true) => "had records, but its answer was lost".into(),
+            (SweepFault::SessionEnds, true) => {
+                "had records, and the member's session ended before they were processed".into()
+            }
+            (SweepFault::Rebalance, true) => {
+                "had records, and the group began to rebalance before they were processed".into()
+            }
+            (SweepFault::LostResponse, _) => "took effect, but its answer was lost".into(),
+            (SweepFault::LostRequest, _) => "was lost with its connection".into(),
+            (SweepFault::Refused, _) => format!("was refused with {error}, which clients do not retry"),
+            (SweepFault::ErrorBefore, _) => format!("failed with {error}"),
+            (SweepFault::ErrorAfter, _) => format!("took effect, but was answered with {error}"),
+            (SweepFault::SessionEnds, _) => "came after the member's session had ended".into(),
+            (SweepFault::Rebalance, _) => "came when the group had begun to rebalance".into(),
+            (SweepFault::LockExpires, _) => "came after the locks of its records had expired".into(),
+            (SweepFault::TransactionTimesOut, _) => "came after the transaction had timed out".into(),
+            (SweepFault::Fenced, _) => "came after another producer had taken over the transactional id".into(),
+            (SweepFault::KillBefore, _) => "never arrived, because the application was killed".into(),
+            (SweepFault::KillAfter, _) => "took effect, and the application was killed before the answer".into(),
+            (SweepFault::LeaderMoves, _) => "came after the leader had moved".into(),
+            (SweepFault::LeaderDies, _) => "was accepted by a leader that died before any follower had it".into(),
+            (SweepFault::UncleanElection, _) => "was acknowledged, and then lost in an unclean election".into(),
+            (SweepFault::CoordinatorMoves, _) => "came after the coordinator had moved".into(),
+        }
+    }
+}
