@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Replaces the binary in the packages' tests, to do what the broker never should: flood its log and break a promise."""
+"""Replaces the binary in the packages' tests. Unlike the broker, it floods its log and violates a guarantee."""
 
 import json
 import sys
@@ -20,7 +20,7 @@ VERDICT = {
 
 
 class Control(BaseHTTPRequestHandler):
-    """Answers every request with the verdict."""
+    """Responds to every request with the verdict."""
 
     def do_GET(self) -> None:
         self.rfile.read(int(self.headers.get("Content-Length", 0)))

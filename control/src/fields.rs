@@ -1,6 +1,8 @@
 //! What can be sent to the control address. One table drives the checks of requests, the command line and its help.
 
 mod json;
+#[cfg(test)]
+mod packages;
 mod table;
 mod types;
 
@@ -58,7 +60,7 @@ pub fn waits() -> impl Iterator<Item = &'static Form> {
     WAITS.iter().map(|(_, form)| form)
 }
 
-/// The answer to `GET /kinds`.
+/// The response to `GET /kinds`.
 pub(crate) fn catalogue() -> Value {
     let field =
         |f: &Field| json!({"name": f.name, "about": f.about, "required": f.required, "takes": f.takes.to_string()});
@@ -101,7 +103,7 @@ impl Form {
         self.fields.iter().copied().flatten()
     }
 
-    /// A field that is `null` counts as absent.
+    /// Checks an object against the form. A field that is `null` counts as absent.
     pub(crate) fn check(&self, object: Map<String, Value>) -> Result<Values, Error> {
         let mut values = Values::default();
         for (name, value) in object {
@@ -140,7 +142,8 @@ impl Values {
         self.0.contains_key(name)
     }
 
-    /// `T` must hold every value that the field takes.
+    /// The value of a field. `T` must be able to hold every value that the field takes, or a valid value reads as
+    /// absent.
     pub(crate) fn get<T: DeserializeOwned>(&self, name: &str) -> Option<T> {
         T::deserialize(self.0.get(name)?).ok()
     }

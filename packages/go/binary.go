@@ -68,7 +68,7 @@ func cached(entry *zip.File) (string, error) {
 	return path, write(entry, path)
 }
 
-// write lets other processes see either no file or the whole one.
+// write renames a temporary file, so that other processes see either no file or the whole file.
 func write(entry *zip.File, path string) error {
 	content, err := entry.Open()
 	if err != nil {

@@ -19,8 +19,8 @@ import (
 	"time"
 )
 
-// The broker limits each call itself. This limit is for a process that is frozen.
-const answerTimeout = 2 * time.Minute
+// The broker limits each call itself. This timeout only matters if its process is frozen.
+const responseTimeout = 2 * time.Minute
 
 // This client uses no proxy, and opens a connection for each call.
 var client = http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
@@ -33,7 +33,7 @@ type Options struct {
 	Topics []string
 	// Configs are broker configurations, by Kafka's names.
 	Configs map[string]string
-	// Verify checks the broker's promises. Reset and Stop then return a [VerdictError] if the verdict is bad.
+	// Verify checks the broker's guarantees. Reset and Stop then return a [VerdictError] if the verdict is bad.
 	Verify bool
 	// TLS serves TLS, with certificates in a temporary directory.
 	TLS bool
@@ -52,6 +52,14 @@ type Options struct {
 	Binary string
 }
 
+// Topic is a topic to create. By default it has one partition, and a replica on each node, up to three.
+type Topic struct {
+	Name       string            `json:"name"`
+	Partitions int               `json:"partitions,omitempty"`
+	Replicas   int               `json:"replicas,omitempty"`
+	Configs    map[string]string `json:"configs,omitempty"`
+}
+
 // Broker is a cluster in a child process. Goroutines may share it.
 type Broker struct {
 	child    *child
@@ -65,15 +73,15 @@ type Broker struct {
 	warnedFaults sync.Map
 }
 
-// warned is an answer with warnings.
+// warned is a response with warnings.
 type warned struct{ Warnings []string }
 
 var aboutFault = regexp.MustCompile(`^Fault \d+`)
 
 // Start starts a broker on free ports, and returns when clients can connect. The context limits only the start.
 //
-// Warnings, such as about a fault that never struck, go to the standard logger. With [New] and [Broker.For] they go to
-// the test's log.
+// Warnings, such as about a fault that was never applied, go to the standard logger. With [New] and [Broker.For] they
+// go to the test's log.
 func Start(ctx context.Context, options Options) (*Broker, error) {
 	return start(ctx, options, nil)
 }
@@ -119,7 +127,7 @@ func (b *Broker) Fault(ctx context.Context, fault Fault) (Injected, error) {
 	return call[Injected](ctx, b, http.MethodPost, "/faults", fault.fields)
 }
 
-// Faults lists the faults, with how often each has struck.
+// Faults lists the faults, with how often each has been applied.
 func (b *Broker) Faults(ctx context.Context) ([]Injected, error) {
 	list, err := call[struct{ Faults []Injected }](ctx, b, http.MethodGet, "/faults", nil)
 	return list.Faults, err
@@ -150,42 +158,42 @@ func (b *Broker) State(ctx context.Context) (map[string]any, error) {
 	return call[map[string]any](ctx, b, http.MethodGet, "/state", nil)
 }
 
-// Requests lists the latest requests of clients, and older ones that a fault has struck.
+// Requests lists the latest requests of clients, and older ones that a fault was applied to.
 func (b *Broker) Requests(ctx context.Context) ([]map[string]any, error) {
-	answer, err := call[struct{ Requests []map[string]any }](ctx, b, http.MethodGet, "/requests", nil)
-	return answer.Requests, err
+	result, err := call[struct{ Requests []map[string]any }](ctx, b, http.MethodGet, "/requests", nil)
+	return result.Requests, err
 }
 
-// Timeline tells what has happened: faults, the requests that they struck, rebalances and commits.
+// Timeline lists what has happened: faults, the requests that they were applied to, rebalances and commits.
 func (b *Broker) Timeline(ctx context.Context) ([]string, error) {
-	answer, err := call[struct{ Timeline []string }](ctx, b, http.MethodGet, "/timeline", nil)
-	return answer.Timeline, err
+	result, err := call[struct{ Timeline []string }](ctx, b, http.MethodGet, "/timeline", nil)
+	return result.Timeline, err
 }
 
 // Application lists what has gone wrong for the clients. It needs Options.Verify or Options.Proxy.
-func (b *Broker) Application(ctx context.Context) ([]Mishap, error) {
-	answer, err := call[struct{ Application []Mishap }](ctx, b, http.MethodGet, "/application", nil)
-	return answer.Application, err
+func (b *Broker) Application(ctx context.Context) ([]Problem, error) {
+	result, err := call[struct{ Application []Problem }](ctx, b, http.MethodGet, "/application", nil)
+	return result.Application, err
 }
 
-// ACLs lists the least ACLs that each principal has needed since the start or the last reset.
+// ACLs lists the minimal ACLs that each principal has needed since the start or the last reset.
 func (b *Broker) ACLs(ctx context.Context) ([]ACL, error) {
-	answer, err := call[struct {
+	result, err := call[struct {
 		ACLs []ACL
 		warned
 	}](ctx, b, http.MethodGet, "/acls", nil)
-	b.warn(answer.Warnings)
-	return answer.ACLs, err
+	b.warn(result.Warnings)
+	return result.ACLs, err
 }
 
 // Verdict judges the time since the start or the last reset. It needs Options.Verify.
 func (b *Broker) Verdict(ctx context.Context) (Verdict, error) {
-	answer, err := call[struct {
+	result, err := call[struct {
 		Verdict
 		warned
 	}](ctx, b, http.MethodGet, "/verdict", nil)
-	b.warn(answer.Warnings)
-	return answer.Verdict, err
+	b.warn(result.Warnings)
+	return result.Verdict, err
 }
 
 // Reset clears all faults and empties the cluster, then creates the topics of the options and these.
@@ -198,7 +206,7 @@ func (b *Broker) Stop() (err error) {
 	b.stop.Do(func() {
 		err = b.check(context.Background())
 		if b.hasFaults.Load() {
-			// A broker that has ended has no faults.
+			// If the broker has ended, there are no faults to warn about.
 			_ = b.do(context.Background(), http.MethodGet, "/warnings", nil)
 		}
 		b.child.stop()
@@ -240,12 +248,12 @@ func (b *Broker) check(ctx context.Context) error {
 }
 
 func (b *Broker) do(ctx context.Context, method, path string, body any) error {
-	answer, err := call[warned](ctx, b, method, path, body)
-	b.warn(answer.Warnings)
+	result, err := call[warned](ctx, b, method, path, body)
+	b.warn(result.Warnings)
 	return err
 }
 
-// warn shows warnings. Several answers may warn about one fault, in other words each time.
+// warn shows warnings. Each fault gets one warning, even if later responses word it differently.
 func (b *Broker) warn(warnings []string) {
 	logf := log.Printf
 	if test := b.test.Load(); test != nil {
@@ -261,24 +269,24 @@ func (b *Broker) warn(warnings []string) {
 	}
 }
 
-func call[Answer any](ctx context.Context, b *Broker, method, path string, body any) (answer Answer, err error) {
-	// Another process may have the port by now.
+func call[Reply any](ctx context.Context, b *Broker, method, path string, body any) (result Reply, err error) {
+	// If the broker has ended, another process may have its port by now.
 	if !b.child.running() {
-		return answer, fmt.Errorf("the broker has stopped\n%s", b.Log())
+		return result, fmt.Errorf("the broker has stopped\n%s", b.Log())
 	}
 	var content []byte
 	if body != nil {
 		if content, err = json.Marshal(body); err != nil {
-			return answer, err
+			return result, err
 		}
 	}
 	given, _ := body.(fields)
 	wait, _ := given["timeout_ms"].(int64)
-	ctx, cancel := context.WithTimeout(ctx, max(answerTimeout, answerTimeout+time.Duration(wait)*time.Millisecond))
+	ctx, cancel := context.WithTimeout(ctx, max(responseTimeout, responseTimeout+time.Duration(wait)*time.Millisecond))
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, method, "http://"+b.Control()+path, bytes.NewReader(content))
 	if err != nil {
-		return answer, err
+		return result, err
 	}
 	request.Header.Set("Content-Type", "application/json")
 	if b.child.token != "" {
@@ -286,7 +294,7 @@ func call[Answer any](ctx context.Context, b *Broker, method, path string, body 
 	}
 	response, err := client.Do(request)
 	if err != nil {
-		return answer, fmt.Errorf("the broker did not answer: %w\n%s", err, b.Log())
+		return result, fmt.Errorf("the broker did not respond: %w\n%s", err, b.Log())
 	}
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusOK {
@@ -294,8 +302,8 @@ func call[Answer any](ctx context.Context, b *Broker, method, path string, body 
 		if json.NewDecoder(response.Body).Decode(refusal) != nil {
 			refusal.Message = response.Status
 		}
-		return answer, refusal
+		return result, refusal
 	}
-	err = json.NewDecoder(response.Body).Decode(&answer)
-	return answer, err
+	err = json.NewDecoder(response.Body).Decode(&result)
+	return result, err
 }

@@ -40,7 +40,7 @@ func Values(values ...string) []NewRecord {
 	return records
 }
 
-// Produce writes records, and returns when all are acknowledged. No fault on requests strikes them.
+// Produce writes records, and returns when all are acknowledged. It bypasses request faults.
 func (b *Broker) Produce(ctx context.Context, topic string, records []NewRecord) error {
 	sent := make([]fields, len(records))
 	for i, record := range records {
@@ -57,9 +57,9 @@ func (b *Broker) Records(ctx context.Context, topic string, count int) ([]Record
 		wait = min(max(time.Until(deadline)*9/10, 0), 100*time.Second)
 	}
 	query := fmt.Sprintf("topic=%s&all=true&count=%d&timeout_ms=%d", url.QueryEscape(topic), count, wait.Milliseconds())
-	answer, err := call[struct{ Records []shownRecord }](ctx, b, http.MethodGet, "/records?"+query, nil)
+	result, err := call[struct{ Records []shownRecord }](ctx, b, http.MethodGet, "/records?"+query, nil)
 	var records []Record
-	for _, shown := range answer.Records {
+	for _, shown := range result.Records {
 		record := Record{shown.Partition, shown.Offset, time.UnixMilli(shown.Timestamp), shown.Key, shown.Value, nil}
 		for _, header := range shown.Headers {
 			record.Headers = append(record.Headers, Header{header.Key, header.Value})

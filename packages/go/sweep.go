@@ -18,11 +18,11 @@ type SweepOptions struct {
 	Options
 	// Depth is the number of faults in a run: 1, which is the default, or 2.
 	Depth int
-	// AllPoints tries every fault at every request, not only at some of many alike.
+	// AllPoints tries every fault at every request, instead of sampling similar requests.
 	AllPoints bool
 	// Expect has "exactly-once" or "at-least-once" for each topic that must be as in the run without faults.
 	Expect map[string]string
-	// Spare has the beginnings of client ids that no fault strikes.
+	// Spare has the prefixes of the client ids that get no faults.
 	Spare []string
 }
 
@@ -62,7 +62,7 @@ func Sweep(t testing.TB, options SweepOptions, test func(t testing.TB, kafka *Te
 	}
 }
 
-// sweepRun is one run of a test. It keeps its failure to itself.
+// sweepRun is one run of a test. It records a failure instead of failing the real test.
 type sweepRun struct {
 	testing.TB
 	ctx      context.Context

@@ -56,17 +56,17 @@ func (b *Broker) explain(t testing.TB) {
 // ClientConfig calls [Broker.ClientConfig].
 func (b *TestBroker) ClientConfig() ClientConfig {
 	b.t.Helper()
-	answer, err := b.Broker.ClientConfig()
+	result, err := b.Broker.ClientConfig()
 	b.must(err)
-	return answer
+	return result
 }
 
 // ClientConfigFor calls [Broker.ClientConfigFor].
 func (b *TestBroker) ClientConfigFor(user string) ClientConfig {
 	b.t.Helper()
-	answer, err := b.Broker.ClientConfigFor(user)
+	result, err := b.Broker.ClientConfigFor(user)
 	b.must(err)
-	return answer
+	return result
 }
 
 // Fault calls [Broker.Fault].
@@ -126,41 +126,41 @@ func (b *TestBroker) Produce(topic string, records []NewRecord) {
 // Records calls [Broker.Records].
 func (b *TestBroker) Records(topic string, count int) []Record {
 	b.t.Helper()
-	answer, err := b.Broker.Records(context.Background(), topic, count)
+	result, err := b.Broker.Records(context.Background(), topic, count)
 	b.must(err)
-	return answer
+	return result
 }
 
 // Requests calls [Broker.Requests].
 func (b *TestBroker) Requests() []map[string]any {
 	b.t.Helper()
-	answer, err := b.Broker.Requests(context.Background())
+	result, err := b.Broker.Requests(context.Background())
 	b.must(err)
-	return answer
+	return result
 }
 
 // Timeline calls [Broker.Timeline].
 func (b *TestBroker) Timeline() []string {
 	b.t.Helper()
-	answer, err := b.Broker.Timeline(context.Background())
+	result, err := b.Broker.Timeline(context.Background())
 	b.must(err)
-	return answer
+	return result
 }
 
 // Application calls [Broker.Application].
-func (b *TestBroker) Application() []Mishap {
+func (b *TestBroker) Application() []Problem {
 	b.t.Helper()
-	answer, err := b.Broker.Application(context.Background())
+	result, err := b.Broker.Application(context.Background())
 	b.must(err)
-	return answer
+	return result
 }
 
 // ACLs calls [Broker.ACLs].
 func (b *TestBroker) ACLs() []ACL {
 	b.t.Helper()
-	answer, err := b.Broker.ACLs(context.Background())
+	result, err := b.Broker.ACLs(context.Background())
 	b.must(err)
-	return answer
+	return result
 }
 
 // Verdict calls [Broker.Verdict].

@@ -14,7 +14,7 @@ use crate::spelling::{describe, quote, unknown};
 const MAX_TEXT: usize = 1024;
 /// Items of a list, or entries of an object.
 const MAX_ITEMS: usize = 1000;
-const PARTIES: &[&str] = &["clients", "nodes", "all"];
+pub(super) const PARTIES: &[&str] = &["clients", "nodes", "all"];
 const UNITS: [(&str, f64); 5] = [("ms", 1.0), ("s", 1e3), ("m", 60e3), ("h", 3_600e3), ("d", 86_400e3)];
 
 /// The values that a field takes.

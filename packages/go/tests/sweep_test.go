@@ -48,7 +48,7 @@ func TestASweepFailsOnlyTheTestThatAFaultBreaks(t *testing.T) {
 	bw.Sweep(t, bw.SweepOptions{Options: withOrders}, atMostOnce())
 	failed := &watched{TB: t}
 	bw.Sweep(failed, bw.SweepOptions{Options: withOrders}, atMostOnce(kgo.DisableIdempotentWrite()))
-	equal(t, strings.Contains(failed.text, "its answer was lost:\n    2 copies"), true)
+	equal(t, strings.Contains(failed.text, "its response was lost:\n    2 copies"), true)
 }
 
 func TestAFailedTestShowsTheTimeLine(t *testing.T) {
@@ -61,7 +61,7 @@ func TestAFailedTestShowsTheTimeLine(t *testing.T) {
 	equal(t, kafka.Verdict().Application[0].Why, found.Why)
 	equal(t, kafka.Requests()[0]["api"], "ApiVersions")
 	failed.cleanups[0]()
-	equal(t, strings.Contains(failed.text, "Produce orders-0@0: it took effect, but got no answer"), true)
+	equal(t, strings.Contains(failed.text, "Produce orders-0@0: it took effect, but got no response"), true)
 }
 
 func TestRecordsAreWrittenAndReadWithoutAClient(t *testing.T) {

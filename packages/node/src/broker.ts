@@ -5,27 +5,26 @@
 import { Agent, type IncomingMessage, request } from "node:http";
 import { text } from "node:stream/consumers";
 
-import { parseAcl, parseMishaps, parseRecord, type ShownAcl, type ShownMishaps, type ShownRecord } from "./answers.js";
 import { Child } from "./child.js";
 import { BellwetherError, ControlError, VerdictError, warn } from "./errors.js";
+import type { Conditions, Fault, Faults } from "./faults.js";
+import { parseAcl, parseProblems, parseRecord } from "./responses.js";
+import type { ShownAcl, ShownProblems, ShownRecord } from "./responses.js";
 import { Security } from "./security.js";
 import type {
   Acl,
-  Conditions,
   Data,
-  Fault,
-  Faults,
   KafkaJSConfig,
   KafkaRecord,
   LibrdkafkaConfig,
-  Mishap,
   Options,
+  Problem,
   TopicOptions,
   Verdict,
 } from "./types.js";
 
-/** The broker limits each call itself. This limit is for a process that is frozen. */
-const ANSWER_MS = 120_000;
+/** The broker limits each call itself. This timeout only matters if its process is frozen. */
+const RESPONSE_MS = 120_000;
 /** Unlike the global agent, this one never uses a proxy. It opens a connection for each call. */
 const agent = new Agent();
 
@@ -104,7 +103,7 @@ export class Broker {
     return this.#call("POST", "/faults", { ...fields, kind });
   }
 
-  /** Lists the faults, with how often each has struck. */
+  /** Lists the faults, with how often each has been applied. */
   async faults(): Promise<Fault[]> {
     return (await this.#call<{ faults: Fault[] }>("GET", "/faults")).faults;
   }
@@ -123,7 +122,7 @@ export class Broker {
     this.#warn(await this.#call("POST", "/wait", { ...fields, until, fault: idOf(fault) }));
   }
 
-  /** Writes a record for each value, and resolves when all are acknowledged. No fault on requests strikes them. */
+  /** Writes a record for each value, and resolves when all are acknowledged. It bypasses request faults. */
   async produce(
     topic: string,
     values: Data | readonly Data[],
@@ -137,16 +136,16 @@ export class Broker {
   /** Resolves to a topic's committed records, by partition and offset, once there are at least `count`. */
   async records(topic: string, { count = 0, timeoutMs = 10_000 } = {}): Promise<KafkaRecord[]> {
     const query = `topic=${encodeURIComponent(topic)}&all=true&count=${count}&timeout_ms=${timeoutMs}`;
-    const answer = await this.#call<{ records: ShownRecord[] }>("GET", `/records?${query}`, undefined, timeoutMs);
-    return answer.records.map(parseRecord);
+    const result = await this.#call<{ records: ShownRecord[] }>("GET", `/records?${query}`, undefined, timeoutMs);
+    return result.records.map(parseRecord);
   }
 
-  /** Lists the latest requests of clients, and older ones that a fault has struck. */
+  /** Lists the latest requests of clients, and older ones that a fault was applied to. */
   async requests(): Promise<Record<string, unknown>[]> {
     return (await this.#call<{ requests: Record<string, unknown>[] }>("GET", "/requests")).requests;
   }
 
-  /** Tells what has happened: faults, the requests that they struck, rebalances and commits. */
+  /** Lists what has happened: faults, the requests that they were applied to, rebalances and commits. */
   async timeline(): Promise<string[]> {
     return (await this.#call<{ timeline: string[] }>("GET", "/timeline")).timeline;
   }
@@ -169,19 +168,19 @@ export class Broker {
   }
 
   /** Lists what has gone wrong for the clients. Needs `verify` or `proxy`. */
-  async application(): Promise<Mishap[]> {
-    return parseMishaps(await this.#call("GET", "/application"));
+  async application(): Promise<Problem[]> {
+    return parseProblems(await this.#call("GET", "/application"));
   }
 
-  /** Lists the least ACLs that each principal has needed since the start or the last reset. */
+  /** Lists the minimal ACLs that each principal has needed since the start or the last reset. */
   async acls(): Promise<Acl[]> {
-    const answer = await this.#call<{ acls: ShownAcl[] } & Warned>("GET", "/acls");
-    this.#warn(answer);
-    return answer.acls.map(parseAcl);
+    const result = await this.#call<{ acls: ShownAcl[] } & Warned>("GET", "/acls");
+    this.#warn(result);
+    return result.acls.map(parseAcl);
   }
 
   /** @internal */
-  post<Answer>(path: string, body: object): Promise<Answer> {
+  post<Reply>(path: string, body: object): Promise<Reply> {
     return this.#call("POST", path, body);
   }
 
@@ -198,11 +197,13 @@ export class Broker {
 
   /** Judges the time since the start or the last reset. Needs `verify`. */
   async verdict(): Promise<Verdict> {
-    type Renamed = ShownMishaps & { not_promised: Verdict["notPromised"] };
-    type Answer = Omit<Verdict, "notPromised" | "application"> & Warned & Renamed;
-    const { not_promised: notPromised, ...rest } = await this.#call<Answer>("GET", "/verdict");
+    type Renamed = ShownProblems & { not_promised: Verdict["notPromised"]; not_guaranteed?: unknown };
+    type Reply = Omit<Verdict, "notPromised" | "application"> & Warned & Renamed;
+    const { not_promised: notPromised, ...rest } = await this.#call<Reply>("GET", "/verdict");
+    // The broker sends the same list under two names.
+    delete rest.not_guaranteed;
     this.#warn(rest);
-    return { ...rest, notPromised, application: parseMishaps(rest) };
+    return { ...rest, notPromised, application: parseProblems(rest) };
   }
 
   /** Returns the last 64 KiB of the broker's log. */
@@ -225,7 +226,7 @@ export class Broker {
       await this.#check();
     } finally {
       this.#verify = false;
-      // A broker that has ended has no faults.
+      // If the broker has ended, there are no faults to warn about.
       if (this.#hasFaults) this.#warn(await this.#call<Warned>("GET", "/warnings").catch(() => ({})));
       await this.#child.stop();
       this.#security.close();
@@ -242,7 +243,7 @@ export class Broker {
     if (!verdict.ok) throw new VerdictError(verdict);
   }
 
-  /** Shows an answer's warnings. Several answers may warn about one fault, in other words each time. */
+  /** Shows a response's warnings. Each fault gets one warning, even if later responses word it differently. */
   #warn({ warnings = [] }: Warned): void {
     for (const warning of warnings) {
       const [fault] = /^Fault \d+/.exec(warning) ?? [];
@@ -251,27 +252,27 @@ export class Broker {
     }
   }
 
-  async #call<Answer>(method: string, path: string, body?: object, waitMs = 0): Promise<Answer> {
-    // Another process may have the port by now.
+  async #call<Reply>(method: string, path: string, body?: object, waitMs = 0): Promise<Reply> {
+    // If the broker has ended, another process may have its port by now.
     if (!this.#child.running) throw new BellwetherError(`the broker has stopped\n${this.log()}`);
     const content = body && JSON.stringify(snakeCase(body));
     const { timeoutMs = waitMs }: { timeoutMs?: number } = body ?? {};
-    // The broker explains what is wrong with any other value.
+    // Any other timeout is invalid. It is sent anyway, so that the broker can explain the mistake.
     const ms = Number.isInteger(timeoutMs) && timeoutMs > 0 && timeoutMs < 2 ** 30 ? timeoutMs : 0;
     const { token } = this.#child;
     const headers = { "Content-Type": "application/json", ...(token && { Authorization: `Bearer ${token}` }) };
-    const options = { method, agent, headers, signal: AbortSignal.timeout(ANSWER_MS + ms) };
-    let response, answer;
+    const options = { method, agent, headers, signal: AbortSignal.timeout(RESPONSE_MS + ms) };
+    let response, result;
     try {
       response = await new Promise<IncomingMessage>((resolve, reject) => {
         request(`http://${this.control}${path}`, options, resolve).on("error", reject).end(content);
       });
-      answer = JSON.parse(await text(response)) as Answer & { error: string };
+      result = JSON.parse(await text(response)) as Reply & { error: string };
     } catch (cause) {
-      throw new BellwetherError(`the broker did not answer ${method} ${path}\n${this.log()}`, { cause });
+      throw new BellwetherError(`the broker did not respond ${method} ${path}\n${this.log()}`, { cause });
     }
-    if (response.statusCode !== 200) throw new ControlError(answer.error, response.statusCode ?? 0);
-    return answer;
+    if (response.statusCode !== 200) throw new ControlError(result.error, response.statusCode ?? 0);
+    return result;
   }
 }
 

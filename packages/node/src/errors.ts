@@ -21,7 +21,7 @@ export class ControlError extends BellwetherError {
   }
 }
 
-/** The broker broke a promise, or the check was incomplete. */
+/** The broker violated a guarantee, or the check was incomplete. */
 export class VerdictError extends BellwetherError {
   constructor(readonly verdict: Verdict) {
     super([verdict.summary, ...verdict.violations.map((violation) => violation.why)].join("\n"));
@@ -31,7 +31,7 @@ export class VerdictError extends BellwetherError {
 /** A sweep found a failure, or could not run. The message is its report. */
 export class SweepError extends BellwetherError {}
 
-/** Says that a test may check less than it seems to. */
+/** Warns that a test may check less than it seems to. */
 export function warn(message: string): void {
   process.emitWarning(message, "BellwetherWarning");
 }

@@ -12,7 +12,7 @@ export interface Options {
   topics?: readonly string[];
   /** Broker configurations. */
   configs?: Configs;
-  /** Checks the broker's promises. `reset` and `stop` then throw a VerdictError if the verdict is bad. */
+  /** Checks the broker's guarantees. `reset` and `stop` then throw a VerdictError if the verdict is bad. */
   verify?: boolean;
   /** Serves TLS. The certificates are in this directory, or with `true` in a temporary one. */
   tls?: boolean | string;
@@ -33,11 +33,11 @@ export interface SweepOptions extends Options {
   nodes?: number;
   /** The number of faults in a run, by default 1. */
   depth?: 1 | 2;
-  /** Tries every fault at every request, not only at some of many alike. */
+  /** Tries every fault at every request, instead of sampling similar requests. */
   allPoints?: boolean;
   /** Topics whose committed records must be as in the run without faults. */
   expect?: Record<string, "exactly-once" | "at-least-once">;
-  /** No fault strikes clients whose ids begin like this. */
+  /** Clients whose ids have such a prefix get no faults. */
   spare?: readonly string[];
 }
 
@@ -72,98 +72,6 @@ export interface TopicOptions {
   configs?: Configs;
 }
 
-/** Chooses a node: by its id, as a partition's leader, or as a coordinator. */
-export interface NodeChoice {
-  node?: number;
-  topic?: string;
-  partition?: number;
-  group?: string;
-  transactionalId?: string;
-}
-
-export interface NodeFault extends NodeChoice {
-  /** Ends the fault after this time. */
-  forMs?: number;
-}
-
-/** Chooses the requests that match all given fields. */
-export interface RequestFault extends NodeFault {
-  /** Kafka's name, such as Produce. */
-  api?: string;
-  clientId?: string;
-  /** Strikes this often. By default it strikes every match. */
-  times?: number;
-  /** Begins with this match, counted from 1. */
-  fromRequest?: number;
-  probability?: number;
-  seed?: number;
-}
-
-export interface TimedRequestFault extends RequestFault {
-  /** Whether it strikes before the request takes effect, which is the default, or after. */
-  when?: "before" | "after";
-}
-
-export interface UserFault {
-  /** By default it strikes all clients. */
-  user?: string;
-  /** Ends the fault after this time. */
-  forMs?: number;
-}
-
-/** Chooses at most one resource, and an operation. By default it denies all. */
-export interface PermissionFault extends UserFault {
-  topic?: string;
-  group?: string;
-  transactionalId?: string;
-  operation?: "Read" | "Write" | "Create" | "Delete" | "Alter" | "Describe" | "DescribeConfigs" | "AlterConfigs";
-}
-
-/** The kinds of faults, with their fields. */
-export interface Faults {
-  stop: NodeFault;
-  kill: NodeFault & { loseUnflushed?: boolean };
-  pause: NodeFault;
-  cut: NodeFault & { from?: "clients" | "nodes" | "all" | number[]; direction?: "both" | "in" | "out" };
-  "disk-full": NodeFault;
-  "disk-slow": NodeFault & { ms: number };
-  restart: NodeChoice & { timeoutMs?: number };
-  resume: NodeChoice;
-  error: TimedRequestFault & { error: string | number };
-  delay: TimedRequestFault & { ms: number };
-  throttle: RequestFault & { ms: number };
-  drop: TimedRequestFault;
-  hang: TimedRequestFault;
-  count: RequestFault;
-  "expire-credential": UserFault;
-  "withdraw-permission": PermissionFault;
-  elect: { topic: string; partition?: number; leader?: number; unclean?: boolean };
-  "move-coordinator": ({ group: string } | { transactionalId: string }) & { to?: number };
-  "end-session": { group: string; member?: string; clientId?: string } | { node: number };
-  jump: { ms: number };
-}
-
-/** The conditions of a wait, with their fields. */
-export interface Conditions {
-  struck: { fault?: Fault | number; times?: number };
-  stable: { group: string; members?: number };
-  topic: { topic: string };
-  "in-sync": { topic: string; partition?: number; replicas?: number };
-  leader: { topic: string; partition?: number; node?: number };
-  consumed: { group: string; topic: string };
-  ready: { node?: number };
-}
-
-/** A fault at the time of the call that returned it. */
-export interface Fault {
-  id: number;
-  kind: keyof Faults;
-  /** The node that it applies to, if any. */
-  node?: number;
-  struck: number;
-  active: boolean;
-}
-
 /** An ACL that a principal has needed. */
 export interface Acl {
   principal: string;
@@ -193,7 +101,7 @@ export interface KafkaRecord {
 }
 
 /** Something that went wrong for a client, such as a record that its retry appended twice. */
-export interface Mishap {
+export interface Problem {
   kind: string;
   clientId: string;
   topic: string | null;
@@ -203,7 +111,10 @@ export interface Mishap {
   why: string;
 }
 
-/** Whether the broker kept its promises. An incomplete check is never `ok`. */
+/** @deprecated Renamed to `Problem`. */
+export type Mishap = Problem;
+
+/** Whether the broker kept its guarantees. An incomplete check is never `ok`. */
 export interface Verdict {
   ok: boolean;
   complete: boolean;
@@ -214,5 +125,5 @@ export interface Verdict {
   lost: { topic: string; partition: number; records: number }[];
   summary: string;
   /** What went wrong for the clients. It leaves the verdict `ok`. */
-  application?: Mishap[];
+  application?: Problem[];
 }

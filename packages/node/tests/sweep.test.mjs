@@ -24,7 +24,7 @@ test("a sweep fails only the test that a fault breaks", async () => {
   await sweep(options, async (kafka) => assert.ok((await write(kafka)) <= 2));
   const failed = sweep(options, async (kafka) => assert.ok((await write(kafka)) <= 1, "too many"));
   await assert.rejects(failed, SweepError);
-  await assert.rejects(failed, /1st Produce to orders .* its answer was lost:\n.*too many/);
+  await assert.rejects(failed, /1st Produce to orders .* its response was lost:\n.*too many/);
 });
 
 test("a failed test shows the time line, and the verdict names the record", async (t) => {

@@ -92,7 +92,7 @@ def test_a_fault_that_never_struck_is_blamed_on_its_test(pytester: pytest.Pytest
     """)
     warnings = warnings_of(pytester, 5, *args)
     assert [test for test, _ in warnings] == ["test_shared", "test_session", "test_cleared"]
-    assert all(f"'{test.removeprefix('test_')}') never struck" in text for test, text in warnings)
+    assert all(f"'{test.removeprefix('test_')}') was never applied" in text for test, text in warnings)
 
 
 def test_two_different_brokers_get_a_warning(pytester: pytest.Pytester) -> None:

@@ -61,5 +61,5 @@ def test_the_option_passes_over_a_test_without_clients(pytester: pytest.Pytester
 
 def test_a_failed_test_shows_the_time_line(pytester: pytest.Pytester) -> None:
     pytester.makepyfile(TESTS)
-    lines = ["*Kafka time line*", "*fault 1: drop*", "*shop: Produce orders-0@0: it took effect, but got no answer*"]
+    lines = ["*Kafka time line*", "*fault 1: drop*", "*shop: Produce orders-0@0: it took effect, but got no response*"]
     pytester.runpytest("-k", "test_own_fault").stdout.fnmatch_lines(lines)

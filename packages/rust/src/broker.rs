@@ -14,15 +14,15 @@ use serde_json::{Value, json};
 
 use crate::child::{Child, default_binary, warn};
 use crate::security::{self, Directory, Security, User};
-use crate::{Acl, Error, Fault, Injected, Mishap, Topic, Until, Verdict, answers};
+use crate::{Acl, Error, Fault, Injected, Problem, Topic, Until, Verdict, responses};
 
-/// The broker limits each call itself. This limit is for a process that is frozen.
-const ANSWER_WITHIN: Duration = Duration::from_secs(120);
+/// The broker limits each call itself. This timeout only matters if its process is frozen.
+const RESPOND_WITHIN: Duration = Duration::from_secs(120);
 
 /// A Kafka cluster in a child process. Threads may share it. Dropping it stops it.
 pub struct Broker {
     child: Child,
-    /// After the child, so that the certificates outlive it.
+    /// Declared after `child`, so that the certificates are removed only after the process has ended.
     security: Security,
     verify: bool,
     has_faults: AtomicBool,
@@ -59,7 +59,7 @@ impl Builder {
         self.arg(format!("-c{name}={value}"))
     }
 
-    /// Checks the broker's promises. If the verdict is bad, a reset or a stop then fails, and a drop panics.
+    /// Checks the broker's guarantees. If the verdict is bad, a reset or a stop then fails, and a drop panics.
     pub fn verify(self) -> Self {
         Self { verify: true, ..self }
     }
@@ -169,12 +169,12 @@ impl Broker {
     /// Injects a fault, and returns when it is in effect.
     pub fn fault(&self, fault: Fault) -> Result<Injected, Error> {
         self.has_faults.store(true, Ordering::Relaxed);
-        self.call("POST", "/faults", Some(fault.0), answers::injected)
+        self.call("POST", "/faults", Some(fault.0), responses::injected)
     }
 
-    /// Lists the faults, with how often each has struck.
+    /// Lists the faults, with how often each has been applied.
     pub fn faults(&self) -> Result<Vec<Injected>, Error> {
-        self.call("GET", "/faults", None, |json| answers::list(&json["faults"], answers::injected))
+        self.call("GET", "/faults", None, |json| responses::list(&json["faults"], responses::injected))
     }
 
     /// Ends a fault: its node starts, resumes or reconnects.
@@ -195,28 +195,28 @@ impl Broker {
     /// Like [`Broker::wait`], but the runtime's other tasks go on meanwhile.
     pub async fn wait_async(&self, until: Until) -> Result<(), Error> {
         let (control, token) = (self.control().to_owned(), self.child.token.clone());
-        let answer = in_thread(move || exchange(&control, token.as_deref(), "POST", "/wait", Some(until.0))).await;
-        self.read("POST", "/wait", answer, |json| self.warn(json))
+        let response = in_thread(move || exchange(&control, token.as_deref(), "POST", "/wait", Some(until.0))).await;
+        self.read("POST", "/wait", response, |json| self.warn(json))
     }
 
-    /// The latest requests of clients, and older ones that a fault has struck.
+    /// The latest requests of clients, and older ones that a fault was applied to.
     pub fn requests(&self) -> Result<Vec<Value>, Error> {
         self.call("GET", "/requests", None, |json| json["requests"].as_array().cloned())
     }
 
-    /// What has happened: faults, the requests that they struck, rebalances and commits.
+    /// What has happened: faults, the requests that they were applied to, rebalances and commits.
     pub fn timeline(&self) -> Result<Vec<String>, Error> {
-        self.call("GET", "/timeline", None, |json| answers::list(&json["timeline"], answers::text))
+        self.call("GET", "/timeline", None, |json| responses::list(&json["timeline"], responses::text))
     }
 
     /// What has gone wrong for the clients. Needs [`Builder::verify`] or [`Builder::proxy`].
-    pub fn application(&self) -> Result<Vec<Mishap>, Error> {
-        self.call("GET", "/application", None, |json| answers::list(&json["application"], answers::mishap))
+    pub fn application(&self) -> Result<Vec<Problem>, Error> {
+        self.call("GET", "/application", None, |json| responses::list(&json["application"], responses::problem))
     }
 
-    /// The least ACLs that each principal has needed since the start or the last reset.
+    /// The minimal ACLs that each principal has needed since the start or the last reset.
     pub fn acls(&self) -> Result<Vec<Acl>, Error> {
-        self.call("GET", "/acls", None, |json| self.warn(json).and(answers::list(&json["acls"], answers::acl)))
+        self.call("GET", "/acls", None, |json| self.warn(json).and(responses::list(&json["acls"], responses::acl)))
     }
 
     /// Creates a topic, and returns when it is usable.
@@ -231,7 +231,7 @@ impl Broker {
 
     /// Judges the time since the start or the last reset. Needs [`Builder::verify`].
     pub fn verdict(&self) -> Result<Verdict, Error> {
-        self.call("GET", "/verdict", None, |json| self.warn(json).and(answers::verdict(json)))
+        self.call("GET", "/verdict", None, |json| self.warn(json).and(responses::verdict(json)))
     }
 
     /// The last 64 KiB of the broker's log.
@@ -260,10 +260,10 @@ impl Broker {
         }
     }
 
-    /// Shows an answer's warnings. Several answers may warn about one fault, in other words each time.
-    fn warn(&self, answer: &Value) -> Option<()> {
+    /// Shows a response's warnings. Each fault gets one warning, even if later responses word it differently.
+    fn warn(&self, response: &Value) -> Option<()> {
         let mut warned = self.warned_faults.lock().unwrap_or_else(PoisonError::into_inner);
-        for warning in answer["warnings"].as_array().into_iter().flatten() {
+        for warning in response["warnings"].as_array().into_iter().flatten() {
             let warning = warning.as_str()?;
             let fault = warning.strip_prefix("Fault ").and_then(|rest| rest.split(' ').next()?.parse().ok());
             if fault.is_none_or(|id| warned.insert(id)) {
@@ -287,17 +287,17 @@ impl Broker {
         &self,
         method: &str,
         path: &str,
-        answer: Result<(u16, String), ureq::Error>,
+        response: Result<(u16, String), ureq::Error>,
         read: impl FnOnce(&Value) -> Option<T>,
     ) -> Result<T, Error> {
         let failed = |why: String| Error::NoAnswer(format!("{method} {path} failed: {why}\n{}", self.log()));
-        let (status, text) = answer.map_err(|e| failed(e.to_string()))?;
+        let (status, text) = response.map_err(|e| failed(e.to_string()))?;
         let json = serde_json::from_str::<Value>(&text).unwrap_or_default();
         if status != 200 {
             self.has_timed_out.fetch_or(status == 504, Ordering::Relaxed);
             return Err(Error::Control { status, message: json["error"].as_str().unwrap_or(&text).to_owned() });
         }
-        read(&json).ok_or_else(|| failed(format!("unexpected answer {text}")))
+        read(&json).ok_or_else(|| failed(format!("unexpected response {text}")))
     }
 }
 
@@ -313,7 +313,7 @@ fn exchange(
     let wait =
         Duration::from_millis(body.as_ref().and_then(|body| body["timeout_ms"].as_u64()).or(in_query).unwrap_or(0));
     let config = ureq::Agent::config_builder().proxy(None).http_status_as_error(false);
-    let agent = config.timeout_global(Some(ANSWER_WITHIN + wait)).build().new_agent();
+    let agent = config.timeout_global(Some(RESPOND_WITHIN + wait)).build().new_agent();
     let mut request = ureq::http::Request::builder().method(method).uri(format!("http://{control}{path}"));
     if let Some(token) = token {
         request = request.header("Authorization", format!("Bearer {token}"));
@@ -349,7 +349,7 @@ impl Drop for Broker {
             eprintln!("Kafka time line:\n{}", lines.join("\n"));
         }
         if *self.has_faults.get_mut() {
-            // A broker that has ended has no faults.
+            // If the broker has ended, there are no faults to warn about.
             let _ = self.call("GET", "/warnings", None, |json| self.warn(json));
         }
         if !std::thread::panicking()

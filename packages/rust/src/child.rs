@@ -61,7 +61,7 @@ impl Child {
         let (address, control) = (field("bootstrap="), field("control="));
         let child = Child { address, control, token, log: log.clone(), process, ended };
         if child.control.is_empty() {
-            // This completes the log.
+            // Dropping the child waits for the end of its log.
             drop(child);
             return Err(Error::Start(format!("{program} did not become ready:\n{}", log.text())));
         }
@@ -123,7 +123,7 @@ fn until_ready(stdout: process::ChildStdout) -> (Vec<String>, String) {
     (warnings, String::new())
 }
 
-/// Says that a test may check less than it seems to. `cargo test` would hide `eprintln!` in a test that passes.
+/// Warns that a test may check less than it seems to. `cargo test` would hide `eprintln!` in a test that passes.
 pub(crate) fn warn(warning: &str) {
     let thread = thread::current();
     let line = format!("bellwether: warning in '{}': {warning}\n", thread.name().unwrap_or("a thread"));

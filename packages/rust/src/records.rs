@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::{Broker, Error, answers};
+use crate::{Broker, Error, responses};
 
 /// A record of a topic.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -58,7 +58,7 @@ impl From<&str> for NewRecord {
 }
 
 impl Broker {
-    /// Writes records, and returns when all are acknowledged. No fault on requests strikes them.
+    /// Writes records, and returns when all are acknowledged. It bypasses request faults.
     pub fn produce(&self, topic: &str, records: impl IntoIterator<Item = impl Into<NewRecord>>) -> Result<(), Error> {
         let object = |record: NewRecord| if record.0.is_null() { json!({}) } else { record.0 };
         let records: Value = records.into_iter().map(Into::into).map(object).collect();
@@ -69,7 +69,7 @@ impl Broker {
     pub fn records(&self, topic: &str, count: usize, within: Duration) -> Result<Vec<Record>, Error> {
         let topic: String = topic.bytes().map(|byte| format!("%{byte:02X}")).collect();
         let path = format!("/records?topic={topic}&all=true&count={count}&timeout_ms={}", within.as_millis());
-        self.call("GET", &path, None, |json| answers::list(&json["records"], record))
+        self.call("GET", &path, None, |json| responses::list(&json["records"], record))
     }
 }
 
@@ -78,14 +78,14 @@ fn hex(bytes: &[u8]) -> Value {
 }
 
 fn record(json: &Value) -> Option<Record> {
-    let header = |header: &Value| Some((answers::text(&header["key"])?, bytes(&header["value"])));
+    let header = |header: &Value| Some((responses::text(&header["key"])?, bytes(&header["value"])));
     Some(Record {
         partition: json["partition"].as_i64()?.try_into().ok()?,
         offset: json["offset"].as_i64()?,
         timestamp: json["timestamp"].as_i64()?,
         key: bytes(&json["key"]),
         value: bytes(&json["value"]),
-        headers: answers::list(&json["headers"], header)?,
+        headers: responses::list(&json["headers"], header)?,
     })
 }
 

@@ -6,7 +6,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use serde_json::{Value, json};
 
-use crate::{Broker, Builder, Error, answers};
+use crate::{Broker, Builder, Error, responses};
 
 /// Characters of a failure that the broker gets.
 const OUTPUT: usize = 8000;
@@ -27,7 +27,7 @@ impl Sweep {
         Self { depth: Some(depth), ..self }
     }
 
-    /// Tries every fault at every request, not only at some of many alike.
+    /// Tries every fault at every request, instead of sampling similar requests.
     pub fn all_points(self) -> Self {
         Self { all_points: true, ..self }
     }
@@ -44,7 +44,7 @@ impl Sweep {
         self
     }
 
-    /// No fault strikes clients whose ids begin like this.
+    /// Clients whose ids have such a prefix get no faults.
     pub fn spare(mut self, client_id: &str) -> Self {
         self.spare.push(client_id.to_owned());
         self
@@ -54,6 +54,17 @@ impl Sweep {
 impl Builder {
     /// Runs a test, and then again with each fault that Kafka could cause at each of its requests. Each run gets an empty
     /// cluster, by default of three nodes, and must close its clients. A run fails with an error or a panic.
+    ///
+    /// This example needs the `bellwether` binary, so it is only compiled:
+    ///
+    /// ```no_run
+    /// use bellwether_testing::{Broker, Sweep};
+    ///
+    /// # fn place_an_order(_bootstrap: &str) -> std::io::Result<()> { Ok(()) }
+    /// let sweep = Sweep::default().exactly_once("orders");
+    /// Broker::builder().topic("orders").sweep(sweep, |kafka| place_an_order(kafka.address()))?;
+    /// # Ok::<(), bellwether_testing::Error>(())
+    /// ```
     pub fn sweep<E: Debug>(
         mut self,
         sweep: Sweep,
@@ -73,7 +84,7 @@ impl Builder {
             step = post("/sweep/next", json!({"failure": failure}))?;
         }
         if step["ok"] != true {
-            return Err(Error::Sweep(answers::text(&step["text"]).unwrap_or_else(|| step.to_string())));
+            return Err(Error::Sweep(responses::text(&step["text"]).unwrap_or_else(|| step.to_string())));
         }
         kafka.stop()
     }

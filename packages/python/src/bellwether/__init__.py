@@ -5,7 +5,11 @@ Call `start`, or ask pytest for the `kafka` fixture.
 
 from ._broker import Broker, start
 from ._errors import BellwetherError, BellwetherWarning, ControlError, StartError, VerdictError, WaitTimeout
-from ._types import Acl, Fault, Finding, Loss, Mishap, Record, Verdict
+from ._faults import Fault
+from ._types import Acl, Finding, Loss, Problem, Record, Verdict
+
+# The released name of Problem.
+Mishap = Problem
 
 __all__ = [
     "Acl",
@@ -17,6 +21,7 @@ __all__ = [
     "Finding",
     "Loss",
     "Mishap",
+    "Problem",
     "Record",
     "StartError",
     "Verdict",

@@ -14,23 +14,19 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from urllib.parse import urlencode
 
 from ._errors import BellwetherError, ControlError, VerdictError, WaitTimeout, warn
+from ._faults import Fault, FaultFields, Kind, Until, WaitFields
 from ._process import Process
 from ._security import Security, Users
 from ._types import (
     Acl,
     Client,
     Configs,
-    Fault,
-    FaultFields,
-    Kind,
-    Mishap,
+    Problem,
     Record,
-    Until,
     Verdict,
-    WaitFields,
     parse_acl,
     parse_fault,
-    parse_mishaps,
+    parse_problems,
     parse_record,
     parse_verdict,
 )
@@ -38,8 +34,8 @@ from ._types import (
 if TYPE_CHECKING:
     from typing_extensions import Unpack
 
-# The broker limits each call itself. This limit is for a process that is frozen.
-_ANSWER_SECONDS = 120
+# The broker limits each call itself. This timeout only matters if its process is frozen.
+_RESPONSE_SECONDS = 120
 
 _Result = TypeVar("_Result")
 
@@ -63,7 +59,7 @@ def start(
         nodes: The size of the cluster. Several nodes replicate their topics and fail over quickly.
         topics: Topics that exist at the start and after each reset, each as NAME[:PARTITIONS[:REPLICAS]].
         configs: Broker configurations, by Kafka's names.
-        verify: Checks the broker's promises. `reset` and `stop` then raise VerdictError if the verdict is bad.
+        verify: Checks the broker's guarantees. `reset` and `stop` then raise VerdictError if the verdict is bad.
         tls: Serves TLS. The certificates are in this directory, or with True in a temporary one.
         sasl: Demands a login with this mechanism: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER.
         users: Passwords by user name.
@@ -134,7 +130,7 @@ class Broker:
         return fault
 
     def faults(self) -> list[Fault]:
-        """Lists the faults, with how often each has struck."""
+        """Lists the faults, with how often each has been applied."""
         return [parse_fault(fault) for fault in self._call("GET", "/faults")["faults"]]
 
     def clear(self, fault: Fault | int | None = None) -> None:
@@ -153,7 +149,7 @@ class Broker:
     def produce(
         self, topic: str, *values: str | bytes | None, key: str | bytes | None = None, partition: int | None = None
     ) -> None:
-        """Writes a record for each value, and returns when all are acknowledged. No fault on requests strikes them."""
+        """Writes a record for each value, and returns when all are acknowledged. It bypasses request faults."""
         records = [{"key": _data(key), "value": _data(value)} for value in values]
         self._call("POST", "/records", {"topic": topic, "partition": partition, "records": records})
 
@@ -167,22 +163,22 @@ class Broker:
         return await _in_thread(lambda: self.records(topic, count, timeout_ms=timeout_ms))
 
     def requests(self) -> list[dict[str, Any]]:
-        """Lists the latest requests of clients, and older ones that a fault has struck."""
+        """Lists the latest requests of clients, and older ones that a fault was applied to."""
         return list(self._call("GET", "/requests")["requests"])
 
     def timeline(self) -> list[str]:
-        """Tells what has happened: faults, the requests that they struck, rebalances and commits."""
+        """Lists what has happened: faults, the requests that they were applied to, rebalances and commits."""
         return list(self._call("GET", "/timeline")["timeline"])
 
-    def application(self) -> list[Mishap]:
+    def application(self) -> list[Problem]:
         """Lists what has gone wrong for the clients. Needs `verify` or `proxy`."""
-        return parse_mishaps(self._call("GET", "/application"))
+        return parse_problems(self._call("GET", "/application"))
 
     def acls(self) -> list[Acl]:
-        """Lists the least ACLs that each principal has needed since the start or the last reset."""
-        answer = self._call("GET", "/acls")
-        self._warn(answer)
-        return [parse_acl(acl) for acl in answer["acls"]]
+        """Lists the minimal ACLs that each principal has needed since the start or the last reset."""
+        response = self._call("GET", "/acls")
+        self._warn(response)
+        return [parse_acl(acl) for acl in response["acls"]]
 
     def topic(
         self, name: str, partitions: int = 1, *, replicas: int | None = None, configs: Configs | None = None
@@ -197,9 +193,9 @@ class Broker:
 
     def verdict(self) -> Verdict:
         """Judges the time since the start or the last reset. Needs `verify`."""
-        answer = self._call("GET", "/verdict")
-        self._warn(answer)
-        return parse_verdict(answer)
+        response = self._call("GET", "/verdict")
+        self._warn(response)
+        return parse_verdict(response)
 
     def log(self) -> str:
         """Returns the last 64 KiB of the broker's log."""
@@ -218,7 +214,7 @@ class Broker:
             return
         try:
             self._check()
-            self._warn_of_standing_faults()
+            self._warn_of_unapplied_faults()
         finally:
             self._process.stop()
 
@@ -237,22 +233,22 @@ class Broker:
             if not verdict.ok:
                 raise VerdictError(str(verdict))
 
-    def _warn_of_standing_faults(self) -> None:
+    def _warn_of_unapplied_faults(self) -> None:
         if self._last_fault:
-            # A broker that has ended has no faults.
+            # If the broker has ended, there are no faults to warn about.
             with suppress(BellwetherError):
                 self._warn(self._call("GET", "/warnings"))
 
-    def _warn(self, answer: Mapping[str, Any]) -> None:
-        """Shows an answer's warnings. Several answers may warn about one fault, in other words each time."""
+    def _warn(self, response: Mapping[str, Any]) -> None:
+        """Shows a response's warnings. Each fault gets one warning, even if later responses word it differently."""
         new = []
-        for warning in answer.get("warnings", ()):
+        for warning in response.get("warnings", ()):
             if fault := re.match(r"Fault \d+", warning):
                 if fault[0] in self._warned_faults:
                     continue
                 self._warned_faults.add(fault[0])
             new.append(warning)
-        # Last, because a filter may turn the first of them into an exception.
+        # Warn only after all faults are noted, because a filter may turn the first warning into an exception.
         for warning in new:
             warn(warning)
 
@@ -260,28 +256,28 @@ class Broker:
         self, method: str, path: str, body: Mapping[str, object] | None = None, timeout_ms: object = None
     ) -> dict[str, Any]:
         __tracebackhide__ = True
-        # Another process may have the port by now.
+        # If the broker has ended, another process may have its port by now.
         if not self.running:
             raise BellwetherError(f"the broker has stopped\n{self.log()}")
         timeout_ms = (body or {}).get("timeout_ms", timeout_ms)
-        # The broker explains what is wrong with any other value.
+        # Any other timeout is invalid. It is sent anyway, so that the broker can explain the mistake.
         seconds = timeout_ms / 1000 if isinstance(timeout_ms, (int, float)) and 0 < timeout_ms < 2**30 else 0
         content = "" if body is None else json.dumps(body)
         try:
-            status, answer = _exchange(self._process, f"{method} {path}", content, _ANSWER_SECONDS + seconds)
+            status, response = _exchange(self._process, f"{method} {path}", content, _RESPONSE_SECONDS + seconds)
         except (OSError, ValueError) as error:
-            raise BellwetherError(f"the broker did not answer {method} {path}: {error}\n{self.log()}") from error
+            raise BellwetherError(f"the broker did not respond {method} {path}: {error}\n{self.log()}") from error
         if status != HTTPStatus.OK:
             kind = WaitTimeout if status == HTTPStatus.GATEWAY_TIMEOUT else ControlError
-            raise kind(answer["error"], status)
-        return answer
+            raise kind(response["error"], status)
+        return response
 
 
 def _exchange(process: Process, request: str, content: str, timeout: float) -> tuple[int, dict[str, Any]]:
     """Makes one call on its own connection, so a wait blocks no other thread.
 
     A plain socket costs each test less than http.client, which tools that mock HTTP also replace. With HTTP/1.0, the
-    answer is all that arrives until the connection closes.
+    response is all that arrives until the connection closes.
     """
     # Otherwise pytest --showlocals would print the token.
     __tracebackhide__ = True
@@ -293,14 +289,14 @@ def _exchange(process: Process, request: str, content: str, timeout: float) -> t
         connection.settimeout(timeout)
         connection.connect((host.strip("[]"), int(port)))
         connection.sendall(f"{request} HTTP/1.0\r\n{headers}\r\n\r\n{content}".encode("ascii"))
-        head, _, answer = b"".join(iter(lambda: connection.recv(65536), b"")).partition(b"\r\n\r\n")
+        head, _, response = b"".join(iter(lambda: connection.recv(65536), b"")).partition(b"\r\n\r\n")
     if not head:
         raise ConnectionError("it closed the connection")
-    return int(head.partition(b" ")[2][:3]), json.loads(answer)
+    return int(head.partition(b" ")[2][:3]), json.loads(response)
 
 
 async def _in_thread(call: Callable[[], _Result]) -> _Result:
-    # Importing it takes longer than a broker's start, and most tests never need it.
+    # This import takes longer than a broker's start, and most tests never need it.
     import asyncio
 
     return await asyncio.to_thread(call)

@@ -25,11 +25,11 @@ class WaitTimeout(ControlError):
 
 
 class VerdictError(BellwetherError, AssertionError):
-    """The broker broke a promise, or the check was incomplete."""
+    """The broker violated a guarantee, or the check was incomplete."""
 
 
 class BellwetherWarning(UserWarning):
-    """A test may check less than it seems to: a fault never struck, or a setting has no effect."""
+    """A test may check less than it seems to: a fault was never applied, or a setting has no effect."""
 
 
 def warn(message: str) -> None:

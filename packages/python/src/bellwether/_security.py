@@ -90,7 +90,7 @@ class Security:
     def _as_keywords(self, client: Client, user: str | None) -> dict[str, object]:
         config: dict[str, object] = {"security_protocol": self._protocol} if self._protocol else {}
         if self.certificates:
-            # Importing it takes longer than a broker's start, and most tests never need it.
+            # This import takes longer than a broker's start, and most tests never need it.
             import ssl
 
             config["ssl_context"] = ssl.create_default_context(cafile=self.certificates / "ca.pem")

@@ -20,7 +20,7 @@ class Sweep:
     def __init__(self, options: Mapping[str, object]) -> None:
         self._options = options
         self.broker: Broker | None = None
-        # The broker's latest answer.
+        # The broker's latest response.
         self.step: dict[str, Any] = {}
 
     @property

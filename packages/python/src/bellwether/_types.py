@@ -4,91 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any, Literal, TypedDict, Union
+from typing import Any, Literal, Union
+
+from ._faults import Fault
 
 Configs = Mapping[str, Union[str, int, float, bool]]
 
 Client = Literal["confluent-kafka", "kafka-python", "aiokafka"]
-
-Kind = Literal[
-    "stop",
-    "kill",
-    "pause",
-    "cut",
-    "disk-full",
-    "disk-slow",
-    "restart",
-    "resume",
-    "error",
-    "delay",
-    "throttle",
-    "drop",
-    "hang",
-    "count",
-    "expire-credential",
-    "withdraw-permission",
-    "elect",
-    "move-coordinator",
-    "end-session",
-    "jump",
-]
-
-Until = Literal["struck", "stable", "topic", "in-sync", "leader", "consumed", "ready"]
-
-
-class FaultFields(TypedDict, total=False):
-    """The fields of all kinds of faults. The broker rejects those that do not fit the kind."""
-
-    node: int | None
-    topic: str
-    partition: int
-    group: str
-    transactional_id: str
-    api: str
-    client_id: str
-    member: str
-    user: str
-    operation: Literal["Read", "Write", "Create", "Delete", "Alter", "Describe", "DescribeConfigs", "AlterConfigs"]
-    times: int
-    from_request: int
-    probability: float
-    seed: int
-    for_ms: int
-    ms: int
-    error: str | int
-    when: Literal["before", "after"]
-    lose_unflushed: bool
-    from_: Literal["clients", "nodes", "all"] | list[int]
-    direction: Literal["both", "in", "out"]
-    leader: int
-    unclean: bool
-    to: int
-    timeout_ms: int
-
-
-class WaitFields(TypedDict, total=False):
-    """The fields of all conditions."""
-
-    fault: Fault | int
-    times: int
-    group: str
-    members: int
-    topic: str
-    partition: int
-    replicas: int
-    node: int | None
-    timeout_ms: int
-
-
-@dataclass(frozen=True)
-class Fault:
-    """A fault at the time of the call that returned it. `node` is the node that it applies to, if any."""
-
-    id: int
-    kind: Kind
-    node: int | None
-    struck: int
-    active: bool
 
 
 @dataclass(frozen=True)
@@ -106,7 +28,7 @@ class Acl:
 
 @dataclass(frozen=True)
 class Finding:
-    """A promise that was broken or never made. `bellwether spec ID` explains it."""
+    """A guarantee that was violated or does not apply. `bellwether spec ID` explains it."""
 
     id: str | None
     why: str
@@ -123,7 +45,7 @@ class Loss:
 
 
 @dataclass(frozen=True)
-class Mishap:
+class Problem:
     """Something that went wrong for a client, such as a record that its retry appended twice."""
 
     kind: str
@@ -149,7 +71,7 @@ class Record:
 
 @dataclass(frozen=True)
 class Verdict:
-    """Whether the broker kept its promises. An incomplete check is never `ok`."""
+    """Whether the broker kept its guarantees. An incomplete check is never `ok`."""
 
     ok: bool
     complete: bool
@@ -158,40 +80,40 @@ class Verdict:
     not_promised: list[Finding]
     lost: list[Loss]
     summary: str
-    application: list[Mishap] = field(default_factory=list)
+    application: list[Problem] = field(default_factory=list)
 
     def __str__(self) -> str:
         return "\n".join([self.summary, *(violation.why for violation in self.violations)])
 
 
-def parse_fault(answer: dict[str, Any]) -> Fault:
-    return Fault(answer["id"], answer["kind"], answer.get("node"), answer["struck"], answer["active"])
+def parse_fault(response: dict[str, Any]) -> Fault:
+    return Fault(response["id"], response["kind"], response.get("node"), response["struck"], response["active"])
 
 
-def parse_acl(answer: dict[str, Any]) -> Acl:
+def parse_acl(response: dict[str, Any]) -> Acl:
     names = ("principal", "resource_type", "name", "operation", "api", "denied", "options")
-    return Acl(*(answer[name] for name in names))
+    return Acl(*(response[name] for name in names))
 
 
-def parse_verdict(answer: dict[str, Any]) -> Verdict:
+def parse_verdict(response: dict[str, Any]) -> Verdict:
     violations, not_promised = (
-        [Finding(found["id"], found["why"], found.get("topic")) for found in answer[name]]
+        [Finding(found["id"], found["why"], found.get("topic")) for found in response[name]]
         for name in ("violations", "not_promised")
     )
-    lost = [Loss(loss["topic"], loss["partition"], loss["records"]) for loss in answer["lost"]]
-    ok, complete, events, summary = (answer[name] for name in ("ok", "complete", "events", "summary"))
-    return Verdict(ok, complete, events, violations, not_promised, lost, summary, parse_mishaps(answer))
+    lost = [Loss(loss["topic"], loss["partition"], loss["records"]) for loss in response["lost"]]
+    ok, complete, events, summary = (response[name] for name in ("ok", "complete", "events", "summary"))
+    return Verdict(ok, complete, events, violations, not_promised, lost, summary, parse_problems(response))
 
 
-def parse_mishaps(answer: dict[str, Any]) -> list[Mishap]:
+def parse_problems(response: dict[str, Any]) -> list[Problem]:
     names = ("kind", "client_id", "topic", "partition", "offset", "key", "why")
-    return [Mishap(*(found[name] for name in names)) for found in answer.get("application", ())]
+    return [Problem(*(found[name] for name in names)) for found in response.get("application", ())]
 
 
-def parse_record(answer: dict[str, Any]) -> Record:
-    headers = [(header["key"], _bytes(header["value"])) for header in answer["headers"]]
-    key, value = _bytes(answer["key"]), _bytes(answer["value"])
-    return Record(answer["partition"], answer["offset"], answer["timestamp"], key, value, headers)
+def parse_record(response: dict[str, Any]) -> Record:
+    headers = [(header["key"], _bytes(header["value"])) for header in response["headers"]]
+    key, value = _bytes(response["key"]), _bytes(response["value"])
+    return Record(response["partition"], response["offset"], response["timestamp"], key, value, headers)
 
 
 def _bytes(data: dict[str, Any] | None) -> bytes | None:

@@ -56,11 +56,11 @@ def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
 
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_setup(item: pytest.Item) -> None:
-    """Runs after the fixtures. A test answers for the faults that it sets through `kafka_session` too."""
+    """Runs after the fixtures. Faults that a test injects through `kafka_session` get warnings too."""
     broker = getattr(item, "funcargs", {}).get("kafka_session")
     if isinstance(broker, Broker) and broker is not item.stash.get(_BROKER, None):
         before = broker._last_fault
-        item.addfinalizer(lambda: None if broker._last_fault is before else broker._warn_of_standing_faults())
+        item.addfinalizer(lambda: None if broker._last_fault is before else broker._warn_of_unapplied_faults())
 
 
 @pytest.hookimpl(trylast=True)
@@ -70,7 +70,7 @@ def pytest_runtest_call(item: pytest.Item) -> None:
         broker._check()
     sweep = item.stash.get(_SWEEP, None)
     if sweep and sweep.done and not sweep.step["ok"]:
-        # Of all tests, some only ask the broker about itself.
+        # With --kafka-sweep, some tests never write, read or commit. They pass with a warning.
         if sweep.step["report"]["no_points"] and not _marked(item, "sweep", False):
             warnings.warn(f"this test was not swept: {sweep.step['text'].strip()}", BellwetherWarning, 1)
         else:
@@ -101,7 +101,7 @@ def kafka(request: pytest.FixtureRequest, _kafka_pool: _Pool) -> Iterator[Broker
             pytest.fail("the broker stopped during the sweep", pytrace=False)
     else:
         broker = _kafka_pool.get(options)
-        # That verdict is about an earlier test.
+        # A bad verdict at this reset is about an earlier test.
         with suppress(VerdictError):
             broker.reset(topics)
     request.node.stash[_BROKER] = broker
@@ -113,8 +113,8 @@ def kafka(request: pytest.FixtureRequest, _kafka_pool: _Pool) -> Iterator[Broker
         # Fixtures of a wider scope may need it before the next reset.
         broker.clear()
     else:
-        # The reset would blame the next test.
-        broker._warn_of_standing_faults()
+        # Warn now, or the next test's reset would show this test's warnings.
+        broker._warn_of_unapplied_faults()
 
 
 @pytest.fixture(scope="session")

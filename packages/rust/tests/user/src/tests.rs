@@ -104,7 +104,7 @@ fn a_sweep_fails_only_the_test_that_a_fault_breaks() -> Result<(), Error> {
             Ok::<_, Error>(())
         })
     };
-    fails(sweep(1), "its answer was lost:\n    too many");
+    fails(sweep(1), "its response was lost:\n    too many");
     sweep(2)
 }
 

@@ -1,6 +1,6 @@
 package bellwether;
 
-/** The broker did not start, did not answer, or refused a call. The message has the broker's own text. */
+/** The broker did not start, did not respond, or refused a call. The message has the broker's own text. */
 public final class BellwetherException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,7 @@ public final class BellwetherException extends RuntimeException {
         this.status = 0;
     }
 
-    /** The HTTP status of a refusal, such as 504 if a wait timed out. It is 0 if there was no answer. */
+    /** The HTTP status of a refusal, such as 504 if a wait timed out. It is 0 if there was no response. */
     public int status() {
         return status;
     }

@@ -113,7 +113,7 @@ public final class BellwetherExtension
                 failure.addSuppressed(note);
             }
         } catch (BellwetherException e) {
-            // A broker that has ended has nothing to tell.
+            // If the broker has ended, there is no time line to show.
         }
     }
 

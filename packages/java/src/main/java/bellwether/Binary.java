@@ -79,7 +79,7 @@ final class Binary {
         }
     }
 
-    /** Other processes see either no file or the whole one. */
+    /** Renames a temporary file, so that other processes see either no file or the whole file. */
     private static Path write(URLConnection from, Path to) throws IOException {
         Path partial = to.resolveSibling("partial-" + ProcessHandle.current().pid() + "-" + System.nanoTime());
         try (InputStream in = from.getInputStream()) {

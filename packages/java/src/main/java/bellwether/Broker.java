@@ -26,12 +26,12 @@ import java.util.stream.Collectors;
 
 /**
  * A Kafka cluster in a child process, which fails when you tell it to. Threads may share it. Calls that fail throw
- * {@link BellwetherException}. Warnings, such as about a fault that never struck, go to the {@link System.Logger}
+ * {@link BellwetherException}. Warnings, such as about a fault that was never applied, go to the {@link System.Logger}
  * "bellwether".
  */
 public final class Broker implements AutoCloseable {
-    /** The broker limits each call itself. This limit is for a process that is frozen. */
-    private static final int ANSWER_MS = 120_000;
+    /** The broker limits each call itself. This timeout only matters if its process is frozen. */
+    private static final int RESPONSE_MS = 120_000;
     /** Twice the longest default heartbeat interval of a group's member. */
     private static final Duration REJOIN = Duration.ofSeconds(10);
 
@@ -119,7 +119,7 @@ public final class Broker implements AutoCloseable {
         return new Injected(call("POST", "/faults", fault.fields, 0));
     }
 
-    /** Lists the faults, with how often each has struck. */
+    /** Lists the faults, with how often each has been applied. */
     public List<Injected> faults() {
         return Json.list(call("GET", "/faults", null, 0).get("faults"), Injected::new);
     }
@@ -153,7 +153,7 @@ public final class Broker implements AutoCloseable {
         });
     }
 
-    /** Writes each value to partition 0, and returns when all are acknowledged. No fault on requests strikes them. */
+    /** Writes each value to partition 0, and returns when all are acknowledged. It bypasses request faults. */
     public void produce(String topic, String... values) {
         List<Object> records = new ArrayList<>();
         for (String value : values) {
@@ -182,12 +182,12 @@ public final class Broker implements AutoCloseable {
         return Json.list(call("GET", "/records?all=true&" + query, null, timeout.toMillis()).get("records"), KafkaRecord::new);
     }
 
-    /** The latest requests of clients, and older ones that a fault has struck. */
+    /** The latest requests of clients, and older ones that a fault was applied to. */
     public List<Map<?, ?>> requests() {
         return Json.list(call("GET", "/requests", null, 0).get("requests"), request -> request);
     }
 
-    /** What has happened: faults, the requests that they struck, rebalances and commits. */
+    /** What has happened: faults, the requests that they were applied to, rebalances and commits. */
     public List<String> timeline() {
         List<?> lines = (List<?>) call("GET", "/timeline", null, 0).get("timeline");
         return lines.stream().map(String.class::cast).collect(Collectors.toUnmodifiableList());
@@ -198,7 +198,7 @@ public final class Broker implements AutoCloseable {
         return Mishap.listedIn(call("GET", "/application", null, 0));
     }
 
-    /** The least ACLs that each principal has needed since the start or the last reset. */
+    /** The minimal ACLs that each principal has needed since the start or the last reset. */
     public List<Acl> acls() {
         return Json.list(showWarnings(call("GET", "/acls", null, 0)).get("acls"), Acl::new);
     }
@@ -246,7 +246,7 @@ public final class Broker implements AutoCloseable {
     /** Ends the child process. Further stops do nothing. */
     public synchronized void stop() {
         try {
-            warnOfStandingFaults();
+            warnOfUnappliedFaults();
             check();
         } finally {
             verify = false;
@@ -291,25 +291,25 @@ public final class Broker implements AutoCloseable {
         }
     }
 
-    private void warnOfStandingFaults() {
+    private void warnOfUnappliedFaults() {
         try {
             if (hasFaults) {
                 showWarnings(call("GET", "/warnings", null, 0));
             }
         } catch (BellwetherException e) {
-            // A broker that has ended has no faults.
+            // If the broker has ended, there are no faults to warn about.
         }
     }
 
-    /** Returns the answer. Several answers may warn about one fault, in other words each time. */
-    private Map<String, Object> showWarnings(Map<String, Object> answer) {
-        for (Object item : (List<?>) answer.getOrDefault("warnings", List.of())) {
+    /** Returns the response. Each fault gets one warning, even if later responses word it differently. */
+    private Map<String, Object> showWarnings(Map<String, Object> response) {
+        for (Object item : (List<?>) response.getOrDefault("warnings", List.of())) {
             String warning = (String) item;
             if (!warning.startsWith("Fault ") || warnedFaults.add(warning.split(" ")[1])) {
                 warn(warning);
             }
         }
-        return answer;
+        return response;
     }
 
     private static void warn(String warning) {
@@ -326,7 +326,7 @@ public final class Broker implements AutoCloseable {
     }
 
     Map<String, Object> call(String method, String path, Object body, long waitMs) {
-        // Another process may have the port by now.
+        // If the broker has ended, another process may have its port by now.
         if (!running()) {
             throw new BellwetherException("the broker has stopped\n" + log(), null);
         }
@@ -338,13 +338,13 @@ public final class Broker implements AutoCloseable {
             if (!child.token.isEmpty()) {
                 http.setRequestProperty("Authorization", "Bearer " + child.token);
             }
-            http.setReadTimeout(ANSWER_MS + (int) Math.max(0, Math.min(waitMs, Integer.MAX_VALUE - ANSWER_MS)));
+            http.setReadTimeout(RESPONSE_MS + (int) Math.max(0, Math.min(waitMs, Integer.MAX_VALUE - RESPONSE_MS)));
             if (body != null) {
                 send(http, Json.write(body).getBytes(UTF_8));
             }
             return receive(http);
         } catch (IOException e) {
-            throw new BellwetherException("the broker did not answer " + method + " " + path + "\n" + log(), e);
+            throw new BellwetherException("the broker did not respond " + method + " " + path + "\n" + log(), e);
         }
     }
 
@@ -362,11 +362,11 @@ public final class Broker implements AutoCloseable {
         int status = http.getResponseCode();
         InputStream error = http.getErrorStream();
         try (InputStream in = error == null ? http.getInputStream() : error) {
-            Map<String, Object> answer = Json.read(new String(in.readAllBytes(), UTF_8));
+            Map<String, Object> response = Json.read(new String(in.readAllBytes(), UTF_8));
             if (status != HttpURLConnection.HTTP_OK) {
-                throw new BellwetherException(String.valueOf(answer.get("error")), status);
+                throw new BellwetherException(String.valueOf(response.get("error")), status);
             }
-            return answer;
+            return response;
         }
     }
 
@@ -403,7 +403,7 @@ public final class Broker implements AutoCloseable {
             return args("-c" + name + "=" + value);
         }
 
-        /** Checks the broker's promises. A reset or a stop then throws AssertionError if the verdict is bad. */
+        /** Checks the broker's guarantees. A reset or a stop then throws AssertionError if the verdict is bad. */
         public Builder verify() {
             verify = true;
             return this;

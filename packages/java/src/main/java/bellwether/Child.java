@@ -26,7 +26,7 @@ final class Child {
     final Process process;
     final String address;
     final String control;
-    /** About the configuration. */
+    /** The warnings about the configuration. */
     final List<String> warnings = new CopyOnWriteArrayList<>();
     private final StringBuffer log = new StringBuffer();
     private final Thread logReader;

@@ -26,7 +26,7 @@ public final class Injected {
         return Optional.ofNullable((Long) fields.get("node")).map(Long::intValue);
     }
 
-    /** How often it has struck. */
+    /** How often it has been applied to a request. */
     public long struck() {
         return (Long) fields.get("struck");
     }

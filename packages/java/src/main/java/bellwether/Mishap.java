@@ -11,8 +11,8 @@ public final class Mishap {
         this.fields = fields;
     }
 
-    static List<Mishap> listedIn(Map<?, ?> answer) {
-        return answer.containsKey("application") ? Json.list(answer.get("application"), Mishap::new) : List.of();
+    static List<Mishap> listedIn(Map<?, ?> response) {
+        return response.containsKey("application") ? Json.list(response.get("application"), Mishap::new) : List.of();
     }
 
     /** Its kind, such as "appended-twice". */
@@ -45,7 +45,7 @@ public final class Mishap {
         return (String) fields.get("key");
     }
 
-    /** All this in words. */
+    /** The problem as a sentence. */
     public String why() {
         return (String) fields.get("why");
     }

@@ -45,7 +45,7 @@ public @interface Sweep {
     /** The number of faults in a run: 1 or 2. */
     int depth() default 1;
 
-    /** Tries every fault at every request, not only at some of many alike. */
+    /** Tries every fault at every request, instead of sampling similar requests. */
     boolean allPoints() default false;
 
     /** Topics in which each record must occur as often as in the run without faults. */
@@ -54,6 +54,6 @@ public @interface Sweep {
     /** Topics in which each record must occur at least as often as in the run without faults. */
     String[] atLeastOnce() default {};
 
-    /** No fault strikes clients whose ids begin like this. */
+    /** Clients whose ids have such a prefix get no faults. */
     String[] spare() default {};
 }

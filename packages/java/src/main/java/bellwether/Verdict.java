@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import java.util.List;
 import java.util.Map;
 
-/** Whether the broker kept its promises. */
+/** Whether the broker kept its guarantees. */
 public final class Verdict {
     private final Map<?, ?> fields;
 
@@ -28,12 +28,12 @@ public final class Verdict {
         return (Long) fields.get("events");
     }
 
-    /** The promises that were broken. */
+    /** The guarantees that were violated. */
     public List<Finding> violations() {
         return Json.list(fields.get("violations"), Finding::new);
     }
 
-    /** The promises that this configuration does not make. */
+    /** The guarantees that do not apply to this configuration. */
     public List<Finding> notPromised() {
         return Json.list(fields.get("not_promised"), Finding::new);
     }
@@ -87,7 +87,7 @@ public final class Verdict {
         }
     }
 
-    /** A promise that was broken or never made. */
+    /** A guarantee that was violated or does not apply. */
     public static final class Finding {
         private final Map<?, ?> fields;
 

@@ -32,7 +32,7 @@ class SweepTest {
         var failures = ExtensionTest.run(Swept.class).getFailures();
         assertEquals(List.of("result"), failures.stream().map(one -> one.getTestIdentifier().getDisplayName()).toList());
         String report = failures.get(0).getException().getMessage();
-        assertTrue(report.contains("its answer was lost") && report.contains("too many"), report);
+        assertTrue(report.contains("its response was lost") && report.contains("too many"), report);
     }
 
     @Test

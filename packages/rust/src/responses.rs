@@ -10,7 +10,7 @@ use serde_json::Value;
 pub enum Error {
     /// The broker did not start. The text ends with its log.
     Start(String),
-    /// The broker did not answer as it should. The text ends with its log.
+    /// The broker did not respond as it should. The text ends with its log.
     NoAnswer(String),
     /// The broker refused the call.
     Control {
@@ -19,7 +19,7 @@ pub enum Error {
         /// The broker's own text.
         message: String,
     },
-    /// The broker broke a promise, or the check was incomplete.
+    /// The broker violated a guarantee, or the check was incomplete.
     Verdict(Verdict),
     /// A sweep found a failure, or could not run. The text is its report.
     Sweep(String),
@@ -37,13 +37,13 @@ pub struct Injected {
     pub kind: String,
     /// The node that it applies to, if any.
     pub node: Option<i32>,
-    /// How often it has struck.
+    /// How often it has been applied to a request.
     pub struck: u64,
     /// Whether it is still in effect.
     pub active: bool,
 }
 
-/// Whether the broker kept its promises.
+/// Whether the broker kept its guarantees.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Verdict {
@@ -53,9 +53,9 @@ pub struct Verdict {
     pub complete: bool,
     /// The number of events that were checked.
     pub events: u64,
-    /// The promises that were broken.
+    /// The guarantees that were violated.
     pub violations: Vec<Finding>,
-    /// The promises that this configuration does not make.
+    /// The guarantees that do not apply to this configuration.
     pub not_promised: Vec<Finding>,
     /// Lost records. A loss that the configuration allows leaves the verdict ok.
     pub lost: Vec<Loss>,
@@ -66,7 +66,7 @@ pub struct Verdict {
 /// Something that went wrong for a client, such as a record that its retry appended twice.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub struct Mishap {
+pub struct Problem {
     /// Its kind, such as "appended-twice".
     pub kind: String,
     /// The client's id.
@@ -79,7 +79,7 @@ pub struct Mishap {
     pub offset: Option<i64>,
     /// That record's key.
     pub key: Option<String>,
-    /// All this in words.
+    /// The problem as a sentence.
     pub why: String,
 }
 
@@ -103,7 +103,7 @@ pub struct Acl {
     pub options: String,
 }
 
-/// A promise that was broken or never made.
+/// A guarantee that was violated or does not apply.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Finding {
@@ -173,8 +173,8 @@ pub(crate) fn verdict(json: &Value) -> Option<Verdict> {
     })
 }
 
-pub(crate) fn mishap(json: &Value) -> Option<Mishap> {
-    Some(Mishap {
+pub(crate) fn problem(json: &Value) -> Option<Problem> {
+    Some(Problem {
         kind: text(&json["kind"])?,
         client_id: text(&json["client_id"])?,
         topic: text(&json["topic"]),

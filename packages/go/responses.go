@@ -10,7 +10,7 @@ type Injected struct {
 	Active bool `json:"active"`
 }
 
-// Verdict says whether the broker kept its promises. An incomplete check is never OK.
+// Verdict says whether the broker kept its guarantees. An incomplete check is never OK.
 type Verdict struct {
 	OK          bool      `json:"ok"`
 	Complete    bool      `json:"complete"`
@@ -20,11 +20,11 @@ type Verdict struct {
 	Lost        []Loss    `json:"lost"`
 	Summary     string    `json:"summary"`
 	// Application is what went wrong for the clients. It leaves the verdict OK.
-	Application []Mishap `json:"application"`
+	Application []Problem `json:"application"`
 }
 
-// Mishap is something that went wrong for a client, such as a record that its retry appended twice.
-type Mishap struct {
+// Problem is something that went wrong for a client, such as a record that its retry appended twice.
+type Problem struct {
 	Kind      string `json:"kind"`
 	ClientID  string `json:"client_id"`
 	Topic     string `json:"topic"`
@@ -34,21 +34,26 @@ type Mishap struct {
 	Why       string `json:"why"`
 }
 
+// Mishap is the released name of [Problem].
+//
+// Deprecated: renamed to Problem.
+type Mishap = Problem
+
 // ACL is an ACL that a principal has needed.
 type ACL struct {
 	Principal    string `json:"principal"`
 	ResourceType string `json:"resource_type"`
 	Name         string `json:"name"`
 	Operation    string `json:"operation"`
-	// API is that of a request that needed it.
+	// API is the API of a request that needed the ACL.
 	API string `json:"api"`
 	// Denied counts how often it was denied.
 	Denied int `json:"denied"`
-	// Options are those of kafka-acls.sh that add it.
+	// Options are the options of kafka-acls.sh that add the ACL.
 	Options string `json:"options"`
 }
 
-// Finding is a promise that was broken or never made. `bellwether spec ID` explains it.
+// Finding is a guarantee that was violated or does not apply. `bellwether spec ID` explains it.
 type Finding struct {
 	ID    string `json:"id"`
 	Topic string `json:"topic"`
@@ -72,7 +77,7 @@ type ControlError struct {
 
 func (e *ControlError) Error() string { return e.Message }
 
-// VerdictError means that the broker broke a promise, or that the check was incomplete.
+// VerdictError means that the broker violated a guarantee, or that the check was incomplete.
 type VerdictError struct{ Verdict Verdict }
 
 func (e *VerdictError) Error() string {

@@ -1,6 +1,6 @@
 // Turns the broker's JSON into what the calls return.
 
-import type { Acl, KafkaRecord, Mishap } from "./types.js";
+import type { Acl, KafkaRecord, Problem } from "./types.js";
 
 type Shown = { text: string; binary: boolean } | null;
 
@@ -10,8 +10,8 @@ export interface ShownRecord extends Pick<KafkaRecord, "partition" | "offset" | 
   headers: { key: string; value: Shown }[];
 }
 
-export interface ShownMishaps {
-  application?: (Omit<Mishap, "clientId"> & { client_id: string })[];
+export interface ShownProblems {
+  application?: (Omit<Problem, "clientId"> & { client_id: string })[];
 }
 
 export type ShownAcl = Omit<Acl, "resourceType"> & { resource_type: string };
@@ -26,6 +26,6 @@ export function parseRecord({ partition, offset, timestamp, key, value, headers 
   return { partition, offset, timestamp, key: bytes(key), value: bytes(value), headers: parsed };
 }
 
-export function parseMishaps({ application = [] }: ShownMishaps): Mishap[] {
+export function parseProblems({ application = [] }: ShownProblems): Problem[] {
   return application.map(({ client_id: clientId, ...rest }) => ({ ...rest, clientId }));
 }
