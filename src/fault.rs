@@ -17,7 +17,7 @@ pub(crate) struct Args(ArgMatches);
 
 impl clap::Args for Args {
     fn augment_args(command: Command) -> Command {
-        // Deferred, so that a broker's start does not pay for some hundred options.
+        // Deferred, so that starting a broker does not pay for defining several hundred options.
         command.about("Make a running broker or proxy fail, wait for a state, or reset it").defer(commands::define)
     }
 

@@ -1,6 +1,7 @@
 //! What the commands that serve clients share: the log, the runtime, the control address, the ready line, and the end.
 
-use std::io::Write as _;
+use std::io::{IsTerminal as _, Write as _};
+use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::process::ExitCode;
 use std::time::Instant;
 
@@ -14,7 +15,7 @@ use tokio::sync::mpsc;
 use tracing_subscriber::EnvFilter;
 use tracing_subscriber::fmt::writer::MakeWriterExt as _;
 
-/// The options of such a command.
+/// The options that `broker` and `proxy` share.
 #[derive(clap::Args)]
 pub(crate) struct Options {
     /// Serve faults, a web page and metrics over HTTP at this address. A port alone means 127.0.0.1, and port 0 picks a
@@ -63,7 +64,7 @@ pub(crate) fn start_log() {
     });
 }
 
-/// Logs the faults that are still listed at the end, and never struck.
+/// Logs the faults that are still listed at the end, and were never applied.
 pub(crate) fn log_warnings(service: &ControlService) {
     service.warnings().iter().for_each(|warning| tracing::warn!("{warning}"));
 }
@@ -73,8 +74,8 @@ pub(crate) fn run(server: impl Future<Output = anyhow::Result<ExitCode>>) -> any
     run_on(Builder::new_multi_thread().worker_threads(cores().max(2)), server)
 }
 
-/// The same for one node that never waits for a disk. It leaves a core to its clients, which mostly share the machine:
-/// an idle thread would wake for each packet, and take that core from them.
+/// Like [`run`], for one node that never waits for a disk. It leaves one core to the clients, which usually share the
+/// machine: an idle worker thread would wake for each packet, and take that core from them.
 pub(crate) fn run_beside_clients(server: impl Future<Output = anyhow::Result<ExitCode>>) -> anyhow::Result<ExitCode> {
     run_on(Builder::new_multi_thread().worker_threads((cores() - 1).max(1)), server)
 }
@@ -83,7 +84,8 @@ fn cores() -> usize {
     std::thread::available_parallelism().map_or(2, usize::from)
 }
 
-/// Like [`run`], for a server whose nodes have their own threads. Its calls are quicker if they stay on one.
+/// Like [`run`], for a server whose nodes have their own threads. Control calls are quicker if they all stay on one
+/// thread.
 pub(crate) fn run_on_this_thread(server: impl Future<Output = anyhow::Result<ExitCode>>) -> anyhow::Result<ExitCode> {
     run_on(&mut Builder::new_current_thread(), server)
 }
@@ -124,7 +126,7 @@ impl Options {
         listener.map(Some).with_context(|| format!("cannot listen on {address} (--control)"))
     }
 
-    /// Prints the line that tells the parent process where to connect.
+    /// Prints the line that tells the parent process where to connect. On a terminal, a hint for people follows.
     pub(crate) fn print_ready(
         &self,
         bootstrap: &str,
@@ -143,7 +145,12 @@ impl Options {
             }
         };
         let mut out = std::io::stdout().lock();
-        writeln!(out, "{line}").and_then(|()| out.flush()).context("cannot write to stdout")
+        writeln!(out, "{line}").and_then(|()| out.flush()).context("cannot write to stdout")?;
+        // A test that reads the ready line from a pipe may leave standard error on its own terminal, so check both.
+        if out.is_terminal() && std::io::stderr().is_terminal() {
+            let _ = std::io::stderr().write_all(next_steps(bootstrap, control).as_bytes());
+        }
+        Ok(())
     }
 
     /// From this call on, a signal does not end the process by itself.
@@ -160,6 +167,21 @@ impl Options {
     }
 }
 
+/// What a person can do with a server that is ready.
+fn next_steps(bootstrap: &str, control: Option<SocketAddr>) -> String {
+    let Some(mut control) = control else {
+        return format!(
+            "Try:  kafka-topics.sh --bootstrap-server {bootstrap} --list\n\
+             For a web page and faults, start again with --control 9090.\n"
+        );
+    };
+    // A browser cannot connect to the address that stands for all interfaces.
+    if control.ip().is_unspecified() {
+        control.set_ip(if control.is_ipv4() { Ipv4Addr::LOCALHOST.into() } else { Ipv6Addr::LOCALHOST.into() });
+    }
+    format!("Page: http://{control}/\nTry:  bellwether fault state --control {control}\n")
+}
+
 /// The ways to ask a server to stop.
 pub(crate) struct Stop {
     terminate: Signal,
@@ -168,7 +190,7 @@ pub(crate) struct Stop {
 }
 
 impl Stop {
-    /// Waits for the first of them.
+    /// Waits for SIGTERM, SIGINT or the end of standard input.
     pub(crate) async fn requested(&mut self) {
         tokio::select! {
             _ = self.terminate.recv() => {}

@@ -22,12 +22,12 @@ use crate::{broker, serve};
 /// Find the fault that breaks your application.
 ///
 /// Runs a test against an empty cluster, and then again with each fault that Kafka could cause at each of its requests:
-/// lost answers, errors, leaders that move or die, sessions that end, transactions that time out. The test is the judge:
+/// lost responses, errors, leaders that move or die, sessions that end, transactions that time out. The test is the judge:
 /// it fails with any exit code but 0. It gets the cluster's addresses in BELLWETHER_BOOTSTRAP and BELLWETHER_CONTROL, and
 /// an empty directory in BELLWETHER_DIR.
 ///
 /// Exit codes: 0 the test survived every fault; 1 it failed with one; 2 wrong usage, or the test fails without faults or
-/// never talks to the broker; 3 stopped early, or no fault struck.
+/// never talks to the broker; 3 stopped early, or no fault was injected.
 #[derive(clap::Args)]
 #[command(after_help = "Examples:
   bellwether sweep --topic orders -- python3 test_shop.py
@@ -43,10 +43,11 @@ pub(crate) struct Args {
     /// Also fail a run if this topic's committed records differ from those of the run without faults. May be repeated
     #[arg(long, value_name = "TOPIC=exactly-once|at-least-once", value_parser = expectation)]
     expect: Vec<(String, Expectation)>,
-    /// Strike no client whose id begins like this, such as the test's own. May be repeated
+    /// Inject no faults for clients whose ids have this prefix, such as the test's own. May be repeated
     #[arg(long, value_name = "CLIENT_ID")]
     spare: Vec<String>,
-    /// Try every fault at every request. Otherwise, of many alike only the first two, the middle one and the last are struck
+    /// Try every fault at every request. By default, only the first two, the middle and the last of similar requests
+    /// get faults
     #[arg(long)]
     all_points: bool,
     /// Also try unclean elections, which lose records that were acknowledged with acks=all

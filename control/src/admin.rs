@@ -1,4 +1,4 @@
-//! What the control address does through Kafka's protocol, so that it works on any cluster.
+//! An admin client: waits, elections, topics and records. It uses only Kafka's protocol, so it works on any cluster.
 
 mod elect;
 mod groups;
@@ -39,9 +39,9 @@ pub use views::{
 pub use wait::Until;
 pub(crate) use write::{NewRecord, Position};
 
-/// How long a node may take to answer from its memory.
+/// The timeout of a request that a node serves from memory.
 const QUICK: Duration = Duration::from_secs(2);
-/// How long a node may take to answer when it needs its disk or other nodes.
+/// The timeout of a request that needs the node's disk or other nodes.
 const SLOW: Duration = Duration::from_secs(15);
 /// How long one step of a change may take. Enough for a new controller to end a broker's session, by Kafka's defaults.
 const STEP: Duration = Duration::from_secs(30);
@@ -71,19 +71,20 @@ impl Admin {
         self.target.brokers().iter().map(|node| node.id).collect()
     }
 
-    /// Whether faults can apply to a node.
+    /// Whether the target can inject faults on this node. It cannot if the node runs in another process.
     fn is_own(&self, node: NodeId) -> bool {
         self.target.nodes().iter().any(|own| own.id == node)
     }
 
-    /// Refuses what needs these nodes to fail for the rest of their cluster. The proxy only hides them from clients.
+    /// Refuses an operation that must really take these nodes down. That is impossible for a node in another process,
+    /// and behind the proxy, which only hides a broker from its clients.
     async fn check_own_nodes(&self, what: &str, nodes: &[NodeId]) -> Result<(), Error> {
         if let Some(node) = nodes.iter().find(|node| !self.is_own(**node)) {
             return Err(Error::Refused(format!("{what} needs node {node}, which runs in another process")));
         }
         let running = self.target.nodes().into_iter().find(|node| node.state == NodeState::Running);
-        let running = running.ok_or_else(|| Error::Unavailable("no node answers".into()))?;
-        // This does nothing to a running node, but only a target that can cut its power accepts it.
+        let running = running.ok_or_else(|| Error::Unavailable("no node responds".into()))?;
+        // Healing a power cut does nothing to a running node. The proxy refuses the call, which is how we recognise it.
         let probe = self.target.heal(running.id, NodeFault::PowerCut).await;
         probe.map_err(|_| Error::Refused(format!("{what} takes brokers down, which the proxy cannot do")))
     }
@@ -97,12 +98,12 @@ impl Admin {
     }
 }
 
-/// Sends a request to a broker, and limits the time for its answer.
+/// Sends a request to a broker, and waits for the response up to the request's timeout.
 pub(crate) async fn ask<Q: AdminRequest>(target: &dyn Target, node: NodeId, request: Q) -> Result<Q::Response, Error> {
     let asked = target.ask(node, Q::VERSIONS, request.into());
-    let silent = |_| Error::Unavailable(format!("node {node} does not answer"));
+    let silent = |_| Error::Unavailable(format!("node {node} does not respond"));
     let kind = timeout(Q::TIMEOUT, asked).await.map_err(silent)??;
-    Q::response(kind).ok_or_else(|| Error::Unavailable(format!("node {node} answered another request")))
+    Q::response(kind).ok_or_else(|| Error::Unavailable(format!("node {node} sent the response to another request")))
 }
 
 /// A request, with the versions in which its fields mean what this module expects.
@@ -155,12 +156,14 @@ admin_requests! {
     ShareGroupHeartbeat ShareGroupHeartbeatRequest ShareGroupHeartbeatResponse 1..=1, SLOW;
 }
 
-/// Repeats an attempt while it fails with [`Error::Unavailable`]. The first is completed even if `limit` is zero.
+/// Repeats an attempt while it fails with [`Error::Unavailable`]. The first attempt runs to its end even if `limit` is
+/// zero.
 pub(crate) async fn retry<T, F>(limit: Duration, attempt: impl Fn() -> F) -> Result<T, Error>
 where
     F: Future<Output = Result<T, Error>>,
 {
-    /// Attempts without a pause. A sleep takes at least 1 ms, and nodes in this process usually agree sooner.
+    /// The number of attempts without a pause. A sleep takes at least 1 ms, and nodes in this process usually agree
+    /// sooner.
     const EAGER: u64 = 8;
     const LONGEST_PAUSE_MS: u64 = 25;
     let deadline = Instant::now() + limit;
@@ -181,12 +184,13 @@ where
     outcome
 }
 
-/// Fails with what is seen instead, unless a condition that may still come true holds.
+/// Fails with [`Error::Unavailable`] unless the condition holds, so that [`retry`] tries again. `seen` describes the
+/// actual state.
 pub(crate) fn require(holds: bool, seen: impl FnOnce() -> String) -> Result<(), Error> {
     if holds { Ok(()) } else { Err(Error::Unavailable(seen())) }
 }
 
-/// For something that is missing but may still appear.
+/// Makes [`Error::NotFound`] retriable, for a topic or group that may still appear.
 fn not_yet(error: Error) -> Error {
     match error {
         Error::NotFound(why) => Error::Unavailable(why),

@@ -1,7 +1,7 @@
 //! The verdict on the application: what the requests of its clients show to have gone wrong.
 //!
-//! It is built from the wire alone, so it works behind the proxy too. It cannot know what an application did with a
-//! record, so a finding is a hint, and fails nothing.
+//! The findings come from requests and responses alone, so they work behind the proxy too. The wire does not show what
+//! an application did with a record, so a finding is a hint, and fails no test.
 
 mod members;
 mod reads;
@@ -20,7 +20,7 @@ use writes::Writes;
 
 /// Number of findings of each kind that are kept.
 const LISTED: usize = 20;
-/// Number of partitions, members or transactions that are followed. Further ones are not.
+/// The most partitions, members or transactions that are tracked.
 const FOLLOWED: usize = 10_000;
 /// Characters that are kept of a key.
 const KEY_CHARS: usize = 80;
@@ -28,7 +28,7 @@ const KEY_CHARS: usize = 80;
 /// A topic and a partition.
 type TopicPartition = (String, i32);
 
-/// What went wrong, the worst first. The list grows.
+/// The kinds of findings, the worst first. More may be added.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
@@ -89,7 +89,8 @@ impl Finding {
 struct Findings(Vec<Finding>);
 
 impl Findings {
-    /// Keeps one finding of a kind for each client and partition. `finding` may be costly.
+    /// Keeps one finding of each kind for each client and partition. `finding` is called only if it is kept, because it
+    /// may decode batches.
     fn add(&mut self, kind: FindingKind, client: &str, place: &TopicPartition, finding: impl FnOnce() -> Finding) {
         let alike = || self.0.iter().filter(|found| found.kind == kind);
         let is_same = |found: &Finding| {
@@ -104,7 +105,7 @@ impl Findings {
 /// What the clients have done since the last reset.
 #[derive(Default)]
 pub(crate) struct Application {
-    /// Members and transactions are always followed, since they explain why a wait times out.
+    /// Members and transactions are tracked even if records are not, since they explain why a wait times out.
     pub members: Members,
     watches_records: bool,
     writes: Writes,
@@ -126,7 +127,7 @@ impl Application {
         self.members.begin(summary);
     }
 
-    /// A request has ended, with or without an answer.
+    /// A request has ended, with or without a response.
     pub fn end(&mut self, summary: &RequestSummary) {
         self.members.end(summary);
         if self.watches_records {
@@ -166,7 +167,7 @@ impl Application {
     }
 }
 
-/// The records in these pieces of batches. Without any if they cannot be read.
+/// The records of the batches in these buffers, without markers. Batches that cannot be read yield nothing.
 fn records(pieces: &[Bytes]) -> impl Iterator<Item = batch::Record> + use<> {
     let batches = batch::split_fetched(&pieces.concat().into()).unwrap_or_default().into_iter();
     batches.filter(|batch| !batch.header.is_control()).flat_map(|batch| batch::records(&batch).unwrap_or_default())

@@ -15,7 +15,7 @@ pub enum Error {
     /// This cluster cannot do it, or not in its current state.
     #[error("{0}")]
     Refused(String),
-    /// A node did not answer. It may answer later.
+    /// A node did not respond, or the cluster is not ready. A retry may succeed.
     #[error("{0}")]
     Unavailable(String),
     /// A condition was not met in time.

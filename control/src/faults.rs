@@ -1,6 +1,6 @@
-//! Puts lasting faults into effect and ends them, so that their list always matches the cluster.
+//! Injects lasting faults and ends them, and keeps the list of faults in step with the cluster.
 //!
-//! Changes to nodes take turns. Once begun, each runs to its end in a task of its own.
+//! Changes to nodes run one at a time. Each runs to its end in a task of its own, even if its caller is cancelled.
 
 mod list;
 mod unapplied;
@@ -22,7 +22,7 @@ use crate::requests::{Armed, RequestFault, Requests, Withdrawal};
 use crate::target::{NodeFault, NodeView, Pending, Processes, Target};
 use list::{Effect, Entry, List, is_down, stronger};
 
-/// The faults of a cluster. Everything else reaches the cluster through this [`Target`], so the list also notices
+/// The faults of a cluster. The higher layers reach the cluster only through this [`Target`], so the list also notices
 /// when a resume or an election ends a fault.
 #[derive(Clone)]
 pub(crate) struct Faults {
@@ -44,7 +44,7 @@ impl Faults {
         Faults { target, requests, list: Arc::default(), turn: Arc::default() }
     }
 
-    /// Oldest first.
+    /// The listed faults as JSON, oldest first.
     pub(crate) fn all(&self) -> Vec<Value> {
         self.list.lock().entries.iter().map(|(id, entry)| entry.show(*id)).collect()
     }
@@ -61,11 +61,13 @@ impl Faults {
         let id = id.ok_or_else(|| Error::NotFound("there is no fault on requests".into()))?;
         match &list.get(id)?.effect {
             Effect::Requests(armed) => Ok((id, armed.clone())),
-            Effect::Node(..) => Err(Error::Refused(format!("fault {id} is on a node; only faults on requests strike"))),
+            Effect::Node(..) => {
+                Err(Error::Refused(format!("fault {id} is on a node; only faults on requests have a count")))
+            }
         }
     }
 
-    /// A sentence for each listed fault that has not struck.
+    /// A sentence for each listed fault that has not been applied to any request.
     pub(crate) fn warnings(&self) -> Vec<String> {
         self.warn_about(self.list.lock().entries.values())
     }
@@ -93,7 +95,7 @@ impl Faults {
         self.list.lock().entries.values().any(on_node)
     }
 
-    /// The answer for a one-off fault, which is not listed.
+    /// The response for a one-off fault, which gets an id but is not listed.
     pub(crate) fn happened(&self, values: Values) -> Value {
         list::show(self.list.lock().take_id(), values, 0, false)
     }
@@ -113,7 +115,7 @@ impl Faults {
         Ok(self.insert(&mut list, Effect::Requests(armed), values))
     }
 
-    /// Applies all parts or none.
+    /// Injects a fault on a node. If one of its parts fails, the parts before it are healed.
     pub(crate) async fn add_on_node(
         &self,
         node: NodeId,
@@ -135,7 +137,8 @@ impl Faults {
         .await
     }
 
-    /// A node that does not start again, as on a full disk, is listed as stopped, so that clearing brings it back.
+    /// Stops and starts a node. If it cannot start, as on a full disk, it is listed as stopped, so that clearing the
+    /// faults starts it.
     pub(crate) async fn restart(&self, node: NodeId) -> Result<(), Error> {
         self.in_turn(|this| async move {
             this.impose(node, NodeFault::Stop).await?;
@@ -163,9 +166,9 @@ impl Faults {
         Ok(with_warnings(show_removed(id, entry.as_ref()), self.warn_about(&entry)))
     }
 
-    /// A fault that cannot be ended stays listed, and does not keep the others from ending.
+    /// Ends all faults. A fault that cannot be ended stays listed, and does not keep the others from ending.
     pub(crate) async fn clear_all(&self) -> Result<Value, Error> {
-        // Nodes start last, when their disks and links work.
+        // End stops and kills last, so that a node starts with a working disk and network.
         let mut order: Vec<_> = self.list.lock().entries.iter().map(|(id, entry)| (entry.takes_down(), *id)).collect();
         order.sort_unstable();
         let mut cleared = BTreeMap::new();
@@ -177,11 +180,12 @@ impl Faults {
         Ok(json!({"faults": faults, "warnings": self.warn_about(cleared.iter().flat_map(|(_, entry)| entry))}))
     }
 
-    /// Resets the cluster, and warns about the faults that end without a strike. The caller keeps new faults away.
+    /// Resets the cluster, and warns about the faults that were never applied. The caller must keep new faults from
+    /// being added meanwhile.
     pub(crate) async fn reset_and_warn(&self) -> Result<Vec<String>, Error> {
         let _turn = self.turn.lock().await;
-        // The cluster goes first, so that a delayed request does not reach the emptied one. Its faults end even if it
-        // is then not ready in time.
+        // Reset the cluster before releasing delayed requests, or they would reach the new, empty cluster. The faults
+        // end even if the cluster is not ready in time.
         let outcome = self.target.reset().await;
         let removed = std::mem::take(&mut self.list.lock().entries);
         let warnings = self.warn_about(removed.values());
@@ -220,7 +224,7 @@ impl Faults {
             return Ok(());
         };
         self.in_turn(|this| async move {
-            // The change whose turn came before may have ended it.
+            // The change that held the lock before us may have ended this fault.
             let Some(Effect::Node(_, parts)) = this.effect(id) else { return Ok(()) };
             for part in parts {
                 this.lift(node, part, Some(id)).await?;
@@ -242,7 +246,8 @@ impl Faults {
         Ok(())
     }
 
-    /// Heals a part of fault `id`, as far as no other fault needs it.
+    /// Heals a part of fault `id`, unless another listed fault has the same effect. A slow disk falls back to the
+    /// slowest remaining fault.
     async fn lift(&self, node: NodeId, part: NodeFault, id: Option<u64>) -> Result<(), Error> {
         let cover = self.list.lock().cover(node, part, id);
         match cover {
@@ -309,7 +314,7 @@ impl Target for Faults {
     }
 }
 
-/// Another call may have removed the fault first.
+/// The JSON of a cleared fault. `entry` is `None` if another call removed it first.
 fn show_removed(id: u64, entry: Option<&Entry>) -> Value {
     entry.map_or_else(|| json!({"id": id, "active": false}), |entry| entry.show(id))
 }

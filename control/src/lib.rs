@@ -1,4 +1,74 @@
-//! Faults on request: the control address, its page, and the proxy.
+//! Faults on request: the control address, its page, the proxy and the sweep.
+//!
+//! A [`Target`] is a cluster that can fail: [`Local`] for nodes in this process, or [`Proxy`] in front of any Kafka.
+//! [`Requests`] injects faults into the requests of its clients. [`Admin`] moves leaders and waits for states, and a
+//! [`ControlService`] offers all of this over HTTP. Tests that only want a broker in a child process use the crate
+//! `bellwether-testing` instead.
+//!
+//! # Example
+//!
+//! Kill the leader of a partition, and wait until another replica has taken over:
+//!
+//! ```
+//! use std::time::Duration;
+//!
+//! use bellwether_broker::Config;
+//! use bellwether_control::admin::Until;
+//! use bellwether_control::{Admin, Local, NodeFault, Recorder, Requests, Target};
+//!
+//! # #[tokio::main(flavor = "current_thread")]
+//! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+//! let mut config = Config::default();
+//! config.test_timeouts();
+//! config.listen_on("127.0.0.1:0".parse()?);
+//! let recorder = Recorder::new(false, None, None, Vec::new(), config.node_ids(3)?.collect())?;
+//! let cluster = Local::start(Some(3), &config, recorder, Requests::new()).await?;
+//! cluster.ready().await?;
+//!
+//! let admin = Admin::new(cluster.clone());
+//! admin.create_topics(&["orders".parse()?]).await?;
+//! let leader = admin.leader("orders", 0).await?;
+//! cluster.apply(leader, NodeFault::Kill).await?;
+//!
+//! let has_leader = Until::Leader { topic: "orders".into(), partition: None, node: None };
+//! admin.wait(&has_leader, Duration::from_secs(60)).await?;
+//! assert_ne!(admin.leader("orders", 0).await?, leader);
+//! cluster.shutdown().await;
+//! # Ok(())
+//! # }
+//! ```
+//!
+//! # Layers
+//!
+//! From the ground up. A module imports only from the modules before it, and `tests/tidy.rs` rejects the rest.
+//!
+//! | layer | module | holds |
+//! |---|---|---|
+//! | basics | `error` | the crate's error type |
+//! | | `spelling` | quotes users' words in messages, and suggests the name that they meant |
+//! | | `names` | Kafka's names for APIs and errors |
+//! | | `target` | the trait for a cluster that can fail, and the faults on nodes |
+//! | | `admin` | what Kafka's protocol can do on any target: waits, elections, topics, records |
+//! | | `fields` | the table of faults, waits and their fields |
+//! | | `summary` | a request and its response in an application's terms |
+//! | verdicts | `application` | what the summaries show to have gone wrong for the clients |
+//! | | `verdict` | records the events of our nodes, and runs the oracle on them |
+//! | faults | `requests` | faults on requests and permissions; the request log and the time line |
+//! | | `faults` | the list of faults in effect, and what follows when they overlap |
+//! | targets | `upstream` | connections to brokers in other processes |
+//! | | `local` | our nodes as a target |
+//! | | `proxy` | any Kafka as a target |
+//! | service | `service` | carries out calls, and decides which may run together |
+//! | sweep | `sweep` | plans schedules, injects them, and reports |
+//! | HTTP | `metrics` | the text for Prometheus |
+//! | | `page` | the HTML of the page |
+//! | | `http` | the routes, the server and its guards |
+//! | commands | `runner` | runs the test and the application of `bellwether sweep` |
+//! | | `client` | sends the calls of `bellwether fault` |
+//! | | `released` | the released names of renamed items |
+//!
+//! The verdicts lie below the faults and the targets, because those feed them: [`Requests`] passes each summary to
+//! `application`, and [`Local`] passes each event to the [`Recorder`].
 // Input from sockets must never cause a panic.
 #![cfg_attr(
     not(test),

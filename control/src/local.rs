@@ -100,7 +100,8 @@ impl Local {
         })
     }
 
-    /// A node that is down has no metadata, so the brokers that it knew count too.
+    /// Whether all nodes of the cluster are in this process. A node that is down has no metadata, so the remote brokers
+    /// that it last knew count too.
     fn is_whole(&self) -> bool {
         self.cluster.is_whole() && self.remote.is_empty()
     }
@@ -137,7 +138,8 @@ impl Target for Local {
     fn brokers(&self) -> Vec<NodeView> {
         self.remote.refresh(&self.cluster);
         let mut brokers = self.remote.views();
-        // A whole cluster does not count on a broker that is gone, such as one from an earlier run with more nodes.
+        // With `--nodes`, all brokers are in this process. A fenced remote broker is then left over, as from an earlier
+        // run with more nodes.
         brokers.retain(|broker| self.processes.is_some() || broker.state == NodeState::Running);
         brokers.extend(self.cluster.nodes().iter().filter(|node| node.is_broker()).map(|node| view(node)));
         brokers.sort_by_key(|broker| broker.id);
@@ -158,7 +160,7 @@ impl Target for Local {
             let version = highest.filter(|version| versions.contains(version) && api::served(key, *version));
             let version = version.ok_or_else(|| Error::Refused(format!("node {node} does not support {key:?}")))?;
             match self.node(node)?.ask(version, request).await {
-                Ok(response) => response.ok_or_else(|| format!("node {node} did not answer {key:?}")),
+                Ok(response) => response.ok_or_else(|| format!("node {node} did not respond to {key:?}")),
                 Err(error) => Err(error.to_string()),
             }
             .map_err(Error::Unavailable)
@@ -168,7 +170,7 @@ impl Target for Local {
     fn apply(&self, id: NodeId, fault: NodeFault) -> Pending<'_, ()> {
         Box::pin(async move {
             let (_changing, node) = (self.changing.lock().await, self.node(id)?);
-            // The node may be about to lose its metadata.
+            // Remember the remote brokers now, because the fault may take down the node that knows them.
             self.remote.refresh(&self.cluster);
             let disk = node.host().disk();
             match fault {

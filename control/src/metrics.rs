@@ -24,13 +24,13 @@ pub fn render(state: &State, counters: &Counters) -> String {
     recorder.handle().render()
 }
 
-/// Declares a gauge. The result adds to one of its series.
+/// Declares a gauge, and returns a function that adds to the series with given labels.
 fn gauge(name: &'static str, help: &'static str) -> impl Fn(&Labels, i64) {
     describe_gauge!(name, help);
     move |labels, value| gauge!(name, escaped(labels)).increment(value as f64)
 }
 
-/// Declares a counter. The result adds to one of its series.
+/// Declares a counter, and returns a function that adds to the series with given labels.
 fn counter(name: &'static str, help: &'static str) -> impl Fn(&Labels, u64) {
     describe_counter!(name, help);
     move |labels, value| counter!(name, escaped(labels)).increment(value)

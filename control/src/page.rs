@@ -81,7 +81,7 @@ fn cluster(location: &Location, state: &admin::State, controllers: &[NodeView], 
             (topics::table(location, state))
             (groups::table(location, state))
         } @else {
-            p.note.warn { "No broker answers, so topics and groups are unknown. Start one, or clear the faults." }
+            p.note.warn { "No broker responds, so topics and groups are unknown. Start one, or clear the faults." }
         }
     }
 }

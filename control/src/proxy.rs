@@ -32,7 +32,7 @@ const CLIENT_ID: &str = "bellwether-proxy";
 pub struct ProxySecurity {
     /// For the proxy's own requests. The connections of clients get only its TLS.
     pub to_brokers: ClientSecurity,
-    /// What clients meet.
+    /// The TLS that the proxy serves to clients.
     pub for_clients: Option<ServerTls>,
 }
 
@@ -40,7 +40,7 @@ pub struct ProxySecurity {
 pub struct Proxy(Arc<Cluster>);
 
 impl Proxy {
-    /// Asks the first of the `bootstrap` servers that answers for its brokers, and opens a port for each, from `listen`
+    /// Asks the first of the `bootstrap` servers that responds for its brokers, and opens a port for each, from `listen`
     /// on. Clients are told to connect to the host `advertise`, or else to that of `listen`.
     pub async fn start(
         bootstrap: &[HostPort],
@@ -51,7 +51,7 @@ impl Proxy {
         Proxy::start_secured(bootstrap, listen, advertise, requests, ProxySecurity::default()).await
     }
 
-    /// The same with TLS or SASL.
+    /// Like [`Proxy::start`], with TLS or SASL.
     #[doc(hidden)]
     pub async fn start_secured(
         bootstrap: &[HostPort],
@@ -97,7 +97,7 @@ impl Target for Proxy {
     fn heal(&self, node: NodeId, fault: NodeFault) -> Pending<'_, ()> {
         Box::pin(async move {
             check(fault)?;
-            // A node starts, whether it was stopped or killed.
+            // Healing a stop also ends a kill, and the other way round.
             let ends = |other: NodeFault| other == fault || (is_down(&[other]) && is_down(&[fault]));
             self.0.broker(node)?.change_faults(|faults| faults.retain(|other| !ends(*other)))
         })
@@ -116,7 +116,7 @@ impl Target for Proxy {
     }
 }
 
-/// Refuses the faults that happen behind the proxy.
+/// Refuses the faults that would have to happen inside the cluster, where the proxy cannot reach.
 fn check(fault: NodeFault) -> Result<(), Error> {
     use NodeFault::*;
     match fault {

@@ -1,4 +1,9 @@
-//! Faults for the requests of clients. One engine works on frames, inside our nodes and in the proxy.
+//! Faults on the requests of clients, and the request log. The same code handles frames inside our nodes and in the
+//! proxy.
+//!
+//! Each connection passes its frames through `connection`. There a request is summarised, offered to the schedule of a
+//! sweep and to each [`RequestFault`], and then forwarded, changed or withheld. Its response takes the same way back.
+//! When the request ends, `record` adds it to the log, the counters, the time line and the verdict on the application.
 
 mod armed;
 mod connection;
@@ -34,12 +39,30 @@ pub(crate) use permissions::{NeededAcl, Withdrawal, Withdrawn};
 pub(crate) use schedule::{FaultSchedule, ScheduledFault};
 use topics::Topics;
 
-/// The client id with which a control address asks brokers in other processes. Their faults and logs leave it out.
+/// The client id with which a control address calls brokers in other processes. Faults and the request log ignore it.
 pub(crate) const CONTROL_CLIENT: &str = "bellwether-control";
-/// Stands for the fault of a sweep, which is not listed.
+/// The id of a sweep's fault, which is not in the list of faults.
 const SWEEP_FAULT: u64 = u64::MAX;
 
 /// The request faults of a cluster, and the record of its clients' requests.
+///
+/// ```
+/// use bellwether_control::Requests;
+/// use bellwether_control::requests::{Action, RequestFault, Selector, When, parse_api, parse_error};
+///
+/// // Fail the next two Produce requests before they take effect.
+/// let mut selector = Selector::default();
+/// selector.api = Some(parse_api("Produce")?);
+/// let mut fault = RequestFault::new(selector, Action::Error(parse_error("NOT_ENOUGH_REPLICAS")?, When::Before));
+/// fault.times = Some(2);
+///
+/// let requests = Requests::new();
+/// let armed = requests.add(1, fault)?;
+/// assert!(armed.is_active());
+/// requests.remove(1);
+/// assert!(!armed.is_active());
+/// # Ok::<(), bellwether_control::Error>(())
+/// ```
 #[derive(Default)]
 pub struct Requests {
     /// Oldest first.
@@ -69,7 +92,7 @@ impl Requests {
         *self.startup_topics.lock() = StartupTopics(topics.to_vec());
     }
 
-    /// Puts a fault into effect, under an id that the caller keeps unique. The result counts its strikes.
+    /// Puts a fault into effect, under an id that the caller keeps unique. The result counts the requests that the fault is applied to.
     pub fn add(&self, id: u64, fault: RequestFault) -> Result<Arc<Armed>, Error> {
         fault.check()?;
         let armed = Arc::new(Armed::new(id, fault));
@@ -102,7 +125,7 @@ impl Requests {
         self.application.lock().watch_records();
     }
 
-    /// Adds something that no client did to the time line.
+    /// Adds a line to the time line for an event that is not a request, such as a fault.
     pub(crate) fn note(&self, text: String) {
         self.journal.lock().timeline.note(text);
     }

@@ -1,4 +1,5 @@
-//! What the control address does, apart from HTTP: faults, waits, topics and resets, and which may run together.
+//! The control service: carries out faults, waits, topics and resets, and decides which calls may run together. It
+//! knows nothing of HTTP.
 
 mod inject;
 mod records;
@@ -18,11 +19,43 @@ use crate::fields::Values;
 use crate::requests::Requests;
 use crate::target::{NodeState, Target};
 
-/// Calls in progress. Together they leave connections free for the calls that answer at once.
+/// The most changes and waits in progress. Their sum stays below the server's limit on connections, so quick calls
+/// always get through.
 const MAX_CHANGES: usize = 64;
 const MAX_WAITS: usize = 128;
 
-/// The control address of a cluster.
+/// Injects faults into one cluster, waits for its states, and resets it. [`ControlService::serve`] offers this over
+/// HTTP.
+///
+/// ```
+/// use bellwether_broker::Config;
+/// use bellwether_control::{ControlService, Local, Recorder, Requests};
+/// use tokio::net::TcpListener;
+///
+/// # #[tokio::main(flavor = "current_thread")]
+/// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+/// let mut config = Config::default();
+/// config.listen_on("127.0.0.1:0".parse()?);
+/// let recorder = Recorder::new(false, None, None, Vec::new(), config.node_ids(1)?.collect())?;
+/// let requests = Requests::new();
+/// let cluster = Local::start(Some(1), &config, recorder, requests.clone()).await?;
+/// cluster.ready().await?;
+///
+/// let service = ControlService::new(cluster.clone(), requests, vec!["orders:6".parse()?]);
+/// service.prepare().await?;
+/// let listener = TcpListener::bind("127.0.0.1:0").await?;
+/// let address = listener.local_addr()?.to_string();
+/// tokio::spawn(service.clone().serve(listener));
+///
+/// // Any HTTP client can inject a fault at this address.
+/// let fault = serde_json::json!({"kind": "drop", "api": "Produce", "times": 1});
+/// let post = move || ureq::post(format!("http://{address}/faults")).config().proxy(None).build().send(fault.to_string());
+/// tokio::task::spawn_blocking(post).await??;
+/// assert!(service.warnings()[0].contains("never applied"));
+/// cluster.shutdown().await;
+/// # Ok(())
+/// # }
+/// ```
 pub struct ControlService {
     pub(crate) faults: Faults,
     pub(crate) admin: Admin,
@@ -38,7 +71,7 @@ pub struct ControlService {
 }
 
 impl ControlService {
-    /// A control address for this cluster. `topics` are created by [`ControlService::prepare`] and after each reset.
+    /// A service for this cluster. `topics` are created by [`ControlService::prepare`] and after each reset.
     pub fn new(target: Arc<dyn Target>, requests: Arc<Requests>, topics: Vec<NewTopic>) -> Arc<ControlService> {
         requests.announce(&topics);
         let faults = Faults::new(target, requests.clone());
@@ -54,7 +87,8 @@ impl ControlService {
         })
     }
 
-    /// Creates the topics, unless they exist. One node of several first waits for the brokers that they need.
+    /// Creates the topics, unless they exist. In a cluster of several processes, first waits for the brokers that the
+    /// topics need.
     pub async fn prepare(&self) -> Result<(), Error> {
         match self.faults.processes().filter(|_| !self.topics.is_empty()) {
             Some(processes) => self.admin.ensure_when_joined(&self.topics, processes).await,
@@ -62,7 +96,7 @@ impl ControlService {
         }
     }
 
-    /// A sentence for each listed fault that has not struck.
+    /// A sentence for each listed fault that has not been applied to any request.
     pub fn warnings(&self) -> Vec<String> {
         self.faults.warnings()
     }
@@ -119,7 +153,7 @@ impl ControlService {
         .await
     }
 
-    /// The verdict on the broker, with that on the application.
+    /// The verdict on the broker, with the findings on the application.
     pub(crate) async fn verdict(&self) -> Result<Value, Error> {
         let mut verdict = self.faults.verdict().await?;
         if let Some(fields) = verdict.as_object_mut() {
@@ -141,7 +175,8 @@ impl ControlService {
         Some(self.requests.application.lock().findings(&acknowledged, &ends))
     }
 
-    /// Nodes that fail on request are healthy: a container must not be replaced in the middle of a test.
+    /// Fails if a node is down without a fault. A node that a fault has stopped counts as healthy, because a container
+    /// must not be replaced in the middle of a test.
     pub(crate) fn health(&self) -> Result<Value, Error> {
         let nodes = self.faults.nodes();
         let changing = self.changes.available_permits() < MAX_CHANGES || self.access.try_read().is_err();

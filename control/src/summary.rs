@@ -1,4 +1,4 @@
-//! What a request asks for and what became of it, in the terms of an application: records, offsets, members.
+//! Summarises a request and its response in an application's terms: records, offsets, members and transactions.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;
@@ -23,12 +23,12 @@ pub(crate) struct RequestSummary {
     pub transaction: Option<String>,
     /// The topics that it names, each once.
     pub topics: Vec<String>,
-    /// The members for which it speaks. A new one may get its id from the response.
+    /// The ids of the group members that it names. A joining member may get its id from the response.
     pub members: Vec<String>,
     pub is_static: bool,
     pub joins: bool,
     pub leaves: bool,
-    /// Whether a member of a share group says what became of records.
+    /// Whether the request acknowledges records of a share group.
     pub acknowledges: bool,
     /// For Produce.
     pub acks: Option<i64>,
@@ -39,7 +39,7 @@ pub(crate) struct RequestSummary {
     pub rows: BTreeMap<PartitionKey, PartitionSummary>,
     /// Whether the broker has handled it without an error.
     pub took_effect: bool,
-    /// The errors that the client was told. None if it got no response.
+    /// The error codes in the response that the client got. `None` if it got no response.
     pub reported_errors: Option<Vec<i16>>,
     pub connection_state: ConnectionState,
 }
@@ -51,15 +51,16 @@ pub(crate) struct PartitionSummary {
     pub partition: i32,
     /// The offset that a fetch asks for, or that is committed.
     pub asked: Option<i64>,
-    /// The batches that are written or fetched, in pieces.
+    /// The batches that are written or fetched. A batch may span several buffers.
     pub batches: Vec<Bytes>,
-    /// The offsets of these batches in the log, if they are there.
+    /// The first offset of these batches in the log, and the offset after their last. For a commit, both are the
+    /// committed offset. `None` if the broker stored or returned nothing.
     pub stored: Option<(i64, i64)>,
-    /// The error that the client was told, or 0.
+    /// The error code that the client got for this partition, or 0. `None` if it got no response.
     pub reported_error: Option<i16>,
 }
 
-/// Whether a client's connection is still open.
+/// Two shared flags: whether a client's connection has closed, and whether a fault closed it.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct ConnectionState(Arc<[AtomicBool; 2]>);
 
@@ -75,7 +76,7 @@ impl Drop for ConnectionGuard {
 }
 
 impl ConnectionState {
-    /// A fault closes the connection, so the client may well be back.
+    /// Notes that a fault closes the connection, so the client will probably reconnect.
     pub(crate) fn cut_by_fault(&self) {
         let [_, cut_by_fault] = &*self.0;
         cut_by_fault.store(true, Ordering::Relaxed);
@@ -231,7 +232,8 @@ fn key(id: Option<Uuid>, name: Option<&str>, index: i64) -> Option<PartitionKey>
     Some((id, name.to_owned(), index))
 }
 
-/// The first offset of the whole batches in these pieces, and the one after their last. Only headers are copied.
+/// The first offset of the complete batches in these buffers, and the offset after their last. Copies only batch
+/// headers.
 fn offsets_of(pieces: &[Bytes]) -> Option<(i64, i64)> {
     let (mut left, mut offsets) = (pieces.iter().map(Bytes::len).sum::<usize>(), None);
     let (mut header, mut skip) = (Vec::with_capacity(HEADER_LEN), 0);

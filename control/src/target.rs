@@ -12,7 +12,7 @@ use crate::error::Error;
 /// The result of an operation on a [`Target`].
 pub type Pending<'a, T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send + 'a>>;
 
-/// A cluster that faults apply to. It answers [`Error::Refused`] to what it cannot do.
+/// A cluster that faults apply to. A method returns [`Error::Refused`] if the cluster cannot do what it asks.
 pub trait Target: Send + Sync + 'static {
     /// The nodes that faults apply to, sorted by id, including those that are down.
     fn nodes(&self) -> Vec<NodeView>;
@@ -22,7 +22,7 @@ pub trait Target: Send + Sync + 'static {
         self.nodes()
     }
 
-    /// `Some` if it is configured as one node of a cluster whose other nodes start on their own.
+    /// `Some` if this process is one node of a cluster whose other nodes start on their own.
     fn processes(&self) -> Option<Processes> {
         None
     }
@@ -43,7 +43,7 @@ pub trait Target: Send + Sync + 'static {
     /// Ends all node faults. Nodes in this process are also emptied, and are ready when this returns.
     fn reset(&self) -> Pending<'_, ()>;
 
-    /// Whether the cluster has kept its promises since its start or the last reset.
+    /// Whether the cluster has kept its guarantees since its start or the last reset.
     fn verdict(&self) -> Pending<'_, serde_json::Value>;
 }
 

@@ -56,7 +56,7 @@ impl Upstream {
         Upstream { address: Mutex::new(address), client_id, security, idle: Mutex::default() }
     }
 
-    /// A connection for a client, which logs in by itself.
+    /// Opens a connection on behalf of a client. It is not logged in, because the client's own SASL passes through.
     pub(crate) async fn connect(&self) -> Result<(Reader, Writer), Error> {
         Ok(self.connect_with(&self.security.without_login()).await?.halves)
     }

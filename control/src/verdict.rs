@@ -1,7 +1,8 @@
-//! Records what the nodes of this process do, and says whether they have kept their promises.
+//! Records what the nodes of this process do, and says whether they have kept their guarantees.
 //!
-//! All lives of all nodes write to one sink, under its lock, and before any effect of a step leaves the node. So causes
-//! precede their effects, and the events up to any moment are a run that the oracle can judge. A reset starts a new run.
+//! Every node writes its events to one sink, also after a restart. It does so under the sink's lock, and before any
+//! effect of the step leaves the node. So causes precede their effects, and the events up to any moment are a run that
+//! the oracle can judge. A reset starts a new run.
 
 mod checker;
 mod file;
@@ -36,7 +37,8 @@ struct Run {
 }
 
 impl Recorder {
-    /// A recorder for these nodes. It has the oracle follow them if `verify`, and writes their events to `trace`.
+    /// A recorder for these nodes. If `verify` is set, the oracle checks their events. If `trace` is set, the events
+    /// are written to that file.
     pub fn new(
         verify: bool,
         trace: Option<PathBuf>,
@@ -51,7 +53,7 @@ impl Recorder {
         Ok(Arc::new(Recorder { verify, nodes, file, run }))
     }
 
-    /// The sink for the next life of a node. Its previous life must have recorded its last event.
+    /// The sink for a node that is starting. If the node ran before, it must have recorded its last event.
     pub fn process(&self, node: NodeId) -> Arc<TraceSink> {
         debug_assert!(self.nodes.contains(&node), "node {node} is not in the trace's header");
         self.run.lock().sink.clone()

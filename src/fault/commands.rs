@@ -20,7 +20,7 @@ Examples:
   bellwether fault clear
 
 Exit codes: 0 done; 1 the verdict found a violation; 2 wrong usage, refused or unreachable; 3 timed out, or the \
-answer is incomplete.";
+result is incomplete.";
 
 pub(super) fn define(command: Command) -> Command {
     let common = |name: &'static str| Arg::new(name).long(name).global(true).help_heading("Common options");
@@ -46,16 +46,20 @@ pub(super) fn define(command: Command) -> Command {
         .subcommands([&TOPIC, &RESET, &RECORDS, &OFFSETS, &REQUESTS].map(|form| with_fields("", form)))
         .subcommand(produce())
         .subcommand(plain("state", "Show brokers, partitions and groups", "state"))
-        .subcommand(plain("verdict", "Report whether a broker with --verify has kept its promises", "verdict"))
+        .subcommand(plain("verdict", "Report whether a broker with --verify has kept its guarantees", "verdict"))
         .subcommand(plain(
             "application",
             "Show what has gone wrong for the clients; needs --verify or the proxy",
             "application",
         ))
-        .subcommand(plain("timeline", "Show faults, the requests that they struck, rebalances and commits", "timeline"))
+        .subcommand(plain(
+            "timeline",
+            "Show faults, the requests that they applied to, rebalances and commits",
+            "timeline",
+        ))
         .subcommand(plain(
             "acls",
-            "Show the least ACLs for what each principal has done, as options of kafka-acls.sh",
+            "Show the minimal ACLs for what each principal has done, as options of kafka-acls.sh",
             "acls",
         ))
         .subcommand(plain("health", "Check that the broker or proxy is up", "health"))
@@ -104,7 +108,7 @@ fn argument(field: &'static Field) -> Arg {
     if field.name == "name" {
         return argument.value_name("NAME");
     }
-    // clap wants static names, and this runs once in a short process.
+    // clap needs static names. Leaking is harmless, because this runs once in a short process.
     let option = argument.long(&*field.name.replace('_', "-").leak());
     let number = |option: Arg, name: &'static str| option.value_name(name).allow_negative_numbers(true);
     let repeated = |option: Arg| {

@@ -1,4 +1,4 @@
-//! The answers of a control address as lines for a terminal.
+//! The responses of a control address as lines for a terminal.
 
 use serde_json::Value;
 
@@ -79,7 +79,7 @@ fn fault(fault: &Value) -> String {
         return format!("fault {id}: already cleared");
     }
     let state = if fault["active"] == true { "active" } else { "done" };
-    let struck = if fault["struck"] == 0 { String::new() } else { format!(", struck {struck}") };
+    let struck = if fault["struck"] == 0 { String::new() } else { format!(", applied {struck}") };
     format!("fault {id}: {kind}{} ({state}{struck})", pairs(fault, &["id", "kind", "struck", "active", "warnings"]))
 }
 
@@ -97,7 +97,7 @@ pub(super) fn topic(topic: &Value) -> Vec<String> {
     vec![format!("topic {}: partitions={count} replicas={replicas}", text(&topic["name"]))]
 }
 
-/// Internal topics appear only in the JSON.
+/// What is wrong, and then a table each of brokers, partitions and groups. Internal topics appear only in the JSON.
 pub(super) fn state(state: &Value) -> Vec<String> {
     let brokers = items(&state["brokers"]).map(|broker| {
         let [id, address, running] = cells(broker, ["id", "address", "state"]);
@@ -123,7 +123,28 @@ pub(super) fn state(state: &Value) -> Vec<String> {
         table(["group", "protocol", "state", "coordinator", "members", "lag"], groups),
     ];
     tables.retain(|lines| lines.len() > 1);
+    tables.splice(..0, Some(problems(state)).filter(|lines| !lines.is_empty()));
     tables.join(&String::new())
+}
+
+/// The brokers that do not serve clients, and the number of partitions that lack a leader or a replica.
+fn problems(state: &Value) -> Vec<String> {
+    let brokers = items(&state["brokers"]).filter_map(|broker| {
+        let problem = match text(&broker["state"]) {
+            state if state != "running" => state,
+            _ if broker["answers"] == false => "not responding".into(),
+            _ if broker["fenced"] == true => "fenced".into(),
+            _ => return None,
+        };
+        Some(format!("Node {} is {problem}.", text(&broker["id"])))
+    });
+    let topics = items(&state["topics"]).filter(|topic| topic["internal"] != true);
+    let (offline, led): (Vec<_>, Vec<_>) =
+        topics.flat_map(|topic| items(&topic["partitions"])).partition(|p| p["leader"].is_null());
+    let behind = led.iter().filter(|p| items(&p["isr"]).count() < items(&p["replicas"]).count()).count();
+    let counts =
+        [(offline.len(), "without a leader"), (behind, "under-replicated")].into_iter().filter(|(count, _)| *count > 0);
+    brokers.chain(counts.map(|(count, problem)| format!("Partitions {problem}: {count}."))).collect()
 }
 
 fn data(data: &Value) -> String {
@@ -175,13 +196,17 @@ pub(super) fn requests(response: &Value) -> Vec<String> {
     table(columns, items(&response["requests"]).map(row))
 }
 
+/// What is wrong comes first: a violation or an incomplete check, then lost records, then the findings on the clients.
 pub(super) fn verdict(verdict: &Value) -> Vec<String> {
-    let mut lines: Vec<_> = verdict["summary"].as_str().unwrap_or_default().lines().map(printable).collect();
-    lines.extend(items(&verdict["lost"]).map(|lost| format!("lost:{}", pairs(lost, &[]))));
-    lines.extend(findings(verdict));
+    let summary: Vec<_> = verdict["summary"].as_str().unwrap_or_default().lines().map(printable).collect();
+    let lost: Vec<_> = items(&verdict["lost"]).map(|lost| format!("lost:{}", pairs(lost, &[]))).collect();
+    let is_good_news = verdict["ok"] == true && lost.is_empty();
+    let mut lines =
+        if is_good_news { [findings(verdict), summary].concat() } else { [summary, lost, findings(verdict)].concat() };
+    // A broker of an earlier release has only this name for `not_guaranteed`.
     for guarantee in items(&verdict["not_promised"]) {
         let [topic, id, why] = cells(guarantee, ["topic", "id", "why"]);
-        lines.push(format!("not promised for {topic}: {id}: {why}"));
+        lines.push(format!("not guaranteed for {topic}: {id}: {why}"));
     }
     lines
 }

@@ -12,7 +12,7 @@ use crate::report::junit::{Case, CaseResult, junit};
 use crate::report::page::page;
 use crate::report::{plain, print, save};
 
-/// Options that choose schedules or write reports. Each takes a value.
+/// The options that the command for repeating one schedule leaves out. Each takes a value.
 const NOT_REPEATED: [&str; 7] = ["--only", "--shard", "--depth", "--jobs", "--junit", "--html", "--format"];
 
 fn quoted(word: &str) -> String {
@@ -20,7 +20,7 @@ fn quoted(word: &str) -> String {
     if is_plain { word.to_owned() } else { format!("'{}'", word.replace('\'', r"'\''")) }
 }
 
-/// This command, for one schedule.
+/// The command line of this process, changed to run only one schedule.
 fn again(schedule: &Schedule) -> String {
     let mut given = std::env::args_os().map(|word| word.to_string_lossy().into_owned());
     let mut words: Vec<String> = given.by_ref().take(2).chain(["--only".to_owned(), schedule.to_string()]).collect();
@@ -68,7 +68,7 @@ fn xml(report: &Report, took: Duration) -> String {
         };
         case(schedule.to_string(), *took, result)
     };
-    let why = report.unusable.as_ref().map_or("not every schedule has run and struck", |(why, _)| why);
+    let why = report.unusable.as_ref().map_or("not every schedule has run and injected its faults", |(why, _)| why);
     let rest = (!report.is_complete).then(|| case("the sweep".into(), Duration::ZERO, CaseResult::Error(why.into())));
     junit("bellwether sweep", &Vec::from_iter(report.tried.iter().map(tried).chain(rest)), took)
 }

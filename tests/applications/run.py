@@ -1,6 +1,6 @@
-"""Sweeps each application of README.md and its repaired twin, and prints a table.
+"""Sweeps each application of README.md and its fixed version, and prints a table.
 
-Exit code 1 means that a bug was missed, a twin failed, or a failure did not repeat; 2 that something is missing.
+Exit code 1 means that a bug was missed, a fixed version failed, or a failure did not repeat; 2 that something is missing.
 """
 
 import argparse
@@ -38,7 +38,7 @@ class Application:
         program = [*PROGRAMS[self.language](self.name), *(["--repaired"] if repaired else [])]
         test = ["--", "./job.sh" if self.kind == "job" else "./service.sh", self.results, self.how_often]
         if self.name == "Streams":
-            # The test accepts duplicates, so it is the wire that judges.
+            # The test accepts duplicates, so --expect has to find them.
             test = ["--expect", "invoices=exactly-once", *test]
         rest = ["--app", join(program), *test] if self.kind == "app" else [*test, *program]
         return ["bellwether", "sweep", "--format", "json", "--topic", "orders", "--topic", "invoices", *rest]
@@ -93,7 +93,7 @@ def complain(name, report):
 
 
 def find_bug(application, repeats):
-    """Returns whether the sweep found the bug and its line repeats it, and the cell of the table."""
+    """Returns whether the sweep found the bug and its printed command repeats it, and the cell of the table."""
     report = sweep(application.sweep(repaired=False))
     # A client's own races can add a failure, which the report marks as not coming each time.
     failures = [failure for failure in report["failures"] if failure["steady"]]
@@ -112,8 +112,8 @@ def find_bug(application, repeats):
     return failed == len(lines), f"{found}: {first['schedule'].partition(':')[2]} ({first['cause']})"
 
 
-def pass_twin(application, times):
-    """Returns whether each sweep of the twin passed, and the cell of the table."""
+def pass_fixed(application, times):
+    """Returns whether each sweep of the fixed version passed, and the cell of the table."""
     reports = [sweep(application.sweep(repaired=True)) for _ in range(times)]
     for report in reports:
         complain(f"{application.name} --repaired", report)
@@ -127,7 +127,8 @@ def main():
     add = parser.add_argument
     add("names", nargs="*", metavar="NAME", help="sweep only these applications, or those of these languages")
     add("--binary", metavar="FILE", type=Path, required=True, help="test this binary instead of building one")
-    add("--twins", type=int, metavar="N", default=1, help="sweep each twin this often (default: 1)")
+    add("--fixed", type=int, metavar="N", default=1, help="sweep each fixed version this often (default: 1)")
+    add("--twins", type=int, dest="fixed", default=argparse.SUPPRESS, help=argparse.SUPPRESS)
     add("--repeats", type=int, metavar="N", default=1, help="run each printed line this often (default: 1)")
     args = parser.parse_intermixed_args()
     if unknown := set(args.names) - {word for row in rows for word in (row.name, row.language)}:
@@ -140,7 +141,7 @@ def main():
     good = []
     for row in rows:
         if not args.names or {row.name, row.language} & set(args.names):
-            outcomes = [pass_twin(row, args.twins)] if args.twins else []
+            outcomes = [pass_fixed(row, args.fixed)] if args.fixed else []
             outcomes.append(find_bug(row, args.repeats))
             good += [is_good for is_good, _ in outcomes]
             print(row.name.ljust(17), " | bug: ".join(cell for _, cell in outcomes), flush=True)

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Tests a service that reads the topic `orders` in the group `billing`: writes four orders, and checks the results.
 #
-# usage: service.sh RESULTS HOW_OFTEN [SERVICE…]    The first two are those of check.sh.
+# usage: service.sh RESULTS HOW_OFTEN [SERVICE…]    The first two arguments go to check.sh.
 set -eu
 results=$1 how_often=$2
 shift 2

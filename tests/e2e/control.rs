@@ -21,6 +21,7 @@ mod requests;
 mod security;
 mod shares;
 mod sweep;
+mod terminal;
 mod verdict;
 mod warnings;
 
@@ -33,7 +34,7 @@ use serde_json::Value;
 use crate::support::{BELLWETHER, ready, spawn};
 
 /// How long a test waits for what should take a moment.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A process with a control address, killed when dropped.
 struct Controlled {
@@ -54,7 +55,7 @@ impl Starting {
         let process = ready(self.0);
         let control = process.control().expect("no control address in the ready line").to_owned();
         let config = ureq::Agent::config_builder().proxy(None).http_status_as_error(false);
-        let agent = config.timeout_recv_response(Some(2 * PATIENCE)).build().into();
+        let agent = config.timeout_recv_response(Some(2 * TIMEOUT)).build().into();
         Controlled { bootstrap: process.bootstrap().to_owned(), control, agent, process }
     }
 }
@@ -85,28 +86,28 @@ impl Controlled {
     #[track_caller]
     fn finish(mut self) -> String {
         self.process.close_stdin();
-        let status = self.process.wait(PATIENCE).expect("it exits");
+        let status = self.process.wait(TIMEOUT).expect("it exits");
         assert!(status.success(), "{status}");
         self.process.stderr()
     }
 
-    /// The status and the answer. `Value::Null` sends no body; an answer that is not JSON becomes a string.
+    /// The status and the response. `Value::Null` sends no body; a response that is not JSON becomes a string.
     fn call(&self, method: &str, path: &str, body: Value) -> (u16, Value) {
         let request = ureq::http::Request::builder().method(method).uri(format!("http://{}{path}", self.control));
-        let answer = match body {
+        let response = match body {
             Value::Null => self.agent.run(request.body(()).unwrap()),
             body => self.agent.run(request.body(body.to_string()).unwrap()),
         };
-        let mut answer = answer.unwrap_or_else(|e| panic!("{method} {path}: {e}"));
-        let text = answer.body_mut().read_to_string().unwrap();
-        (answer.status().as_u16(), serde_json::from_str(&text).unwrap_or(Value::String(text)))
+        let mut response = response.unwrap_or_else(|e| panic!("{method} {path}: {e}"));
+        let text = response.body_mut().read_to_string().unwrap();
+        (response.status().as_u16(), serde_json::from_str(&text).unwrap_or(Value::String(text)))
     }
 
     #[track_caller]
     fn succeed(&self, method: &str, path: &str, body: Value) -> Value {
-        let (status, answer) = self.call(method, path, body.clone());
-        assert_eq!(status, 200, "{method} {path} {body}: {answer}");
-        answer
+        let (status, response) = self.call(method, path, body.clone());
+        assert_eq!(status, 200, "{method} {path} {body}: {response}");
+        response
     }
 
     #[track_caller]
@@ -138,7 +139,7 @@ impl Controlled {
     /// Waits for a condition, long enough for a busy machine.
     #[track_caller]
     fn wait(&self, mut condition: Value) -> Value {
-        condition["timeout_ms"] = (PATIENCE.as_secs() * 1000).into();
+        condition["timeout_ms"] = (TIMEOUT.as_secs() * 1000).into();
         self.post("/wait", condition)
     }
 }

@@ -23,10 +23,11 @@ pub(super) struct Election<'a> {
 }
 
 impl Admin {
-    /// Makes a replica the leader, and the preferred one. Returns it when every running node knows.
+    /// Makes a replica the leader and the preferred leader. Returns the leader's id once every running node knows it.
     ///
-    /// If `unclean`, it must be out of sync. The in-sync replicas are then taken down and brought back, and the
-    /// faults that keep the new leader from the other nodes are healed. Such a call must run to its end.
+    /// If `unclean`, the replica must be out of sync. The in-sync replicas are then taken down and brought back, and
+    /// the faults that keep the new leader from the other nodes are healed. Do not cancel such a call, or nodes may
+    /// stay down.
     pub async fn elect(
         &self,
         topic: &str,
@@ -50,7 +51,8 @@ impl Admin {
         Ok(winner)
     }
 
-    /// Moves a coordinator, with all other keys of its partition. Returns the new one when it has loaded them.
+    /// Moves a coordinator by electing another leader for its partition, so all groups or ids of that partition move
+    /// too. Returns the new coordinator once it has loaded the partition.
     pub async fn move_coordinator(&self, key: &Key, to: Option<NodeId>) -> Result<NodeId, Error> {
         to.map_or(Ok(()), |node| self.check_node(node))?;
         if to.is_none() && self.ids().len() == 1 {
@@ -120,7 +122,7 @@ impl Election<'_> {
         let topics = Some(vec![topic.with_partition_indexes(vec![partition])]);
         let moving = self.admin.ask(node, ListPartitionReassignmentsRequest::default().with_topics(topics)).await?;
         succeeded(&what, moving.error_code, moving.error_message.as_deref())?;
-        // A new order would replace the reassignment.
+        // Reordering the replicas would cancel a reassignment that is in progress.
         if moving.topics.iter().any(|topic| !topic.partitions.is_empty()) {
             return Err(Error::Refused(format!("{} is being reassigned", self.name())));
         }

@@ -52,7 +52,8 @@ impl Admin {
         self.partition_of(key).await?.led(key.topic())
     }
 
-    /// The partition that stores a key. Has the cluster create the coordinators' topic, as the first client would.
+    /// The partition of the coordinators' topic that stores a key. If that topic does not exist, a FindCoordinator
+    /// request makes the cluster create it.
     pub(super) async fn partition_of(&self, key: &Key) -> Result<PartitionView, Error> {
         match self.existing_partition_of(key).await {
             Err(Error::NotFound(_)) => self.check_controller().await?,
@@ -128,7 +129,7 @@ impl Admin {
                 group.offsets = positions(&group.members, &committed.remove(&group.id).unwrap_or_default());
             }
         }
-        // A share coordinator that does not answer leaves the offsets out.
+        // If a share coordinator does not respond, the group is shown without offsets.
         join_all(groups.iter_mut().filter(|group| group.protocol == SHARE).map(|group| self.add_starts(group))).await;
         Ok(groups)
     }
@@ -139,7 +140,7 @@ impl Admin {
         Ok(self.share_groups(node, vec![text(id)]).await?.pop())
     }
 
-    /// Describes those of the groups that exist.
+    /// Describes the groups, whichever protocol they use. Groups that do not exist are left out.
     async fn describe(&self, node: NodeId, ids: Vec<GroupId>) -> Result<Vec<GroupView>, Error> {
         let (mut groups, mut others) = (Vec::new(), Vec::new());
         for group in self.ask(node, DescribeGroupsRequest::default().with_groups(ids)).await?.groups {
@@ -193,6 +194,7 @@ fn partition_in<'a>(topic: &'a TopicView, id: &str) -> Option<&'a PartitionView>
     topic.partitions.get(partition_for(id, topic.partitions.len() as i32) as usize)
 }
 
+/// A group's position in each partition that is assigned or has a committed offset. The lags are not filled in.
 pub(super) fn positions(members: &[MemberView], committed: &Numbers) -> Vec<OffsetView> {
     let mut all = BTreeMap::new();
     for Assigned { topic, partitions } in members.iter().flat_map(|member| &member.assignment) {

@@ -1,4 +1,4 @@
-//! What other clients can do to a member or a producer. A sweep uses these as faults.
+//! Ways in which another client can interfere with a group member or a producer. A sweep uses them as faults.
 
 use bellwether_wire::ResponseError;
 use bellwether_wire::messages::join_group_request::JoinGroupRequestProtocol;
@@ -10,11 +10,12 @@ use crate::error::Error;
 
 /// The instance id of the member that causes a rebalance.
 const TEMPORARY_MEMBER: &str = "bellwether-visitor";
-/// For that member, and for the producer that fences another one.
+/// The session and rebalance timeout of the temporary member, and the transaction timeout of the fencing producer.
 const TIMEOUT_MS: i32 = 10_000;
 
 impl Admin {
-    /// Removes a member as the end of its session would, even one that only has an id so far.
+    /// Removes a member as the end of its session would. This also works for a member that has been given an id but has
+    /// not finished joining.
     pub(crate) async fn remove_member(&self, group: &str, member: &str) -> Result<(), Error> {
         retry(SLOW, || async {
             match self.share_group(group).await? {
@@ -55,7 +56,8 @@ impl Admin {
         tokio::join!(self.ask(node, join), leave).1
     }
 
-    /// Starts another producer with this id, which fences the current one and aborts its transaction.
+    /// Initialises a second producer with this transactional id, which fences the current producer and aborts its
+    /// transaction.
     pub(crate) async fn fence(&self, id: &str) -> Result<(), Error> {
         let request = InitProducerIdRequest::default().with_transactional_id(Some(text(id)));
         let request = request.with_transaction_timeout_ms(TIMEOUT_MS);

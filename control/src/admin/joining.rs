@@ -13,7 +13,7 @@ use super::{Admin, NewTopic, STEP, StartupTopics, not_yet, require, retry};
 use crate::error::Error;
 use crate::target::Processes;
 
-/// How long after one node another may take to register, if they were started together.
+/// If nodes are started together, the next one is expected to register within this time.
 const SETTLE: Duration = Duration::from_secs(2);
 /// A voter that has not registered as a broker within this time counts as a controller only.
 const REGISTER: Duration = Duration::from_secs(5);
@@ -35,7 +35,7 @@ impl Admin {
             let is_late = grew.elapsed() >= STEP;
             let why = match self.create_missing(topics, processes, grew.elapsed()).await {
                 Ok(()) => break,
-                // Nothing says that the only voter will ever get company.
+                // This node is a broker and the only voter, so no other broker may ever join. Give up.
                 Err(Error::Unavailable(why)) if is_late && processes.may_be_alone => return Err(Error::Refused(why)),
                 Err(Error::Unavailable(why) | Error::TimedOut(why)) => why,
                 Err(error) => return Err(error),
@@ -46,7 +46,7 @@ impl Admin {
             }
             sleep(LOOK_EVERY).await;
         }
-        // After a restart the topics may need nodes that are down, which must not keep this one from serving.
+        // After a restart the topics may need nodes that are down. That must not keep this node from serving.
         let names: Vec<_> = topics.iter().map(|topic| topic.name.as_str()).collect();
         if let Err(error) = retry(STEP, || self.all_served(&names, None)).await {
             tracing::warn!("the topics of --topic exist, but are not usable yet: {error}");
@@ -58,7 +58,7 @@ impl Admin {
     async fn create_missing(&self, topics: &[NewTopic], processes: Processes, quiet: Duration) -> Result<(), Error> {
         let names: Vec<_> = topics.iter().map(|topic| topic.name.as_str()).collect();
         let metadata = self.metadata(Some(&names)).await;
-        require(!metadata.responses.is_empty(), || "no broker answers".into())?;
+        require(!metadata.responses.is_empty(), || "no broker responds".into())?;
         let missing: Vec<_> = topics.iter().filter(|topic| metadata.topic(&topic.name).is_err()).cloned().collect();
         // A broker that is down can get replicas too, but no leaderships.
         let brokers = if quiet < STEP { self.running().len() } else { self.ids().len() };
@@ -86,8 +86,8 @@ impl Admin {
         require(running >= expected, || format!("{running} of {expected} expected brokers are running"))
     }
 
-    /// Holds when the voters that are likely to be brokers too have joined the quorum. Gives them a moment, and at
-    /// most `patience`, to register.
+    /// Succeeds if the voters that are probably brokers too have joined the quorum. Then waits briefly, and at most
+    /// `limit`, for them to register as brokers.
     pub(super) async fn voters_have_joined(&self, limit: Duration) -> Result<(), Error> {
         let quorum = self.quorum().await?;
         let mut absent = self.voters_that_may_register(&quorum);
@@ -100,7 +100,8 @@ impl Admin {
         Ok(())
     }
 
-    /// Where one voter is a broker, the others usually are too.
+    /// The voters of other processes that may still register as brokers. If one voter is a broker, the others usually
+    /// are too.
     fn voters_that_may_register(&self, quorum: &Quorum) -> Vec<NodeId> {
         let (brokers, own) = (self.ids(), self.target.nodes());
         let (both, mut rest): (Vec<NodeId>, Vec<NodeId>) =

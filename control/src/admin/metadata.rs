@@ -1,4 +1,5 @@
-//! The metadata of all running nodes, merged. A node that is cut off keeps answering with what it last knew.
+//! The metadata of all running nodes, merged. One node is not enough: if it is cut off, it responds with stale
+//! metadata.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -30,7 +31,7 @@ pub(super) struct NodeMetadata {
     topics: BTreeMap<String, TopicView>,
 }
 
-/// The controllers.
+/// The state of the controller quorum.
 pub(super) struct Quorum {
     pub(super) leader: NodeId,
     pub(super) voters: Vec<NodeId>,
@@ -45,12 +46,12 @@ impl Admin {
         self.metadata(Some(&[topic])).await.partition(topic, partition)?.led(topic)
     }
 
-    /// The size of a partition's ISR.
+    /// The members of a partition's ISR.
     pub(crate) async fn in_sync_replicas(&self, topic: &str, partition: i32) -> Result<Vec<NodeId>, Error> {
         Ok(self.metadata(Some(&[topic])).await.partition(topic, partition)?.isr.clone())
     }
 
-    /// Asks every running node about these topics, or about all. Creates none.
+    /// Asks every running node for the metadata of these topics, or of all. Never creates a topic.
     pub(super) async fn metadata(&self, topics: Option<&[&str]>) -> ClusterMetadata {
         let named = |name: &&str| MetadataRequestTopic::default().with_name(Some(text(name)));
         let request = MetadataRequest::default()
@@ -60,7 +61,7 @@ impl Admin {
         let ask_all = || join_all(running.iter().map(|node| self.ask(*node, request.clone())));
         let mut responses = ask_all().await;
         if responses.iter().all(Result::is_err) {
-            // It may be this process that has stalled.
+            // If every request timed out, this process may have stalled rather than the nodes. Try once more.
             responses = ask_all().await;
         }
         let responses = running
@@ -74,7 +75,8 @@ impl Admin {
     pub(super) async fn quorum(&self) -> Result<Quorum, Error> {
         let running = self.running();
         require(!running.is_empty(), || "no node is running".into())?;
-        // In several processes, the brokers say nothing about the controllers.
+        // Wait only briefly if most nodes are down. In a cluster of several processes, the state of the brokers says
+        // nothing about the controllers.
         let limit = if self.most_run() || self.target.processes().is_some() { QUICK } else { DOUBTFUL };
         let first = select_ok(running.into_iter().map(|node| Box::pin(self.quorum_through(node))));
         match tokio::time::timeout(limit, first).await {
@@ -95,9 +97,10 @@ impl Admin {
         Ok(Quorum { leader: log.leader_id.0, voters: voters.map(|voter| voter.replica_id.0).collect(), unheard })
     }
 
+    /// Whether a majority of the brokers runs, which suggests that the controllers have a majority too.
     fn most_run(&self) -> bool {
         use NodeState::{Running, Starting};
-        // A controller of this process may be the only one.
+        // A dedicated controller in this process may be the only voter.
         if self.controllers().iter().any(|node| node.state != Running) {
             return false;
         }
@@ -147,13 +150,13 @@ impl Quorum {
 }
 
 impl ClusterMetadata {
-    /// Whether at least half of the nodes that answered leave this one out.
+    /// Whether a node counts as fenced: at least half of the nodes that responded do not list it as a broker.
     pub(super) fn fenced(&self, node: NodeId) -> bool {
         let listed = self.responses.values().filter(|known| known.brokers.contains(&node)).count();
         !self.responses.is_empty() && 2 * listed <= self.responses.len()
     }
 
-    /// The answers of the nodes that are not fenced. If all are, those are the best there is.
+    /// The metadata of the nodes that are not fenced, or of all nodes if every node is fenced.
     pub(super) fn current(&self) -> impl Iterator<Item = (NodeId, &NodeMetadata)> {
         let all = self.responses.keys().all(|node| self.fenced(*node));
         self.responses.iter().map(|(node, known)| (*node, known)).filter(move |(node, _)| all || !self.fenced(*node))
@@ -165,7 +168,8 @@ impl ClusterMetadata {
         names.into_iter().filter_map(|name| self.topic(name).ok()).collect()
     }
 
-    /// A topic, with each partition in its latest epoch, and as its leader sees it if that answered.
+    /// A topic. Each partition comes from the node that reports the highest leader epoch, and among equals from its
+    /// leader.
     pub(super) fn topic(&self, name: &str) -> Result<TopicView, Error> {
         let views: Vec<_> = self.current().filter_map(|(node, known)| Some((node, known.topics.get(name)?))).collect();
         let Some((_, widest)) = views.iter().max_by_key(|(_, topic)| topic.partitions.len()) else {
@@ -187,7 +191,8 @@ impl ClusterMetadata {
         partitions.into_iter().find(|p| p.partition == partition).ok_or_else(missing)
     }
 
-    /// A topic with one partition or all, if their leaders run and every unfenced node knows the same about them.
+    /// A topic with one partition or all. Fails unless their leaders run, and every unfenced node has the same metadata
+    /// for them.
     pub(super) fn agreed(&self, name: &str, partition: Option<i32>) -> Result<TopicView, Error> {
         let mut topic = self.topic(name)?;
         if let Some(partition) = partition {
@@ -196,10 +201,10 @@ impl ClusterMetadata {
         for p in &topic.partitions {
             let leader = p.led(name)?;
             let runs = self.responses.contains_key(&leader);
-            require(runs, || format!("node {leader}, the leader of {name}-{}, does not answer", p.partition))?;
+            require(runs, || format!("node {leader}, the leader of {name}-{}, does not respond", p.partition))?;
         }
         for node in self.running.iter().filter(|node| !self.fenced(**node)) {
-            require(self.responses.contains_key(node), || format!("node {node} does not answer"))?;
+            require(self.responses.contains_key(node), || format!("node {node} does not respond"))?;
             let known = self.responses.get(node).and_then(|known| known.topics.get(name));
             for p in &topic.partitions {
                 let same = known.and_then(|known| known.partitions.get(p.partition as usize)) == Some(p);
@@ -248,5 +253,5 @@ impl PartitionView {
 }
 
 fn no_node_responds() -> Error {
-    Error::Unavailable("no node answers".into())
+    Error::Unavailable("no node responds".into())
 }

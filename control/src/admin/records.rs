@@ -20,7 +20,7 @@ use crate::error::Error;
 pub const MAX_RECORDS: usize = 200;
 /// The bytes that one call may fetch and decompress.
 pub(super) const BUDGET: usize = 32 << 20;
-/// The bytes that one fetch asks for. A larger batch comes whole.
+/// The bytes that one fetch asks for. The broker returns a larger batch whole.
 const FETCH_BYTES: i32 = 128 << 10;
 /// The bytes shown of a key or value.
 const SHOWN: usize = 4096;
@@ -112,7 +112,8 @@ impl Log<'_> {
         Ok(Some(all))
     }
 
-    /// Whether the range has only markers and aborted records. Many consumers never commit an offset beyond those.
+    /// Whether the range has only transaction markers and aborted records. Many consumers never commit an offset past
+    /// such records.
     pub(super) async fn has_nothing_to_deliver(&self) -> Result<bool, Error> {
         let (mut from, mut read) = (self.offsets.start, 0);
         while from < self.offsets.end {
@@ -127,8 +128,8 @@ impl Log<'_> {
         Ok(true)
     }
 
-    /// The batches of one fetch that a consumer with `read_committed` passes on, and its next offset. None at the last
-    /// stable offset. `read` counts the bytes.
+    /// Fetches once, and returns the batches that a `read_committed` consumer would deliver, with the offset to fetch
+    /// next. Returns `None` at the last stable offset. Adds the bytes that it fetched to `read`.
     pub(super) async fn deliverable(&self, from: i64, read: &mut usize) -> Result<Option<(Vec<Batch>, i64)>, Error> {
         let (mut batches, mut aborted) = self.fetch(from, true).await?;
         let Some(next) = batches.last().map(|batch| batch.header.next_offset()) else { return Ok(None) };

@@ -15,11 +15,11 @@ use crate::target::NodeFault;
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Members {
-    /// All of them.
+    /// All members.
     All,
-    /// The one with this member id or group.instance.id.
+    /// The member with this member id or group.instance.id.
     Id(String),
-    /// Those with this client.id.
+    /// The members with this client.id.
     Client(String),
 }
 
@@ -65,7 +65,8 @@ impl Admin {
         Ok(members.into_iter().map(|member| member.id).collect())
     }
 
-    /// Pauses a broker until the controller has fenced it, and resumes it. The call must run to its end.
+    /// Pauses a broker until the controller has fenced it, then resumes it. Do not cancel the call, or the broker may
+    /// stay paused.
     pub async fn end_broker_session(&self, node: NodeId) -> Result<(), Error> {
         self.check_node(node)?;
         self.check_own_nodes("ending a broker's session", &[node]).await?;

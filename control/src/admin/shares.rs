@@ -26,7 +26,7 @@ pub(super) const SHARE: &str = "share";
 const GROUP: i8 = 32;
 
 impl Admin {
-    /// Describes those of the groups that are share groups.
+    /// Describes the share groups among these ids.
     pub(super) async fn share_groups(&self, node: NodeId, ids: Vec<GroupId>) -> Result<Vec<GroupView>, Error> {
         let response = match self.ask(node, ShareGroupDescribeRequest::default().with_group_ids(ids)).await {
             // The cluster has no share groups.
@@ -48,7 +48,7 @@ impl Admin {
         Ok(groups)
     }
 
-    /// Fills in a share group's offsets. They are its start offsets, and the lags leave out finished records.
+    /// Fills in a share group's start offsets, and its lags, which leave out finished records.
     pub(super) async fn add_starts(&self, group: &mut GroupView) -> Result<(), Error> {
         let asked = DescribeShareGroupOffsetsRequestGroup::default().with_group_id(text(&group.id)).with_topics(None);
         let request = DescribeShareGroupOffsetsRequest::default().with_groups(vec![asked]);
@@ -71,7 +71,8 @@ impl Admin {
         Ok(())
     }
 
-    /// Leaves a share group in a member's name. As at the end of its session, it keeps its records.
+    /// Leaves a share group on a member's behalf. As at the end of a session, the member keeps the locks on its
+    /// records.
     pub(super) async fn leave_share_group(&self, group: &GroupView, member: &str) -> Result<(), Error> {
         let request = ShareGroupHeartbeatRequest::default().with_group_id(text(&group.id)).with_member_id(text(member));
         let code = self.ask(group.coordinator, request.with_member_epoch(-1)).await?.error_code;

@@ -1,7 +1,8 @@
 //! How a control address learns the `--topic` of another process, to create those topics again after a reset.
 //!
-//! It asks for a broker configuration that Kafka does not have. A process with such topics answers in its tap, and any
-//! other broker answers that it has no such configuration. Clients see nothing of this.
+//! The control address asks for a broker configuration that Kafka does not have. A process with a control address
+//! intercepts the request, and responds with its topics. Any other broker responds that it has no such configuration.
+//! Clients see nothing of this.
 
 use bellwether_trace::NodeId;
 use bellwether_wire::messages::describe_configs_request::DescribeConfigsResource;
@@ -28,7 +29,7 @@ impl StartupTopics {
         DescribeConfigsRequest::default().with_resources(vec![broker])
     }
 
-    /// The response frame, if the request is the question.
+    /// The response frame, if `frame` is the [`StartupTopics::request`] for this node.
     pub(crate) fn respond(&self, node: NodeId, exchange: Exchange, frame: Bytes) -> Option<Bytes> {
         let Exchange { api: api @ ApiKey::DescribeConfigs, version, correlation_id, .. } = exchange else {
             return None;

@@ -1,4 +1,4 @@
-//! The state of a cluster, from a few requests to each node, none of which changes anything.
+//! Collects the state of a cluster with a few read-only requests to each node.
 
 use std::collections::BTreeMap;
 
@@ -63,7 +63,7 @@ impl Admin {
         groups
     }
 
-    /// Fills in what the leaders say, with one request for each leader and measure.
+    /// Fills in offsets or sizes of these topics' partitions, with one request for each leader and measure.
     pub(super) async fn measure(&self, metadata: &ClusterMetadata, topics: &mut [TopicView], measures: &[Measure]) {
         let mut wanted = Vec::new();
         for node in metadata.responses.keys() {

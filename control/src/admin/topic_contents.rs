@@ -20,8 +20,9 @@ use crate::error::Error;
 const DEBUGGING: i32 = -2;
 /// A window has records of this many partitions at most.
 const WINDOW_PARTITIONS: usize = 32;
-/// The type of a topic as a resource, and the source of a setting that it was given.
+/// `ConfigResource.Type.TOPIC`.
 const TOPIC: i8 = 2;
+/// `ConfigSource.TOPIC_CONFIG`: the setting was given to the topic, and is not a default.
 const OWN_SETTING: i8 = 1;
 
 impl Admin {
@@ -61,7 +62,7 @@ impl Admin {
         all: &mut Vec<RecordView>,
         read: &mut usize,
     ) -> Result<(), Error> {
-        /// What a record takes in an answer besides its contents.
+        /// The bytes that a record takes in the JSON response, besides its key, value and headers.
         const FRAME: usize = 100;
         let log = self.log(topic, p)?;
         let (mut from, mut fetched) = (log.offsets.start, 0);
@@ -103,7 +104,8 @@ impl Admin {
         Ok(())
     }
 
-    /// The last records of each partition, or those from an offset on, and whether any partition or record is left out.
+    /// The last records of each partition, or the records from an offset on. The flag is true if partitions or records
+    /// are left out.
     pub(crate) async fn window(&self, topic: &str, from: Option<i64>) -> Result<(Vec<RecordView>, bool), Error> {
         let partitions = self.measured(topic).await?;
         let filled = || partitions.iter().filter(|p| p.high_watermark > p.log_start.max(from));
@@ -123,7 +125,8 @@ impl Admin {
         Ok((all, is_partial))
     }
 
-    /// The name and the value of each setting of a topic, and whether the topic was given it. Those come first.
+    /// The name and value of each setting of a topic, and whether it is set on the topic itself. Such settings come
+    /// first.
     pub(crate) async fn settings(&self, topic: &str) -> Result<Vec<(String, String, bool)>, Error> {
         let resource = DescribeConfigsResource::default().with_resource_type(TOPIC).with_resource_name(text(topic));
         let request = DescribeConfigsRequest::default().with_resources(vec![resource.with_configuration_keys(None)]);
@@ -139,7 +142,8 @@ impl Admin {
         Ok(all)
     }
 
-    /// The ends of the leaders' logs, for those of these partitions whose leaders answer.
+    /// The log end offsets of all partitions of these partitions' topics. A partition is missing if its leader does not
+    /// respond.
     pub(crate) async fn log_ends(&self, places: impl Iterator<Item = &(String, i32)>) -> BTreeMap<(String, i32), i64> {
         let topics: BTreeSet<&str> = places.map(|(topic, _)| topic.as_str()).collect();
         let (mut by_leader, mut ends) = (BTreeMap::<_, Vec<_>>::new(), BTreeMap::new());

@@ -16,6 +16,14 @@ const MAX_PARTITIONS: i32 = 10_000;
 pub(super) const REPLICAS: usize = 3;
 
 /// A topic to create. Its text form is `NAME[:PARTITIONS[:REPLICAS]]`.
+///
+/// ```
+/// use bellwether_control::NewTopic;
+///
+/// let topic: NewTopic = "orders:6:3".parse()?;
+/// assert_eq!((topic.name.as_str(), topic.partitions, topic.replicas), ("orders", 6, Some(3)));
+/// # Ok::<(), bellwether_control::Error>(())
+/// ```
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct NewTopic {
@@ -101,7 +109,7 @@ impl Admin {
         retry(STEP, || self.all_served(&names, None)).await
     }
 
-    /// Has the controller create those of the topics that do not exist.
+    /// Asks the controller to create the topics. A topic that exists is not an error.
     pub(super) async fn request_topics(&self, topics: &[NewTopic]) -> Result<(), Error> {
         let nodes = self.ids().len();
         let request = CreateTopicsRequest::default()
@@ -110,7 +118,8 @@ impl Admin {
         retry(STEP, || async {
             let node = self.any_node().await?;
             for topic in self.ask(node, request.clone()).await?.topics {
-                // A repeated request finds its own topic, and brokers repeat requests to the controller too.
+                // A retry may find the topic that its first attempt created. Brokers also retry when they forward to
+                // the controller.
                 if topic.error_code != ResponseError::TopicAlreadyExists.code() {
                     let what = format!("creating topic {:?}", topic.name.as_str());
                     succeeded(&what, topic.error_code, topic.error_message.as_deref())?;

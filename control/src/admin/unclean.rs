@@ -1,7 +1,7 @@
 //! Makes an out-of-sync replica the leader, by steps that could happen to any cluster.
 //!
-//! A controller elects such a replica only when no member of the ISR or the ELR is left. The same nodes may be the
-//! controllers, and the replica must not catch up on the way. So the order matters:
+//! A controller elects such a replica only when no member of the ISR or the ELR is left. The nodes that must go down
+//! may also be the controllers, and the replica must not catch up on the way. So the order matters:
 //!
 //! 1. The in-sync followers stop. A controlled shutdown leaves the ISR while the node still votes.
 //! 2. The leader is killed. From here on no replica can catch up.
@@ -30,7 +30,8 @@ impl Election<'_> {
         admin.check_controller().await?;
         let (leader, followers) = retry(STEP, || self.settled()).await?;
         let followers_vote = self.needs_votes(leader, &followers).await?;
-        // A topic that allows unclean elections has one as soon as the leader is fenced.
+        // Reorder the replicas first. If the topic allows unclean elections, the controller holds one as soon as the
+        // leader is fenced.
         self.prefer_winner().await?;
 
         let mut outcome = self.take_down_isr(leader, &followers, followers_vote).await;
@@ -90,7 +91,8 @@ impl Election<'_> {
         }
         target.apply(leader, NodeFault::Kill).await?;
         if followers_vote {
-            // One at a time, so that there is no majority to register a clean start.
+            // Each follower starts and crashes while the others are down. The quorum then has no majority, so the
+            // follower cannot register its clean shutdown.
             for node in followers {
                 target.heal(*node, NodeFault::Stop).await?;
                 target.apply(*node, NodeFault::Kill).await?;
@@ -112,7 +114,7 @@ impl Election<'_> {
         faults.extend([NodeFault::Pause, NodeFault::Stop, NodeFault::Kill, NodeFault::PowerCut]);
         for fault in faults {
             match admin.target.heal(winner, fault).await {
-                // A cluster that does not know the fault does not have it.
+                // The proxy refuses to heal faults that it cannot inject. The node then does not have that fault.
                 Err(Error::Refused(_)) if admin.running().contains(&winner) => {}
                 healed => healed?,
             }

@@ -1,4 +1,4 @@
-//! What a cluster reports about itself. A value is `None` if the node that knows it did not answer.
+//! What a cluster reports about itself. A value is `None` if the node that knows it did not respond.
 
 use bellwether_trace::NodeId;
 use serde::Serialize;
@@ -17,7 +17,7 @@ pub struct State {
     pub brokers: Vec<BrokerView>,
     /// Its topics, sorted by name.
     pub topics: Vec<TopicView>,
-    /// The groups whose coordinators answered, sorted by id.
+    /// The groups whose coordinators responded, sorted by id.
     pub groups: Vec<GroupView>,
 }
 
@@ -31,7 +31,7 @@ pub struct BrokerView {
     pub address: String,
     /// Whether it runs.
     pub state: NodeState,
-    /// Whether it answered in time.
+    /// Whether it responded in time.
     pub answers: bool,
     /// Whether the cluster leaves it out of the metadata for clients.
     pub fenced: bool,
@@ -45,7 +45,7 @@ pub struct BrokerView {
 pub struct TopicView {
     /// Its name.
     pub name: String,
-    /// Whether it belongs to the coordinators.
+    /// Whether it is an internal topic, such as `__consumer_offsets`.
     pub internal: bool,
     /// Its partitions, in order.
     pub partitions: Vec<PartitionView>,

@@ -65,8 +65,8 @@ pub enum Until {
 }
 
 impl Admin {
-    /// Waits for a condition, and returns what was seen as a JSON object. That has `warnings` if the condition holds
-    /// only because a name is unknown.
+    /// Waits for a condition, and returns what was seen as a JSON object. The object has `warnings` if the condition
+    /// holds only because the group is unknown or does not read the topic.
     pub async fn wait(&self, until: &Until, limit: Duration) -> Result<Value, Error> {
         // A node in another process may have yet to start.
         if let Until::Leader { node: Some(node), .. } | Until::Ready { node: Some(node) } = until
@@ -101,8 +101,9 @@ impl Admin {
         let metadata = self.metadata(Some(names)).await;
         let topics: Result<Vec<_>, _> = names.iter().map(|name| metadata.agreed(name, partition)).collect();
         let mut topics = topics.map_err(not_yet)?;
-        // A broker shows new metadata before its replicas have acted on it. Unlike the high watermark, the log's start
-        // is available from a new leader with too few replicas in sync.
+        // A broker publishes new metadata before its replicas have applied it, so ask each leader for an offset too. We
+        // ask for the log start offset, because a new leader with too few in-sync replicas may not report its high
+        // watermark.
         self.measure(&metadata, &mut topics, &[Measure::LogStart]).await;
         for TopicView { name, partitions, .. } in &topics {
             for p in partitions {
@@ -208,7 +209,8 @@ impl Admin {
     async fn all_ready(&self, deadline: Instant) -> Result<Value, Error> {
         require(!self.ids().is_empty(), || "no broker has joined the cluster".into())?;
         if self.target.processes().is_some_and(|processes| !processes.may_be_alone) {
-            // Half, so that the wait still holds in time if these voters are only controllers.
+            // These voters may be dedicated controllers that never register. Spend only half of the remaining time on
+            // them.
             self.voters_have_joined(deadline.saturating_duration_since(Instant::now()) / 2).await?;
         }
         let nodes: BTreeSet<_> = self.target.nodes().iter().map(|node| node.id).chain(self.ids()).collect();

@@ -20,7 +20,7 @@ pub(crate) struct NewRecord {
     pub value: Option<Bytes>,
 }
 
-/// Where a group reads on.
+/// Where a group resumes reading.
 #[derive(Clone, Copy)]
 pub(crate) enum Position {
     Earliest,
@@ -56,7 +56,8 @@ impl Admin {
             .collect())
     }
 
-    /// The outer error says that nothing was appended, so only then is a retry safe.
+    /// Appends one batch. The outer error means that nothing was appended, so a retry is safe. The inner error is
+    /// final.
     async fn append(&self, topic: &str, partition: i32, batch: Bytes) -> Result<Result<i64, Error>, Error> {
         let leader = self.served(topic, Some(partition)).await?.first().map_or(Ok(-1), |p| p.led(topic))?;
         let data = PartitionProduceData::default().with_index(partition).with_records(Some(batch));
@@ -75,8 +76,9 @@ impl Admin {
         Ok(succeeded(&what, response.error_code, response.error_message.as_deref()).map(|()| response.base_offset))
     }
 
-    /// Sets the committed offsets of a group without members, for one partition of a topic or for all. Returns them.
-    /// For a share group, these are its start offsets. With `is_share`, a group that does not exist becomes one.
+    /// Sets the committed offsets of a group without members, for one partition of a topic or for all, and returns
+    /// them. For a share group it sets the start offsets. With `is_share`, a group that does not exist is created as a
+    /// share group.
     pub(crate) async fn reset_offsets(
         &self,
         (group, is_share): (&str, bool),

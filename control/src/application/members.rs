@@ -1,4 +1,4 @@
-//! The members of groups and the open transactions, each with the connection on which it was last heard.
+//! Tracks the members of groups and the open transactions, each with the connection of its latest request.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -8,7 +8,7 @@ use bellwether_wire::{ApiKey, ResponseError};
 use super::{FOLLOWED, Finding, FindingKind, LISTED, TopicPartition, key_of, records};
 use crate::summary::{ConnectionState, RequestSummary};
 
-/// After one of these, a member knows that it is none.
+/// These errors tell a member that it has been removed from its group.
 const REMOVED: [ResponseError; 3] =
     [ResponseError::UnknownMemberId, ResponseError::FencedInstanceId, ResponseError::FencedMemberEpoch];
 
@@ -22,11 +22,12 @@ pub(crate) struct Members {
     transactions: BTreeMap<String, Transaction>,
 }
 
+/// The latest request of a member or a producer.
 struct Contact {
     client: String,
     connection_state: ConnectionState,
     at: Instant,
-    /// It is meant to come back without leaving (KIP-345).
+    /// A static member may disconnect without leaving, and keeps its place (KIP-345).
     is_static: bool,
     is_classic: bool,
 }
@@ -35,7 +36,7 @@ struct Transaction {
     contact: Contact,
     timeout: Option<Duration>,
     is_open: bool,
-    /// Its first record.
+    /// The partition, offset and key of its first record.
     first: Option<(TopicPartition, i64, Option<String>)>,
 }
 
@@ -61,7 +62,7 @@ impl Members {
     }
 
     fn note_contact(&mut self, group: &str, summary: &RequestSummary) {
-        // These are sent in a member's name, but on other connections.
+        // These APIs carry a member id, but do not use the member's connection to its coordinator.
         let is_own = !matches!(summary.api, ApiKey::TxnOffsetCommit | ApiKey::ShareFetch | ApiKey::ShareAcknowledge);
         for id in summary.members.iter().filter(|_| is_own) {
             let (key, has_room) = ((group.to_owned(), id.clone()), self.members.len() < FOLLOWED);
@@ -112,7 +113,7 @@ impl Members {
         self.members.remove(&(group.to_owned(), member.to_owned()));
     }
 
-    /// The transaction was aborted without its producer.
+    /// Notes that somebody other than its producer has aborted the transaction.
     pub fn abort(&mut self, id: &str) {
         if let Some(transaction) = self.transactions.get_mut(id) {
             (transaction.is_open, transaction.first) = (false, None);
@@ -145,11 +146,12 @@ impl Members {
         self.members.iter().filter(|(_, contact)| contact.connection_state.has_vanished() && !contact.is_static)
     }
 
-    /// The groups and ids of the members without a connection, for which others would wait.
+    /// The groups and ids of the disconnected members for which their group would wait until their sessions end.
     ///
-    /// One that has vanished is in the way at once if a member has joined since, and after `silence` if any other is still
-    /// there. One whose connection a fault has closed may be back. But some clients return under a new member id, so it
-    /// counts after `silence` if another member with its client id has joined since.
+    /// A member that closed its connection itself blocks the group at once if another member has joined since, and
+    /// after `silence` if any other member is still connected. A member whose connection a fault closed may reconnect.
+    /// But some clients return under a new member id, so such a member blocks the group after `silence` if a member
+    /// with the same client id has joined since.
     pub fn blocking(&self, silence: Duration) -> Vec<(String, String)> {
         let is_blocking = |group: &String, contact: &Contact| {
             let has_vanished = contact.connection_state.has_vanished();
@@ -168,7 +170,7 @@ impl Members {
         self.transactions.iter().filter(|(_, transaction)| transaction.is_open)
     }
 
-    /// The ids of the open transactions whose producers have vanished, and been silent for this long.
+    /// The ids of the open transactions whose producers have disconnected, and have sent nothing for this long.
     pub fn abandoned(&self, silence: Duration) -> Vec<String> {
         let is_gone = |contact: &Contact| contact.connection_state.has_vanished() && contact.at.elapsed() >= silence;
         self.open().filter(|(_, transaction)| is_gone(&transaction.contact)).map(|(id, _)| id.clone()).collect()
@@ -209,7 +211,7 @@ mod tests {
     use crate::summary::ConnectionGuard;
 
     #[test]
-    fn a_member_that_vanishes_after_its_successor_has_joined_is_in_the_way() {
+    fn a_member_that_vanishes_after_its_successor_has_joined_blocks_the_group() {
         let (mut members, [old, new]) = (Members::default(), [ConnectionGuard::default(), ConnectionGuard::default()]);
         members.joined.insert("g".into(), Instant::now());
         for (id, open) in [("old", &old), ("new", &new)] {

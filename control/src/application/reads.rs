@@ -7,13 +7,13 @@ use bellwether_wire::ApiKey;
 use super::{FOLLOWED, Finding, FindingKind, Findings, TopicPartition, key_of, records};
 use crate::summary::{PartitionSummary, RequestSummary};
 
-/// Number of separate ranges that are kept for a group and partition. Beyond it, the oldest are joined.
+/// The most ranges of offsets that are kept for a group and partition. Beyond that, the two lowest ranges are merged.
 const RANGES: usize = 100;
 
 #[derive(Default)]
 pub(super) struct Reads {
-    /// A fetch names no group, but a member asks for the group's offsets before it reads. By client id and topic; None
-    /// if clients with this id have asked for several groups.
+    /// The group of each client id and topic. A fetch names no group, but a member asks for its group's offsets before
+    /// it reads. `None` if clients with this id have asked for several groups.
     groups: HashMap<(String, String), Option<String>>,
     /// By group.
     progress: HashMap<(String, TopicPartition), Progress>,
@@ -21,15 +21,15 @@ pub(super) struct Reads {
 
 #[derive(Default)]
 struct Progress {
-    /// What the latest fetch asked for. Later ones in its session need not say it again.
+    /// The offset that the latest fetch asked for. An incremental fetch need not repeat it.
     position: Option<i64>,
-    /// The starts and ends of what was delivered.
+    /// The ranges of offsets that were delivered, as start and exclusive end.
     delivered: BTreeMap<i64, i64>,
     committed: Option<i64>,
 }
 
 impl Progress {
-    /// Returns the first of these offsets that had been delivered before.
+    /// Notes the delivery of `from..end`. Returns the first of these offsets that had been delivered before.
     fn deliver(&mut self, mut from: i64, mut end: i64) -> Option<i64> {
         let (asked, mut repeated) = (from..end, None);
         let touching = self.delivered.range(..=end).rev().take_while(|(_, own)| **own >= asked.start);
@@ -47,7 +47,7 @@ impl Progress {
         repeated
     }
 
-    /// Returns the first offset that this commit passes although it was never delivered.
+    /// Notes a commit. Returns the first offset that the commit passes although it was never delivered.
     fn commit(&mut self, offset: i64) -> Option<i64> {
         let from = self.committed.replace(offset).or(self.delivered.keys().next().copied())?;
         let read_to = self.delivered.range(..=from).next_back().map_or(from, |(_, end)| from.max(*end));
@@ -60,7 +60,7 @@ impl Reads {
         self.groups.get(&(client.to_owned(), topic.to_owned()))?.as_deref()
     }
 
-    /// A row's progress, if its client is known to read for one group.
+    /// The group's progress in a partition, if the client is known to read for exactly one group.
     fn progress(&mut self, client: &str, row: &PartitionSummary) -> Option<(String, TopicPartition, &mut Progress)> {
         let key = (self.group_of(client, &row.topic)?.to_owned(), (row.topic.clone(), row.partition));
         let is_followed = self.progress.len() < FOLLOWED || self.progress.contains_key(&key);
@@ -92,7 +92,7 @@ impl Reads {
         let Some(offset) = progress.deliver(progress.position.filter(|from| *from < end).unwrap_or(first), end) else {
             return;
         };
-        // Only markers may have come again.
+        // If only transaction markers were sent again, the application sees no duplicate.
         let Some(record) = records(&row.batches).find(|record| record.offset >= offset) else { return };
         found.add(FindingKind::DeliveredTwice, &summary.client, &place, || {
             let why = format!("got records that the group '{}' had been sent before", group.escape_debug());
@@ -105,7 +105,7 @@ impl Reads {
         let place = (row.topic.clone(), row.partition);
         let is_clear = !self.groups.iter().any(|((_, topic), group)| *topic == row.topic && group.is_none());
         let Some(progress) = self.progress.get_mut(&(group.clone(), place.clone())) else { return };
-        // Without a member, it is an operator who moves the group.
+        // A commit without a member id comes from an operator, who may move the group anywhere.
         if let Some(unread) = progress.commit(offset).filter(|_| is_clear && !summary.members.is_empty()) {
             found.add(FindingKind::CommittedUnread, &summary.client, &place, || {
                 let group = group.escape_debug();

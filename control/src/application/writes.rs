@@ -10,10 +10,11 @@ use super::{FOLLOWED, Finding, FindingKind, Findings, Members, TopicPartition, k
 use crate::names::error_name;
 use crate::summary::{PartitionSummary, RequestSummary};
 
-/// The latest acknowledged batches that are followed, and the latest of each partition that went wrong.
+/// The most acknowledged batches that are tracked, in all partitions together.
 const ACKNOWLEDGED: usize = 100_000;
+/// The most unacknowledged batches that are tracked in each partition.
 const UNACKNOWLEDGED: usize = 16;
-/// Of the acknowledged batches, this many bytes are kept to name their keys.
+/// The most bytes of acknowledged batches that are kept, so that a finding can name the key of a lost record.
 const KEPT_BYTES: usize = 32 << 20;
 
 #[derive(Default)]
@@ -43,15 +44,15 @@ struct Unacknowledged {
     client: String,
     /// The hashes of its records that have not been sent again, each with its offset in the batch and its key.
     records: HashMap<u64, (i64, Option<String>)>,
-    /// Where it was appended all the same.
+    /// Its first offset, if the broker appended it although the client got no acknowledgement.
     stored: Option<i64>,
-    /// The error for which its producer does not retry.
+    /// The error code, if the batch was refused with an error that producers do not retry.
     refusal: Option<i16>,
     /// A group for which an offset was committed afterwards.
     committed: Option<String>,
 }
 
-/// A retry may be encoded anew, with other timestamps.
+/// Hashes only key and value, because a retry may be encoded anew with other timestamps.
 fn hash(record: &batch::Record) -> u64 {
     let mut hasher = DefaultHasher::new();
     (&record.key, &record.value).hash(&mut hasher);
@@ -65,7 +66,8 @@ impl Writes {
                 summary.rows.values().for_each(|row| self.write(summary, row, found))
             }
             ApiKey::OffsetCommit if summary.took_effect && !summary.members.is_empty() => {
-                // In some clients, a producer and a consumer cannot have the same id.
+                // In some clients, a producer and a consumer cannot have the same client id. So a failed write counts
+                // for this member unless its client id is that of another member.
                 let unacknowledged = self.partitions.values_mut().flat_map(|partition| &mut partition.unacknowledged);
                 let is_own = |client: &str| client == summary.client || !members.is_member(client);
                 for batch in unacknowledged.filter(|batch| batch.refusal.is_some() && is_own(&batch.client)) {
@@ -88,7 +90,8 @@ impl Writes {
         if let Some((first, end)) = row.stored {
             partition.match_retries(&summary.client, row, first, (&place, found));
             let overlapping = partition.acknowledged.range(..end).rev().take_while(|(_, batch)| batch.end > first);
-            // The broker answers an idempotent retry with the offset of the first copy.
+            // An acknowledged batch at these offsets has been overwritten, unless it is the same batch: the broker
+            // responds to an idempotent retry with the offset of the first copy.
             let replaced = overlapping.filter(|(at, batch)| (**at, batch.crc) != (first, crc));
             for at in replaced.map(|(at, _)| *at).collect::<Vec<_>>().into_iter().rev() {
                 if let Some(lost) = partition.acknowledged.remove(&at) {
@@ -137,7 +140,7 @@ impl Writes {
         }
     }
 
-    /// Where each log must reach.
+    /// The offset that each log must reach to hold all acknowledged records.
     pub(super) fn ends(&self) -> BTreeMap<TopicPartition, i64> {
         let end = |(place, own): (&TopicPartition, &Partition)| {
             Some((place.clone(), own.acknowledged.values().next_back()?.end))
@@ -174,7 +177,7 @@ impl Writes {
 }
 
 impl Partition {
-    /// A batch was stored at `first`. Its records may be those of one that was not acknowledged.
+    /// Checks whether the batch that was stored at `first` repeats the records of an unacknowledged batch.
     fn match_retries(
         &mut self,
         client: &str,

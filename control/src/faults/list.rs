@@ -140,7 +140,7 @@ fn subject(node: NodeId, part: NodeFault) -> (NodeId, NodeFault) {
     }
 }
 
-/// Of two overlapping parts the slower disk, or else the newer.
+/// Which of two overlapping parts takes effect: the slower disk, or else the newer part.
 pub(super) fn stronger(older: NodeFault, newer: NodeFault) -> NodeFault {
     match (older, newer) {
         (NodeFault::DiskSlow(a), NodeFault::DiskSlow(b)) => NodeFault::DiskSlow(a.max(b)),

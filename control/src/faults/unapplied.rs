@@ -1,4 +1,5 @@
-//! Warns about faults that never struck. A test with such a fault passes without meeting the failure it is about.
+//! Warns about faults that were never applied to a request. A test with such a fault passes without meeting the failure
+//! that it is about.
 
 use crate::fields::Values;
 use crate::requests::{Armed, LoggedRequest, Requests};
@@ -8,7 +9,7 @@ use crate::spelling::{nearest, quote};
 const SHOWN: [&str; 10] =
     ["error", "user", "operation", "api", "client_id", "topic", "partition", "group", "transactional_id", "node"];
 
-/// A sentence for each of these faults that has not struck.
+/// A sentence for each of these faults that has not been applied.
 pub(super) fn warnings<'a>(
     faults: impl IntoIterator<Item = (&'a Values, &'a Armed)>,
     requests: &Requests,
@@ -29,10 +30,10 @@ fn warning(values: &Values, armed: &Armed, log: &[LoggedRequest]) -> String {
         matched => format!("it let its {matched} matching requests pass."),
     };
     let kind = values.text("kind").unwrap_or_default();
-    format!("Fault {} ({kind}{}) never struck: {why}", armed.id(), shown.collect::<String>())
+    format!("Fault {} ({kind}{}) was never applied: {why}", armed.id(), shown.collect::<String>())
 }
 
-/// Suggests a name from recent requests in place of one that none of them has.
+/// If no recent request has a name that the fault selects, suggests a similar name that one has.
 fn misspelling(values: &Values, log: &[LoggedRequest]) -> Option<String> {
     let suggest = |field, names: fn(&LoggedRequest) -> &[String]| {
         let typed = values.text(field)?;

@@ -1,4 +1,12 @@
 //! The table of faults, conditions and their fields. docs/faults.md explains them to users.
+//!
+//! The checks of the JSON, `bellwether fault`, the page's form and the packages' calls all come from this table. To add
+//! a fault:
+//!
+//! 1. Add a variant and a row here.
+//! 2. Carry the variant out in `service/inject.rs`.
+//! 3. Add a row to docs/faults.md.
+//! 4. Rewrite the packages: `BELLWETHER_REWRITE=1 cargo test -p bellwether-control --lib fields::packages`.
 
 use super::Type::{self, Api, Choice, Configs, ErrorCode, Flag, Millis, Number, Parties, Probability, Text, Topics};
 use super::{Field, Form};
@@ -113,7 +121,7 @@ pub(crate) static KINDS: &[(Kind, Form)] = &[
         Kind::Request(OnRequest::Error),
         form(
             "error",
-            "Answer requests with an error",
+            "Respond to requests with an error",
             "--api Produce --error NOT_ENOUGH_REPLICAS --times 3",
             &[ERROR, WHEN, WHICH_REQUESTS, FOR],
         ),
@@ -122,7 +130,7 @@ pub(crate) static KINDS: &[(Kind, Form)] = &[
         Kind::Request(OnRequest::Delay),
         form(
             "delay",
-            "Delay requests or their answers",
+            "Delay requests or their responses",
             "--api Fetch --ms 2s --probability 0.1 --seed 7",
             &[DELAY, WHEN, WHICH_REQUESTS, FOR],
         ),
@@ -140,14 +148,14 @@ pub(crate) static KINDS: &[(Kind, Form)] = &[
         Kind::Request(OnRequest::Drop),
         form(
             "drop",
-            "Close the connection instead of answering",
+            "Close the connection instead of responding",
             "--api OffsetCommit --when after --times 1",
             &[WHEN, WHICH_REQUESTS, FOR],
         ),
     ),
     (
         Kind::Request(OnRequest::Hang),
-        form("hang", "Never answer requests", "--api Heartbeat --group billing", &[WHEN, WHICH_REQUESTS, FOR]),
+        form("hang", "Never respond to requests", "--api Heartbeat --group billing", &[WHEN, WHICH_REQUESTS, FOR]),
     ),
     (
         Kind::Request(OnRequest::Count),
@@ -200,7 +208,7 @@ pub(crate) static KINDS: &[(Kind, Form)] = &[
 ];
 
 pub(crate) static WAITS: &[(Condition, Form)] = &[
-    (Condition::Struck, form("struck", "A fault has struck requests", "--times 3", &[STRUCK, TIMEOUT])),
+    (Condition::Struck, form("struck", "A fault has been applied to requests", "--times 3", &[STRUCK, TIMEOUT])),
     (
         Condition::Stable,
         form(
@@ -276,7 +284,7 @@ pub static RECORDS: Form = form(
             PARTITION,
             optional("limit", Number(1, MAX_RECORDS as u64), "Number of records [default: 20]"),
             optional("all", Flag, "Every record that a consumer with read_committed gets, whole, from all partitions"),
-            optional("count", INDEX, "Wait until there are at least this many of them [default: 0]"),
+            optional("count", INDEX, "Wait until there are at least this many records [default: 0]"),
         ],
         TIMEOUT,
     ],
@@ -291,7 +299,7 @@ pub static OFFSETS: Form = form(
         THE_GROUP,
         THE_TOPIC,
         ANY_PARTITION,
-        required("to", Text, "Where it reads on: earliest, latest or an offset"),
+        required("to", Text, "Where the group resumes: earliest, latest or an offset"),
         optional("share", Flag, "If the group does not exist, make it a share group"),
     ]],
 );
@@ -304,7 +312,7 @@ pub static REQUESTS: Form = form(
     &[&[optional("after", Number(0, u64::MAX), "Only requests with a higher sequence number")]],
 );
 
-/// The most that a controller creates at once.
+/// The most partitions that a controller creates at once.
 pub(crate) const MAX_PARTITIONS: u64 = 10_000;
 const MINUTE: u64 = 60_000;
 const HOUR: u64 = 60 * MINUTE;
@@ -342,13 +350,13 @@ const WHICH_REQUESTS: &[Field] = &[
     optional("group", Text, "Only requests for this group"),
     optional("transactional_id", Text, "Only requests with this transactional id"),
     optional("node", INDEX, "Only requests to this node"),
-    optional("times", COUNT, "End the fault after this many strikes [default: no limit]"),
+    optional("times", COUNT, "End the fault once it has been applied to this many requests [default: no limit]"),
     optional("from_request", COUNT, "Start with the N-th matching request [default: 1]"),
-    optional("probability", Probability, "Strike each matching request with this probability [default: 1]"),
+    optional("probability", Probability, "Apply the fault to each matching request with this probability [default: 1]"),
     optional("seed", Number(0, u64::MAX), "Seed for the probability [default: 0]"),
 ];
 const ERROR: &[Field] = &[required("error", ErrorCode, "Kafka's name or code of the error")];
-const DELAY: &[Field] = &[required("ms", Millis(1, HOUR), "For how long, each time")];
+const DELAY: &[Field] = &[required("ms", Millis(1, HOUR), "The duration, for each request")];
 const WHEN: &[Field] =
     &[optional("when", Choice(&["before", "after"]), "Before or after the request takes effect [default: before]")];
 
@@ -384,7 +392,7 @@ const JUMP: &[Field] = &[required("ms", Millis(1, 3650 * DAY), "How much time pa
 
 const STRUCK: &[Field] = &[
     optional("fault", Number(1, u64::MAX), "The fault's id [default: the newest fault on requests]"),
-    optional("times", COUNT, "At least this many strikes [default: 1]"),
+    optional("times", COUNT, "To at least this many requests [default: 1]"),
 ];
 const MEMBERS: Field = optional("members", INDEX, "Exactly this many members [default: at least one]");
 const ANY_PARTITION: Field = optional("partition", INDEX, "Only this partition [default: all]");

@@ -1,4 +1,4 @@
-//! Puts our guards in front of Stateright's Explorer, whose own server answers pages of any origin.
+//! Puts our guards in front of Stateright's Explorer, whose own server serves pages of any origin.
 
 use std::io;
 use std::net::SocketAddr;
@@ -13,11 +13,11 @@ use tokio::net::{TcpListener, TcpStream};
 use super::guards::Guards;
 use super::{failure, server};
 
-/// Passes on to `explorer` the requests that no other origin has sent, until the future is dropped.
+/// Forwards requests to `explorer`, except those from another origin, until the future is dropped.
 #[doc(hidden)]
 pub async fn guard_explorer(listener: TcpListener, explorer: SocketAddr) {
     let mut guards = Guards::from_environment();
-    // That is the control address's.
+    // The token belongs to the control address. The Explorer needs none.
     guards.token = None;
     server::serve_with(listener, Router::new().fallback(forward).with_state(explorer), guards).await;
 }
@@ -28,7 +28,7 @@ async fn forward(State(explorer): State<SocketAddr>, request: Request) -> Respon
         Ok(response) => response,
         Err(error) => return failure(StatusCode::BAD_GATEWAY, &format!("the Explorer does not respond: {error}")),
     };
-    // The Explorer names no types, and our headers forbid browsers to guess them.
+    // The Explorer sends no content types, and our headers forbid browsers to guess them.
     let kind = match head.uri.path() {
         "/" => "text/html; charset=utf-8",
         path if path.ends_with(".css") => "text/css",

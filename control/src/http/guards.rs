@@ -8,14 +8,14 @@ use bellwether_security::Secret;
 
 use crate::spelling::quote;
 
-/// Lists more host names to answer to, separated by commas. `*` allows all.
+/// Lists more host names to accept, separated by commas. `*` allows all.
 const HOSTS_VARIABLE: &str = "BELLWETHER_CONTROL_HOSTS";
-/// If it is set, every request but those for `/health` must have it.
+/// If this variable is set, every request except `/health` must carry its value as a token.
 pub(crate) const TOKEN_VARIABLE: &str = "BELLWETHER_CONTROL_TOKEN";
 /// Domains in which the public DNS has no names.
 const PRIVATE_DOMAINS: [&str; 4] = [".localhost", ".internal", ".svc", ".cluster.local"];
 
-/// Set on each answer that has no such header of its own.
+/// These headers are set on each response that does not have them already.
 const HEADERS: [(&str, &str); 7] = [
     ("cache-control", "no-store"),
     ("content-security-policy", "default-src 'none'; frame-ancestors 'none'"),
@@ -26,7 +26,7 @@ const HEADERS: [(&str, &str); 7] = [
     ("x-frame-options", "DENY"),
 ];
 
-/// Decides which requests are answered.
+/// Decides which requests are served.
 pub(super) struct Guards {
     hosts: Vec<String>,
     pub(super) token: Option<Secret>,
@@ -93,7 +93,7 @@ impl Guards {
     }
 }
 
-/// Forbids other pages to frame, embed or reinterpret an answer.
+/// Forbids other pages to frame, embed or reinterpret a response.
 pub(super) fn protect(headers: &mut HeaderMap) {
     for (name, value) in HEADERS {
         headers.entry(name).or_insert(HeaderValue::from_static(value));

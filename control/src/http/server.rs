@@ -28,9 +28,9 @@ const MAX_CONNECTIONS: usize = 256;
 /// Bytes of a request's first line and headers. Browsers send the cookies of every server on localhost.
 const MAX_HEAD: usize = 64 * 1024;
 const MAX_BODY: usize = 256 * 1024;
-/// Time for a client to read an answer and send its whole next request.
+/// Time for a client to read a response and send its whole next request.
 const MAX_IDLE: Duration = Duration::from_secs(60);
-/// How long input is discarded before closing. Closing with unread input could destroy the last answer.
+/// How long input is discarded before closing. Closing with unread input could destroy the last response.
 const LINGER: Duration = Duration::from_secs(2);
 /// Pause after a failed accept, as when file descriptors have run out.
 const ACCEPT_BACKOFF: Duration = Duration::from_millis(50);
@@ -94,7 +94,7 @@ pub(super) async fn serve_with(listener: TcpListener, routes: Router, guards: Gu
 }
 
 impl Server {
-    /// Errors of the connection only end it. Hyper answers what is not HTTP by itself.
+    /// An error only ends the connection. Hyper itself responds to input that is not HTTP.
     async fn serve_connection(self: Arc<Self>, mut stream: TcpStream, idle_since: IdleSince) {
         let _ = stream.set_nodelay(true);
         let watched = idle_since.clone();

@@ -16,7 +16,7 @@ use crate::target::{NodeState, Target as _};
 impl Local {
     /// Deletes all topics, including those that hold groups and transactions, until no running broker knows any.
     pub(super) async fn delete_topics(&self) -> Result<(), Error> {
-        // The first attempt has no limit of its own.
+        // `retry` does not limit its first attempt, so the whole loop gets a timeout below.
         let deleted = retry(TIMEOUT, || async {
             let brokers = self.brokers();
             let running: Vec<_> = brokers.iter().filter(|broker| broker.state == NodeState::Running).collect();

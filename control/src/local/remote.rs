@@ -1,6 +1,7 @@
 //! The brokers of the cluster that run in other processes: where they are, and whether they run.
 //!
-//! A running node of this process knows that from its metadata. While none runs, the brokers last known are asked.
+//! A running node of this process knows both from its metadata. While no such node runs, we ask the brokers that were
+//! last known.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,7 +22,7 @@ pub(super) struct RemoteBrokers {
     known: Mutex<BTreeMap<NodeId, RemoteBroker>>,
     /// How the nodes of this process log in to other brokers.
     security: ClientSecurity,
-    /// One round of questions at a time.
+    /// Allows one round of Metadata requests at a time.
     asking: Arc<Semaphore>,
 }
 
@@ -36,7 +37,7 @@ impl RemoteBrokers {
         Arc::new(RemoteBrokers { known: Mutex::default(), security, asking: Arc::new(Semaphore::new(1)) })
     }
 
-    /// Catches up with the nodes of this process, or else begins to ask the others.
+    /// Updates the list from a running node of this process. If none runs, asks the remote brokers in the background.
     pub(super) fn refresh(self: &Arc<Self>, cluster: &ControlledCluster) {
         if let Some(brokers) = cluster.other_brokers() {
             self.known.lock().retain(|id, _| brokers.iter().any(|broker| broker.id == *id));

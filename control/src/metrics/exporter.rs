@@ -10,8 +10,8 @@ pub fn record(state: &State) {
 }
 
 fn brokers(state: &State) {
-    let brokers = gauge("kafka_brokers", "Brokers that answer and are not fenced.");
-    let info = gauge("kafka_broker_info", "1 for each broker that answers and is not fenced.");
+    let brokers = gauge("kafka_brokers", "Brokers that respond and are not fenced.");
+    let info = gauge("kafka_broker_info", "1 for each broker that responds and is not fenced.");
     brokers(&[], 0);
     for broker in state.brokers.iter().filter(|broker| broker.answers && !broker.fenced) {
         brokers(&[], 1);

@@ -7,7 +7,7 @@ use crate::admin::{PartitionView, State};
 use crate::requests::Counters;
 
 pub fn record(state: &State, counters: &Counters) {
-    // Without an answer the counts are unknown, not zero.
+    // If no broker responds, the counts are unknown, not zero.
     if state.brokers.iter().any(|broker| broker.answers) {
         controller(state);
         replicas(state);

@@ -18,7 +18,7 @@ struct FaultButton {
     fault: Value,
 }
 
-/// Number of offers in the table of all brokers.
+/// The number of buttons in the table of all brokers.
 const COMMON_CHOICES: usize = 4;
 
 pub fn table(location: &Location, state: &State, faults: &[Value]) -> Markup {
@@ -76,7 +76,7 @@ pub fn view(location: &Location, state: &State, faults: &[Value], id: NodeId) ->
 
 fn status(state: &State, faults: &[Value], broker: &BrokerView) -> Markup {
     let (tone, text) = match broker.state {
-        NodeState::Running if !broker.answers => (Tone::Warn, "not answering"),
+        NodeState::Running if !broker.answers => (Tone::Warn, "not responding"),
         NodeState::Running if broker.fenced => (Tone::Warn, "fenced"),
         NodeState::Running => (Tone::Good, "running"),
         NodeState::Starting => (Tone::Warn, "starting"),

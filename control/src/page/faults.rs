@@ -7,19 +7,11 @@ use maud::{Markup, html};
 use serde_json::{Value, json};
 
 use super::parts::{Tone, badge, fault_button, name, number};
+use crate::fields::{Form, KINDS, Kind};
 use crate::names::{api_name, apis, error_codes, error_name};
 
 /// Number of faults in the list.
 const LISTED: usize = 50;
-
-const KINDS: [(&str, &str); 6] = [
-    ("error", "Answer with an error"),
-    ("delay", "Delay"),
-    ("throttle", "Throttle"),
-    ("drop", "Drop the connection"),
-    ("hang", "Never answer"),
-    ("count", "Only count"),
-];
 
 const JUMPS: [(&str, u64); 4] = [("1 minute", 60), ("1 hour", 3600), ("1 day", 86_400), ("8 days", 8 * 86_400)];
 
@@ -51,6 +43,16 @@ pub fn kinds_on(node: NodeId, faults: &[Value]) -> BTreeSet<&str> {
     on_node.filter_map(|fault| fault.get("kind")?.as_str()).collect()
 }
 
+fn request_kinds() -> impl Iterator<Item = &'static Form> {
+    KINDS.iter().filter(|(kind, _)| matches!(kind, Kind::Request(_))).map(|(_, form)| form)
+}
+
+/// The names of the faults on requests that have this field, separated by spaces.
+fn kinds_with(field: &str) -> String {
+    let forms = request_kinds().filter(|form| form.fields().any(|own| own.name == field));
+    forms.map(|form| form.name).collect::<Vec<_>>().join(" ")
+}
+
 fn is_active(fault: &Value) -> bool {
     fault.get("active") == Some(&Value::Bool(true))
 }
@@ -65,8 +67,8 @@ fn item(fault: &Value) -> Markup {
             .row.spread {
                 span {
                     span.muted { "#" (id) } " " b { (kind) } " "
-                    @if KINDS.iter().any(|(of_requests, _)| *of_requests == kind) {
-                        (badge(Tone::Warn, html! { "struck " (number(&struck)) }))
+                    @if request_kinds().any(|form| form.name == kind) {
+                        (badge(Tone::Warn, html! { "applied " (number(&struck)) }))
                     }
                     @if !is_active(fault) { (badge(Tone::Plain, "ended")) }
                 }
@@ -91,15 +93,16 @@ pub fn forms() -> Markup {
             header.row { h2 { "Make requests fail" } }
             form.fields.padded autocomplete="off" autocapitalize="off" spellcheck="false" {
                 label.wide {
-                    "Action" select name="kind" { @for (kind, label) in KINDS { option value=(kind) { (label) } } }
+                    "Action"
+                    select name="kind" { @for form in request_kinds() { option value=(form.name) { (form.about) } } }
                 }
-                label.wide data-kinds="error" {
+                label.wide data-kinds=(kinds_with("error")) {
                     "Error" input name="error" list="errors" required placeholder="such as REQUEST_TIMED_OUT";
                 }
-                label.wide data-kinds="delay throttle" hidden {
+                label.wide data-kinds=(kinds_with("ms")) hidden {
                     "Milliseconds" input name="ms" value="1000" required inputmode="numeric" data-number;
                 }
-                label.wide data-kinds="error delay drop hang" {
+                label.wide data-kinds=(kinds_with("when")) {
                     "When"
                     select name="when" {
                         option value="before" { "Before the request takes effect" }

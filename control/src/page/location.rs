@@ -49,7 +49,7 @@ impl Location {
 
     pub fn view(&self) -> Result<View<'_>, Error> {
         if let (Some(topic), Some("records")) = (self.get("topic"), self.get("view")) {
-            // The offset is being typed, so anything else counts as none.
+            // The page refreshes while the user types the offset, so text that is not a number is ignored.
             return Ok(View::Records(topic, self.get("from").and_then(|from| from.trim().parse().ok())));
         }
         if let Some(topic) = self.get("topic") {

@@ -61,7 +61,7 @@ fn results(request: &LoggedRequest) -> Vec<(Tone, String)> {
         Outcome::Answered => request.errors.iter().map(|error| (Tone::Bad, error.clone())).collect(),
         Outcome::OneWay => vec![(Tone::Plain, "acks=0".into())],
         Outcome::Closed => vec![(Tone::Bad, "connection closed".into())],
-        Outcome::Hung => vec![(Tone::Bad, "never answered".into())],
+        Outcome::Hung => vec![(Tone::Bad, "no response".into())],
     };
     results.extend(request.fault.map(|id| (Tone::Warn, format!("fault #{id}"))));
     results.extend(request.swept.map(|name| (Tone::Warn, name.to_owned())));

@@ -11,7 +11,7 @@ use crate::error::Error;
 #[derive(Clone, Copy, PartialEq)]
 enum Health {
     Offline,
-    /// The leader does not answer, but has not been replaced.
+    /// The leader does not respond, but has not been replaced.
     Unavailable,
     UnderReplicated,
     InSync,

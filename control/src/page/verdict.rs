@@ -1,4 +1,4 @@
-//! Whether the cluster has kept its promises.
+//! Whether the cluster has kept its guarantees.
 
 use maud::{Markup, html};
 use serde_json::Value;
@@ -11,16 +11,16 @@ pub fn view(location: &Location, verdict: &Value) -> Markup {
     let items = |field| list(verdict, field);
     let result = match (items("violations"), verdict.get("ok").and_then(Value::as_bool)) {
         ([], Some(true)) if !items("lost").is_empty() => badge(Tone::Bad, "records lost"),
-        ([], Some(true)) => badge(Tone::Good, "promises kept"),
+        ([], Some(true)) => badge(Tone::Good, "guarantees kept"),
         ([], _) => badge(Tone::Warn, "incomplete"),
-        _ => badge(Tone::Bad, "promises broken"),
+        _ => badge(Tone::Bad, "guarantees violated"),
     };
     let facts = [("Result", result), ("Events checked", known(verdict.get("events").map(number)))];
-    let broken = Table { title: "Violations", columns: &["Promise", "What happened"], empty: "None was found." };
+    let broken = Table { title: "Violations", columns: &["Guarantee", "What happened"], empty: "None was found." };
     let never_made = Table {
-        title: "Not promised",
-        columns: &["Topic", "Promise", "Why not"],
-        empty: "No topic's configuration gives up a promise.",
+        title: "Not guaranteed",
+        columns: &["Topic", "Guarantee", "Why not"],
+        empty: "No topic's configuration gives up a guarantee.",
     };
     let cells = |item: &Value| html! { td { code { (text(item, "id")) } } td.text.long { (text(item, "why")) } };
     html! {
@@ -30,7 +30,7 @@ pub fn view(location: &Location, verdict: &Value) -> Markup {
         @for warning in items("warnings").iter().filter_map(Value::as_str) { p.note.warn { (visible(warning)) } }
         (findings(location, verdict))
         (broken.show(location, items("violations"), |item| html! { tr { (cells(item)) } }))
-        (never_made.show(location, items("not_promised"), |item| html! {
+        (never_made.show(location, items("not_guaranteed"), |item| html! {
             tr { td.text { (name(&text(item, "topic"))) } (cells(item)) }
         }))
     }

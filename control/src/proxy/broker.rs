@@ -20,7 +20,7 @@ const BACKLOG: u32 = 1024;
 
 pub(super) struct Broker {
     pub(super) id: NodeId,
-    /// What clients are told.
+    /// The proxy's address for this broker, which replaces the real one in responses.
     pub(super) advertised: HostPort,
     pub(super) upstream: Upstream,
     /// Whether the cluster last listed it as alive.
@@ -103,7 +103,7 @@ impl Broker {
         }
     }
 
-    /// Waits while the broker is paused or down, or has this cut.
+    /// Waits until traffic may pass: the broker is not paused or down, and does not have this cut.
     pub(super) async fn passable(&self, cut: NodeFault) {
         let is_free =
             |faults: &Vec<_>| !is_down(faults) && !faults.contains(&NodeFault::Pause) && !faults.contains(&cut);

@@ -78,9 +78,10 @@ impl Cluster {
     pub(super) async fn start(self: &Arc<Self>) -> Result<(), Error> {
         let live =
             self.first_response(self.bootstrap.iter().map(|server| server.address.lock().clone()).collect()).await?;
-        // Before any port is open, so that a cluster that advertises the proxy's own address cannot make it call itself.
+        // Check the advertised addresses before any port is open. Otherwise a cluster that advertises the proxy's own
+        // address would make the proxy call itself.
         self.first_response(live.iter().take(MAX_BROKERS).map(|(_, real)| real.clone()).collect()).await.map_err(
-            |error| Error::Unavailable(format!("the cluster answers, but not at its advertised.listeners: {error}")),
+            |error| Error::Unavailable(format!("the cluster responds, but not at its advertised.listeners: {error}")),
         )?;
         for (id, real) in live {
             self.open(id, real, false)?;
@@ -106,7 +107,8 @@ impl Cluster {
         self.open(id, real, true)
     }
 
-    /// A new broker gets the next port, or with `or_any` a free one if that is taken.
+    /// Opens a port for a broker, unless it has one. A new broker gets the next port; if that is taken and `or_any` is
+    /// set, it gets any free port.
     fn open(self: &Arc<Self>, id: NodeId, real: HostPort, or_any: bool) -> Result<HostPort, Error> {
         let mut brokers = self.brokers.lock();
         if let Some(known) = brokers.get(&id) {
@@ -167,7 +169,7 @@ impl Cluster {
             let known = self.brokers();
             let servers: Vec<_> = self.bootstrap.iter().chain(known.iter().map(|broker| &broker.upstream)).collect();
             let mut live = Vec::new();
-            // Start with the server that answered last time.
+            // Start with the server that responded last time.
             for (at, server) in servers.iter().enumerate().cycle().skip(turn).take(servers.len()) {
                 if let Ok(listed) = server.brokers().await {
                     (live, turn) = (listed, at);
@@ -199,7 +201,7 @@ impl Cluster {
         Upstream::new(address, CLIENT_ID, self.security.to_brokers.clone())
     }
 
-    /// Asks all these servers for the live brokers at once.
+    /// Asks all these servers at once for the live brokers, and returns the first successful response.
     async fn first_response(&self, servers: Vec<HostPort>) -> Result<Vec<(NodeId, HostPort)>, Error> {
         let mut asked: JoinSet<_> = servers
             .into_iter()

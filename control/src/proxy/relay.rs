@@ -21,15 +21,16 @@ use super::rewrite;
 use crate::target::{NodeFault, Party};
 use crate::upstream::frames::{self, MAX_RESPONSE, invalid};
 
-/// Maximum number of a connection's unanswered requests, and their size in bytes. A larger request goes alone.
+/// The most requests of a connection that may await their responses.
 const PIPELINE: usize = 256;
+/// The most bytes that these requests may have together. A larger request is sent alone.
 const WINDOW: usize = 16 << 20;
 /// Time for a client that sends no more requests to get the remaining responses.
 const LINGER: Duration = Duration::from_secs(1);
 /// Time for a client's TLS handshake.
 const HANDSHAKE: Duration = Duration::from_secs(30);
 
-/// What the broker sends for a frame.
+/// What the broker will send back for a frame.
 enum Due {
     Nothing,
     Response(Exchange),
@@ -88,7 +89,7 @@ async fn pass_requests(
     let (mut from, mut tap) = (BufReader::new(from), cluster.requests.tap(broker.id).connect());
     let window = Arc::new(Semaphore::new(WINDOW));
     let room = |bytes: usize| window.clone().acquire_many_owned(bytes.min(WINDOW) as u32);
-    // After version 0 of SaslHandshake, frames are tokens until one is a request.
+    // After version 0 of SaslHandshake, the client sends bare SASL tokens, until a frame parses as a request again.
     let mut expects_tokens = false;
     loop {
         let whole = frames::read(&mut from, MAX_FRAME).await?;
@@ -129,7 +130,8 @@ async fn pass_requests(
         match next {
             Next::AsUsual => {}
             Next::AfterReply => {
-                // Wait for input first, to notice when the client gives up.
+                // Hold the next request until all responses are sent. Wait for its first bytes before that, to notice
+                // if the client disconnects.
                 if !from.fill_buf().await?.is_empty() {
                     drop(room(WINDOW).await);
                 }

@@ -12,7 +12,8 @@ use bytes::Bytes;
 use super::cluster::Cluster;
 use crate::upstream::frames::invalid;
 
-/// The response as the client gets it. One that cannot be rewritten is an error, so no real address slips through.
+/// The response as the client gets it. A response that cannot be rewritten is an error, so that no real address reaches
+/// the client.
 pub(super) fn response(cluster: &Arc<Cluster>, exchange: Exchange, frame: Bytes) -> io::Result<Vec<Bytes>> {
     let frame = vec![frame];
     let list = match exchange.api {
@@ -28,7 +29,7 @@ pub(super) fn response(cluster: &Arc<Cluster>, exchange: Exchange, frame: Bytes)
         _ => return Ok(frame),
     };
     let mut response = ResponseTree::read(exchange, &frame).map_err(invalid)?;
-    // Before version 4, FindCoordinator has its one address on top.
+    // Before version 4, FindCoordinator has a single address, at the top level.
     let mut changed = redirect(cluster, &mut response.body)?;
     for broker in response.body.structs_mut(list) {
         changed |= redirect(cluster, broker)?;

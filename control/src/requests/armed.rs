@@ -1,4 +1,4 @@
-//! A request fault in effect: which of its matches it strikes, and how often it has struck.
+//! A request fault in effect: which matching requests it applies to, and how often it has been applied.
 
 use std::sync::Arc;
 
@@ -25,7 +25,8 @@ struct Tally {
     claimed: u64,
 }
 
-/// One of a fault's `times`, reserved for a request. It is given back if the connection ends before the fault strikes.
+/// One of a fault's `times`, reserved for a request. It is given back if the connection ends before the fault is
+/// applied.
 pub(super) struct Claim {
     pub(super) armed: Arc<Armed>,
     used: bool,
@@ -36,7 +37,8 @@ impl Armed {
         Armed { id, fault, tally: Mutex::default(), struck: watch::Sender::new(0), ended: watch::Sender::new(false) }
     }
 
-    /// For a fault that finds its own requests, and reports each with [`Armed::count`].
+    /// A mere counter, for a fault on permissions or credentials. Its owner matches the requests, and calls
+    /// [`Armed::count`].
     pub(crate) fn counter(id: u64) -> Armed {
         let (action, selector) = (Action::Count, Selector::default());
         Armed::new(id, RequestFault { action, selector, times: None, from_request: 1, probability: 1.0, seed: 0 })
@@ -46,7 +48,8 @@ impl Armed {
         self.struck.send_modify(|struck| *struck += 1);
     }
 
-    /// The number of requests that it has struck. With `after`, a request counts once it has taken effect.
+    /// The number of requests that the fault has been applied to. With [`When::After`](super::When::After), a request
+    /// counts once it has taken effect.
     pub fn struck(&self) -> u64 {
         *self.struck.borrow()
     }
@@ -55,17 +58,17 @@ impl Armed {
         self.id
     }
 
-    /// The number of requests that it could have struck.
+    /// The number of requests that matched its selector.
     pub(crate) fn matched(&self) -> u64 {
         self.tally.lock().matched
     }
 
-    /// Whether it can strike again.
+    /// Whether the fault can still be applied.
     pub fn is_active(&self) -> bool {
         !*self.ended.borrow() && self.fault.times.is_none_or(|times| self.struck() < times)
     }
 
-    /// Waits until it has struck this often. Returns false as soon as it is inactive with fewer strikes.
+    /// Waits until the fault has been applied this often. Returns false as soon as the fault ends with a lower count.
     pub async fn until_struck(&self, times: u64) -> bool {
         let (mut struck, most) = (self.struck.subscribe(), self.fault.times.unwrap_or(u64::MAX));
         tokio::select! {
@@ -76,7 +79,7 @@ impl Armed {
         self.struck() >= times
     }
 
-    /// Counts a match, and decides whether to strike it.
+    /// Counts a matching request, and decides whether the fault applies to it.
     pub(super) fn claim(self: &Arc<Self>) -> Option<Claim> {
         let RequestFault { times, from_request, probability, seed, .. } = self.fault;
         let mut tally = self.tally.lock();
@@ -103,7 +106,7 @@ impl Armed {
 }
 
 impl Claim {
-    /// Counts the strike, once. Returns false if the fault was removed before it struck.
+    /// Counts the fault as applied; further calls do not count again. Returns false if the fault was removed first.
     pub(super) fn apply(&mut self) -> bool {
         if !self.used && !*self.armed.ended.borrow() {
             self.used = true;

@@ -30,11 +30,11 @@ pub(super) struct Connection {
 struct Throttled {
     /// The faults that mute the connection, and until when.
     muted: Vec<(Arc<Armed>, Instant)>,
-    /// The last fetch was emptied. The client has waited for its quota, so the next one passes.
+    /// A throttle emptied the last fetch. The client has waited since, so the next fetch passes.
     fetch: bool,
 }
 
-/// A request on its way, with the faults that chose it.
+/// A request in flight, with the faults that apply to it.
 struct InFlight {
     connection: Connection,
     request: RequestTree,
@@ -77,7 +77,7 @@ impl ConnectionTap for Connection {
     }
 }
 
-/// A request that no fault sees. It gets this response, or else the broker's.
+/// Passes a request by all faults. The client gets `response` if there is one, and otherwise the broker's.
 fn untouched(response: Option<Bytes>) -> Tapped {
     let forward = if response.is_some() { Forward::Nothing } else { Forward::Unchanged };
     let finish =
@@ -105,14 +105,14 @@ impl InFlight {
         }
     }
 
-    /// Lets a sweep strike, if this request is one of its points.
+    /// Asks the schedule of a running sweep whether a fault is due at this request.
     async fn consult_schedule(&mut self) {
         let Some(schedule) = self.connection.requests.schedule.lock().clone() else { return };
         self.scheduled = schedule.intercept(self.connection.node, &self.record.summary).await;
         self.record.entry.swept = self.scheduled.as_ref().map(|fault| fault.name());
     }
 
-    /// Offers the request to the fault of a sweep, and then to each other one, oldest first.
+    /// Offers the request to the fault of a sweep, and then to the listed faults, oldest first.
     fn offer(&mut self) {
         let InFlight { connection, request, parts, record, delays, throttles, failures, ending, scheduled, .. } = self;
         let (Connection { requests, node, throttled, .. }, exchange) = (&*connection, request.exchange);
@@ -184,7 +184,7 @@ impl InFlight {
                 self.connection.requests.topics.lock().learn(self.connection.node, &self.request, &response.body);
             }
         }
-        // Only its response tells whether a fetch is a point.
+        // A sweep counts a fetch only if it returns records, so a fetch is offered here and not on arrival.
         if self.record.summary.fetched().next().is_some() {
             self.consult_schedule().await;
             if self.scheduled.as_ref().is_some_and(|fault| fault.loses_response()) {
@@ -224,7 +224,7 @@ impl InFlight {
         }
     }
 
-    /// Whether a drop or a hang strikes at this point.
+    /// Applies a drop or a hang that is due at this stage, and returns whether there was one.
     fn ends(&mut self, when: When) -> bool {
         let is_due = |claim: &Claim| claim.armed.fault.action.when() == when;
         self.ending.take_if(|claim| is_due(claim) && !claim.apply());
@@ -247,7 +247,7 @@ impl InFlight {
         Reply::Close
     }
 
-    /// Mutes the connection. Returns whether a throttle struck.
+    /// Applies the throttles by muting the connection. Returns whether there were any.
     fn throttle(&mut self) -> bool {
         self.throttles.retain_mut(|(claim, _)| claim.apply());
         for (claim, time) in &self.throttles {

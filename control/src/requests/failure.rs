@@ -15,7 +15,7 @@ use super::levels::Level;
 use super::results;
 use crate::summary::{key_in, key_of};
 
-/// The errors that strike one request. Each part gets at most one.
+/// The error faults that apply to one request. Each part gets at most one error.
 #[derive(Default)]
 pub(super) struct Failures(Vec<Failure>);
 
@@ -23,15 +23,17 @@ struct Failure {
     claim: Claim,
     code: i16,
     level: Level,
-    /// Indices into the request's parts: those that get the error, and those that fail with them or get it.
+    /// The indices of the request's parts that the selector chose.
     chosen: BTreeSet<usize>,
+    /// The chosen parts, and the parts that fail together with them.
     failed: BTreeSet<usize>,
-    /// Only the response tells whether the error has a place. Such requests change nothing.
+    /// Only the broker's response shows whether the error has a place in it. Such requests are read-only, so they can
+    /// be forwarded in any case.
     needs_response: bool,
 }
 
 impl Failures {
-    /// Lets an error fault strike the parts that it matches, unless older faults have taken them.
+    /// Applies an error fault to the parts that it matches, unless older faults have taken them.
     pub(super) fn offer(&mut self, armed: &Arc<Armed>, code: i16, request: &RequestTree, parts: &[Part]) {
         let (selector, exchange) = (&armed.fault.selector, request.exchange);
         let level = Level::of(exchange, code);
@@ -47,7 +49,8 @@ impl Failures {
         let has_place = has_place(request, level, parts.len());
         let indexed = || parts.iter().enumerate();
         let free = indexed().filter(|(at, part)| selector.matches(part) && has_place(part) && !is_taken(*at, part));
-        // An error of a group or a transaction needs all of its parts, and one of the request all that there are.
+        // An error of a group or a transaction fails all its parts, and an error of the request fails every part. So it
+        // cannot apply if an older fault has taken one of them.
         let unit = |part| unit_of(level, part);
         let blocked: BTreeSet<_> =
             indexed().filter(|(at, part)| is_taken(*at, part)).flat_map(|(_, part)| unit(part)).collect();
@@ -71,13 +74,14 @@ impl Failures {
         self.0.is_empty()
     }
 
-    /// Counts the strikes that are due, and forgets faults that were removed first. Returns the oldest that struck.
+    /// Counts the errors that are due at this stage as applied, and drops those whose faults were removed. Returns the
+    /// id of the oldest fault that was applied.
     pub(super) fn record_applied(&mut self, when: When) -> Option<u64> {
         self.0.retain_mut(|failure| failure.when() != when || failure.claim.apply());
         self.0.iter().find(|failure| failure.when() == when).map(|failure| failure.claim.armed.id)
     }
 
-    /// Forgets the errors for which the broker's response has no place, so that they do not count as strikes.
+    /// Forgets the errors for which the broker's response has no place, so that they do not count as applied.
     pub(super) fn forget_misses(&mut self, exchange: Exchange, parts: &[Part], response: &ResponseTree) {
         self.0.retain(|failure| match failure.level {
             _ if !failure.needs_response => true,
@@ -101,7 +105,8 @@ impl Failures {
         }
         match request.exchange.api {
             _ if failed.is_empty() => return Forward::Unchanged,
-            // The broker's session must stay in step with the client's, so every partition stays. An error ends the wait.
+            // The broker's fetch session must stay in step with the client's, so every partition stays in the request.
+            // An error is returned at once, so the fetch must not wait for records.
             ApiKey::Fetch | ApiKey::ShareFetch => {
                 request.body.set_int("max_wait_ms", 0);
                 let failed = failed.iter().filter_map(|at| key_of(parts.get(*at)?)).collect::<BTreeSet<_>>();

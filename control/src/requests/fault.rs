@@ -12,7 +12,7 @@ use crate::names::{api_name, apis, nearest};
 /// The longest delay or throttle.
 pub const LONGEST_DELAY: Duration = Duration::from_secs(24 * 60 * 60);
 
-/// A fault that strikes the requests of clients.
+/// A fault that applies to the requests of clients.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct RequestFault {
@@ -20,13 +20,13 @@ pub struct RequestFault {
     pub selector: Selector,
     /// What happens to them.
     pub action: Action,
-    /// How many it strikes. `None` is all.
+    /// The number of requests that it applies to before it ends. `None` is no limit.
     pub times: Option<u64>,
-    /// The first match that it may strike, counted from 1.
+    /// The first matching request that it may apply to, counted from 1.
     pub from_request: u64,
-    /// The chance that it strikes a match.
+    /// The probability that it applies to a matching request.
     pub probability: f64,
-    /// The same seed strikes the same matches.
+    /// The seed for that probability. The same seed chooses the same matches.
     pub seed: u64,
 }
 
@@ -68,7 +68,7 @@ pub enum Action {
     Count,
 }
 
-/// Whether a fault strikes before or after the request takes effect.
+/// Whether a fault applies before or after the request takes effect.
 #[derive(Clone, Copy, PartialEq, Eq, Default, Debug)]
 pub enum When {
     /// The broker has not seen the request.
@@ -79,7 +79,7 @@ pub enum When {
 }
 
 impl RequestFault {
-    /// A fault that strikes every match.
+    /// A fault that applies to every matching request.
     pub fn new(selector: Selector, action: Action) -> RequestFault {
         RequestFault { selector, action, times: None, from_request: 1, probability: 1.0, seed: 0 }
     }

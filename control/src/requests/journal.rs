@@ -8,7 +8,7 @@ use super::timeline::Timeline;
 
 /// Number of requests in the log.
 const LOGGED: usize = 1000;
-/// This many requests that a fault has struck stay in the log, however old they are.
+/// This many requests with a fault stay in the log, however old they are.
 const WITH_FAULT: usize = 200;
 /// Number of topics, of partitions, and of errors, in a log entry.
 pub(super) const LISTED: usize = 16;
@@ -45,9 +45,9 @@ pub struct LoggedRequest {
     pub duration_ms: f64,
     /// The names of the errors in its response.
     pub errors: Vec<String>,
-    /// The fault that struck it. Of several, the one that changed the most.
+    /// The id of the fault that was applied to it. Of several faults, the one that changed the most.
     pub fault: Option<u64>,
-    /// The fault of a sweep that struck it.
+    /// The name of the sweep's fault that was applied to it.
     pub swept: Option<&'static str>,
     /// How it ended.
     pub outcome: Outcome,
@@ -95,7 +95,7 @@ pub enum Outcome {
     OneWay,
     /// The connection ended first.
     Closed,
-    /// A fault keeps it unanswered.
+    /// A fault withholds its response.
     Hung,
 }
 
@@ -136,7 +136,7 @@ pub struct TopicCounters {
 #[derive(Default)]
 pub(super) struct Journal {
     last: u64,
-    /// Struck requests that are older than all of `log`.
+    /// Requests with a fault that are older than every request in `log`.
     pub(super) older_with_fault: VecDeque<LoggedRequest>,
     pub(super) log: VecDeque<LoggedRequest>,
     pub(super) timeline: Timeline,
@@ -178,7 +178,7 @@ impl Journal {
     }
 }
 
-/// As much of a name as is kept.
+/// Truncates a name to [`LONGEST_NAME`] characters.
 pub(super) fn shortened(name: &str) -> String {
     if name.len() <= LONGEST_NAME { name.to_owned() } else { name.chars().take(LONGEST_NAME).collect() }
 }

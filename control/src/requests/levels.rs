@@ -9,7 +9,8 @@ use bellwether_wire::tree::{Exchange, ResponseTree};
 /// What an error fails, and where it is reported.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Level {
-    /// The whole request, as in `getErrorResponse`: on top, or in every result if there is no code on top, or both.
+    /// The whole request, as in `getErrorResponse`. The code goes at the top level, or into every result if the
+    /// response has no top-level code. A few APIs have both.
     Request,
     /// Each chosen partition. In a request without partitions, each chosen topic, group, key or resource.
     Part,

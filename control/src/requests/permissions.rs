@@ -36,7 +36,7 @@ pub(crate) struct NeededAcl {
     resource_type: ResourceKind,
     name: String,
     operation: Operation,
-    /// The API of the last request that was denied, or else of the first one.
+    /// The API of the last request that was denied, or else of the first request that needed the ACL.
     pub(crate) api: String,
     /// How often it was denied.
     pub(crate) denied: u64,
@@ -56,7 +56,7 @@ struct State {
     count: usize,
     has_overflowed: bool,
     faults: Vec<(Withdrawal, Arc<Armed>)>,
-    /// A proxy sees neither who a client is nor what the broker decides.
+    /// Set behind the proxy, which sees neither who a client is nor what the broker decides.
     is_hidden: bool,
 }
 
@@ -70,7 +70,7 @@ impl Permissions {
         if self.0.lock().is_hidden { Err(Error::Refused(why.into())) } else { Ok(()) }
     }
 
-    /// Puts a fault into effect. The result counts its strikes.
+    /// Puts a fault into effect. The result counts the requests that the fault is applied to.
     pub(crate) fn withdraw(&self, id: u64, withdrawal: Withdrawal) -> Result<Arc<Armed>, Error> {
         self.check_visible()?;
         let armed = Arc::new(Armed::counter(id));
@@ -88,8 +88,8 @@ impl Permissions {
         *state = State { is_hidden: state.is_hidden, ..State::default() };
     }
 
-    /// The least ACLs for the requests so far, and whether that is all. One that another implies is left out, unless it
-    /// was denied and `with_denied` is set.
+    /// The minimal ACLs for the requests so far, and whether the list is complete. An ACL that another one implies is
+    /// left out, unless it was denied and `with_denied` is set.
     pub(crate) fn least(&self, with_denied: bool) -> Result<(Vec<NeededAcl>, bool), Error> {
         self.check_visible()?;
         let (state, mut acls) = (self.0.lock(), Vec::new());
@@ -171,7 +171,7 @@ fn options(principal: &str, kind: ResourceKind, name: &str, operation: Operation
     format!("--add --allow-principal {} --operation {operation} {resource}", word(principal))
 }
 
-/// A name as one word of a shell.
+/// Quotes a name for a shell, if necessary.
 fn word(name: &str) -> String {
     match !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._:=,@".contains(&byte)) {
         true => name.to_owned(),

@@ -16,7 +16,8 @@ use super::timeline::now_ms;
 use crate::names::{api_name, error_name};
 use crate::summary::{ConnectionState, PartitionSummary, RequestSummary, key_in, names_by_id};
 
-/// Goes into the journal when it is dropped, so that a request whose connection ends is recorded too.
+/// A request's log entry. It goes into the journal when it is dropped, so a request whose connection ends is logged
+/// too.
 pub(super) struct Record {
     pub(super) entry: LoggedRequest,
     pub(super) summary: RequestSummary,

@@ -1,4 +1,4 @@
-//! What a failed test shows: faults, the requests that they struck, errors, rebalances and commits, in their order.
+//! What a failed test shows: faults, the requests that they applied to, errors, rebalances and commits, in their order.
 
 use std::collections::VecDeque;
 use std::time::SystemTime;
@@ -8,7 +8,7 @@ use bellwether_wire::ApiKey;
 use super::{LoggedRequest, Outcome};
 use crate::summary::RequestSummary;
 
-/// Number of lines that are kept. Faults go last.
+/// The most lines that are kept. Lines about faults are the last to be dropped.
 const LINES: usize = 100;
 /// Errors that belong to the normal start of a client.
 const ROUTINE: [&str; 1] = ["MEMBER_ID_REQUIRED"];
@@ -52,9 +52,9 @@ impl Timeline {
                 return;
             }
             Outcome::Closed | Outcome::Hung if summary.took_effect => {
-                Some("it took effect, but got no answer".to_owned())
+                Some("it took effect, but got no response".to_owned())
             }
-            Outcome::Closed | Outcome::Hung => Some("no answer".to_owned()),
+            Outcome::Closed | Outcome::Hung => Some("no response".to_owned()),
         };
         let what = match summary.api {
             ApiKey::ConsumerGroupHeartbeat | ApiKey::ShareGroupHeartbeat if summary.joins => "joins",
@@ -88,7 +88,7 @@ impl Timeline {
             line.times += self.lines.pop_back().map_or(0, |last| last.times);
         }
         if self.lines.len() == LINES {
-            // The newer half stays, whatever it is.
+            // Drop the oldest line that is not about a fault, but never a line of the newer half.
             self.lines.remove(self.lines.iter().take(LINES / 2).position(|line| !line.is_fault).unwrap_or(0));
             self.dropped += 1;
         }

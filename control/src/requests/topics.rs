@@ -12,7 +12,8 @@ use crate::summary::{LONGEST_TOPIC, PartitionKey, key_in, key_of};
 
 /// Number of topic names in each of two generations. The older one is forgotten when the newer one is full.
 const NAMES: usize = 100_000;
-/// Limits on the fetch sessions that are followed, and on the partitions of all of them. The least recently used go.
+/// The most fetch sessions that are tracked, and the most partitions in all of them. The least recently used sessions
+/// are dropped.
 const SESSIONS: usize = 10_000;
 const SESSION_PARTITIONS: usize = 500_000;
 /// A share session with a longer group or member id is not followed.

@@ -21,7 +21,7 @@ use crate::sweep::{Crash, Observed, Run, Trial};
 use crate::target::Target as _;
 use crate::verdict::Recorder;
 
-/// How often the processes are looked at.
+/// How often the test and the application are polled.
 const POLL: Duration = Duration::from_millis(2);
 /// An application that has failed more often than this in one run stays down.
 const RESTARTS: u32 = 5;
@@ -36,7 +36,7 @@ pub(super) struct Job {
     _server: JoinSet<()>,
 }
 
-/// The outcome of a run, and the job, which is free again.
+/// The outcome of a run. It hands the job back, so that the next run can reuse the cluster.
 pub(super) struct Ended {
     pub job: Job,
     pub trial: Trial,
@@ -84,7 +84,8 @@ impl Job {
     pub async fn run(self, trial: Trial, limit: Duration) -> anyhow::Result<Ended> {
         let (folder, app) =
             (tempfile::tempdir().context("cannot create a temporary directory")?, Arc::<Mutex<App>>::default());
-        // A fault that comes too late must not keep a process alive.
+        // The callback holds a weak reference, so that a fault that outlives the run does not keep the application
+        // alive.
         let victim = Arc::downgrade(&app);
         let crash: Crash = Arc::new(move || {
             for app in victim.upgrade().iter() {

@@ -1,4 +1,4 @@
-//! A process of the user's, with all that it starts.
+//! A process of the user's test or application, together with all processes that it starts.
 
 use std::io;
 use std::os::unix::process::CommandExt as _;
@@ -14,7 +14,8 @@ impl Group {
         command.stdin(Stdio::null()).process_group(0).spawn().map(Group)
     }
 
-    /// Whether the process has ended. It keeps its id until [`Group::end`], so no other group can get that.
+    /// Whether the process has ended. It is not reaped until [`Group::end`], so the system cannot give its id to
+    /// another group.
     pub fn has_ended(&self) -> bool {
         let options = WaitIdOptions::EXITED | WaitIdOptions::NOHANG | WaitIdOptions::NOWAIT;
         !matches!(waitid(WaitId::Pid(Pid::from_child(&self.0)), options), Ok(None))

@@ -72,7 +72,7 @@ impl ControlService {
         values.only_with("partition", "topic")?;
         let ids = self.node_ids();
         let only = ids.first().copied().filter(|_| ids.len() == 1);
-        // What a topic or a key chooses is known without asking only if there is no other broker.
+        // If the only node is the only broker, it is every leader and every coordinator.
         let sole = only.filter(|only| self.faults.brokers().iter().map(|broker| broker.id).eq([*only]));
         let found = if let Some(topic) = values.text("topic") {
             self.leader_or_first_replica(topic, values.get("partition").unwrap_or(0)).await
@@ -83,7 +83,7 @@ impl ControlService {
             values.get("node").or(only).ok_or(Error::Invalid(choose))
         };
         let node = match (found, sole) {
-            // It cannot be asked while it is down.
+            // The only broker is down, so it cannot say who leads. There is no other candidate.
             (Err(Error::Unavailable(_)), Some(sole)) => sole,
             (found, _) => found?,
         };
@@ -139,7 +139,7 @@ impl ControlService {
         }
     }
 
-    /// Adds the result to the fields.
+    /// Carries out a fault on the cluster, and adds its result to the fields.
     async fn on_cluster(&self, kind: OnCluster, values: &mut Values) -> Result<(), Error> {
         match kind {
             OnCluster::Elect => {

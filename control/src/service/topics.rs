@@ -25,8 +25,8 @@ pub(super) fn from_fields(values: &Values) -> Result<NewTopic, Error> {
     Ok(topic)
 }
 
-/// The topics of a reset, and the standing ones that they do not replace. The controller would find mistakes in them
-/// only after everything has been deleted.
+/// The topics that a reset names, and the startup topics with other names. They are checked here, because the
+/// controller would find mistakes only after everything has been deleted.
 pub(super) fn after_reset(values: &Values, startup_topics: &[NewTopic], nodes: usize) -> Result<Vec<NewTopic>, Error> {
     let given = values.get::<Vec<_>>("topics").unwrap_or_default().into_iter();
     let given: Vec<_> = given.map(|fields| from_fields(&Values(fields))).collect::<Result<_, _>>()?;
@@ -49,7 +49,7 @@ pub(super) fn after_reset(values: &Values, startup_topics: &[NewTopic], nodes: u
     Ok(topics)
 }
 
-/// Adds the standing topics of other processes, except those that still wait for their brokers.
+/// Adds the startup topics of other processes, except topics that need more brokers than there are.
 pub(super) fn add_others(topics: &mut Vec<NewTopic>, others: Vec<NewTopic>, nodes: usize) {
     let mut names: BTreeSet<_> = topics.iter().map(|topic| topic.name.replace('.', "_")).collect();
     let possible = others.into_iter().filter(|topic| topic.replicas.is_none_or(|replicas| replicas as usize <= nodes));

@@ -56,7 +56,7 @@ impl ControlService {
         let (id, armed) = self.faults.armed(values.get("fault"))?;
         let times = values.get("times").unwrap_or(1);
         let outcome = tokio::time::timeout(limit, armed.until_struck(times)).await;
-        let seen = format!("fault {id} has struck {} of {times} times", armed.struck());
+        let seen = format!("fault {id} was applied {} of {times} times", armed.struck());
         match outcome {
             Ok(true) => {
                 values.set("fault", id);

@@ -34,16 +34,19 @@ pub(super) struct Circumstances {
     pub is_replicated: bool,
     /// The nodes are in this process, so they can be stopped and their clocks can jump.
     pub is_local: bool,
+    /// The sweep runs the application, and can kill it.
     pub can_kill: bool,
-    /// Records that were acknowledged with acks=all may be lost.
+    /// The user allows unclean elections, which lose records that were acknowledged with acks=all.
     pub may_be_unclean: bool,
-    /// The sender is a member of a group, and that group has the classic protocol.
+    /// The sender is a member of a group.
     pub is_member: bool,
+    /// The sender's group uses the classic protocol.
     pub is_classic: bool,
 }
 
 impl SweepFault {
-    /// In the order in which they are tried: those that find the most come first.
+    /// The faults and their names in a schedule, in the order in which they are tried. Those that find the most bugs
+    /// come first.
     pub const ALL: [(SweepFault, &str); 16] = [
         (SweepFault::LostResponse, "lost-answer"),
         (SweepFault::Refused, "refused"),
@@ -67,7 +70,8 @@ impl SweepFault {
         SweepFault::ALL.iter().find(|(own, _)| *own == self).map_or("", |(_, name)| name)
     }
 
-    /// Whether it is tried at later requests of a kind too. The others end in the same retries wherever they strike.
+    /// Whether the effect depends on how far the application has come, so that later requests of a series get this
+    /// fault too. The other faults cause the same retries at any request.
     pub fn depends_on_progress(self) -> bool {
         self <= SweepFault::KillAfter
     }
@@ -76,7 +80,7 @@ impl SweepFault {
         matches!(self, SweepFault::KillBefore | SweepFault::KillAfter)
     }
 
-    /// Those that can strike a request. It is no point if there are none.
+    /// The faults that apply to a request. If there are none, the sweep skips the request.
     pub fn all_for(summary: &RequestSummary, at: Circumstances) -> Vec<SweepFault> {
         use ApiKey::*;
         let (api, waits_for_replicas) = (summary.api, summary.acks == Some(-1));
@@ -133,25 +137,25 @@ impl SweepFault {
     pub fn words(self, api: ApiKey) -> String {
         let error = self.error(api).map(|error| error_name(error.code())).unwrap_or_default();
         match (self, api == ApiKey::Fetch) {
-            (SweepFault::LostResponse, true) => "had records, but its answer was lost".into(),
+            (SweepFault::LostResponse, true) => "had records, but its response was lost".into(),
             (SweepFault::SessionEnds, true) => {
                 "had records, and the member's session ended before they were processed".into()
             }
             (SweepFault::Rebalance, true) => {
                 "had records, and the group began to rebalance before they were processed".into()
             }
-            (SweepFault::LostResponse, _) => "took effect, but its answer was lost".into(),
+            (SweepFault::LostResponse, _) => "took effect, but its response was lost".into(),
             (SweepFault::LostRequest, _) => "was lost with its connection".into(),
             (SweepFault::Refused, _) => format!("was refused with {error}, which clients do not retry"),
             (SweepFault::ErrorBefore, _) => format!("failed with {error}"),
-            (SweepFault::ErrorAfter, _) => format!("took effect, but was answered with {error}"),
+            (SweepFault::ErrorAfter, _) => format!("took effect, but its response had the error {error}"),
             (SweepFault::SessionEnds, _) => "came after the member's session had ended".into(),
             (SweepFault::Rebalance, _) => "came when the group had begun to rebalance".into(),
             (SweepFault::LockExpires, _) => "came after the locks of its records had expired".into(),
             (SweepFault::TransactionTimesOut, _) => "came after the transaction had timed out".into(),
             (SweepFault::Fenced, _) => "came after another producer had taken over the transactional id".into(),
             (SweepFault::KillBefore, _) => "never arrived, because the application was killed".into(),
-            (SweepFault::KillAfter, _) => "took effect, and the application was killed before the answer".into(),
+            (SweepFault::KillAfter, _) => "took effect, and the application was killed before the response".into(),
             (SweepFault::LeaderMoves, _) => "came after the leader had moved".into(),
             (SweepFault::LeaderDies, _) => "was accepted by a leader that died before any follower had it".into(),
             (SweepFault::UncleanElection, _) => "was acknowledged, and then lost in an unclean election".into(),

@@ -15,7 +15,7 @@ pub(super) const RECOVERS: Duration = Duration::from_secs(30);
 /// A topic and a partition.
 type Partition = (String, i32);
 
-/// What keeps a node's records from its followers.
+/// The cuts that keep a leader's records from reaching its followers.
 fn cuts(service: &ControlService, node: NodeId) -> Vec<NodeFault> {
     let others = service.faults.brokers().into_iter().filter(|other| other.id != node);
     others.map(|other| NodeFault::CutTo(Party::Node(other.id))).collect()
@@ -27,6 +27,7 @@ async fn follower(service: &ControlService, leader: NodeId, (topic, partition): 
     other.ok_or_else(|| Error::Refused(format!("{topic}-{partition} has no other replica in sync")))
 }
 
+/// Cuts a leader off from its followers. Refuses if no follower could take over.
 pub(super) async fn cut_off(service: &ControlService, leader: NodeId, partition: &Partition) -> Result<(), Error> {
     follower(service, leader, partition).await?;
     for fault in cuts(service, leader) {
@@ -53,7 +54,7 @@ pub(super) async fn replace(
     elected
 }
 
-/// Returns when the follower has left the ISR, so that a write with acks=all succeeds without it.
+/// Stops a follower, and returns when it has left the ISR, so that a write with acks=all succeeds without it.
 pub(super) async fn stop_follower(
     service: &ControlService,
     leader: NodeId,

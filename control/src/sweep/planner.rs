@@ -30,7 +30,7 @@ pub struct Options {
     pub unclean: bool,
     /// Topics whose contents must be as in the run without faults.
     pub expect: Vec<(String, Expectation)>,
-    /// No fault strikes clients whose ids begin like this.
+    /// Clients whose ids have one of these prefixes get no faults.
     pub spare: Vec<String>,
     /// Run only this schedule.
     pub only: Option<Schedule>,
@@ -61,7 +61,7 @@ impl FromStr for Expectation {
 }
 
 impl Expectation {
-    /// The first difference that it does not allow.
+    /// Describes the first difference between the two contents that this expectation does not allow.
     fn difference(self, topic: &str, clean: &Contents, found: &Contents) -> Option<String> {
         clean.keys().chain(found.keys()).find_map(|record| {
             let [expected, count] = [clean, found].map(|contents| contents.get(record).copied().unwrap_or(0));
@@ -98,8 +98,9 @@ impl Trial {
 enum Purpose {
     /// The run without faults, which shows the points.
     Baseline,
-    /// Another one, which must pass too.
+    /// A further run without faults. If it fails, the test is flaky.
     Control,
+    /// The first run of a schedule.
     Try,
     /// The schedule has failed once, and had these outcomes since.
     Repeat(Vec<Option<Failure>>),
@@ -122,7 +123,7 @@ pub struct Planner {
     options: Arc<Options>,
     queue: VecDeque<Trial>,
     running: usize,
-    /// The run that began last must not share its time.
+    /// No other run may start until the current one has ended.
     is_alone: bool,
     baseline: BTreeMap<String, Contents>,
     /// Faults that have failed at some request of a series.
@@ -131,7 +132,7 @@ pub struct Planner {
 }
 
 impl Planner {
-    /// A sweep that begins with the run without faults. One schedule alone needs that only for `expect`.
+    /// A sweep that begins with the run without faults. With `only`, that run is skipped unless `expect` needs it.
     pub fn new(options: Options) -> Planner {
         let (queue, baseline, failed, report) = Default::default();
         let mut planner =
@@ -156,7 +157,8 @@ impl Planner {
         (self.report.runs, (self.running + self.queue.len()) as u64)
     }
 
-    /// Hands out the next run. Those without faults and the repeats of failures run alone, so no other run disturbs them.
+    /// Hands out the next run. Runs without faults and repeats of failures run alone, so that no other run disturbs
+    /// them.
     pub fn next_trial(&mut self) -> Next {
         while let Some(trial) = self.queue.pop_front().filter(|_| self.report.unusable.is_none()) {
             let is_first_try = matches!(trial.purpose, Purpose::Try);
@@ -269,7 +271,7 @@ impl Planner {
         let unusable = match empty {
             _ if !observed.has_clients => Some("the test never talks to the broker".to_owned()),
             _ if observed.series.is_empty() => {
-                Some("no client writes, reads or commits anything, so no fault can strike".to_owned())
+                Some("no client writes, reads or commits anything, so no fault can be injected".to_owned())
             }
             Some((topic, _)) => {
                 Some(format!("topic {} is empty without faults, so nothing can be expected of it", quote(topic)))
@@ -293,13 +295,14 @@ impl Planner {
                 self.plan(schedule);
             }
         }
-        // Records that differ from run to run must not be taken for the work of a fault.
+        // Check that the topics' contents repeat without faults. Otherwise a difference would be blamed on a fault.
         if !self.options.expect.is_empty() {
             self.run_next(Schedule::default(), Purpose::Control);
         }
     }
 
-    /// Of many alike, the first request gets every fault. The second, the middle one and the last get some.
+    /// The faults to try in a series. Its first request gets every fault. The second, the middle and the last request
+    /// get only the faults that depend on progress.
     fn faults_of(&self, seen: &SeriesCount) -> Vec<(Point, SweepFault)> {
         let (last, all) = (seen.count, self.options.all_points);
         let counts: BTreeSet<u64> =
@@ -311,7 +314,8 @@ impl Planner {
         counts.into_iter().flat_map(at).collect()
     }
 
-    /// A second fault strikes the next request of each series after the first fault, which may be a retry.
+    /// Plans pairs: the second fault goes to the next request of each series after the first fault, which may be a
+    /// retry.
     fn plan_pairs(&mut self, first: &Schedule, series: &[SeriesCount]) {
         let [scheduled] = &first.0[..] else { return };
         if !self.options.pairs || self.options.only.is_some() || (scheduled.0.count > 1 && !self.options.all_points) {

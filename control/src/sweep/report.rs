@@ -16,7 +16,7 @@ const LINES: usize = 30;
 #[derive(Clone, Default, Debug)]
 #[non_exhaustive]
 pub struct Report {
-    /// One for each cause, with its shortest schedule.
+    /// One failure for each cause, with its shortest schedule.
     pub failures: Vec<Failure>,
     /// Each schedule with faults, in the order of their outcomes.
     pub tried: Vec<Tried>,
@@ -24,9 +24,9 @@ pub struct Report {
     pub noticed: Vec<(Schedule, Finding)>,
     /// All runs of the test, with repeats and those without faults.
     pub runs: u64,
-    /// The requests of the run without faults that a fault could strike.
+    /// The number of requests in the run without faults at which a fault can be injected.
     pub points: u64,
-    /// Whether every schedule had its turn, and at least one struck.
+    /// Whether every schedule has run, and the faults of at least one were injected.
     pub is_complete: bool,
     /// Why the test cannot be swept, and its output.
     pub unusable: Option<(String, String)>,
@@ -55,7 +55,7 @@ pub struct Failure {
     pub also: Vec<Schedule>,
 }
 
-/// A schedule that had its turn.
+/// A schedule that has run or was skipped, with its result.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Tried {
@@ -71,7 +71,7 @@ pub struct Tried {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum ScheduleResult {
-    /// Its faults struck, and the test passed.
+    /// Its faults were injected, and the test passed.
     Passed,
     /// The test failed.
     Failed,
@@ -84,7 +84,7 @@ pub enum ScheduleResult {
 }
 
 impl ScheduleResult {
-    /// How a report calls it.
+    /// Its name in a report.
     pub fn words(self) -> &'static str {
         match self {
             ScheduleResult::Passed => "passed",
@@ -115,17 +115,10 @@ fn indented<'a>(lines: impl DoubleEndedIterator<Item = &'a str>) -> String {
 }
 
 impl Failure {
-    /// All about it. `again` is the command that repeats it.
+    /// The failure as text: what happened and the usual remedy, then the details. `again` is the command that repeats
+    /// it.
     pub fn text(&self, again: &str) -> String {
         let mut text = format!("FAILED when {}:\n{}", self.schedule.words(), indented(self.why.lines()));
-        let sections = [
-            ("output", indented(self.output.trim_end().lines())),
-            ("on the wire", indented(self.findings.iter().map(|finding| finding.why.as_str()))),
-            ("time line", indented(self.timeline.iter().map(String::as_str))),
-        ];
-        for (title, lines) in sections.iter().filter(|(_, lines)| !lines.is_empty()) {
-            let _ = write!(text, "  {title}:\n{lines}");
-        }
         let _ = writeln!(text, "  usual remedy: {}\n    {}", self.cause.remedy, self.cause.recipe);
         let _ =
             writeln!(text, "  to repeat{}: {again}", if self.is_steady { "" } else { " (it does not fail each time)" });
@@ -135,6 +128,14 @@ impl Failure {
                 "  {} failed, most likely for the same cause",
                 counted(self.also.len(), "more schedule")
             );
+        }
+        let sections = [
+            ("output", indented(self.output.trim_end().lines())),
+            ("on the wire", indented(self.findings.iter().map(|finding| finding.why.as_str()))),
+            ("time line", indented(self.timeline.iter().map(String::as_str))),
+        ];
+        for (title, lines) in sections.iter().filter(|(_, lines)| !lines.is_empty()) {
+            let _ = write!(text, "  {title}:\n{lines}");
         }
         text
     }
@@ -159,37 +160,48 @@ impl Report {
         }
     }
 
-    /// The counts, as a sentence.
+    /// The result and the counts, in two sentences.
     pub fn summary(&self, took: Duration) -> String {
+        format!("{} {}", self.result(), self.counts(took))
+    }
+
+    fn result(&self) -> String {
+        match self.failures.len() {
+            0 if self.is_complete => "The test survived each fault that was injected.".to_owned(),
+            0 => "INCOMPLETE: not every schedule has run and injected its faults.".to_owned(),
+            causes => format!("The test fails for {}.", counted(causes, "cause")),
+        }
+    }
+
+    fn counts(&self, took: Duration) -> String {
         let rare = [ScheduleResult::FailedOnce, ScheduleResult::NotReached, ScheduleResult::Skipped]
             .into_iter()
             .filter(|v| self.count(*v) > 0);
         let counts = [ScheduleResult::Passed, ScheduleResult::Failed].into_iter().chain(rare);
         let counts: Vec<_> = counts.map(|verdict| format!("{} {}", self.count(verdict), verdict.words())).collect();
-        let result = match self.failures.len() {
-            0 if self.is_complete => "The test survived each fault that struck.".to_owned(),
-            0 => "INCOMPLETE: not every schedule has run and struck.".to_owned(),
-            causes => format!("The test fails for {}.", counted(causes, "cause")),
-        };
         let (schedules, runs, seconds) =
             (counted(self.tried.len(), "schedule"), counted(self.runs as usize, "run"), took.as_secs_f64());
-        format!("{schedules} in {runs}, {seconds:.1} s: {}. {result}", counts.join(", "))
+        format!("{schedules} in {runs}, {seconds:.1} s: {}.", counts.join(", "))
     }
 
-    /// The report for people. `again` gives the command that repeats a schedule.
+    /// The report for people: the result, the failures, warnings, and last the counts. `again` gives the command that
+    /// repeats a schedule.
     pub fn text(&self, took: Duration, again: &dyn Fn(&Schedule) -> String) -> String {
         if let Some((why, output)) = &self.unusable {
             return format!("{}{}", indented(why.lines()).trim_start(), indented(output.trim_end().lines()));
         }
-        let mut text: String =
-            self.failures.iter().map(|failure| failure.text(&again(&failure.schedule)) + "\n").collect();
+        // A failure that comes each time is the surer one, so it goes first.
+        let mut failures = Vec::from_iter(&self.failures);
+        failures.sort_by_key(|failure| !failure.is_steady);
+        let mut text = self.result() + "\n\n";
+        text.extend(failures.iter().map(|failure| failure.text(&again(&failure.schedule)) + "\n"));
         for tried in self.tried.iter().filter(|tried| tried.verdict == ScheduleResult::FailedOnce) {
             let _ = writeln!(text, "warning: the test failed once, but not again, with {}", tried.schedule);
         }
         for (schedule, finding) in &self.noticed {
             let _ = writeln!(text, "note: the test passed with {schedule}, but: {}", finding.why);
         }
-        text + &self.summary(took) + "\n"
+        text + &self.counts(took) + "\n"
     }
 
     /// The report for programs.

@@ -1,4 +1,4 @@
-//! One run of the test: counts its points, strikes those of its schedule, and collects what happened.
+//! One run of the test: counts its points, injects the faults of its schedule, and collects what happened.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, Weak};
@@ -29,7 +29,7 @@ use crate::target::Target as _;
 const CLEAN_UP_EVERY: Duration = Duration::from_millis(10);
 /// A client without a connection has vanished if it has been silent for this long.
 const SILENCE: Duration = Duration::from_secs(1);
-/// The time for an answer to reach its client, before the node dies or tells of a fault.
+/// The time for a response to reach its client before the node dies, or before a heartbeat reveals a fault.
 const HEAD_START: Duration = Duration::from_millis(50);
 /// Number of series that a run counts.
 const SERIES: usize = 1_000;
@@ -47,12 +47,12 @@ pub struct Observed {
     pub(super) has_transactions: bool,
     /// In the order of their first requests.
     pub(super) series: Vec<SeriesCount>,
-    /// The number of faults that struck.
+    /// The number of faults that were injected.
     pub(super) applied: usize,
     pub(super) findings: Vec<Finding>,
     pub(super) timeline: Vec<String>,
     pub(super) contents: BTreeMap<String, Contents>,
-    /// The summary of a verdict on the broker that is bad.
+    /// The summary of the verdict on the broker, if the broker violated a guarantee.
     pub(super) violation: Option<String>,
 }
 
@@ -61,16 +61,16 @@ pub struct Observed {
 pub(super) struct SeriesCount {
     pub series: Series,
     pub count: u64,
-    /// How many had come when the first fault struck.
+    /// The value of `count` when the first fault was injected.
     pub before_fault: u64,
-    /// The faults that can strike its first request.
+    /// The faults that apply to its first request.
     pub faults: Vec<SweepFault>,
 }
 
 /// A run that is under way.
 pub struct Run {
     service: Weak<ControlService>,
-    /// That of the control address. A node's own ends when the node is killed.
+    /// The runtime of the control service. A node's own runtime would end when a fault kills the node.
     runtime: Handle,
     schedule: Schedule,
     options: Arc<Options>,
@@ -78,9 +78,11 @@ pub struct Run {
     /// The nodes are in this process.
     is_local: bool,
     state: Mutex<State>,
-    /// Held while a vanished producer is fenced, so that its successor is not.
+    /// Held while a vanished producer is fenced. InitProducerId waits for it, so that the producer's successor is not
+    /// fenced instead.
     fencing: tokio::sync::Mutex<()>,
-    /// Held while a fault strikes a fetch. Heartbeats wait, so that a member has the records before it hears of the fault.
+    /// Held while a fault is injected at a fetch. Heartbeats wait for it, so that the member gets the records before it
+    /// learns of the fault.
     fetching: Arc<tokio::sync::Mutex<()>>,
 }
 
@@ -93,7 +95,7 @@ struct State {
     elections: JoinSet<()>,
 }
 
-/// A fault that is striking a request.
+/// A fault that is being injected at a request.
 struct DueFault {
     run: Arc<Run>,
     fault: SweepFault,
@@ -113,7 +115,8 @@ struct RequestContext {
 }
 
 impl ControlService {
-    /// Empties the cluster, creates its topics and these, and lets the faults of a trial wait for their points.
+    /// Starts a run: empties the cluster, creates these topics, and installs the trial's schedule. `crash` kills the
+    /// application, and enables the faults that need that.
     pub async fn begin_run(
         self: &Arc<Self>,
         trial: &Trial,
@@ -136,7 +139,8 @@ impl ControlService {
     }
 }
 
-/// Spares the test the timeouts of clients that have left without a word.
+/// Removes the members and aborts the transactions of clients that have disconnected, so that the test need not wait
+/// for their timeouts.
 async fn clean_up_after_clients(run: Weak<Run>) {
     while let Some((run, service)) = run.upgrade().and_then(|run| run.service.upgrade().map(|service| (run, service))) {
         let members = service.requests.application.lock().members.blocking(SILENCE);
@@ -188,7 +192,7 @@ impl Run {
                 .for_each(|record| *contents.entry((text(record.key), text(record.value))).or_default() += 1);
         }
         observed.findings = service.findings().await.unwrap_or_default();
-        // The sweep itself kills what a test leaves running.
+        // The sweep itself kills whatever a test leaves running, so a vanished member is no finding.
         observed.findings.retain(|finding| finding.kind != FindingKind::VanishedMember);
         let verdict = service.faults.verdict().await.ok().filter(|verdict| verdict.pointer("/violations/0").is_some());
         observed.violation = verdict.and_then(|verdict| Some(verdict.get("summary")?.as_str()?.to_owned()));
@@ -318,7 +322,8 @@ impl Run {
     }
 }
 
-/// A request counts in the series of each topic that it writes or reads, or else in that of its group or producer.
+/// The series that a request counts in: one for each topic that it writes or reads, or else that of its group or
+/// producer.
 fn contexts(service: &ControlService, node: NodeId, summary: &RequestSummary) -> Vec<(String, RequestContext)> {
     let (api, transaction) = (summary.api, summary.transaction.clone());
     let context = RequestContext {

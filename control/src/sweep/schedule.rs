@@ -1,4 +1,4 @@
-//! Points and schedules: their names, which are the same in each run, and their words.
+//! Points and schedules: their names, which are the same in each run, and their descriptions for reports.
 
 use std::fmt::{self, Write as _};
 use std::str::FromStr;
@@ -27,6 +27,14 @@ pub(super) struct Point {
 }
 
 /// The faults of one run, each at its point. It is written as `CLIENT:API:SUBJECT:COUNT:FAULT`, with `+` between two.
+///
+/// ```
+/// use bellwether_control::sweep::Schedule;
+///
+/// let schedule: Schedule = "shop:Produce:orders:2:leader-moves".parse()?;
+/// assert_eq!(schedule.words(), "the 2nd Produce to orders (client shop) came after the leader had moved");
+/// # Ok::<(), bellwether_control::Error>(())
+/// ```
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Debug)]
 pub struct Schedule(pub(super) Vec<(Point, SweepFault)>);
 
@@ -40,8 +48,8 @@ impl Series {
     }
 }
 
-/// A name without what may differ from run to run: each UUID or long number becomes `N`. Clients also number themselves
-/// within a process, as in `producer-7`, so with `is_client` every number does.
+/// A name without the parts that may differ from run to run: each UUID or long number becomes `N`. Clients also number
+/// themselves within a process, as in `producer-7`, so with `is_client` every number becomes `N`.
 pub(super) fn stable_name(name: &str, is_client: bool) -> String {
     /// Shorter words of hexadecimal digits are taken to be chosen by hand.
     const RANDOM: usize = 8;

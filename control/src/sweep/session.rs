@@ -56,7 +56,7 @@ impl Session {
         Session { service, active: Mutex::default() }
     }
 
-    /// Begins a sweep, in place of any that is under way.
+    /// Begins a sweep. A sweep that is under way is abandoned.
     pub(crate) async fn begin(&self, body: &[u8]) -> Result<Value, Error> {
         let begin: Begin = parse(body)?;
         let only = begin.only.or(std::env::var(ONLY).ok()).filter(|line| !line.trim().is_empty());

@@ -30,7 +30,7 @@ pub(super) struct OracleResult {
     pub(super) interim: Interim,
     /// The number of events that the oracle was given.
     pub(super) events: u64,
-    /// Why those are not all.
+    /// Why the oracle was not given all events, if it was not.
     pub(super) incomplete: Option<String>,
 }
 
@@ -96,7 +96,7 @@ impl Checker {
             (std::mem::take(&mut inbox.lines), inbox.overflowed)
         };
         if progress.incomplete.is_none() {
-            // This stays if the oracle panics.
+            // If the oracle panics, this reason remains in place.
             progress.incomplete = Some("the oracle failed".into());
             let behind = overflowed.then(|| format!("the oracle fell more than {MAX_WAITING} events behind"));
             progress.incomplete = lines.into_iter().try_for_each(|line| progress.take(line)).err().or(behind);

@@ -1,4 +1,5 @@
-//! The promises of `specs/guarantees.md` that a topic never made, given its configuration and its producers.
+//! Finds the guarantees of `specs/guarantees.md` that do not apply to a topic, given its configuration and its
+//! producers.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -17,7 +18,7 @@ const FLUSH_MESSAGES: &str = "flush.messages";
 const TOPIC: i8 = 2;
 const TIMEOUT: Duration = Duration::from_secs(5);
 
-/// A promise that a topic does not make.
+/// A guarantee that does not apply to a topic.
 #[derive(Serialize)]
 pub(super) struct NotGuaranteed<'a> {
     topic: &'a str,
@@ -25,7 +26,7 @@ pub(super) struct NotGuaranteed<'a> {
     why: String,
 }
 
-/// One entry for each topic and promise. The coordinators' topics appear only if they have lost records.
+/// One entry for each topic and guarantee. The coordinators' topics appear only if they have lost records.
 pub(super) fn not_guaranteed<'a>(
     partitions: &'a [PartitionUsage],
     flushed: &BTreeSet<String>,
@@ -55,7 +56,7 @@ pub(super) fn not_guaranteed<'a>(
     found.into_iter().map(|((topic, id, risk), causes)| NotGuaranteed { topic, id, why: why(risk, causes) }).collect()
 }
 
-/// What can take committed records from a partition.
+/// The reasons why a partition may lose committed records.
 fn threats(p: &PartitionUsage, flushed: bool) -> Vec<String> {
     let mut causes = Vec::new();
     if p.unclean_elected {
@@ -77,7 +78,7 @@ fn threats(p: &PartitionUsage, flushed: bool) -> Vec<String> {
     causes
 }
 
-/// The topics that flush every record, which a trace does not show. If no node answers, none counts as such.
+/// The topics that flush every record. A trace does not show this, so a node is asked. Empty if no node responds.
 pub(super) async fn flushed_topics(target: &dyn Target, partitions: &[PartitionUsage]) -> BTreeSet<String> {
     let resources = partitions.iter().filter(|p| p.partition == 0).map(|p| {
         DescribeConfigsResource::default()

@@ -19,12 +19,15 @@ pub(super) fn of(findings: &OracleResult, flushed: &BTreeSet<String>) -> Value {
     let lost = interim.partitions.iter().flat_map(|p| {
         p.lost.iter().map(|(acks, n)| json!({ "topic": p.topic, "partition": p.partition, "acks": acks, "records": n }))
     });
+    let not_guaranteed = not_guaranteed(&interim.partitions, flushed);
     json!({
         "ok": interim.rejected_at.is_none() && incomplete.is_none(),
         "complete": incomplete.is_none(),
         "events": events,
         "violations": Vec::from_iter(violations),
-        "not_promised": not_guaranteed(&interim.partitions, flushed),
+        "not_guaranteed": not_guaranteed,
+        // The released name of the same field.
+        "not_promised": not_guaranteed,
         "lost": Vec::from_iter(lost),
         "summary": summary(findings),
     })
@@ -36,15 +39,15 @@ fn id(rejected: &RejectedAt) -> &str {
 
 fn summary(OracleResult { interim, events, incomplete }: &OracleResult) -> String {
     if let Some(rejected) = &interim.rejected_at {
-        return format!("The broker broke a promise ({}). {}", id(rejected), rejected.why);
+        return format!("The broker violated a guarantee ({}). {}", id(rejected), rejected.why);
     }
     if let Some(why) = incomplete {
         return format!("The verdict is incomplete: {why}. Only the first {events} events were checked.");
     }
-    let lost = match interim.partitions.iter().flat_map(|p| p.lost.values()).sum::<u64>() {
-        0 => "No acknowledged record was lost.".into(),
-        1 => "It lost 1 acknowledged record that it had not promised to keep.".into(),
-        n => format!("It lost {n} acknowledged records that it had not promised to keep."),
-    };
-    format!("The broker kept its promises: the model explains all {events} events. {lost}")
+    let kept = format!("The broker kept its guarantees: the model explains all {events} events.");
+    match interim.partitions.iter().flat_map(|p| p.lost.values()).sum::<u64>() {
+        0 => format!("{kept} No acknowledged record was lost."),
+        1 => format!("1 acknowledged record was lost, which no guarantee ruled out. {kept}"),
+        n => format!("{n} acknowledged records were lost, which no guarantee ruled out. {kept}"),
+    }
 }

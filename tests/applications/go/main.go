@@ -31,7 +31,7 @@ func main() {
 	applications[os.Args[1]]()
 }
 
-// settings are those of a client that retries quickly, and these.
+// settings returns the options of a client that retries quickly, followed by the given options.
 func settings(own ...kgo.Opt) []kgo.Opt {
 	return append([]kgo.Opt{
 		kgo.SeedBrokers(strings.Split(os.Getenv("BELLWETHER_BOOTSTRAP"), ",")...),

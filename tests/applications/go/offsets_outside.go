@@ -30,7 +30,7 @@ func offsetsInside() error {
 	session, err := kgo.NewGroupTransactSession(own...)
 	must(err)
 	defer session.Close()
-	// This aborts the transaction of the session before, whose pending offsets would hold up the consumer.
+	// This aborts the previous session's transaction, whose pending offsets would block the consumer.
 	if _, _, err := session.Client().ProducerID(ctx); err != nil {
 		return err
 	}
@@ -45,7 +45,7 @@ func offsetsInside() error {
 	return nil
 }
 
-// newTransactional returns a producer that aborts the transaction of the one before it.
+// newTransactional returns a producer that aborts the transaction of the previous producer.
 func newTransactional() *kgo.Client {
 	return newClient(kgo.TransactionalID("billing"))
 }

@@ -1,6 +1,6 @@
 package main
 
-// unsavedBatch charges two orders at a time, but commits each when it arrives. A crash loses the one that waits.
+// unsavedBatch charges two orders at a time, but commits each when it arrives. A crash loses the order that waits.
 func unsavedBatch() {
 	consumer, batch := newConsumer(), [][]byte{}
 	for order := range orders(consumer) {

@@ -15,10 +15,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** No commit on revocation: the consumer commits every fourth order, so an orderly rebalance repeats those since. */
+/** No commit on revocation: the consumer commits every fourth order, so a rebalance repeats the uncommitted ones. */
 final class Revocation {
     public static void main(String[] args) throws InterruptedException {
-        // A heartbeat tells of a rebalance. The first one must come after the first order and before the fourth.
+        // A heartbeat reports a rebalance. The first heartbeat must come after the first order and before the fourth.
         var settings = Shop.settings(Map.of("group.id", "billing", "auto.offset.reset", "earliest",
                 "enable.auto.commit", false, "max.poll.records", 1, "heartbeat.interval.ms", 500, "fetch.max.wait.ms", 20));
         var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());

@@ -1,4 +1,4 @@
-// The whole batch is sent again after one write has failed. An idempotent producer takes the copies for new records.
+// The whole batch is sent again after one write has failed. An idempotent producer treats the copies as new records.
 
 const { newProducer, ORDERS, REPAIRED, runJob, succeeds } = require("./shop.cjs");
 

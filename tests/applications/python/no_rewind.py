@@ -1,4 +1,4 @@
-"""An aborted transaction without a rewind: the consumer reads on, and the next commit passes the aborted order."""
+"""An aborted transaction without a rewind: the consumer continues, and the next commit passes the aborted order."""
 
 from contextlib import suppress
 
@@ -7,7 +7,7 @@ from shop import REPAIRED, new_consumer, new_producer, orders
 
 
 def restart():
-    """A new producer aborts the transaction of the one before it, whatever the error was."""
+    """A new producer aborts the transaction of the previous producer, whatever the error was."""
     producer = new_producer({"transactional.id": "billing"})
     # Without a connection and the topic's metadata, librdkafka waits for its timers.
     producer.list_topics("invoices")

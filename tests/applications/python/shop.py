@@ -39,7 +39,7 @@ def orders(consumer):
 
 
 def commit(consumer, order):
-    """If it fails, the consumer joins its group again, and gets the order once more."""
+    """If the commit fails, the consumer joins its group again, and gets the order once more."""
     with suppress(KafkaException):
         consumer.commit(order, asynchronous=False)
 

@@ -11,7 +11,7 @@ use bytes::Bytes;
 use tokio::runtime::{Builder, Runtime};
 use tokio::sync::watch;
 
-use super::{Controlled, PATIENCE};
+use super::{Controlled, TIMEOUT};
 
 /// Starts nodes with quick groups and sessions of this length, and with more flags, separated by spaces.
 pub fn cluster(nodes: usize, session_ms: u32, flags: &str) -> Controlled {
@@ -38,7 +38,7 @@ impl Application {
     pub fn new(cluster: &Controlled, client_id: &str) -> Application {
         let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build().unwrap();
         let bootstrap: Vec<_> = cluster.bootstrap.split(',').map(String::from).collect();
-        let config = ClientConfig { client_id: client_id.into(), request_timeout: PATIENCE, ..ClientConfig::default() };
+        let config = ClientConfig { client_id: client_id.into(), request_timeout: TIMEOUT, ..ClientConfig::default() };
         Application { client: runtime.block_on(Client::connect(&bootstrap, config)).unwrap(), runtime }
     }
 
@@ -50,7 +50,7 @@ impl Application {
 
     /// Sends a batch to partition 0 until it is accepted.
     pub fn send(&self, topic: &str, acks: Acks, batch: Bytes) {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         while let Err(error) = self.runtime.block_on(attempt(&self.client, topic, 0, acks, batch.clone())) {
             assert!(error.is_retriable() && Instant::now() < deadline, "{error}");
         }
@@ -58,7 +58,7 @@ impl Application {
 
     /// Writes a transaction with one record to partition 0, and returns when its marker is written.
     pub fn transact(&self, topic: &str, commit: bool) {
-        let mut producer = TransactionalProducer::new(&self.client, "x", TransactionProtocol::Kip890, PATIENCE);
+        let mut producer = TransactionalProducer::new(&self.client, "x", TransactionProtocol::Kip890, TIMEOUT);
         self.runtime.block_on(async {
             producer.init().await.unwrap();
             producer.write(topic, 0, "in a transaction".into()).await.unwrap();
@@ -74,8 +74,8 @@ impl Application {
             topic: "t".into(),
             protocol,
             instance: instance.map(String::from),
-            session_timeout: PATIENCE,
-            rebalance_timeout: PATIENCE,
+            session_timeout: TIMEOUT,
+            rebalance_timeout: TIMEOUT,
             heartbeat: Duration::from_millis(50),
         };
         let mut member = Member::new(&self.client, config);

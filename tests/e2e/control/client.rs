@@ -12,7 +12,7 @@ use bellwether_wire::messages::{FetchRequest, ListOffsetsRequest, MetadataReques
 use bellwether_wire::tree::{Exchange, RequestTree, ResponseTree, Struct};
 use bellwether_wire::{RequestKind, Uuid, batch, decode_response, encode_request};
 
-use super::PATIENCE;
+use super::TIMEOUT;
 
 pub struct Client {
     pub stream: RawConnection,
@@ -26,7 +26,7 @@ impl Client {
     }
 
     pub fn secured(bootstrap: &str, security: &ClientSecurity) -> std::io::Result<Client> {
-        let stream = RawConnection::secured(bootstrap.split(',').next().unwrap(), security, PATIENCE)?;
+        let stream = RawConnection::secured(bootstrap.split(',').next().unwrap(), security, TIMEOUT)?;
         Ok(Client { stream, sent: 0 })
     }
 

@@ -11,8 +11,8 @@ use super::application::{Application, LONG, SHORT, batch, cluster, each};
 
 #[track_caller]
 pub fn assert_fails(kafka: &Controlled, path: &str, body: Value, status: u16, words: &str) {
-    let (got, answer) = kafka.call(if body.is_null() { "GET" } else { "POST" }, path, body);
-    assert!(got == status && answer["error"].as_str().unwrap().contains(words), "{got} {answer}");
+    let (got, response) = kafka.call(if body.is_null() { "GET" } else { "POST" }, path, body);
+    assert!(got == status && response["error"].as_str().unwrap().contains(words), "{got} {response}");
 }
 
 /// Asserts that a condition does not hold, for this reason.
@@ -20,17 +20,17 @@ pub fn assert_fails(kafka: &Controlled, path: &str, body: Value, status: u16, wo
 pub fn assert_unmet(kafka: &Controlled, mut condition: Value, words: &str) {
     condition["timeout_ms"] = 1.into();
     let reason = || {
-        let (status, answer) = kafka.call("POST", "/wait", condition.clone());
-        assert_eq!(status, 504, "{answer}");
-        answer
+        let (status, response) = kafka.call("POST", "/wait", condition.clone());
+        assert_eq!(status, 504, "{response}");
+        response
     };
-    eventually(reason, |answer| answer["error"].as_str().unwrap().contains(words));
+    eventually(reason, |response| response["error"].as_str().unwrap().contains(words));
 }
 
-/// On a busy machine, a node may answer too late for one look.
+/// On a busy machine, a node may respond too late for a single attempt.
 #[track_caller]
 pub fn eventually(look: impl Fn() -> Value, holds: impl Fn(&Value) -> bool) -> Value {
-    let deadline = std::time::Instant::now() + super::PATIENCE;
+    let deadline = std::time::Instant::now() + super::TIMEOUT;
     loop {
         match look() {
             seen if holds(&seen) => return seen,
@@ -46,7 +46,7 @@ fn leader(kafka: &Controlled) -> i64 {
 
 fn records(kafka: &Controlled, topic: &str, limit: usize) -> Value {
     let path = format!("/records?topic={topic}&partition=0&limit={limit}");
-    eventually(|| kafka.call("GET", &path, Value::Null).1, |answer| answer["records"].is_array())["records"].take()
+    eventually(|| kafka.call("GET", &path, Value::Null).1, |response| response["records"].is_array())["records"].take()
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn the_state_shows_what_the_running_nodes_know_and_creates_nothing() {
     let answers = json!([1, 2, 3].map(|node| node != leader));
     let state = eventually(|| kafka.get("/state"), |state| each(&state["brokers"], "/answers") == answers);
     assert_eq!(state["topics"][0]["partitions"][0]["high_watermark"], Value::Null);
-    assert_unmet(&kafka, json!({"until": "leader", "topic": "t"}), "the leader of t-0, does not answer");
+    assert_unmet(&kafka, json!({"until": "leader", "topic": "t"}), "the leader of t-0, does not respond");
     assert_unmet(&kafka, json!({"until": "ready"}), "does not serve");
 
     kafka.fault(json!({"kind": "kill", "node": leader % 3 + 1}));
@@ -126,8 +126,8 @@ fn the_last_records_are_shown_whatever_they_hold() {
 
     let megabyte = "x".repeat(1_000_000);
     (0..40).for_each(|_| app.write("zstd", Acks::All, &[&megabyte]));
-    let answer = kafka.get("/records?topic=zstd&partition=0&limit=40");
-    assert_eq!((each(&answer["records"], "/offset"), &answer["truncated"]), ((11..44).collect(), &json!(true)));
+    let response = kafka.get("/records?topic=zstd&partition=0&limit=40");
+    assert_eq!((each(&response["records"], "/offset"), &response["truncated"]), ((11..44).collect(), &json!(true)));
 }
 
 #[test]
@@ -153,7 +153,7 @@ fn groups_of_both_protocols_are_shown_awaited_and_lose_their_members() {
         position.send_replace(Some(3));
         kafka.wait(consumed);
 
-        // Both go silent without leaving.
+        // Both members stop sending heartbeats, without leaving the group.
         drop((first, second));
         assert_fails(&kafka, "/faults", json!({"kind": "end-session", "group": "g", "member": "x"}), 404, "no member");
         kafka.fault(json!({"kind": "end-session", "group": "g", "client_id": "second"}));
@@ -220,7 +220,7 @@ fn an_unclean_election_loses_what_the_new_leader_missed() {
     let verdict = kafka.get("/verdict");
     assert_eq!(verdict["ok"], true, "{verdict}");
     assert_eq!(verdict["lost"], json!([{"topic": "t", "partition": 0, "acks": -1, "records": 2}]));
-    assert!(verdict["not_promised"][0]["why"].as_str().unwrap().contains("elected uncleanly"), "{verdict}");
+    assert!(verdict["not_guaranteed"][0]["why"].as_str().unwrap().contains("elected uncleanly"), "{verdict}");
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpListener;
 use std::process::Command;
+use std::sync::mpsc::{Receiver, channel};
 
 use bellwether_control::fields::{self, Form};
 use serde_json::{Value, json};
@@ -24,12 +25,12 @@ fn fault(control: &str, arguments: &str) -> (i32, String, String) {
     )
 }
 
-/// Runs a command against a server with one fixed answer. Returns the exit code and the body that was sent.
-fn against(answer: &str, arguments: &str) -> (i32, Value) {
+/// Starts a server that sends one fixed response. Returns its address, and a channel for the body of the request.
+fn serve_once(reply: &str) -> (String, Receiver<Value>) {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap().to_string();
-    let answer = format!("HTTP/1.1 200 OK\r\nContent-Length: {}\r\n\r\n{answer}", answer.len());
-    let (sender, received) = std::sync::mpsc::channel();
+    let reply = format!("HTTP/1.1 200 OK\r\nContent-Length: {}\r\n\r\n{reply}", reply.len());
+    let (sender, received) = channel();
     std::thread::spawn(move || {
         let mut stream = BufReader::new(listener.accept().unwrap().0);
         let head: Vec<_> = stream.by_ref().lines().map(Result::unwrap).take_while(|line| !line.is_empty()).collect();
@@ -37,8 +38,14 @@ fn against(answer: &str, arguments: &str) -> (i32, Value) {
         let mut body = vec![0; length.unwrap_or(0)];
         stream.read_exact(&mut body).unwrap();
         sender.send(serde_json::from_slice(&body).unwrap_or_default()).unwrap();
-        stream.get_mut().write_all(answer.as_bytes()).unwrap();
+        stream.get_mut().write_all(reply.as_bytes()).unwrap();
     });
+    (address, received)
+}
+
+/// Runs a command against a server with one fixed response. Returns the exit code and the body that was sent.
+fn against(reply: &str, arguments: &str) -> (i32, Value) {
+    let (address, received) = serve_once(reply);
     let (code, _, stderr) = fault(&address, arguments);
     (code, received.try_recv().unwrap_or_else(|_| panic!("{arguments}: {stderr}")))
 }
@@ -102,6 +109,25 @@ fn a_verdict_decides_the_exit_code() {
 }
 
 #[test]
+fn a_verdict_and_a_state_open_with_what_is_wrong() {
+    let finding = json!([{"kind": "appended-twice", "why": "x"}]);
+    let partitions = json!([{"leader": null}, {"leader": 1, "isr": [1], "replicas": [1, 2]}]);
+    for (arguments, response, start) in [
+        ("verdict", json!({"ok": true, "summary": "Kept.", "application": finding}), "appended-twice: x\nKept.\n"),
+        ("verdict", json!({"ok": false, "summary": "Violated.", "application": finding}), "Violated.\nappended-twice"),
+        ("state", json!({"brokers": [{"id": 1, "state": "running"}]}), "NODE"),
+        (
+            "state",
+            json!({"brokers": [{"id": 2, "state": "down"}], "topics": [{"partitions": partitions}]}),
+            "Node 2 is down.\nPartitions without a leader: 1.\nPartitions under-replicated: 1.\n\nNODE",
+        ),
+    ] {
+        let (_, stdout, _) = fault(&serve_once(&response.to_string()).0, arguments);
+        assert!(stdout.starts_with(start), "{stdout}");
+    }
+}
+
+#[test]
 fn commands_reach_a_broker_and_print_plain_text() {
     let broker = Controlled::broker(&["--topic", "standing"]);
     let says = |arguments: &str| {
@@ -119,19 +145,19 @@ fn commands_reach_a_broker_and_print_plain_text() {
         assert_eq!(serde_json::from_str::<Value>(&says(arguments)).unwrap(), broker.get("/faults"));
     }
     for (arguments, code, words) in [
-        ("wait struck --timeout 1ms", 3, "struck 0 of 1"),
+        ("wait struck --timeout 1ms", 3, "applied 0 of 1"),
         ("kil", 2, "'kill'"),
         ("kill --nod 1", 2, "'--node'"),
         ("kill --node 9", 2, "no node 9"),
         ("jump --ms 3weeks", 2, "8d"),
         ("verdict", 2, "--verify"),
         ("list --control nowhere", 2, "HOST:PORT"),
-        ("list --control :0", 2, "no control address answers"),
+        ("list --control :0", 2, "no control address responds"),
     ] {
         let outcome = fault(&broker.control, arguments);
         assert!(outcome.0 == code && outcome.1.is_empty() && outcome.2.contains(words), "{arguments}: {outcome:?}");
     }
-    let warning = "warning: Fault 2 (count client_id='\\u{1b}[2J\\n') never struck: no request matched it.\n";
+    let warning = "warning: Fault 2 (count client_id='\\u{1b}[2J\\n') was never applied: no request matched it.\n";
     assert_eq!(fault(&broker.control, "reset --topic fresh:2"), (0, "ok\n".into(), warning.into()));
     let state = says("state");
     assert_eq!(["standing", "fresh", "orders"].map(|topic| state.matches(topic).count()), [1, 2, 0], "{state}");

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::application::{Application, LONG, SHORT, attempt, batch, cluster, each};
 use super::cluster::{assert_fails, assert_unmet, eventually};
-use super::{Controlled, PATIENCE};
+use super::{Controlled, TIMEOUT};
 
 /// Waits until these are the findings, each as its kind, client, offset and key.
 #[track_caller]
@@ -42,7 +42,7 @@ fn only_a_retry_without_idempotence_appends_twice_also_behind_the_proxy() {
     write(&app, Acks::All, "twice", -1);
     assert_found(&kafka, json!([["appended-twice", "shop", 2, "twice"]]));
     let lines = kafka.get("/timeline")["timeline"].to_string();
-    assert!(lines.contains("shop: Produce t-0@1: it took effect, but got no answer (fault 2)"), "{lines}");
+    assert!(lines.contains("shop: Produce t-0@1: it took effect, but got no response (fault 2)"), "{lines}");
     kafka.post("/reset", json!({}));
     assert_found(&kafka, json!([]));
 }
@@ -99,7 +99,7 @@ fn a_commit_after_a_failed_write_counts_until_the_write_is_repeated() {
 fn an_open_transaction_is_reported_and_explains_a_timeout() {
     let kafka = cluster(1, LONG, "--topic t --verify");
     let app = Application::new(&kafka, "shop");
-    let mut producer = TransactionalProducer::new(&app.client, "x", TransactionProtocol::Kip890, PATIENCE);
+    let mut producer = TransactionalProducer::new(&app.client, "x", TransactionProtocol::Kip890, TIMEOUT);
     app.runtime.block_on(async {
         producer.init().await.unwrap();
         producer.write("t", 0, "open".into()).await.unwrap();

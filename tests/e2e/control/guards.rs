@@ -32,9 +32,12 @@ fn a_page_of_another_origin_can_do_nothing() {
     let others = ["DELETE /faults", "OPTIONS /faults", "GET /", "GET /state", "GET /metrics", "GET /requests"];
     for headers in strangers {
         for (line, body) in writes.into_iter().chain(others.map(|line| (line, ""))) {
-            let answer = exchange(&broker.control, &request(line, headers, body));
-            assert!(answer.status == 403 && answer.error().contains("not allowed"), "{line} {headers:?}: {answer:?}");
-            assert!(!answer.head.contains("access-control-"), "{answer:?}");
+            let response = exchange(&broker.control, &request(line, headers, body));
+            assert!(
+                response.status == 403 && response.error().contains("not allowed"),
+                "{line} {headers:?}: {response:?}"
+            );
+            assert!(!response.head.contains("access-control-"), "{response:?}");
         }
     }
     assert_eq!((broker.get("/faults"), broker.get("/state")), before);
@@ -68,7 +71,7 @@ fn slow_clients_give_way_and_waits_block_nothing() {
     let broker = Controlled::broker(&[]);
     let fault = broker.fault(json!({"kind": "count"}));
     let wait = request("POST /wait", &[], r#"{"until":"struck","timeout_ms":3600000}"#);
-    // One more than may wait, so exactly one is refused.
+    // One more wait than the limit allows, so exactly one is refused.
     let mut waits: Vec<_> = (0..129).map(|_| send(&broker.control, &wait)).collect();
     let mut refused = None;
     eventually(|| {
@@ -90,7 +93,7 @@ fn slow_clients_give_way_and_waits_block_nothing() {
     assert_eq!(call("GET /faults/1", "").body, fault, "half a request has no effect");
     call("POST /reset", "");
     for wait in waits {
-        assert_eq!(receive(wait).error(), "fault 1 has struck 0 of 1 times, and has ended");
+        assert_eq!(receive(wait).error(), "fault 1 was applied 0 of 1 times, and has ended");
     }
 }
 

@@ -94,7 +94,7 @@ fn in_kafka(api: ApiKey, version: i16, error: ResponseError) -> &'static [&'stat
     }
 }
 
-/// A request without an empty list. Those that reach the broker in spite of their error must make sense to it.
+/// A request without an empty list. A request that reaches the broker despite its error must be valid.
 fn request(api: ApiKey, version: i16, client: &mut Client) -> Bytes {
     let written: RequestKind = match api {
         ApiKey::Fetch => fetch(client.topic_id("t"), &[0, 1]).into(),
@@ -129,7 +129,7 @@ fn is_full(frame: &Bytes) -> bool {
     let (api, body) = (request.exchange.api, &request.body);
     let names_enough = |part: &tree::Part| match api {
         ApiKey::FindCoordinator => part.text(Role::Group).is_some(),
-        // The broker would answer a second topic with an error of its own for the group, which hides all others.
+        // The broker would respond to a second topic with an error of its own for the group, which hides all others.
         ApiKey::OffsetFetch if part.text(Role::Topic) != request.parts()[0].text(Role::Topic) => false,
         _ if tree::can_name(api, Role::Partition) => part.partition().is_some(),
         ApiKey::DescribeConfigs | ApiKey::AlterConfigs | ApiKey::IncrementalAlterConfigs => {
@@ -255,7 +255,7 @@ fn an_error_fails_as_much_of_a_request_as_it_does_in_kafka() {
 }
 
 #[test]
-fn a_partition_without_a_leader_keeps_its_replicas_and_a_misspelt_topic_is_never_struck() {
+fn a_partition_without_a_leader_keeps_its_replicas_and_a_misspelt_topic_gets_no_fault() {
     both(|kafka, mut client, _| {
         let misspelt = kafka.fault(json!({"kind": "error", "topic": "u", "error": "TOPIC_AUTHORIZATION_FAILED"}));
         kafka.fault(json!({"kind": "error", "topic": "t", "error": "LEADER_NOT_AVAILABLE"}));

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use super::application::{Application, SHORT, cluster};
 use super::cluster::eventually;
-use super::{Controlled, PATIENCE};
+use super::{Controlled, TIMEOUT};
 use crate::common::python;
 use crate::support::{bellwether, spawn};
 
@@ -41,7 +41,7 @@ fn librdkafka(bootstrap: &str, arguments: &[&str]) -> Process {
 
 #[track_caller]
 fn line_of(mut client: Process) -> String {
-    let line = client.next_line(2 * PATIENCE).map(str::to_owned);
+    let line = client.next_line(2 * TIMEOUT).map(str::to_owned);
     line.unwrap_or_else(|error| panic!("{error}: {}", client.tail()))
 }
 

@@ -170,7 +170,7 @@ const MISTAKES: [&str; 13] = [
     "not HTTP",
 ];
 
-/// A broker with something to lose.
+/// A broker with state that a malformed request could change.
 fn furnished() -> Controlled {
     let broker = Controlled::broker(&[]);
     broker.post("/topics", json!({"name": "kept"}));
@@ -192,12 +192,12 @@ fn ten_thousand_malformed_requests_change_nothing() {
         let Some(Case(bytes, status, words)) = dice.case(mistake).filter(|case| sent.insert(case.0.clone())) else {
             continue;
         };
-        let answer = exchange(&broker.control, &bytes);
-        let error = answer.error();
+        let response = exchange(&broker.control, &bytes);
+        let error = response.error();
         let readable = mistake == "not HTTP" || (10..400).contains(&error.len()) && !error.contains(char::is_control);
         assert!(
-            answer.status == status && error.to_lowercase().contains(&words.to_lowercase()) && readable,
-            "{}\n{answer:?}",
+            response.status == status && error.to_lowercase().contains(&words.to_lowercase()) && readable,
+            "{}\n{response:?}",
             bytes.escape_ascii()
         );
         *counts.entry((mistake, status)).or_insert(0) += 1;
@@ -239,8 +239,8 @@ fn calls_that_make_no_sense_say_why() {
         ("/reset", json!({"topics": [{"name": "a", "configs": {"retention.ms": "x"}}]}), 400, "retention.ms"),
         ("/reset", json!({"topics": ["a".repeat(300_000)]}), 413, "256 KiB"),
     ] {
-        let answer = exchange(&broker.control, &request(&format!("POST {path}"), &[], body.to_string()));
-        assert!(answer.status == status && answer.error().contains(words), "{words}: {answer:?}");
+        let response = exchange(&broker.control, &request(&format!("POST {path}"), &[], body.to_string()));
+        assert!(response.status == status && response.error().contains(words), "{words}: {response:?}");
     }
     let cookie = format!("Cookie: {}", "c".repeat(200_000));
     assert_eq!(exchange(&broker.control, &request("POST /reset", &[&cookie], "")).status, 431);

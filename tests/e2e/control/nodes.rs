@@ -11,7 +11,7 @@ use bellwether_wire::batch;
 use serde_json::{Value, json};
 use tokio::time::{sleep, timeout};
 
-use super::{Controlled, PATIENCE};
+use super::{Controlled, TIMEOUT};
 
 const HOUR_MS: u64 = 3_600_000;
 /// How long a test looks for something that must not happen.
@@ -19,7 +19,7 @@ const A_WHILE: Duration = Duration::from_millis(300);
 
 async fn connect(kafka: &Controlled) -> Client {
     let bootstrap: Vec<_> = kafka.bootstrap.split(',').map(String::from).collect();
-    let config = ClientConfig { request_timeout: PATIENCE, patience: PATIENCE, ..ClientConfig::default() };
+    let config = ClientConfig { request_timeout: TIMEOUT, patience: TIMEOUT, ..ClientConfig::default() };
     Client::connect(&bootstrap, config).await.unwrap()
 }
 
@@ -47,7 +47,7 @@ async fn eventually(mut holds: impl AsyncFnMut() -> bool) {
             sleep(Duration::from_millis(10)).await;
         }
     };
-    timeout(PATIENCE, wait).await.unwrap();
+    timeout(TIMEOUT, wait).await.unwrap();
 }
 
 fn assert_good_verdict(kafka: &Controlled) {
@@ -72,7 +72,7 @@ async fn only_a_power_cut_loses_records_and_only_unflushed_ones() {
             write(&connect(&kafka).await, "t").await.unwrap();
             let fault = kafka.fault(fault);
             assert_eq!(
-                RawConnection::connect(&kafka.bootstrap, PATIENCE).unwrap_err().kind(),
+                RawConnection::connect(&kafka.bootstrap, TIMEOUT).unwrap_err().kind(),
                 ErrorKind::ConnectionRefused
             );
             kafka.clear(&fault);

@@ -1,4 +1,4 @@
-//! The list of faults matches the cluster when faults overlap, fail or are abandoned. The cluster here only takes notes.
+//! The list of faults matches the cluster when faults overlap, fail or are abandoned. The cluster is a mock that records its calls.
 
 use std::io::Read as _;
 use std::ops::RangeInclusive;
@@ -11,9 +11,9 @@ use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 use tokio::sync::Notify;
 
-use super::raw::{Answer, eventually, exchange, receive, request, send};
+use super::raw::{HttpResponse, eventually, exchange, receive, request, send};
 
-/// Three nodes that never answer. Node 3 takes a fault only when it is released, and nothing can be cut to it.
+/// Three nodes that never respond. Node 3 takes a fault only when it is released, and nothing can be cut to it.
 /// Node 2 does not start after a stop.
 #[derive(Default)]
 struct Notebook {
@@ -85,7 +85,7 @@ impl Scene {
         Scene { cluster, address, _runtime: runtime }
     }
 
-    fn call(&self, line: &str) -> Answer {
+    fn call(&self, line: &str) -> HttpResponse {
         exchange(&self.address, &request(line, &[], ""))
     }
 
@@ -99,7 +99,7 @@ impl Scene {
         active.map(|fault| fault["id"].as_u64().unwrap()).collect()
     }
 
-    /// What the cluster was told since the last look.
+    /// The calls that the cluster has received since the last call of this function.
     fn news(&self) -> String {
         std::mem::take(&mut *self.cluster.notes.lock().unwrap()).join(", ")
     }

@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use bellwether_client::{Client, ClientConfig, Member, MemberConfig, Producer, ProducerConfig, Protocol};
 use serde_json::{Value, json};
 
-use super::{Controlled, PATIENCE};
+use super::{Controlled, TIMEOUT};
 
 /// Breaks out of HTML and of a Prometheus label, unless it is escaped.
 const HOSTILE: &str = "\"><x>&\\\\\n";
@@ -14,10 +14,10 @@ const IN_HTML: &str = "&quot;&gt;&lt;x&gt;&amp;\\\\\n";
 const IN_URL: &str = "%22%3E%3Cx%3E%26%5C%5C%0A";
 const IN_LABEL: &str = r#"\"><x>&\\\\\n"#;
 
-/// Waits until the answer contains all of these. A busy node may be too late for one look at the cluster.
+/// Waits until the page contains all of these. One attempt is not enough: a busy node may respond too late.
 #[track_caller]
 fn shows(broker: &Controlled, path: &str, parts: &[&str]) -> String {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     loop {
         let text = broker.call("GET", path, Value::Null).1.as_str().unwrap().to_string();
         let Some(missing) = parts.iter().find(|part| !text.contains(**part)) else { return text };
@@ -30,7 +30,7 @@ fn shows(broker: &Controlled, path: &str, parts: &[&str]) -> String {
 fn used_broker() -> Controlled {
     let broker = Controlled::broker(&["--topic", "orders", "-c", "offsets.topic.num.partitions=1"]);
     tokio::runtime::Runtime::new().unwrap().block_on(async {
-        let config = ClientConfig { client_id: HOSTILE.into(), request_timeout: PATIENCE, ..ClientConfig::default() };
+        let config = ClientConfig { client_id: HOSTILE.into(), request_timeout: TIMEOUT, ..ClientConfig::default() };
         let client = Client::connect(std::slice::from_ref(&broker.bootstrap), config).await.unwrap();
         let mut producer = Producer::new(&client, ProducerConfig::idempotent());
         producer.send("orders", 0, vec![HOSTILE.into(); 3]).await.outcome().await.unwrap();
@@ -39,12 +39,12 @@ fn used_broker() -> Controlled {
             topic: "orders".into(),
             protocol: Protocol::Consumer,
             instance: None,
-            session_timeout: PATIENCE,
-            rebalance_timeout: PATIENCE,
-            heartbeat: PATIENCE,
+            session_timeout: TIMEOUT,
+            rebalance_timeout: TIMEOUT,
+            heartbeat: TIMEOUT,
         };
         let mut member = Member::new(&client, config);
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         let offsets = BTreeMap::from([(0, 1)]);
         while member.beat().await.is_err()
             || !member.commit(&offsets).await.is_ok_and(|(_, errors)| errors[&0].is_none())
@@ -88,7 +88,7 @@ fn metrics_report_what_happened_and_leave_out_what_is_unknown() {
     broker.fault(json!({"kind": "kill"}));
     let metrics = shows(&broker, "/metrics", &["kafka_brokers 0\n", produced]);
     assert!(!metrics.contains("current_offset") && !metrics.contains("offlinepartitions"), "{metrics}");
-    shows(&broker, "/", &["No broker answers", ">Start<"]);
+    shows(&broker, "/", &["No broker responds", ">Start<"]);
 }
 
 #[test]
@@ -104,12 +104,16 @@ fn long_tables_are_filtered_and_paged() {
 }
 
 #[test]
-fn every_answer_is_a_page_with_a_strict_policy() {
+fn every_response_is_a_page_with_a_strict_policy() {
     let broker = Controlled::broker(&[]);
     for (query, status) in [("", 200), ("node=x", 400), ("node=9", 404), ("view=%ff", 404), ("view=verdict", 409)] {
-        let answer = broker.agent.get(format!("http://{}/?{query}", broker.control)).call().unwrap();
-        let header = |name: &str| answer.headers()[name].to_str().unwrap();
-        assert_eq!((answer.status().as_u16(), header("content-type")), (status, "text/html; charset=utf-8"), "{query}");
+        let response = broker.agent.get(format!("http://{}/?{query}", broker.control)).call().unwrap();
+        let header = |name: &str| response.headers()[name].to_str().unwrap();
+        assert_eq!(
+            (response.status().as_u16(), header("content-type")),
+            (status, "text/html; charset=utf-8"),
+            "{query}"
+        );
         let policy = header("content-security-policy");
         assert!(policy.contains("script-src 'self';") && policy.contains("frame-ancestors 'none'"), "{policy}");
     }

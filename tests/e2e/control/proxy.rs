@@ -15,7 +15,7 @@ use bytes::Bytes;
 use serde_json::json;
 
 use super::client::{Client, by_partition, metadata, produce};
-use super::{Controlled, PATIENCE};
+use super::{Controlled, TIMEOUT};
 use crate::support::bellwether;
 
 /// The fields of responses that list brokers.
@@ -26,8 +26,8 @@ fn addresses(response: &Struct) -> BTreeSet<String> {
     brokers.filter_map(|one| Some(format!("{}:{}", one.text("host")?, one.int("port")?))).collect()
 }
 
-/// Starts a server that answers with a function of the request and its own port. `None` closes the connection.
-fn mock(answer: fn(&RequestTree, u16) -> Option<Bytes>) -> String {
+/// Starts a server that responds with a function of the request and its own port. `None` closes the connection.
+fn mock(reply: fn(&RequestTree, u16) -> Option<Bytes>) -> String {
     let listener = TcpListener::bind("127.0.0.1:0").unwrap();
     let address = listener.local_addr().unwrap();
     std::thread::spawn(move || {
@@ -35,7 +35,7 @@ fn mock(answer: fn(&RequestTree, u16) -> Option<Bytes>) -> String {
             std::thread::spawn(move || -> Option<()> {
                 loop {
                     let request = RequestTree::read(&stream.read_frame().ok()??).ok()?;
-                    stream.write_all(&answer(&request, address.port())?).ok()?;
+                    stream.write_all(&reply(&request, address.port())?).ok()?;
                 }
             });
         }
@@ -142,10 +142,7 @@ fn node_faults_are_those_that_clients_can_see() {
         client.end(0);
         proxy.fault(json!({"kind": kind}));
         assert!(client.is_closed());
-        assert_eq!(
-            RawConnection::connect(&proxy.bootstrap, PATIENCE).unwrap_err().kind(),
-            ErrorKind::ConnectionRefused
-        );
+        assert_eq!(RawConnection::connect(&proxy.bootstrap, TIMEOUT).unwrap_err().kind(), ErrorKind::ConnectionRefused);
         proxy.fault(json!({"kind": "restart"}));
     }
     let (mut client, mut direct) = (Client::connect(&proxy.bootstrap), Client::connect(&broker.bootstrap));

@@ -6,17 +6,17 @@ use std::time::{Duration, Instant};
 use bellwether_client::raw::RawConnection;
 use serde_json::Value;
 
-use super::PATIENCE;
+use super::TIMEOUT;
 
 #[derive(Debug)]
-pub struct Answer {
+pub struct HttpResponse {
     pub status: u16,
     pub head: String,
     /// `Null` unless it is JSON.
     pub body: Value,
 }
 
-impl Answer {
+impl HttpResponse {
     pub fn error(&self) -> &str {
         self.body["error"].as_str().unwrap_or("")
     }
@@ -30,26 +30,26 @@ pub fn request(line: &str, headers: &[&str], body: impl AsRef<[u8]>) -> Vec<u8> 
 }
 
 pub fn send(address: &str, bytes: &[u8]) -> RawConnection {
-    let mut stream = RawConnection::connect(address, PATIENCE).unwrap();
+    let mut stream = RawConnection::connect(address, TIMEOUT).unwrap();
     stream.write_all(bytes).unwrap();
     stream
 }
 
-pub fn receive(mut stream: RawConnection) -> Answer {
+pub fn receive(mut stream: RawConnection) -> HttpResponse {
     let mut text = String::new();
     stream.read_to_string(&mut text).unwrap();
-    let (head, body) = text.split_once("\r\n\r\n").unwrap_or_else(|| panic!("not an answer: {text:?}"));
+    let (head, body) = text.split_once("\r\n\r\n").unwrap_or_else(|| panic!("not a response: {text:?}"));
     let status = head.split(' ').nth(1).unwrap().parse().unwrap();
-    Answer { status, head: head.into(), body: serde_json::from_str(body).unwrap_or_default() }
+    HttpResponse { status, head: head.into(), body: serde_json::from_str(body).unwrap_or_default() }
 }
 
-pub fn exchange(address: &str, bytes: &[u8]) -> Answer {
+pub fn exchange(address: &str, bytes: &[u8]) -> HttpResponse {
     receive(send(address, bytes))
 }
 
 #[track_caller]
 pub fn eventually(mut holds: impl FnMut() -> bool) {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     while !holds() {
         assert!(Instant::now() < deadline, "the condition never held");
         std::thread::sleep(Duration::from_millis(5));

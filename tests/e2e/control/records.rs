@@ -54,7 +54,7 @@ fn offsets_are_reset_only_without_members() {
 }
 
 #[test]
-fn a_struck_request_stays_in_the_log_with_its_offsets() {
+fn a_request_with_a_fault_stays_in_the_log_with_its_offsets() {
     let kafka = cluster(1, LONG, "--topic t");
     let mut client = Client::connect(&kafka.bootstrap);
     kafka.fault(json!({"kind": "delay", "api": "Produce", "ms": 1, "times": 1}));

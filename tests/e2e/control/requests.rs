@@ -161,7 +161,7 @@ fn a_delay_keeps_the_order_and_ends_when_it_is_cleared() {
 }
 
 #[test]
-fn a_throttle_answers_at_once_and_then_mutes_the_connection() {
+fn a_throttle_responds_at_once_and_then_mutes_the_connection() {
     both(|kafka, mut client, mut other| {
         let fault = kafka.fault(json!({"kind": "throttle", "api": "Produce", "ms": HOUR}));
         let [first, second] = [(); 2].map(|()| client.send(9, produce(&[0])));
@@ -180,7 +180,7 @@ fn a_throttle_answers_at_once_and_then_mutes_the_connection() {
 }
 
 #[test]
-fn with_acks_0_no_fault_answers_and_an_error_closes_the_connection() {
+fn with_acks_0_no_fault_responds_and_an_error_closes_the_connection() {
     both(|kafka, mut client, mut other| {
         kafka.fault(json!({"kind": "throttle", "api": "Produce", "ms": 1}));
         kafka.fault(json!({"kind": "delay", "api": "Produce", "ms": 1, "when": "after"}));
@@ -194,7 +194,7 @@ fn with_acks_0_no_fault_answers_and_an_error_closes_the_connection() {
 }
 
 #[test]
-fn a_seed_repeats_its_strikes() {
+fn a_seed_chooses_the_same_requests() {
     both(|kafka, mut client, _| {
         kafka.fault(json!({"kind": "drop", "client_id": "another"}));
         let [first, again, other] = [1, 1, 2].map(|seed| {
@@ -237,7 +237,7 @@ fn requests_between_nodes_are_spared() {
 }
 
 #[test]
-fn a_fault_that_can_never_strike_is_refused_with_advice() {
+fn a_fault_that_can_never_apply_is_refused_with_advice() {
     let kafka = Controlled::broker(&[]);
     for (fault, advice) in [
         (json!({"kind": "drop", "api": "Prodcue"}), "mean Produce?"),
@@ -246,7 +246,7 @@ fn a_fault_that_can_never_strike_is_refused_with_advice() {
         (json!({"kind": "drop", "api": "Fetch", "group": "g"}), "no group: choose them by topic, partition, client_id"),
         (json!({"kind": "drop", "api": "OffsetCommit", "transactional_id": "x"}), "such as TxnOffsetCommit"),
     ] {
-        let (status, answer) = kafka.call("POST", "/faults", fault);
-        assert!(status == 400 && answer["error"].as_str().unwrap().contains(advice), "{answer}");
+        let (status, reply) = kafka.call("POST", "/faults", fault);
+        assert!(status == 400 && reply["error"].as_str().unwrap().contains(advice), "{reply}");
     }
 }

@@ -1,4 +1,4 @@
-//! TLS, SASL, ACLs and quotas, and what their tests share. The recorded answers cover what each API says.
+//! TLS, SASL, ACLs and quotas, and what their tests share. The recorded responses cover what each API says.
 
 mod acls;
 mod logins;
@@ -13,7 +13,7 @@ use bellwether_client::ClientSecurity;
 use bellwether_wire::messages::ApiVersionsRequest;
 
 use super::client::{Client, by_partition, produce};
-use super::{Controlled, PATIENCE};
+use super::{Controlled, TIMEOUT};
 
 const STORES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/impl/security/tests/stores");
 
@@ -34,11 +34,11 @@ fn login(mechanism: &str, user: &str, password: &str) -> String {
     format!("security.protocol=SASL_PLAINTEXT sasl.mechanism={mechanism} sasl.username={user} sasl.password={password}")
 }
 
-/// A connection on which the broker has answered a request.
+/// A connection on which the broker has responded to a request.
 fn connect(bootstrap: &str, settings: &str) -> io::Result<Client> {
     let mut client = Client::secured(bootstrap, &security(settings))?;
-    let answer = client.stream.call(0, ApiVersionsRequest::default())?;
-    answer.map(|_| client).ok_or(io::ErrorKind::ConnectionAborted.into())
+    let response = client.stream.call(0, ApiVersionsRequest::default())?;
+    response.map(|_| client).ok_or(io::ErrorKind::ConnectionAborted.into())
 }
 
 #[track_caller]
@@ -51,12 +51,12 @@ fn write(client: &mut Client) -> i64 {
     by_partition(&client.call(9, produce(&[0])), "error_code")[0].1
 }
 
-/// A change reaches a broker's metadata a moment after the controller has answered.
+/// A change reaches a broker's metadata a moment after the controller has responded.
 #[track_caller]
 fn eventually(mut holds: impl FnMut() -> bool) {
     let began = std::time::Instant::now();
     while !holds() {
-        assert!(began.elapsed() < PATIENCE, "it never held");
+        assert!(began.elapsed() < TIMEOUT, "it never held");
         std::thread::sleep(std::time::Duration::from_millis(10));
     }
 }

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::application::{LONG, cluster, each};
 use super::cluster::{assert_fails, assert_unmet};
-use super::{Controlled, PATIENCE};
+use super::{Controlled, TIMEOUT};
 
 /// Fetches until it has records. Returns their offsets and delivery counts.
 async fn next(member: &mut ShareMember) -> Vec<(i64, i16)> {
@@ -21,7 +21,7 @@ async fn next(member: &mut ShareMember) -> Vec<(i64, i16)> {
             tokio::time::sleep(std::time::Duration::from_millis(5)).await;
         }
     };
-    tokio::time::timeout(PATIENCE, fetching).await.expect("no records")
+    tokio::time::timeout(TIMEOUT, fetching).await.expect("no records")
 }
 
 async fn accept(member: &mut ShareMember, first: i64, last: i64) -> Option<ResponseError> {

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use serde_json::{Value, json};
 
-use super::PATIENCE;
+use super::TIMEOUT;
 use super::application::{LONG, cluster, each};
 use super::cluster::assert_fails;
 use super::raw::eventually;
@@ -77,7 +77,7 @@ fn a_test_that_cannot_be_swept_is_refused_with_the_reason() {
         ),
         ("", "true", "never talks to the broker"),
         ("--timeout 200ms", "sleep 600", "did not end within 0.2 s"),
-        ("--spare bill", WRITES, "no fault can strike"),
+        ("--spare bill", WRITES, "no fault can be injected"),
         ("--expect other=at-least-once", WRITES, "is empty without faults"),
         ("--only a:Produce:t:1:refuse", "true", "refused"),
     ] {
@@ -96,7 +96,7 @@ fn a_signal_ends_all_that_the_test_and_the_application_have_started() {
     let mut process = spawn(&mut sweep(&format!("--app .${{IFS}}{}/app", folder.path().display()), &lingers));
     let pids = || std::fs::read_to_string(&list).unwrap_or_default();
     eventually(|| pids().lines().count() == 2);
-    assert_eq!(process.stop(PATIENCE).unwrap().code(), Some(3));
+    assert_eq!(process.stop(TIMEOUT).unwrap().code(), Some(3));
     // Where nothing reaps orphans, they stay as zombies, which have no command line.
     let runs = |pid: &str| std::fs::read(format!("/proc/{pid}/cmdline")).is_ok_and(|line| !line.is_empty());
     eventually(|| !pids().lines().any(runs));

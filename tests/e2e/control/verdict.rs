@@ -21,7 +21,7 @@ fn good_verdict(kafka: &Controlled) -> Value {
 }
 
 #[test]
-fn a_verdict_names_the_promises_that_were_never_made() {
+fn a_verdict_names_the_guarantees_that_do_not_apply() {
     let kafka = cluster(3, LONG, "--verify -c min.insync.replicas=2 --topic safe --topic hasty --topic single:1:1");
     kafka.post("/topics", json!({"name": "thin", "configs": {"min.insync.replicas": "1"}}));
     kafka.post("/topics", json!({"name": "unclean", "configs": {"unclean.leader.election.enable": "true"}}));
@@ -40,15 +40,16 @@ fn a_verdict_names_the_promises_that_were_never_made() {
         ("unclean", "replication.consistent-read", "unclean.leader.election.enable"),
     ];
     let verdict = good_verdict(&kafka);
-    assert_eq!(each(&verdict["not_promised"], "/topic"), json!(expected.map(|(topic, ..)| topic)));
-    for (entry, (_, id, words)) in verdict["not_promised"].as_array().unwrap().iter().zip(expected) {
+    assert_eq!(each(&verdict["not_guaranteed"], "/topic"), json!(expected.map(|(topic, ..)| topic)));
+    assert_eq!(verdict["not_promised"], verdict["not_guaranteed"], "the released name of the field");
+    for (entry, (_, id, words)) in verdict["not_guaranteed"].as_array().unwrap().iter().zip(expected) {
         assert!(entry["id"] == id && entry["why"].as_str().unwrap().contains(words), "{entry}");
     }
     assert_eq!(verdict["lost"], json!([]));
 }
 
 #[test]
-fn a_power_cut_loses_only_what_was_not_promised() {
+fn a_power_cut_loses_only_what_was_not_guaranteed() {
     let kafka = cluster(1, 1000, "--verify --topic t");
     kafka.post("/topics", json!({"name": "flushed", "configs": {"flush.messages": "1"}}));
     let app = Application::new(&kafka, "app");
@@ -59,7 +60,7 @@ fn a_power_cut_loses_only_what_was_not_promised() {
     kafka.wait(json!({"until": "leader", "topic": "t"}));
     let verdict = good_verdict(&kafka);
     assert_eq!(verdict["lost"], json!([{"topic": "t", "partition": 0, "acks": -1, "records": 3}]));
-    assert_eq!(each(&verdict["not_promised"], "/topic"), json!(["t", "t"]));
+    assert_eq!(each(&verdict["not_guaranteed"], "/topic"), json!(["t", "t"]));
     app.runtime.block_on(app.client.delete_topic("t")).unwrap();
     assert_eq!(good_verdict(&kafka)["lost"], verdict["lost"], "deleting the topic does not undo the loss");
 }

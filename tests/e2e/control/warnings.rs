@@ -1,4 +1,4 @@
-//! Warnings about faults that never struck, and about waits that checked nothing.
+//! Warnings about faults that were never applied, and about waits that checked nothing.
 
 use std::process::Command;
 
@@ -10,9 +10,10 @@ use super::application::{Application, LONG, cluster};
 use super::client::{Client, metadata};
 use crate::support::BELLWETHER;
 
-const MISSPELT: &str = "(drop topic='ordres') never struck: no request matched it. Did you mean the topic 'orders'?";
+const MISSPELT: &str =
+    "(drop topic='ordres') was never applied: no request matched it. Did you mean the topic 'orders'?";
 
-/// Adds a fault that never strikes, between two that get no warning. Returns it, and the warnings about it.
+/// Adds a fault that never applies, between two that get no warning. Returns it, and the warnings about it.
 fn misspell(kafka: &Controlled) -> (Value, Value) {
     kafka.fault(json!({"kind": "count", "topic": "orders"}));
     let fault = kafka.fault(json!({"kind": "drop", "topic": "ordres"}));
@@ -23,15 +24,16 @@ fn misspell(kafka: &Controlled) -> (Value, Value) {
 }
 
 #[test]
-fn a_fault_that_never_struck_gets_a_warning_until_it_is_removed() {
+fn a_fault_that_was_never_applied_gets_a_warning_until_it_is_removed() {
     let kafka = Controlled::broker(&["--topic", "orders", "--verify"]);
     let (fault, warnings) = misspell(&kafka);
     let verdict = kafka.get("/verdict");
     assert_eq!((&verdict["ok"], &verdict["warnings"]), (&json!(true), &warnings));
     assert_eq!(kafka.clear(&fault)["warnings"], warnings);
-    for answer in [kafka.clear(&fault), kafka.get("/verdict"), kafka.delete("/faults"), kafka.post("/reset", json!({}))]
+    for response in
+        [kafka.clear(&fault), kafka.get("/verdict"), kafka.delete("/faults"), kafka.post("/reset", json!({}))]
     {
-        assert_eq!(answer["warnings"], json!([]), "{answer}");
+        assert_eq!(response["warnings"], json!([]), "{response}");
     }
     for (method, path) in [("DELETE", "/faults"), ("POST", "/reset")] {
         let (_, warnings) = misspell(&kafka);
@@ -39,7 +41,7 @@ fn a_fault_that_never_struck_gets_a_warning_until_it_is_removed() {
     }
     let late = kafka.fault(json!({"kind": "drop", "from_request": 2}));
     Client::connect(&kafka.bootstrap).call(12, metadata(&[]));
-    let warning = format!("Fault {} (drop) never struck: it let its 1 matching request pass.", late["id"]);
+    let warning = format!("Fault {} (drop) was never applied: it let its 1 matching request pass.", late["id"]);
     assert_eq!(kafka.clear(&late)["warnings"], json!([warning]));
 }
 
@@ -51,7 +53,7 @@ fn the_broker_and_the_proxy_log_such_faults_when_they_stop() {
         let kafka = Controlled::run(command.args(arguments).env_remove("RUST_LOG"));
         misspell(&kafka);
         let log = kafka.finish();
-        assert!(log.contains(MISSPELT) && log.matches("never struck").count() == 1, "{log}");
+        assert!(log.contains(MISSPELT) && log.matches("was never applied").count() == 1, "{log}");
     }
 }
 
@@ -70,8 +72,8 @@ fn a_wait_that_holds_only_because_a_name_is_unknown_gets_a_warning() {
         (consumed("g", "other"), "group 'g' has neither offsets nor an assignment"),
         (json!({"until": "stable", "group": "h", "members": 0}), "there is no group 'h'"),
     ] {
-        let answer = kafka.wait(condition);
-        assert!(answer["warnings"][0].as_str().is_some_and(|warning| warning.contains(words)), "{answer}");
+        let response = kafka.wait(condition);
+        assert!(response["warnings"][0].as_str().is_some_and(|warning| warning.contains(words)), "{response}");
     }
     app.write("t", Acks::All, &["a"]);
     position.send_replace(Some(1));

@@ -126,10 +126,10 @@ async function refresh(asked) {
       const limit = AbortSignal.any([signal, AbortSignal.timeout(REFRESH_TIMEOUT_MS)]);
       const response = await fetch(location.href, { signal: limit });
       const fresh = new DOMParser().parseFromString(await response.text(), "text/html");
-      if (!response.headers.get("content-type")?.startsWith("text/html")) problem = `answers ${response.status}`;
+      if (!response.headers.get("content-type")?.startsWith("text/html")) problem = `responds with ${response.status}`;
       else if (asked || !held()) show(fresh);
     } catch {
-      problem = "does not answer";
+      problem = "does not respond";
     }
     if (signal.aborted) return;
     document.body.classList.toggle("stale", problem !== "");
@@ -160,7 +160,7 @@ async function send(button, body) {
   /** @type {{ error?: string }} */
   const { error } = await fetch(path, { method, body, headers: { "content-type": "application/json" } })
     .then((response) => (response.ok ? {} : response.json()))
-    .catch(() => ({ error: `${location.host} did not answer` }));
+    .catch(() => ({ error: `${location.host} did not respond` }));
   clearTimeout(outcomeEnds);
   say("outcome", error ? `Failed: ${error}` : done, error ? "note bad" : "note good");
   if (!error) outcomeEnds = setTimeout(dismiss, OUTCOME_MS);

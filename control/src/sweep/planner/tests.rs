@@ -51,6 +51,15 @@ fn one_cause_is_reported_once_and_its_later_points_are_skipped() {
 }
 
 #[test]
+fn the_text_opens_with_the_result_and_gives_the_remedy_before_the_details() {
+    let mut report = sweep(Options::default(), 1, |line, _| line.ends_with("refused"));
+    report.failures[0].output = "a detail".into();
+    let text = report.text(Duration::ZERO, &|_| "again".into());
+    assert!(text.starts_with("The test fails for 1 cause.\n\nFAILED when the 1st Produce to t "), "{text}");
+    assert!(text.find("usual remedy").unwrap() < text.find("a detail").unwrap(), "{text}");
+}
+
+#[test]
 fn a_failure_that_does_not_repeat_is_counted_but_not_reported() {
     let report = sweep(Options::default(), 1, |line, earlier| line.ends_with("refused") && earlier == 0);
     assert_eq!((report.count(ScheduleResult::FailedOnce), report.is_ok()), (1, true));

@@ -21,8 +21,8 @@ fn a_leader_that_is_elected_again_acknowledges_what_only_it_remembers() {
     let trace = dir.path().join("trace.ndjson");
     let flags = format!("-c min.insync.replicas=2 --mutant leader.forgets-followers --trace {}", trace.display());
     let scene = Scene::new(LONG, &flags);
-    let said = answer(&scene.kafka.bootstrap, "enable.idempotence=true", "--as kafka-4.4");
-    assert_eq!((&said["answer"], &said["finding"]["rule"]), (&json!("may"), &json!("leader.forgets-followers")));
+    let result = answer(&scene.kafka.bootstrap, "enable.idempotence=true", "--as kafka-4.4");
+    assert_eq!((&result["answer"], &result["finding"]["rule"]), (&json!("may"), &json!("leader.forgets-followers")));
     let epoch = scene.partition()["leader_epoch"].as_i64().unwrap();
     let elect = |replicas: [i32; 3], epoch: i64, told: i32| {
         scene.prefer(replicas);
@@ -50,7 +50,7 @@ fn a_leader_that_is_elected_again_acknowledges_what_only_it_remembers() {
     assert_eq!(scene.heal(), "last");
 }
 
-/// This one must act before a session ends, so it needs a machine that is not overloaded.
+/// This test must act before a session ends, so it needs a machine that is not overloaded.
 mod deep {
     use std::io::{Read as _, Write as _};
     use std::net::{Shutdown, TcpListener, TcpStream};
@@ -144,9 +144,9 @@ mod deep {
         // The leader asks to add its new replica to the ISR. That request is held up, and the retry is refused.
         runtime.block_on(client.reassign("t", 0, Some(&[A, B]))).unwrap();
         eventually(|| json!(network.kept.get().is_some()), |is_kept| *is_kept == true);
-        let said = answer(&address, "acks=all", "--as kafka-4.4 --lossy-stops 0");
+        let result = answer(&address, "acks=all", "--as kafka-4.4 --lossy-stops 0");
         assert_eq!(
-            (&said["answer"], &said["finding"]["rule"]),
+            (&result["answer"], &result["finding"]["rule"]),
             (&json!("may"), &json!("alter-partition.refused-epoch"))
         );
         let of_follower = connect(follower.bootstrap());

@@ -1,4 +1,4 @@
-//! The faults on credentials and permissions, the least ACLs, and the control address's token.
+//! The faults on credentials and permissions, the minimal ACLs, and the control address's token.
 
 use std::process::Command;
 

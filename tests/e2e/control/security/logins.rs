@@ -22,8 +22,8 @@ use crate::support::{BELLWETHER, run};
 /// Logs in on an open connection, and returns the session's lifetime.
 fn log_in(client: &mut Client, token: &'static str) -> Result<i64, i64> {
     client.call(1, SaslHandshakeRequest::default().with_mechanism("PLAIN".into()));
-    let answer = client.call(1, SaslAuthenticateRequest::default().with_auth_bytes(token.into()));
-    answer.int("error_code").filter(|code| *code != 0).map_or(Ok(answer.int("session_lifetime_ms").unwrap()), Err)
+    let response = client.call(1, SaslAuthenticateRequest::default().with_auth_bytes(token.into()));
+    response.int("error_code").filter(|code| *code != 0).map_or(Ok(response.int("session_lifetime_ms").unwrap()), Err)
 }
 
 #[test]
