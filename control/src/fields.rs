@@ -1,7 +1,8 @@
 //! What can be sent to the control address. One table drives the checks of requests, the command line and its help.
 
 mod json;
-mod spelling;
+#[cfg(test)]
+mod packages;
 mod table;
 mod types;
 
@@ -10,11 +11,11 @@ use std::time::Duration;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
 
-use crate::Error;
-use crate::requests::{api_name, apis, error_codes, error_name};
+use crate::error::Error;
+use crate::names::{api_name, apis, error_codes, error_name};
+use crate::spelling::{quote, unknown};
 
 pub(crate) use json::object;
-pub(crate) use spelling::{nearest, quote, unknown};
 pub(crate) use table::{Condition, KINDS, Kind, MAX_PARTITIONS, OnAccess, OnCluster, OnNode, OnRequest, WAITS};
 pub use table::{OFFSETS, RECORDS, REQUESTS, RESET, TOPIC};
 pub use types::{Type, millis};
@@ -59,7 +60,7 @@ pub fn waits() -> impl Iterator<Item = &'static Form> {
     WAITS.iter().map(|(_, form)| form)
 }
 
-/// The answer to `GET /kinds`.
+/// The response to `GET /kinds`.
 pub(crate) fn catalogue() -> Value {
     let field =
         |f: &Field| json!({"name": f.name, "about": f.about, "required": f.required, "takes": f.takes.to_string()});
@@ -102,7 +103,7 @@ impl Form {
         self.fields.iter().copied().flatten()
     }
 
-    /// A field that is `null` counts as absent.
+    /// Checks an object against the form. A field that is `null` counts as absent.
     pub(crate) fn check(&self, object: Map<String, Value>) -> Result<Values, Error> {
         let mut values = Values::default();
         for (name, value) in object {
@@ -141,7 +142,8 @@ impl Values {
         self.0.contains_key(name)
     }
 
-    /// `T` must hold every value that the field takes.
+    /// The value of a field. `T` must be able to hold every value that the field takes, or a valid value reads as
+    /// absent.
     pub(crate) fn get<T: DeserializeOwned>(&self, name: &str) -> Option<T> {
         T::deserialize(self.0.get(name)?).ok()
     }

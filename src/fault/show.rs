@@ -1,6 +1,9 @@
-//! The answers of a control address as lines for a terminal.
+//! The responses of a control address as lines for a terminal.
 
 use serde_json::Value;
+
+/// Turns the JSON of a response into lines.
+pub(super) type Show = fn(&Value) -> Vec<String>;
 
 /// A value as plain text. Names and records come from clients, so control characters are escaped.
 pub(super) fn text(value: &Value) -> String {
@@ -49,22 +52,22 @@ fn cells<const N: usize>(object: &Value, names: [&str; N]) -> [String; N] {
     names.map(|name| text(&object[name]))
 }
 
-pub(super) fn warnings(answer: &Value) -> impl Iterator<Item = String> {
-    items(&answer["warnings"]).map(text)
+pub(super) fn warnings(response: &Value) -> impl Iterator<Item = String> {
+    items(&response["warnings"]).map(text)
 }
 
 pub(super) fn done(_: &Value) -> Vec<String> {
     vec!["ok".into()]
 }
 
-pub(super) fn acls(answer: &Value) -> Vec<String> {
-    items(&answer["acls"]).map(|acl| text(&acl["options"])).collect()
+pub(super) fn acls(response: &Value) -> Vec<String> {
+    items(&response["acls"]).map(|acl| text(&acl["options"])).collect()
 }
 
 /// One fault, or a list.
-pub(super) fn faults(answer: &Value) -> Vec<String> {
-    match answer["faults"].as_array() {
-        None => vec![fault(answer)],
+pub(super) fn faults(response: &Value) -> Vec<String> {
+    match response["faults"].as_array() {
+        None => vec![fault(response)],
         Some(faults) if faults.is_empty() => vec!["no faults".into()],
         Some(faults) => faults.iter().map(fault).collect(),
     }
@@ -76,14 +79,14 @@ fn fault(fault: &Value) -> String {
         return format!("fault {id}: already cleared");
     }
     let state = if fault["active"] == true { "active" } else { "done" };
-    let struck = if fault["struck"] == 0 { String::new() } else { format!(", struck {struck}") };
+    let struck = if fault["struck"] == 0 { String::new() } else { format!(", applied {struck}") };
     format!("fault {id}: {kind}{} ({state}{struck})", pairs(fault, &["id", "kind", "struck", "active", "warnings"]))
 }
 
-pub(super) fn waited(answer: &Value) -> Vec<String> {
+pub(super) fn waited(response: &Value) -> Vec<String> {
     let heading =
-        format!("{}:{}", text(&answer["until"]), pairs(answer, &["until", "timeout_ms", "times", "warnings"]));
-    let partitions = items(&answer["partitions"])
+        format!("{}:{}", text(&response["until"]), pairs(response, &["until", "timeout_ms", "times", "warnings"]));
+    let partitions = items(&response["partitions"])
         .map(|seen| format!("  partition {}:{}", text(&seen["partition"]), pairs(seen, &["partition"])));
     std::iter::once(heading).chain(partitions).collect()
 }
@@ -94,7 +97,7 @@ pub(super) fn topic(topic: &Value) -> Vec<String> {
     vec![format!("topic {}: partitions={count} replicas={replicas}", text(&topic["name"]))]
 }
 
-/// Internal topics appear only in the JSON.
+/// What is wrong, and then a table each of brokers, partitions and groups. Internal topics appear only in the JSON.
 pub(super) fn state(state: &Value) -> Vec<String> {
     let brokers = items(&state["brokers"]).map(|broker| {
         let [id, address, running] = cells(broker, ["id", "address", "state"]);
@@ -120,7 +123,28 @@ pub(super) fn state(state: &Value) -> Vec<String> {
         table(["group", "protocol", "state", "coordinator", "members", "lag"], groups),
     ];
     tables.retain(|lines| lines.len() > 1);
+    tables.splice(..0, Some(problems(state)).filter(|lines| !lines.is_empty()));
     tables.join(&String::new())
+}
+
+/// The brokers that do not serve clients, and the number of partitions that lack a leader or a replica.
+fn problems(state: &Value) -> Vec<String> {
+    let brokers = items(&state["brokers"]).filter_map(|broker| {
+        let problem = match text(&broker["state"]) {
+            state if state != "running" => state,
+            _ if broker["answers"] == false => "not responding".into(),
+            _ if broker["fenced"] == true => "fenced".into(),
+            _ => return None,
+        };
+        Some(format!("Node {} is {problem}.", text(&broker["id"])))
+    });
+    let topics = items(&state["topics"]).filter(|topic| topic["internal"] != true);
+    let (offline, led): (Vec<_>, Vec<_>) =
+        topics.flat_map(|topic| items(&topic["partitions"])).partition(|p| p["leader"].is_null());
+    let behind = led.iter().filter(|p| items(&p["isr"]).count() < items(&p["replicas"]).count()).count();
+    let counts =
+        [(offline.len(), "without a leader"), (behind, "under-replicated")].into_iter().filter(|(count, _)| *count > 0);
+    brokers.chain(counts.map(|(count, problem)| format!("Partitions {problem}: {count}."))).collect()
 }
 
 fn data(data: &Value) -> String {
@@ -128,40 +152,40 @@ fn data(data: &Value) -> String {
     format!("{prefix}{}{}", text(&data["text"]), if data["truncated"] == true { "…" } else { "" })
 }
 
-pub(super) fn all_records(answer: &Value) -> Vec<String> {
-    let rows = items(&answer["records"]).map(|record| {
+pub(super) fn all_records(response: &Value) -> Vec<String> {
+    let rows = items(&response["records"]).map(|record| {
         let [partition, offset] = cells(record, ["partition", "offset"]);
         [partition, offset, data(&record["key"]), data(&record["value"])]
     });
     table(["partition", "offset", "key", "value"], rows)
 }
 
-pub(super) fn produced(answer: &Value) -> Vec<String> {
-    vec![format!("wrote {} record(s) to {}", items(&answer["records"]).count(), text(&answer["topic"]))]
+pub(super) fn produced(response: &Value) -> Vec<String> {
+    vec![format!("wrote {} record(s) to {}", items(&response["records"]).count(), text(&response["topic"]))]
 }
 
-pub(super) fn timeline(answer: &Value) -> Vec<String> {
-    items(&answer["timeline"]).map(text).collect()
+pub(super) fn timeline(response: &Value) -> Vec<String> {
+    items(&response["timeline"]).map(text).collect()
 }
 
-pub(super) fn application(answer: &Value) -> Vec<String> {
-    let lines = findings(answer);
+pub(super) fn application(response: &Value) -> Vec<String> {
+    let lines = findings(response);
     if lines.is_empty() { vec!["The requests of the clients show nothing wrong.".into()] } else { lines }
 }
 
-fn findings(answer: &Value) -> Vec<String> {
-    items(&answer["application"]).map(|finding| cells(finding, ["kind", "why"]).join(": ")).collect()
+fn findings(response: &Value) -> Vec<String> {
+    items(&response["application"]).map(|finding| cells(finding, ["kind", "why"]).join(": ")).collect()
 }
 
-pub(super) fn records(answer: &Value) -> Vec<String> {
-    let rows = items(&answer["records"]).map(|record| {
+pub(super) fn records(response: &Value) -> Vec<String> {
+    let rows = items(&response["records"]).map(|record| {
         let [offset, timestamp, marker] = cells(record, ["offset", "timestamp", "marker"]);
         [offset, timestamp, marker, data(&record["key"]), data(&record["value"])]
     });
     table(["offset", "timestamp", "marker", "key", "value"], rows)
 }
 
-pub(super) fn requests(answer: &Value) -> Vec<String> {
+pub(super) fn requests(response: &Value) -> Vec<String> {
     let columns = ["seq", "node", "client_id", "api", "topics", "group", "outcome", "fault", "errors", "partitions"];
     let row = |request: &Value| {
         let place = |of: &Value| format!("{}@{}", text(&of["partition"]), text(&of["offset"]));
@@ -169,16 +193,20 @@ pub(super) fn requests(answer: &Value) -> Vec<String> {
         row[9] = text(&items(&request["partitions"]).map(place).collect());
         row
     };
-    table(columns, items(&answer["requests"]).map(row))
+    table(columns, items(&response["requests"]).map(row))
 }
 
+/// What is wrong comes first: a violation or an incomplete check, then lost records, then the findings on the clients.
 pub(super) fn verdict(verdict: &Value) -> Vec<String> {
-    let mut lines: Vec<_> = verdict["summary"].as_str().unwrap_or_default().lines().map(printable).collect();
-    lines.extend(items(&verdict["lost"]).map(|lost| format!("lost:{}", pairs(lost, &[]))));
-    lines.extend(findings(verdict));
-    for promise in items(&verdict["not_promised"]) {
-        let [topic, id, why] = cells(promise, ["topic", "id", "why"]);
-        lines.push(format!("not promised for {topic}: {id}: {why}"));
+    let summary: Vec<_> = verdict["summary"].as_str().unwrap_or_default().lines().map(printable).collect();
+    let lost: Vec<_> = items(&verdict["lost"]).map(|lost| format!("lost:{}", pairs(lost, &[]))).collect();
+    let is_good_news = verdict["ok"] == true && lost.is_empty();
+    let mut lines =
+        if is_good_news { [findings(verdict), summary].concat() } else { [summary, lost, findings(verdict)].concat() };
+    // A broker of an earlier release has only this name for `not_guaranteed`.
+    for guarantee in items(&verdict["not_promised"]) {
+        let [topic, id, why] = cells(guarantee, ["topic", "id", "why"]);
+        lines.push(format!("not guaranteed for {topic}: {id}: {why}"));
     }
     lines
 }

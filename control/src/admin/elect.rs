@@ -10,7 +10,8 @@ use bellwether_wire::messages::{
 };
 
 use super::{Admin, Key, PartitionView, STEP, retry, succeeded, text, topics};
-use crate::{Error, NodeState, NodeView};
+use crate::error::Error;
+use crate::target::{NodeState, NodeView};
 
 /// The election of one replica.
 pub(super) struct Election<'a> {
@@ -22,10 +23,11 @@ pub(super) struct Election<'a> {
 }
 
 impl Admin {
-    /// Makes a replica the leader, and the preferred one. Returns it when every running node knows.
+    /// Makes a replica the leader and the preferred leader. Returns the leader's id once every running node knows it.
     ///
-    /// If `unclean`, it must be out of sync. The in-sync replicas are then taken down and brought back, and the
-    /// faults that keep the new leader from the other nodes are healed. Such a call must run to its end.
+    /// If `unclean`, the replica must be out of sync. The in-sync replicas are then taken down and brought back, and
+    /// the faults that keep the new leader from the other nodes are healed. Do not cancel such a call, or nodes may
+    /// stay down.
     pub async fn elect(
         &self,
         topic: &str,
@@ -35,7 +37,7 @@ impl Admin {
     ) -> Result<NodeId, Error> {
         topics::check_name(topic)?;
         leader.map_or(Ok(()), |node| self.check_node(node))?;
-        let before = self.survey(Some(&[topic])).await.partition(topic, partition)?;
+        let before = self.metadata(Some(&[topic])).await.partition(topic, partition)?;
         let winner = choose(topic, &before, &self.target.brokers(), leader, unclean).map_err(Error::Refused)?;
         let election = Election { admin: self, topic, before, winner };
         if unclean {
@@ -49,13 +51,14 @@ impl Admin {
         Ok(winner)
     }
 
-    /// Moves a coordinator, with all other keys of its partition. Returns the new one when it has loaded them.
+    /// Moves a coordinator by electing another leader for its partition, so all groups or ids of that partition move
+    /// too. Returns the new coordinator once it has loaded the partition.
     pub async fn move_coordinator(&self, key: &Key, to: Option<NodeId>) -> Result<NodeId, Error> {
         to.map_or(Ok(()), |node| self.check_node(node))?;
         if to.is_none() && self.ids().len() == 1 {
             return Err(Error::Refused("a coordinator cannot move in a cluster of one node".into()));
         }
-        let node = self.elect(key.topic(), self.home(key).await?.partition, to, false).await?;
+        let node = self.elect(key.topic(), self.partition_of(key).await?.partition, to, false).await?;
         retry(STEP, || self.coordinates(node, key)).await?;
         Ok(node)
     }
@@ -119,7 +122,7 @@ impl Election<'_> {
         let topics = Some(vec![topic.with_partition_indexes(vec![partition])]);
         let moving = self.admin.ask(node, ListPartitionReassignmentsRequest::default().with_topics(topics)).await?;
         succeeded(&what, moving.error_code, moving.error_message.as_deref())?;
-        // A new order would replace the reassignment.
+        // Reordering the replicas would cancel a reassignment that is in progress.
         if moving.topics.iter().any(|topic| !topic.partitions.is_empty()) {
             return Err(Error::Refused(format!("{} is being reassigned", self.name())));
         }
@@ -127,10 +130,10 @@ impl Election<'_> {
             .with_partition_index(partition)
             .with_replicas(Some(replicas.iter().copied().map(BrokerId).collect()));
         let topic = ReassignableTopic::default().with_name(text(self.topic)).with_partitions(vec![order]);
-        let answer =
+        let response =
             self.admin.ask(node, AlterPartitionReassignmentsRequest::default().with_topics(vec![topic])).await?;
-        succeeded(&what, answer.error_code, answer.error_message.as_deref())?;
-        let mut results = answer.responses.iter().flat_map(|topic| &topic.partitions);
+        succeeded(&what, response.error_code, response.error_message.as_deref())?;
+        let mut results = response.responses.iter().flat_map(|topic| &topic.partitions);
         results.try_for_each(|result| succeeded(&what, result.error_code, result.error_message.as_deref()))
     }
 
@@ -140,10 +143,10 @@ impl Election<'_> {
             TopicPartitions::default().with_topic(text(self.topic)).with_partitions(vec![self.before.partition]);
         let request =
             ElectLeadersRequest::default().with_election_type(unclean.into()).with_topic_partitions(Some(vec![topic]));
-        let answer = self.admin.ask(self.admin.any_node().await?, request).await?;
+        let response = self.admin.ask(self.admin.any_node().await?, request).await?;
         let what = format!("electing node {} for {}", self.winner, self.name());
-        succeeded(&what, answer.error_code, None)?;
-        let results = answer.replica_election_results.iter().flat_map(|topic| &topic.partition_result);
+        succeeded(&what, response.error_code, None)?;
+        let results = response.replica_election_results.iter().flat_map(|topic| &topic.partition_result);
         let mut results = results.filter(|result| result.error_code != ResponseError::ElectionNotNeeded.code());
         results.try_for_each(|result| succeeded(&what, result.error_code, result.error_message.as_deref()))
     }

@@ -14,13 +14,13 @@ use bellwether_wire::{Batch, ResponseError};
 
 use super::state::Measure;
 use super::{Admin, Data, HeaderView, PartitionView, RecordView, Records, TopicView, require, succeeded, text, topics};
-use crate::Error;
+use crate::error::Error;
 
 /// The most records that [`Admin::records`] returns.
 pub const MAX_RECORDS: usize = 200;
 /// The bytes that one call may fetch and decompress.
 pub(super) const BUDGET: usize = 32 << 20;
-/// The bytes that one fetch asks for. A larger batch comes whole.
+/// The bytes that one fetch asks for. The broker returns a larger batch whole.
 const FETCH_BYTES: i32 = 128 << 10;
 /// The bytes shown of a key or value.
 const SHOWN: usize = 4096;
@@ -44,10 +44,10 @@ impl Admin {
         if !(1..=MAX_RECORDS).contains(&limit) {
             return Err(Error::Invalid(format!("the limit must be between 1 and {MAX_RECORDS}")));
         }
-        let survey = self.survey(Some(&[topic])).await;
-        let found = survey.partition(topic, partition)?;
-        let mut topics = [TopicView { partitions: vec![found.clone()], ..survey.topic(topic)? }];
-        self.measure(&survey, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
+        let metadata = self.metadata(Some(&[topic])).await;
+        let found = metadata.partition(topic, partition)?;
+        let mut topics = [TopicView { partitions: vec![found.clone()], ..metadata.topic(topic)? }];
+        self.measure(&metadata, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
         let [TopicView { partitions, .. }] = topics;
         self.log(topic, partitions.first().unwrap_or(&found))?.last(limit).await
     }
@@ -112,7 +112,8 @@ impl Log<'_> {
         Ok(Some(all))
     }
 
-    /// Whether the range has only markers and aborted records. Many consumers never commit an offset beyond those.
+    /// Whether the range has only transaction markers and aborted records. Many consumers never commit an offset past
+    /// such records.
     pub(super) async fn has_nothing_to_deliver(&self) -> Result<bool, Error> {
         let (mut from, mut read) = (self.offsets.start, 0);
         while from < self.offsets.end {
@@ -127,8 +128,8 @@ impl Log<'_> {
         Ok(true)
     }
 
-    /// The batches of one fetch that a consumer with `read_committed` passes on, and its next offset. None at the last
-    /// stable offset. `read` counts the bytes.
+    /// Fetches once, and returns the batches that a `read_committed` consumer would deliver, with the offset to fetch
+    /// next. Returns `None` at the last stable offset. Adds the bytes that it fetched to `read`.
     pub(super) async fn deliverable(&self, from: i64, read: &mut usize) -> Result<Option<(Vec<Batch>, i64)>, Error> {
         let (mut batches, mut aborted) = self.fetch(from, true).await?;
         let Some(next) = batches.last().map(|batch| batch.header.next_offset()) else { return Ok(None) };
@@ -151,10 +152,10 @@ impl Log<'_> {
             .with_topic(text(self.topic))
             .with_partitions(vec![partition.with_partition_max_bytes(FETCH_BYTES)]);
         let request = FetchRequest::default().with_isolation_level(read_committed.into()).with_topics(vec![topic]);
-        let answer = self.admin.ask(self.leader, request).await?;
+        let response = self.admin.ask(self.leader, request).await?;
         let what = format!("reading {}-{}", self.topic, self.partition);
-        succeeded(&what, answer.error_code, None)?;
-        let data = answer.responses.into_iter().flat_map(|topic| topic.partitions).next().unwrap_or_default();
+        succeeded(&what, response.error_code, None)?;
+        let data = response.responses.into_iter().flat_map(|topic| topic.partitions).next().unwrap_or_default();
         require(data.error_code != ResponseError::OffsetOutOfRange.code(), || format!("the log changed while {what}"))?;
         succeeded(&what, data.error_code, None)?;
         let batches = batch::split_fetched(&data.records.unwrap_or_default());

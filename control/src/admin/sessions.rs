@@ -8,17 +8,18 @@ use futures_util::future::try_join_all;
 
 use super::shares::SHARE;
 use super::{Admin, MemberView, STEP, require, retry, succeeded, text};
-use crate::{Error, NodeFault};
+use crate::error::Error;
+use crate::target::NodeFault;
 
 /// A choice among the members of a group.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Members {
-    /// All of them.
+    /// All members.
     All,
-    /// The one with this member id or group.instance.id.
+    /// The member with this member id or group.instance.id.
     Id(String),
-    /// Those with this client.id.
+    /// The members with this client.id.
     Client(String),
 }
 
@@ -55,16 +56,17 @@ impl Admin {
                     .await
                     .map(drop);
             }
-            let answer = self.ask(group.coordinator, request.clone()).await?;
+            let response = self.ask(group.coordinator, request.clone()).await?;
             let gone = [ResponseError::UnknownMemberId.code(), ResponseError::FencedInstanceId.code()];
-            let codes = answer.members.iter().map(|member| member.error_code).chain([answer.error_code]);
+            let codes = response.members.iter().map(|member| member.error_code).chain([response.error_code]);
             codes.filter(|code| !gone.contains(code)).try_for_each(|code| succeeded("removing a member", code, None))
         })
         .await?;
         Ok(members.into_iter().map(|member| member.id).collect())
     }
 
-    /// Pauses a broker until the controller has fenced it, and resumes it. The call must run to its end.
+    /// Pauses a broker until the controller has fenced it, then resumes it. Do not cancel the call, or the broker may
+    /// stay paused.
     pub async fn end_broker_session(&self, node: NodeId) -> Result<(), Error> {
         self.check_node(node)?;
         self.check_own_nodes("ending a broker's session", &[node]).await?;
@@ -79,8 +81,8 @@ impl Admin {
         }
         self.target.apply(node, NodeFault::Pause).await?;
         let fenced = retry(STEP, || async {
-            let survey = self.survey(Some(&[])).await;
-            let known = survey.fenced(node) && survey.current().all(|(_, known)| !known.brokers.contains(&node));
+            let metadata = self.metadata(Some(&[])).await;
+            let known = metadata.fenced(node) && metadata.current().all(|(_, known)| !known.brokers.contains(&node));
             require(known, || format!("node {node} is not fenced; broker.session.timeout.ms may be too long"))
         })
         .await;

@@ -14,22 +14,23 @@ use super::{
     Admin, HeaderView, MAX_RECORDS, PartitionView, RecordView, TopicView, not_yet, require, retry, succeeded, text,
     topics,
 };
-use crate::Error;
+use crate::error::Error;
 
 /// The replica id that asks for the end of a log instead of its high watermark (`ListOffsetsRequest.DEBUGGING_REPLICA_ID`).
 const DEBUGGING: i32 = -2;
 /// A window has records of this many partitions at most.
 const WINDOW_PARTITIONS: usize = 32;
-/// The type of a topic as a resource, and the source of a setting that it was given.
+/// `ConfigResource.Type.TOPIC`.
 const TOPIC: i8 = 2;
+/// `ConfigSource.TOPIC_CONFIG`: the setting was given to the topic, and is not a default.
 const OWN_SETTING: i8 = 1;
 
 impl Admin {
     async fn measured(&self, topic: &str) -> Result<Vec<PartitionView>, Error> {
         topics::check_name(topic)?;
-        let survey = self.survey(Some(&[topic])).await;
-        let mut topics = [survey.topic(topic)?];
-        self.measure(&survey, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
+        let metadata = self.metadata(Some(&[topic])).await;
+        let mut topics = [metadata.topic(topic)?];
+        self.measure(&metadata, &mut topics, &[Measure::LogStart, Measure::HighWatermark]).await;
         let [TopicView { partitions, .. }] = topics;
         Ok(partitions)
     }
@@ -61,7 +62,7 @@ impl Admin {
         all: &mut Vec<RecordView>,
         read: &mut usize,
     ) -> Result<(), Error> {
-        /// What a record takes in an answer besides its contents.
+        /// The bytes that a record takes in the JSON response, besides its key, value and headers.
         const FRAME: usize = 100;
         let log = self.log(topic, p)?;
         let (mut from, mut fetched) = (log.offsets.start, 0);
@@ -103,7 +104,8 @@ impl Admin {
         Ok(())
     }
 
-    /// The last records of each partition, or those from an offset on, and whether any partition or record is left out.
+    /// The last records of each partition, or the records from an offset on. The flag is true if partitions or records
+    /// are left out.
     pub(crate) async fn window(&self, topic: &str, from: Option<i64>) -> Result<(Vec<RecordView>, bool), Error> {
         let partitions = self.measured(topic).await?;
         let filled = || partitions.iter().filter(|p| p.high_watermark > p.log_start.max(from));
@@ -123,7 +125,8 @@ impl Admin {
         Ok((all, is_partial))
     }
 
-    /// The name and the value of each setting of a topic, and whether the topic was given it. Those come first.
+    /// The name and value of each setting of a topic, and whether it is set on the topic itself. Such settings come
+    /// first.
     pub(crate) async fn settings(&self, topic: &str) -> Result<Vec<(String, String, bool)>, Error> {
         let resource = DescribeConfigsResource::default().with_resource_type(TOPIC).with_resource_name(text(topic));
         let request = DescribeConfigsRequest::default().with_resources(vec![resource.with_configuration_keys(None)]);
@@ -139,15 +142,16 @@ impl Admin {
         Ok(all)
     }
 
-    /// The ends of the leaders' logs, for those of these partitions whose leaders answer.
+    /// The log end offsets of all partitions of these partitions' topics. A partition is missing if its leader does not
+    /// respond.
     pub(crate) async fn log_ends(&self, places: impl Iterator<Item = &(String, i32)>) -> BTreeMap<(String, i32), i64> {
         let topics: BTreeSet<&str> = places.map(|(topic, _)| topic.as_str()).collect();
         let (mut by_leader, mut ends) = (BTreeMap::<_, Vec<_>>::new(), BTreeMap::new());
         if topics.is_empty() {
             return ends;
         }
-        let survey = self.survey(Some(&Vec::from_iter(topics.iter().copied()))).await;
-        for TopicView { name, partitions, .. } in topics.into_iter().filter_map(|topic| survey.topic(topic).ok()) {
+        let metadata = self.metadata(Some(&Vec::from_iter(topics.iter().copied()))).await;
+        for TopicView { name, partitions, .. } in topics.into_iter().filter_map(|topic| metadata.topic(topic).ok()) {
             for leader in partitions.iter().filter_map(|p| p.leader).collect::<BTreeSet<_>>() {
                 let led = partitions.iter().filter(|p| p.leader == Some(leader));
                 let led =
@@ -160,7 +164,7 @@ impl Admin {
         }
         for (leader, topics) in by_leader.into_iter().filter(|(leader, _)| self.running().contains(leader)) {
             let request = ListOffsetsRequest::default().with_replica_id(DEBUGGING.into()).with_topics(topics);
-            for topic in self.ask(leader, request).await.map(|answer| answer.topics).unwrap_or_default() {
+            for topic in self.ask(leader, request).await.map(|response| response.topics).unwrap_or_default() {
                 let known = topic.partitions.iter().filter(|p| p.error_code == 0);
                 ends.extend(known.map(|p| ((topic.name.to_string(), p.partition_index), p.offset)));
             }

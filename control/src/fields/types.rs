@@ -4,17 +4,17 @@ use std::fmt;
 
 use serde_json::{Map, Value, json};
 
-use super::spelling::{describe, quote, unknown};
 use super::{Field, TOPIC};
-use crate::Error;
 use crate::admin::NewTopic;
-use crate::requests::{api_name, error_name, parse_api, parse_error};
+use crate::error::Error;
+use crate::names::{api_name, error_name, parse_api, parse_error};
+use crate::spelling::{describe, quote, unknown};
 
 /// Bytes of a name or an id.
 const MAX_TEXT: usize = 1024;
 /// Items of a list, or entries of an object.
 const MAX_ITEMS: usize = 1000;
-const PARTIES: &[&str] = &["clients", "nodes", "all"];
+pub(super) const PARTIES: &[&str] = &["clients", "nodes", "all"];
 const UNITS: [(&str, f64); 5] = [("ms", 1.0), ("s", 1e3), ("m", 60e3), ("h", 3_600e3), ("d", 86_400e3)];
 
 /// The values that a field takes.

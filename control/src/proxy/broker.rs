@@ -12,14 +12,15 @@ use parking_lot::Mutex;
 use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio::sync::watch;
 
+use crate::error::Error;
+use crate::target::{NodeFault, NodeState};
 use crate::upstream::Upstream;
-use crate::{Error, NodeFault, NodeState};
 
 const BACKLOG: u32 = 1024;
 
 pub(super) struct Broker {
     pub(super) id: NodeId,
-    /// What clients are told.
+    /// The proxy's address for this broker, which replaces the real one in responses.
     pub(super) advertised: HostPort,
     pub(super) upstream: Upstream,
     /// Whether the cluster last listed it as alive.
@@ -102,7 +103,7 @@ impl Broker {
         }
     }
 
-    /// Waits while the broker is paused or down, or has this cut.
+    /// Waits until traffic may pass: the broker is not paused or down, and does not have this cut.
     pub(super) async fn passable(&self, cut: NodeFault) {
         let is_free =
             |faults: &Vec<_>| !is_down(faults) && !faults.contains(&NodeFault::Pause) && !faults.contains(&cut);

@@ -16,8 +16,9 @@ use tokio::time::sleep;
 use super::broker::Broker;
 use super::relay::relay;
 use super::{CLIENT_ID, ProxySecurity};
+use crate::error::Error;
+use crate::requests::Requests;
 use crate::upstream::Upstream;
-use crate::{Error, Requests};
 
 const MAX_BROKERS: usize = 1000;
 /// Connections of clients, to all ports together. Further ones are closed.
@@ -76,10 +77,11 @@ impl Cluster {
     /// Opens a port for each live broker, and keeps looking for more.
     pub(super) async fn start(self: &Arc<Self>) -> Result<(), Error> {
         let live =
-            self.first_answer(self.bootstrap.iter().map(|server| server.address.lock().clone()).collect()).await?;
-        // Before any port is open, so that a cluster that advertises the proxy's own address cannot make it call itself.
-        self.first_answer(live.iter().take(MAX_BROKERS).map(|(_, real)| real.clone()).collect()).await.map_err(
-            |error| Error::Unavailable(format!("the cluster answers, but not at its advertised.listeners: {error}")),
+            self.first_response(self.bootstrap.iter().map(|server| server.address.lock().clone()).collect()).await?;
+        // Check the advertised addresses before any port is open. Otherwise a cluster that advertises the proxy's own
+        // address would make the proxy call itself.
+        self.first_response(live.iter().take(MAX_BROKERS).map(|(_, real)| real.clone()).collect()).await.map_err(
+            |error| Error::Unavailable(format!("the cluster responds, but not at its advertised.listeners: {error}")),
         )?;
         for (id, real) in live {
             self.open(id, real, false)?;
@@ -105,7 +107,8 @@ impl Cluster {
         self.open(id, real, true)
     }
 
-    /// A new broker gets the next port, or with `or_any` a free one if that is taken.
+    /// Opens a port for a broker, unless it has one. A new broker gets the next port; if that is taken and `or_any` is
+    /// set, it gets any free port.
     fn open(self: &Arc<Self>, id: NodeId, real: HostPort, or_any: bool) -> Result<HostPort, Error> {
         let mut brokers = self.brokers.lock();
         if let Some(known) = brokers.get(&id) {
@@ -166,7 +169,7 @@ impl Cluster {
             let known = self.brokers();
             let servers: Vec<_> = self.bootstrap.iter().chain(known.iter().map(|broker| &broker.upstream)).collect();
             let mut live = Vec::new();
-            // Start with the server that answered last time.
+            // Start with the server that responded last time.
             for (at, server) in servers.iter().enumerate().cycle().skip(turn).take(servers.len()) {
                 if let Ok(listed) = server.brokers().await {
                     (live, turn) = (listed, at);
@@ -198,8 +201,8 @@ impl Cluster {
         Upstream::new(address, CLIENT_ID, self.security.to_brokers.clone())
     }
 
-    /// Asks all these servers for the live brokers at once.
-    async fn first_answer(&self, servers: Vec<HostPort>) -> Result<Vec<(NodeId, HostPort)>, Error> {
+    /// Asks all these servers at once for the live brokers, and returns the first successful response.
+    async fn first_response(&self, servers: Vec<HostPort>) -> Result<Vec<(NodeId, HostPort)>, Error> {
         let mut asked: JoinSet<_> = servers
             .into_iter()
             .map(|server| self.upstream(server))
@@ -207,9 +210,9 @@ impl Cluster {
             .collect();
         let mut outcome = Err(Error::Invalid("the proxy needs a bootstrap server".into()));
         while outcome.is_err()
-            && let Some(Ok(answer)) = asked.join_next().await
+            && let Some(Ok(response)) = asked.join_next().await
         {
-            outcome = answer;
+            outcome = response;
         }
         outcome
     }

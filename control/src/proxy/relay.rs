@@ -18,18 +18,19 @@ use tokio::time::timeout;
 use super::broker::Broker;
 use super::cluster::Cluster;
 use super::rewrite;
-use crate::frames::{self, MAX_RESPONSE, invalid};
-use crate::{NodeFault, Party};
+use crate::target::{NodeFault, Party};
+use crate::upstream::frames::{self, MAX_RESPONSE, invalid};
 
-/// Maximum number of a connection's unanswered requests, and their size in bytes. A larger request goes alone.
+/// The most requests of a connection that may await their responses.
 const PIPELINE: usize = 256;
+/// The most bytes that these requests may have together. A larger request is sent alone.
 const WINDOW: usize = 16 << 20;
 /// Time for a client that sends no more requests to get the remaining responses.
 const LINGER: Duration = Duration::from_secs(1);
 /// Time for a client's TLS handshake.
 const HANDSHAKE: Duration = Duration::from_secs(30);
 
-/// What the broker sends for a frame.
+/// What the broker will send back for a frame.
 enum Due {
     Nothing,
     Response(Exchange),
@@ -61,14 +62,14 @@ pub(super) async fn relay(cluster: &Arc<Cluster>, broker: &Broker, client: TcpSt
         Err(error) => return tracing::warn!(node = broker.id, %error, "closing a client's connection"),
     };
     let (queue, awaited) = mpsc::channel(PIPELINE);
-    let mut answering = pin!(pass_responses(cluster, broker, from_broker, to_client, awaited));
+    let mut responding = pin!(pass_responses(cluster, broker, from_broker, to_client, awaited));
     let (side, outcome) = tokio::select! {
         biased;
         outcome = pass_requests(cluster, broker, from_client, to_broker, queue) => {
-            let _ = timeout(LINGER, answering).await;
+            let _ = timeout(LINGER, responding).await;
             ("client", outcome)
         }
-        outcome = &mut answering => ("broker", outcome),
+        outcome = &mut responding => ("broker", outcome),
     };
     match outcome {
         Err(error) if error.kind() == io::ErrorKind::InvalidData => {
@@ -88,7 +89,7 @@ async fn pass_requests(
     let (mut from, mut tap) = (BufReader::new(from), cluster.requests.tap(broker.id).connect());
     let window = Arc::new(Semaphore::new(WINDOW));
     let room = |bytes: usize| window.clone().acquire_many_owned(bytes.min(WINDOW) as u32);
-    // After version 0 of SaslHandshake, frames are tokens until one is a request.
+    // After version 0 of SaslHandshake, the client sends bare SASL tokens, until a frame parses as a request again.
     let mut expects_tokens = false;
     loop {
         let whole = frames::read(&mut from, MAX_FRAME).await?;
@@ -129,7 +130,8 @@ async fn pass_requests(
         match next {
             Next::AsUsual => {}
             Next::AfterReply => {
-                // Wait for input first, to notice when the client gives up.
+                // Hold the next request until all responses are sent. Wait for its first bytes before that, to notice
+                // if the client disconnects.
                 if !from.fill_buf().await?.is_empty() {
                     drop(room(WINDOW).await);
                 }

@@ -8,8 +8,8 @@ use super::timeline::Timeline;
 
 /// Number of requests in the log.
 const LOGGED: usize = 1000;
-/// This many requests that a fault has struck stay in the log, however old they are.
-const STRUCK: usize = 200;
+/// This many requests with a fault stay in the log, however old they are.
+const WITH_FAULT: usize = 200;
 /// Number of topics, of partitions, and of errors, in a log entry.
 pub(super) const LISTED: usize = 16;
 /// Characters that are kept of a name. Every valid topic name fits.
@@ -45,16 +45,16 @@ pub struct LoggedRequest {
     pub duration_ms: f64,
     /// The names of the errors in its response.
     pub errors: Vec<String>,
-    /// The fault that struck it. Of several, the one that changed the most.
+    /// The id of the fault that was applied to it. Of several faults, the one that changed the most.
     pub fault: Option<u64>,
-    /// The fault of a sweep that struck it.
+    /// The name of the sweep's fault that was applied to it.
     pub swept: Option<&'static str>,
     /// How it ended.
     pub outcome: Outcome,
 }
 
 impl LoggedRequest {
-    pub(crate) fn is_struck(&self) -> bool {
+    pub(crate) fn has_fault(&self) -> bool {
         self.fault.is_some() || self.swept.is_some()
     }
 }
@@ -95,7 +95,7 @@ pub enum Outcome {
     OneWay,
     /// The connection ended first.
     Closed,
-    /// A fault keeps it unanswered.
+    /// A fault withholds its response.
     Hung,
 }
 
@@ -136,8 +136,8 @@ pub struct TopicCounters {
 #[derive(Default)]
 pub(super) struct Journal {
     last: u64,
-    /// Struck requests that are older than all of `log`.
-    pub(super) struck: VecDeque<LoggedRequest>,
+    /// Requests with a fault that are older than every request in `log`.
+    pub(super) older_with_fault: VecDeque<LoggedRequest>,
     pub(super) log: VecDeque<LoggedRequest>,
     pub(super) timeline: Timeline,
     pub(super) counters: Counters,
@@ -165,10 +165,10 @@ impl Journal {
         self.last += 1;
         request.seq = self.last;
         if self.log.len() == LOGGED {
-            self.struck.extend(self.log.pop_front().filter(LoggedRequest::is_struck));
+            self.older_with_fault.extend(self.log.pop_front().filter(LoggedRequest::has_fault));
         }
-        if self.struck.len() > STRUCK {
-            self.struck.pop_front();
+        if self.older_with_fault.len() > WITH_FAULT {
+            self.older_with_fault.pop_front();
         }
         self.log.push_back(request);
     }
@@ -178,7 +178,7 @@ impl Journal {
     }
 }
 
-/// As much of a name as is kept.
+/// Truncates a name to [`LONGEST_NAME`] characters.
 pub(super) fn shortened(name: &str) -> String {
     if name.len() <= LONGEST_NAME { name.to_owned() } else { name.chars().take(LONGEST_NAME).collect() }
 }

@@ -5,26 +5,29 @@ use std::collections::BTreeSet;
 use bellwether_oracle::RejectedAt;
 use serde_json::{Value, json};
 
-use super::checker::Findings;
-use super::promises::not_promised;
+use super::checker::OracleResult;
+use super::guarantees::not_guaranteed;
 
 /// Stands for the id of a violation that no single rule explains.
 const UNEXPLAINED: &str = "unexplained";
 
-pub(super) fn of(findings: &Findings, flushed: &BTreeSet<String>) -> Value {
-    let Findings { interim, events, incomplete } = findings;
+pub(super) fn of(findings: &OracleResult, flushed: &BTreeSet<String>) -> Value {
+    let OracleResult { interim, events, incomplete } = findings;
     let violations = interim.rejected_at.iter().map(|rejected| {
         json!({ "id": id(rejected), "why": rejected.why, "event": rejected.shown, "exchange": rejected.exchange })
     });
     let lost = interim.partitions.iter().flat_map(|p| {
         p.lost.iter().map(|(acks, n)| json!({ "topic": p.topic, "partition": p.partition, "acks": acks, "records": n }))
     });
+    let not_guaranteed = not_guaranteed(&interim.partitions, flushed);
     json!({
         "ok": interim.rejected_at.is_none() && incomplete.is_none(),
         "complete": incomplete.is_none(),
         "events": events,
         "violations": Vec::from_iter(violations),
-        "not_promised": not_promised(&interim.partitions, flushed),
+        "not_guaranteed": not_guaranteed,
+        // The released name of the same field.
+        "not_promised": not_guaranteed,
         "lost": Vec::from_iter(lost),
         "summary": summary(findings),
     })
@@ -34,17 +37,17 @@ fn id(rejected: &RejectedAt) -> &str {
     rejected.id.as_deref().unwrap_or(UNEXPLAINED)
 }
 
-fn summary(Findings { interim, events, incomplete }: &Findings) -> String {
+fn summary(OracleResult { interim, events, incomplete }: &OracleResult) -> String {
     if let Some(rejected) = &interim.rejected_at {
-        return format!("The broker broke a promise ({}). {}", id(rejected), rejected.why);
+        return format!("The broker violated a guarantee ({}). {}", id(rejected), rejected.why);
     }
     if let Some(why) = incomplete {
         return format!("The verdict is incomplete: {why}. Only the first {events} events were checked.");
     }
-    let lost = match interim.partitions.iter().flat_map(|p| p.lost.values()).sum::<u64>() {
-        0 => "No acknowledged record was lost.".into(),
-        1 => "It lost 1 acknowledged record that it had not promised to keep.".into(),
-        n => format!("It lost {n} acknowledged records that it had not promised to keep."),
-    };
-    format!("The broker kept its promises: the model explains all {events} events. {lost}")
+    let kept = format!("The broker kept its guarantees: the model explains all {events} events.");
+    match interim.partitions.iter().flat_map(|p| p.lost.values()).sum::<u64>() {
+        0 => format!("{kept} No acknowledged record was lost."),
+        1 => format!("1 acknowledged record was lost, which no guarantee ruled out. {kept}"),
+        n => format!("{n} acknowledged records were lost, which no guarantee ruled out. {kept}"),
+    }
 }

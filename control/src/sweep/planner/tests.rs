@@ -8,16 +8,21 @@ use super::*;
 fn sweep(options: Options, writes: u64, fails: impl Fn(&str, usize) -> bool) -> Report {
     let (mut planner, mut lines) = (Planner::new(options), Vec::new());
     while let Next::Run(trial) = planner.next_trial() {
-        let (line, faults) = (trial.schedule.to_string(), &trial.schedule.0);
-        let blows = vec![Blow::LostAnswer, Blow::Refused, Blow::LostRequest, Blow::ErrorBefore];
-        let before_fault = faults.first().map_or(0, |(point, _)| point.count);
-        let series =
-            vec![Seen { series: Series::new("shop", ApiKey::Produce, "t"), count: writes, before_fault, blows }];
-        let struck = faults.iter().filter(|(point, _)| point.count <= writes).count();
+        let (line, scheduled) = (trial.schedule.to_string(), &trial.schedule.0);
+        let faults =
+            vec![SweepFault::LostResponse, SweepFault::Refused, SweepFault::LostRequest, SweepFault::ErrorBefore];
+        let before_fault = scheduled.first().map_or(0, |(point, _)| point.count);
+        let series = vec![SeriesCount {
+            series: Series::new("shop", ApiKey::Produce, "t"),
+            count: writes,
+            before_fault,
+            faults,
+        }];
+        let applied = scheduled.iter().filter(|(point, _)| point.count <= writes).count();
         let failure =
             fails(&line, lines.iter().filter(|earlier| **earlier == line).count()).then(|| "exit 1".to_owned());
         lines.push(line);
-        let observed = Observed { has_clients: true, series, struck, ..Observed::default() };
+        let observed = Observed { has_clients: true, series, applied, ..Observed::default() };
         planner.record(trial, failure, String::new(), Duration::ZERO, observed);
     }
     planner.report()
@@ -43,6 +48,15 @@ fn one_cause_is_reported_once_and_its_later_points_are_skipped() {
         (report.count(ScheduleResult::Failed), report.count(ScheduleResult::Skipped), report.is_ok()),
         (2, 3, false)
     );
+}
+
+#[test]
+fn the_text_opens_with_the_result_and_gives_the_remedy_before_the_details() {
+    let mut report = sweep(Options::default(), 1, |line, _| line.ends_with("refused"));
+    report.failures[0].output = "a detail".into();
+    let text = report.text(Duration::ZERO, &|_| "again".into());
+    assert!(text.starts_with("The test fails for 1 cause.\n\nFAILED when the 1st Produce to t "), "{text}");
+    assert!(text.find("usual remedy").unwrap() < text.find("a detail").unwrap(), "{text}");
 }
 
 #[test]

@@ -1,0 +1,190 @@
+//! The control service: carries out faults, waits, topics and resets, and decides which calls may run together. It
+//! knows nothing of HTTP.
+
+mod inject;
+mod records;
+mod topics;
+mod wait;
+
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+use tokio::sync::{RwLock, Semaphore, watch};
+
+use crate::admin::{Admin, NewTopic};
+use crate::application::Finding;
+use crate::error::Error;
+use crate::faults::{Faults, finish};
+use crate::fields::Values;
+use crate::requests::Requests;
+use crate::target::{NodeState, Target};
+
+/// The most changes and waits in progress. Their sum stays below the server's limit on connections, so quick calls
+/// always get through.
+const MAX_CHANGES: usize = 64;
+const MAX_WAITS: usize = 128;
+
+/// Injects faults into one cluster, waits for its states, and resets it. [`ControlService::serve`] offers this over
+/// HTTP.
+///
+/// ```
+/// use bellwether_broker::Config;
+/// use bellwether_control::{ControlService, Local, Recorder, Requests};
+/// use tokio::net::TcpListener;
+///
+/// # #[tokio::main(flavor = "current_thread")]
+/// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
+/// let mut config = Config::default();
+/// config.listen_on("127.0.0.1:0".parse()?);
+/// let recorder = Recorder::new(false, None, None, Vec::new(), config.node_ids(1)?.collect())?;
+/// let requests = Requests::new();
+/// let cluster = Local::start(Some(1), &config, recorder, requests.clone()).await?;
+/// cluster.ready().await?;
+///
+/// let service = ControlService::new(cluster.clone(), requests, vec!["orders:6".parse()?]);
+/// service.prepare().await?;
+/// let listener = TcpListener::bind("127.0.0.1:0").await?;
+/// let address = listener.local_addr()?.to_string();
+/// tokio::spawn(service.clone().serve(listener));
+///
+/// // Any HTTP client can inject a fault at this address.
+/// let fault = serde_json::json!({"kind": "drop", "api": "Produce", "times": 1});
+/// let post = move || ureq::post(format!("http://{address}/faults")).config().proxy(None).build().send(fault.to_string());
+/// tokio::task::spawn_blocking(post).await??;
+/// assert!(service.warnings()[0].contains("never applied"));
+/// cluster.shutdown().await;
+/// # Ok(())
+/// # }
+/// ```
+pub struct ControlService {
+    pub(crate) faults: Faults,
+    pub(crate) admin: Admin,
+    pub(crate) requests: Arc<Requests>,
+    /// The topics that exist at the start and after each reset.
+    topics: Vec<NewTopic>,
+    /// Shared by changes, exclusive for a reset.
+    access: RwLock<()>,
+    /// The number of resets that wait for `access`.
+    resets_waiting: watch::Sender<usize>,
+    changes: Semaphore,
+    waits: Semaphore,
+}
+
+impl ControlService {
+    /// A service for this cluster. `topics` are created by [`ControlService::prepare`] and after each reset.
+    pub fn new(target: Arc<dyn Target>, requests: Arc<Requests>, topics: Vec<NewTopic>) -> Arc<ControlService> {
+        requests.announce(&topics);
+        let faults = Faults::new(target, requests.clone());
+        Arc::new(ControlService {
+            admin: Admin::new(Arc::new(faults.clone())),
+            faults,
+            requests,
+            topics,
+            access: RwLock::default(),
+            resets_waiting: watch::Sender::new(0),
+            changes: Semaphore::new(MAX_CHANGES),
+            waits: Semaphore::new(MAX_WAITS),
+        })
+    }
+
+    /// Creates the topics, unless they exist. In a cluster of several processes, first waits for the brokers that the
+    /// topics need.
+    pub async fn prepare(&self) -> Result<(), Error> {
+        match self.faults.processes().filter(|_| !self.topics.is_empty()) {
+            Some(processes) => self.admin.ensure_when_joined(&self.topics, processes).await,
+            None => self.admin.ensure_topics(&self.topics).await.map(drop),
+        }
+    }
+
+    /// A sentence for each listed fault that has not been applied to any request.
+    pub fn warnings(&self) -> Vec<String> {
+        self.faults.warnings()
+    }
+
+    /// Runs a change to its end even if its client hangs up. Only a reset interrupts it, so that nothing begun by one
+    /// test delays or disturbs the next.
+    pub(crate) async fn change<F>(
+        self: Arc<Self>,
+        change: impl FnOnce(Arc<ControlService>) -> F,
+    ) -> Result<Value, Error>
+    where
+        F: Future<Output = Result<Value, Error>> + Send + 'static,
+    {
+        let change = change(self.clone());
+        finish(async move {
+            let busy = |_| Error::Unavailable(format!("{MAX_CHANGES} changes are in progress already"));
+            let _place = self.changes.try_acquire().map_err(busy)?;
+            let _access = self.access.read().await;
+            let mut resets = self.resets_waiting.subscribe();
+            tokio::select! {
+                biased;
+                outcome = change => outcome,
+                _ = resets.wait_for(|waiting| *waiting > 0) => Err(Error::Refused("a reset interrupted this call".into())),
+            }
+        })
+        .await
+    }
+
+    pub(crate) async fn create_topic(self: Arc<Self>, values: Values) -> Result<Value, Error> {
+        let created = self.admin.create_topics(&[topics::from_fields(&values)?]).await?;
+        Ok(json!(created.first()))
+    }
+
+    pub(crate) async fn reset(self: Arc<Self>, values: Values) -> Result<Value, Error> {
+        let topics = self.topics_after_reset(&values)?;
+        self.reset_to(topics).await
+    }
+
+    /// The topics that a reset with these fields creates.
+    pub(crate) fn topics_after_reset(&self, values: &Values) -> Result<Vec<NewTopic>, Error> {
+        topics::after_reset(values, &self.topics, self.faults.brokers().len())
+    }
+
+    /// Empties the cluster, and creates these topics.
+    pub(crate) async fn reset_to(self: Arc<Self>, mut topics: Vec<NewTopic>) -> Result<Value, Error> {
+        finish(async move {
+            self.resets_waiting.send_modify(|waiting| *waiting += 1);
+            let _access = self.access.write().await;
+            self.resets_waiting.send_modify(|waiting| *waiting -= 1);
+            let warnings = self.faults.reset_and_warn().await?;
+            topics::add_others(&mut topics, self.admin.startup_topics_of_others().await?, self.faults.brokers().len());
+            Ok(json!({"topics": self.admin.ensure_topics(&topics).await?, "warnings": warnings}))
+        })
+        .await
+    }
+
+    /// The verdict on the broker, with the findings on the application.
+    pub(crate) async fn verdict(&self) -> Result<Value, Error> {
+        let mut verdict = self.faults.verdict().await?;
+        if let Some(fields) = verdict.as_object_mut() {
+            fields.insert("application".into(), json!(self.findings().await.unwrap_or_default()));
+        }
+        Ok(verdict)
+    }
+
+    /// The verdict on the application alone, which the proxy has too.
+    pub(crate) async fn application(&self) -> Result<Value, Error> {
+        let unwatched = || Error::Refused("a verdict needs a broker started with --verify".into());
+        Ok(json!({"application": self.findings().await.ok_or_else(unwatched)?}))
+    }
+
+    /// What has gone wrong for the clients since the last reset. `None` unless their records are watched.
+    pub(crate) async fn findings(&self) -> Option<Vec<Finding>> {
+        let acknowledged = self.requests.application.lock().acknowledged_ends()?;
+        let ends = self.admin.log_ends(acknowledged.keys()).await;
+        Some(self.requests.application.lock().findings(&acknowledged, &ends))
+    }
+
+    /// Fails if a node is down without a fault. A node that a fault has stopped counts as healthy, because a container
+    /// must not be replaced in the middle of a test.
+    pub(crate) fn health(&self) -> Result<Value, Error> {
+        let nodes = self.faults.nodes();
+        let changing = self.changes.available_permits() < MAX_CHANGES || self.access.try_read().is_err();
+        match nodes.iter().find(|node| node.state == NodeState::Down) {
+            Some(node) if !changing && !self.faults.any_on_nodes() => {
+                Err(Error::Unavailable(format!("node {} is down, and no fault explains it", node.id)))
+            }
+            _ => Ok(json!({"ok": true, "nodes": nodes})),
+        }
+    }
+}
