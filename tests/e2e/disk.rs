@@ -190,18 +190,18 @@ async fn retention_frees_space_on_a_full_disk() {
 
 /// A library that delays every fsync of a process by this time while the file named in SLOW_DISK exists.
 fn slow_disk(dir: &Path, time: Duration) -> std::path::PathBuf {
-    let (source, library) = (dir.join("slow.cpp"), dir.join("slow.so"));
+    let (source, library) = (dir.join("slow.c"), dir.join("slow.so"));
     let micros = time.as_micros();
     let text = format!(
         r#"#include <stdlib.h>
         #include <sys/syscall.h>
         #include <unistd.h>
         static void wait_for_it() {{ if (!access(getenv("SLOW_DISK"), F_OK)) usleep({micros}); }}
-        extern "C" int fsync(int fd) {{ wait_for_it(); return syscall(SYS_fsync, fd); }}
-        extern "C" int fdatasync(int fd) {{ wait_for_it(); return syscall(SYS_fdatasync, fd); }}"#
+        int fsync(int fd) {{ wait_for_it(); return syscall(SYS_fsync, fd); }}
+        int fdatasync(int fd) {{ wait_for_it(); return syscall(SYS_fdatasync, fd); }}"#
     );
     std::fs::write(&source, text).unwrap();
-    run(Command::new("c++").args(["-shared", "-fPIC", "-o"]).args([&library, &source]));
+    run(Command::new("cc").args(["-shared", "-fPIC", "-o"]).args([&library, &source]));
     library
 }
 

@@ -47,7 +47,7 @@ const REDELIVERY: Cause = Cause {
 const EARLY_COMMIT: Cause = Cause {
     id: "early-commit",
     remedy: "Commit an offset only after its record's work is done, and its writes are acknowledged.",
-    recipe: "docs/recipes.md#the-answer-to-an-offset-commit-is-lost",
+    recipe: "docs/recipes.md#the-response-to-an-offset-commit-is-lost",
 };
 const UNACCEPTED: Cause = Cause {
     id: "unaccepted",

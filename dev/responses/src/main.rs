@@ -61,7 +61,7 @@ fn main() -> anyhow::Result<ExitCode> {
 
 /// Records each script twice, because responses that differ between runs cannot be compared.
 fn record_all([reference, earlier]: &[Software; 2], scripts: Vec<Script>) -> anyhow::Result<ExitCode> {
-    let head = |version| format!("Answers of Apache Kafka {version}, recorded by `cargo xtask answers --record`.");
+    let head = |version| format!("Answers of Apache Kafka {version}, recorded by `cargo xtask responses --record`.");
     let mut unstable = 0;
     for script in scripts {
         let responses = play_fresh(reference, &script)?;
@@ -113,7 +113,7 @@ fn declare(program: &std::path::Path, scripts: &[Script]) -> anyhow::Result<Exit
         let differs = |response: &Response| declared(response) && kafka.get(response) != Some(&response.said);
         let responses: Vec<_> = play_fresh(&software, script)?.into_iter().filter(differs).collect();
         let text =
-            write("Our answers where a deviation is declared, kept by `cargo xtask answers --declare`.", &responses);
+            write("Our answers where a deviation is declared, kept by `cargo xtask responses --declare`.", &responses);
         store(OURS, &script.name, Some(&text))?;
     }
     Ok(ExitCode::SUCCESS)

@@ -125,8 +125,8 @@ fn bench(args: &[&str]) -> Result<bool, String> {
 /// Builds the broker, and compares its responses with Apache Kafka's. Exit code 1 means a difference, 2 that something is
 /// missing.
 fn responses(options: &[&str]) -> Result<bool, String> {
-    let build = "cargo build --quiet --package bellwether --package bellwether-responses --target-dir target";
-    Ok(run(build)? && run_tool("bellwether-responses", "target/debug", options)?)
+    let build = "cargo build --quiet --package bellwether --package bellwether-recorder --target-dir target";
+    Ok(run(build)? && run_tool("bellwether-recorder", "target/debug", options)?)
 }
 
 /// Builds the broker, and runs its conformance suite on other systems. Exit code 1 means a failure that is not known.

@@ -19,7 +19,7 @@ const DEEP: &str = "deep::";
 
 /// Programs that mostly wait, and the number of their tests that run at a time for each core. They start first, and
 /// leave the cores to the others.
-const WAITING: [(&str, usize); 4] = [("e2e", 3), ("api", 2), ("answers", 1), ("conform", 1)];
+const WAITING: [(&str, usize); 4] = [("e2e", 3), ("api", 2), ("responses", 1), ("conform", 1)];
 
 /// The folders of the tests that only compute. They get a low priority, so that they starve no broker of another test.
 const COMPUTING: [&str; 5] = ["model", "impl/core", "impl/wire", "impl/log", "conformance/sim"];

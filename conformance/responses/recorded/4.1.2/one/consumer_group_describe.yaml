@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.1.2, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.1.2, recorded by `cargo xtask responses --record`.
 - step: The group is described
   0: {groups: [{
     groupId: g, groupState: Stable, groupEpoch: 1, assignmentEpoch: 1, assignorName: range,

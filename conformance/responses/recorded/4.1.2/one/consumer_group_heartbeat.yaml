@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.1.2, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.1.2, recorded by `cargo xtask responses --record`.
 - step: "Without an id a member gets one, which it must make itself in version 1"
   0: {memberId: <member>, memberEpoch: 1, heartbeatIntervalMs: 5000, assignment: {topicPartitions: [{topicId: $t, partitions: [0, 1, 2, 3]}]}}
 - step: A group that is under way

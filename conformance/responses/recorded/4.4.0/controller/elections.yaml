@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: A pre-vote is granted
   2: {topics: [{topicName: __cluster_metadata, partitions: [{leaderId: -1, voteGranted: true}]}]}
 - step: So is that of another voter

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: The controller is active
   1: {endpointType: 2, clusterId: $cluster, controllerId: <broker>, brokers: [{brokerId: 1, host: <host>, port: $own}]}
 - step: A record is written

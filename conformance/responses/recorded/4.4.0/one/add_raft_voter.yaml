@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: A new voter
   0-1: {errorCode: INCONSISTENT_CLUSTER_ID, errorMessage: <text>}
 - step: A voter of another cluster

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: A client without a name is told all up to version 2
   0-2: {apiKeys: [
     {apiKey: 1, minVersion: 4, maxVersion: 18}, {apiKey: 10, maxVersion: 6}, {apiKey: 11, maxVersion: 9}, {apiKey: 12, maxVersion: 4},

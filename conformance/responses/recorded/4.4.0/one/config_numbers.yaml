@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: The topics
   4: {topics: [
     {name: t1, errorMessage: null}, {name: t2, errorMessage: null}, {name: t3, errorMessage: null}, {name: t4, errorMessage: null},

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: Topics that are to grow
   4: {topics: [
     {name: g0, errorMessage: null}, {name: g1, errorMessage: null}, {name: g2, errorMessage: null}, {name: g3, errorMessage: null},

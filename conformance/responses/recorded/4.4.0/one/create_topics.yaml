@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: A topic with one partition and one replica
   2: {topics: [{name: a2, errorMessage: null}]}
   3: {topics: [{name: a3, errorMessage: null}]}

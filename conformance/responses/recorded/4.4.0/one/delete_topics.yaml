@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: Topics to delete
   4: {topics: [
     {name: d1, errorMessage: null}, {name: d2, errorMessage: null}, {name: d3, errorMessage: null}, {name: d4, errorMessage: null},

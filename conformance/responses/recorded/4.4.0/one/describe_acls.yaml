@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: All of them
   1-3: {errorCode: SECURITY_DISABLED, errorMessage: <text>}
 - step: Those of a topic

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: There are none
   0-1: {}
 - step: None of a user

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: All
   1-3: {errorCode: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED}
 - step: Those of nobody

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: Nothing is kept
   1-3: {results: [{logDir: <path>}]}
   4-5: {results: [{logDir: <path>, totalBytes: <bytes>, usableBytes: <bytes>}]}

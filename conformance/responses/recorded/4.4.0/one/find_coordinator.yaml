@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: The coordinator of a group is found
   0: {nodeId: 1, host: <host>, port: <port>}
 - step: It is found in every version

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: The coordinator is found
   4: {coordinators: [{key: g, nodeId: 1, host: <host>, port: <port>}]}
 - step: A group needs a name

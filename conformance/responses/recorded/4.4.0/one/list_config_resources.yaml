@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: A new cluster
   0: {}
   1: {configResources: [{resourceName: "1", resourceType: 4}, {resourceName: "1", resourceType: 8}]}

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: A cluster without topics
   0: closed
   1: {brokers: [{nodeId: 1, host: <host>, port: <port>}], controllerId: <broker>}

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: The topics
   4: {topics: [
     {name: "-", errorMessage: null}, {name: "7", errorMessage: null}, {name: AB, errorMessage: null}, {name: S, errorMessage: null},

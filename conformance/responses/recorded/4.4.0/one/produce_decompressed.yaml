@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: Topics with a limit of 20 bytes
   4: {topics: [{name: lz4, errorMessage: null}, {name: plain, errorMessage: null}, {name: t, errorMessage: null}]}
 - step: The leader of t is ready

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: A client is told what to push
   0: {
     clientInstanceId: <id>, subscriptionId: $subscription, acceptedCompressionTypes: [4, 3, 1, 2], pushIntervalMs: 300000, telemetryMaxBytes: 1048576,

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: The name and password of PLAIN
   0-2: {errorCode: ILLEGAL_SASL_STATE, errorMessage: <text>}
 - step: Nothing at all

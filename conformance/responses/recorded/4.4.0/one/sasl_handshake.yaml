@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: A mechanism that Kafka knows
   0-1: {errorCode: ILLEGAL_SASL_STATE}
 - step: One that nobody knows

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: app chooses PLAIN
   1: {mechanisms: [PLAIN, SCRAM-SHA-256, OAUTHBEARER]}
 - step: app logs in

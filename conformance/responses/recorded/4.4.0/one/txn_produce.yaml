@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: A topic before there is a coordinator
   4: {topics: [{name: u, errorMessage: null}]}
 - step: It has a leader

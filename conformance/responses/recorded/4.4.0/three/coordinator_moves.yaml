@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: "The topic of offsets, whose every partition node 3 leads"
   7: {topics: [{
     name: __consumer_offsets, topicId: <id>, errorMessage: null, numPartitions: 3, replicationFactor: 3,

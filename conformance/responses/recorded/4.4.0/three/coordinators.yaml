@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: The topic of the offsets has a leader for each partition
   4: {topics: [{name: __consumer_offsets, errorMessage: null}]}
 - step: A topic

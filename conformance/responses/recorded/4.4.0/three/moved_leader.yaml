@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: A topic that node 1 leads
   7: {topics: [{
     name: t, topicId: $id, errorMessage: null, numPartitions: 1, replicationFactor: 3,

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: Topics that node 3 leads and follows
   4: {topics: [{name: followed, errorMessage: null}, {name: led, errorMessage: null}]}
 - step: The topics have ids

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: "The topic of transactions, led by node 2"
   4: {topics: [{name: __transaction_state, errorMessage: null}]}
 - step: A topic that is only on node 3

@@ -1,4 +1,4 @@
-# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask answers --record`.
+# Answers of Apache Kafka 4.4.0, recorded by `cargo xtask responses --record`.
 - step: Two topics that node 1 leads
   4: {topics: [{name: __consumer_offsets, errorMessage: null}, {name: t, errorMessage: null}]}
 - step: The leader is ready

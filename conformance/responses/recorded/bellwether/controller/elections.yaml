@@ -1,4 +1,4 @@
-# Our answers where a deviation is declared, kept by `cargo xtask answers --declare`.
+# Our answers where a deviation is declared, kept by `cargo xtask responses --declare`.
 - step: The same candidate with a directory
   1-2: {topics: [{topicName: __cluster_metadata, partitions: [{leaderId: -1, leaderEpoch: 2}]}]}
 - step: FetchSnapshot without a leader

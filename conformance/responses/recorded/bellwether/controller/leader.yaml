@@ -1,4 +1,4 @@
-# Our answers where a deviation is declared, kept by `cargo xtask answers --declare`.
+# Our answers where a deviation is declared, kept by `cargo xtask responses --declare`.
 - step: FetchSnapshot for another topic
   0-1: {errorCode: INVALID_REQUEST}
 - step: FetchSnapshot for another partition

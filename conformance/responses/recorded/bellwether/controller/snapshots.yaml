@@ -1,4 +1,4 @@
-# Our answers where a deviation is declared, kept by `cargo xtask answers --declare`.
+# Our answers where a deviation is declared, kept by `cargo xtask responses --declare`.
 - step: The position at its end
   0: {topics: [{
     name: __cluster_metadata,

@@ -1,4 +1,4 @@
-# Our answers where a deviation is declared, kept by `cargo xtask answers --declare`.
+# Our answers where a deviation is declared, kept by `cargo xtask responses --declare`.
 - step: A client without a name is told all up to version 2
   0-2: {apiKeys: [
     {apiKey: 1, minVersion: 4, maxVersion: 18}, {apiKey: 10, maxVersion: 6}, {apiKey: 11, maxVersion: 9}, {apiKey: 12, maxVersion: 4},

@@ -1,4 +1,4 @@
-# Our answers where a deviation is declared, kept by `cargo xtask answers --declare`.
+# Our answers where a deviation is declared, kept by `cargo xtask responses --declare`.
 - step: A group that is named twice
   0: {groups: [{
     groupId: g, groupState: Stable, groupEpoch: 2, assignmentEpoch: 2, assignorName: range,

@@ -1,4 +1,4 @@
-# Our answers where a deviation is declared, kept by `cargo xtask answers --declare`.
+# Our answers where a deviation is declared, kept by `cargo xtask responses --declare`.
 - step: The same topic twice has two answers
   1-2: {results: [{
     resourceType: 2, resourceName: t,

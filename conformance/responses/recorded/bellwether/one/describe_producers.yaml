@@ -1,3 +1,3 @@
-# Our answers where a deviation is declared, kept by `cargo xtask answers --declare`.
+# Our answers where a deviation is declared, kept by `cargo xtask responses --declare`.
 - step: The same partition twice
   0: {topics: [{name: t, partitions: [{partitionIndex: 1}]}]}

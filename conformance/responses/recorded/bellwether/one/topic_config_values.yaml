@@ -1,4 +1,4 @@
-# Our answers where a deviation is declared, kept by `cargo xtask answers --declare`.
+# Our answers where a deviation is declared, kept by `cargo xtask responses --declare`.
 - step: Values of segment.bytes are taken or refused
   0-1: {responses: [
     {errorCode: INVALID_CONFIG, errorMessage: <text>, resourceType: 2, resourceName: t5},

@@ -1,4 +1,4 @@
-# Our answers where a deviation is declared, kept by `cargo xtask answers --declare`.
+# Our answers where a deviation is declared, kept by `cargo xtask responses --declare`.
 - step: "With all replicas in sync that it is to have, it is done at once"
   0: {errorMessage: null}
 - step: What is done cannot be taken back
