@@ -207,7 +207,7 @@ pub fn run(args: Args) -> anyhow::Result<ExitCode> {
     bar.finish_and_clear();
     let (found, elapsed) = (found.map_err(|why| anyhow!(why))?, start.elapsed());
     let reduced = if args.no_reduction || args.no_symmetry { Vec::new() } else { reduced_searches(&found) };
-    let summary = Summary::new(&found, request.mutants, reduced.len(), elapsed);
+    let summary = Summary::new(&found, &request, reduced.len(), elapsed);
     print(&match args.format {
         Format::Human => text::report(&found, &summary),
         Format::Json => {

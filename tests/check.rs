@@ -123,6 +123,14 @@ fn the_report_opens_with_the_result_and_the_worst_problem() {
     assert!(stopped.starts_with("INCOMPLETE: "), "{stopped}");
 }
 
+/// This mutant violates other invariants in this bound.
+#[test]
+fn with_breaks_the_result_speaks_only_of_that_invariant() {
+    let (rule, invariant) = ("acks.all-high-watermark", "replication.log-matching");
+    let (printed, _) = text(&["--mutant", rule, "--breaks", invariant, "--bound", "elections=1 reads=false"]);
+    assert!(printed.starts_with(&format!("Without the rule {rule}, {invariant} is not violated ")), "{printed}");
+}
+
 /// The marks of the first counterexample, each as `step kind rule`.
 fn marks(args: &[&str]) -> Vec<String> {
     let mark = |mark: &Value| {

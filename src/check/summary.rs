@@ -2,9 +2,11 @@
 
 use std::time::Duration;
 
-use bellwether_model::check::{Examination, MutantReport, Mutants, PROMISES};
+use bellwether_lint::settings::abbreviated;
+use bellwether_model::check::{Examination, MutantReport, Mutants, PROMISES, Request};
 use bellwether_model::exchange::Counterexample;
 use bellwether_model::kafka::{LACKING, Protocol};
+use bellwether_trace::Invariant;
 
 use crate::report::counted;
 
@@ -23,14 +25,17 @@ pub(super) struct Summary<'a> {
 
 impl<'a> Summary<'a> {
     /// `reduced` is the number of searches that used the reduction.
-    pub(super) fn new(found: &'a Examination, mutants: Mutants, reduced: usize, elapsed: Duration) -> Self {
+    pub(super) fn new(found: &'a Examination, request: &Request, reduced: usize, elapsed: Duration) -> Self {
+        let (mutants, nothing_found) = (request.mutants, nothing_found(request.breaks));
         let mut sorted: Vec<&Counterexample> = found.counterexamples.iter().collect();
         sorted.sort_by_key(|example| (rank(example).unwrap_or(PROMISES.len()), example.steps.len()));
         let (violations, allowed): (Vec<_>, Vec<_>) = sorted.into_iter().partition(|example| example.promised);
         let not_guaranteed = not_guaranteed(found, &allowed);
         let result = match mutants {
-            Mutants::None => result_of_models(found, violations.first().copied(), not_guaranteed.first().copied()),
-            _ => result_of_mutants(found),
+            Mutants::None => {
+                result_of_models(found, violations.first().copied(), not_guaranteed.first().copied(), &nothing_found)
+            }
+            _ => result_of_mutants(found, &nothing_found),
         };
 
         let mut notes = Vec::new();
@@ -87,7 +92,20 @@ fn not_guaranteed(found: &Examination, allowed: &[&Counterexample]) -> Vec<&'sta
     all
 }
 
-fn result_of_models(found: &Examination, violation: Option<&Counterexample>, not_guaranteed: Option<&str>) -> String {
+/// What a complete search without a counterexample shows. With `--breaks`, that is only the invariant that it names.
+fn nothing_found(breaks: Option<Invariant>) -> String {
+    match breaks {
+        Some(invariant) => format!("{invariant} is not violated"),
+        None => "no invariant is violated".to_owned(),
+    }
+}
+
+fn result_of_models(
+    found: &Examination,
+    violation: Option<&Counterexample>,
+    not_guaranteed: Option<&str>,
+    nothing_found: &str,
+) -> String {
     let report = &found.report;
     let states: u64 = report.models.iter().filter_map(|model| model.distinct).sum();
     let searched = format!("{} in {}", counted(states, "state"), counted(report.models.len(), "configuration"));
@@ -98,7 +116,7 @@ fn result_of_models(found: &Examination, violation: Option<&Counterexample>, not
             }
             Some(Counterexample { model, .. }) => format!("the model {model} deadlocks"),
             // With --breaks, only the wanted invariant gets a counterexample.
-            None => "an invariant does not hold, but not the one that --breaks names".to_owned(),
+            None => "an invariant other than the one that --breaks names does not hold".to_owned(),
         };
         return format!("VIOLATED: {what}, found after {searched}");
     }
@@ -110,25 +128,26 @@ fn result_of_models(found: &Examination, violation: Option<&Counterexample>, not
     }
     let settings = if report.models.len() == 1 { "these settings" } else { "some of these settings" };
     let but = not_guaranteed.map(|words| format!(", but {settings} do not guarantee {words}"));
-    format!("{searched}: no invariant is violated{}", but.unwrap_or_default())
+    format!("{searched}: {nothing_found}{}", but.unwrap_or_default())
 }
 
-fn result_of_mutants(found: &Examination) -> String {
+fn result_of_mutants(found: &Examination, nothing_found: &str) -> String {
     let all: Vec<&MutantReport> = found.report.models.iter().flat_map(|model| &model.mutants).collect();
     let caught = all.iter().filter(|mutant| mutant.caught_by.is_some()).count();
     let open = |complete: bool| {
         let open = all.iter().filter(|m| m.caught_by.is_none() && m.explained.is_none() && m.complete == complete);
-        Some(open.map(|mutant| mutant.rule).collect::<Vec<_>>().join(", ")).filter(|rules| !rules.is_empty())
+        let rules: Vec<String> = open.map(|mutant| mutant.rule.to_owned()).collect();
+        (!rules.is_empty()).then(|| abbreviated(&rules))
     };
     let explained = all.iter().filter(|mutant| mutant.explained.is_some()).count();
     let counts = format!("{caught} caught, {explained} explained, {} open", all.len() - caught - explained);
     match (open(true), open(false), &all[..]) {
-        (Some(rules), ..) => format!("NOT CAUGHT: no invariant is violated without {rules}; mutants: {counts}"),
+        (Some(rules), ..) => format!("NOT CAUGHT: {nothing_found} without {rules}; mutants: {counts}"),
         (None, Some(rules), _) => format!("INCOMPLETE: the search without {rules} was stopped; mutants: {counts}"),
         (None, None, [MutantReport { rule, caught_by: Some(invariant), .. }]) => {
             format!("The mutant is caught: without the rule {rule}, {invariant} is violated")
         }
-        (None, None, [mutant]) => format!("Without the rule {}, no invariant is violated in this bound", mutant.rule),
+        (None, None, [mutant]) => format!("Without the rule {}, {nothing_found} in this bound", mutant.rule),
         (None, None, _) => format!("Every mutant is caught or explained: {counts}"),
     }
 }

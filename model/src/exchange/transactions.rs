@@ -51,7 +51,9 @@ impl Show for Transactions {
     fn wrong(&self, invariant: Invariant, _: &State) -> Option<String> {
         let sentence = match invariant {
             Invariant::TxnAllOrNothing => "A transaction is committed in only some of its partitions.",
-            Invariant::TxnExactlyOnce => "An input below the committed offset has no committed output, or several.",
+            Invariant::TxnExactlyOnce => {
+                "An input has several committed outputs, or has none although it is below the committed offset."
+            }
             _ => return None,
         };
         Some(sentence.to_owned())
