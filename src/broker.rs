@@ -1,21 +1,22 @@
 //! `bellwether broker`: runs a whole cluster in one process, or one node of a multi-process cluster.
 
 mod controlled;
-mod founding;
-mod secured;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use anyhow::bail;
-use bellwether_broker::{Cluster, Config, HostPort, Listener, Node, StartError, TraceSink};
+use bellwether_broker::launch::{Options, SecurityOptions, Setup};
+use bellwether_broker::{HostPort, TraceSink};
 use bellwether_control::NewTopic;
-use bellwether_trace::{FORMAT, Header, NodeId};
+use bellwether_security::sasl::Mechanism;
+use bellwether_trace::NodeId;
 
-use crate::environment::{self, Mounted};
-use crate::serve;
+use crate::environment;
+use crate::serve::{self, Stop};
+
+pub(crate) use bellwether_broker::launch::{as_test_cluster, quicken_coordinators};
 
 /// Shutdown takes no longer than this, even if something hangs.
 const STOP_WITHIN: Duration = Duration::from_millis(1800);
@@ -84,7 +85,7 @@ pub(crate) struct Args {
     #[arg(long = "topic", value_name = "NAME[:PARTITIONS[:REPLICAS]]")]
     topics: Vec<NewTopic>,
     /// Check every protocol step against the model. `bellwether fault verdict` gives the result at any time. At the end
-    /// it goes to stderr, and the exit code is 1 if a promise was broken, or 3 if the check is incomplete.
+    /// it goes to stderr, and the exit code is 1 if a guarantee was violated, or 3 if the check is incomplete.
     #[arg(long, overrides_with = "verify")]
     verify: bool,
     #[command(flatten)]
@@ -94,140 +95,72 @@ pub(crate) struct Args {
     #[arg(long, value_name = "RULE")]
     mutant: Option<bellwether_trace::Rule>,
     #[command(flatten)]
-    secured: secured::Options,
+    security: SecurityArgs,
 }
 
-/// One node, or several.
-enum Running {
-    Node(Node),
-    Cluster(Cluster),
+#[derive(clap::Args)]
+#[group(id = "secured")]
+#[command(next_help_heading = "Security")]
+struct SecurityArgs {
+    /// Serve TLS, with certificates from the authority in this directory, which is created if necessary. Clients trust
+    /// ca.pem, and may present client.pem with client-key.pem.
+    #[arg(long, value_name = "DIR")]
+    test_certificates: Option<PathBuf>,
+    /// Require a login with one of these mechanisms: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER.
+    #[arg(long, value_name = "MECHANISM,…", value_delimiter = ',')]
+    sasl: Vec<Mechanism>,
+    /// A user of PLAIN and SCRAM. May be repeated.
+    #[arg(long = "user", value_name = "NAME:PASSWORD", allow_hyphen_values = true)]
+    users: Vec<String>,
 }
 
 pub(crate) fn run(args: Args) -> anyhow::Result<ExitCode> {
     let began = Instant::now();
     serve::start_log();
-    let (config, nodes) = args.serve.configure(|| args.configuration())?;
+    let setup = args.serve.configure(|| args.options().resolve())?;
+    #[cfg(feature = "mutants")]
+    let setup = args.mutated(setup);
     match args.serve.control().is_some() || args.verify || !args.topics.is_empty() {
-        true => serve::run_on_this_thread(controlled::run(&args, config, nodes, began)),
-        false if nodes == Some(1) && config.log_dir.is_none() => {
-            serve::run_beside_clients(run_plain(&args, config, nodes, began))
+        true => serve::run_on_this_thread(controlled::run(&args, setup, began)),
+        false if setup.nodes == Some(1) && setup.config.log_dir.is_none() => {
+            serve::run_beside_clients(run_plain(&args, setup, began))
         }
-        false => serve::run(run_plain(&args, config, nodes, began)),
+        false => serve::run(run_plain(&args, setup, began)),
     }
 }
 
 impl Args {
-    /// The configuration, and the number of nodes; None for one node of a multi-process cluster.
-    fn configuration(&self) -> anyhow::Result<(Config, Option<usize>)> {
-        let Some(mounted) = self.from_env.then(Mounted::find).flatten() else { return self.configuration_with(None) };
-        self.configuration_with(Some(&mounted)).or_else(|error| {
-            let Ok(without) = self.configuration_with(None) else { return Err(error) };
-            tracing::warn!("{} is ignored, so nothing that it sets applies: {error:#}", mounted.path.display());
-            Ok(without)
-        })
+    fn options(&self) -> Options {
+        Options {
+            nodes: self.nodes,
+            listen: self.listen.clone(),
+            advertise: self.advertise.clone(),
+            data_dir: self.data_dir.clone(),
+            config: self.config.clone(),
+            from_env: self.from_env,
+            set: self.set.clone(),
+            test_timeouts: self.test_timeouts,
+            test_cluster: self.test_cluster,
+            quick_coordinators: self.quick_coordinators,
+            kafka_version: self.kafka_version.clone(),
+            node_id: self.node_id,
+            roles: self.roles.clone(),
+            voters: self.voters.clone(),
+            embedded: self.serve.embedded,
+            security: SecurityOptions {
+                test_certificates: self.security.test_certificates.clone(),
+                sasl: self.security.sasl.clone(),
+                users: self.security.users.clone(),
+            },
+        }
     }
 
-    fn configuration_with(&self, mounted: Option<&Mounted>) -> anyhow::Result<(Config, Option<usize>)> {
-        let mut config = Config::default();
-        if self.test_timeouts {
-            config.test_timeouts();
-        }
-        if let Some(nodes) = self.nodes.filter(|_| self.test_cluster) {
-            as_test_cluster(&mut config, nodes)?;
-        }
-        if self.quick_coordinators {
-            quicken_coordinators(&mut config)?;
-        }
-        // A value in a file may refer to a config provider that a variable or an option declares.
-        if self.from_env {
-            environment::declare_providers(&mut config, mounted)?;
-        }
-        let declares =
-            |pair: &&String| pair.split_once('=').is_some_and(|(key, _)| Config::declares_providers(key.trim()));
-        self.set.iter().filter(declares).try_for_each(|pair| config.set_pair(pair))?;
-        if let Some(mounted) = mounted {
-            config.read_file_leniently(&mounted.path)?;
-        }
-        match &self.config {
-            Some(file) => config.read_file(file)?,
-            None if mounted.is_some() => {}
-            None => config.without_file(),
-        }
-        environment::name_jaas_file(&mut config)?;
-        if self.from_env {
-            environment::configure(&mut config, mounted)?;
-        }
-        for pair in &self.set {
-            config.set_pair(pair)?;
-        }
-        if let Some(version) = &self.kafka_version {
-            config.set("bellwether.kafka.version", version)?;
-        }
-        if let Some(id) = self.node_id {
-            config.set("node.id", &id.to_string())?;
-        }
-        if let Some(roles) = &self.roles {
-            config.set("process.roles", roles)?;
-        }
-        if let Some(voters) = &self.voters {
-            config.set("controller.quorum.voters", voters)?;
-        }
-        self.set_addresses(&mut config);
-        config.log_dir = self.data_dir.clone().or(config.log_dir);
-        #[cfg(feature = "mutants")]
+    #[cfg(feature = "mutants")]
+    fn mutated(&self, mut setup: Setup) -> Setup {
         if let Some(rule) = self.mutant {
-            config.rules = bellwether_broker::Rules::without(rule);
+            setup.config.rules = bellwether_broker::Rules::without(rule);
         }
-        let both = config.broker && config.controller;
-        if self.nodes.is_some() && both {
-            founding::forget_sole_voter(&mut config);
-        }
-        let one_of_several = self.node_id.is_some() || self.roles.is_some() || !config.voters.is_empty() || !both;
-        if one_of_several && self.nodes.is_some() {
-            bail!("--nodes runs a whole cluster, but the configuration is for a single node");
-        }
-        let is_whole = !one_of_several && (self.nodes.is_some() || config.bootstrap_servers.is_empty());
-        self.secured.apply(&mut config, is_whole)?;
-        config.check()?;
-        let nodes = (!one_of_several).then(|| self.nodes.unwrap_or(1).into());
-        let has_peers = self.nodes.is_none() && founding::names_other_controllers(&config, self.from_env);
-        if self.from_env {
-            environment::choose_directory(&mut config, self.nodes.is_some(), has_peers);
-        }
-        if let Some(nodes) = nodes {
-            config.node_id = Cluster::first_id(&config, nodes);
-        }
-        Ok((config, nodes.filter(|_| !has_peers)))
-    }
-
-    /// Applies --advertise and --listen, or the default of --embedded.
-    fn set_addresses(&self, config: &mut Config) {
-        if let Some(advertise) = &self.advertise {
-            let before = std::mem::replace(&mut config.advertised, vec![Listener::plaintext(advertise.clone())]);
-            warn_of_dropped("--advertise", "advertised.listeners", &before, &config.advertised);
-        }
-        let is_configured = config.given.contains_key("listeners");
-        if let Some(listen) = &self.listen {
-            let before = if is_configured { config.listeners.clone() } else { Vec::new() };
-            config.listen_on(listen.clone());
-            warn_of_dropped("--listen", "listeners", &before, &config.listeners);
-        } else if self.serve.embedded && !is_configured {
-            // Nobody could find a free port while another one is advertised.
-            let advertised = config.advertised.iter().find(|told| told.name == "PLAINTEXT");
-            config.listen_on(serve::loopback(advertised.map_or(0, |told| told.address.port)));
-        }
-    }
-
-    fn sink(&self, config: &Config, nodes: Option<usize>) -> anyhow::Result<Arc<TraceSink>> {
-        let Some(path) = &self.trace else { return Ok(Arc::new(TraceSink::off())) };
-        let header = Header {
-            format: FORMAT,
-            run: config.run_id.clone().unwrap_or_else(bellwether_broker::random_id),
-            nodes: node_ids(config, nodes)?,
-            rules_off: self.rules_off(),
-        };
-        let sink = TraceSink::file(path, &header).map_err(|e| StartError::Trace(path.clone(), e))?;
-        Ok(Arc::new(sink))
+        setup
     }
 
     fn rules_off(&self) -> Vec<bellwether_trace::Rule> {
@@ -238,93 +171,48 @@ impl Args {
     }
 }
 
-/// Applies the defaults of --test-cluster.
-pub(crate) fn as_test_cluster(config: &mut Config, nodes: u16) -> anyhow::Result<()> {
-    config.test_timeouts();
-    config.set("default.replication.factor", &nodes.min(3).to_string())?;
-    if nodes >= 3 {
-        config.set("min.insync.replicas", "2")?;
-    }
-    Ok(())
-}
-
-/// Applies the defaults of --quick-coordinators. Each run of a sweep waits for new coordinators, and for rebalances.
-pub(crate) fn quicken_coordinators(config: &mut Config) -> anyhow::Result<()> {
-    config.set("offsets.topic.num.partitions", "1")?;
-    config.set("share.coordinator.state.topic.num.partitions", "1")?;
-    config.set("transaction.state.log.num.partitions", "1")?;
-    Ok(config.set("group.consumer.heartbeat.interval.ms", "100")?)
-}
-
-fn warn_of_dropped(option: &str, name: &str, before: &[Listener], after: &[Listener]) {
-    for dropped in before.iter().filter(|listener| !after.contains(listener)) {
-        tracing::warn!("{option} overrides the configuration {name}: {dropped} is not used");
-    }
-}
-
-fn node_ids(config: &Config, nodes: Option<usize>) -> anyhow::Result<Vec<NodeId>> {
-    Ok(match nodes {
-        Some(nodes) => config.node_ids(nodes)?.collect(),
-        None => vec![config.node_id],
-    })
-}
-
-async fn run_plain(args: &Args, mut config: Config, nodes: Option<usize>, began: Instant) -> anyhow::Result<ExitCode> {
-    let (sink, mut stop) = (args.sink(&config, nodes)?, args.serve.stop()?);
-    if nodes.is_none() && !founding::decide(&mut config, args.from_env, &mut stop).await {
+async fn run_plain(args: &Args, mut setup: Setup, began: Instant) -> anyhow::Result<ExitCode> {
+    let sink = Arc::new(match &args.trace {
+        Some(path) => setup.trace_file(path, args.rules_off())?,
+        None => TraceSink::off(),
+    });
+    let mut stop = args.serve.stop()?;
+    if !found_or_join(&mut setup, &mut stop).await {
         return Ok(ExitCode::SUCCESS);
     }
-    let (id, first) = (config.node_id, nodes.map_or(config.node_id, |nodes| Cluster::first_id(&config, nodes)));
-    let running = match nodes {
-        Some(nodes) => Running::Cluster(Cluster::start(nodes, &config, sink.clone()).await?),
-        None => Running::Node(Node::start(config, sink.clone()).await?),
-    };
+    let id = setup.config.node_id;
+    let running = setup.start(sink.clone()).await?;
     tokio::select! {
         () = running.ready() => {
-            args.serve.print_ready(&running.bootstrap(), None, began)?; if args.from_env { environment::announce(id); }
+            args.serve.print_ready(&running.bootstrap(), None, began)?;
+            if args.from_env {
+                environment::announce(id);
+            }
             stop.requested().await;
         }
         () = stop.requested() => {}
     }
     if !shut_down(running.shutdown(&sink)).await {
-        // The logs may be unflushed, but the trace is whole. Without its end, it would count as truncated.
-        sink.end(first);
+        // The logs may be unflushed, but the trace has every event. Without an end marker it would count as truncated.
+        sink.end(id);
     }
     Ok(ExitCode::SUCCESS)
 }
 
-/// Returns whether it was complete in time.
+/// Returns false if the process was asked to stop while it waited for other controllers.
+async fn found_or_join(setup: &mut Setup, stop: &mut Stop) -> bool {
+    tokio::select! {
+        biased;
+        () = setup.found_or_join() => true,
+        () = stop.requested() => false,
+    }
+}
+
+/// Returns whether the shutdown finished in time.
 async fn shut_down(shutdown: impl Future<Output = ()>) -> bool {
     let is_complete = tokio::time::timeout(STOP_WITHIN, shutdown).await.is_ok();
     if !is_complete {
         tracing::warn!("shutdown timed out: the logs will be recovered at the next start");
     }
     is_complete
-}
-
-impl Running {
-    async fn ready(&self) {
-        match self {
-            Running::Node(node) => node.ready(1).await,
-            Running::Cluster(cluster) => cluster.ready().await,
-        }
-    }
-
-    fn bootstrap(&self) -> String {
-        match self {
-            Running::Node(node) => node.address().to_string(),
-            Running::Cluster(cluster) => cluster.bootstrap(),
-        }
-    }
-
-    async fn shutdown(self, sink: &TraceSink) {
-        match self {
-            Running::Node(node) => {
-                let id = node.id();
-                node.shutdown().await;
-                sink.end(id);
-            }
-            Running::Cluster(cluster) => cluster.shutdown().await,
-        }
-    }
 }

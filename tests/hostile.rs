@@ -16,7 +16,7 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use bellwether_client::raw::{RawConnection, framed, is_closed};
 use bellwether_client::{Acks, Client, ClientConfig, ClientSecurity, Consumer, Producer, ProducerConfig};
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_wire::batch::{self, Admission};
 use bellwether_wire::compression::Codec;
 use bellwether_wire::messages::create_topics_request::CreatableTopic;
@@ -146,7 +146,7 @@ impl Drop for Ending<'_> {
 
 /// Sends random bytes.
 fn noise(attack: &Attack) {
-    let rng = &mut Chance::new(1);
+    let rng = &mut Rng::new(1);
     while attack.goes_on() {
         let Some(mut stream) = attack.connect() else { continue };
         for _ in 0..1 + rng.below(5) {
@@ -161,7 +161,7 @@ fn noise(attack: &Attack) {
 
 /// Sends frames that are too long, have a wrong length, or end early; and sometimes one of the maximum length.
 fn frames(attack: &Attack) {
-    let rng = &mut Chance::new(2);
+    let rng = &mut Rng::new(2);
     let megabyte = vec![0x5a; 1 << 20];
     for round in 0u64.. {
         if !attack.goes_on() {

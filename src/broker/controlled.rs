@@ -4,34 +4,30 @@ use std::io::Write as _;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
-use bellwether_broker::{Config, StartError};
+use bellwether_broker::StartError;
+use bellwether_broker::launch::Setup;
 use bellwether_control::{Door, Local, Recorder, Requests, Target};
 use tokio::task::JoinSet;
 use tokio::time::timeout;
 
-use super::{Args, node_ids, shut_down};
+use super::{Args, found_or_join, shut_down};
 
 /// With the shutdown after it, this stays below the ten seconds that container engines allow.
 const VERDICT_WITHIN: Duration = Duration::from_secs(8);
 
-pub(super) async fn run(
-    args: &Args,
-    mut config: Config,
-    nodes: Option<usize>,
-    began: Instant,
-) -> anyhow::Result<ExitCode> {
+pub(super) async fn run(args: &Args, mut setup: Setup, began: Instant) -> anyhow::Result<ExitCode> {
     let (mut stop, listener) = (args.serve.stop()?, args.serve.listen().await?);
-    if nodes.is_none() && !super::founding::decide(&mut config, args.from_env, &mut stop).await {
+    if !found_or_join(&mut setup, &mut stop).await {
         return Ok(ExitCode::SUCCESS);
     }
-    let ids = node_ids(&config, nodes)?;
+    let (config, ids) = (&setup.config, setup.node_ids()?);
     let recorder = Recorder::new(args.verify, args.trace.clone(), config.run_id.clone(), args.rules_off(), ids)
         .map_err(|error| StartError::Trace(args.trace.clone().unwrap_or_default(), error))?;
     let requests = Requests::new();
     if args.verify {
         requests.watch_application();
     }
-    let local = Local::start(nodes, &config, recorder.clone(), requests.clone()).await?;
+    let local = Local::start(setup.nodes, config, recorder.clone(), requests.clone()).await?;
     let door = Door::new(local.clone(), requests, args.topics.clone());
     let serve = async {
         let mut calls = JoinSet::new();

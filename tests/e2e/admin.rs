@@ -6,7 +6,7 @@ use std::process::Command;
 use std::time::{Duration, Instant};
 
 use bellwether_client::{self as client, Acks, ClientConfig, Producer, ProducerConfig};
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_oracle::validate_files;
 use bellwether_wire::{ResponseError, batch};
 use bellwether_workload::cluster::{Cluster, ClusterSpec};
@@ -23,7 +23,7 @@ const WITHIN: Duration = Duration::from_secs(30);
 
 /// Sends one random administrative request for partitions 0 to 5 and three brokers. Errors that only say that the
 /// request is pointless at the moment are ignored.
-async fn operate(look: &client::Client, rng: &mut Chance) -> &'static str {
+async fn operate(look: &client::Client, rng: &mut Rng) -> &'static str {
     let partition = rng.index(6) as i32;
     let (what, outcome) = match rng.index(6) {
         0 | 1 => {
@@ -81,7 +81,7 @@ fn partitions_move_and_leaders_change_while_records_are_written_and_a_broker_is_
         let look = client::Client::connect(&bootstrap, ClientConfig::default()).await.unwrap();
         look.wait_for_topic(TOPIC, WITHIN, |t| t.partitions.len() == 6).await.unwrap();
         look.alter_brokers_config("min.insync.replicas", Some("2")).await.unwrap();
-        let mut rng = Chance::new(0x5eed);
+        let mut rng = Rng::new(0x5eed);
         let mut done = std::collections::BTreeMap::new();
         for step in 0..60 {
             if step == 30 {

@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 use bellwether_client::{self as client, Acks, Client, ClientConfig, Delivery, Producer, ProducerConfig};
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_model_tests::disk::{Found, check_partition};
 use bellwether_workload::history::{History, Outcome, Promise};
 use bellwether_workload::launcher::Process;
@@ -62,7 +62,7 @@ impl Writers {
             };
             let config = ProducerConfig { retry_backoff: Duration::from_millis(5), ..config };
             let (client, topic, log) = (client.sibling(), topic.to_owned(), log.clone());
-            tasks.spawn(write(client, topic, writer, config, log, Chance::new(seed ^ writer as u64), open.subscribe()));
+            tasks.spawn(write(client, topic, writer, config, log, Rng::new(seed ^ writer as u64), open.subscribe()));
         }
         Writers { topic: topic.to_owned(), log, _tasks: tasks }
     }
@@ -133,7 +133,7 @@ async fn write(
     writer: usize,
     config: ProducerConfig,
     log: Arc<Mutex<Log>>,
-    mut random: Chance,
+    mut random: Rng,
     mut open: watch::Receiver<bool>,
 ) {
     let mut producer = Producer::new(&client, config);
@@ -230,7 +230,7 @@ async fn acknowledged_records_survive_every_sigkill() {
     let clock = || std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap().as_nanos() as u64;
     let seed = setting("BELLWETHER_SEED").unwrap_or_else(clock);
     println!("BELLWETHER_SEED={seed}");
-    let mut random = Chance::new(seed);
+    let mut random = Rng::new(seed);
     let dump = Dump::find();
     let dir = tempfile::tempdir().unwrap();
     let ports = Ports::reserve(1).unwrap();
@@ -301,7 +301,7 @@ async fn acknowledged_records_survive_every_sigkill() {
 async fn a_node_killed_while_creating_topics_restarts() {
     const PARTITIONS: i32 = 20;
     let kills = setting("BELLWETHER_KILLS").unwrap_or(KILLS) / 10;
-    let mut random = Chance::new(setting("BELLWETHER_SEED").unwrap_or(1));
+    let mut random = Rng::new(setting("BELLWETHER_SEED").unwrap_or(1));
     let dir = tempfile::tempdir().unwrap();
     let ports = Ports::reserve(1).unwrap();
     let address = format!("127.0.0.1:{}", ports.numbers().start);

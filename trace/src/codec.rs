@@ -31,7 +31,7 @@ pub struct Line {
     pub n: NodeId,
     /// Its number in the file.
     pub s: u64,
-    /// max(last, received, wall clock in µs) + 1.
+    /// The Lamport time: max(previous time, latest received time, wall clock in µs) + 1.
     pub l: u64,
     /// The event.
     pub event: Event,

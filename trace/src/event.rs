@@ -379,8 +379,8 @@ pub enum Event {
         /// The batch.
         producer: ProducerBatch,
     },
-    /// A replica forgets idempotent producers that have written nothing for producer.id.expiration.ms, or that
-    /// are older than the last reset. Their next batches may start at any sequence number.
+    /// A replica forgets idempotent producers that have written nothing for producer.id.expiration.ms, or whose batches
+    /// predate the last reset of its log. Their next batches may start at any sequence number.
     ForgetProducers {
         /// The partition.
         tp: TopicPartition,
@@ -430,7 +430,7 @@ pub enum Event {
         high_watermark: i64,
     },
 
-    /// A follower sends a fetch. An earlier unanswered one to the same leader is lost.
+    /// A follower sends a fetch. This abandons any earlier fetch to the same leader that has no response yet.
     Fetch {
         /// The partition.
         tp: TopicPartition,
@@ -495,7 +495,8 @@ pub enum Event {
         high_watermark: i64,
     },
 
-    /// A leader asks the controller for a different ISR. Until it learns the outcome, replicas of both count.
+    /// A leader asks the controller for a different ISR. Until it learns the outcome, the replicas of both the old and
+    /// the new ISR count for the high watermark.
     ProposeIsr {
         /// The partition.
         tp: TopicPartition,
@@ -568,7 +569,7 @@ pub enum Event {
         /// Its partition of `__transaction_state`.
         tp: TopicPartition,
     },
-    /// What the previous step of a transaction coordinator had to store is not in the log, so that step did not happen.
+    /// A transaction coordinator failed to append the record of its previous step, so that step has no effect.
     TxnRefused {
         /// Its partition of `__transaction_state`.
         tp: TopicPartition,
@@ -590,7 +591,7 @@ pub enum Event {
     /// The last change of a transactional id is committed: it takes effect, its request is answered, and the markers of
     /// a decision are sent.
     TxnStored(TxnName),
-    /// A leader asks the coordinator before the first record of a transaction.
+    /// A leader asks the coordinator to verify a transaction before it appends the transaction's first record.
     TxnAsk(TxnAsk),
     /// A leader accepts a batch of a transaction.
     TxnAppend(TxnAppend),
@@ -605,7 +606,7 @@ pub enum Event {
 
     /// A controller has recovered its election state, its snapshot and the metadata log.
     QuorumStart(QuorumStart),
-    /// A node's election state is on disk. Nothing that depends on it has left the node before.
+    /// A node's election state is on disk. The node has sent no message that depends on this state before.
     QuorumStore(Election),
     /// A node learns of a later epoch, or of a leader.
     QuorumLearn(QuorumLearn),
@@ -629,7 +630,7 @@ pub enum Event {
     QuorumRefused(QuorumPrefix),
     /// A node's log is on disk up to here.
     QuorumFlush(QuorumPrefix),
-    /// A leader notes how much a replica has.
+    /// A leader records how much of the log a replica has.
     QuorumFetch(QuorumFetch),
     /// A leader raises its high watermark to here.
     QuorumCommit(QuorumPrefix),
@@ -644,7 +645,7 @@ pub enum Event {
     /// A leader starts making decisions, having replayed its log up to here.
     QuorumActivate(QuorumPrefix),
 
-    /// A member opens a share session, in place of any that it has.
+    /// A member opens a share session, which replaces its previous session.
     ShareOpen(ShareSession),
     /// A share session ends.
     ShareClose(ShareSession),
@@ -666,7 +667,7 @@ pub enum Event {
     },
     /// A share coordinator handles a request that it must store.
     ShareStore(ShareStore),
-    /// The record of a share coordinator's previous step is not in the log, so that step did not happen.
+    /// A share coordinator failed to append the record of its previous step, so that step has no effect.
     ShareRefused {
         /// Its partition of `__share_group_state`.
         tp: TopicPartition,
@@ -688,7 +689,7 @@ pub enum Event {
         topic: TopicId,
         /// The partitions for which the group has had a state initialised before.
         initialized: Vec<i32>,
-        /// The partitions that it asks for, each with its start offset, or -1 if the leader is to choose one.
+        /// The partitions to initialise, each with its start offset, or -1 if the leader is to choose one.
         starts: Vec<(i32, i64)>,
     },
 }

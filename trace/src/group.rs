@@ -1,7 +1,7 @@
-//! The events of group coordinators. Each is one step that changes something or answers a request.
+//! The events of group coordinators. Each is one step that changes something or responds to a request.
 //!
 //! `tp` is always the coordinator's partition of `__consumer_offsets`; topics that a group reads are identified by id.
-//! Heartbeats without news have no event, so an idle group is silent.
+//! A heartbeat that changes nothing has no event, so an idle group produces none.
 
 use serde::{Deserialize, Serialize};
 
@@ -23,12 +23,12 @@ fn no_error() -> ErrorCode {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Status {
-    /// It has everything assigned to it in its epoch.
+    /// The member owns all partitions that are assigned to it in its epoch.
     #[default]
     Stable,
-    /// It must revoke partitions, and has not confirmed that yet.
+    /// The member must revoke partitions, and has not confirmed that yet.
     Unrevoked,
-    /// It is waiting for partitions that other members have not released.
+    /// The member is waiting for partitions that other members have not released.
     Unreleased,
 }
 
@@ -131,16 +131,16 @@ pub struct GroupHeartbeat {
     /// The member epoch or generation, as sent. For a JoinGroup, which has none, it is the member's current one, or 0
     /// for a new member.
     pub epoch: i32,
-    /// The partitions it has, as sent, ascending; null if not sent.
+    /// The partitions that the member owns, as sent, ascending; null if not sent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub owned: Option<Vec<TopicPartition>>,
     /// NONE, or the reason for rejection.
     #[serde(default = "no_error", skip_serializing_if = "is_none")]
     pub error: ErrorCode,
-    /// It joins without a subscription, so the group epoch stays the same.
+    /// The member joins without a subscription, so the group epoch stays the same.
     #[serde(default, skip_serializing_if = "is_false")]
     pub unsubscribed: bool,
-    /// Only the member's own data changed, and is stored.
+    /// Whether the heartbeat changes and stores only the member's own metadata, which the trace does not show.
     #[serde(default, skip_serializing_if = "is_false")]
     pub about: bool,
     /// The new group epoch, if any.
@@ -171,9 +171,9 @@ pub struct GroupUpgrade {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Joining {
-    /// It waits for the next generation.
+    /// The client waits for the next generation.
     Waits,
-    /// It replaces a static member of a stable group, without a rebalance: only the new member id is stored.
+    /// The client replaces a static member of a stable group, without a rebalance: only the new member id is stored.
     Stored,
     /// Storing the new member id failed or timed out, so the member gets its old id back.
     Back,
@@ -233,8 +233,10 @@ pub struct GroupSync {
     pub error: ErrorCode,
 }
 
-/// The leader's assignment is committed, and sent to the members. Also sent to one member, whose SyncGroup came before
-/// the log that a new coordinator has loaded was committed: `end` is then the end of that log.
+/// The leader's assignment is committed, and sent to the members.
+///
+/// The event also occurs for a single member, if its SyncGroup reached a new coordinator before the loaded log was
+/// committed. `end` is then the end of that log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct GroupStable {
     /// The partition of the offsets topic.

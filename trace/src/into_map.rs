@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-/// Like `collect`, but inserts the pairs one by one. `collect` sorts them first, and each call of it compiles its own
-/// copy of the sort. The copies cost build time, and space in the binary.
+/// Like `collect`, but inserts the pairs one by one. `collect` sorts them first, and each call site compiles its own
+/// copy of the sort, which costs build time and space in the binary.
 pub trait IntoMap<K: Ord, V>: IntoIterator<Item = (K, V)> + Sized {
     /// If a key repeats, its last value stays.
     fn into_map(self) -> BTreeMap<K, V> {

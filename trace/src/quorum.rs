@@ -68,17 +68,17 @@ pub struct Election {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum QuorumRole {
-    /// It knows no leader.
+    /// The node knows no leader.
     Unattached,
-    /// It asks for pre-votes (KIP-996).
+    /// The node asks for pre-votes (KIP-996).
     Prospective,
-    /// It asks for votes.
+    /// The node asks for votes.
     Candidate,
-    /// It appends, and answers fetches.
+    /// The node appends to the log, and serves fetches.
     Leader,
-    /// It fetches from the leader, as a voter or as an observer.
+    /// The node fetches from the leader, as a voter or as an observer.
     Follower,
-    /// It led this epoch, and has stopped.
+    /// The node led this epoch, and has stopped leading.
     Resigned,
 }
 
@@ -89,7 +89,7 @@ pub struct QuorumStart {
     pub replica: ReplicaKey,
     /// The election state that it starts with.
     pub election: Election,
-    /// Resigned if it was the leader, follower if it knows another one, else unattached.
+    /// Resigned if the node was the leader, follower if it knows another leader, and unattached otherwise.
     pub role: QuorumRole,
     /// The end of its log.
     pub log: LogEnd,
@@ -111,14 +111,14 @@ pub struct QuorumVoters {
     pub voters: Vec<ReplicaKey>,
 }
 
-/// A step that needs no more than its epoch.
+/// A step that is fully described by its epoch.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct QuorumEpoch {
     /// The node's epoch after the step.
     pub epoch: i32,
 }
 
-/// A message tells a node of a later epoch, or of the leader of its own.
+/// A message tells a node of a later epoch, or of the leader of its current epoch.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct QuorumLearn {
     /// The epoch.
@@ -134,7 +134,7 @@ pub struct QuorumVote {
     pub candidate: ReplicaKey,
     /// The voter that the request is addressed to.
     pub voter: ReplicaKey,
-    /// The epoch of both. A pre-vote does not raise it.
+    /// The epoch of the candidate and the voter. A pre-vote does not raise it.
     pub epoch: i32,
     /// The end of the candidate's log.
     pub log: LogEnd,
@@ -156,8 +156,8 @@ pub struct QuorumWin {
 pub struct QuorumAppend {
     /// The end of its log afterwards.
     pub log: LogEnd,
-    /// The voters from this batch on, if it names them: one more or fewer, the same ones, or the configured ones with
-    /// their directory ids.
+    /// The voters from this batch on, if it names them. It may add or remove one voter, repeat the same voters, or add
+    /// directory ids to the configured ones.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub voters: Option<Vec<ReplicaKey>>,
 }
@@ -165,11 +165,12 @@ pub struct QuorumAppend {
 /// A step that concerns a log up to some point.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct QuorumPrefix {
-    /// That point.
+    /// The end of that part of the log.
     pub log: LogEnd,
 }
 
-/// A leader accepts a controller's fetch, the first one or one from a higher offset, and notes how much it has.
+/// A leader accepts another controller's fetch, and records how much of the log the sender has. Only the sender's first
+/// fetch, and each fetch from a higher offset, has an event.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct QuorumFetch {
     /// The sender, a voter or an observer.

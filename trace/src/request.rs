@@ -28,7 +28,7 @@ pub struct FetchRequest {
     pub last_fetched_epoch: i32,
 }
 
-/// The leader's verdict on a follower's fetch.
+/// The result of a leader's validation of a follower's fetch.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum FetchAnswer {

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::TopicPartition;
 
-/// The state of a record in a share group. A later state of the same delivery is the greater one.
+/// The state of a record in a share group. Within one delivery, later states compare greater.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum RecordState {
@@ -33,19 +33,19 @@ pub struct StateRange {
     pub deliveries: i16,
 }
 
-/// What a member says about a record.
+/// How a member acknowledges a record.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Acknowledgement {
-    /// The offset has no record for the member, but a marker or nothing.
+    /// The offset holds no record for the member: it has a transaction marker, or nothing.
     Gap,
-    /// It has processed the record.
+    /// The member has processed the record.
     Accept,
     /// The record should be delivered again.
     Release,
     /// The record cannot be processed.
     Reject,
-    /// It needs more time (KIP-1222).
+    /// The member needs more time (KIP-1222).
     Renew,
 }
 
@@ -79,7 +79,7 @@ pub struct ShareLoad {
     pub tp: TopicPartition,
     /// The group.
     pub group: String,
-    /// All that it has now.
+    /// The state that the leader has loaded.
     pub state: ShareView,
 }
 
@@ -90,7 +90,7 @@ pub struct ShareStep {
     pub tp: TopicPartition,
     /// The group.
     pub group: String,
-    /// What it does.
+    /// What the leader does.
     pub step: ShareAction,
     /// The group's delivery limit.
     pub limit: i16,
@@ -108,7 +108,7 @@ pub struct ShareStep {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ShareAction {
-    /// It locks records for a member, and archives those that are aborted or compacted away.
+    /// The leader locks records for a member, and archives records that are aborted or compacted away.
     Fetch {
         /// The member.
         member: String,
@@ -125,32 +125,32 @@ pub enum ShareAction {
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         aborted: Vec<Range<i64>>,
     },
-    /// It accepts a member's acknowledgements.
+    /// The leader accepts a member's acknowledgements.
     Acknowledge {
         /// The member.
         member: String,
         /// The share session epoch of the request.
         epoch: i32,
-        /// What the member says.
+        /// The acknowledgements.
         records: Vec<(Range<i64>, Acknowledgement)>,
         /// The number of the lock that renewed records get.
         lock: u64,
-        /// Whether the member is answered at once.
+        /// Whether the member gets its response at once.
         confirmed: bool,
     },
-    /// It releases the records of a member whose share session has ended.
+    /// The leader releases the records of a member whose share session has ended.
     Close {
         /// The member.
         member: String,
     },
-    /// A lock's time is over.
+    /// A lock has expired.
     Expire {
         /// The number of the lock.
         lock: u64,
         /// The offsets that its timer covers.
         offsets: Range<i64>,
     },
-    /// A write has ended. If it is stored, a member that waits for it is told so.
+    /// The response to a write has arrived. If the write is stored, a member that waits for it gets its confirmation.
     Answer {
         /// The number of the write.
         of: u64,
@@ -173,9 +173,9 @@ pub struct ShareStore {
     pub group: String,
     /// The partition that the group reads.
     pub of: TopicPartition,
-    /// What it was asked.
+    /// The request.
     pub request: ShareCall,
-    /// The stored state afterwards, unless it is deleted. Of the records, only those that a write names.
+    /// The stored state afterwards, or `None` if it is deleted. It includes only the records that a write names.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub state: Option<ShareView>,
 }

@@ -29,7 +29,7 @@ pub struct TxnPartition {
     pub partition: i32,
 }
 
-/// How far a transaction has come.
+/// The phase of a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 #[allow(missing_docs, reason = "Kafka's own names")]
@@ -66,7 +66,7 @@ pub struct TxnState {
     /// The partitions of the transaction, ascending.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub partitions: Vec<TxnPartition>,
-    /// The producer id that takes over when the transaction is complete, because this one has no epochs left.
+    /// The producer id that takes over when the transaction is complete, because the current id has no epochs left.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub next_id: Option<i64>,
 }
@@ -75,11 +75,11 @@ pub struct TxnState {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum TxnOutcome {
-    /// It appends this state, and answers once that is committed.
+    /// The coordinator appends this state, and responds once it is committed.
     Stores(TxnState),
-    /// It reports success, because it has already done what is asked.
+    /// The coordinator reports success, because the request repeats one that it has already carried out.
     Repeats,
-    /// It refuses.
+    /// The coordinator rejects the request.
     Refuses(TxnError),
 }
 
@@ -90,21 +90,21 @@ pub struct LoadedTxn {
     pub id: String,
     /// Its state.
     pub state: TxnState,
-    /// The coordinator writes the markers of its transaction again.
+    /// Whether the coordinator writes the markers of the id's transaction again.
     #[serde(default, skip_serializing_if = "is_false")]
     pub resumes: bool,
 }
 
-/// A coordinator has read its log, all of which is committed, and starts answering.
+/// A coordinator has read its log, all of which is committed, and starts serving requests.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct TxnLoad {
     /// Its partition of `__transaction_state`.
     pub tp: TopicPartition,
     /// The leader epoch of `tp`, which is the coordinator epoch.
     pub leader_epoch: i32,
-    /// The end of what it has read.
+    /// The log end offset up to which it has read.
     pub log_end: i64,
-    /// What it has found, by id.
+    /// The transactional ids that it has found, sorted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub transactions: Vec<LoadedTxn>,
 }
@@ -163,14 +163,14 @@ pub struct TxnEnd {
     pub producer: Producer,
     /// Commit or abort.
     pub commit: bool,
-    /// The request is of the protocol before KIP-890.
+    /// Whether the request uses the protocol before KIP-890.
     #[serde(default, skip_serializing_if = "is_false")]
     pub older: bool,
     /// The outcome.
     pub outcome: TxnOutcome,
 }
 
-/// A coordinator appends a state that no request has asked for.
+/// A coordinator appends a state on its own, without a request.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct TxnChange {
     /// The coordinator's partition.
@@ -197,9 +197,10 @@ pub struct TxnAsk {
     pub tp: TopicPartition,
     /// The producer.
     pub producer: Producer,
-    /// The number of the question in this leader epoch, from 1. Requests of a producer id share it until it is spent.
+    /// The number of this verification in the leader epoch, from 1, like Kafka's verification guard. The requests of a
+    /// producer id share it until it is used up.
     pub guard: u64,
-    /// The request is of the protocol before KIP-890.
+    /// Whether the request uses the protocol before KIP-890.
     #[serde(default, skip_serializing_if = "is_false")]
     pub older: bool,
 }
@@ -211,10 +212,12 @@ pub struct TxnAppend {
     pub tp: TopicPartition,
     /// The producer.
     pub producer: Producer,
-    /// If the batch opens the transaction here: the question that the coordinator has answered for it.
+    /// If the batch opens the transaction in this partition: the number of the verification that the coordinator has
+    /// confirmed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub guard: Option<u64>,
-    /// The batch opens the transaction without a question, because transaction.partition.verification.enable is off.
+    /// Whether the batch opens the transaction without a verification, because
+    /// transaction.partition.verification.enable is off.
     #[serde(default, skip_serializing_if = "is_false")]
     pub unverified: bool,
 }
@@ -223,14 +226,14 @@ pub struct TxnAppend {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum MarkerOutcome {
-    /// It appends the marker. The `produce` follows.
+    /// The leader appends the marker. The `produce` follows.
     Appends {
         /// The producer's epoch in this partition from here on.
         epoch: i16,
         /// The marker's timestamp in ms since 1970.
         timestamp: i64,
     },
-    /// It refuses.
+    /// The leader rejects the marker.
     Refuses(TxnError),
 }
 
@@ -245,10 +248,10 @@ pub struct TxnMarker {
     pub coordinator_epoch: i32,
     /// Commit or abort.
     pub commit: bool,
-    /// The marker is of KIP-890's protocol: its epoch is above that of the transaction that it ends.
+    /// Whether the marker uses KIP-890's protocol, in which its epoch is above that of the transaction that it ends.
     #[serde(default, skip_serializing_if = "is_false")]
     pub raised: bool,
-    /// It comes from an administrator, not from a coordinator (KIP-664).
+    /// Whether the marker comes from an administrator, not from a coordinator (KIP-664).
     #[serde(default, skip_serializing_if = "is_false")]
     pub forced: bool,
     /// The outcome.
@@ -260,11 +263,11 @@ pub struct TxnMarker {
 pub struct TxnForget {
     /// The partition.
     pub tp: TopicPartition,
-    /// They have been silent since this time, in ms since 1970.
+    /// The producers have written nothing since this time, in ms since 1970.
     pub since: i64,
 }
 
-/// An aborted transaction, as a consumer is told of it.
+/// An aborted transaction, as listed in a fetch response.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
 pub struct AbortedTxn {
     /// The producer id.
@@ -283,7 +286,7 @@ pub struct TxnRead {
     /// The aborted transactions in the response, in the order of their markers.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub aborted: Vec<AbortedTxn>,
-    /// The log is compacted, so aborted transactions may be gone from it, and with that from the list.
+    /// Whether the log is compacted. Compaction may remove aborted transactions from the log, and so from the list.
     #[serde(default, skip_serializing_if = "is_false")]
     pub compacted: bool,
 }

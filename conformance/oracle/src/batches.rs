@@ -1,6 +1,6 @@
-//! Tracks batches. The model of a trace counts records, but brokers append, send, keep and show whole batches, and
-//! those of idempotent producers have identities (KIP-98). By log matching, a batch is identified in every log by its
-//! leader epoch and end offset.
+//! Tracks record batches. The model that validates a trace counts single records, but brokers append, send, keep and
+//! serve whole batches, and an idempotent producer's batch has an identity (KIP-98). By log matching, a leader epoch
+//! and an end offset identify a batch in every log.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,28 +22,28 @@ pub struct Batches {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Written {
     batch: ProducerBatch,
-    /// The previous batch of the same producer, in every log that has this one.
+    /// The previous batch of the same producer. Every log that has this batch also has the previous one.
     before: Option<Place>,
 }
 
-/// What a broker knows from its log.
+/// The producer state that a broker can derive from its log.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Known {
     end: Offset,
     /// The last batch of each producer.
     last: BTreeMap<i64, Place>,
-    /// Producers that it has reported as forgotten. Rereading the log may bring them back.
+    /// The producers that the broker has reported as expired. Rereading the log may restore their state.
     forgotten: BTreeSet<i64>,
 }
 
-/// How a batch relates to a log.
+/// The result of checking a batch's epoch and sequence numbers against a log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Standing {
-    /// The next batch of its producer, or the first one in the log.
+    /// The producer's next batch, or its first batch in the log.
     New,
-    /// One of the last five of its producer, at this place.
+    /// A duplicate of one of the producer's last five batches, which is at this place.
     There(Place),
-    /// Batches before it are missing, or it is older than the last five.
+    /// Earlier batches are missing, or the batch is older than the producer's last five.
     OutOfOrder,
     /// A producer instance with a later epoch has written since.
     Fenced,
@@ -74,8 +74,8 @@ impl Batches {
         self.all.get(&(log.record(end.checked_sub(1)?)?.epoch, end))
     }
 
-    /// How a batch relates to a broker's log, and whether the broker may have forgotten the producer: it has reported
-    /// so, or all the producer's batches are below the log start.
+    /// Checks a batch's sequence numbers against a broker's log. The flag is true if the broker may have forgotten the
+    /// producer: it has reported so, or all of the producer's batches are below the log start.
     pub fn standing(&self, broker: BrokerId, log_start: Offset, batch: &ProducerBatch) -> (Standing, bool) {
         let known = self.logs.get(usize::from(broker));
         let Some((place, last)) = known.and_then(|k| k.last.get(&batch.id)).and_then(|p| Some((*p, self.written(*p)?)))
@@ -139,7 +139,7 @@ impl Batches {
     }
 }
 
-/// The sequence number that `batch` must follow, if its producer's `last` one has the same producer epoch.
+/// The sequence number that `batch` must follow. `None` if the producer epoch has changed since the `last` batch.
 pub(super) fn last_sequence(last: &ProducerBatch, batch: &ProducerBatch) -> Option<i32> {
     (last.epoch == batch.epoch).then_some(last.last_sequence)
 }

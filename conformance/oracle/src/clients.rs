@@ -1,5 +1,5 @@
-//! Checks what events say about clients. The model of a trace has none, so the batches that producers send and the
-//! positions of consumers are checked here, by the guards that its steps use.
+//! Checks the parts of events that concern clients. The model that validates a trace has no clients, so this module
+//! checks producers' batches and consumers' positions, by calling the model's guards directly.
 
 use bellwether_model::replication::guards::{self, Position};
 use bellwether_model::replication::{BrokerId, Log, Offset, Rules, State};
@@ -10,8 +10,8 @@ use super::batches::{Batches, Standing, last_sequence};
 use super::ledger::{Content, History, View};
 use super::partition::Why;
 
-/// Whether the broker may treat its client as the event says. `state` is the one before the event, `log_start` the
-/// start of the broker's log.
+/// Checks that the broker may treat its client as the event says. `state` is the state before the event, and
+/// `log_start` is the broker's log start offset.
 pub fn check<L: Log>(
     event: &Event,
     broker: BrokerId,

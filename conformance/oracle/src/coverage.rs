@@ -85,9 +85,9 @@ pub const OUTCOMES: &[&str] = &[
     "learn-isr NEW_LEADER_ELECTED",
 ];
 
-/// Outcomes outside the model, which no walk produces (the deviations `trace.log-starts`, `trace.deleted-topics`,
-/// `trace.clients` and `model.elr-switch`). A fetch is out of range only where a leader has deleted records: its own
-/// epoch is the latest of its log.
+/// Outcomes outside the model, which no model-based test produces (the deviations `trace.log-starts`,
+/// `trace.deleted-topics`, `trace.clients` and `model.elr-switch`). A fetch is out of range only if the leader has
+/// deleted records, because a leader's own epoch is always the latest in its log.
 pub const BESIDE: &[&str] = &[
     "delete-topic",
     "log-start",
@@ -435,7 +435,7 @@ impl Coverage {
     }
 }
 
-/// The name that consists of these words. The second may be empty.
+/// Finds the listed name "`step` `what`". `what` may be empty.
 fn listed(lists: &[&[&'static str]], step: &str, what: &str) -> Option<&'static str> {
     let len = step.len() + what.len() + usize::from(!what.is_empty());
     let is_it = |name: &&str| name.len() == len && name.ends_with(what) && name.starts_with(step);
@@ -445,7 +445,7 @@ fn listed(lists: &[&[&'static str]], step: &str, what: &str) -> Option<&'static 
 /// Facts besides the event that determine an outcome.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct Seen {
-    /// The model lacks a rule, so it has outcomes that are not listed.
+    /// A rule of the model is switched off, so unlisted outcomes can occur.
     pub mutant: bool,
     /// It is the node's first start.
     pub first: bool,

@@ -1,4 +1,5 @@
-//! Translates between trace events and model actions: [`action_of`] an event, [`event_of`] a step.
+//! Translates between trace events and model actions: [`action_of`] maps an event to actions, and [`event_of`] maps a
+//! step of the model to its event.
 
 use bellwether_model::replication::{
     Acks, Action, Alter, AlterStatus, Answer, Batch, BrokerId, Config, Flight, Log, Offset, Phase, State, decision,
@@ -17,11 +18,11 @@ use super::names::{Names, Nodes};
 pub fn action_of<L: Log>(names: &Names, state: &State<L>, node: NodeId, event: &Event) -> Result<Vec<Action>, String> {
     let at = |node: NodeId| names.replica(node).ok_or_else(|| format!("node {node} has no replica of the partition"));
     let leader_of = |b: BrokerId, changes: &[Change]| -> Result<Option<BrokerId>, String> {
-        // The new leader after this broker's, or that of a partition without a leader.
+        // The newly elected leader, if this broker was the leader or the partition had none.
         let due = state.controller().leader.is_none_or(|l| l == b);
         changes.first().and_then(|c| c.state.leader).filter(|_| due).map(at).transpose()
     };
-    // The leader after a step that may also keep the current one.
+    // The new leader, or `None` if the step keeps the current leader.
     let moved_to = |after: &PartitionState| -> Result<Option<BrokerId>, String> {
         let leader = after.leader.map(at).transpose()?;
         Ok(leader.filter(|_| leader != state.controller().leader))
@@ -192,7 +193,7 @@ pub fn event_of<L: Log>(
             let epochs =
                 epochs.map(|(epoch, start)| EpochStart { epoch: signed(epoch), start: start.into() }).collect();
             let log_end = b.log.end().into();
-            // The model does not know where logs start: the oracle adds that.
+            // The model has no log start offsets. The oracle fills in the value afterwards.
             let log = RecoveredLog { tp, log_start: 0, log_end, high_watermark: b.high_watermark.into(), epochs };
             Event::Start { logs: vec![log], clean: b.clean }
         }
@@ -225,7 +226,7 @@ pub fn event_of<L: Log>(
             producer: None,
         },
         Action::Reject { broker } => Event::Reject { tp, isr_size: signed(before.broker(broker)?.isr.len()) },
-        // The model of a trace does not include clients.
+        // The model that validates a trace has no clients.
         Action::Duplicate { end, .. } => Event::Duplicate { tp, end: end.into(), producer: ProducerBatch::default() },
         Action::Ack { end, error, .. } => Event::Ack { tp, end: end.into(), error },
         Action::HighWatermark { broker, .. } => {

@@ -16,7 +16,7 @@ use super::partition::PartitionOracle;
 /// Maximum number of possible events to list.
 const NEAREST: usize = 6;
 
-/// An event of the exchange.
+/// One of the recent events that the report of a rejection lists.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Shown {
     /// The index of its file.
@@ -236,10 +236,11 @@ pub(super) fn line(event: &Event) -> String {
     out
 }
 
-/// Stands for the active controller in an exchange.
+/// The label of the active controller in the list of recent events.
 pub(super) const CONTROLLER: &str = "C";
 
-/// The two ends of an event's message, with an arrow between them. It has two heads if the message arrives.
+/// The two ends of an event's message, and an arrow between them. The arrow has a double head if the event is the
+/// message's arrival.
 pub(super) fn message(node: NodeId, event: &Event) -> Option<(String, &'static str, String)> {
     let (left, arrow, right) = match event {
         Event::Fetch { leader, .. } => (node, "-->", Some(*leader)),

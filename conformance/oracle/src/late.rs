@@ -1,5 +1,5 @@
-//! Late messages. The model keeps only what a sender still waits for; the oracle also keeps requests that the sender
-//! has given up or forgotten.
+//! Late messages. The model keeps only the requests that a sender still waits for. The oracle also keeps requests that
+//! the sender has abandoned or forgotten, because they may still arrive.
 
 use bellwether_model::replication::{Alter, AlterStatus, BrokerId, EpochRuns, Flight, Phase};
 use bellwether_trace::{ErrorCode, Event, NodeId};
@@ -10,12 +10,14 @@ use super::partition::{PartitionOracle, Why};
 
 /// Maximum number of abandoned fetches to keep, for each sender and receiver.
 const GIVEN_UP: usize = 4;
-/// The same for a sender's AlterPartition requests. Those to other controllers may overtake one for a long time.
+/// Maximum number of forgotten AlterPartition requests to keep for each sender. The limit is high because requests to
+/// other controllers may overtake one for a long time.
 const ASKED: usize = 64;
 
 impl PartitionOracle {
-    /// Handles the controller's decision on an AlterPartition request. The sender may have sent it again because the
-    /// response was lost, or may have forgotten it, because it is not a replica any more or has restarted.
+    /// Handles the controller's decision on an AlterPartition request that is a retry, or that its sender has
+    /// forgotten. A sender retries after a lost response, and forgets a request when it restarts or stops being a
+    /// replica.
     pub(super) fn decide_again(
         &mut self,
         nodes: &Nodes,
@@ -73,7 +75,7 @@ impl PartitionOracle {
         remember(&mut self.asked, ASKED, kept, |(b, _)| *b == sender);
     }
 
-    /// Takes a step with an abandoned fetch, if the event matches that one and not the current fetch.
+    /// Takes a step with an abandoned fetch, if the event matches that fetch and not the current one.
     pub(super) fn given_up_step(
         &mut self,
         nodes: &Nodes,
@@ -141,7 +143,7 @@ impl PartitionOracle {
     }
 }
 
-/// Keeps only the newest similar messages.
+/// Adds a message. If `most` similar messages are kept already, drops the oldest of them.
 fn remember<T>(kept: &mut Vec<T>, most: usize, message: T, alike: impl Fn(&T) -> bool) {
     if kept.iter().filter(|m| alike(m)).count() >= most
         && let Some(oldest) = kept.iter().position(&alike)

@@ -71,7 +71,7 @@ pub struct Verdict {
     pub files: Vec<(PathBuf, u64)>,
     /// Whether the whole run is a behaviour of the model.
     pub accepted: bool,
-    /// The first line that the model does not explain, if the run is rejected.
+    /// The first line that the model rejects, if any.
     pub rejected_at: Option<RejectedAt>,
     /// The coverage up to that point.
     pub coverage: Coverage,
@@ -107,7 +107,7 @@ pub struct RejectedAt {
     pub nearest: Vec<String>,
     /// The model's state before the event.
     pub last_state: String,
-    /// The last events of that partition.
+    /// The last events of that partition, one per line, ending with the rejected event.
     pub exchange: Vec<String>,
 }
 
@@ -173,8 +173,8 @@ const RECENT_OF_QUORUM: usize = 20;
 /// The root cause of a violation is only searched for if the run was rejected within this many events.
 const SHORT: usize = 10_000;
 
-/// Finds the root cause of a rejection. It may be an earlier event that broke another rule: then the model without that
-/// rule explains the whole run so far.
+/// Finds the root cause of a rejection, which may be an earlier event that violated another rule. In that case the
+/// model accepts the whole run so far once the other rule is switched off.
 fn root_of(run: &Run, rules: Rules, lost: &BTreeSet<usize>, nth: usize, id: Option<&str>) -> Option<Rule> {
     let broken = id?.parse().ok().filter(|rule| guards::may_have_earlier_cause(*rule) && nth <= SHORT)?;
     let explains = |rules| {
@@ -185,7 +185,7 @@ fn root_of(run: &Run, rules: Rules, lost: &BTreeSet<usize>, nth: usize, id: Opti
     rule_to_blame(rules, Some(broken), explains)
 }
 
-/// The first rule, other than `except`, without which the model explains what it does not with all of these.
+/// The first rule, other than `except`, for which `explains` holds once that rule is switched off.
 fn rule_to_blame(rules: Rules, except: Option<Rule>, explains: impl Fn(Rules) -> bool) -> Option<Rule> {
     Rule::ALL.iter().copied().find(|rule| Some(*rule) != except && explains(rules.without(*rule)))
 }
@@ -243,9 +243,11 @@ impl Default for Oracle {
 }
 
 impl Oracle {
-    /// Checks the next event, in the order of (l, n, s). After a rejection, no more events can be checked.
+    /// Checks the next event. Events must come in the order of (Lamport time, node, sequence number). After a
+    /// rejection, no more events can be checked.
     ///
-    /// Every decision counts here. [`judge`] sees the whole run, and leaves out those that are never committed.
+    /// This method treats every controller decision as committed. [`judge`] sees the whole run, and leaves out the
+    /// decisions that are never committed.
     pub fn step(&mut self, file: usize, line: &Line) -> Result<(), Rejection> {
         let (node, event) = (line.n, &line.event);
         if quorum::judges(event) {
@@ -291,7 +293,7 @@ impl Oracle {
             | Event::Fence { broker, changes, .. }
             | Event::Unfence { broker, changes, .. }
             | Event::ShutDown { broker, changes, .. } => {
-                // If the broker has replicas, their partitions check this.
+                // If the broker has replicas, the oracles of their partitions check this instead.
                 if let Event::Register { clean, .. } = event
                     && self.replicas.get(broker).is_none_or(Vec::is_empty)
                 {
@@ -412,7 +414,8 @@ impl Oracle {
             self.shares.replicated(*tp, partition, node, event);
             seen.shorter |= ends(partition) < before;
             if matches!(event, Event::Reassign { .. }) {
-                // Nodes whose place was given to another broker are no longer involved.
+                // A node whose slot in the model's state was given to another broker gets no more events of this
+                // partition.
                 let names = &partition.names;
                 let lost = self.replicas.iter_mut().filter(|(node, _)| names.replica(**node).is_none());
                 lost.for_each(|(_, told)| told.retain(|other| other != tp));
@@ -431,7 +434,8 @@ impl Oracle {
         Ok(())
     }
 
-    /// Like [`Oracle::step`], but of a lost decision it checks only that its node was allowed to decide.
+    /// Like [`Oracle::step`]. For a decision that is never committed (`lost`), it only checks that the node was allowed
+    /// to decide.
     fn step_unless_lost(&mut self, file: usize, line: &Line, lost: bool) -> Result<(), Rejection> {
         if !lost {
             return self.step(file, line);
@@ -469,7 +473,7 @@ impl Oracle {
         let judged = coordinators.step(partition, line.n, &line.event, |topic| nodes.is_deleted(topic));
         let judged = judged.map_err(rejection)?;
         self.shares.coordinated(self.rules, partition, line.n, &line.event).map_err(rejection)?;
-        // A mutant has outcomes that the protocol does not.
+        // With a rule switched off, the model has outcomes that the coverage does not list.
         if judged && self.rules == Rules::ALL {
             self.coverage.coordinated(&line.event);
         }
@@ -484,7 +488,7 @@ impl Oracle {
         }
         let checked = self.transactions.step(&self.partitions, tp, line.n, &line.event);
         checked.map_err(|why| Rejection { partition: Some(tp), id: why.id, why: why.why })?;
-        // The model without a rule has outcomes that coverage does not list.
+        // With a rule switched off, the model has outcomes that the coverage does not list.
         if self.rules == Rules::ALL {
             self.coverage.coordinated(&line.event);
         }
@@ -529,7 +533,7 @@ impl Oracle {
         let coordinators = line.event.coordinator().and_then(|tp| self.groups.get(&tp));
         let is_others = coordinators.is_some() || transactions::judges(&line.event) || shares::judges(&line.event);
         let replication = oracle.filter(|_| !is_others);
-        // If the event is explained with all rules, another oracle has rejected it.
+        // If the replication model accepts the event, another oracle has rejected it.
         let refused = replication.filter(|o| !o.explains(&self.nodes, line.n, &line.event));
         let id = id.or_else(|| refused?.broken_rule(&self.nodes, line.n, &line.event));
         let transaction = oracle.and_then(|o| self.transactions.describe(o, line.n, &line.event)).unwrap_or_default();

@@ -1,7 +1,8 @@
-//! Judges a run while it goes on, without keeping its events.
+//! Validates a run while it is in progress, without keeping its events.
 //!
-//! Whether a controller's decision counts is known only when it is committed or overwritten. So the oracle stays behind
-//! the oldest decision that is still open, and a verdict is taken from a copy that treats the open ones as lost.
+//! A controller's decision counts only if it is committed, and that is unknown until it is committed or overwritten. So
+//! the oracle holds back all events from the oldest open decision on. An interim result comes from a copy of the oracle
+//! that treats the open decisions as lost.
 
 use std::collections::VecDeque;
 use std::path::PathBuf;
@@ -27,7 +28,7 @@ pub struct LiveOracle {
 pub struct Interim {
     /// The first event that the model does not explain.
     pub rejected_at: Option<RejectedAt>,
-    /// How each partition was used, up to that event. A deleted one appears only if it had lost records.
+    /// How each partition was used, up to that event. A deleted partition appears only if it had lost records.
     pub partitions: Vec<PartitionUsage>,
 }
 
@@ -40,7 +41,7 @@ struct Judged {
 }
 
 impl LiveOracle {
-    /// Takes the next event. Those after a rejection are ignored.
+    /// Takes the next event. Events after a rejection are ignored.
     pub fn push(&mut self, line: Line) {
         if self.judged.rejected_at.is_some() {
             return;
@@ -59,8 +60,8 @@ impl LiveOracle {
         self.held.len()
     }
 
-    /// Judges the run as if it ended here. `unwritten` says where leaders' disks refused a batch, which events do not
-    /// show: such records were never acknowledged, and do not count as lost.
+    /// Validates the run as if it ended here. `unwritten` lists where a leader's disk refused a batch, which events do
+    /// not show. Such records were never acknowledged, so they do not count as lost.
     pub fn interim(&self, unwritten: &[(TopicPartition, LogEnd)]) -> Interim {
         if self.held.is_empty() {
             return self.judged.interim(unwritten);

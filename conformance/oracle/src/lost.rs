@@ -1,6 +1,6 @@
-//! Finds decisions that never took effect. A controller announces a decision only once it is committed, so nobody knows
-//! of the others, and the partitions' oracles ignore them. If a node does act on one, the model cannot explain its
-//! events.
+//! Finds controller decisions that never took effect. A controller announces a decision only once it is committed, so
+//! no broker can know of an uncommitted one, and the partitions' oracles skip it. If a broker does act on such a
+//! decision, the model rejects the broker's events.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,25 +10,25 @@ use bellwether_trace::{Event, Line, LogEnd, NodeId, TopicPartition};
 use super::quorum::{self, Quorum};
 use crate::reader::Run;
 
-/// The positions of these events in the run.
+/// The positions in the run of the decisions that never took effect.
 pub(super) fn decisions(run: &Run, rules: Rules) -> BTreeSet<usize> {
     &unflushed(run) | &uncommitted(run, rules)
 }
 
-/// The decisions of a quorum whose batch is not committed by the end of the run, or by the quorum's first wrong step.
+/// The decisions whose batch is not committed by the end of the run, or by the quorum's first invalid step.
 fn uncommitted(run: &Run, rules: Rules) -> BTreeSet<usize> {
     let mut fates = Fates::default();
     run.lines().enumerate().for_each(|(nth, (_, line))| fates.follow(rules, nth, line));
     fates.uncommitted
 }
 
-/// What has become of a quorum's decisions so far. Each is known by its position in the run.
+/// Tracks which of a quorum's decisions are committed so far. A decision is identified by its position in the run.
 #[derive(Debug, Default)]
 pub(super) struct Fates {
     quorum: Quorum,
-    /// Whether the quorum has taken a wrong step.
+    /// Whether the quorum has taken an invalid step.
     broken: bool,
-    /// The epoch of each leader's last batch, and its decisions since.
+    /// For each leader: the epoch of its last batch, and the decisions that it has made since.
     waiting: BTreeMap<NodeId, (i32, Vec<usize>)>,
     /// The decisions of the batches that may still be committed, by the end of the batch.
     batches: BTreeMap<LogEnd, Vec<usize>>,
@@ -53,7 +53,7 @@ impl Fates {
                 // This replaces a refused batch with the same end.
                 batches.insert(batch.log, decisions);
             }
-            // What a commit passes without including it can never be committed.
+            // A batch that ends at or before this commit, but is not in the committed log, can never be committed.
             Event::QuorumCommit(_) => {
                 let last = quorum.last_commit();
                 waiting.retain(|_, (epoch, _)| *epoch >= last.epoch);
@@ -98,7 +98,8 @@ fn unflushed(run: &Run) -> BTreeSet<usize> {
             _ => None,
         };
         if let (Some(end), Some(decided)) = (found, decided.get_mut(&line.n)) {
-            // A decision that wrote nothing may depend on earlier ones, and is announced only after they are flushed.
+            // A decision that wrote no record may depend on earlier ones, and is announced only after those are
+            // flushed. So it is lost with them.
             let first = decided.iter().position(|(_, last)| last.is_some_and(|last| last >= end));
             lost.extend(decided.drain(first.unwrap_or(decided.len())..).map(|(nth, _)| nth));
         }

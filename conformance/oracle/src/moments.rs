@@ -1,4 +1,4 @@
-//! The last events before a rejection, each with the model's state after it, for a picture of the exchange.
+//! The last events before a rejection, each with the model's state after it, for a sequence diagram.
 
 use std::path::PathBuf;
 
@@ -12,7 +12,7 @@ use crate::{Oracle, Rejection, Shown, explain, lost};
 #[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Moment {
-    /// Its line, and its file if the run has several.
+    /// The event's line, and its file if the run has several.
     pub place: String,
     /// The node that wrote it, or the sender and the receiver of its message.
     pub parties: Vec<String>,
@@ -22,8 +22,8 @@ pub struct Moment {
     pub state: String,
 }
 
-/// The exchange of a run's rejection; empty if the run is accepted. Checks the run twice: describing every state on the
-/// way would take far longer.
+/// The events that lead to a run's rejection; empty if the run is accepted. Validates the run twice, because describing
+/// every state in a single pass would take far longer.
 #[doc(hidden)]
 pub fn last_moments(run: &Run) -> Vec<Moment> {
     let Some((shown, partition)) = exchange(run) else { return Vec::new() };

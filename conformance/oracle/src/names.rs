@@ -28,15 +28,17 @@ pub struct Nodes {
 struct Node {
     /// The broker epoch of each incarnation, -1 until it registers.
     epochs: Vec<i64>,
-    /// Whether its last stop was clean and it has not registered since. It must have been registered before that stop.
+    /// Whether the node's last stop was clean and it has not registered since. It must have been registered before that
+    /// stop.
     clean: bool,
-    /// Whether an earlier process could prove a clean stop and none has registered since: its registration may still
-    /// arrive.
+    /// Whether an earlier process could prove a clean stop, and no process has registered since. The earlier process's
+    /// registration may still arrive.
     was_clean: bool,
-    /// Whether the current process has registered more than once. A late copy may have given it an epoch that it has
-    /// never heard of.
+    /// Whether the current process has been registered more than once. A late duplicate of its request may have given
+    /// it a broker epoch that it does not know.
     repeated: bool,
-    /// `repeated` before the last start: the marker of a clean stop may name an earlier epoch, which proves nothing.
+    /// The value of `repeated` before the last start. If it is true, the clean shutdown file may name an outdated
+    /// broker epoch, which proves nothing.
     was_repeated: bool,
     unfenced: bool,
     /// Whether it is in controlled shutdown.
@@ -65,12 +67,13 @@ impl Nodes {
         self.nodes.get(&node).is_some_and(|n| n.clean)
     }
 
-    /// Whether an earlier process could prove that and none has registered since: its registration may arrive late.
+    /// Whether an earlier process could prove a clean stop, and its registration may still arrive.
     pub(crate) fn was_clean(&self, node: NodeId) -> bool {
         self.nodes.get(&node).is_some_and(|n| n.was_clean)
     }
 
-    /// Whether the proof of a node's clean stop may name an epoch that is not its last, and so be refused.
+    /// Whether the controller may refuse a node's proof of a clean stop, because the proof may name an outdated broker
+    /// epoch.
     pub(crate) fn may_prove_nothing(&self, node: NodeId) -> bool {
         self.nodes.get(&node).is_some_and(|n| n.was_repeated)
     }
@@ -280,9 +283,9 @@ impl Nodes {
         Start { alive: incarnation > 0, incarnation, clean: self.clean(node) }
     }
 
-    /// Gives a place in the state to each node that may become a replica and has none, and returns those places. From
-    /// here on the partition gets the node's events. If all places are taken, a new node gets the place of a broker
-    /// with no state left.
+    /// Gives a slot in the model's state to each of these nodes that has none, and returns the new slots. From here on
+    /// the partition gets those nodes' events. If all slots are taken, a new node reuses the slot of a former replica
+    /// that has no state left.
     #[doc(hidden)]
     pub fn assign<L: Log>(
         &self,
@@ -326,7 +329,7 @@ impl Nodes {
     }
 }
 
-/// Places of former replicas with no state left.
+/// The slots of former replicas that have no state left.
 fn free_places<L: Log>(state: &State<L>) -> impl Iterator<Item = BrokerId> {
     let counts = |b: BrokerId, e: &MetaEntry| e.replicas.contains(b) || e.last_known_leader == Some(b);
     let assigned = move |b: BrokerId| state.metadata.entries.iter().any(|e| counts(b, e));

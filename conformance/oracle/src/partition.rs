@@ -1,9 +1,9 @@
-//! The oracle for one partition: a state of the model that follows the events.
+//! The oracle for one partition: a state of the replication model that follows the events.
 //!
-//! There is a single state, never a set: every choice that the model leaves open is a field of the event. For messages,
-//! a trace may contain more than the model. The oracle keeps the excess outside the state: fetches and responses that
-//! the follower has given up ([`PartitionOracle::given_up`]), and AlterPartition requests ([`PartitionOracle::asked`])
-//! that may still arrive.
+//! There is a single state, never a set of states, because every choice that the model leaves open is a field of the
+//! event. A trace can have more messages in flight than the model. The oracle keeps those outside the state: fetches
+//! that a follower has abandoned ([`PartitionOracle::abandoned`]), and AlterPartition requests that a leader has
+//! forgotten ([`PartitionOracle::forgotten_alters`]).
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -45,7 +45,7 @@ impl Why {
         Why { id: Some(id), why: why.into() }
     }
 
-    /// A guard of the model has named this rule.
+    /// A guard of the model has reported that this rule is violated.
     pub(super) fn breaks(rule: Rule, why: impl Into<String>) -> Self {
         Why::named(rule.id(), why)
     }
@@ -60,21 +60,22 @@ pub struct PartitionOracle {
     /// Whether the cluster has eligible leader replicas. After a switch, `config` may follow later.
     cluster_elr: bool,
     pub(super) state: State<EpochRuns>,
-    /// Fetches that their followers (the first field) have given up. A leader may still receive or answer them, and the
-    /// response may arrive late.
+    /// Fetches that their followers (the first field) have abandoned. A leader may still receive them or respond to
+    /// them, and the response may arrive late.
     pub(super) given_up: Vec<(BrokerId, Flight<EpochRuns>)>,
     /// AlterPartition requests that their senders (the first field) have forgotten. The controller may still decide
-    /// them, even more than once. Decided ones are earlier responses to the request that the sender still waits for.
+    /// them, even more than once. An entry that is already decided is an earlier response to the request that the
+    /// sender still waits for.
     pub(super) asked: Vec<(BrokerId, Alter)>,
-    /// Fetches (follower, leader) that may have reached a leader before it knew of the partition. It rejects them
-    /// without an event.
+    /// Fetches (follower, leader) that may have reached the leader before it knew of the partition. The leader rejects
+    /// such a fetch without an event.
     unaware: BTreeSet<(BrokerId, BrokerId)>,
     /// The highest high watermark of each replica since its start; its checkpoint cannot be higher.
     highest: Vec<Offset>,
     /// The metadata offset applied by each replica since its start, or -1 for none.
     pub(super) applied: Vec<i64>,
-    /// The incarnation of each broker when it got its place here, or last started without a log. It learns that it is a
-    /// replica only after its registration, if at all.
+    /// The incarnation of each broker when it got its slot, or last started without a log. Such a broker learns that it
+    /// is a replica only after its registration, if at all.
     pub(super) joined: Vec<u16>,
     /// Batch boundaries and producers.
     pub(super) batches: Batches,
@@ -184,7 +185,7 @@ impl PartitionOracle {
         Ok(())
     }
 
-    /// The cluster has eligible leader replicas from now on, or has none.
+    /// Switches eligible leader replicas on or off for the cluster.
     pub(super) fn switch_elr(&mut self, elr: bool) {
         self.cluster_elr = elr;
         switch_elr(&mut self.state, &mut self.config, elr);
@@ -204,7 +205,7 @@ impl PartitionOracle {
         )
     }
 
-    /// Takes a step of the model, or one outside it.
+    /// Takes a step of the model, or a step that the oracle handles outside the model.
     fn take(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Why> {
         self.outside_model(nodes, node, event).unwrap_or_else(|| self.follow(nodes, node, event))
     }
@@ -233,7 +234,7 @@ impl PartitionOracle {
         (self.highest, self.applied, self.joined, self.starts) = (highest, applied, joined, starts);
     }
 
-    /// Gives places to brokers that have none in this partition.
+    /// Gives slots in the model's state to brokers that have none in this partition.
     fn assign_places(&mut self, nodes: &Nodes, target: &[NodeId]) -> Result<(), Why> {
         for place in nodes.assign(&mut self.names, &mut self.state, target).map_err(Why::new)? {
             let (at, n) = (usize::from(place), self.state.brokers.len());
@@ -244,7 +245,7 @@ impl PartitionOracle {
             self.joined[at] = self.state.brokers[at].incarnation;
             self.state.brokers[at].beats_on = nodes.beats_on(self.names.node(place));
             self.starts.assign(place);
-            // Drop messages to and from the place's previous broker.
+            // Drop messages to and from the slot's previous broker.
             self.given_up.retain(|(f, o)| *f != place && o.leader != place);
             self.asked.retain(|(b, _)| *b != place);
             self.unaware.retain(|(f, l)| *f != place && *l != place);
@@ -315,7 +316,8 @@ impl PartitionOracle {
         self.check_batches(action)?;
         let requests = match *action {
             Action::Crash { broker, high_watermark, .. } | Action::Stop { broker, high_watermark } => {
-                // A log that is back at its reset point knows that high watermark, and nothing else.
+                // A log that a crash has cut back to where it was last reset recovers that offset as its high
+                // watermark.
                 let anew = matches!(*action, Action::Crash { keep, .. } if keep == high_watermark)
                     && self.starts.began_anew_at(high_watermark);
                 if self.highest.get(usize::from(broker)).is_some_and(|h| high_watermark > *h) && !anew {
@@ -427,7 +429,8 @@ impl PartitionOracle {
         }
         if let Event::AlterPartition { broker, metadata_offset, .. } = *event {
             let broker = self.names.replica(broker)?;
-            // Some brokers write no record when they reject an ISR. They are checked by the consequences.
+            // Some brokers write no record when they reject an ISR. The oracle accepts that, and checks only the
+            // consequences.
             self.config.refused_epochs = metadata_offset.is_some();
             let result =
                 self.decide_again(nodes, node, broker, event).unwrap_or_else(|| self.follow(nodes, node, event));
@@ -499,7 +502,7 @@ impl PartitionOracle {
                     && let Some(flight) = unheard.cloned()
                 {
                     self.unaware.remove(&(here, leader));
-                    // If an identical earlier fetch was given up, that is the one that was rejected.
+                    // If the follower has abandoned an identical earlier fetch, the rejection belongs to that fetch.
                     if !self.given_up.contains(&(here, flight.clone())) {
                         self.state.brokers.get_mut(usize::from(here))?.fetches.retain(|f| f.leader != leader);
                         self.keep_given_up(here, flight);
@@ -512,7 +515,7 @@ impl PartitionOracle {
         }
     }
 
-    /// The rule broken by an event: the model explains the event without that rule.
+    /// The rule that an event violates: the model accepts the event once that rule is switched off.
     pub(super) fn broken_rule(&self, nodes: &Nodes, node: NodeId, event: &Event) -> Option<&'static str> {
         let local = project(event, self.tp);
         let explains = |rule: &&Rule| self.explained_without(**rule, nodes, node, &local);
@@ -542,7 +545,7 @@ impl PartitionOracle {
             out.with_epochs(log.epochs())
         };
         let mut other = self.clone();
-        // This only matters for how a fetch may have been rejected.
+        // `unaware` only affects how a fetch may have been rejected.
         other.unaware.clear();
         let ghosts = [&mut other.state.seen, &mut other.state.acked_all, &mut other.state.acked_one];
         ghosts.into_iter().chain(other.starts.logs()).for_each(|known| *known = log(known));
@@ -588,7 +591,7 @@ impl PartitionOracle {
     }
 }
 
-/// The event in the form in which the model shows it, with equivalent values unified.
+/// Normalises an event for comparison with the model's event `due`: equivalent values are made equal.
 pub(super) fn as_compared(names: &Names, due: &Event, event: &Event) -> Event {
     let mut event = event.clone();
     for (is, due) in assignments(&mut event).into_iter().zip(assignments(&mut due.clone())) {

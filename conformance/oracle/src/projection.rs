@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 
 use bellwether_trace::{Change, Event, RecoveredLog, TopicPartition};
 
-/// An event, split by partition. A broker's start or fencing lists thousands, and each must cost only its own part.
+/// An event, split by partition. A broker's start or fencing lists thousands of partitions, and the work for each
+/// partition must not grow with that list.
 pub(super) struct Projections<'a> {
     /// The event without its list.
     rest: Cow<'a, Event>,

@@ -1,8 +1,8 @@
 //! Reads trace files: checks their format, and sorts the events of all files of a run.
 //!
 //! The format is that of `bellwether_trace`: a header, then one event per line, so the event with number `s` is on line
-//! `s + 2`. A file that violates the format is *rejected* at a line ([`Fault`]): its evidence cannot be trusted. A file
-//! that cannot be read at all is no evidence, and an error ([`ReadError`]).
+//! `s + 2`. A file that violates the format is *rejected* at a line ([`Fault`]). A file that cannot be read at all says
+//! nothing about the broker, so it is an error instead ([`ReadError`]).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -75,7 +75,7 @@ pub struct Run {
     pub id: String,
     /// The files, sorted by path.
     pub files: Vec<TraceFile>,
-    /// (file, line index), sorted by (l, n, s).
+    /// The (file, line index) of each event, sorted by Lamport time, node and sequence number.
     pub order: Vec<(usize, usize)>,
 }
 
@@ -262,8 +262,8 @@ fn parse_lines(
     Ok(if ended { Ending::Clean } else { Ending::Cut })
 }
 
-/// Merges the files of a run by (l, n, s). Checks that a node runs in one process at a time, and that only killed
-/// processes have cut-off files.
+/// Merges the files of a run by Lamport time, node and sequence number. Checks that a node runs in one process at a
+/// time, and that only killed processes have cut-off files.
 fn merge(id: String, mut files: Vec<TraceFile>) -> Result<Run, Fault> {
     files.sort_by(|a, b| a.path.cmp(&b.path));
     let mut order: Vec<(usize, usize)> = Vec::with_capacity(files.iter().map(|f| f.lines.len()).sum());
@@ -299,7 +299,7 @@ fn merge(id: String, mut files: Vec<TraceFile>) -> Result<Run, Fault> {
             (_, None) => {}
         }
     }
-    // If a node was not restarted after a file that was cut off, the file was truncated rather than the process killed.
+    // A killed node restarts in another file. If it does not, somebody has truncated the file.
     for (f, file) in files.iter().enumerate().filter(|(_, file)| file.ending == Ending::Cut) {
         if let Some(node) = file.header.nodes.iter().find(|n| home.get(*n).is_none_or(|last| *last == f)) {
             let why = format!(

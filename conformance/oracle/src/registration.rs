@@ -10,7 +10,8 @@ use super::names::Nodes;
 use super::partition::{PartitionOracle, Why, as_compared};
 
 impl PartitionOracle {
-    /// Takes note of a registration that a process knows of, since it or the controller uses its broker epoch.
+    /// Advances a broker to a repeated registration once the broker or the controller uses its broker epoch, which
+    /// shows that the process knows of it.
     pub(super) fn learn_registration(&mut self, nodes: &Nodes, node: NodeId, event: &Event) {
         let (sender, epoch) = match event {
             Event::Fetch { broker_epoch, .. } => (node, Some(*broker_epoch)),
@@ -26,15 +27,15 @@ impl PartitionOracle {
         let Some(incarnation) = epoch.and_then(|epoch| nodes.repeated_registration(sender, epoch)) else { return };
         let Some(b) = self.names.replica(sender).map(usize::from) else { return };
         let (Some(broker), Some(joined)) = (self.state.brokers.get_mut(b), self.joined.get_mut(b)) else { return };
-        // It is still the same process, which may never have got a replica.
+        // This is still the same process, which may never have been assigned a replica.
         if *joined == broker.incarnation {
             *joined = incarnation.max(*joined);
         }
         broker.incarnation = broker.incarnation.max(incarnation);
     }
 
-    /// Handles a registration. For the controller, a process that registers again is a new one from here on. The broker
-    /// itself changes when it learns its new epoch.
+    /// Handles a registration. For the controller, a process that registers again is a new incarnation from here on.
+    /// The broker's own state changes only when it learns its new epoch.
     pub(super) fn register(
         &mut self,
         nodes: &Nodes,
@@ -46,7 +47,8 @@ impl PartitionOracle {
         let (broker, b) = (self.names.node(b), usize::from(b));
         let registers = self.state.brokers.get_mut(b)?;
         let life = std::mem::replace(&mut registers.incarnation, nodes.incarnation(broker));
-        // An earlier process's proof of a clean stop still holds: without a registration none has written anything.
+        // An earlier process's proof of a clean stop still holds, because a process writes nothing before it is
+        // registered.
         registers.clean |= clean && nodes.was_clean(broker);
         registers.clean &= clean || !nodes.may_prove_nothing(broker);
         let result = self.follow(nodes, node, event);
@@ -76,8 +78,8 @@ impl PartitionOracle {
         let registered = self.state.metadata.get(index).map(|e| e.incarnations[usize::from(here)]);
         let b = self.state.brokers.get_mut(usize::from(here))?;
         if b.applied != Some(index) {
-            // The process has caught up with its first registration, and applies the log whether or not it knows of a
-            // later one.
+            // The process has caught up with its first registration. It applies the log whether or not it knows of a
+            // later registration.
             let life = b.incarnation;
             b.incarnation = life.max(registered.filter(|r| *r == nodes.incarnation(node)).unwrap_or(0));
             let result = self.follow(nodes, node, event);

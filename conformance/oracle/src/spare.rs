@@ -1,4 +1,4 @@
-//! Copies of a partition's state. Each event needs two, so their memory is used again.
+//! Pooled snapshots of a partition's state. Each event needs two snapshots, so their memory is reused.
 
 use std::cell::RefCell;
 use std::ops::Deref;
@@ -11,7 +11,7 @@ thread_local! {
     static SPARE: RefCell<[Option<Boxed>; 2]> = const { RefCell::new([None, None]) };
 }
 
-/// A state as it was. None only while it is dropped.
+/// A pooled snapshot of a state. `None` only during `drop`.
 pub(crate) struct Earlier(Option<Boxed>);
 
 impl Earlier {

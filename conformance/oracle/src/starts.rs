@@ -18,10 +18,11 @@ use super::partition::Why;
 pub(super) struct Starts {
     /// The log start of each broker.
     at: Vec<Offset>,
-    /// Followers (the first field) whose leader (the second) has reported that the requested offset is deleted, with
-    /// the leader's log below its start at that time.
+    /// Followers (the first field) whose leader (the second) has responded that the fetch offset is deleted, each with
+    /// the part of the leader's log that was below its log start at that time.
     told: Vec<(BrokerId, BrokerId, EpochRuns)>,
-    /// Offsets at which followers reset their logs. A log that loses everything copied since then ends there.
+    /// The offsets to which followers have reset their logs. A log that loses everything copied since the reset ends
+    /// there.
     anew: Arc<BTreeSet<Offset>>,
     /// Earlier log starts. A log that loses all its records in a power failure may start and end there again.
     earlier: Arc<BTreeSet<Offset>>,
@@ -32,14 +33,14 @@ impl Starts {
         Starts { at: vec![0; brokers], ..Starts::default() }
     }
 
-    /// Clears a place for another broker.
+    /// Clears a slot for another broker.
     pub fn assign(&mut self, broker: BrokerId) {
         self.at.resize(self.at.len().max(usize::from(broker) + 1), 0);
         self.set(broker, 0);
         self.told.retain(|(f, l, _)| *f != broker && *l != broker);
     }
 
-    /// The logs in `told`.
+    /// The logs in `out_of_range`.
     pub fn logs(&mut self) -> impl Iterator<Item = &mut EpochRuns> {
         self.told.iter_mut().map(|(.., below)| below)
     }
@@ -55,7 +56,7 @@ impl Starts {
         }
     }
 
-    /// Whether a log starts here, or did: possibly inside a batch.
+    /// Whether a log starts or once started at this offset, which may be inside a batch.
     pub fn is_one(&self, offset: Offset) -> bool {
         offset > 0 && (self.at.contains(&offset) || self.anew.contains(&offset) || self.earlier.contains(&offset))
     }
@@ -121,7 +122,7 @@ impl Starts {
         }
     }
 
-    /// Handles a response to a fetch from exactly the leader's log start, below which it knows nothing.
+    /// Handles a response to a fetch from exactly the leader's log start. The leader knows no epochs below that offset.
     pub fn responded(&mut self, state: &State<EpochRuns>, follower: BrokerId, leader: BrokerId, nth: u8) {
         let start = self.of(leader);
         let flight = state.broker(follower).and_then(|b| b.flight(leader, nth));
@@ -132,15 +133,15 @@ impl Starts {
         }
     }
 
-    /// The leader received a fetch that its follower had given up, so the response is ignored. Only if it equals the
-    /// current fetch can the response belong to either.
+    /// The leader has received a fetch that its follower had abandoned, so the follower ignores the response. If the
+    /// abandoned fetch is the `same` as the current one, the response can belong to either.
     pub fn answered_nobody(&mut self, before: &Starts, same: bool) {
         let now = std::mem::replace(&mut self.told, before.told.clone());
         self.told.extend(now.into_iter().filter(|told| same && !before.told.contains(told)));
     }
 
-    /// Handles a `fetched` event of a follower that resets its log to the leader's log start. Records below that were
-    /// committed, and the leader had them: by log matching this is equivalent to copying them.
+    /// Handles a `fetched` event of a follower that resets its log to the leader's log start. The records below that
+    /// offset were committed, and the leader had them. So by log matching, the reset is equivalent to copying them.
     pub fn begun_anew(
         &mut self,
         state: &mut State<EpochRuns>,
@@ -197,8 +198,8 @@ impl Starts {
         }
     }
 
-    /// A log without records may end at any offset where one has started: a power failure that loses the last renaming
-    /// of its file brings the older name back. Returns whether the log ends there, beyond its previous end.
+    /// An empty log may end at any offset where a log has started, because a power failure can undo the last rename of
+    /// its segment file. Returns whether the recovered log ends at such an offset, beyond its previous end.
     pub fn came_back(&mut self, state: &mut State<EpochRuns>, broker: BrokerId, log: Option<&RecoveredLog>) -> bool {
         let Some(end) = log.filter(|log| log.log_start == log.log_end && log.epochs.is_empty()).map(|log| log.log_end)
         else {
@@ -235,7 +236,8 @@ impl Starts {
             return Ok(());
         }
         let first = log.and_then(|log| log.epochs.first()).and_then(|e| Offset::try_from(e.start).ok());
-        // A replica that began in a gap of a compacted log has never had the epoch of that gap, in which it may still start.
+        // A replica that was reset into a gap of a compacted log has never seen the epoch of that gap, and its log
+        // start may still be in the gap.
         let latest_from = if self.anew.first().is_some_and(|began| *began <= start) { Offset::MAX } else { before };
         let from = first.unwrap_or(start).clamp(start, latest_from);
         let latest = state.controller().leader_epoch;
@@ -251,8 +253,8 @@ impl Starts {
         Ok(())
     }
 
-    /// A follower takes over its leader's high watermark, but never one below its own log start. A log that is
-    /// truncated below its start, after an unclean election, begins anew at its end.
+    /// A follower adopts its leader's high watermark, but never goes below its own log start. If an unclean election
+    /// truncates a log below its start, the log is reset at its new end.
     pub fn fetched(&mut self, state: &mut State<EpochRuns>, follower: BrokerId) {
         let Some(b) = state.brokers.get_mut(usize::from(follower)) else { return };
         if b.log.end() < self.of(follower) {

@@ -1,9 +1,9 @@
-//! Rules whose violation no trace can reveal.
+//! Rules whose violation the oracle cannot detect in a trace.
 
 use bellwether_trace::Rule;
 
-/// Rules whose violation a trace cannot show, or cannot attribute to the rule, each with the reason. They have no bad
-/// trace, and no path of the model drives the broker's state machines against them: the broker's tests check them.
+/// The rules whose violation a trace cannot show, or cannot attribute to the rule, each with the reason. They have no
+/// bad trace and no model-based test. The broker's own tests check them.
 pub const UNTOLD: &[(Rule, &str)] = &[
     (Rule::TruncateSameLeader, NOT_BY_NAME),
     (Rule::FetchRecordsEpoch, LATE_READS),
@@ -15,7 +15,7 @@ pub const UNTOLD: &[(Rule, &str)] = &[
     (Rule::QuorumRemovedStands, STUCK),
 ];
 
-/// Rules of liveness. A scene shows for each that the quorum is stuck without it.
+/// Liveness rules. For each, a scenario test shows that the quorum is stuck without it.
 const STUCK: &str = "A node without this rule takes no wrong step: it omits one, and the oracle does not judge time.";
 
 /// The deviation `trace.groups`.

@@ -1,4 +1,4 @@
-//! Notes how partitions are configured and written to, and counts the acknowledged records that they have lost.
+//! Records how partitions are configured and written to, and counts the acknowledged records that they have lost.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -10,7 +10,7 @@ use super::{Oracle, PartitionOracle};
 
 const ALL: i16 = -1;
 
-/// What decides the promises for a partition, and what became of its records.
+/// The facts that determine a partition's guarantees, and the records that it has lost.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct PartitionUsage {
@@ -22,20 +22,20 @@ pub struct PartitionUsage {
     pub replicas: u32,
     /// The lowest min.insync.replicas that was in effect.
     pub min_isr: u32,
-    /// Whether it has always had eligible leader replicas.
+    /// Whether the partition has always had eligible leader replicas.
     pub elr: bool,
     /// Whether unclean.leader.election.enable was ever true.
     pub unclean_allowed: bool,
-    /// Whether it has had an unclean election.
+    /// Whether the partition has had an unclean election.
     pub unclean_elected: bool,
-    /// Whether the model still promises [`Invariant::AckedAllIsDurable`] after the faults so far.
+    /// Whether the model still guarantees [`Invariant::AckedAllIsDurable`] after the faults so far.
     pub durable: bool,
     /// The values of acks that producers used.
     pub acks: BTreeSet<i16>,
     /// Whether a producer that may retry wrote without idempotence.
     pub without_idempotence: bool,
-    /// By acks, the number of acknowledged records that the leader lacks, or all replicas if there is no leader. With
-    /// acks=0, a record counts once it is appended.
+    /// By acks, the number of acknowledged records that the leader lacks. Without a leader, those that all replicas
+    /// lack. With acks=0, a record counts as acknowledged once it is appended.
     pub lost: BTreeMap<i16, u64>,
 }
 
@@ -65,7 +65,7 @@ struct Written {
 }
 
 impl Usage {
-    /// Takes an event before the oracle does, which forgets a deleted topic.
+    /// Sees an event before the oracle does, because the oracle forgets a deleted topic.
     pub fn prepare(&mut self, oracle: &Oracle, line: &Line) {
         let Event::DeleteTopic { topic, .. } = line.event else { return };
         let [first, last] = [0, i32::MAX].map(|partition| TopicPartition { topic, partition });
@@ -183,7 +183,8 @@ impl Losses {
     }
 }
 
-/// The number of records of a run that a log lacks. By log matching, those that it has come first.
+/// The number of records in `run` that a log lacks. By log matching, the log has a prefix of the run, so a binary
+/// search finds its end.
 fn missing(log: &EpochRuns, epoch: Epoch, run: &Range<Offset>) -> Offset {
     let Range { mut start, mut end } = *run;
     while start < end {

@@ -1,5 +1,5 @@
-//! Authorization of requests. [`table`] says what each API needs. [`screen`] takes out of a request what is denied,
-//! before its handler runs, and [`censor`] takes out of the response what the client may not see.
+//! Authorization of requests. [`table`] lists the permissions that each API needs. [`screen`] removes the denied parts
+//! of a request before its handler runs, and [`redact`] removes from the response what the client may not see.
 
 pub(crate) mod acls;
 mod censor;
@@ -20,19 +20,19 @@ use table::Check;
 pub(crate) struct Principal {
     /// Such as `User:alice`.
     pub(crate) text: String,
-    /// Its address, as ACLs have it.
+    /// The client's address, in the form that ACLs use.
     host: String,
     pub(crate) proof: Proof,
 }
 
-/// How a principal has shown who it is.
+/// How a principal was authenticated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Proof {
     None,
     /// A certificate, a password or a bearer token.
     Credential,
     DelegationToken,
-    /// It is part of this process, and may do everything.
+    /// The caller is part of this process, and may do everything.
     OwnProcess,
 }
 
@@ -45,7 +45,7 @@ impl Principal {
     pub(crate) fn user(name: &str, address: IpAddr, proof: Proof) -> Principal {
         let host = match address {
             IpAddr::V4(address) => address.to_string(),
-            // Java does not shorten it.
+            // Java writes all eight groups, without `::`.
             IpAddr::V6(address) => address.segments().map(|part| format!("{part:x}")).join(":"),
         };
         Principal { text: format!("User:{name}"), host, proof }
@@ -65,22 +65,23 @@ pub struct Need<'a> {
     pub principal: &'a str,
     /// The API of the request.
     pub api: ApiKey,
-    /// What it wants to do.
+    /// The requested operation.
     pub operation: Operation,
     /// The kind of the resource.
     pub kind: ResourceKind,
     /// Its name.
     pub name: &'a str,
-    /// Without it, the request fails. Otherwise its answer only shows less, or another permission will do.
+    /// Whether the request fails without the permission. If not, the response only shows less, or another permission is
+    /// enough.
     pub is_required: bool,
 }
 
-/// Sees what a node's clients need, whether or not it has an authorizer, and can take it away.
+/// Observes the permissions that a node's clients need, whether or not the node has an authorizer, and can deny them.
 pub trait Watcher: Send + Sync {
     /// Returns whether the permission is granted, given whether the node would grant it.
     fn decide(&self, need: &Need<'_>, is_allowed: bool) -> bool;
 
-    /// Whether this user's SASL sessions end, and its logins fail.
+    /// Whether this user's credentials have expired, so that the user's SASL sessions end and logins fail.
     fn has_expired(&self, user: &str) -> bool;
 }
 
@@ -116,7 +117,7 @@ impl Access {
         self.0.is_some()
     }
 
-    /// Whether the request may go on with a resource. The operation is the one in its row of the table.
+    /// Whether the request may use a resource. The operation comes from the API's row in the table.
     pub(crate) fn permits(&self, kind: ResourceKind, name: &str) -> bool {
         let Some(judge) = &self.0 else { return true };
         let mut checks = judge.row.into_iter().flatten();
@@ -126,25 +127,25 @@ impl Access {
         operation.is_some_and(|operation| judge.decide(operation, kind, name, true))
     }
 
-    /// Whether it has a permission that it needs.
+    /// Checks a permission without which the request fails.
     pub(crate) fn requires(&self, operation: Operation, kind: ResourceKind, name: &str) -> bool {
         self.0.as_ref().is_none_or(|judge| judge.decide(operation, kind, name, true))
     }
 
-    /// Whether it has a permission that it can do without.
+    /// Checks an optional permission.
     pub(crate) fn has(&self, operation: Operation, kind: ResourceKind, name: &str) -> bool {
         self.0.as_ref().is_none_or(|judge| judge.decide(operation, kind, name, false))
     }
 
-    /// Whether an ACL on the cluster makes those on single resources unnecessary. Without an authorizer there is no
-    /// such ACL, so a watcher learns the narrower need.
+    /// Whether an ACL on the cluster makes ACLs on single resources unnecessary. Without an authorizer there is no such
+    /// ACL, so a watcher sees the permissions for the single resources.
     pub(crate) fn has_for_all(&self, operation: Operation) -> bool {
         self.0.as_ref().is_none_or(|judge| {
             judge.authorizer.is_some() && judge.decide(operation, ResourceKind::Cluster, CLUSTER, false)
         })
     }
 
-    /// Whether it may act as a node.
+    /// Whether the principal may act as a node of the cluster.
     pub(crate) fn is_node(&self) -> bool {
         self.has(Operation::ClusterAction, ResourceKind::Cluster, CLUSTER)
     }
@@ -162,7 +163,7 @@ impl Judge {
         Asker { principal: &self.principal.text, host: &self.principal.host }
     }
 
-    /// Gives the watcher the last word, and logs a denial.
+    /// Lets the watcher override the decision, and logs a denial.
     fn conclude(
         &self,
         operation: Operation,

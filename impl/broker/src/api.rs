@@ -83,7 +83,7 @@ impl<T: Into<ResponseKind>> From<T> for Outcome {
     }
 }
 
-/// Answers with the value of the expression, without blocking earlier responses on the connection.
+/// Responds with the value of the expression, without blocking earlier responses on the connection.
 macro_rules! later {
     ($api:ident, $context:ident, $body:expr) => {{
         let $api = $api.clone();
@@ -237,7 +237,7 @@ impl Api {
         }
     }
 
-    /// Answers requests that need no waiting. `None`: a coordinator or the controller must answer.
+    /// Responds to requests that need no waiting. `None` if the request is for a coordinator or the controller.
     fn answer_now(self: &Arc<Self>, context: &RequestContext, body: &RequestKind) -> Option<Outcome> {
         let (version, known) = (context.version, &self.metadata);
         Some(match body {

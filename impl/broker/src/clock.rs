@@ -10,8 +10,8 @@ pub(crate) fn wall_ms() -> i64 {
     i64::try_from(time::wall().as_millis()).unwrap_or(i64::MAX)
 }
 
-/// [`wall_ms`] without a test's jumps, as clients know it. Periodic checks of their timestamps use this, or records that
-/// were written after a jump would expire at once.
+/// [`wall_ms`] without a test's jumps in time, which is the time that clients see. Periodic checks of clients'
+/// timestamps use it, because otherwise records written after a jump would expire at once.
 pub(crate) fn clients_ms() -> i64 {
     wall_ms() - time::skipped().as_millis() as i64
 }

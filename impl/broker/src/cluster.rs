@@ -45,8 +45,8 @@ impl Cluster {
         Ok(cluster)
     }
 
-    /// The id of the first node: node.id, unless the data directory has a cluster that starts with node 1, as all
-    /// clusters did before node.id applied here.
+    /// The id of the first node. It is node.id, unless the data directory has a cluster that starts with node 1.
+    /// Earlier releases always numbered a cluster's nodes from 1.
     pub fn first_id(config: &Config, nodes: usize) -> NodeId {
         let is_there = |id| {
             let dir = config.log_dir.clone().map(|dir| node_dir(dir, id, nodes));

@@ -269,7 +269,7 @@ impl Config {
     }
 
     /// Sets one configuration by its Kafka name. Accepts all of Kafka's names and values, with a warning if they have
-    /// no effect. Rejects values that promise something this broker does not do (policies, tiered storage).
+    /// no effect. Rejects values that ask for something this broker does not do (policies, tiered storage).
     pub fn set(&mut self, key: &str, value: &str) -> Result<(), ConfigError> {
         let value = &self.resolve(key, value)?;
         self.take(key, value)?;
@@ -347,12 +347,12 @@ impl Config {
         self.given.get(name).map(String::as_str).or(row.and_then(|row| row.default)).unwrap_or_default()
     }
 
-    /// The items of such a configuration that is a list.
+    /// The items of a list configuration without a field.
     pub(crate) fn list(&self, name: &str) -> impl Iterator<Item = &str> {
         keys::items(self.text(name))
     }
 
-    /// The limits of this name that single listeners have, by their names in upper case.
+    /// The values of a limit for single listeners, by the listener's name in upper case.
     pub(crate) fn by_listener(&self, name: &str) -> BTreeMap<String, u32> {
         let limit = |(key, value): (&String, &String)| {
             let (listener, _) =

@@ -1,4 +1,5 @@
-//! Nodes that fail on request. Each runs as a process on a host of its own, so the layers below need no code for faults.
+//! Nodes into which tests inject faults. Each runs as a process on its own host, so the layers below need no code for
+//! faults.
 
 mod member;
 mod others;
@@ -47,7 +48,8 @@ pub enum ControlError {
     Down(NodeId),
 }
 
-/// Nodes that fail on request. Calls that start or end nodes must not overlap, and must be awaited to their end.
+/// A cluster whose nodes can be killed, paused and cut off. Calls that start or stop nodes must not overlap, and must
+/// be awaited to their end.
 pub struct ControlledCluster {
     hosts: Arc<Hosts>,
     nodes: Vec<Arc<ControlledNode>>,
@@ -66,7 +68,7 @@ impl ControlledCluster {
     ) -> Result<ControlledCluster, ControlError> {
         let mut config = config.clone();
         config.check().map_err(StartError::from)?;
-        // A reset keeps the id, because clients refuse to follow a change.
+        // A reset keeps the cluster id, because clients refuse a cluster whose id has changed.
         config.given.entry(CLUSTER_ID).or_insert_with(new_cluster_id);
         let is_alone = config.controller && config.voters.len() <= 1 && config.bootstrap_servers.len() <= 1;
         let is_whole = nodes.is_some() || (is_alone && config.broker);
@@ -143,8 +145,8 @@ impl ControlledCluster {
         Ok(())
     }
 
-    /// Lets logs, producers, groups and transactions age by this much. The timers between nodes are not affected.
-    /// Returns when the nodes that run have removed what has expired.
+    /// Advances the time for logs, producers, groups and transactions. The timers between nodes are not affected.
+    /// Returns when the running nodes have removed what has expired.
     pub async fn jump(&self, by: Duration) {
         self.hosts.skip(u64::try_from(by.as_millis()).unwrap_or(u64::MAX));
         for node in &self.nodes {

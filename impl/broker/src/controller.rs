@@ -48,7 +48,7 @@ pub(crate) struct ControllerNode {
     active: watch::Sender<Option<Active>>,
     /// The brokers that fetch from this node.
     observers: Mutex<Observers>,
-    /// This node's broker need not wait for the session of its previous process.
+    /// Whether this node's broker may register without waiting for the session of its previous process to expire.
     quick_restart: bool,
 }
 
@@ -102,7 +102,8 @@ impl ControllerNode {
         tracing::warn!(node = self.node, reason, "this controller has no metadata log and finds no leader");
     }
 
-    /// The active controller, if it is this node. A new leader is waited for until it has replayed its log.
+    /// The active controller, if it is on this node. If this node has just been elected, waits until it has replayed
+    /// its log.
     async fn active(&self) -> Option<Active> {
         let epoch = self.quorum.look(Quorum::leading)??;
         let mut active = self.active.subscribe();

@@ -80,7 +80,8 @@ where
         Host { metadata, topic, machine: Box::new(machine), shards: RwLock::new(BTreeMap::new()) }
     }
 
-    /// Starts or stops a partition's machine if its leadership has changed. Returns the one that it has started.
+    /// Starts or stops a partition's machine if its leadership has changed. Returns the machine that it has started, if
+    /// any.
     fn update_leadership(&self, replica: &Arc<Replica>) -> Option<Arc<Shard<M, Led>>> {
         if *replica.topic != *self.topic.name() {
             return None;

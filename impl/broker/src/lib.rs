@@ -33,6 +33,8 @@ mod control;
 mod controller;
 mod error;
 mod host;
+#[doc(hidden)]
+pub mod launch;
 mod metadata;
 mod net;
 mod node;
@@ -62,5 +64,5 @@ pub use sink::TraceSink;
 
 /// A random unique id.
 pub fn random_id() -> String {
-    bellwether_env::chance::uuid().to_string()
+    bellwether_env::random::uuid().to_string()
 }

@@ -128,7 +128,8 @@ impl Metadata {
         }
     }
 
-    /// Why a request may not use the topic with this id. Its replicas may be gone from the image, but still be here.
+    /// Why a request may not use the topic with this id. The topic may be gone from the image while its replicas are
+    /// still here.
     pub(crate) fn denial_by_id(&self, access: &Access, id: TopicId) -> Option<ResponseError> {
         match self.image.read().topic(id) {
             Some(topic) if access.permits(ResourceKind::Topic, &topic.name) => None,
@@ -161,7 +162,7 @@ impl Metadata {
     }
 }
 
-/// Retries to create replicas that could not be created when the metadata assigned them.
+/// Retries the creation of replicas that failed when the metadata assigned them.
 async fn create_missing(metadata: Arc<Metadata>) {
     let mut interval = time::interval(Duration::from_millis((metadata.runtime.config.replica_lag_ms / 2).max(1)));
     interval.set_missed_tick_behavior(time::MissedTickBehavior::Delay);

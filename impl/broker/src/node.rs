@@ -34,7 +34,7 @@ use crate::sink::TraceSink;
 /// Timeout for the controller to complete a broker's controlled shutdown.
 const SHUTDOWN_PATIENCE: Duration = Duration::from_millis(1500);
 
-/// What differs for a node that a test controls.
+/// The hooks of a node that a test controls.
 #[derive(Default)]
 pub(crate) struct UnderTest {
     pub(crate) tap: Option<Arc<dyn Tap>>,
@@ -46,7 +46,7 @@ pub(crate) struct UnderTest {
 pub struct Node {
     id: NodeId,
     address: HostPort,
-    /// The name of the listener at that address.
+    /// The name of the listener at `address`.
     listener: Arc<str>,
     voter: Option<Voter>,
     broker: Option<Arc<Api>>,
@@ -66,7 +66,8 @@ impl Node {
         Node::start_on(OpenListeners::of_node(&config).await?, config, sink, UnderTest::default()).await
     }
 
-    /// Starts a node on open listeners. Without the box, each crate that starts one would compile the whole server again.
+    /// Starts a node on open listeners. The future is boxed, or each crate that starts a node would compile the whole
+    /// server again.
     pub(crate) fn start_on(
         listeners: OpenListeners,
         config: Config,
@@ -105,7 +106,7 @@ impl Node {
         if let Some(recovered) = &mut recovered {
             recovered.take_part(&config, &store, clean || !logs.is_empty())?;
         }
-        // The node's first event.
+        // `start` must be the node's first event, so record it before any part of the node runs.
         sink.record(id, [Event::Start { logs, clean }]);
         let controller = match recovered {
             Some(recovered) => {
@@ -193,7 +194,7 @@ impl Node {
         self.broker.as_ref().map_or(0, |api| api.metadata.image.read().brokers().len())
     }
 
-    /// The committed metadata, as its broker has it, or else its controller.
+    /// The committed metadata: the broker's image, or else the controller's.
     pub(crate) fn image(&self) -> Option<&RwLock<MetadataImage>> {
         let of_broker = self.broker.as_ref().map(|api| &api.metadata.image);
         of_broker.or(self.controller.as_ref().map(|controller| &controller.image))

@@ -1,4 +1,8 @@
-//! A controller's part of the quorum: the core's machine and the metadata folder under one lock, and their tasks.
+//! A controller's part of the quorum: the core's state machine and the metadata folder under one lock, and their tasks.
+//!
+//! A step and its effects run under that lock, so the machine and the files agree between steps. While the election
+//! state is not on disk, the machine is not accessible at all, so no message can depend on a vote that a crash would
+//! forget.
 
 mod calls;
 mod folder;
@@ -15,7 +19,7 @@ use std::time::Duration;
 use bellwether_core::{LogFetch, Millis, Quorum, QuorumCall, QuorumEffect, QuorumResponse, Snapshot};
 use bellwether_env::{task, time};
 use bellwether_log::{FlushJob, Leftovers, LogError};
-use bellwether_sync::{Bell, Bells};
+use bellwether_sync::{Notifier, Notifiers};
 use bellwether_trace::{Election, QuorumRole};
 use bellwether_wire::{Batch, ResponseError, batch};
 use parking_lot::Mutex;
@@ -56,7 +60,7 @@ struct State {
     machine: Quorum,
     folder: Folder,
     /// Rung together with `changes`.
-    bells: Bells<()>,
+    notifiers: Notifiers<()>,
     /// When the timer task wakes up.
     wakes: Millis,
 }
@@ -76,7 +80,7 @@ impl QuorumNode {
         let node = Arc::new(QuorumNode {
             runtime,
             store,
-            state: Mutex::new(Some(State { machine, folder, bells: Bells::default(), wakes: 0 })),
+            state: Mutex::new(Some(State { machine, folder, notifiers: Notifiers::default(), wakes: 0 })),
             changes: watch::Sender::new(None),
             sooner: Notify::new(),
             unsynced: Notify::new(),
@@ -88,7 +92,8 @@ impl QuorumNode {
         node
     }
 
-    /// Looks at the machine. `None` if it has stopped, or if nothing may leave the node before its election is stored.
+    /// Inspects the machine. `None` if it has stopped, or while its election state is not stored yet, because nothing
+    /// may leave the node until then.
     pub(crate) fn look<T>(&self, look: impl FnOnce(&Quorum) -> T) -> Option<T> {
         self.with(|state| look(&state.machine))
     }
@@ -122,7 +127,7 @@ impl QuorumNode {
         }
     }
 
-    /// Carries out effects, and those that follow from them. Returns whether the disk took everything.
+    /// Carries out effects, and the effects that follow from them. Returns whether all writes succeeded.
     fn settle(&self, State { machine, folder, .. }: &mut State, mut fx: Effects) -> Result<bool, String> {
         let (now, mut written) = (|| self.runtime.clock.now(), true);
         loop {
@@ -162,7 +167,7 @@ impl QuorumNode {
             self.sooner.notify_one();
         }
         if self.changes.send_if_modified(|known| std::mem::replace(known, summary) != summary) {
-            state.bells.ring();
+            state.notifiers.notify();
         }
         calls
     }
@@ -198,7 +203,8 @@ impl QuorumNode {
         }
     }
 
-    /// Reports the outcome of a flush. After a failure it is unknown what the disk has, and a second try may not say.
+    /// Reports the outcome of a flush. After a failure the disk's contents are unknown, and a second flush may succeed
+    /// without having written them.
     fn finish(self: &Arc<Self>, job: &FlushJob, outcome: Result<(), LogError>) -> Result<(), LogError> {
         match &outcome {
             Ok(()) => {
@@ -225,9 +231,9 @@ impl QuorumNode {
         }
     }
 
-    /// Has the bell rung once, at the next change.
-    pub(crate) fn ring_next(&self, bell: &Arc<Bell>) {
-        self.with(|state| state.bells.add((), bell));
+    /// Registers a notifier for the next change.
+    pub(crate) fn notify_next(&self, notifier: &Arc<Notifier>) {
+        self.with(|state| state.notifiers.add((), notifier));
     }
 
     /// The response to a fetch, and the committed part of the log.
@@ -254,8 +260,8 @@ impl QuorumNode {
         }
     }
 
-    /// Writes a snapshot, and deletes the records that retention does not keep beside it. The quorum goes on while this
-    /// waits for the disk.
+    /// Writes a snapshot, and deletes the records before it that retention does not keep. The quorum continues while
+    /// this waits for the disk.
     pub(crate) fn keep(self: &Arc<Self>, snapshot: &Snapshot) -> anyhow::Result<()> {
         if self.step(|machine, _, fx| machine.snapshot_taken(snapshot.clone(), fx)) != Some(true) {
             return Ok(());
@@ -313,8 +319,8 @@ impl QuorumNode {
     }
 
     fn take(&self, state: &mut Option<State>) -> Option<Folder> {
-        let State { folder, mut bells, .. } = state.take()?;
-        bells.ring();
+        let State { folder, mut notifiers, .. } = state.take()?;
+        notifiers.notify();
         self.changes.send_replace(None);
         Some(folder)
     }

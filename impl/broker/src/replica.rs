@@ -1,4 +1,12 @@
-//! The replicas of this broker. One lock guards a partition's state machine, its log and the requests that wait for it.
+//! The replicas of this broker.
+//!
+//! One lock guards a partition's state machine, its log and the requests that wait for it. Each method takes the lock,
+//! runs one step of the machine, and carries out the step's [`effects`] before it releases the lock. So no other thread
+//! sees a state that the log or the trace does not have yet.
+//!
+//! Slow work runs outside the lock: background [`flush`]es, [`compact`]ion and the removal of files. Work for other
+//! layers, such as a request to the controller, goes into the [`outbox`], so a replica never calls up while it holds
+//! the lock.
 
 mod acks;
 mod cleaner;
@@ -30,9 +38,9 @@ use std::time::Duration;
 use bellwether_core::{
     AcceptedIsr, CompactionPolicy, Effects, Millis, Partition, PartitionDelta, Permit, Produced, Retention, Token,
 };
-use bellwether_env::{chance, task};
+use bellwether_env::{random, task};
 use bellwether_log::Log;
-use bellwether_sync::Bells;
+use bellwether_sync::Notifiers;
 use bellwether_trace::{EpochStart, ErrorCode, NodeId, RecoveredLog, TopicPartition};
 use bellwether_wire::{Batch, ResponseError};
 use parking_lot::{Mutex, MutexGuard};
@@ -71,7 +79,7 @@ pub(crate) struct Replica {
     settings: Mutex<Arc<TopicSettings>>,
     /// The log is being cleaned.
     cleaning: AtomicBool,
-    /// Number of truncations and closes. A cleaning that sees this change may stop.
+    /// The number of truncations and closes. A cleaner run stops when it sees this number change.
     cuts: AtomicU64,
     inner: Mutex<Inner>,
 }
@@ -79,7 +87,7 @@ pub(crate) struct Replica {
 struct Inner {
     partition: Partition,
     log: Log,
-    /// Only for a log in memory.
+    /// The log's share of the memory limit, if the log is in memory.
     claim: Option<Claim>,
     flush: Flush,
     retention: Retention,
@@ -98,28 +106,28 @@ struct Inner {
     ticking: bool,
     /// A flush was requested and has not finished.
     flushing: bool,
-    /// The error that answers every request: an append, a truncation or a deletion failed and nothing is served until
-    /// the next start, or the partition has moved to other brokers.
+    /// Once the replica is closed, the error for every request. Either the log has failed, and nothing is served until
+    /// the next start, or the partition was deleted or has moved to other brokers.
     closed: Option<ResponseError>,
     /// The checkpointed offsets of a closed log.
     at_close: Option<(i64, Option<i64>)>,
     /// Follower fetches that wait for the log to grow.
     followers: WaitingFetches,
     /// Consumer fetches that wait for the high watermark to advance.
-    consumers: Bells<NodeId>,
+    consumers: Notifiers<NodeId>,
     /// DeleteRecords requests that wait for the low watermark to advance.
-    deletions: Bells<NodeId>,
+    deletions: Notifiers<NodeId>,
     waiting: BTreeMap<Token, (Arc<ProduceCall>, usize)>,
     fx: Effects,
 }
 
-/// Consumers' bells need no id.
+/// The name of all consumers' notifiers. They are never notified individually.
 const CONSUMER: NodeId = -1;
 
 static TOKENS: AtomicU64 = AtomicU64::new(1);
 
 fn random() -> u128 {
-    chance::uuid().as_u128()
+    random::uuid().as_u128()
 }
 
 /// Returns a unique id for a waiting request.
@@ -162,8 +170,8 @@ impl Replica {
             closed: None,
             at_close: None,
             followers: WaitingFetches::new(tp),
-            consumers: Bells::default(),
-            deletions: Bells::default(),
+            consumers: Notifiers::default(),
+            deletions: Notifiers::default(),
             waiting: BTreeMap::new(),
             fx: Effects::default(),
         };
@@ -197,7 +205,8 @@ impl Replica {
     pub(crate) fn apply(self: &Arc<Self>, now: Millis, delta: &PartitionDelta) -> bool {
         let inner = &mut *self.lock();
         if let Some(closed) = inner.closed {
-            // Either the report has not reached the controller, or there was no other broker to elect.
+            // The log has failed, but this broker is still the leader. Either the report has not reached the
+            // controller, or there was no other broker to elect. Report it again.
             if closed == ResponseError::KafkaStorageError
                 && delta.state.leader == Some(self.runtime.node())
                 && inner.at_close.is_none()
@@ -226,7 +235,8 @@ impl Replica {
         done
     }
 
-    /// Appends a producer's batch, already validated for the topic. `None`: the outcome goes to `slot` of `call` later.
+    /// Appends a producer's batch, already validated for the topic. Returns `None` if the batch waits for replication:
+    /// its outcome then goes to `slot` of `call`.
     pub(crate) fn produce(
         self: &Arc<Self>,
         now: Millis,
@@ -250,7 +260,7 @@ impl Replica {
         };
         let waiting = matches!(&produced, Ok(p) if p.waiting);
         if waiting && let Ok(produced) = &produced {
-            // Before the effects, which may include the answer.
+            // Register the request before carrying out the effects, which may already acknowledge it.
             call.expect(slot, Open { token, replica: self.clone(), placed: placed(produced) });
             inner.waiting.insert(token, (call.clone(), slot));
         }
@@ -287,7 +297,7 @@ impl Replica {
         if inner.closed.is_none() {
             inner.partition.on_isr_answer(now, outcome, &mut inner.fx);
             let _ = self.carry_out(inner, &[]);
-            // The next follower may join.
+            // With no proposal in flight, the next follower may join the ISR.
             inner.followers.flag();
         }
     }
@@ -311,18 +321,18 @@ impl Replica {
         question(&inner.partition, &inner.log)
     }
 
-    /// Takes the lock, to change the replica.
+    /// Takes the lock in order to change the replica, and marks the checkpoints as outdated.
     fn lock(&self) -> MutexGuard<'_, Inner> {
         let inner = self.lock_to_look();
-        // Reading first keeps busy threads from competing for the flag.
+        // Read the flag before writing it, so that busy threads do not contend for its cache line.
         if !self.outbox.touched.load(Ordering::SeqCst) {
             self.outbox.touched.store(true, Ordering::SeqCst);
         }
         inner
     }
 
-    /// Takes the lock, for something that changes no checkpoint. A flush may hold it for long, so a waiting task lets
-    /// others use the thread.
+    /// Takes the lock for something that changes no checkpoint. A flush may hold the lock for long, so after 1 ms the
+    /// waiting task hands its thread's other tasks to another thread.
     fn lock_to_look(&self) -> MutexGuard<'_, Inner> {
         let soon = self.inner.try_lock_for(Duration::from_millis(1));
         soon.unwrap_or_else(|| task::block_in_place(|| self.inner.lock()))

@@ -1,4 +1,4 @@
-//! Replication: fetches from leaders, answers followers, and keeps the ISR up to date with the controller.
+//! Replication: fetches from leaders, serves followers, and keeps the ISR up to date with the controller.
 
 mod fetcher;
 mod followers;

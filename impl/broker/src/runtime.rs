@@ -22,13 +22,13 @@ pub(crate) struct Runtime {
     configured: watch::Sender<Arc<Config>>,
     pub(crate) clock: Clock,
     pub(crate) sink: Arc<TraceSink>,
-    /// A node's broker and its controller share it.
+    /// Shared by a node's broker and its controller.
     pub(crate) security: Arc<Security>,
     first_producer_id: AtomicI64,
     /// Limits concurrent long-running work.
     long_running: Arc<Semaphore>,
     tasks: Mutex<JoinSet<()>>,
-    /// Held while the stores are read. A reload with an earlier configuration must not end after a later one.
+    /// Held while the stores are read, so that a reload with an earlier configuration cannot finish after a later one.
     reloading: Mutex<()>,
 }
 
@@ -57,7 +57,7 @@ impl Runtime {
         self.config.node_id
     }
 
-    /// Counts producer ids from this one, not from 0. All brokers of the cluster must do the same.
+    /// Makes producer ids start at `first` instead of 0. All brokers of the cluster must do the same.
     pub(crate) fn count_producer_ids_from(&self, first: i64) {
         self.first_producer_id.store(first, Ordering::Relaxed);
     }
@@ -95,8 +95,8 @@ impl Runtime {
         self.sink.record(self.config.node_id, events);
     }
 
-    /// Panics if `broken` names an invariant. Only debug builds and simulated nodes check, and only while every rule
-    /// is on: a mutant is there to break them.
+    /// Panics if `broken` names an invariant. Only debug builds and simulated nodes check, and only while every rule is
+    /// on, because a mutant is meant to violate invariants.
     pub(crate) fn assert_invariants(&self, broken: impl FnOnce() -> Option<&'static str>) {
         if (cfg!(debug_assertions) || World::is_here()) && self.config.rules == Rules::all() {
             let broken = broken();
@@ -116,7 +116,7 @@ impl Runtime {
     pub(crate) async fn run_blocking<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Option<T> {
         let permit = self.long_running.clone().acquire_owned().await.ok()?;
         let work = move || {
-            // The work continues, and counts, even if the client disconnects.
+            // The work continues, and keeps its permit, even if the client disconnects.
             let _permit = permit;
             work()
         };

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_core::Authorizer;
-use bellwether_env::chance;
+use bellwether_env::random;
 use bellwether_env::time::{self, Instant};
 use bellwether_security::jaas::{self, LoginModule, Sections};
 use bellwether_security::{ClientSecurity, Protocol, SecurityError, Settings};
@@ -36,7 +36,7 @@ pub(crate) enum Callee {
 /// The default has only PLAINTEXT, and no authorizer.
 #[derive(Default)]
 pub(crate) struct Security {
-    /// By name, those that are not PLAINTEXT.
+    /// The listeners that are not PLAINTEXT, by name.
     listeners: BTreeMap<String, Arc<ListenerSecurity>>,
     to_brokers: RwLock<ClientSecurity>,
     to_controllers: RwLock<ClientSecurity>,
@@ -67,8 +67,8 @@ impl Security {
         Ok(Security { to_brokers: to_brokers.into(), to_controllers: to_controllers.into(), ..security })
     }
 
-    /// Whether the controller has a listener that the user has not configured, and that would be a way around those
-    /// that the user has. Only the nodes of this process can log in there.
+    /// Whether the controller has a listener that the user has not configured, and that would bypass the security of
+    /// the configured ones. Only the nodes of this process can then log in there.
     fn guards_own_controller(&self, config: &Config) -> bool {
         let is_named =
             ["controller.listener.names", "controller.quorum.voters"].map(|name| config.given.contains_key(name));
@@ -123,7 +123,7 @@ impl Security {
         Ok(())
     }
 
-    /// Logs why nodes cannot work together. Without this, a node would only never become ready.
+    /// Logs why nodes cannot connect to each other. Without the warning, a node would silently never become ready.
     pub(crate) fn warn_of_peer(&self, why: std::fmt::Arguments<'_>) {
         let mut warned = self.warned.lock();
         if warned.is_none_or(|last| last.elapsed() >= WARN_EVERY) {
@@ -152,7 +152,7 @@ fn authorizer(config: &Config) -> Option<Authorizer> {
 
 /// The JAAS entry for both sides of [`Security::guards_own_controller`].
 fn process_login() -> Result<Vec<LoginModule>, ConfigError> {
-    let secret = chance::process_secret();
+    let secret = random::process_secret();
     jaas::inline("", &format!("PlainLoginModule required username=node password=\"{secret}\" user_node=\"{secret}\";"))
         .map_err(invalid)
 }

@@ -12,8 +12,8 @@ use parking_lot::Mutex;
 
 /// The trace of one process, shared by its nodes: off, in memory (for tests), an NDJSON file, or a function.
 ///
-/// Events are passed to the operating system (not synced) before [`TraceSink::record`] returns. So nothing that a step
-/// sends afterwards can be seen without them, even after SIGKILL.
+/// Events are passed to the operating system (not synced) before [`TraceSink::record`] returns. So even after SIGKILL,
+/// the trace has the events of every step whose messages anyone has seen.
 #[derive(Debug)]
 pub struct TraceSink {
     clock: Lamport,
@@ -123,7 +123,7 @@ impl TraceSink {
         }
     }
 
-    /// Where leaders have failed to append. Their producers were told so, whatever the events say.
+    /// Where leaders have failed to append. The producers got an error, whatever the events say.
     pub fn unwritten(&self) -> Vec<(TopicPartition, LogEnd)> {
         self.out.as_ref().map(|out| out.lock().unwritten.clone()).unwrap_or_default()
     }

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use bellwether_core::{Controller, ControllerConfig, CreateTopic, Decision, Endpoint, Heartbeat, Registration, Rules};
-use bellwether_env::chance;
+use bellwether_env::random;
 use bellwether_trace::{NodeId, TopicId, TopicPartition};
 use bellwether_wire::{Batch, batch};
 use bytes::Bytes;
@@ -62,7 +62,7 @@ impl TestBroker {
 
     /// Creates a topic with one partition, led by the first replica.
     pub(crate) fn create(&mut self, topic: &str, replicas: &[NodeId]) -> TopicPartition {
-        let id = TopicId(chance::uuid().as_u128());
+        let id = TopicId(random::uuid().as_u128());
         let topic = CreateTopic {
             name: topic.to_owned(),
             id,

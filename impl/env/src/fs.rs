@@ -113,7 +113,7 @@ impl OpenOptions {
         self.write || self.append
     }
 
-    /// Refuses what `std` refuses by itself.
+    /// Rejects the combinations of options that `std` rejects.
     fn check(&self) -> io::Result<()> {
         let makes = self.truncate || self.create || self.create_new;
         let is_wrong = match (self.write, self.append) {
@@ -182,7 +182,7 @@ impl File {
         }
     }
 
-    /// Writes all of it at a position.
+    /// Writes the whole buffer at a position.
     pub fn write_all_at(&self, mut from: &[u8], mut at: u64) -> io::Result<()> {
         self.before_write()?;
         match &self.0 {
@@ -435,8 +435,8 @@ pub fn read(path: impl AsRef<Path>) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// Reads up to `limit` bytes of a file that configures a node. It is the machine's own even if the node's disk is in
-/// memory, and no fault reaches it.
+/// Reads up to `limit` bytes of a file that configures a node. The file is read from the real disk even if the node's
+/// disk is in memory, and injected faults do not apply to it.
 #[doc(hidden)]
 pub fn read_configuration(path: &Path, limit: u64) -> io::Result<Vec<u8>> {
     if sim::World::is_here() {

@@ -1,4 +1,4 @@
-//! Hosts within this program, for nodes that real clients use and that fail on request.
+//! Hosts within this program, for nodes that real clients use and into which tests inject faults.
 //!
 //! A [`Process`] on a [`Host`] has its own threads, so it can be paused or killed as a whole. Its clock and sockets are
 //! real, and its disk is real or in memory. On those threads, the crate's other modules apply the host's faults.

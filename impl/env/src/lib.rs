@@ -7,14 +7,18 @@
 //! **Architecture Invariant:** no other crate of the broker reads a clock, opens a socket or a file, starts a task or a
 //! thread, or draws a random number. Their `clippy.toml` files enforce this.
 
-pub mod chance;
 pub mod fs;
 pub mod hosted;
 pub mod memory;
 pub mod net;
 #[doc(hidden)]
 pub mod process;
+pub mod random;
+mod released;
 pub mod sim;
 pub mod spare;
 pub mod task;
 pub mod time;
+
+#[doc(hidden)]
+pub use released::chance;

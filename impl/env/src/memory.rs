@@ -18,7 +18,7 @@ use crate::spare::with_spare_fd;
 
 static HELD: AtomicU64 = AtomicU64::new(0);
 
-/// The limits of this process in bytes, where the system has one and tells it.
+/// The memory limits of this process in bytes, each if the system has such a limit and reports it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Capacity {
@@ -42,7 +42,7 @@ pub fn capacity() -> Option<Capacity> {
     (!World::is_here()).then(|| *CAPACITY.get_or_init(look))
 }
 
-/// The bytes of this process that are in memory now. Only Linux tells.
+/// The resident memory of this process in bytes. `None` except on Linux.
 #[doc(hidden)]
 pub fn resident() -> Option<u64> {
     bytes_of("VmRSS:", &std::fs::read_to_string("/proc/self/status").ok()?)
@@ -110,7 +110,7 @@ impl Default for Held {
 }
 
 impl Held {
-    /// For the bytes of a disk. A simulated one stands for a real one, so its bytes do not count.
+    /// A counter for the bytes of a disk in memory. A simulated disk stands for a real one, so its bytes do not count.
     pub(crate) fn of_disk() -> Held {
         Held { bytes: 0, count: if World::is_here() { Count::None } else { Count::Process } }
     }

@@ -2,7 +2,7 @@
 
 use std::future::poll_fn;
 use std::io::{self, IoSlice};
-use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, ToSocketAddrs as _, UdpSocket};
 use std::pin::{Pin, pin};
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
@@ -63,6 +63,25 @@ pub async fn lookup_host(name: &str) -> io::Result<Vec<IpAddr>> {
     }
 }
 
+/// Like [`lookup_host`], for callers that have no runtime yet.
+#[doc(hidden)]
+pub fn lookup_host_blocking(name: &str) -> io::Result<Vec<IpAddr>> {
+    match World::is_here() {
+        true => sim::look_up(name).map(|address| vec![address]),
+        false => Ok((name, 0).to_socket_addrs()?.map(|address| address.ip()).collect()),
+    }
+}
+
+/// Whether an address belongs to this machine.
+#[doc(hidden)]
+pub fn is_local(address: IpAddr) -> bool {
+    match World::is_here() {
+        true => sim::look_up(&sim::process().host.name()).is_ok_and(|own| own == address),
+        // Only an address of this machine can be bound.
+        false => UdpSocket::bind((address, 0)).is_ok(),
+    }
+}
+
 /// This machine's full name, or its address if it has none (`InetAddress.getLocalHost`, `getCanonicalHostName`).
 pub fn canonical_host_name() -> io::Result<String> {
     if World::is_here() {
@@ -115,7 +134,7 @@ impl TcpListener {
         }
     }
 
-    /// Accepts the next connection. If there is no file descriptor for it, it is closed, and that is an error.
+    /// Accepts the next connection. If there is no file descriptor for it, closes the connection and returns an error.
     pub fn poll_accept(&self, context: &mut Context<'_>) -> Poll<io::Result<(TcpStream, SocketAddr)>> {
         match &self.0 {
             Listening::Real(socket) => {
@@ -142,8 +161,9 @@ pub fn poll_accept(
     }
 }
 
-/// Closes the next connection with the help of the spare descriptor. Left in the backlog, its client would wait for an
-/// answer until it times out. Pending if there is none: the system reports the lack of descriptors even then.
+/// Accepts and closes the next connection, using the spare descriptor. If the connection stayed in the backlog, its
+/// client would wait until it times out. Returns `Pending` if no connection is waiting, because the system reports the
+/// lack of descriptors even then.
 fn turn_away(socket: &tokio::net::TcpListener, context: &Context<'_>) -> Poll<()> {
     let closed =
         spare::with_spare_fd(|| match opening(|| socket.poll_accept(&mut Context::from_waker(context.waker()))) {
@@ -233,7 +253,7 @@ impl AsyncRead for OwnedReadHalf {
 }
 
 impl OwnedWriteHalf {
-    /// Sends the beginning of a region, and takes that off it.
+    /// Sends the beginning of a region, and advances the region past the bytes sent.
     #[doc(hidden)]
     pub async fn send(&mut self, region: &mut Region) -> io::Result<()> {
         let Writing::Real(write, link) = &self.0 else { return Err(io::ErrorKind::Unsupported.into()) };

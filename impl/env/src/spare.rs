@@ -1,5 +1,6 @@
-//! A spare file descriptor. When the process has no other left, short operations use this one: an index lookup, a
-//! checkpoint, an fsync. Otherwise a healthy log would have to be taken offline. Files in memory need no descriptors.
+//! A spare file descriptor. When the process has run out of descriptors, short operations borrow the spare: an index
+//! lookup, a checkpoint, an fsync. Otherwise a healthy log would have to go offline. Files in memory need no
+//! descriptors.
 
 use std::cell::Cell;
 use std::fs::File;
@@ -13,11 +14,11 @@ use rustix::process::{Resource, getrlimit};
 use crate::sim;
 
 const PLACEHOLDER: &str = "/dev/null";
-/// How many descriptors logs leave free, unless that is more than an eighth of them.
+/// How many descriptors logs leave free for connections, but at most an eighth of the limit.
 const FOR_CONNECTIONS: u64 = 64;
 
-/// Locked for writing while the spare is lent, and for reading while any other descriptor is opened, because the system
-/// gives a free one to whichever thread asks first.
+/// Locked for writing while the spare is lent, and for reading while any other descriptor is opened. Without the lock,
+/// another thread could take the descriptor that was just freed for the borrower.
 static SPARE: RwLock<Option<File>> = RwLock::new(None);
 
 thread_local! {
@@ -38,8 +39,8 @@ pub(crate) fn reserve() {
     }
 }
 
-/// Runs `what`, and once more with the spare descriptor if there was no other. `what` must have at most one file open
-/// at a time, close it, and be safe to repeat.
+/// Runs `what`. If it fails for lack of descriptors, runs it again with the spare one. `what` must have at most one
+/// file open at a time, must close it, and must be safe to repeat.
 pub fn with_spare_fd<T>(what: impl Fn() -> io::Result<T>) -> io::Result<T> {
     match what() {
         Err(error) if is_exhausted(&error) => {
@@ -60,8 +61,8 @@ pub fn is_exhausted(error: &io::Error) -> bool {
     matches!(Errno::from_io_error(error), Some(Errno::MFILE | Errno::NFILE))
 }
 
-/// Fails with EMFILE if only the last few descriptors are left. Logs leave these to connections: without one, no client
-/// could delete a topic.
+/// Fails with EMFILE if only the last few descriptors are left. Logs leave those to connections, because without a
+/// connection no client could delete a topic to free some.
 pub fn check_room() -> io::Result<()> {
     if sim::disk().is_some() {
         return Ok(());

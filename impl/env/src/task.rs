@@ -103,7 +103,7 @@ pub fn spawn_blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'stat
     })
 }
 
-/// [`spawn_blocking`] for work that only waits for the disk. It needs no thread if the disk answers at once.
+/// [`spawn_blocking`] for work that only waits for the disk. A disk in memory without a delay needs no thread.
 pub async fn wait_for_disk<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, Ended> {
     if with_life(|life| life.host.disk().is_instant()) == Some(true) { Ok(work()) } else { spawn_blocking(work).await }
 }
@@ -119,7 +119,7 @@ pub fn block_in_place<T>(work: impl FnOnce() -> T) -> T {
 
 /// How many threads can run in parallel.
 pub fn parallelism() -> usize {
-    // Asking reads several files, and each node of a process needs the answer.
+    // The query reads several files, and each node of a process needs the result.
     static REAL: LazyLock<usize> = LazyLock::new(|| std::thread::available_parallelism().map_or(1, usize::from));
     if World::is_here() { 1 } else { *REAL }
 }

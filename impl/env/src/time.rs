@@ -18,7 +18,7 @@ pub fn wall() -> Duration {
     World::with(World::wall).unwrap_or_else(|| stamp() + skipped())
 }
 
-/// The wall-clock time for traces, which are merged by it. No fault makes it jump.
+/// The wall-clock time for trace events, by which the files of a run are merged. No fault makes it jump.
 pub fn stamp() -> Duration {
     World::with(World::true_wall).unwrap_or_else(|| SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default())
 }

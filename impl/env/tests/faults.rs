@@ -65,7 +65,7 @@ fn a_full_disk_accepts_a_partial_write_and_more_after_files_are_removed() {
         log.reserve(0, 50).expect("there is room");
         world.fill_disk(HOST, 10);
         assert_eq!(world.inside(HOST, || fs::volume("/").expect("known").available), 10);
-        // Writing into reserved space takes no more.
+        // Writing into reserved space takes no further space.
         log.write_all(&[1; 50]).expect("written");
         assert_eq!(log.write(&[2; 100]).expect("half"), 10);
         assert_eq!(log.write(&[2; 100]).map_err(|error| error.kind()), Err(ErrorKind::StorageFull));

@@ -5,7 +5,7 @@ use std::io::{IoSlice, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
 use bellwether_env::fs::{self, File, OpenOptions};
-use bellwether_env::sim::{Chance, Latency, World};
+use bellwether_env::sim::{Latency, Rng, World};
 
 const STEPS: usize = 300;
 const SEEDS: u64 = 25;
@@ -15,16 +15,16 @@ const NAMES: [&str; 10] = ["a", "b", "d", "d/a", "d/b", "d/e", "d/e/a", "a/b", "
 
 struct Steps {
     root: PathBuf,
-    chance: Chance,
+    rng: Rng,
     open: Vec<File>,
     /// What each operation returned.
     said: String,
 }
 
-fn options(chance: &mut Chance) -> OpenOptions {
+fn options(rng: &mut Rng) -> OpenOptions {
     let mut options = OpenOptions::new();
     // Mostly valid options.
-    let mut often = |n| chance.below(n) > 0;
+    let mut often = |n| rng.below(n) > 0;
     options.read(often(4)).write(often(3)).create(often(3));
     options.append(!often(4)).truncate(!often(6)).create_new(!often(8));
     options
@@ -37,18 +37,18 @@ impl Steps {
     }
 
     fn path(&mut self) -> PathBuf {
-        self.root.join(NAMES[self.chance.below(NAMES.len() as u64) as usize])
+        self.root.join(NAMES[self.rng.below(NAMES.len() as u64) as usize])
     }
 
     fn bytes(&mut self) -> Vec<u8> {
-        let fill = self.chance.next() as u8;
-        vec![fill; self.chance.below(2000) as usize]
+        let fill = self.rng.next() as u8;
+        vec![fill; self.rng.below(2000) as usize]
     }
 
     fn step(&mut self) {
-        let (path, at) = (self.path(), self.chance.below(3000));
+        let (path, at) = (self.path(), self.rng.below(3000));
         let short = path.strip_prefix(&self.root).expect("below the root").display().to_string();
-        match self.chance.below(16) {
+        match self.rng.below(16) {
             0 => {
                 let other = self.path();
                 self.say(&format!("rename {short} to {other:?}").replace(&*self.root.to_string_lossy(), ""), {
@@ -56,7 +56,7 @@ impl Steps {
                 });
             }
             1 => self.say(&format!("remove_file {short}"), fs::remove_file(path)),
-            2 if self.chance.below(3) == 0 => self.say(&format!("remove_dir_all {short}"), fs::remove_dir_all(path)),
+            2 if self.rng.below(3) == 0 => self.say(&format!("remove_dir_all {short}"), fs::remove_dir_all(path)),
             3 => self.say(&format!("create_dir {short}"), fs::create_dir(path)),
             4 => self.say(&format!("create_dir_all {short}"), fs::create_dir_all(path)),
             5 => {
@@ -82,7 +82,7 @@ impl Steps {
                 self.say(&format!("read_dir {short}"), names);
             }
             9 | 10 => {
-                let options = options(&mut self.chance);
+                let options = options(&mut self.rng);
                 let opened = options.open(path);
                 self.say(&format!("open {short} {options:?}"), opened.as_ref().map(|_| ()).map_err(copy));
                 self.open.extend(opened);
@@ -96,16 +96,16 @@ impl Steps {
     }
 
     fn use_file(&mut self, at: u64) {
-        let which = self.chance.below(self.open.len() as u64) as usize;
+        let which = self.rng.below(self.open.len() as u64) as usize;
         let mut file = self.open.swap_remove(which);
         let bytes = self.bytes();
-        let mut out = vec![0; self.chance.below(2000) as usize];
-        match self.chance.below(14) {
+        let mut out = vec![0; self.rng.below(2000) as usize];
+        match self.rng.below(14) {
             0 => self.say("sync_all", file.sync_all()),
             1 => self.say("sync_data", file.sync_data()),
             2 => self.say(&format!("set_len {at}"), file.set_len(at)),
             3 => {
-                let to = match self.chance.below(3) {
+                let to = match self.rng.below(3) {
                     0 => SeekFrom::Start(at),
                     1 => SeekFrom::Current(at as i64 - 1500),
                     _ => SeekFrom::End(at as i64 - 2000),
@@ -140,7 +140,7 @@ fn copy(error: &std::io::Error) -> std::io::Error {
 }
 
 fn said(seed: u64, root: &Path) -> String {
-    let mut steps = Steps { root: root.to_owned(), chance: Chance::new(seed), open: Vec::new(), said: String::new() };
+    let mut steps = Steps { root: root.to_owned(), rng: Rng::new(seed), open: Vec::new(), said: String::new() };
     (0..STEPS).for_each(|_| steps.step());
     steps.said
 }

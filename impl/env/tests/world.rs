@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use bellwether_env::net::{OwnedReadHalf, OwnedWriteHalf, TcpListener, TcpStream};
 use bellwether_env::sim::{HostId, Latency, World};
-use bellwether_env::{chance, task, time};
+use bellwether_env::{random, task, time};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::sync::{mpsc, watch};
 
@@ -56,7 +56,7 @@ fn the_same_seed_repeats_a_run_and_another_seed_does_not() {
                     let mut connection = connect().await.unwrap();
                     for byte in 0..5 {
                         let answer = ask(&mut connection, byte).await.unwrap();
-                        said.send((n, answer, chance::uuid(), time::wall())).unwrap();
+                        said.send((n, answer, random::uuid(), time::wall())).unwrap();
                     }
                 });
             }
@@ -81,7 +81,7 @@ fn the_same_seed_repeats_a_run_and_another_seed_does_not() {
 fn maps_have_the_same_order_in_each_run() {
     let order = || {
         World::run(1, AT_ONCE, async |_| {
-            let map: chance::HashMap<u32, ()> = (0..100).map(|n| (n, ())).collect();
+            let map: random::HashMap<u32, ()> = (0..100).map(|n| (n, ())).collect();
             map.into_keys().collect::<Vec<_>>()
         })
     };

@@ -25,7 +25,7 @@ pub(crate) struct Search {
 }
 
 impl Search {
-    /// Takes the next transaction that ends at `from` or above. Breaks if no later one can reach into the range.
+    /// Visits the next transaction that ends at `from` or above. Breaks if no later transaction can overlap the range.
     pub fn visit(&mut self, aborted: AbortedTransaction) -> ControlFlow<()> {
         if aborted.first_offset < self.below {
             self.found.push(aborted);
@@ -56,7 +56,7 @@ pub(crate) fn apply(producers: &mut ProducerStates, header: &BatchHeader, marker
     }
 }
 
-/// Whether a segment has an index file. Only one with an aborted transaction needs it.
+/// Whether a segment has a transaction index file. Only a segment with an aborted transaction needs one.
 pub(crate) fn exists(dir: &Path, base: i64) -> io::Result<bool> {
     fs::exists(Index::<AbortedTransaction>::none(dir, base).path())
 }
@@ -75,7 +75,7 @@ pub(crate) fn rebuild(
     Ok(Some(index))
 }
 
-/// Its offsets are absolute: a transaction may have begun in any earlier segment.
+/// Unlike in the other indexes, offsets are absolute, because a transaction may have begun in any earlier segment.
 impl IndexEntry for AbortedTransaction {
     const SUFFIX: &'static str = "txnindex";
     const SIZE: usize = 34;

@@ -9,7 +9,8 @@ use bellwether_env::spare::with_spare_fd;
 
 /// Kafka's name for the file with the epoch cache.
 pub(crate) const EPOCHS: &str = "leader-epoch-checkpoint";
-/// Our name for the marker. Kafka has one for all logs of a directory; we have one per log, which describes the log.
+/// The file name of the clean-shutdown marker. Kafka has one marker for all logs of a directory. We have one per log,
+/// and it describes the log.
 pub(crate) const CLEAN: &str = ".clean-shutdown";
 
 /// What a log looked like when it was closed. If it has changed since, the marker is stale.
@@ -20,8 +21,8 @@ pub(crate) struct CleanMarker {
     pub end_offset: i64,
 }
 
-/// Writes the epochs in Kafka's format: version 0, the number of entries, one `epoch start` per line. Replaces the old
-/// file atomically, with `flushes` even if power fails.
+/// Writes the epochs in Kafka's format: version 0, the number of entries, and one `epoch start` per line. Replaces the
+/// old file atomically. With `flushes`, the replacement is atomic even across a power failure.
 pub(crate) fn write_epochs(dir: &Path, entries: &[(i32, i64)], flushes: bool) -> io::Result<()> {
     let mut text = format!("0\n{}\n", entries.len());
     for (epoch, start) in entries {
@@ -68,7 +69,8 @@ pub(crate) fn write_clean(dir: &Path, marker: CleanMarker) -> io::Result<()> {
 pub(crate) fn take_clean(dir: &Path) -> io::Result<Option<CleanMarker>> {
     let Some(text) = read(dir, CLEAN)? else { return Ok(None) };
     fs::remove_file(dir.join(CLEAN))?;
-    // Flush this before the first append, or a machine crash could bring the marker back.
+    // The removal must be on disk before the first append. Otherwise a power failure could bring the marker back, and
+    // the next start would trust a log that has changed.
     fs::File::open(dir)?.sync_all()?;
     Ok(parse_clean(&text))
 }

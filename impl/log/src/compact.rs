@@ -27,7 +27,7 @@ use std::io;
 use std::ops::Range;
 use std::path::PathBuf;
 
-use bellwether_env::chance;
+use bellwether_env::random;
 use bellwether_wire::batch::{Filtered, Keyed, Opened, emptied};
 use bellwether_wire::{Batch, BatchError, BatchHeader};
 use bytes::Bytes;
@@ -47,14 +47,14 @@ pub struct Compaction {
     pub now: i64,
     /// How long a tombstone stays after the cleaner first sees it (`delete.retention.ms`).
     pub delete_retention_ms: i64,
-    /// How many bytes the keys of a run may take (`log.cleaner.dedupe.buffer.size`).
+    /// The memory limit for the keys of a run, in bytes (`log.cleaner.dedupe.buffer.size`).
     pub key_bytes: u64,
 }
 
 /// Why a cleaner run stopped. The log is intact.
 #[derive(Debug, thiserror::Error)]
 pub enum CleanError {
-    /// The caller stopped it.
+    /// The caller stopped the run.
     #[error("the cleaning was stopped")]
     Stopped,
     /// A segment could not be read, or a new one could not be written.
@@ -85,7 +85,7 @@ pub struct CompactionRun {
     /// The last batch and the epoch of each producer.
     producers: BTreeMap<i64, SnapshotEntry>,
     transactions: Transactions,
-    /// Why the aborted transactions could not be read. The run fails with it.
+    /// The error from reading the aborted transactions, if any. The run fails with it.
     failure: Option<LogError>,
     generation: u64,
     keys: KeyMap,
@@ -152,7 +152,7 @@ impl CompactionRun {
             how,
             config,
             dir,
-            run: chance::uuid().as_u128() as u64,
+            run: random::uuid().as_u128() as u64,
             producers: producers.snapshot().map(|p| (p.producer_id, p)).collect(),
             transactions: Transactions::default(),
             failure: None,
@@ -204,7 +204,7 @@ impl CompactionRun {
         Ok(())
     }
 
-    /// The log is clean up to this offset once all groups are.
+    /// The offset up to which the log is clean once all groups are cleaned.
     pub fn end(&self) -> i64 {
         self.keys.latest + 1
     }
@@ -241,7 +241,8 @@ impl CompactionRun {
     pub fn next(&mut self, step: Step<'_>) -> Result<Option<Cleaned>, CleanError> {
         while let Some(group) = self.groups.pop_front() {
             self.at = group.start;
-            // An error ends the run: later markers may belong to batches that it has not seen.
+            // An error ends the run. Otherwise it might remove a later marker whose transaction has batches that it has
+            // not seen.
             if let Some(cleaned) = self.clean(group, step).inspect_err(|_| self.groups.clear())? {
                 return Ok(Some(cleaned));
             }
@@ -320,10 +321,10 @@ impl CompactionRun {
         })
     }
 
-    /// `needed`: the batch stays even if it loses all its records.
+    /// Decides what happens to a batch. With `needed`, the batch stays even if it loses all its records.
     fn fate(&self, batch: &Batch, role: Role, needed: bool) -> Result<Fate, CleanError> {
         let header = &batch.header;
-        // Keys are read by whole batches. A batch that this run did not reach stays as it is.
+        // The key map covers whole batches. A batch beyond it stays as it is.
         if header.base_offset > self.keys.latest {
             return Ok(Fate::Stays);
         }
@@ -336,7 +337,7 @@ impl CompactionRun {
         let filtered = match role {
             Role::Control(_) => None,
             Role::Aborted => Some(Ok(Filtered::Nothing)),
-            // A marker's key is its type, which no record's key supersedes (KAFKA-14055).
+            // A marker's key is only its type, so a record with the same key bytes must not supersede it (KAFKA-14055).
             Role::SpentMarker => open(batch).map(|opened| opened.filter(|_| !expired, horizon)),
             Role::Visible => open(batch).map(|opened| opened.filter(is_live, horizon)),
         };

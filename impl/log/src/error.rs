@@ -55,7 +55,7 @@ impl LogError {
         matches!(self, LogError::Io { source, .. } if is_out_of_descriptors(source))
     }
 
-    /// Whether the disk works, but a segment has bytes that are not its batches.
+    /// Whether the disk works, but a segment contains corrupt bytes.
     #[doc(hidden)]
     pub fn is_damage(&self) -> bool {
         match self {

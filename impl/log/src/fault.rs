@@ -10,7 +10,7 @@ pub(crate) fn point() -> io::Result<()> {
 
 #[cfg(test)]
 thread_local! {
-    /// How many more points to pass. After that, every point fails.
+    /// How many more crash points succeed. After that, every point fails.
     static LEFT: std::cell::Cell<Option<usize>> = const { std::cell::Cell::new(None) };
     static ENDED: std::cell::Cell<bool> = const { std::cell::Cell::new(false) };
 }

@@ -8,8 +8,8 @@ pub(crate) use producers::producers_after;
 use std::io;
 use std::path::{Path, PathBuf};
 
-use bellwether_env::chance;
 use bellwether_env::fs::{self, File};
+use bellwether_env::random;
 use bellwether_env::spare::{self, with_spare_fd};
 use bellwether_wire::batch::{HEADER_LEN, marker, parse_header};
 use bellwether_wire::{Batch, BatchError, BatchHeader};
@@ -33,19 +33,20 @@ pub const DELETED: &str = ".deleted-";
 #[derive(Debug)]
 pub(crate) struct Files {
     dir: PathBuf,
-    /// At least one.
+    /// The segments, oldest first. There is always at least one.
     segments: Vec<Segment>,
-    /// Producer state at the end of the log. The core has it too, but is ahead of the log within a step, and a snapshot
-    /// must match its offset.
+    /// The producer state at the end of the log. The core has its own copy, but that runs ahead of the log within a
+    /// step, and a snapshot must match the log at its offset.
     pub producers: ProducerStates,
     /// Everything below this offset is on disk.
     recovery_point: i64,
-    /// How many files were created or deleted, and how many when the directory was last flushed.
+    /// The number of files created or deleted so far, and (next field) that number when the directory was last flushed.
     dir_changes: u64,
     dir_synced: u64,
     /// The epoch checkpoint was written since the last flush.
     epochs_dirty: bool,
-    /// Number of truncations. A flush that started before the latest one says nothing about later writes.
+    /// The number of truncations. A flush job that started before the latest truncation says nothing about the current
+    /// contents.
     cuts: u64,
     /// A write could not be undone.
     failed: bool,
@@ -107,7 +108,8 @@ impl Files {
         let mut written = last.append(stamp, rest, header, config.index_interval_bytes);
         if let Some(entry) = aborted::entry_for(&self.producers, header, marker) {
             self.dir_changes += u64::from(last.aborted.is_none());
-            // If the entry cannot be written, the marker is taken back and the transaction stays open (KAFKA-7866).
+            // If the index entry cannot be written, the marker is cut off again and the transaction stays open
+            // (KAFKA-7866).
             written = written.and_then(|()| last.note_aborted(&self.dir, entry));
         }
         if let Err(source) = written {
@@ -151,7 +153,7 @@ impl Files {
         }
         self.cuts += 1;
         let changes = self.dir_changes;
-        // The last segment first: a crash in between only leaves a longer log.
+        // Delete from the last segment backwards, so that a crash in between leaves a longer log, never a hole.
         while let [_, .., last] = &self.segments[..]
             && (last.base_offset >= to || self.begins_above(last, to)?)
         {
@@ -159,13 +161,15 @@ impl Files {
             self.segments.pop();
             self.dir_changes += 1;
         }
-        // The cut flushes the last segment. If earlier ones were not flushed, a power failure could leave a hole.
+        // The truncation flushes the last segment. Flush the earlier ones first, or a power failure could leave a hole
+        // before it.
         for (segment, next) in self.segments.iter().zip(self.segments.iter().skip(1)) {
             if next.base_offset > self.recovery_point {
                 segment.file().sync_data().map_err(LogError::io(&segment.path))?;
             }
         }
-        // Before the cut: a start trusts the indexes of a segment that others follow.
+        // Flush the deletions before the cut. If a later segment came back after a power failure, the next start would
+        // trust this segment's indexes.
         if changes != self.dir_changes {
             self.sync_dir().map_err(LogError::io(&self.dir))?;
         }
@@ -173,7 +177,8 @@ impl Files {
             let path = last.path.clone();
             if let Some((position, header)) = last.find(to).map_err(LogError::io(&path))? {
                 last.truncate(header.base_offset, position).map_err(LogError::io(&path))?;
-                // Truncated batches must not come back after a power failure: others may rely on the new end.
+                // Truncated batches must not come back after a power failure, because other replicas may rely on the
+                // new end.
                 last.file().sync_data().map_err(LogError::io(&path))?;
             }
             last.activate().map_err(LogError::io(&path))?;
@@ -210,15 +215,15 @@ impl Files {
         Ok(())
     }
 
-    /// Drops the segments that end at `to` or below, except the last one, and the snapshots that only they needed. The
-    /// segments' files are only renamed.
+    /// Drops the segments that end at `to` or below, except the last one, and the snapshots that only those segments
+    /// needed. The segments' files are only renamed.
     pub fn advance_start(&mut self, to: i64, leftovers: &mut Leftovers) -> Result<(), LogError> {
         if self.failed {
             return Err(LogError::Failed);
         }
         let gone = self.segments.iter().skip(1).take_while(|next| next.base_offset <= to).count();
         self.save_open_transactions(gone)?;
-        // The oldest segment first: a crash in between only leaves a log that begins earlier.
+        // Delete the oldest segment first, so that a crash in between leaves a log that begins earlier, never a hole.
         for _ in 0..gone {
             let Some(first) = self.segments.first() else { break };
             compact::mark_deleted(&self.dir, first.base_offset, leftovers).map_err(LogError::io(&first.path))?;
@@ -229,7 +234,7 @@ impl Files {
         snapshot::delete_where(&self.dir, |offset| offset < base).map_err(LogError::io(&self.dir))
     }
 
-    /// Renames the only segment, which is empty, to another base offset. No producer has written to this log.
+    /// Renames the only segment, which is empty, to another base offset, and clears the producer state.
     pub fn restart_at(&mut self, offset: i64) -> Result<(), LogError> {
         snapshot::invalidate(&self.dir, ..).map_err(LogError::io(&self.dir))?;
         self.producers = ProducerStates::default();
@@ -272,7 +277,7 @@ impl Files {
             let mut bytes = segment.read(position, wanted).map_err(io())?;
             let (whole, until) = whole_batches(&mut bytes, below, limit)?;
             end = until.unwrap_or(end);
-            // The bytes after them are the beginning of a batch that does not fit or lies above the bound.
+            // Any bytes after the whole batches are the beginning of a batch that does not fit or lies above the bound.
             if !limit.exact || whole == bytes.len() || !segment.ends_by(position + whole as u64, below).map_err(io())? {
                 bytes.truncate(whole);
             }
@@ -373,7 +378,7 @@ impl Files {
         {
             return Ok(None);
         }
-        // Afterwards the batches may no longer tell where the oldest epoch begins.
+        // Flush the epoch checkpoint first: after the swap, the batches may not show where the oldest epoch begins.
         if self.epochs_dirty {
             checkpoint::sync_epochs(&self.dir).map_err(LogError::io(&self.dir.join(checkpoint::EPOCHS)))?;
         }
@@ -409,7 +414,8 @@ impl Files {
     /// `start` is the start of the log.
     pub fn write_epochs(&mut self, entries: &[(i32, i64)], start: i64) -> Result<(), LogError> {
         self.epochs_dirty = true;
-        // If compaction has left a gap at the start, the batches cannot tell to which epoch it belongs.
+        // If compaction has left a gap at the start, the gap's epoch cannot be recovered from the batches, so the
+        // checkpoint must be durable.
         let flushes = start > 0 && self.begins_in_gap(start)?;
         checkpoint::write_epochs(&self.dir, entries, flushes).map_err(LogError::io(&self.dir.join(checkpoint::EPOCHS)))
     }
@@ -441,8 +447,8 @@ impl Files {
         self.segments.last().is_some_and(|active| active.base_offset > self.recovery_point)
     }
 
-    /// The work of [`Self::flush`] as a job: up to the active segment, or all of it with `end`. `None` if there is
-    /// nothing to do.
+    /// The work of [`Self::flush`] as a job. It covers the inactive segments, or with `end` the whole log. `None` if
+    /// there is nothing to do.
     pub fn flush_job(&self, end: Option<i64>) -> Option<FlushJob> {
         // A deleted log has no segments.
         let last = self.segments.len().checked_sub(1)?;
@@ -487,7 +493,8 @@ impl Files {
             return;
         }
         self.recovery_point = self.recovery_point.max(job.to);
-        // The segment that was active may have grown since, and may even be full.
+        // The segment that was active when the job began stays dirty: it may have grown since, and may even have been
+        // rolled.
         self.segments.iter_mut().filter(|s| s.base_offset < job.whole_below).for_each(|s| s.dirty = false);
     }
 
@@ -535,10 +542,10 @@ impl Files {
     }
 }
 
-/// Renames a log's directory for deletion, whatever is in it. Its name is free immediately; the caller removes the rest
-/// when convenient.
+/// Renames a log's directory for deletion, whatever is in it. The name is free immediately, and the caller removes the
+/// files when convenient.
 pub fn delete_folder(dir: &Path) -> Result<Leftovers, LogError> {
-    let aside = dir.with_file_name(format!("{DELETED}{:x}", chance::uuid().as_u128() as u64));
+    let aside = dir.with_file_name(format!("{DELETED}{:x}", random::uuid().as_u128() as u64));
     fs::rename(dir, &aside).map_err(LogError::io(dir))?;
     Ok(Leftovers(vec![aside]))
 }

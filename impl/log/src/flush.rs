@@ -1,4 +1,4 @@
-//! Flushes a log to disk without holding it up.
+//! Flushes a log to disk while the log stays in use.
 
 use std::io;
 use std::path::PathBuf;
@@ -15,8 +15,8 @@ pub struct FlushJob {
     /// Open files.
     pub(crate) files: Vec<(Arc<File>, PathBuf)>,
     pub(crate) paths: Vec<PathBuf>,
-    /// How many files had been created or deleted in the directory. If that was not on disk, the directory is the last
-    /// of the paths.
+    /// The number of files created or deleted in the directory so far. If some of those changes were not on disk, the
+    /// last path is the directory.
     pub(crate) dir_changes: u64,
     pub(crate) to: i64,
     /// Afterwards, everything before the segment that begins here is on disk, indexes included.

@@ -24,7 +24,7 @@ pub(crate) fn time_of(header: &BatchHeader) -> i64 {
 }
 
 impl TimeEntry {
-    /// This entry, or that of the next batch if it is later.
+    /// This entry, or an entry for the next batch if that has a later timestamp.
     pub fn or_later(self, header: &BatchHeader) -> Self {
         let timestamp = time_of(header);
         if timestamp > self.timestamp { TimeEntry { timestamp, offset: header.last_offset() } } else { self }
@@ -185,7 +185,7 @@ impl<E: IndexEntry> Index<E> {
         Self::replace_with(dir, base, entries, |_| Ok(()))
     }
 
-    /// The same, and a power failure leaves either the old file or all of the new one.
+    /// Like [`Self::replace`], but a power failure leaves either the old file or the whole new one.
     pub fn replace_flushed(dir: &Path, base: i64, entries: &[E]) -> io::Result<Self> {
         Self::replace_with(dir, base, entries, |fresh| File::open(fresh)?.sync_all())
     }
@@ -238,7 +238,7 @@ impl<E: IndexEntry> Index<E> {
         if self.file.is_none() {
             match open() {
                 Err(e) if !is_out_of_descriptors(&e) => return Err(e),
-                // If there is no descriptor to keep, the file is opened for each write.
+                // If no descriptor is free, the file is opened for each write instead.
                 opened => self.file = opened.ok(),
             }
         }
@@ -266,7 +266,7 @@ impl<E: IndexEntry> Index<E> {
         Ok(E::decode(bytes, self.base))
     }
 
-    /// The last entry for which `before` holds. It must hold for entries at the front and for no others.
+    /// The last entry for which `before` holds. It must hold for a prefix of the entries.
     pub fn last_where(&self, before: impl Fn(&E) -> bool) -> io::Result<Option<E>> {
         match self.last {
             None => return Ok(None),

@@ -27,7 +27,8 @@ use crate::recovery::{self, Checkpoints, Recovery};
 pub struct LogConfig {
     /// Maximum size of a segment in bytes (`segment.bytes`). An empty segment takes a batch of any size.
     pub segment_bytes: u64,
-    /// Maximum time in ms from the largest timestamp of a segment's first batch to that of any other (`segment.ms`).
+    /// Maximum time in ms between the largest timestamp of a segment's first batch and that of any later batch
+    /// (`segment.ms`).
     pub segment_ms: i64,
     /// Two batches with an index entry are more than this many bytes apart (`index.interval.bytes`).
     pub index_interval_bytes: u64,
@@ -79,7 +80,7 @@ pub(crate) struct Limit<'a> {
     pub at_least_one: bool,
     /// Cut off the last batch to return exactly `max_bytes`, but stop at the end of the segment.
     pub exact: bool,
-    /// Picks the empty batches before which the read ends.
+    /// Selects the empty batches to hide. The read ends before such a batch.
     pub is_hidden: &'a dyn Fn(&BatchHeader) -> bool,
 }
 
@@ -118,7 +119,7 @@ pub struct Log {
     config: LogConfig,
     start: i64,
     end: i64,
-    /// Number of truncations. A cleaner run that started before the latest one is discarded.
+    /// The number of truncations. The result of a cleaner run that started before the latest truncation is discarded.
     generation: u64,
     /// Deleted files that are still on disk.
     leftovers: Leftovers,
@@ -225,7 +226,7 @@ impl Log {
         }
         let header = BatchHeader { base_offset, leader_epoch, ..batch.header };
         if self.active().is_some_and(|active| active.is_full(&header, &self.config)) {
-            // While descriptors are short, keep using this segment as long as its indexes can address it.
+            // While file descriptors are scarce, keep using this segment as long as its indexes can address it.
             let can_grow = self.active().is_some_and(|active| !active.is_full(&header, &HARD_LIMITS));
             let is_short = || matches!(self.storage, Storage::Files(_)) && spare::check_room().is_err();
             if !(can_grow && is_short()) {
@@ -238,7 +239,8 @@ impl Log {
             .active()
             .is_some_and(|a| a.size == 0 && header.last_offset() - a.base_offset > i64::from(i32::MAX))
         {
-            // An empty segment in the middle would look like a lost one.
+            // Rename the empty segment instead of rolling: recovery would take an empty segment in the middle for lost
+            // data.
             self.rename_at(base_offset)?;
         }
         let stamp = batch::stamp(&batch.header, base_offset, leader_epoch);
@@ -296,7 +298,8 @@ impl Log {
                 let before = std::mem::replace(&mut self.end, files.end()?);
                 let done = cut.and_then(|_| files.load_producers(self.end));
                 if done.is_err() && self.end != before {
-                    // The producer state is that of the longer log, so a marker would get a wrong index entry.
+                    // The producer state still belongs to the longer log, so a marker would get a wrong index entry.
+                    // Refuse further writes.
                     files.fail();
                 }
                 done?;
@@ -309,8 +312,8 @@ impl Log {
         Ok(self.end)
     }
 
-    /// Extends the log to `to` with empty batches, after a truncation that falls into a gap left by compaction.
-    /// Otherwise a replica that has copied every batch would never reach `to`.
+    /// Extends the log to `to` with empty batches. This is needed after a truncation into a gap left by compaction:
+    /// otherwise a replica that has copied every batch would never reach `to`.
     pub fn extend_to(&mut self, to: i64, leader_epoch: i32) -> Result<(), LogError> {
         while self.end < to {
             let base_offset = self.end;
@@ -376,8 +379,9 @@ impl Log {
         self.read_as(from, below, Limit { max_bytes, at_least_one, exact: true, is_hidden: &|_| false })
     }
 
-    /// Like [`Self::read_bytes`], without the empty batches that `is_hidden` picks: the read skips them at its start, and
-    /// ends before a later one. If there are no others up to `below`, it returns the last, so that the reader gets there.
+    /// Like [`Self::read_bytes`], without the empty batches that `is_hidden` selects. The read skips them at its start,
+    /// and ends before a later one. If only hidden batches remain below `below`, it returns the last of them, so that
+    /// the reader's position advances.
     pub fn read_visible(
         &self,
         from: i64,
@@ -409,8 +413,9 @@ impl Log {
         Ok(if last.len > 0 { last } else { slice })
     }
 
-    /// Like [`Self::read_bytes`], but the slice holds only the first bytes, and the region has the others. `None` unless
-    /// that is worth it: the read is large, comes from a real file, and has large batches and no empty ones.
+    /// Like [`Self::read_bytes`], but the slice holds only the first bytes, and the rest is a region of the file.
+    /// Returns `None` unless that pays off: the read is large, comes from a real file, and has large batches and no
+    /// empty ones.
     #[doc(hidden)]
     pub fn read_lazily(&self, from: i64, below: i64, max_bytes: usize) -> Option<(Slice, bellwether_env::fs::Region)> {
         match &self.storage {
@@ -464,9 +469,9 @@ impl Log {
         memory.chain(files.into_iter().flat_map(move |f| f.headers(from)))
     }
 
-    /// The first record whose timestamp is `timestamp` or later. Compressed batches are decompressed to find it. For
-    /// one that expands beyond [`bellwether_wire::compression::MAX_DECOMPRESSED`], the result is its first offset,
-    /// which is never too late.
+    /// The first record whose timestamp is `timestamp` or later. Compressed batches are decompressed to find it. If a
+    /// batch expands beyond [`bellwether_wire::compression::MAX_DECOMPRESSED`], the result is its first offset, so no
+    /// record is skipped.
     pub fn offset_for_timestamp(&self, timestamp: i64) -> Result<Option<TimestampOffset>, LogError> {
         let from = match &self.storage {
             Storage::Memory(memory) => memory.offset_before(timestamp),
@@ -509,8 +514,8 @@ impl Log {
         self.find_in_batch(header, |batch, from| batch::first_at_or_after(batch, timestamp, from))
     }
 
-    /// Looks for a record in a batch, from the log start on; `look` returns (offset, timestamp). If the records cannot
-    /// be read, since those that a producer compressed are not checked, the result is the first, with the largest
+    /// Looks for a record in a batch, from the log start on. `look` returns (offset, timestamp). Records that a
+    /// producer has compressed may be unreadable. The result is then the batch's first offset with its largest
     /// timestamp.
     fn find_in_batch(
         &self,
@@ -555,9 +560,9 @@ impl Log {
         }
     }
 
-    /// Prepares a cleaner run over the segments that end at or below `below`. Nothing from `from` on was cleaned
-    /// before. `producers` is the state of the producers: the run stops before their first open transaction. Returns
-    /// `None` if there is nothing to clean.
+    /// Prepares a cleaner run over the segments that end at or below `below`. `from` is the first offset that was never
+    /// cleaned. The run stops before the first open transaction in `producers`. Returns `None` if there is nothing to
+    /// clean.
     pub fn cleaning(
         &self,
         from: i64,
@@ -639,7 +644,7 @@ impl Log {
         }
     }
 
-    /// A job that flushes all batches and nothing else. That is enough for a log without checkpoints, since it is read
+    /// A job that flushes all batches, but no indexes. That is enough for a log without checkpoints, because it is read
     /// in full when it is opened. `None` if the batches are on disk.
     pub fn sync_job(&self) -> Option<FlushJob> {
         match &self.storage {
@@ -655,7 +660,8 @@ impl Log {
         }
     }
 
-    /// Flushes, and writes the marker that saves the next start a scan. A log that is only dropped writes none.
+    /// Flushes the log, and writes the clean-shutdown marker, so that the next start needs no scan. Dropping a log
+    /// writes no marker.
     pub fn close(self) -> Result<(), LogError> {
         match self.storage {
             Storage::Memory(_) => Ok(()),
@@ -663,8 +669,9 @@ impl Log {
         }
     }
 
-    /// Deletes the log and its directory. The directory gets a name that starts with [`DELETED`](crate::DELETED), and
-    /// is among [`Self::take_leftovers`]: a crash leaves either the log or nothing that looks like one.
+    /// Deletes the log and its directory. The directory is atomically renamed to start with
+    /// [`DELETED`](crate::DELETED), so a crash leaves either the whole log or none. [`Self::take_leftovers`] returns
+    /// the directory for removal.
     pub fn delete(&mut self) -> Result<(), LogError> {
         if let Storage::Files(files) = &mut self.storage {
             self.leftovers = files.delete()?;

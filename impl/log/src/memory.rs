@@ -1,4 +1,5 @@
-//! A log in memory: each batch as the stamp that the log gave it, and the rest as a slice of the frame that it came in.
+//! A log in memory. Each batch is two pieces: the 16 bytes that the log assigned (its stamp), and a slice of the
+//! request frame with the rest.
 
 mod invariants;
 
@@ -23,7 +24,7 @@ const STAMPS: usize = 4096;
 /// than counting, carrying and writing a thousand slices of a few hundred bytes.
 const SMALL: usize = 2048;
 
-/// About how many bytes a batch takes besides its own: its places in vectors that double, and its allocation.
+/// The approximate overhead of a batch in bytes: its entries in vectors that grow by doubling, and its allocation.
 const OVERHEAD: u64 = 256;
 
 /// What lookups need from a batch's header.
@@ -50,7 +51,7 @@ pub(crate) struct Memory {
     entries: Vec<Entry>,
     pieces: Vec<[Bytes; 2]>,
     stamps: BytesMut,
-    /// At least one, each with the index of its first batch.
+    /// The segments, each with the index of its first batch. There is always at least one.
     segments: Vec<(usize, Extent)>,
     /// The producer state before the first batch.
     snapshot: ProducerStates,
@@ -75,7 +76,7 @@ impl Memory {
         }
     }
 
-    /// Counts the memory anew after batches were removed.
+    /// Recounts the memory after batches were removed.
     fn count(&mut self) {
         let bytes: u64 = self.extents().map(|extent| extent.size).sum();
         self.held.set(bytes + OVERHEAD * self.entries.len() as u64);
@@ -310,7 +311,8 @@ fn header_of([stamp, rest]: &[Bytes; 2]) -> Result<BatchHeader, BatchError> {
 
 /// Updates the producer state with these batches.
 fn replay(producers: &mut ProducerStates, entries: &[Entry], batches: &[[Bytes; 2]]) {
-    // The header of an old batch is in no cache, and producers wait meanwhile.
+    // Skip batches without a producer: reading an old batch's header is a cache miss, and producers wait in the
+    // meantime.
     for (_, pieces) in entries.iter().zip(batches).filter(|(entry, _)| entry.has_producer) {
         let Ok(header) = header_of(pieces) else { continue };
         let control = header.is_control().then(|| Batch { header, bytes: pieces.concat().into() });

@@ -37,11 +37,11 @@ pub struct Recovery {
     pub scanned: usize,
     /// Bytes that were cut off or deleted after the last good batch.
     pub truncated_bytes: u64,
-    /// What was wrong with the first of them.
+    /// What was wrong with the first batch that was cut off.
     pub reason: Option<TailError>,
-    /// The epoch cache: the checkpoint without entries that start at the end of the log or above it (as in Kafka's
-    /// `LogLoader`, so an epoch that wrote nothing does not survive a restart), or the epochs of the batches if the two
-    /// differ.
+    /// The epoch cache. It comes from the checkpoint, or from the batches if they contradict the checkpoint. As in
+    /// Kafka's `LogLoader`, entries that start at or above the log end are dropped, so an epoch that wrote nothing does
+    /// not survive a restart.
     pub epochs: Vec<(i32, i64)>,
     /// The state of the idempotent producers.
     pub producers: ProducerStates,
@@ -68,7 +68,7 @@ struct Scan {
     log_start: i64,
     /// A batch's epoch differs from the checkpoint.
     epochs_differ: bool,
-    /// The open transactions where the scan is. Loaded at the first batch that needs them.
+    /// The open transactions at the scan's position. They are loaded at the first batch that needs them.
     transactions: Option<ProducerStates>,
 }
 
@@ -87,7 +87,7 @@ pub(crate) fn open(dir: &Path, config: &LogConfig, checkpoints: Checkpoints) -> 
     if let Some(marker) = marker {
         clean = scan.reason.is_none() && scan.looks() == marker;
         if !clean {
-            // The files have changed since: trust nothing.
+            // The files have changed since the clean shutdown, so scan everything.
             scan = read(dir, &bases, config, &said, checkpoints.log_start, i64::MIN)?;
         }
     }
@@ -157,15 +157,16 @@ fn read(
         let next = bases.get(i + 1).copied();
         // The active segment ends where the log does.
         let trusted = trusted_below == i64::MAX || next.is_some_and(|next| next <= trusted_below);
-        // A segment that begins below the end of the previous one is as bad as a batch that does.
+        // A segment that begins below the end of the previous segment is damaged, like a batch that does so.
         let expected = scan.end.unwrap_or(*base);
         if *base < expected {
             scan.reason = Some(TailError::Order { expected, found: *base });
             break;
         }
         let known = if trusted { Segment::trusting(dir, *base).map_err(LogError::io(dir))? } else { None };
-        // If its end cannot be found, read the whole segment. Likewise if its time index lacks the last entry, or still
-        // has that of a truncated batch: the recovery point may have reached the segment's end before it was rolled.
+        // Scan the whole segment if its end cannot be found. Also scan it if its time index lacks the last entry, or
+        // still has the entry of a truncated batch. That can happen if the recovery point reached the segment's end
+        // before the segment was rolled.
         let known = known.and_then(|segment| {
             let (end, latest) = segment.tail().ok()?;
             let is_inside = segment.max.timestamp < 0 || segment.max.offset < end;
@@ -178,8 +179,8 @@ fn read(
             }
             None => scan.full(dir, *base, config, said)?,
         };
-        // Nothing is appended after an empty segment, and a cleaned one has at least one batch. So this one was lost,
-        // and continuing after it would leave a hole.
+        // Only the last segment can be empty: nothing is appended after an empty one, and a cleaned one has at least
+        // one batch. So this segment's contents were lost, and continuing after it would leave a hole.
         let lost = segment.size == 0 && next.is_some();
         if segment.size > 0 || scan.end.is_none() {
             scan.end = Some(end);
@@ -240,7 +241,7 @@ impl Scan {
         }
         entries.finish();
         let size = walk.at;
-        // This index first: once the others are there, the next start may trust the segment.
+        // Write the transaction index first: once the other indexes exist, the next start may trust the segment.
         let aborted = aborted::rebuild(dir, base, &aborted).map_err(io())?;
         segment = Segment::with_entries(dir, base, &entries.offsets, &entries.times).map_err(io())?;
         (segment.size, segment.max, segment.aborted) = (size, entries.max, aborted);
@@ -265,7 +266,7 @@ fn delete_orphans(dir: &Path, bases: &[i64]) -> std::io::Result<()> {
 /// bytes removed.
 fn cut_tail(dir: &Path, bases: &[i64], scan: &mut Scan) -> Result<u64, LogError> {
     let mut bytes = 0;
-    // The last segment first: a crash in between leaves a shorter tail, never a hole.
+    // Delete from the last segment backwards, so that a crash in between leaves a shorter tail, never a hole.
     for base in bases.iter().skip(scan.segments.len()).rev() {
         let later = Segment::with_entries(dir, *base, &[], &[]).map_err(LogError::io(dir))?;
         bytes += later.size;
@@ -279,7 +280,7 @@ fn cut_tail(dir: &Path, bases: &[i64], scan: &mut Scan) -> Result<u64, LogError>
             last.cut(last.size).and_then(|()| last.file().sync_data()).map_err(LogError::io(&path))?;
         }
     }
-    // The name of an empty segment would claim that the log ends there.
+    // Delete an empty last segment, because its file name would claim that the log ends at its base offset.
     if let [_, .., last] = &scan.segments[..]
         && last.size == 0
     {
@@ -299,8 +300,9 @@ fn epochs(files: &Files, scan: &Scan, said: EpochCache, start: i64, end: i64) ->
         // A batch below the start may be all that compaction has left of the oldest epoch.
         for header in files.headers(files.start_offset()) {
             let header = header?;
-            // Compaction keeps the first batch of each epoch, but that of the oldest may have been deleted since. If an
-            // epoch begins too early, a follower fetches more again. Too late, it could keep records that differ.
+            // Compaction keeps the first batch of each epoch, but retention may since have deleted that of the oldest
+            // epoch. Starting that epoch too early is safe, because a follower only fetches more again. Starting it too
+            // late could make a follower keep diverging records.
             let begins =
                 if cache.latest().is_none() && start > 0 { start.min(header.base_offset) } else { header.base_offset };
             cache.assign(header.leader_epoch, begins);

@@ -26,7 +26,7 @@ pub(crate) struct Segment {
     pub size: u64,
     /// The largest timestamp, -1 if there is none, and the last offset of the first batch that has it.
     pub max: TimeEntry,
-    /// The largest timestamp of the first batch, once known: the time since then decides when the segment is rolled.
+    /// The largest timestamp of the first batch, once known. The time since then decides when the segment is rolled.
     pub first_timestamp: Option<i64>,
     /// Something may not be on disk yet.
     pub dirty: bool,
@@ -139,7 +139,8 @@ impl Segment {
         if is_due(self.offsets.last(), position, interval) {
             let entry = OffsetEntry { offset: header.last_offset(), position: position as u32 };
             match self.offsets.append(entry).and_then(|()| self.note_time()) {
-                // The batch fitted, perhaps into preallocated space, and an index may always be incomplete.
+                // A full disk is no error here: the batch was written, perhaps into preallocated space, and a sparse
+                // index may lack entries.
                 Err(e) if e.kind() == io::ErrorKind::StorageFull => {}
                 noted => noted?,
             }
@@ -190,7 +191,7 @@ impl Segment {
         Ok(None)
     }
 
-    /// A walk that begins at or before the batch that holds `offset`.
+    /// A scanner that begins at or before the batch that holds `offset`.
     pub fn walk_from(&self, offset: i64) -> io::Result<Walk<'_>> {
         let below = self.offsets.last_where(|e| e.offset < offset)?;
         Ok(Walk::new(self, below.map_or(0, |e| u64::from(e.position)), walk::HEADERS))
@@ -248,7 +249,8 @@ impl Segment {
     /// Keeps only what is below `offset`, whose batch begins at `position`.
     pub fn truncate(&mut self, offset: i64, position: u64) -> io::Result<()> {
         self.dirty = true;
-        // The sparse indexes first: they may always be incomplete. That of aborted transactions never may.
+        // Truncate the sparse indexes before the batches, and the transaction index after them. A crash in between is
+        // then safe: a sparse index may lack entries, but the transaction index never may.
         self.offsets.truncate(offset)?;
         self.times.truncate(offset)?;
         self.cut(position)?;
@@ -267,7 +269,7 @@ impl Segment {
         Ok(())
     }
 
-    /// Prepares the active segment for appends: looks up what they need to know.
+    /// Prepares the active segment for appends, by loading the timestamps that they need.
     pub fn activate(&mut self) -> io::Result<()> {
         if self.first_timestamp.is_none()
             && let Some(Ok((_, header))) = Walk::new(self, 0, walk::HEADERS).next(false)?
@@ -371,7 +373,7 @@ impl Segment {
         Ok(())
     }
 
-    /// Deletes the files, the one with the batches first: the next start removes indexes without it.
+    /// Deletes the files. The `.log` file goes first, which is safe because the next start removes indexes without one.
     pub fn delete(&self) -> io::Result<()> {
         fs::remove_file(&self.path)?;
         self.aborted.iter().try_for_each(Index::delete)?;

@@ -20,8 +20,9 @@ const CRC_END: usize = 6;
 /// Size of a producer's entry in bytes.
 const ENTRY: usize = 46;
 
-/// A snapshot has only each producer's last batch, but five are remembered. The others are looked up in this many bytes
-/// of the log before it: enough for a producer with five requests in flight (1 MiB each, KAFKA-5494).
+/// A snapshot has only each producer's last batch, but deduplication needs the last five. The other four are looked up
+/// in this many bytes of the log before the snapshot, which is enough for five requests in flight of 1 MiB each
+/// (KAFKA-5494).
 pub(crate) const WINDOW_BYTES: u64 = 5 << 20;
 
 pub(crate) fn path(dir: &Path, offset: i64) -> PathBuf {
@@ -58,7 +59,8 @@ pub(crate) fn delete_where(dir: &Path, gone: impl Fn(i64) -> bool) -> io::Result
     Ok(())
 }
 
-/// Deletes snapshots that are about to contradict the log. A power failure does not bring them back.
+/// Deletes snapshots that are about to contradict the log. The deletion is flushed, so a power failure does not bring
+/// them back.
 pub(crate) fn invalidate(dir: &Path, within: impl RangeBounds<i64>) -> io::Result<()> {
     let mut offsets = segment::list(dir, SUFFIX)?;
     offsets.retain(|offset| within.contains(offset));

@@ -1,4 +1,4 @@
-//! Reading a segment's file batch by batch, header by header.
+//! Scans a segment's file batch by batch.
 
 use std::io;
 
@@ -16,7 +16,7 @@ pub(crate) const BYTES: usize = 256 * 1024;
 /// Size of reads when only headers are needed.
 pub(crate) const HEADERS: usize = 4 * 1024;
 
-/// A window on a segment's file. However long a batch claims to be, only one chunk is in memory.
+/// Scans a segment's file through a buffer. However long a batch claims to be, only one chunk is in memory.
 pub(crate) struct Walk<'a> {
     segment: &'a Segment,
     /// The position of the next batch.

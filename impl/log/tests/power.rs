@@ -4,7 +4,7 @@
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 
-use bellwether_env::sim::{Chance, HostId, Latency, World};
+use bellwether_env::sim::{HostId, Latency, Rng, World};
 use bellwether_log::{Checkpoints, EpochCache, Log, LogConfig, LogError};
 use bellwether_wire::batch;
 use bytes::Bytes;
@@ -25,7 +25,7 @@ struct Kept {
 /// What the log may hold.
 #[derive(Debug)]
 struct Reference {
-    chance: Chance,
+    rng: Rng,
     batches: Vec<Kept>,
     /// The leader epoch of the next batch. An offset is never used twice in the same epoch.
     epoch: i32,
@@ -57,8 +57,8 @@ fn epochs(batches: &[Kept]) -> EpochCache {
 
 impl Reference {
     fn new(seed: u64) -> Reference {
-        let chance = Chance::new(seed);
-        Reference { chance, batches: vec![], epoch: 0, flushed: 0, before: vec![], recovery_point: 0, losses: 0 }
+        let rng = Rng::new(seed);
+        Reference { rng, batches: vec![], epoch: 0, flushed: 0, before: vec![], recovery_point: 0, losses: 0 }
     }
 
     /// Opens the log, and checks what is in it.
@@ -90,7 +90,7 @@ impl Reference {
     fn live(&mut self) -> Result<(), LogError> {
         let mut log = self.open()?;
         loop {
-            match self.chance.below(20) {
+            match self.rng.below(20) {
                 0 => {
                     log.flush()?;
                     self.saved(&log);
@@ -122,7 +122,7 @@ impl Reference {
                 }
                 4 => log.roll()?,
                 5 => {
-                    let to = self.chance.below(end(&self.batches) as u64 + 1) as i64;
+                    let to = self.rng.below(end(&self.batches) as u64 + 1) as i64;
                     self.before.push(self.batches.clone());
                     self.batches.retain(|batch| batch.next <= to);
                     self.flushed = self.flushed.min(self.batches.len());
@@ -149,13 +149,13 @@ impl Reference {
 
     fn append(&mut self, log: &mut Log) -> Result<(), LogError> {
         // Some batches are longer than a disk block, so that a power cut can lose more than their headers.
-        let longest = if self.chance.below(4) == 0 { 1500 } else { 100 };
-        let (count, fill) = (1 + self.chance.below(3), self.chance.below(longest) as usize);
-        let value = Bytes::from(vec![self.chance.next() as u8; fill]);
+        let longest = if self.rng.below(4) == 0 { 1500 } else { 100 };
+        let (count, fill) = (1 + self.rng.below(3), self.rng.below(longest) as usize);
+        let value = Bytes::from(vec![self.rng.next() as u8; fill]);
         let records: Vec<_> = (0..count).map(|i| (None, Some(value.clone()), 1_000 + i as i64)).collect();
         let one = batch::split(&batch::build(&records, -1, -1, -1), true).expect("a batch").remove(0);
         let (base, last) = (end(&self.batches), self.batches.last().map(|batch| batch.epoch));
-        self.epoch += i32::from(self.chance.below(8) == 0);
+        self.epoch += i32::from(self.rng.below(8) == 0);
         let epoch = self.epoch;
         let bytes = [&batch::stamp(&one.header, base, epoch)[..], &one.bytes[16..]].concat();
         self.batches.push(Kept { next: base + count as i64, epoch, bytes });

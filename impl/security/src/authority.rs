@@ -5,7 +5,7 @@ use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use bellwether_env::{chance, fs, time};
+use bellwether_env::{fs, random, time};
 use rcgen::{
     BasicConstraints, CertificateParams, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
     KeyUsagePurpose,
@@ -87,7 +87,7 @@ impl Authority {
             }
             params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
             params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
-            // Python's default context demands it.
+            // Python's default SSL context requires this extension.
             params.use_authority_key_identifier_extension = true;
             Ok((params.signed_by(&key, &self.issuer)?.pem(), key.serialize_pem()))
         };
@@ -95,7 +95,7 @@ impl Authority {
     }
 
     fn write(&self, name: &str, text: &str) -> Result<()> {
-        let (path, unfinished) = (self.dir.join(name), self.dir.join(format!(".{}", chance::uuid())));
+        let (path, unfinished) = (self.dir.join(name), self.dir.join(format!(".{}", random::uuid())));
         let written = fs::write(&unfinished, text).and_then(|()| fs::rename(&unfinished, &path));
         written.map_err(|why| SecurityError(format!("cannot write {}: {why}", path.display())))
     }

@@ -80,8 +80,8 @@ impl ClientSecurity {
         ClientSecurity::with(protocol, mechanism, settings, &modules.unwrap_or_default())
     }
 
-    /// The same for a node, whose protocol, mechanism and JAAS come from other settings. The mechanism comes with the
-    /// name of its setting.
+    /// Like [`ClientSecurity::new`] for a node, whose protocol, mechanism and JAAS configuration come from other
+    /// settings. The mechanism comes with the name of its setting, for error messages.
     #[doc(hidden)]
     pub fn with(
         protocol: Protocol,
@@ -103,12 +103,12 @@ impl ClientSecurity {
         Protocol { tls: self.tls.is_some(), sasl: self.login.is_some() }
     }
 
-    /// The same, but it does not log in.
+    /// A copy that does not log in.
     pub fn without_login(&self) -> ClientSecurity {
         ClientSecurity { tls: self.tls.clone(), login: None }
     }
 
-    /// The same with a credential that no server knows. `None` without SASL.
+    /// A copy with a credential that no server knows. `None` without SASL.
     pub fn with_wrong_credential(&self) -> Option<ClientSecurity> {
         Some(ClientSecurity { tls: self.tls.clone(), login: Some(Arc::new(self.login.as_ref()?.spoiled())) })
     }

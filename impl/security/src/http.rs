@@ -1,6 +1,6 @@
-//! One request to an identity provider: for its keys, or for a token.
+//! One request to an identity provider, for its keys or for a token.
 //!
-//! It uses HTTP/1.0, whose answers end with the connection, so that it can run on a node's own sockets.
+//! The request runs on a node's own sockets, and uses HTTP/1.0, so the response needs no chunked decoding.
 
 use std::time::Duration;
 
@@ -17,7 +17,7 @@ const MAX_ANSWER: u64 = 1 << 20;
 
 /// A `file:`, `http:` or `https:` URL.
 pub(crate) struct Url {
-    /// The setting that has it.
+    /// The setting that contains the URL, for error messages.
     pub(crate) setting: &'static str,
     place: Place,
 }
@@ -100,7 +100,7 @@ impl Url {
     }
 }
 
-/// The bytes of a whole response, if its head is complete and has a Content-Length.
+/// The length of the whole response, if its head is complete and has a Content-Length.
 fn stated_length(answer: &[u8]) -> Option<usize> {
     let mut headers = [httparse::EMPTY_HEADER; 128];
     let mut head = httparse::Response::new(&mut headers);

@@ -18,7 +18,7 @@ pub struct LoginModule {
     pub options: Settings,
     /// The options `user_NAME`, with their passwords exactly as written.
     pub(crate) users: Vec<(String, crate::Secret)>,
-    /// The option `password`, likewise.
+    /// The option `password`, exactly as written.
     pub(crate) password: Option<crate::Secret>,
 }
 
@@ -141,7 +141,7 @@ impl Lexer<'_> {
                         && self.rest.next_if_eq(&'/').is_some())
                     {}
                 }
-                // As for Java's StreamTokenizer, one slash is enough.
+                // As in Java's StreamTokenizer, a single slash starts a comment.
                 Some('/') => while self.rest.next_if(|c| !"\r\n".contains(*c)).is_some() {},
                 Some(quote @ ('"' | '\'')) => return self.string(quote).map(Token::Word),
                 Some(c) if is_word(&c) => {

@@ -83,7 +83,7 @@ pub fn token_password(hmac: &[u8]) -> Secret {
     Secret::new(BASE64_STANDARD.encode(hmac))
 }
 
-/// Who has logged in.
+/// An authenticated user.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct User {
     /// The name, without `User:`.
@@ -100,14 +100,14 @@ impl User {
     }
 }
 
-/// The answer to a client's token.
+/// The server's response to a client's token.
 #[derive(PartialEq, Eq, Debug)]
 pub enum Reply {
-    /// The client must answer this.
+    /// A challenge, to which the client must respond.
     Challenge(Vec<u8>),
-    /// The last token, and who has logged in.
+    /// The server's last token, and the authenticated user.
     Done(Vec<u8>, User),
-    /// With a message for the client, if it may know more than that its credentials are invalid.
+    /// The login has failed. The message is for a client that may learn more than that its credentials are invalid.
     Refused(Option<String>),
 }
 
@@ -121,20 +121,20 @@ pub struct Server {
     validator: Option<Validator>,
 }
 
-/// How far one client has come.
+/// The state of one client's login.
 #[derive(Default)]
 pub enum Exchange {
-    /// It has sent no token.
+    /// The client has sent no token yet.
     #[default]
     Begun,
-    /// It has SCRAM's challenge.
+    /// The client has been sent SCRAM's challenge.
     Challenged(Box<Challenge>),
-    /// It has been told that its bearer token is invalid, and must confirm that.
+    /// The client has been told that its bearer token is invalid, and must acknowledge that.
     Told(String),
 }
 
 impl Server {
-    /// `modules` is the listener's JAAS configuration. `users` can log in besides those that Kafka would know.
+    /// `modules` is the listener's JAAS configuration. `users` may log in as well as the users that it lists.
     pub fn new(
         mechanism: Mechanism,
         settings: &Settings,

@@ -23,7 +23,7 @@ pub(crate) fn wrong(name: &str, why: impl fmt::Display) -> SecurityError {
     SecurityError(format!("{name}: {why}"))
 }
 
-/// Settings under the names of Kafka's Java client or of librdkafka. Of two with one name, the later counts.
+/// Settings under the names of Kafka's Java client or of librdkafka. If a name occurs twice, the later value wins.
 #[derive(Clone, Default)]
 pub struct Settings(BTreeMap<String, String>);
 
@@ -107,7 +107,7 @@ impl Secret {
         &self.0
     }
 
-    /// Compares digests, so that the time does not tell the length either.
+    /// Compares digests, so that timing does not reveal the secret's length either.
     pub fn matches(&self, other: &[u8]) -> bool {
         digest(&SHA256, &self.0).as_ref().ct_eq(digest(&SHA256, other).as_ref()).into()
     }

@@ -1,5 +1,5 @@
-//! Key stores and trust stores in PEM, PKCS12 and JKS. The content decides the format, because names and
-//! `ssl.keystore.type` often mislead, and Java does not mind.
+//! Key stores and trust stores in PEM, PKCS12 and JKS. The content determines the format, because file names and
+//! `ssl.keystore.type` are often wrong, and Java tolerates that.
 
 mod jks;
 mod pem;
@@ -18,7 +18,7 @@ pub struct Store {
     pub(crate) key: Option<PrivateKeyDer<'static>>,
     /// The certificate of that key, and then those of its issuers.
     pub(crate) chain: Vec<CertificateDer<'static>>,
-    /// What it trusts as a trust store. In Java, that includes the certificate of each key.
+    /// The certificates that it trusts when used as a trust store. In Java, that includes the certificate of each key.
     pub(crate) trusted: Vec<CertificateDer<'static>>,
 }
 

@@ -81,8 +81,8 @@ impl ServerTls {
         })
     }
 
-    /// Whether `next` may replace this on a running listener: its clients must still find the names that they know
-    /// (`SslFactory.CertificateEntries`).
+    /// Checks that `next` may replace this configuration on a running listener: the new certificate must still have the
+    /// names that clients know (`SslFactory.CertificateEntries`).
     pub fn check_successor(&self, next: &ServerTls, settings: &Settings) -> Result<()> {
         let allows = |name| settings.get(name) == Some("true");
         let [before, after] = [&self.certificate, &next.certificate];
@@ -95,7 +95,8 @@ impl ServerTls {
         Ok(())
     }
 
-    /// Whether nodes with `next` and nodes with this would still trust each other (`SslFactory.SslEngineValidator`).
+    /// Checks that nodes with `next` and nodes with this configuration would still trust each other
+    /// (`SslFactory.SslEngineValidator`).
     #[doc(hidden)]
     pub fn check_trust(&self, next: &ServerTls) -> Result<()> {
         let trusts = |one: &ServerTls, other: &ServerTls| {

@@ -47,7 +47,8 @@ impl AsyncRead for Reader {
         match &mut self.get_mut().0 {
             Half::Plain(read) => Pin::new(read).poll_read(context, to),
             Half::Tls(read) => match Pin::new(read).poll_read(context, to) {
-                // Many peers close without saying so. A frame has its length, so a cut one is noticed anyway.
+                // Many peers close without TLS's close_notify. Each frame has a length, so a truncated frame is still
+                // noticed.
                 Poll::Ready(Err(error)) if error.kind() == io::ErrorKind::UnexpectedEof => Poll::Ready(Ok(())),
                 outcome => outcome,
             },

@@ -1,14 +1,14 @@
-//! A shared budget of bytes. Tasks wait when it is used up, but one at a time may overdraw it, so that all of them
+//! A shared budget of bytes. Tasks wait when it is used up, but one task at a time may overdraw it, so that all of them
 //! finish.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use crate::bell::Bell;
+use crate::notifier::Notifier;
 use crate::primitives::Mutex;
 
-/// A limit on the bytes in use. It is not strict: a task may continue while anything is left, so the limit is exceeded
-/// by what each of them takes at once.
+/// A limit on the bytes in use. The limit is not strict: a task may continue while anything is left, so the total can
+/// exceed it by what each task takes in one step.
 #[derive(Debug)]
 pub struct Budget {
     limit: usize,
@@ -18,10 +18,10 @@ pub struct Budget {
 #[derive(Debug)]
 struct State {
     used: usize,
-    /// One charge continues although nothing is left. Without it, tasks that have all begun and cannot finish would
-    /// wait for each other.
+    /// Whether one charge is continuing although nothing is left. Without this overdraft, tasks that each hold a part
+    /// of the budget and need more would wait for each other forever.
     overdrawn: bool,
-    waiting: VecDeque<Arc<Bell>>,
+    waiting: VecDeque<Arc<Notifier>>,
 }
 
 impl Budget {
@@ -51,15 +51,15 @@ impl Budget {
         Charge { budget: self.clone(), bytes, overdraws: false }
     }
 
-    /// Wakes all waiting tasks if one of them may continue. Each checks again, since some may have been dropped in the
-    /// meantime.
+    /// Wakes all waiting tasks if one of them may continue. Waking only one is not enough, because it may have been
+    /// dropped in the meantime.
     fn wake(&self, mut state: impl std::ops::DerefMut<Target = State>) {
         if state.waiting.is_empty() || (state.used >= self.limit && state.overdrawn) {
             return;
         }
         let waiting = std::mem::take(&mut state.waiting);
         drop(state);
-        waiting.iter().for_each(|bell| bell.ring());
+        waiting.iter().for_each(|notifier| notifier.notify());
     }
 }
 
@@ -96,14 +96,15 @@ impl Charge {
         if self.has_room(None) {
             return;
         }
-        let bell = Arc::new(Bell::new());
-        while !self.has_room(Some(&bell)) {
-            bell.heard().await;
+        let notifier = Arc::new(Notifier::new());
+        while !self.has_room(Some(&notifier)) {
+            notifier.notified().await;
         }
     }
 
-    /// If not, adds the bell in the same critical section.
-    fn has_room(&mut self, bell: Option<&Arc<Bell>>) -> bool {
+    /// Whether this charge may continue. If not, registers the notifier in the same critical section, so that no
+    /// wake-up is lost.
+    fn has_room(&mut self, notifier: Option<&Arc<Notifier>>) -> bool {
         let mut state = self.budget.state.lock();
         if self.overdraws || state.used < self.budget.limit {
             return true;
@@ -112,14 +113,14 @@ impl Charge {
             (state.overdrawn, self.overdraws) = (true, true);
             return true;
         }
-        if let Some(bell) = bell {
+        if let Some(notifier) = notifier {
             #[cfg(feature = "seeded")]
             {
-                // Seeded bug: bytes that are returned now ring no bell.
+                // Seeded bug: bytes that are returned at this point wake nobody.
                 drop(state);
                 state = self.budget.state.lock();
             }
-            state.waiting.push_back(bell.clone());
+            state.waiting.push_back(notifier.clone());
         }
         false
     }

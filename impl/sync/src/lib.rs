@@ -10,15 +10,18 @@
     warn(clippy::unwrap_used, clippy::expect_used, clippy::indexing_slicing, clippy::panic, clippy::unreachable)
 )]
 
-mod bell;
 mod budget;
 mod clock;
+mod notifier;
 mod parked;
 mod primitives;
+mod released;
 mod slots;
 
-pub use bell::{Bell, Bells, Heard};
 pub use budget::{Budget, Charge};
 pub use clock::Lamport;
+pub use notifier::{Notified, Notifier, Notifiers};
 pub use parked::{Parked, Released};
+#[doc(hidden)]
+pub use released::*;
 pub use slots::Slots;

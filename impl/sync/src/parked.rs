@@ -2,48 +2,48 @@
 
 use std::sync::Arc;
 
-use crate::bell::Bell;
+use crate::notifier::Notifier;
 use crate::primitives::Mutex;
 
 /// How a request was released.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Released {
-    /// Answer it as it is.
+    /// Respond now, with whatever there is.
     Go,
-    /// The answer is not needed.
+    /// No response is needed.
     Void,
 }
 
-/// A waiting request. Its bell also rings for other reasons.
+/// A waiting request. Its notifier also fires for other reasons, so check [`Parked::released`] after each wake-up.
 #[derive(Debug)]
 pub struct Parked {
     released: Mutex<Option<Released>>,
-    bell: Arc<Bell>,
+    notifier: Arc<Notifier>,
 }
 
 impl Default for Parked {
     fn default() -> Self {
-        Parked { released: Mutex::new(None), bell: Arc::new(Bell::new()) }
+        Parked { released: Mutex::new(None), notifier: Arc::new(Notifier::new()) }
     }
 }
 
 impl Parked {
-    /// The bell to wait for. Register it with everything that the request waits for.
-    pub fn bell(&self) -> &Arc<Bell> {
-        &self.bell
+    /// The notifier to wait on. Register it with everything that the request waits for.
+    pub fn notifier(&self) -> &Arc<Notifier> {
+        &self.notifier
     }
 
     /// Releases the request. `Void` is final.
     pub fn release(&self, how: Released) {
         #[cfg(feature = "seeded")]
-        self.bell.ring();
+        self.notifier.notify();
         {
             let mut released = self.released.lock();
             *released = (*released).max(Some(how));
         }
-        // Ring only after the state is set, or the woken task finds nothing and goes back to sleep.
+        // Notify only after the state is set, or the woken task finds nothing and goes back to sleep.
         #[cfg(not(feature = "seeded"))]
-        self.bell.ring();
+        self.notifier.notify();
     }
 
     /// How the request was released, if it was.

@@ -1,13 +1,13 @@
 //! Collects the outcomes of a request's parts: they arrive one by one, and the last one wakes the request.
 
-use crate::bell::Bell;
+use crate::notifier::Notifier;
 use crate::primitives::Mutex;
 
 /// Slots for outcomes `T`. An open slot has a handle `H`, with which it can be abandoned.
 #[derive(Debug)]
 pub struct Slots<H, T> {
     state: Mutex<State<H, T>>,
-    complete: Bell,
+    complete: Notifier,
 }
 
 #[derive(Debug)]
@@ -18,7 +18,7 @@ struct State<H, T> {
 
 impl<H, T> Default for Slots<H, T> {
     fn default() -> Self {
-        Slots { state: Mutex::new(State { outcomes: Vec::new(), open: Vec::new() }), complete: Bell::new() }
+        Slots { state: Mutex::new(State { outcomes: Vec::new(), open: Vec::new() }), complete: Notifier::new() }
     }
 }
 
@@ -39,7 +39,7 @@ impl<H: Clone, T> Slots<H, T> {
         let Some(at) = state.open.iter().position(|(s, _)| *s == slot) else { return };
         #[cfg(feature = "seeded")]
         let last = {
-            // Seeded bug: of two concurrent calls, each takes the other for the last one.
+            // Seeded bug: with two concurrent calls, each assumes that the other is the last.
             let last = state.open.len() == 1;
             drop(state);
             state = self.state.lock();
@@ -53,7 +53,7 @@ impl<H: Clone, T> Slots<H, T> {
         let last = state.open.is_empty();
         drop(state);
         if last {
-            self.complete.ring();
+            self.complete.notify();
         }
     }
 
@@ -70,7 +70,7 @@ impl<H: Clone, T> Slots<H, T> {
     /// Waits until every slot has its outcome.
     pub async fn complete(&self) {
         while !self.is_complete() {
-            self.complete.heard().await;
+            self.complete.notified().await;
         }
     }
 

@@ -7,7 +7,7 @@
 use std::process::Command;
 use std::sync::Arc;
 
-use bellwether_sync::{Bell, Bells, Budget, Lamport, Parked, Released, Slots};
+use bellwether_sync::{Budget, Lamport, Notifier, Notifiers, Parked, Released, Slots};
 use loom::future::block_on;
 use loom::sync::Mutex;
 use loom::thread;
@@ -31,33 +31,33 @@ fn explore(name: &str, symptom: &str, model: impl Fn() + Send + Sync + 'static) 
 #[test]
 fn a_ring_is_never_lost() {
     explore("a_ring_is_never_lost", "deadlock", || {
-        let bell = Arc::new(Bell::new());
-        let other = bell.clone();
-        let ringer = thread::spawn(move || other.ring());
-        block_on(bell.heard());
+        let notifier = Arc::new(Notifier::new());
+        let other = notifier.clone();
+        let ringer = thread::spawn(move || other.notify());
+        block_on(notifier.notified());
         ringer.join().unwrap();
     });
 }
 
-/// A partition: where its log ends, and the bells of the waiting fetches.
+/// A partition: its log end, and the notifiers of the waiting fetches.
 #[derive(Default)]
 struct Place {
     end: u32,
-    bells: Bells<u32>,
+    notifiers: Notifiers<u32>,
 }
 
 /// A fetch that waits until the log ends above `from`.
 fn fetch(place: &Mutex<Place>, from: u32, name: u32) {
-    let bell = Arc::new(Bell::new());
+    let notifier = Arc::new(Notifier::new());
     loop {
         {
             let mut place = place.lock().unwrap();
             if place.end > from {
                 return;
             }
-            place.bells.add(name, &bell);
+            place.notifiers.add(name, &notifier);
         }
-        block_on(bell.heard());
+        block_on(notifier.notified());
     }
 }
 
@@ -74,10 +74,10 @@ fn an_append_wakes_all_waiting_fetches() {
         {
             let mut place = place.lock().unwrap();
             place.end = 1;
-            place.bells.ring();
+            place.notifiers.notify();
         }
         waiters.into_iter().for_each(|w| w.join().unwrap());
-        assert!(place.lock().unwrap().bells.is_empty());
+        assert!(place.lock().unwrap().notifiers.is_empty());
     });
 }
 
@@ -90,7 +90,7 @@ fn two_appends_wake_a_fetch_that_needs_the_second() {
         for _ in 0..2 {
             let mut place = place.lock().unwrap();
             place.end += 1;
-            place.bells.ring();
+            place.notifiers.notify();
         }
         waiter.join().unwrap();
     });
@@ -125,7 +125,7 @@ fn a_released_fetch_wakes_up() {
         let other = parked.clone();
         let releaser = thread::spawn(move || other.release(Released::Go));
         while parked.released().is_none() {
-            block_on(parked.bell().heard());
+            block_on(parked.notifier().notified());
         }
         releaser.join().unwrap();
     });

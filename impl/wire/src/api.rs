@@ -15,7 +15,7 @@ pub struct VersionRange {
     pub min: i16,
     /// The last version that ApiVersions lists.
     pub max: i16,
-    /// The first version that is actually served. Only for Produce it differs from `min`.
+    /// The first version that is actually served. It differs from `min` only for Produce.
     pub served_from: i16,
 }
 

@@ -176,7 +176,7 @@ pub enum BatchError {
 pub struct Batch {
     /// The first 61 bytes, decoded.
     pub header: BatchHeader,
-    /// All of it, header included.
+    /// The whole batch, including the header.
     pub bytes: Bytes,
 }
 
@@ -240,7 +240,8 @@ pub fn check(data: &[u8]) -> Result<BatchHeader, BatchError> {
     }
 }
 
-/// CRC-32C. While this is the only call of its library, link-time optimisation drops 600 KB of tables for other CRCs.
+/// CRC-32C. As long as this is the only call into its library, link-time optimisation drops 600 KB of tables for other
+/// CRCs.
 #[inline(never)]
 fn crc(bytes: &[u8]) -> u32 {
     crc_fast::crc32_iscsi(bytes)

@@ -1,8 +1,9 @@
-//! Checks untrusted bodies: a walk over the bytes that trusts no length before it has seen the bytes for it.
+//! Checks the lengths and counts in an untrusted body, before a decoder sees it.
 //!
 //! `kafka-protocol` reserves memory for as many elements as a count claims, so five bytes can request hundreds of GB. A
-//! body that this walk accepts contains every element that it announces, and once decoded takes no more memory than a
-//! small multiple of its size: an element can be one byte on the wire (an empty string) and hundreds in memory.
+//! body that passes this check contains every element that it announces. Once decoded, it also takes no more memory
+//! than a small multiple of its size. That needs a limit of its own, because an element can be one byte on the wire (an
+//! empty string) and hundreds in memory.
 
 use kafka_protocol::messages::ApiKey;
 
@@ -17,7 +18,7 @@ pub const MEMORY_PER_BYTE: usize = 16;
 /// Maximum memory for the elements of a request, however large it is: enough for more than 200,000 topics or
 /// partitions.
 pub const MAX_REQUEST_MEMORY: usize = 32 << 20;
-/// The same for a response, which comes from one of our nodes.
+/// Maximum memory for the elements of a response, which comes from one of our nodes.
 pub const MAX_RESPONSE_MEMORY: usize = 1 << 30;
 
 /// Maximum length of a string in bytes, in every version. A compact length can be larger, but Kafka rejects that too.
@@ -150,8 +151,8 @@ impl Walker<'_> {
         }
     }
 
-    /// Every element takes at least a byte, so a count above the number of bytes left is false. Then the memory is
-    /// checked.
+    /// Checks the count of an array, and the memory for its elements. Every element takes at least a byte, so the count
+    /// cannot exceed the number of bytes left.
     fn count(&mut self, name: &'static str, count: usize, each: usize) -> Result<(), BoundError> {
         if count > self.rest.len() {
             return Err(BoundError::Length(name));

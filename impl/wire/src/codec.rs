@@ -23,7 +23,7 @@ pub(crate) mod prelude {
     pub(crate) use super::macros::{message, request, structure};
 
     pub(crate) const ALL: Place = since(0);
-    /// For a field of versions that Kafka has removed.
+    /// The place of a field that exists only in versions that Kafka has removed.
     pub(crate) const NEVER: Place = within(-1, -1);
 
     pub(crate) const fn since(first: i16) -> Place {
@@ -92,7 +92,7 @@ impl Place {
         Place { is_ignorable: true, ..self }
     }
 
-    /// Whether the field is in this version, under this tag or else in its place.
+    /// Whether this version has the field under this tag, or as an ordinary field if `tag` is `None`.
     fn is_at(self, version: i16, tag: Option<i32>) -> bool {
         self.tag == tag && (self.first..=self.last).contains(&version)
     }
@@ -104,7 +104,7 @@ pub(crate) struct Output<'a> {
     flexible: bool,
     /// Everything but the records in `cuts`.
     pub(crate) bytes: Vec<u8>,
-    /// Records that stand in for those of the body, in the order of its fields.
+    /// Records that replace the body's record fields, in the order of those fields.
     pub(crate) records: std::slice::Iter<'a, Vec<Bytes>>,
     /// Positions in `bytes`, and the records that belong there.
     pub(crate) cuts: Vec<(usize, &'a [Bytes])>,
@@ -116,7 +116,7 @@ impl Output<'_> {
         Output { version, flexible, bytes, records: [].iter(), cuts: Vec::new() }
     }
 
-    /// Writes a field, or adds it to the tagged ones. Those are left out if they have their default.
+    /// Writes an ordinary field, or collects a tagged one. A tagged field with its default value is left out.
     pub(crate) fn field<T: Value + PartialEq>(
         &mut self,
         (name, place): (&str, Place),
@@ -190,7 +190,7 @@ impl Input {
         Some(tagged)
     }
 
-    /// Reads a field if this version has it in its place.
+    /// Reads a field if this version has it as an ordinary field.
     pub(crate) fn plain<T: Value>(&mut self, place: Place, field: &mut T) -> Option<()> {
         if place.is_at(self.version, None) {
             *field = T::take(self)?;
@@ -198,7 +198,7 @@ impl Input {
         Some(())
     }
 
-    /// Takes a field out of the tagged ones, if it is among them.
+    /// Takes a field out of the tagged fields, if it is there.
     pub(crate) fn known<T: Value>(&self, place: Place, field: &mut T, tagged: &mut Tagged) -> Option<()> {
         let tag = place.tag.filter(|tag| place.is_at(self.version, Some(*tag)));
         if let Some(bytes) = tag.and_then(|tag| tagged.remove(&tag)) {

@@ -180,9 +180,9 @@ pub struct ShareAssignmentValue {
 /// (`ShareGroupStatePartitionMetadataValue`). Each topic has its id and its name.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SharePartitionsValue {
-    /// Those whose state is being initialised.
+    /// The partitions whose state is being initialised.
     pub initializing_topics: Vec<(Uuid, String, BTreeSet<i32>)>,
-    /// Those that may be assigned.
+    /// The partitions that may be assigned.
     pub initialized_topics: Vec<(Uuid, String, BTreeSet<i32>)>,
     /// The topics whose states are being deleted.
     pub deleting_topics: Vec<(Uuid, String)>,

@@ -12,8 +12,8 @@ use crate::frame::{WireError, encode_error, response_header};
 use crate::messages::ShareFetchResponse;
 use crate::varint::put_u32;
 
-/// A fetch response. Each version leaves out what it cannot express: names from 13, ids before it, and divergence,
-/// leaders and endpoints in the older ones.
+/// A fetch response. Each version leaves out what it cannot express: topic names from version 13, topic ids before it,
+/// and diverging epochs, leaders and endpoints in the older versions.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct FetchReply {
     /// How long the client is being throttled, in ms.
@@ -98,8 +98,8 @@ pub fn encode_fetch(
     encode_fetch_with_gaps(version, (correlation_id, lamport), reply, &[])
 }
 
-/// The same, but the caller sends some of the records itself. `gaps` has their size for each partition with records, which
-/// they follow. An empty piece stands for each gap that is not 0.
+/// Like [`encode_fetch`], but the caller sends some of the records itself. For each partition with records, `gaps` has
+/// the number of further bytes that the caller sends after them. Each gap that is not 0 appears as an empty piece.
 #[doc(hidden)]
 pub fn encode_fetch_with_gaps(
     version: i16,
@@ -116,7 +116,7 @@ pub fn encode_fetch_with_gaps(
     rope(std::mem::take(&mut writer.out), &writer.cuts, gaps).ok_or_else(|| writer.too_long())
 }
 
-/// The same for ShareFetch. `records` has the records of each partition of the body, in their order.
+/// Like [`encode_fetch`] for ShareFetch. `records` has the records of each partition of the body, in order.
 pub fn encode_share_fetch(
     version: i16,
     correlation_id: i32,

@@ -227,7 +227,7 @@ fn finish(api_key: ApiKey, version: i16, mut out: Vec<u8>) -> Result<Bytes, Wire
     let failed = |_| encode_error(api_key, version, "too long for a frame".into());
     let length = i32::try_from(out.len() - 4).map_err(failed)?;
     out[..4].copy_from_slice(&length.to_be_bytes());
-    // Budgets count a frame by its length.
+    // Memory budgets count a frame by its length, so drop large spare capacity.
     if out.len() > 4096 {
         out.shrink_to_fit();
     }

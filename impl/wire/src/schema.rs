@@ -1,7 +1,8 @@
 //! The wire format of the bodies of Kafka's APIs, version by version, with each field's size and default.
 //!
 //! `cargo xtask schemas` generates the tables from Kafka's message definitions. A test encodes each message that we
-//! serve, in each version, with `kafka-protocol`, and checks that a walk ends exactly where the body does.
+//! serve, in each version, with `kafka-protocol`, and checks that a scan by these tables ends exactly where the body
+//! does.
 
 mod tables;
 
@@ -40,7 +41,7 @@ pub(crate) struct Field {
     pub kind: Kind,
     pub first: i16,
     pub last: i16,
-    /// What it names, if Kafka's definition says so.
+    /// What the field identifies, such as a topic or a group, if Kafka's definition says so.
     pub role: Option<Role>,
     /// A number or [`NULL`]. Zero also stands for empty.
     pub default: i64,

@@ -191,7 +191,7 @@ impl Struct {
         self.get(name).into_iter().flat_map(Value::elements).filter_map(Value::as_struct)
     }
 
-    /// The same, to change them.
+    /// Like [`Struct::structs`], but mutable.
     pub fn structs_mut<'a>(&'a mut self, name: &str) -> impl Iterator<Item = &'a mut Struct> + use<'a> {
         let elements = if let Some(Value::Array(elements)) = self.get_mut(name) { Some(elements) } else { None };
         elements.into_iter().flatten().filter_map(|value| if let Value::Struct(one) = value { Some(one) } else { None })

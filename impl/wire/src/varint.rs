@@ -32,7 +32,7 @@ pub fn take_i32(input: &mut &[u8]) -> Option<i32> {
     take_bits(input, 32, true).map(|v| ((v as u32) >> 1) as i32 ^ -((v & 1) as i32))
 }
 
-/// Takes a zigzag 64-bit varint off the front of `input` in the same way, with at most 10 bytes.
+/// Like [`take_i32`] for a 64-bit varint, with at most 10 bytes.
 #[inline(always)]
 pub fn take_i64(input: &mut &[u8]) -> Option<i64> {
     take_bits(input, 64, true).map(|v| (v >> 1) as i64 ^ -((v & 1) as i64))
@@ -40,8 +40,7 @@ pub fn take_i64(input: &mut &[u8]) -> Option<i64> {
 
 #[inline(always)]
 fn take_bits(input: &mut &[u8], bits: u32, drop_rest: bool) -> Option<u64> {
-    // Most varints have one byte, and a leader reads seven varints from each record. `dist` optimises for size, and
-    // would not inline this by itself.
+    // Fast path: most varints have one byte, and a leader reads seven varints from each record.
     match **input {
         [low, ref rest @ ..] if low < 0x80 => {
             *input = rest;

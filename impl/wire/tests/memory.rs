@@ -1,4 +1,4 @@
-//! Measures what decoding a frame allocates: a small multiple of the frame, and no more than the walk over it
+//! Measures what decoding a frame allocates: a small multiple of the frame, and no more than the bounds check
 //! predicted.
 
 use bellwether_wire::bound::{FREE_MEMORY, MEMORY_PER_BYTE};

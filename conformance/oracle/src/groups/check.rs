@@ -1,6 +1,7 @@
-//! Compares each event of a coordinator with what the model's guards decide, given the group as the trace has left it.
+//! Compares each event of a group coordinator with what the model's guards decide for the group's current state.
 //!
-//! A check changes nothing, so it can be repeated without one rule: if it then passes, that rule is broken.
+//! A check changes nothing, so it can be repeated with one rule switched off. If it then passes, the event violates
+//! that rule.
 
 use std::collections::BTreeSet;
 
@@ -36,7 +37,7 @@ fn ascending<T: Ord>(items: &[T]) -> bool {
     items.windows(2).all(|w| w[0] < w[1])
 }
 
-/// Whether the event is allowed for the group; None if no group has that name.
+/// Checks that the event is allowed. `group` is `None` if no group has the event's name.
 pub(super) fn check(group: Option<&Group>, event: &Event, rules: Rules) -> Checked {
     if let Some(group) = group
         && let Some(returned) = group.owes_rebalance
@@ -89,7 +90,7 @@ fn removable(group: &Group, members: &[String]) -> Checked {
 /// Checks the group epoch after members have joined or left, or something else has changed.
 fn new_epoch(group: &Group, epoch: Option<i32>, due: bool, rules: Rules) -> Checked {
     match epoch {
-        // A trace does not show changes of subscriptions and topics, which also begin an epoch.
+        // Changes of subscriptions and topics also start an epoch, and the trace does not show them.
         Some(epoch) => need(guards::follows(group.epoch, epoch), || format!("the group epoch is {}", group.epoch)),
         None if due && guards::next_group_epoch(rules, group.epoch) != group.epoch => {
             no("members have joined or left without a new group epoch")
@@ -286,7 +287,7 @@ fn commit_in_transaction(group: Option<&Group>, e: &OffsetCommit, rules: Rules) 
     }
     let due = match accepts(group, e, rules) {
         Err(ErrorCode::RebalanceInProgress) => Ok(()),
-        // Before version 6, which a trace does not show.
+        // Kafka's error before version 6 of the request. The trace does not show the version.
         Err(ErrorCode::StaleMemberEpoch) if e.error == ErrorCode::IllegalGeneration => {
             Err(ErrorCode::IllegalGeneration)
         }
@@ -315,7 +316,8 @@ fn commit(group: Option<&Group>, e: &OffsetCommit, due: Result<(), ErrorCode>) -
     Ok(())
 }
 
-/// The answer to a commit. A group without members also takes those of clients that assign partitions themselves.
+/// The expected result of an offset commit. A group without members also accepts commits from consumers that assign
+/// partitions themselves.
 fn accepts(group: Option<&Group>, e: &OffsetCommit, rules: Rules) -> Result<(), ErrorCode> {
     let Some(group) = group else {
         return if e.epoch < 0 { Ok(()) } else { Err(ErrorCode::IllegalGeneration) };

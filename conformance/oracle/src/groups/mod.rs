@@ -1,9 +1,9 @@
 //! The oracle for the groups of one partition of the offsets topic.
 //!
-//! The model `groups` has a single small group, real traces do not. So the oracle keeps states of any size, and asks
-//! the model's [`guards`] for each decision. Where the model makes assumptions about the log, the trace has the facts:
-//! an append is the partition's own `produce`, its `high-watermark` says what is committed, and a new coordinator must
-//! find what is in its node's log, which [`PartitionOracle`] knows.
+//! The model `groups` has a single small group, but real traces have many large ones. So the oracle keeps its own
+//! state, and calls the model's [`guards`] for each decision. Where the model makes assumptions about the log, the
+//! oracle uses the partition's own events: `produce` is an append, and `high-watermark` says what is committed. A new
+//! coordinator must load exactly what is in its node's log, which [`PartitionOracle`] tracks.
 
 mod check;
 mod pending;
@@ -49,7 +49,7 @@ struct CommittedLog<'a> {
 /// The coordinator on one node.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Coordinator {
-    /// It lost leadership while it was loading the log, so its steps have no visible effect.
+    /// The node lost leadership while it was loading the log, so the coordinator's steps have no visible effect.
     late: bool,
     /// It serves requests without having loaded the log, which only a mutant of the model allows.
     early: bool,
@@ -63,10 +63,10 @@ struct Coordinator {
     before: Option<(String, Option<Group>)>,
     /// The high watermark on its node.
     high_watermark: i64,
-    /// The end offsets of its appends that are still unanswered, each with the assignment in it, if any. The first
-    /// entry is already answered. Answers come in this order.
+    /// The end offsets of the appends whose responses are still due, each with the assignment that it stores, if any.
+    /// Responses are sent in this order. The first entry is the last append that already has its response.
     ends: VecDeque<(i64, Option<(String, i32)>)>,
-    /// By group and partition: the offsets before each append, kept while a response may still show them.
+    /// By group and partition: the committed offset before each append, kept while a response may still return it.
     were: BTreeMap<(String, TopicPartition), VecDeque<(i64, i64)>>,
     /// By producer id: the groups for which its open transaction has offsets.
     open: BTreeMap<i64, BTreeSet<String>>,
@@ -227,7 +227,8 @@ impl Coordinators {
         let judge = |rules| coordinator.judge(event, log, &deleted, rules);
         if let Err(why) = judge(rules) {
             let explains = |rule: &&Rule| rule.model() == "groups" && judge(rules.without(**rule)).is_ok();
-            // The later rule is more specific: it says what an epoch permits, not only that it is wrong.
+            // Search from the end, because later rules are more specific: they say what an epoch permits, not only that
+            // the epoch is wrong.
             let id = why.id.or_else(|| Rule::ALL.iter().rev().find(explains).map(|rule| rule.id()));
             return Err(Why { id, ..why });
         }
@@ -249,7 +250,7 @@ impl Coordinators {
         let view = broker.and_then(|b| Some((partition.state.broker(b)?, partition.state.view(b)?)));
         let view = view.filter(|(_, view)| i64::from(view.leader_epoch) == i64::from(load.leader_epoch));
         let Some((broker, _)) = view else {
-            // It may have been the leader when it started loading.
+            // The node may have been the leader when it started loading.
             if self.led.contains(&(node, load.leader_epoch)) {
                 self.nodes.insert(node, Coordinator { late: true, ..Coordinator::default() });
                 return Ok(());
@@ -294,7 +295,7 @@ impl Coordinators {
     }
 }
 
-/// What a coordinator breaks if it has this offset instead of the committed one.
+/// The rule or invariant that a coordinator violates if it has the `wrong` offset instead of the committed one.
 fn broken_by(group: Option<&Group>, wrong: Option<&GroupOffset>, rules: Rules) -> &'static str {
     let early = group.zip(wrong).is_some_and(|(group, wrong)| group.pending.has(wrong.partition, wrong.offset));
     let fate = if early { Fate::Open } else { Fate::Committed };
@@ -374,7 +375,7 @@ impl Coordinator {
         }
     }
 
-    /// Whether this assignment is one that it has loaded, rather than one that it has appended.
+    /// Whether the coordinator loaded this assignment from the log, rather than appending it itself.
     fn has_loaded(&self, e: &GroupStable) -> bool {
         e.end == self.loaded_end && self.loaded_generations.get(&e.group) == Some(&e.generation)
     }
@@ -433,7 +434,7 @@ impl Coordinator {
         }
     }
 
-    /// Whether these are the offsets according to the log up to `e.end`.
+    /// Checks that an OffsetFetch returns the offsets that the log has up to `e.end`.
     fn shows(
         &self,
         e: &OffsetFetch,
@@ -441,7 +442,8 @@ impl Coordinator {
         deleted: impl Fn(TopicId) -> bool,
         rules: Rules,
     ) -> Result<(), Why> {
-        // A new leader's high watermark may be too low, so within the loaded log only the committed end will do.
+        // A new leader's high watermark may lag. So within the loaded log, only the end of the committed part is
+        // acceptable.
         let early = e.end < self.loaded_end && e.end == log.end;
         if !early && !self.ends.iter().any(|(end, _)| *end == e.end) {
             return Err(Why::new("no append ends at that offset"));
@@ -506,7 +508,7 @@ impl Coordinator {
                 }
                 Event::GroupReply(e) => {
                     self.answered(e.end);
-                    // It cannot be answered twice.
+                    // A SyncGroup cannot get a second response.
                     if let Some(first) = self.ends.front_mut() {
                         first.1 = None;
                     }
@@ -520,7 +522,8 @@ impl Coordinator {
                 let Some(state) = &e.state else { return };
                 let group = self.groups.get(&name).filter(|g| g.consumer);
                 let bearer = group.and_then(|g| g.bearer(&e.member, e.instance.as_deref()));
-                // It was admitted, so a static member that joins has taken the place of the one with its instance id.
+                // The heartbeat was accepted, so a joining static member has replaced the member with the same instance
+                // id.
                 let replaces = bearer.filter(|_| e.epoch == 0 && e.instance.is_some()).map(str::to_owned);
                 let same = group.and_then(|g| g.members.get(&e.member)).is_some_and(|m| m.state == *state);
                 if same && replaces.is_none() && e.group_epoch.is_none() && e.target.is_none() {
@@ -585,14 +588,14 @@ impl Coordinator {
         }
     }
 
-    /// Applies a change that is in memory before it is stored, and undone if storing it fails.
+    /// Applies a change that takes effect in memory before it is stored. The change is undone if the append fails.
     fn at_once(&mut self, name: String, change: Change) {
         self.before = Some((name.clone(), self.groups.get(&name).cloned()));
         apply(&mut self.groups, &name, &change);
         self.due.push((name, change));
     }
 
-    /// Offsets as of `end` were shown, so later responses cannot show older ones.
+    /// Notes that a response has returned the offsets as of `end`. Later responses must not return older ones.
     fn shown(&mut self, end: i64) {
         // Requests waiting for an answer at the same end offset remain.
         while self.ends.get(1).is_some_and(|(next, _)| *next < end) {

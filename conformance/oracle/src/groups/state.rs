@@ -20,7 +20,8 @@ pub(super) struct Member {
     pub instance: Option<String>,
     /// KIP-848.
     pub state: GroupMember,
-    /// KIP-848: the member epoch in which it got each partition that it has, or has yet to revoke.
+    /// KIP-848: for each partition that the member owns or has yet to revoke, the member epoch in which it was
+    /// assigned.
     pub since: BTreeMap<TopicPartition, i32>,
     /// Classic: whether its JoinGroup is waiting for a response.
     pub joined: bool,
@@ -49,14 +50,14 @@ pub(super) struct Group {
     pub instances: BTreeMap<String, String>,
     /// Classic protocol only.
     pub phase: Phase,
-    /// Classic: whether a rebalance must begin in the same step. The flag is true if the cause is a static member's new
-    /// id.
+    /// Classic: `Some` if a rebalance must begin in the same step. The flag is true if the cause is a static member's
+    /// new id.
     pub owes_rebalance: Option<bool>,
     /// The topics that members subscribe to, as far as known.
     pub topics: BTreeSet<TopicId>,
     pub offsets: BTreeMap<TopicPartition, Committed>,
     pub pending: Pending,
-    /// It has no record of its own: the offsets of a transaction have created it.
+    /// The group has no record of its own: a transactional offset commit has created it.
     pub implied: bool,
 }
 
@@ -140,7 +141,7 @@ pub(super) fn apply(groups: &mut Groups, name: &str, change: &Change) {
     }
     let implied = matches!(change, Change::Offsets { producer: Some(_), .. });
     let group = groups.entry(name.to_owned()).or_insert_with(|| Group { implied, ..Group::default() });
-    // They outlast a change of the protocol.
+    // Pending offsets survive a change of the group's protocol.
     let mut pending = std::mem::take(&mut group.pending);
     match change {
         Change::Share => {}
@@ -256,7 +257,7 @@ impl Group {
         self.target.remove(member);
     }
 
-    /// The member with this instance id; without an instance id, the member itself if it exists.
+    /// The id of the member that has this instance id. Without an instance id, `member` itself if it is in the group.
     pub(super) fn bearer<'a>(&'a self, member: &'a str, instance: Option<&str>) -> Option<&'a str> {
         match instance {
             Some(instance) => self.instances.get(instance).map(String::as_str),

@@ -1,5 +1,5 @@
-//! Tracks the batches and markers of transactional producers, and what follows from those in each replica's log: epochs,
-//! and open, ended and aborted transactions.
+//! Tracks the batches and markers of transactional producers. From them it derives, for each replica's log, the
+//! producer epochs and the open, ended and aborted transactions.
 
 mod spans;
 
@@ -56,17 +56,17 @@ pub enum Content {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct History {
     pub epoch: i16,
-    /// The offset and the content of its last batch.
+    /// The offset and the content of the producer's last batch.
     pub last: (i64, Content),
-    /// The offset and the coordinator epoch of its last marker.
+    /// The offset and the coordinator epoch of the producer's last marker.
     pub marker: Option<(i64, i32)>,
     pub open: Option<Span>,
 }
 
-/// The transactions of a partition. It costs nothing until the first one begins.
+/// The transactions of a partition. The ledger stays empty until the first transaction begins.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Ledger {
-    /// What any leader has appended, each with its base offset.
+    /// The batches that any leader has appended, each with its base offset.
     entries: BTreeMap<Position, (i64, Entry)>,
     views: BTreeMap<BrokerId, View>,
     empty: View,
@@ -77,10 +77,11 @@ pub struct Ledger {
 pub struct View {
     /// The end of the log.
     tip: Position,
-    /// The entries in the log, each with the producer id and its history before, which a truncation restores.
+    /// The entries in the log, each with the producer id and the producer's previous history, which a truncation
+    /// restores.
     undo: Vec<(Position, i64, Option<History>)>,
     producers: BTreeMap<i64, History>,
-    /// The log end at which the replica has last reported a producer as forgotten.
+    /// For each producer that the replica has reported as expired, the log end at the last such report.
     forgotten: BTreeMap<i64, i64>,
     /// The open transactions by their first offset.
     pub open: BTreeMap<i64, Span>,
@@ -88,7 +89,8 @@ pub struct View {
     pub aborted: Spans,
     /// The highest log start so far. State that is rebuilt from the log may lack what was below it.
     pub deleted: i64,
-    /// The replica may take markers below this offset for committed: they were, or it has recovered them.
+    /// The replica may treat markers below this offset as committed: either they were, or it found them during
+    /// recovery.
     pub settled: i64,
 }
 
@@ -147,13 +149,13 @@ impl Ledger {
 }
 
 impl View {
-    /// All that the replica can know of a producer.
+    /// The most that the replica can know about a producer.
     pub fn at_most(&self, id: i64) -> Option<History> {
         self.producers.get(&id).copied()
     }
 
-    /// What the replica must know of a producer. It may have lost the rest by expiry or retention, or have found it
-    /// again in its log or a snapshot.
+    /// The least that the replica must know about a producer. It may have lost anything else through expiry or
+    /// retention, and may or may not have recovered it from its log or a snapshot.
     pub fn at_least(&self, id: i64) -> Option<History> {
         let from = self.forgotten.get(&id).map_or(self.deleted, |end| self.deleted.max(*end));
         let history = self.at_most(id).filter(|history| history.last.0 >= from)?;
@@ -183,7 +185,7 @@ impl View {
         self.set(id, Some(History { epoch, last: (offset, entry.content), marker, open }));
     }
 
-    /// Takes back the entries that the log has lost.
+    /// Undoes the entries that the log has lost.
     fn truncate(&mut self, log: &EpochRuns) {
         if self.tip.is_in(log) {
             return;

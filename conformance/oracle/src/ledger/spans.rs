@@ -10,7 +10,7 @@ pub struct Span {
 }
 
 impl Span {
-    /// The earliest offset at which the transaction surely has a batch, if everything below `start` is deleted.
+    /// The earliest offset at which the transaction certainly has a batch, if everything below `start` is deleted.
     pub fn remains_at(&self, start: i64) -> Option<i64> {
         [self.first, self.last].into_iter().find(|offset| *offset >= start)
     }

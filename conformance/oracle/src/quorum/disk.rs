@@ -1,4 +1,4 @@
-//! Follows what a node's disk must have and may have, and judges what the node finds there when it starts.
+//! Tracks what a node's disk must contain and may contain, and checks what the node finds there when it starts.
 
 use std::collections::BTreeSet;
 
@@ -10,20 +10,20 @@ use super::{
     Checked, History, Logs, Member, Message, Outcome, Rules, Step, Why, distinct, guard, invariant, need, rule_to_blame,
 };
 
-/// A node's disk. An event comes before its write, so a crash may leave more than one state.
+/// A node's disk. An event is traced before its write, so several disk states are possible after a crash.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Disk {
     /// The election state that is known to be stored.
     pub election: Election,
-    /// The election states since then.
+    /// The election states that the node has entered since, each of which may have been stored.
     pub unstored: Vec<Election>,
     /// The part of the log that is known to be flushed.
     pub flushed: LogEnd,
-    /// The log before its last write, while the disk may still refuse that.
+    /// The end of the log before the last write, while that write may still fail.
     before_write: Option<LogEnd>,
     /// The logs that were cut or replaced since the last flush, each as its flushed part and its end.
     undone: Vec<(LogEnd, LogEnd)>,
-    /// The end offsets of its snapshots, from the one that it started with.
+    /// The end offsets of the node's snapshots, beginning with the one that it started with.
     snapshots: BTreeSet<i64>,
 }
 
@@ -100,14 +100,14 @@ impl Step<'_> {
 }
 
 impl History {
-    /// Takes note of an election state on some disk.
+    /// Records that an election state is on some node's disk.
     fn note_leader(&mut self, Election { epoch, leader, .. }: Election) -> Checked {
         let is_only = leader.is_none_or(|leader| *self.leaders.entry(epoch).or_insert(leader) == leader);
         invariant(Invariant::QuorumElectionSafety, is_only, "the epoch has another leader")
     }
 }
 
-/// Checks a `quorum-start` against the node's previous life, if it had one. Returns the node and the outcome.
+/// Checks a `quorum-start` against the node's state before the restart, if any. Returns the node and the outcome.
 pub(super) fn recover(
     rules: Rules,
     before: Option<&Member>,
@@ -189,7 +189,7 @@ fn check_voters(start: &QuorumStart, logs: &Logs) -> Checked {
     need(is_same, "the log has other changes of voters")
 }
 
-/// Checks that a node starts with all that it has flushed, and with nothing that it has not written.
+/// Checks that a node starts with everything that it has flushed, and with nothing that it has not written.
 fn check_log(before: &Member, start: &QuorumStart, all: &History) -> Outcome {
     let possible = before.disk.undone.iter().copied().chain([(before.disk.flushed, before.log)]);
     let mut written = possible.filter(|(_, end)| all.logs.contains(*end, start.log)).peekable();

@@ -1,4 +1,4 @@
-//! Judges votes and changes of role.
+//! Checks votes and changes of role.
 
 use bellwether_model::quorum::guards;
 use bellwether_model::quorum::standing::Standing;

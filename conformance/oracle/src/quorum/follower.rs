@@ -1,4 +1,4 @@
-//! Judges what a follower does with its leader's answers.
+//! Checks what a follower does with its leader's responses.
 
 use bellwether_model::quorum::guards;
 use bellwether_trace::{Invariant, QuorumFetched, QuorumRole};
@@ -15,9 +15,10 @@ impl Step<'_> {
         if log != before {
             guard(guards::may_send(self.rules, log.offset, term.flushed), "the leader has not flushed these records")?;
         }
-        // If any high watermark of the leader explains the follower's, then the lowest one that reaches it does.
+        // If any of the leader's high watermarks explains the follower's, then so does the lowest one that is at least
+        // as high.
         let leaders = term.high_watermarks.range(high_watermark..).next();
-        // A follower may leave out the new records, which its disk can still refuse.
+        // A follower may keep its high watermark below the new records, because their write can still fail.
         let explains = |leaders: &i64| {
             [before, log]
                 .iter()
@@ -62,7 +63,7 @@ impl Step<'_> {
         self.receive(snapshot, "the leader has no such snapshot")?;
         need(high_watermark == log.offset, "the high watermark must be the end of the snapshot")?;
         need(log != before, "the step changes nothing")?;
-        // The leader may have counted the records that the follower has beyond the snapshot.
+        // The leader may have counted the follower's records beyond the snapshot towards a commit.
         let is_ahead =
             before.offset > log.offset && !logs.is_inherited(before) && logs.contains(logs.tip(epoch), before);
         invariant(Invariant::QuorumCommittedDurable, !is_ahead, "the node drops records of its leader's log")?;
@@ -71,7 +72,7 @@ impl Step<'_> {
         Ok("")
     }
 
-    /// Checks that the node takes an answer of this epoch, and returns what its sender knew.
+    /// Checks that the node accepts a response of this epoch, and returns what the leader of that epoch knew.
     fn answering(&self, epoch: i32) -> Result<&Term, Why> {
         guard(self.me.standing.takes_answer(self.rules, epoch), "the answer is from another epoch")?;
         need(self.me.standing.role == QuorumRole::Follower, "the node is not a follower")?;

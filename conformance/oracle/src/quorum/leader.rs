@@ -1,4 +1,4 @@
-//! Judges what a leader does: decisions, batches, changes of voters, fetches and commits.
+//! Checks what a leader does: decisions, batches, changes of voters, fetches and commits.
 
 use std::ops::Bound::{Excluded, Unbounded};
 
@@ -21,7 +21,7 @@ impl Step<'_> {
     /// Checks a decision whose last record has this offset.
     pub(super) fn decide(&mut self, offset: Option<i64>) -> Checked {
         if self.me.activated.is_none() {
-            // It decides as a controller that has replayed nothing.
+            // Without an activation, the controller decides as if it had replayed nothing.
             let allowed = guards::may_activate(self.rules, 0, self.epoch_start(), self.me.high_watermark);
             guard(allowed, "the node's controller has not been activated")?;
         }
@@ -93,7 +93,7 @@ impl Step<'_> {
         // A majority may be missing because the leader has counted a replica that another rule excludes.
         let blame = |rule| rule_to_blame(self.rules, Some(rule), |rules| allowed(rules).is_ok()).unwrap_or(rule);
         guard(allowed(self.rules).map_err(blame), "the leader must not commit this much")?;
-        // A deposed leader may still commit, but only what its successors have.
+        // A deposed leader may still commit, but only records that all later leaders have.
         let logs = &self.all.logs;
         let mut later = self.all.terms.range((Excluded(epoch), Unbounded));
         let is_kept = later.all(|(epoch, _)| logs.contains(logs.base(*epoch), log));

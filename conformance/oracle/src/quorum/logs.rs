@@ -18,13 +18,13 @@ pub(super) struct Logs {
 /// What the leader of an epoch has appended.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Branch {
-    /// Its log when it was elected.
+    /// The end of the leader's log when it was elected.
     base: LogEnd,
     /// The end offset of each batch, with the last change of voters up to there.
     batches: BTreeMap<i64, Option<LogEnd>>,
     /// The number of branches from the root to this one.
     depth: usize,
-    /// The base of this branch or of one below it, chosen so that a search takes logarithmic time.
+    /// A skip pointer: the base of this branch or of an ancestor, chosen so that a search takes logarithmic time.
     skip: LogEnd,
 }
 
@@ -66,7 +66,7 @@ impl Logs {
         }
     }
 
-    /// Takes note of a log that is older than the run.
+    /// Records a log that is older than the run.
     pub fn inherit(&mut self, start: &QuorumStart) {
         let mut current = start.voters.clone();
         // Only voters with directory ids are part of a snapshot.
@@ -112,7 +112,8 @@ impl Logs {
         if offset == 0 { LogEnd::default() } else { LogEnd { epoch: log.epoch, offset } }
     }
 
-    /// Whether `prefix` is the end of a batch in `log`, or of the empty log. In an inherited part: whether it can be.
+    /// Whether `prefix` is the end of a batch in `log`, or the end of the empty log. Within an inherited part, whose
+    /// batches are unknown, whether that is possible.
     pub fn contains(&self, log: LogEnd, prefix: LogEnd) -> bool {
         let end = self.epoch_end(log, prefix.epoch);
         let is_end = match self.branches.get(&prefix.epoch) {
@@ -140,7 +141,8 @@ impl Logs {
         batch.map_or_else(|| self.last_change_at(branch.base), |(_, change)| *change)
     }
 
-    /// Looks in an inherited log that may contain this one. One that ends in the same epoch certainly does.
+    /// Finds the last change of voters in an inherited log that may contain `log`. An inherited log that ends in the
+    /// same epoch certainly contains it.
     fn inherited_change(&self, log: LogEnd) -> Option<&Change> {
         let covers =
             |(snapshot, end): (i64, LogEnd)| end.epoch >= log.epoch && (snapshot..=end.offset).contains(&log.offset);

@@ -1,5 +1,5 @@
-//! What nodes may have told each other. Messages have no events, so every state of a node adds those that it could
-//! send. Each may then arrive at any later time, and any number of times.
+//! The messages that nodes may have sent each other. Messages have no events, so after each step the oracle adds every
+//! message that the node could send. Each may then arrive at any later time, and any number of times.
 
 use std::collections::BTreeMap;
 
@@ -21,7 +21,7 @@ pub(super) enum Message {
     Snapshot { node: NodeId, offset: i64 },
 }
 
-/// The messages so far. One that its sender had to hold back is kept with the rule that says so.
+/// The messages so far. If a sender had to hold a message back, the entry names the rule that requires this.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Messages(BTreeMap<Message, Verdict>);
 
@@ -37,7 +37,7 @@ impl Messages {
         }
     }
 
-    /// Whether a message was allowed to leave its sender. None if no node had a reason to send it.
+    /// Whether the sender was allowed to send a message. `None` if no node had a reason to send it.
     pub fn find(&self, message: Message) -> Option<Verdict> {
         self.0.get(&message).copied()
     }

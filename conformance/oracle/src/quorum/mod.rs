@@ -1,8 +1,8 @@
 //! The oracle for the controller quorum. It keeps a state of any size, and asks the guards of the model `quorum`
 //! whether each step is allowed.
 //!
-//! The steps are in [`elections`], [`leader`], [`follower`] and [`disk`]. What a node receives must be among the
-//! [`messages`] that earlier states explain. An event takes time logarithmic in the length of the trace.
+//! The steps are in [`elections`], [`leader`], [`follower`] and [`disk`]. A node may only receive one of the
+//! [`messages`] that another node could have sent earlier. An event takes time logarithmic in the length of the trace.
 
 mod disk;
 mod elections;
@@ -46,11 +46,11 @@ struct Member {
     standing: Standing,
     log: LogEnd,
     high_watermark: i64,
-    /// The voters while its log names none.
+    /// The voters to use while the node's log names none.
     configured: Vec<ReplicaKey>,
     /// The epoch in which its controller was last activated.
     activated: Option<i32>,
-    /// The least end offset of its next batch, if decisions wait for one.
+    /// The minimum end offset of the node's next batch, if decisions are waiting to be appended.
     decided: Option<i64>,
     disk: Disk,
 }
@@ -72,14 +72,14 @@ struct History {
     inherited_epoch: i32,
 }
 
-/// What the leader of an epoch knows. It is kept, because the leader's answers may outlive it.
+/// What the leader of an epoch knows. It is kept after the epoch ends, because the leader's responses may arrive late.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Term {
     /// The highest fetch offset of each replica.
     progress: BTreeMap<ReplicaKey, i64>,
-    /// How much of its log it has flushed.
+    /// The offset up to which the leader has flushed its log.
     flushed: i64,
-    /// Every high watermark that it has had.
+    /// Every high watermark that the leader has had.
     high_watermarks: BTreeSet<i64>,
 }
 
@@ -250,7 +250,7 @@ fn need(condition: bool, why: &str) -> Checked {
     if condition { Ok(()) } else { Err(Why::new(why)) }
 }
 
-/// Reports the verdict of one of the model's guards, with the statement of the broken rule.
+/// Turns the result of one of the model's guards into a rejection, with the statement of the violated rule.
 fn guard<T>(verdict: Result<T, Rule>, why: &str) -> Result<T, Why> {
     verdict.map_err(|rule| Why::named(rule.id(), format!("{why}. {}", rule.statement())))
 }

@@ -1,5 +1,5 @@
-//! Checks what a leader hands out. A fetch may stop anywhere, so the trace says what it has changed, and the model
-//! whether it may.
+//! Checks the records that a leader acquires for a share fetch. A fetch may stop anywhere, so the event lists the
+//! changed records, and the model's guards decide whether each change is allowed.
 
 use bellwether_model::rules::Rules;
 use bellwether_model::shares::guards;
@@ -41,7 +41,7 @@ impl Leader {
                     need(!guards::archives(rules, hidden.overlaps(&offsets)), "a record is aborted")?;
                     (after.lock, acquired_end) = (Some((*lock, member.as_str().into())), offsets.end);
                 } else {
-                    // Compaction has removed the records whose count stays.
+                    // An archived record keeps its delivery count only if compaction has removed it.
                     let is_aborted = is_delivery && hidden.gaps(&offsets).next().is_none();
                     need(stage == Stage::Archived && (is_aborted || count == record.count), "a fetch cannot do this")?;
                 }

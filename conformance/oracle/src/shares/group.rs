@@ -15,12 +15,12 @@ pub(super) struct Group {
     members: BTreeSet<String>,
 }
 
-/// The group after the step, unless that deletes it.
+/// The group after the step, or `None` if the step deletes it.
 pub(super) fn next(rules: Rules, before: Option<&Group>, e: &ShareGroup) -> Result<Option<Group>, Why> {
     let mut group = before.cloned().unwrap_or(Group { epoch: 1, members: BTreeSet::new() });
     let epoch = i64::from(e.epoch);
     match &e.change {
-        // A member that stays may or may not bring a new assignment.
+        // A heartbeat of an existing member may or may not start a new group epoch.
         ShareGroupChange::Member(member) => {
             group.epoch += i64::from(group.members.insert(member.clone()) || epoch > group.epoch);
         }
@@ -39,7 +39,7 @@ pub(super) fn next(rules: Rules, before: Option<&Group>, e: &ShareGroup) -> Resu
     Ok((e.change != ShareGroupChange::Delete).then_some(group))
 }
 
-/// Checks the start offsets of a topic's partitions, of which the group already reads those that are `initialized`.
+/// Checks the start offsets of a topic's partitions. `initialized` lists the partitions that the group already reads.
 pub(super) fn initialize(rules: Rules, initialized: &[i32], starts: &[(i32, i64)]) -> Result<(), Why> {
     let (read, due) = (BTreeSet::from_iter(initialized), guards::added_start(rules).map_or(-1, i64::from));
     let mut added = starts.iter().filter(|(partition, _)| !read.is_empty() && !read.contains(partition));

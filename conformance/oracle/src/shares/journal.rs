@@ -1,4 +1,5 @@
-//! What the coordinators of one partition have stored, by key: what is committed, and what each has in its memory.
+//! The key-value state that the coordinators of one partition store: the committed values, and each coordinator's
+//! values in memory.
 
 use std::collections::BTreeMap;
 
@@ -8,14 +9,14 @@ use super::super::ledger::Position;
 use super::super::partition::{PartitionOracle, Why};
 use super::{Checked, need};
 
-/// A key's new value, and the note that comes back once it is committed.
+/// A key's new value, and a note that [`Journal::replicated`] returns once the change is committed.
 #[derive(Clone, PartialEq, Debug)]
 struct Change<K, V, N>(K, Option<V>, N);
 
 #[derive(Clone, PartialEq, Debug)]
 struct Coordinator<K, V, N> {
     values: BTreeMap<K, V>,
-    /// The change that its next append has.
+    /// The change that the coordinator's next append must contain.
     due: Option<Change<K, V, N>>,
 }
 
@@ -24,10 +25,10 @@ pub(super) struct Journal<K, V, N> {
     committed: BTreeMap<K, V>,
     /// The batch of the last committed change.
     last: Position,
-    /// The later changes of all leaders.
+    /// The uncommitted changes of all leaders.
     appended: Vec<(Position, Change<K, V, N>)>,
     nodes: BTreeMap<NodeId, Coordinator<K, V, N>>,
-    /// The log may start here without losing anything.
+    /// The log start may advance to this offset without losing any state.
     redundant: i64,
     /// Committed records were lost or deleted, so nothing can be checked from here on.
     lost: bool,
@@ -94,7 +95,7 @@ impl<K: Ord + Clone, V: Clone, N> Journal<K, V, N> {
         Ok(())
     }
 
-    /// That append has failed.
+    /// A coordinator's append has failed, so its pending change is dropped.
     pub(super) fn refused(&mut self, node: NodeId) {
         self.nodes.entry(node).and_modify(|coordinator| coordinator.due = None);
     }
@@ -103,7 +104,7 @@ impl<K: Ord + Clone, V: Clone, N> Journal<K, V, N> {
         self.redundant = self.redundant.max(below);
     }
 
-    /// Follows the partition's own events. Returns the keys and notes of the changes that this one commits.
+    /// Handles the partition's own events. Returns the keys and notes of the changes that the event commits.
     pub(super) fn replicated(&mut self, partition: &PartitionOracle, node: NodeId, event: &Event) -> Vec<(K, N)> {
         let mut committed = Vec::new();
         match *event {

@@ -20,9 +20,9 @@ const ALL: Range<i64> = 0..i64::MAX;
 pub(super) struct Record {
     pub(super) stage: Stage,
     pub(super) count: u16,
-    /// The number of its lock, and the member.
+    /// The number of the record's lock, and the member that holds it.
     pub(super) lock: Option<(u64, Arc<str>)>,
-    /// The unanswered write that can undo its state.
+    /// The pending write whose failure would undo the record's state.
     write: Option<u64>,
 }
 
@@ -44,11 +44,11 @@ impl Record {
     }
 }
 
-/// A write without an answer.
+/// A write to the share coordinator that has no response yet.
 #[derive(Clone, PartialEq, Debug)]
 struct Sent {
     content: Arc<ShareView>,
-    /// An expired lock has caused it, so a failure undoes nothing.
+    /// An expired lock has caused the write, so its failure undoes nothing.
     is_final: bool,
     is_committed: bool,
 }
@@ -90,7 +90,8 @@ impl Leader {
         Ok(Leader::new(view, view.start, &entries(&view.ranges)?))
     }
 
-    /// The leader that loads what a read has found, if it may. It takes its epochs from `view`.
+    /// The leader's state after it loads the result of a read, or `None` if it must not load it. The epochs come from
+    /// `view`.
     pub(super) fn load(rules: Rules, read: &Stored, view: &ShareView) -> Option<Leader> {
         let start = read.start.or((!guards::stores_first_start(rules)).then_some(view.start))?;
         let mut leader = Leader::new(view, start, &read.records);
@@ -180,7 +181,7 @@ impl Leader {
     }
 }
 
-/// A step that is being taken.
+/// A step in progress.
 struct Step<'a> {
     leader: &'a mut Leader,
     changes: &'a mut Entries,
@@ -195,7 +196,8 @@ impl Step<'_> {
         self.leader.records.insert(offsets, record);
     }
 
-    /// The state of records that lose their holder. Below the start offset they are deleted from the log.
+    /// The new state of records that their member gives up. Records below the start offset are archived, because the
+    /// log has deleted them.
     fn abandoned(&self, offsets: &Range<i64>, count: u16) -> Stage {
         if offsets.start < self.leader.start {
             Stage::Archived
@@ -204,7 +206,7 @@ impl Step<'_> {
         }
     }
 
-    /// Each of these three returns whether it must send a write.
+    /// Like the next two methods, returns whether the leader must send a write to the share coordinator.
     fn acknowledge(&mut self, member: &str, records: &[(Range<i64>, Acknowledgement)], lock: u64) -> Result<bool, Why> {
         let (start, mut confirms_passed) = (self.leader.start, false);
         for (range, kind) in records {

@@ -1,9 +1,9 @@
-//! The oracle for share groups. Like that of transactions, it spans partitions.
+//! The oracle for share groups. Like the oracle for transactions, it spans partitions.
 //!
-//! It keeps states of any size, and asks the model's [`guards`] about each step: of a partition's leader in [`leader`]
-//! and [`fetch`], of a share coordinator in [`stored`], and of a group coordinator in [`group`]. This module joins them.
-//! A leader loads what a read has found, and confirms only what is committed. What a coordinator has stored comes from
-//! the logs that [`PartitionOracle`] follows, through a [`Journal`].
+//! It keeps states of any size, and calls the model's [`guards`] for each step. The steps of a partition's leader are
+//! in [`leader`] and [`fetch`], those of a share coordinator in [`stored`], and those of a group coordinator in
+//! [`group`]. This module connects them: a leader must load what a read has returned, and may confirm only committed
+//! writes. A [`Journal`] derives a coordinator's stored state from the logs that [`PartitionOracle`] tracks.
 
 mod fetch;
 mod group;
@@ -29,8 +29,8 @@ use stored::Stored;
 
 /// The topic in which share coordinators store states.
 const STATE_TOPIC: &str = "__share_group_state";
-/// How many different answers to the reads of one leader are kept. It loads the answer to its last read, but copies of
-/// earlier ones can arrive after that.
+/// How many different responses to one leader's reads are kept. The leader loads the response to its last read, but
+/// duplicates of earlier reads can reach the coordinator after that.
 const READS: usize = 16;
 
 type Checked = Result<(), Why>;
@@ -57,7 +57,7 @@ impl LogFacts {
 
 #[derive(Clone, PartialEq, Debug, Default)]
 struct Session {
-    /// When it was opened, by [`Shares::steps`].
+    /// The value of [`Shares::steps`] when the session was opened.
     opened: u64,
     /// By partition: the epoch of its last acknowledgement.
     epochs: BTreeMap<TopicPartition, i32>,
@@ -82,7 +82,7 @@ pub(super) struct Shares {
     steps: u64,
 }
 
-/// Whether this oracle alone judges the event. That of groups also sees `share-group`, which explains an append.
+/// Whether only this oracle checks the event. The oracle for groups also sees `share-group`, which explains an append.
 pub(super) fn judges(event: &Event) -> bool {
     matches!(
         event,
@@ -107,7 +107,7 @@ fn guard(verdict: Verdict, why: &str) -> Checked {
     verdict.map_err(|rule| Why::named(rule.id(), why))
 }
 
-/// Takes a step. If the model does not explain it, names a rule without which it does.
+/// Takes a step. If the model rejects it, looks for a rule without which the model accepts it.
 fn blamed<T>(rules: Rules, step: impl Fn(Rules) -> Result<T, Why>) -> Result<T, Why> {
     step(rules).map_err(|why| {
         let explains = |rule: &&Rule| rule.model() == "shares" && step(rules.without(**rule)).is_ok();
@@ -125,7 +125,7 @@ impl Shares {
     }
 
     pub(super) fn delete(&mut self, topic: TopicId) {
-        // Coordinators that have not learned of it go on, and their events are ignored.
+        // Coordinators that have not learned of the deletion continue for a while, and their events are ignored.
         self.lost |= self.states.keys().any(|tp| tp.topic == topic);
         self.groups.retain(|tp, _| tp.topic != topic);
         self.states.retain(|tp, _| tp.topic != topic);
@@ -177,7 +177,7 @@ impl Shares {
         Ok(())
     }
 
-    /// Checks an event for which [`judges`] holds. `partition` is its own, if it has one.
+    /// Checks an event for which [`judges`] holds. `partition` is the oracle of the event's partition, if it has one.
     pub(super) fn step(
         &mut self,
         rules: Rules,

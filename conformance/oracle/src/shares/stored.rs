@@ -64,7 +64,7 @@ pub(super) fn pieces<T: Clone + Eq>(map: &RangeMap<i64, T>, range: Range<i64>) -
     pieces
 }
 
-/// The state after the step, unless that deletes it.
+/// The state after the step, or `None` if the step deletes it.
 pub(super) fn next(rules: Rules, before: Option<&Stored>, e: &ShareStore) -> Result<Option<Stored>, Why> {
     let none = Stored { leader_epoch: -1, state_epoch: -1, start: None, records: Entries::new() };
     let (mut stored, mut named) = (before.cloned().unwrap_or(none), Entries::new());
@@ -100,7 +100,7 @@ pub(super) fn next(rules: Rules, before: Option<&Stored>, e: &ShareStore) -> Res
 const OLDER_LEADER: &str = "a later leader has read the state";
 
 impl Stored {
-    /// Returns the records that the write names, as they are afterwards.
+    /// Applies a write. Returns the new state of the records that it names.
     fn write(&mut self, rules: Rules, write: &ShareView) -> Result<Entries, Why> {
         guard(guards::leader_epoch(rules, self.leader_epoch, write.leader_epoch), OLDER_LEADER)?;
         guard(guards::state_epoch(rules, self.state_epoch, write.state_epoch), "the group has been reset since")?;

@@ -35,7 +35,7 @@ struct Coordinator {
     retry_epochs: BTreeMap<String, i16>,
     /// The step whose `produce` must follow.
     due: Option<(String, Event)>,
-    /// Steps that are in the log, but not in effect.
+    /// Steps that are appended, but have not taken effect yet.
     pending: BTreeMap<String, (Position, Event)>,
 }
 
@@ -142,7 +142,7 @@ impl Coordinators {
         guard(guards::may_act(rules, load.log_end, *high_watermark), "what it has read is not all committed")?;
         need(load.transactions.is_sorted_by(|a, b| a.id < b.id), "transactional ids must be sorted and unique")?;
         let states = load.transactions.iter().map(|txn| (txn.id.clone(), txn.state.clone())).into_map();
-        // If its leadership has ended meanwhile, the log is not the one that it has read.
+        // If the node has lost leadership in the meantime, its log may have changed since the coordinator read it.
         if partition.leads_in(node).map(i64::from) == Some(leader_epoch.into())
             && let Some(broker) = partition.names.replica(node).and_then(|b| partition.state.broker(b))
         {

@@ -10,23 +10,24 @@ use super::super::ledger::{Content, Entry, Position};
 use super::steps::decision;
 use super::{Checked, guard, invariant, need};
 
-/// The markers that were sent, by producer, coordinator epoch and whether they commit. None is ever dropped, because a
-/// marker may arrive at any later time.
+/// The markers that were sent, by producer, coordinator epoch and whether they commit. No entry is ever dropped,
+/// because a marker may arrive at any later time.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Decisions(BTreeMap<(Producer, i32, bool), Sent>);
 
 /// Before KIP-890, several transactions send the same marker.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Sent {
-    /// Whether the marker may be one of KIP-890's protocol, and whether of the older one.
+    /// Whether the marker may belong to KIP-890's protocol (`raised`), and whether to the older protocol (`older`).
     raised: bool,
     older: bool,
-    /// Where each partition has appended it since it was last sent there.
+    /// The positions at which each partition has appended the marker since it was last sent there.
     appended: BTreeMap<TxnPartition, Vec<Position>>,
 }
 
 impl Decisions {
-    /// A state takes effect at a coordinator. `older` is the protocol of its markers, if a request determines it.
+    /// Records the markers of a state that takes effect at a coordinator. `older` says whether they use the protocol
+    /// before KIP-890, if a request determines that.
     pub(super) fn send(&mut self, coordinator_epoch: i32, state: &TxnState, older: Option<bool>) {
         let Some(commit) = decision(state) else { return };
         let sent = self.0.entry((state.producer, coordinator_epoch, commit)).or_default();

@@ -1,4 +1,5 @@
-//! Asks the model's guards about a leader's questions, records and markers, for any number of producers.
+//! Checks a partition leader's verification requests, transactional records and markers against the model's guards, for
+//! any number of producers.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,19 +12,19 @@ use super::super::ledger::{History, View};
 use super::super::partition::Why;
 use super::{Checked, guard, invariant, need};
 
-/// A leader's questions in one leader epoch.
+/// The verifications that a leader has started in one leader epoch.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Questions {
-    /// The number of the last one.
+    /// The number of the last verification.
     count: u64,
-    /// Those that are not spent, by producer id.
+    /// The verifications that are not used up yet, by producer id.
     open: BTreeMap<i64, Question>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 struct Question {
     guard: u64,
-    /// The epochs for which the leader has asked, and those to which a coordinator has agreed afterwards.
+    /// The producer epochs that the leader has asked about, and those that a coordinator has confirmed since.
     asked: BTreeSet<(Asked, i16)>,
     agreed: BTreeSet<i16>,
 }
@@ -60,7 +61,7 @@ impl Questions {
         let Producer { id, epoch } = e.producer;
         check_epoch(rules, view, e.producer)?;
         check_not_open(rules, view, e.producer)?;
-        // A question may be replaced at any time: it expires without an event.
+        // A verification may be replaced at any time, because it expires without an event.
         if e.guard == self.count + 1 {
             self.count = e.guard;
             self.open.insert(id, Question { guard: e.guard, ..Question::default() });
@@ -115,7 +116,7 @@ impl Questions {
         let (most, least) = (known(view.at_most(id)), known(view.at_least(id)));
         match e.outcome {
             MarkerOutcome::Refuses(error) => {
-                // All that such a batch tells is its epoch.
+                // A batch outside any transaction reveals only the producer's epoch.
                 let by_batch = written.filter(|_| error == TxnError::InvalidProducerEpoch);
                 let by_batch = by_batch.map(|epoch| Known { epoch: epoch.into(), coordinator: -1, open: false });
                 let objects = |known| guards::objection(rules, known, marker).is_some_and(|(due, _)| due == error);

@@ -1,9 +1,10 @@
-//! The oracle for transactions. Unlike the others it spans partitions.
+//! The oracle for transactions, which spans partitions.
 //!
-//! It keeps the state of any number of ids, producers and partitions, and asks the model's [`guards`] about each step:
-//! of a coordinator in [`steps`], of a partition in [`leader`], and of a consumer in [`reads`]. This module joins them.
-//! A transaction's first record needs a coordinator's answer, a marker needs a committed decision, and a completion
-//! needs committed markers. What is stored and committed comes from the logs that [`PartitionOracle`] follows.
+//! It keeps the state of any number of ids, producers and partitions, and calls the model's [`guards`] for each step.
+//! The steps of a coordinator are in [`steps`], those of a partition in [`leader`], and those of a consumer in
+//! [`reads`]. This module connects them: a transaction's first record needs a coordinator's confirmation, a marker
+//! needs a committed decision, and a completion needs committed markers. The logs that [`PartitionOracle`] tracks
+//! determine what is stored and committed.
 
 mod coordinators;
 mod decisions;
@@ -47,7 +48,7 @@ pub(super) struct Transactions {
     owners: BTreeMap<i64, String>,
 }
 
-/// Whether this oracle judges the event. Offsets in transactions belong to the oracle of groups.
+/// Whether this oracle checks the event. Transactional offset commits belong to the oracle for groups.
 pub(super) fn judges(event: &Event) -> bool {
     is_of_replica(event)
         || transactional_id(event).is_some()
@@ -90,7 +91,7 @@ fn need(condition: bool, why: &str) -> Checked {
     if condition { Ok(()) } else { Err(Why::new(why)) }
 }
 
-/// Reports the verdict of one of the model's guards.
+/// Turns the result of one of the model's guards into a rejection.
 fn guard(verdict: Verdict, why: impl Into<String>) -> Checked {
     verdict.map_err(|rule| Why::named(rule.id(), why))
 }
@@ -193,7 +194,7 @@ impl Transactions {
         Some(TopicPartition { topic: *self.topics.get(&name.topic)?, partition: name.partition })
     }
 
-    /// A coordinator answers that these partitions are in the producer's transaction.
+    /// A coordinator confirms that these partitions are in the producer's transaction.
     fn agree(&mut self, asked: Asked, producer: Producer, partitions: &[TxnPartition]) {
         for name in partitions {
             if let Some(replicas) = self.find(name).and_then(|tp| self.replicas.get_mut(&tp)) {

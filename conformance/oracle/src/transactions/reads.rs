@@ -25,10 +25,12 @@ impl Read {
     pub(super) fn check(&self, rules: Rules, view: &View, e: &TxnRead, compacted: bool) -> Checked {
         let (lowest, mut highest) = self.last_stable(view);
         if compacted && !self.leads {
-            // It may have copied a part of the log from which a transaction is gone, but not yet the marker.
+            // A follower may have copied a part of the log from which compaction has removed a transaction, and not yet
+            // have its marker.
             highest = self.high_watermark;
         }
-        // The arrival of a fetch has no event. One that finds nothing stable waits, and so looks twice.
+        // The arrival of a fetch has no event. A fetch that finds no stable records waits, and then reads the log a
+        // second time.
         let below = |bound: i64| guards::may_read(rules, self.end, bound.max(self.from), self.from != highest);
         below(highest).map_err(|rule| {
             Why::named(rule.id(), format!("the transaction at offset {highest} has no committed marker"))
@@ -41,7 +43,8 @@ impl Read {
         self.check_aborted(rules, view, &e.aborted, compacted)
     }
 
-    /// The last stable offset by all that the replica can know, and by what it must know.
+    /// The range of valid last stable offsets: the lowest follows from all that the replica can know, the highest from
+    /// what it must know.
     fn last_stable(&self, view: &View) -> (i64, i64) {
         let ending = view.ended.overlapping(self.high_watermark, self.high_watermark);
         let possible = ending.iter().map(|(span, _)| span.first).chain(view.open.keys().next().copied());

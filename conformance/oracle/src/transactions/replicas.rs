@@ -20,7 +20,7 @@ const UNFINISHED: &str = "the previous event of this replica announces another o
 #[derive(Clone, Debug)]
 pub(super) struct Replicas {
     pub name: TxnPartition,
-    /// The questions of each leader, with its leader epoch.
+    /// The verifications of each leader, with its leader epoch.
     questions: BTreeMap<NodeId, (u32, Questions)>,
     announced: BTreeMap<NodeId, Announced>,
     /// The replicas whose last event is a `read`.
@@ -40,7 +40,7 @@ impl PartialEq for Replicas {
     }
 }
 
-/// The first half of a step.
+/// The first event of a step that has two.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Announced {
     Batch(Entry),
@@ -58,7 +58,7 @@ impl Replicas {
         self.questions.values_mut().for_each(|(_, questions)| questions.agree(asked, producer));
     }
 
-    /// Whether a batch is committed, or was before the replicas lost it.
+    /// Whether a batch is committed, or was committed before the replicas lost it.
     pub(super) fn has_committed(&self, partition: &PartitionOracle, batch: Position) -> bool {
         self.committed.get(&batch.leader_epoch.into()).is_some_and(|end| *end >= batch.end)
             || partition.state.brokers.iter().any(|b| i64::from(b.high_watermark) >= batch.end && batch.is_in(&b.log))
@@ -181,7 +181,8 @@ fn check_forgotten(rules: Rules, view: &View, producers: &[i64], since: Option<i
     for history in producers.iter().filter_map(|id| view.at_least(*id)) {
         invariant(Invariant::TxnOpenIsKnown, history.open.is_none(), "a producer has an open transaction")?;
         if let (_, Content::Marker { timestamp, coordinator_epoch, .. }) = history.last {
-            // An administrator's marker may have no coordinator epoch, and then leaves no sign in the producer's state.
+            // An administrator's marker may have no coordinator epoch, and then leaves no trace in the producer's
+            // state.
             let since = since.or((coordinator_epoch < 0).then_some(timestamp));
             guard(guards::may_forget(rules, timestamp, since), "the last marker of a producer is too recent")?;
         }

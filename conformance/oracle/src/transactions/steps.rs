@@ -1,7 +1,8 @@
-//! Asks the model's guards what a coordinator must do, and adds what the model leaves out: any number of partitions and
-//! producer ids, a repeated InitProducerId (KIP-360), and ids that run out of epochs.
+//! Computes what a transaction coordinator must do from the model's guards. It adds what the model leaves out: any
+//! number of partitions and producer ids, a repeated InitProducerId (KIP-360), and ids that run out of epochs.
 //!
-//! A check changes nothing, so it can be repeated without one rule: if it then passes, that rule is broken.
+//! A check changes nothing, so it can be repeated with one rule switched off. If it then passes, the event violates
+//! that rule.
 
 use std::collections::BTreeSet;
 
@@ -58,7 +59,7 @@ fn includes(state: &TxnState, partitions: &[TxnPartition]) -> bool {
     partitions.iter().all(|partition| state.partitions.binary_search(partition).is_ok())
 }
 
-/// `due` is None if the request has to wait.
+/// Compares an outcome with the expected one. `due` is `None` if the request has to wait.
 fn compare(due: Option<TxnOutcome>, outcome: &TxnOutcome) -> Checked {
     Err(Why::new(match due {
         Some(due) if due == *outcome => return Ok(()),
@@ -78,9 +79,9 @@ pub(super) fn describe(state: &TxnState) -> String {
 }
 
 impl Before<'_> {
-    /// Whether the coordinator may take this step. If not, names the rule without which it could.
+    /// Checks that the coordinator may take this step. If not, names the rule that forbids it.
     pub(super) fn judge(self, event: &Event) -> Checked {
-        // What lets a request be repeated is not always stored, so a coordinator need not know it.
+        // The facts that identify a request as a retry are not always stored, so a coordinator may have lost them.
         let forgetful = [(None, self.own_id), (None, false)];
         let check = |rules| {
             let passes = |(retry_epoch, own_id)| Before { retry_epoch, own_id, rules, ..self }.check(event).is_ok();
@@ -126,7 +127,7 @@ impl Before<'_> {
         }
     }
 
-    /// Checks a step that no request has asked for.
+    /// Checks a step that no request has caused: a timeout, a completion or an expiry.
     fn unasked(self, event: &Event) -> Checked {
         let state = self.state.ok_or_else(|| Why::new("the transactional id does not exist"))?;
         need(!self.pending, "the previous change is not committed yet")?;

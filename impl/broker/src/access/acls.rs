@@ -11,7 +11,8 @@ use bellwether_wire::messages::describe_acls_response::{AclDescription, Describe
 use bellwether_wire::messages::{CreateAclsResponse, DeleteAclsResponse, DescribeAclsRequest, DescribeAclsResponse};
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes};
 
-/// Whether Kafka cannot parse a request, and closes the connection: it has the number 0, which stands for UNKNOWN.
+/// Whether Kafka cannot parse a request, and closes the connection. That happens if an enum in it has the code 0,
+/// UNKNOWN.
 pub(crate) fn is_malformed(request: &RequestKind) -> bool {
     match request {
         RequestKind::DescribeAcls(request) => described(request).codes.contains(&0),
@@ -70,7 +71,8 @@ pub(crate) fn describe(acls: &Acls, request: &DescribeAclsRequest) -> DescribeAc
     DescribeAclsResponse::default().with_resources(resources.into_iter().map(resource).collect())
 }
 
-/// The ACL that an entry of CreateAcls asks for, unless it has a number that only filters may have, or an unknown one.
+/// The ACL that an entry of CreateAcls asks for. `None` if the entry has an unknown code, or a code that only filters
+/// may have.
 pub(crate) fn created(creation: &AclCreation) -> Option<Acl> {
     Acl::new(codes(creation), [&creation.resource_name, &creation.principal, &creation.host])
 }
@@ -83,7 +85,7 @@ pub(crate) fn filter(one: &DeleteAclsFilter) -> AclFilter<'_> {
     }
 }
 
-/// Whether every number of a filter is one of Kafka's.
+/// Whether Kafka knows every code in a filter.
 pub(crate) fn is_known(filter: &AclFilter<'_>) -> bool {
     let [kind, pattern, operation, permission] = filter.codes;
     (kind == 1 || ResourceKind::of(kind).is_some())

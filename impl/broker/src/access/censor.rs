@@ -1,4 +1,4 @@
-//! Takes out of a response what its client may not see.
+//! Removes from a response what its client may not see.
 
 use bellwether_core::{CLUSTER, Operation, ResourceKind};
 use bellwether_wire::messages::consumer_group_describe_response::DescribedGroup;
@@ -82,7 +82,7 @@ impl Access {
         })
     }
 
-    /// Keeps those of the operations, one bit each, that are allowed (KIP-430). The cluster's need Describe.
+    /// Keeps only the allowed operations in a bit set (KIP-430). The cluster's operations need Describe.
     fn mask(&self, operations: &mut i32, kind: ResourceKind, name: &str) {
         if *operations != NOT_REQUESTED {
             let is_shown = kind != ResourceKind::Cluster || self.has(Operation::Describe, kind, name);
@@ -106,7 +106,7 @@ impl Access {
             .with_error_message(Some(StrBytes::from_static_str(HIDDEN_TOPIC)));
     }
 
-    /// The same for a share group.
+    /// Likewise, a share group is not described if an assignment has a topic that the client may not see.
     fn share_group(&self, group: &mut ShareGroup) {
         let mut topics = group.members.iter().flat_map(|member| &member.assignment.topic_partitions);
         if topics.all(|topic| self.lists(ResourceKind::Topic, &topic.topic_name)) {

@@ -1,4 +1,4 @@
-//! Applies an API's row to a request, before its handler runs.
+//! Authorizes a request by its API's row in the table, before its handler runs.
 
 use std::collections::BTreeMap;
 
@@ -44,7 +44,7 @@ const WITH_MESSAGE: &[ApiKey] = &[
     ApiKey::ReadShareGroupStateSummary,
 ];
 
-/// Refuses parts that are allowed, as a quota does.
+/// Refuses parts that are authorized, for example because of a quota.
 pub(crate) type Limit<'a> = &'a mut dyn FnMut(&Part) -> Option<ResponseError>;
 
 /// The parts that were taken out of a request, each with its error.
@@ -53,11 +53,11 @@ pub(crate) struct Refusals(Vec<(Part, i16)>);
 
 /// What is left of a request.
 pub(crate) enum Screened {
-    /// All of it.
+    /// The whole request is allowed.
     Whole,
     /// This, without the refused parts.
     Partly(Box<RequestKind>, Refusals),
-    /// Nothing: this is the response. `None` closes the connection.
+    /// Nothing is allowed, and this is the response. `None` closes the connection.
     Denied(Option<ResponseTree>),
 }
 
@@ -161,14 +161,15 @@ impl Access {
         }
     }
 
-    /// The controller may know a topic that this node does not, so what is not allowed must not reach it.
+    /// Authorizes the deletion of a topic. The controller may know a topic that this node does not, so only authorized
+    /// entries may be forwarded.
     fn deletion(&self, judge: &Judge, part: &mut Part, image: &MetadataImage) -> Option<ResponseError> {
         let by_id = part.topic_id().filter(|id| !id.is_nil()).map(|id| image.topic(TopicId(id.as_u128())));
         let (name, exists) = match (part.text(Role::Topic), by_id) {
             (Some(name), None) => (name.to_owned(), image.topic_named(name).is_some()),
             (None, Some(Some(topic))) => (topic.name.clone(), true),
             (None, Some(None)) => return judge.authorizer.is_some().then_some(ResponseError::UnknownTopicId),
-            // The controller refuses a topic with both, or neither.
+            // The controller rejects an entry that has both a name and an id, or neither.
             _ => return None,
         };
         if self.requires(Operation::Delete, ResourceKind::Topic, &name) {
@@ -200,7 +201,7 @@ impl Judge {
 /// Adds the name of a topic that a request for offsets gives by id. An unknown id must not reach the handler, which may
 /// know it a moment later.
 fn name_topic(part: &mut Part, api: ApiKey, image: &RwLock<MetadataImage>) -> Result<(), ResponseError> {
-    // A heartbeat has ids too, of the partitions that its member has. Those need no permission.
+    // A heartbeat also has topic ids, for the partitions that its member owns. They need no permission.
     if let Some(id) = part.topic_id().filter(|id| !id.is_nil() && api != ApiKey::ConsumerGroupHeartbeat) {
         let name = image.read().topic(TopicId(id.as_u128())).ok_or(ResponseError::UnknownTopicId)?.name.clone();
         part.set_topic(name.into());
@@ -242,7 +243,8 @@ impl Refusals {
         self.0.is_empty()
     }
 
-    /// Puts their results into the response to the rest, unless that has failed as a whole.
+    /// Adds the errors of the denied parts to the response for the allowed parts, unless that response has failed as a
+    /// whole.
     pub(crate) fn add_to(&self, api: ApiKey, version: i16, response: &mut ResponseTree) {
         if !self.is_empty() && response.body.int("error_code").unwrap_or(0) == 0 {
             response.fail(&self.0);

@@ -1,4 +1,4 @@
-//! What each API needs (`KafkaApis`, `ControllerApis`). An API without a row is denied.
+//! The permissions that each API needs (`KafkaApis`, `ControllerApis`). An API without a row is denied.
 
 use bellwether_core::Operation::{self, *};
 use bellwether_core::ResourceKind::{self, *};
@@ -7,19 +7,20 @@ use bellwether_wire::ApiKey;
 /// One step of a request's authorization. The steps of a row apply in order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Check {
-    /// The request fails as a whole without this, if it names such a resource.
+    /// Without this permission, a request that names such a resource fails as a whole.
     Whole(Operation, ResourceKind),
-    /// Each part that names such a resource fails without this.
+    /// Without this permission, each part that names such a resource fails.
     Each(Operation, ResourceKind),
-    /// Each part whose key is no topic, group or transaction needs this on the cluster.
+    /// Each part whose key is not a topic, group or transaction needs this permission on the cluster.
     OtherKeys(Operation),
-    /// With this on the cluster, the rest of the row does not apply.
+    /// With this permission on the cluster, the rest of the row does not apply.
     Unless(Operation),
-    /// The response leaves out such resources without this.
+    /// Without this permission, the response leaves out such resources.
     Listed(Operation, ResourceKind),
-    /// The handler asks for each resource, because the request does not name it, or must not be parsed twice.
+    /// The handler checks each resource itself, because the request does not name the resource, or must not be parsed
+    /// twice.
     Within(Operation, ResourceKind),
-    /// Each topic needs Delete. Whether it exists shows only with Describe.
+    /// Each topic needs Delete. The response reveals whether a topic exists only with Describe.
     TopicDeletion,
     /// Without a transactional id: IdempotentWrite on the cluster, or Write on any topic (KIP-679).
     Idempotence,
@@ -111,7 +112,7 @@ pub(super) fn row(api: ApiKey, version: i16, on_controller: bool) -> Option<&'st
         | A::AssignReplicasToDirs => &[Whole(ClusterAction, Cluster)],
 
         A::CreateDelegationToken => &[Within(CreateTokens, User)],
-        // These depend on who owns a token.
+        // The permissions of these APIs depend on who owns the token.
         A::RenewDelegationToken | A::ExpireDelegationToken | A::DescribeDelegationToken => &[],
         A::ApiVersions
         | A::SaslHandshake

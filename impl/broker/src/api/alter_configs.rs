@@ -31,7 +31,7 @@ pub(crate) async fn forward(metadata: &Metadata, version: i16, body: RequestKind
         _ => false,
     };
     let response = split(metadata, version, body).await;
-    // The file of a store may be new although its name is not (KAFKA-14136).
+    // A store's file may have changed although its name has not (KAFKA-14136).
     if alters_us {
         metadata.runtime.reload_stores();
     }

@@ -39,8 +39,8 @@ pub(crate) fn describe_configs(metadata: &Metadata, request: &DescribeConfigsReq
         response.results = request.resources.iter().map(refused).collect();
         return response;
     }
-    // Each resource once, even if it is named repeatedly: a small request must not cause a huge response. It has the
-    // keys of all its mentions; `None` stands for every key.
+    // Describe each resource once, even if it is named repeatedly, so that a small request cannot cause a huge
+    // response. It gets the keys of all its mentions, and `None` stands for every key.
     let mut wanted = BTreeMap::new();
     for resource in &request.resources {
         let keys = wanted.entry(identity(resource)).or_insert_with(|| Some(BTreeSet::new()));
@@ -81,7 +81,7 @@ pub(crate) fn describe_configs(metadata: &Metadata, request: &DescribeConfigsReq
     response
 }
 
-/// What tells resources apart. Broker ids have several spellings: 1, 01, +1.
+/// The identity of a resource. Broker ids have several spellings: 1, 01, +1.
 fn identity(resource: &DescribeConfigsResource) -> (i8, Result<i32, &str>) {
     let name = resource.resource_name.as_str();
     let is_broker = matches!(resource.resource_type, BROKER | BROKER_LOGGER);

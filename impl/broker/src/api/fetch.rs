@@ -1,5 +1,5 @@
 //! Fetch. Consumers read up to the high watermark or the last stable offset, and wait until there is enough data or
-//! another reason to respond. [`crate::replication`] answers followers.
+//! another reason to respond. [`crate::replication`] serves followers.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -8,9 +8,9 @@ use bellwether_core::{
     Allowance, CLUSTER, ConsumerFetch, QuotaKind, ReadCommitted, ResourceKind, SessionFetch, SessionPartition,
     SessionRequest, SessionTopic,
 };
-use bellwether_env::chance;
+use bellwether_env::random;
 use bellwether_env::time::{self, Instant};
-use bellwether_sync::Bell;
+use bellwether_sync::Notifier;
 use bellwether_trace::{NodeId, TopicId};
 use bellwether_wire::messages::FetchRequest;
 use bellwether_wire::messages::fetch_request::FetchPartition as FetchedPartition;
@@ -22,8 +22,8 @@ use crate::net::{Answer, FetchResponse, RequestContext, fail, topic_of};
 use crate::replica::Replica;
 use crate::replication;
 
-/// Approximate memory for each partition of a waiting fetch: request, response and bell. With a session, a fetch waits
-/// for all partitions without naming any.
+/// Approximate memory for each partition of a waiting fetch: request, response and notifier. With a session, a fetch
+/// waits for all partitions without naming any.
 const HELD_WAITING: usize = 256;
 
 /// The replica id of a consumer. Other negative ids are debugging tools.
@@ -53,7 +53,7 @@ impl Asked {
 struct Limit {
     max_bytes: i32,
     quota: Option<Allowance>,
-    /// It names all its partitions, and continues no session.
+    /// Whether the fetch names all its partitions, instead of continuing a session.
     is_full: bool,
 }
 
@@ -91,7 +91,7 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
     let limit = Limit { max_bytes, quota, is_full: request.begins() };
     let opened: Result<_, ResponseError> = request.without_session().or_else(|request| {
         let now = api.runtime.clock.now();
-        let fresh = if request.begins() { (chance::uuid().as_u128() & 0x7fff_ffff) as i32 } else { 0 };
+        let fresh = if request.begins() { (random::uuid().as_u128() & 0x7fff_ffff) as i32 } else { 0 };
         let mut sessions = api.fetch_sessions.lock();
         let session = sessions.open(now, request, fresh)?;
         let name = |id| api.metadata.image.read().topic(TopicId(id)).map(|topic| topic.name.as_str().into());
@@ -111,7 +111,7 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
     for partition in &session.partitions {
         if access.is_judged() && judged.is_none_or(|(topic, _)| topic != &partition.topic) {
             let denial = match &partition.topic {
-                // A follower that may not be one.
+                // The sender claims to be a follower, but lacks the permission.
                 _ if replica >= 0 => Some(ResponseError::TopicAuthorizationFailed),
                 SessionTopic::Id(id) => api.metadata.denial_by_id(access, TopicId(*id)),
                 SessionTopic::Name(name) => {
@@ -154,7 +154,7 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
             topic.partitions.push(FetchPartition { index: partition.index, ..FetchPartition::default() });
         }
     }
-    let mut waiting = WaitingConsumer { asked, bell: Arc::new(Bell::new()), hung: 0 };
+    let mut waiting = WaitingConsumer { asked, notifier: Arc::new(Notifier::new()), hung: 0 };
     if min_bytes == 0 || time::now() >= deadline || waiting.enough(min_bytes, true) {
         waiting.remove();
         read(api, &mut answer, &session, &waiting.asked, &limit);
@@ -162,12 +162,12 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
     }
     let held = waiting.asked.len() * HELD_WAITING;
     let api = api.clone();
-    // A fetch that has waited finds little.
+    // A fetch that had to wait finds few records, so `sendfile` is not worth it.
     answer.context.takes_regions = false;
     let later = async move {
         loop {
-            let rung = time::timeout_at(deadline, waiting.bell.heard()).await;
-            if rung.is_err() || waiting.enough(min_bytes, false) {
+            let notified = time::timeout_at(deadline, waiting.notifier.notified()).await;
+            if notified.is_err() || waiting.enough(min_bytes, false) {
                 break;
             }
         }
@@ -241,11 +241,12 @@ fn session_request(version: i16, request: FetchRequest) -> SessionRequest {
     session
 }
 
-/// Unregisters its bell when dropped, for instance when the connection ends during the wait.
+/// A waiting consumer fetch. It unregisters its notifier when dropped, for instance when the connection closes during
+/// the wait.
 struct WaitingConsumer {
     asked: Vec<Asked>,
-    bell: Arc<Bell>,
-    /// The bell is registered only with partitions among the first `hung`.
+    notifier: Arc<Notifier>,
+    /// The notifier is registered only with the first `registered` partitions.
     hung: usize,
 }
 
@@ -258,12 +259,12 @@ impl Drop for WaitingConsumer {
 impl WaitingConsumer {
     fn remove(&mut self) {
         let hung = self.asked.iter().take(std::mem::take(&mut self.hung));
-        hung.flat_map(|a| &a.replica).for_each(|replica| replica.forget_consumer(&self.bell));
+        hung.flat_map(|a| &a.replica).for_each(|replica| replica.forget_consumer(&self.notifier));
     }
 
-    /// Whether there are `min_bytes`, or another reason to respond. If not, registers the bell with every existing
-    /// partition. Like Kafka, the first check counts what the response would hold, including all of the first batch;
-    /// later checks count at most each partition's limit.
+    /// Whether there are `min_bytes`, or another reason to respond. If not, registers the notifier with every existing
+    /// partition. As in Kafka, the first check counts what the response would hold, including the whole first batch.
+    /// Later checks count at most each partition's limit.
     fn enough(&mut self, min_bytes: usize, at_first: bool) -> bool {
         let mut sum = 0;
         for (at, one) in self.asked.iter().enumerate().filter(|(_, one)| !one.is_missing()) {
@@ -273,7 +274,14 @@ impl WaitingConsumer {
             }
             self.hung = self.hung.max(at + 1);
             let (max_bytes, whole) = (usize::try_from(one.max_bytes).ok(), at_first && sum == 0);
-            match replica.consumable(&one.fetch, one.committed.as_ref(), max_bytes, whole, min_bytes > 1, &self.bell) {
+            match replica.consumable(
+                &one.fetch,
+                one.committed.as_ref(),
+                max_bytes,
+                whole,
+                min_bytes > 1,
+                &self.notifier,
+            ) {
                 Some(bytes) => sum += bytes,
                 None => return true,
             }
@@ -281,7 +289,7 @@ impl WaitingConsumer {
                 return true;
             }
         }
-        // Without a registered bell there is nothing to wait for.
+        // If the notifier is registered nowhere, there is nothing to wait for.
         self.hung == 0
     }
 }

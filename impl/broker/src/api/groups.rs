@@ -7,7 +7,7 @@ mod unsupported;
 use std::collections::BTreeSet;
 
 use bellwether_core::{Caller, GroupRequest, GroupResponse, Operation, ResourceKind};
-use bellwether_env::chance;
+use bellwether_env::random;
 use bellwether_wire::messages::offset_fetch_request::{
     OffsetFetchRequestGroup, OffsetFetchRequestTopic, OffsetFetchRequestTopics,
 };
@@ -37,8 +37,8 @@ pub(super) const GROUP_OPERATIONS: i32 = 1 << 3 | 1 << 6 | 1 << 8 | 1 << 10 | 1 
 /// Before this version, OffsetFetch has errors for partitions only.
 const FETCH_ERROR: i16 = 2;
 
-/// Sends a request to the coordinators before it returns. The future combines their answers. Returns the request if no
-/// coordinator handles it.
+/// Passes a request to the coordinators immediately, and returns a future that combines their responses. Returns the
+/// request if no coordinator handles it.
 pub(super) fn answer(
     api: &Api,
     context: &RequestContext,
@@ -144,7 +144,7 @@ pub(super) fn caller_of(context: &RequestContext) -> Caller {
         // Java's format for an address.
         client_host: format!("/{}", context.session.peer),
         version: context.version,
-        fresh: chance::uuid(),
+        fresh: random::uuid(),
     }
 }
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_env::time;
-use bellwether_sync::Bell;
+use bellwether_sync::Notifier;
 use bellwether_trace::IntoMap as _;
 use bellwether_wire::messages::{
     self, DeleteRecordsRequest, DeleteRecordsResponse, DescribeLogDirsRequest, DescribeLogDirsResponse, TopicName,
@@ -33,19 +33,23 @@ struct Deletion<'a> {
     index: i32,
     /// The initial or final low watermark, or an error.
     outcome: Option<Result<i64, ResponseError>>,
-    /// The low watermark that it waits for, and the replica.
+    /// The replica, and the low watermark that the deletion waits for.
     wanted: Option<(Arc<Replica>, i64)>,
 }
 
-/// Unregisters its bell when dropped, for instance when the connection ends during the wait.
+/// The deletions of a request. They unregister their notifier when dropped, for instance when the connection closes
+/// during the wait.
 struct Deletions<'a> {
     all: Vec<Deletion<'a>>,
-    bell: Arc<Bell>,
+    notifier: Arc<Notifier>,
 }
 
 impl Drop for Deletions<'_> {
     fn drop(&mut self) {
-        self.all.iter().filter_map(|d| d.wanted.as_ref()).for_each(|(replica, _)| replica.forget_deletion(&self.bell));
+        self.all
+            .iter()
+            .filter_map(|d| d.wanted.as_ref())
+            .for_each(|(replica, _)| replica.forget_deletion(&self.notifier));
     }
 }
 
@@ -54,7 +58,7 @@ impl Deletions<'_> {
     fn update(&mut self) -> bool {
         for deletion in &mut self.all {
             let Some((replica, wanted)) = &deletion.wanted else { continue };
-            match replica.low_watermark(*wanted, &self.bell) {
+            match replica.low_watermark(*wanted, &self.notifier) {
                 // As in Kafka, a request that times out reports the initial low watermark.
                 Ok(low) if low < *wanted => {
                     deletion.outcome.get_or_insert(Ok(low));
@@ -66,11 +70,11 @@ impl Deletions<'_> {
     }
 }
 
-/// DeleteRecords (KIP-107): answered when every live replica has deleted the records too, or after the timeout.
+/// DeleteRecords (KIP-107). Responds when every live replica has deleted the records too, or after the timeout.
 /// INVALID_TOPIC_EXCEPTION for internal topics.
 pub(crate) async fn delete_records(metadata: &Metadata, request: &DeleteRecordsRequest) -> DeleteRecordsResponse {
     let deadline = time::now() + Duration::from_millis(u64::try_from(request.timeout_ms).unwrap_or(0));
-    let mut deletions = Deletions { all: Vec::new(), bell: Arc::new(Bell::new()) };
+    let mut deletions = Deletions { all: Vec::new(), notifier: Arc::new(Notifier::new()) };
     // One result for each partition. If a request repeats a partition, the later offset counts.
     let named =
         request.topics.iter().flat_map(|t| t.partitions.iter().map(|p| ((&t.name, p.partition_index), p.offset)));
@@ -91,7 +95,7 @@ pub(crate) async fn delete_records(metadata: &Metadata, request: &DeleteRecordsR
         deletions.all.push(Deletion { topic, index, outcome, wanted });
     }
     while !deletions.update() {
-        if time::timeout_at(deadline, deletions.bell.heard()).await.is_err() {
+        if time::timeout_at(deadline, deletions.notifier.notified()).await.is_err() {
             break;
         }
     }

@@ -160,8 +160,8 @@ fn unusable(request: &MetadataRequest, error: ResponseError) -> MetadataResponse
     response
 }
 
-/// Any live broker, as with KRaft, since all forward requests to the controller. This node comes first: while the
-/// quorum has no leader, nobody fences the brokers that have died.
+/// The broker to report as the controller. As with KRaft, any live broker will do, since all forward requests to the
+/// controller. This node is preferred, because while the quorum has no leader, dead brokers are not fenced.
 fn any_broker(image: &MetadataImage, own: i32) -> BrokerId {
     if image.unfenced(own) {
         return BrokerId(own);
@@ -271,7 +271,7 @@ pub(crate) fn describe_topic_partitions(
     let from = request.cursor.as_ref().map(|c| (c.topic_name.to_string(), c.partition_index));
     let refused = match &from {
         Some((topic, index)) if *index < 0 || !all && !names.contains(topic) => Some(ResponseError::InvalidRequest),
-        // Kafka takes an empty name for that of a cursor, and fails without one.
+        // Kafka treats an empty name as the cursor's topic, and fails if there is no cursor.
         None if names.contains("") => Some(ResponseError::UnknownServerError),
         _ => None,
     };

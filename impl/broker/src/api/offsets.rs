@@ -136,7 +136,7 @@ pub(crate) fn offset_for_leader_epoch(
             (answer.leader_epoch, answer.end_offset) = (-1, -1);
             let epoch = partition.leader_epoch;
             let end = |p: &Partition| match epoch {
-                // Like Kafka, treats these as an epoch before the first one. Only -1 means none.
+                // Like Kafka, treat epochs below -1 as earlier than the first epoch. Only -1 means none.
                 ..-1 => p.epochs().entries().first().map(|(_, start)| (epoch, *start)),
                 _ => p.end_of_epoch(epoch),
             };

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_core::ResourceKind;
-use bellwether_env::chance::{HashMap, HashSet, Keys};
+use bellwether_env::random::{HashMap, HashSet, Keys};
 use bellwether_env::task;
 use bellwether_env::time;
 use bellwether_trace::TopicId;
@@ -30,9 +30,10 @@ use crate::replica::{
 };
 use permits::{Permits, permits};
 
-/// Batches with more uncompressed data are decompressed on another thread, since other connections wait for this one.
+/// Batches with more uncompressed bytes than this are decompressed on another thread, so that other connections do not
+/// wait.
 const MAX_PLAIN: usize = 1 << 20;
-/// Time before other tasks get a turn: a request may have any number of batches.
+/// How long a request runs before it yields to other tasks. A request may have any number of batches.
 const TURN: Duration = Duration::from_micros(200);
 
 /// The parts of the response known from the request, in order: topic names, their ids (from version 13 on) and
@@ -56,7 +57,7 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
         _ => (!access.permits(ResourceKind::Topic, &topic.name)).then_some(ResponseError::TopicAuthorizationFailed),
     };
     let denials: Vec<_> = topics.iter().take_while(|_| access.is_judged()).map(denial).collect();
-    // The next request of this connection waits too, since its batches must not overtake these.
+    // The connection's next request waits for this check too, because its batches must not overtake these.
     let checked = match &request.transactional_id {
         Some(id) if access.permits(ResourceKind::TransactionalId, id) => {
             Box::pin(permits(api, version, id, &topics, &denials)).await
@@ -66,7 +67,7 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
     let (spoiled, mut permits) = (checked.as_ref().err().copied(), checked.unwrap_or_default());
     let (now, wall, acks) = (api.runtime.clock.now(), wall_ms(), request.acks);
     let in_memory = api.runtime.config.log_dir.is_none();
-    // Freeing memory visits every replica, so a request tries it in vain only once.
+    // Freeing memory visits every replica, so after one failed attempt the request does not try again.
     let mut stays_full = false;
     let mut slot = 0;
     for (place, topic) in topics.into_iter().enumerate() {
@@ -215,13 +216,14 @@ fn spoiled_request(error: ResponseError) -> Refused {
     Refused { why: NotAdmitted { message, ..plain(error) }, placed: NOWHERE }
 }
 
-/// Rejects a batch because of `why`, unless this broker does not lead or lacks in-sync replicas: that takes precedence.
+/// Rejects a batch because of `why`. If this broker does not lead or lacks in-sync replicas, that error takes
+/// precedence.
 fn refused(replica: &Replica, acks: i16, mut why: NotAdmitted) -> Refused {
     if !why.message.is_empty() {
         tracing::debug!(topic = &*replica.topic, tp = %replica.tp, error = ?why.error, "{}", why.message);
     }
     if why.records.is_empty() && why.error != ResponseError::PolicyViolation {
-        // Kafka has messages for single records only. The limit on memory is not one of Kafka's.
+        // Kafka has messages only for single records. The memory limit, which Kafka lacks, keeps its message.
         why.message.clear();
     }
     let leads = replica.ask(-1, true, |partition, _| Ok((partition.log_start(), partition.has_enough_replicas(acks))));

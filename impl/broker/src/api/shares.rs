@@ -16,7 +16,7 @@ use crate::config::release::SHARE_VERSION;
 use crate::net::{Answer, RequestContext};
 pub(super) use groups::delete_group;
 
-/// Whether this module answers an API.
+/// Whether this module handles an API.
 pub(super) fn has(api: ApiKey) -> bool {
     use ApiKey::*;
     let members = [ShareGroupHeartbeat, ShareGroupDescribe, ShareFetch, ShareAcknowledge];
@@ -91,7 +91,7 @@ fn told((error, why): ShareRefusal) -> (i16, Option<StrBytes>) {
     (error.code(), (!why.is_empty()).then(|| why.into()))
 }
 
-/// The same where Kafka always has a message.
+/// The error code and message for APIs in which Kafka always sends a message.
 fn explained((error, why): ShareRefusal) -> (i16, Option<StrBytes>) {
     told((error, if why.is_empty() { error.to_string() } else { why }))
 }

@@ -2,7 +2,7 @@
 //! that use them anyway get an empty subscription.
 
 use bellwether_core::{Push, TELEMETRY_INTERVAL_MS, TELEMETRY_MAX_BYTES, subscription_of};
-use bellwether_env::chance;
+use bellwether_env::random;
 use bellwether_wire::ResponseError;
 use bellwether_wire::messages::{
     GetTelemetrySubscriptionsRequest, GetTelemetrySubscriptionsResponse, PushTelemetryRequest, PushTelemetryResponse,
@@ -22,7 +22,7 @@ pub(super) fn subscriptions(
     api: &Api,
     request: &GetTelemetrySubscriptionsRequest,
 ) -> GetTelemetrySubscriptionsResponse {
-    let client = Some(request.client_instance_id).filter(|id| !id.is_nil()).unwrap_or_else(chance::uuid);
+    let client = Some(request.client_instance_id).filter(|id| !id.is_nil()).unwrap_or_else(random::uuid);
     let outcome = api.telemetry.lock().ask(api.runtime.clock.now(), client.as_u128());
     if outcome.is_err() {
         return GetTelemetrySubscriptionsResponse::default().with_error_code(code(outcome));

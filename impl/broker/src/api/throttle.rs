@@ -58,8 +58,8 @@ impl Api {
         Some(Duration::from_millis(delay))
     }
 
-    /// Authorizes a request, and charges the partitions that it creates or deletes (KIP-599). Returns the answer if
-    /// nothing is left to do.
+    /// Authorizes a request, and charges the partitions that it creates or deletes (KIP-599). Returns the response if
+    /// the handler has nothing left to do.
     pub(super) fn screen(&self, context: &mut RequestContext, body: &mut RequestKind) -> Option<Answer> {
         let image = &self.metadata.image;
         // From these versions on, a client knows THROTTLING_QUOTA_EXCEEDED. An older one is only delayed.

@@ -108,7 +108,7 @@ impl Config {
         Ok(())
     }
 
-    /// The first must exceed the second by at least this much. Checks only configurations set by name: code that sets
+    /// Checks that `more` exceeds `less` by at least `by`. Only configurations set by name are checked: code that sets
     /// the fields directly is trusted.
     fn check_order(&self, more: &str, less: &str, by: i64) -> Result<(), ConfigError> {
         let number = |name: &str| self.value(name).and_then(|value| value.parse::<i64>().ok());

@@ -65,7 +65,7 @@ impl Config {
         names.into_iter().map(|name| self.describe(name, dynamic)).collect()
     }
 
-    /// Only those that are defaults for topics.
+    /// Like [`Config::described`], but only the configurations that are defaults for topics.
     pub(crate) fn described_for_topics(&self, dynamic: &Dynamic) -> Vec<Described> {
         let names = TOPIC_CONFIGS.iter().flat_map(|topic| topic.synonyms).map(|(name, _)| *name);
         let is_described = |name: &&str| {

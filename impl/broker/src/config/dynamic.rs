@@ -142,9 +142,9 @@ pub(crate) fn is_dynamic(name: &str) -> bool {
 /// A broker's dynamic configurations.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub(crate) struct Dynamic {
-    /// For this broker. They take precedence over those for all.
+    /// The values for this broker. They take precedence over the values for all brokers.
     pub(crate) own: BTreeMap<String, String>,
-    /// For all brokers.
+    /// The values for all brokers.
     pub(crate) all: BTreeMap<String, String>,
 }
 

@@ -122,7 +122,7 @@ pub(crate) fn warn_without_effect<'a>(names: impl IntoIterator<Item = &'a str>) 
     warn_in("", names);
 }
 
-/// The same for those from one place, with a line for each consequence.
+/// Like [`warn_without_effect`], for the configurations from one `place`. Writes a line for each consequence.
 pub(super) fn warn_in<'a>(place: &str, names: impl IntoIterator<Item = &'a str>) {
     let mut by_consequence: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for name in names.into_iter().filter(|name| !has_effect(name)) {

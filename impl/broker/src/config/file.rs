@@ -11,7 +11,8 @@ use super::{Config, ConfigError, alias, is_known, unknown};
 /// What to do about a configuration whose value is refused.
 type Refused<'a> = &'a dyn Fn(&str, ConfigError) -> Result<(), ConfigError>;
 
-/// A private key that is pasted without backslashes turns into names, which must not be repeated.
+/// Whether a name may be a line of a private key that was pasted without backslashes. Warnings must not repeat such a
+/// name.
 fn may_be_part_of_a_key(name: &str) -> bool {
     name.len() >= 16 && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/".contains(&byte))
 }
@@ -37,7 +38,7 @@ impl Config {
         self.take_file(&format!("{name}: "), properties::read(&bytes), refused)
     }
 
-    /// Reads the text of such a file.
+    /// Reads the text of a server.properties file.
     pub fn read_text(&mut self, text: &str) -> Result<(), ConfigError> {
         self.take_file("", properties::parse(text), &|_, error| Err(error))
     }
@@ -56,7 +57,7 @@ impl Config {
         for Entry { line, key, value } in &entries {
             let wrong = |why: String| ConfigError(format!("{}: {why}", at(*line)));
             match (key.as_str(), alias(key).and_then(named)) {
-                // In either order.
+                // log.dirs overrides log.dir, whichever comes first.
                 ("log.dir", Some(_)) => continue,
                 ("broker.id", Some(id)) if id.value.trim() != value.trim() => {
                     refused(key, wrong(format!("broker.id: it must equal node.id, which is {}", id.value.trim())))?;

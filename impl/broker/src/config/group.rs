@@ -32,7 +32,7 @@ const fn setting(
     GroupSetting { name, kind: Int(0, i32::MAX), synonym: Some(synonym), default, bounds, documentation }
 }
 
-/// One that is checked and stored, and has no effect.
+/// A group configuration that is validated and stored, but has no effect.
 const fn ignored(
     name: &'static str,
     synonym: &'static str,

@@ -32,7 +32,8 @@ impl Config {
 /// `DynamicVoter.parse`.
 fn parse(entry: &str) -> Option<(Voter, u128)> {
     let (voter, directory) = entry.rsplit_once(':')?;
-    // Only two bits of the last character count. Java ignores the others, and ids made of random letters have them.
+    // Only two bits of the last character count. Java ignores the other four, and ids made up of random letters may
+    // have them set.
     let (first, last) = directory.split_at_checked(21)?;
     let last = match last.as_bytes() {
         [b'A'..=b'P'] => 'A',

@@ -233,7 +233,7 @@ pub(super) const NOT_YET: &[&str] = &[
     "remote.log.storage.system.enable",
 ];
 
-/// The classes of Kafka's own authorizers, which decide alike, without their packages.
+/// The classes of Kafka's own authorizers, without their packages. All of them make the same decisions.
 const AUTHORIZERS: [&str; 3] = ["StandardAuthorizer", "AclAuthorizer", "SimpleAclAuthorizer"];
 
 /// Whether this value of authorizer.class.name is supported.

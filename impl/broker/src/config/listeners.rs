@@ -149,8 +149,8 @@ impl Config {
         Ok(Listeners { broker, controller, inter_broker })
     }
 
-    /// The listener that a node which is only a controller lacks, because it listens at the address for clients and not at
-    /// the port in controller.quorum.voters. A configuration that names its listeners is taken at its word.
+    /// The listener to add to a controller-only node that listens at the address for clients, but not at its port in
+    /// controller.quorum.voters. `None` if the configuration names its listeners explicitly.
     pub(crate) fn missing_voter_listener(&self) -> Option<Listener> {
         let own = self.voters.iter().find(|voter| voter.id == self.node_id && voter.address.port != 0)?;
         let is_named = ["listeners", "controller.listener.names"].iter().any(|name| self.given.contains_key(name));

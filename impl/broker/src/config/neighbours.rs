@@ -1,4 +1,4 @@
-//! The addresses of the further nodes of a cluster in one process.
+//! The addresses of the other nodes of a cluster in one process.
 
 use bellwether_env::net;
 use bellwether_trace::NodeId;
@@ -7,8 +7,8 @@ use super::listeners::names;
 use super::{Config, HostPort, Listener};
 
 impl Config {
-    /// The configuration of another of `nodes` nodes in the same process. Its ports for clients are higher by one step
-    /// for each id between them, and as a controller it listens on free ones.
+    /// The configuration of another of the `nodes` nodes in this process. Its client ports are one step higher for each
+    /// id after this node's. As a controller, it listens on free ports.
     pub(crate) fn of_node(&self, id: NodeId, nodes: usize, controller: bool) -> Config {
         let of_controllers = names(self.text("controller.listener.names"));
         let for_clients = |listener: &&Listener| !of_controllers.contains(&listener.name);
@@ -19,8 +19,8 @@ impl Config {
             Listener { address: HostPort { port, ..listener.address.clone() }, ..listener.clone() }
         };
         let told = |told: &Listener| match self.listeners.iter().find(|l| l.name == told.name) {
-            // Ports that cannot count up by one are not published as a range. Testcontainers publishes a single one,
-            // and its neighbours may belong to other containers.
+            // Ports that do not count up by one are not published as a range. Testcontainers publishes a single port,
+            // and the next ports may belong to other containers.
             Some(own) if step > 1 && ![0, own.address.port].contains(&told.address.port) => {
                 let direct = direct(moved(own));
                 tracing::warn!(
@@ -41,7 +41,7 @@ impl Config {
         Config { node_id: id, controller, voters: Vec::new(), listeners, advertised, ..self.clone() }
     }
 
-    /// The smallest step at which the ports of these listeners never meet those of another one.
+    /// The smallest step between nodes at which no two listeners get the same port.
     fn port_step<'a>(&self, moving: impl Iterator<Item = &'a Listener>, nodes: usize) -> u16 {
         let mut gaps = Vec::new();
         for from in moving.map(|listener| &listener.address).filter(|address| address.port != 0) {

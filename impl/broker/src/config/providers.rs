@@ -17,7 +17,7 @@ const MOST_BYTES: u64 = 1 << 20;
 /// A value after its references were replaced.
 pub(super) struct Resolved {
     pub(super) value: String,
-    /// Why some were left as they are, as Kafka leaves them.
+    /// For each reference that was left unresolved, as Kafka leaves it: the reason.
     unresolved: Vec<String>,
 }
 
@@ -64,7 +64,8 @@ impl Config {
         Ok(resolved)
     }
 
-    /// The outer error stops Kafka too. The inner one says why there is no value.
+    /// Looks up one reference. The outer error is fatal, as in Kafka. The inner error says why the reference has no
+    /// value.
     fn look_up(&self, provider: &str, path: &str, name: &str) -> Result<Result<String, String>, String> {
         let setting = |name: &str| self.others.get(&format!("{PROVIDERS}.{provider}.{name}")).map(|value| value.trim());
         let Some(class) = setting("class").filter(|_| self.list(PROVIDERS).any(|listed| listed == provider)) else {

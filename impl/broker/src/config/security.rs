@@ -1,6 +1,6 @@
 //! The configurations of TLS, SASL, ACLs and quotas that have an effect.
 
-/// Each with whether a listener can have its own value, and with its documentation.
+/// Each configuration, whether a listener can have its own value, and its documentation.
 const SETTINGS: &[(&str, bool, &str)] = &[
     ("allow.everyone.if.no.acl.found", false, "Whether everybody may use a resource that has no ACL."),
     ("authorizer.class.name", false, "`StandardAuthorizer`, with or without its package, turns ACLs on."),
@@ -88,12 +88,12 @@ const SETTINGS: &[(&str, bool, &str)] = &[
     ("super.users", false, "The principals that may do everything, separated by semicolons."),
 ];
 
-/// The documentation of such a configuration.
+/// The documentation of one of these configurations.
 pub(super) fn words(name: &str) -> Option<&'static str> {
     SETTINGS.iter().find(|(known, ..)| *known == name).map(|(.., words)| *words)
 }
 
-/// Whether it has an effect after `listener.name.NAME.`.
+/// Whether a configuration also has an effect with the prefix `listener.name.NAME.`.
 pub(super) fn is_per_listener(name: &str) -> bool {
     SETTINGS.iter().any(|(known, per_listener, _)| *known == name && *per_listener)
 }

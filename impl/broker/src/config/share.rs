@@ -41,7 +41,7 @@ impl GroupSettings {
             window: number("share.partition.max.record.locks"),
             read_committed: text("share.isolation.level") == "read_committed",
         };
-        // A release that had no share groups stored any text.
+        // Earlier releases without share groups stored this value unchecked, so it may be invalid.
         let reset = Reset::named(&text("share.auto.offset.reset")).unwrap_or(Reset::Latest);
         let dead_letters = Some(text(DEAD_LETTERS)).filter(|topic| !topic.is_empty() && image.share_version() >= 2);
         let [renews, copies] = ["share.renew.acknowledge.enable", "errors.deadletterqueue.copy.record.enable"]

@@ -1,4 +1,4 @@
-//! One node under control, through all its starts.
+//! One node of a controlled cluster, across its restarts.
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Weak};
@@ -21,17 +21,18 @@ use crate::sink::TraceSink;
 /// Whether a node runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NodeStatus {
-    /// It runs, but has not been ready yet.
+    /// The node is running, but has not been ready yet.
     Starting,
-    /// It has been ready since its start.
+    /// The node is running, and has been ready at least once since its start.
     Running,
-    /// Its connections stay open, but it does nothing.
+    /// The node's connections stay open, but it does nothing.
     Paused,
-    /// It was stopped or killed.
+    /// The node was stopped or killed.
     Down,
 }
 
-/// A node of a [`super::ControlledCluster`]. A slow disk does not delay its starts and stops, which other faults wait for.
+/// A node of a [`super::ControlledCluster`]. A slow disk does not delay its starts and stops, because other faults wait
+/// for those.
 pub struct ControlledNode {
     id: NodeId,
     host: Arc<Host>,
@@ -51,7 +52,7 @@ struct State {
 
 struct Running {
     process: Process,
-    /// Only the process's tasks own the node, so that its files are closed when they end.
+    /// Only the process's tasks own the node, so that its files are closed when those tasks end.
     node: Weak<Node>,
     sink: Arc<TraceSink>,
     was_ready: Arc<AtomicBool>,
@@ -83,7 +84,7 @@ impl ControlledNode {
         &self.host
     }
 
-    /// The address for clients. It stays the same while the node is down, and after that.
+    /// The address for clients. It stays the same across restarts.
     pub fn address(&self) -> String {
         self.state.lock().address.as_ref().map(HostPort::to_string).unwrap_or_default()
     }
@@ -136,7 +137,7 @@ impl ControlledNode {
         self.state.lock().running.iter().for_each(|running| running.process.resume());
     }
 
-    /// Passes a request to the broker without a connection. `None` if it has no response to it.
+    /// Passes a request to the broker without a connection. `None` if the broker sends no response.
     pub async fn ask(&self, version: i16, request: RequestKind) -> Result<Option<ResponseKind>, ControlError> {
         // Ends the request if the caller gives up.
         let (_waits, gave_up) = tokio::sync::oneshot::channel::<()>();
@@ -182,7 +183,7 @@ impl ControlledNode {
         Some(brokers).filter(|brokers| !brokers.is_empty())
     }
 
-    /// How it logs in to other brokers, if it runs and is one.
+    /// How the node logs in to other brokers, if it is a running broker.
     pub(super) fn client_security(&self) -> Option<ClientSecurity> {
         self.state.lock().running.as_ref()?.node.upgrade()?.client_security()
     }
@@ -192,7 +193,7 @@ impl ControlledNode {
         self.state.lock().running.iter().for_each(|running| running.was_ready.store(true, Ordering::Release));
     }
 
-    /// Makes the node part of the cluster that follows this many resets.
+    /// Prepares the node for the cluster that starts after this many resets.
     pub(super) fn join(&self, voters: Option<&[Voter]>, resets: i32) {
         let state = &mut *self.state.lock();
         (state.voters, state.resets) = (voters.map(<[Voter]>::to_vec), resets);
@@ -206,7 +207,7 @@ impl ControlledNode {
         Ok((process, opened.map_err(|_| ControlError::Down(self.id))??))
     }
 
-    /// Starts the node in that process.
+    /// Starts the node in the process from [`ControlledNode::listen`].
     pub(super) async fn run(&self, process: Process, listeners: OpenListeners) -> Result<(), ControlError> {
         let (config, resets) = {
             let state = self.state.lock();
@@ -214,7 +215,8 @@ impl ControlledNode {
             (Config { voters, ..state.config.clone() }, state.resets)
         };
         let (sink, was_ready) = (self.observer.sink(self.id), Arc::new(AtomicBool::new(false)));
-        // A producer from before a reset keeps its id. If a new one got the same, its records would count as repeated.
+        // A producer from before a reset keeps its id. If a new producer got the same id, its records would count as
+        // duplicates.
         let test = UnderTest {
             tap: Some(self.observer.tap(self.id)),
             first_producer_id: i64::from(resets) << 32,

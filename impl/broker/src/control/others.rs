@@ -17,7 +17,7 @@ pub struct OtherBroker {
     pub fenced: bool,
     /// Where clients connect to it.
     pub for_clients: HostPort,
-    /// Where other nodes connect to it. In containers, only this address may be within reach.
+    /// Where other nodes connect to the broker. In containers, this may be the only reachable address.
     pub for_nodes: HostPort,
 }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use bellwether_core::{Decisions, DelegationToken, TokenChange};
-use bellwether_env::{chance, time};
+use bellwether_env::{random, time};
 use bellwether_trace::TopicId;
 use bellwether_wire::messages::create_acls_response::AclCreationResult;
 use bellwether_wire::messages::delete_acls_response::DeleteAclsFilterResult;
@@ -75,7 +75,7 @@ impl ControllerNode {
         first_period: i64,
     ) -> Option<CreateDelegationTokenResponse> {
         let (id, owner, issued) =
-            (TopicId(chance::uuid().as_u128()).to_string(), tokens::owner(request, requester)?, wall_ms());
+            (TopicId(random::uuid().as_u128()).to_string(), tokens::owner(request, requester)?, wall_ms());
         let mut response = tokens::naming(&owner, requester);
         let Some(hmac) = self.runtime.security.logins.hmac(&id) else {
             return Some(response.with_error_code(ResponseError::DelegationTokenAuthDisabled.code()));
@@ -123,7 +123,7 @@ impl ControllerNode {
         loop {
             time::sleep(self.runtime.config.duration("delegation.token.expiry.check.interval.ms")).await;
             let remove = |decisions: &mut Decisions<'_>| {
-                // A failure is made up for next time.
+                // If this fails, the next round removes the tokens.
                 let _ = decisions.decide(|controller, _| controller.remove_expired_tokens(wall_ms()));
                 None
             };
@@ -134,7 +134,7 @@ impl ControllerNode {
     }
 }
 
-/// A period in a request, where one that is not positive asks for the longest.
+/// Limits a period from a request to `longest`. A period that is not positive asks for the longest.
 fn at_most(asked: i64, longest: i64) -> i64 {
     if asked > 0 { asked.min(longest) } else { longest }
 }
@@ -154,7 +154,7 @@ fn create_acls(
         let result = AclCreationResult::default();
         results.push(match acl.and_then(|acl| acl.flaw().map_or(Ok(acl), Err)) {
             Ok(acl) => {
-                valid.push((chance::uuid().as_u128(), acl));
+                valid.push((random::uuid().as_u128(), acl));
                 result
             }
             Err(why) => result

@@ -246,7 +246,7 @@ pub(super) fn decide_or_reject(
     refused(decisions.decide(|c, _| decide(c)))
 }
 
-/// Changes a configuration, and elects the leaders that it permits.
+/// Changes a configuration, and holds the leader elections that the change allows.
 fn configure(
     decisions: &mut Decisions<'_>,
     decide: impl FnOnce(&mut Controller) -> Decision<Result<(), TopicError>>,

@@ -50,7 +50,7 @@ impl ControllerNode {
         response
     }
 
-    /// Whether the metadata ends with this process. Several nodes in one process are several voters.
+    /// Whether the metadata is lost when this process ends. A process with several nodes has several voters.
     fn is_only_copy_in_memory(&self) -> bool {
         self.runtime.config.voters.len() <= 1
             && self.store.metadata_dir().is_none_or(|dir| dir.as_os_str() == IN_MEMORY)

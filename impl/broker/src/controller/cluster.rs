@@ -51,7 +51,8 @@ impl ControllerNode {
         UpdateFeaturesResponse::default().with_error_message(None).with_results(results)
     }
 
-    /// The updates of a request, unless one asks for a level that we have and bellwether.kafka.version hides.
+    /// The updates of a request. Fails if one asks for a level that we support, but that bellwether.kafka.version
+    /// hides.
     fn within_release(&self, request: &UpdateFeaturesRequest) -> Result<Vec<FeatureUpdate>, String> {
         let (release, node, mut updates) = (self.runtime.config.release(), self.node, updates(request));
         for FeatureUpdate { name, level, .. } in &mut updates {

@@ -4,7 +4,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 use bellwether_core::{MetadataImage, Millis, Permit, Quorum};
-use bellwether_sync::Bell;
+use bellwether_sync::Notifier;
 use bellwether_trace::TopicPartition;
 use bellwether_wire::{Batch, ResponseError};
 
@@ -15,7 +15,7 @@ pub(super) struct ControllerLog {
     quorum: Arc<QuorumNode>,
     /// The controller starts with the image of the records below this offset.
     replayed: i64,
-    /// Stands for the metadata of other machines: the controller has its own.
+    /// An empty image. Other machines get the broker's metadata here, but the controller has its own.
     nothing: MetadataImage,
 }
 
@@ -34,9 +34,9 @@ impl MachineLog for ControllerLog {
         self.quorum.look(Quorum::leading) == Some(Some(epoch))
     }
 
-    fn watch(&self, epoch: i32, bell: Option<&Arc<Bell>>) -> Option<(i64, i64, i64)> {
-        if let Some(bell) = bell {
-            self.quorum.ring_next(bell);
+    fn watch(&self, epoch: i32, notifier: Option<&Arc<Notifier>>) -> Option<(i64, i64, i64)> {
+        if let Some(notifier) = notifier {
+            self.quorum.notify_next(notifier);
         }
         let offsets = |quorum: &Quorum| (self.replayed, quorum.log().end().offset, quorum.high_watermark());
         self.quorum.look(|quorum| (quorum.leading() == Some(epoch)).then(|| offsets(quorum)))?
@@ -46,8 +46,8 @@ impl MachineLog for ControllerLog {
         self.quorum.read(from)
     }
 
-    /// A batch that cannot be written leaves the log as it was: the controller takes its decision back, and by the next
-    /// request the disk may have room.
+    /// If a batch cannot be written, the log is unchanged. The controller then undoes its decision, and the disk may
+    /// have room by the next request.
     fn append(&self, _now: Millis, epoch: i32, batch: Batch, _: Option<&Permit>) -> Result<(i64, i64), ResponseError> {
         let end = self.quorum.step(|quorum, _, fx| quorum.append(epoch, batch, fx));
         // The high watermark of a later epoch says nothing about this batch.

@@ -1,4 +1,4 @@
-//! Answers the quorum's requests: those of other controllers, and brokers' fetches of the metadata log.
+//! Serves the quorum's requests: those of other controllers, and brokers' fetches of the metadata log.
 
 use std::sync::Arc;
 use std::time::Duration;

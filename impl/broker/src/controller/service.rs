@@ -105,7 +105,8 @@ impl Service for ControllerNode {
     }
 }
 
-/// The response of a controller that is not active. Our own brokers get none: they send the request to the next one.
+/// The response of a controller that is not active. Our own brokers get no response, which makes them try the next
+/// controller.
 fn inactive(context: &RequestContext, body: &RequestKind) -> Option<Vec<Bytes>> {
     context.encode(not_controller(body).filter(|_| context.lamport.is_none())?)
 }
@@ -129,7 +130,7 @@ impl ControllerNode {
             let (context, body) = &*asked;
             let reply = reply.get().await.flatten();
             if matches!(context.api_key, ApiKey::CreateAcls | ApiKey::DeleteAcls) && !context.is_from_node() {
-                // The image judges this client's next request.
+                // This client's next request is authorized against the image, so wait until the image has the change.
                 this.caught_up().await;
             }
             // Encoded last, so that its Lamport time is later than the commit.

@@ -19,12 +19,12 @@ pub(super) struct Standby {
     controller: Arc<ControllerNode>,
     /// The first records of a new cluster.
     bootstrap: Vec<Bytes>,
-    /// The end of what the image holds, and the timestamp of its last batch.
+    /// The end of the replayed part of the log, and the timestamp of its last batch.
     replayed: LogEnd,
     timestamp: i64,
     /// When the first batch after the latest snapshot was replayed, and the bytes since.
     unsaved: Option<(Instant, usize)>,
-    /// The epoch that this node led at the last look.
+    /// The epoch that this node led at the last check.
     leading: Option<i32>,
 }
 

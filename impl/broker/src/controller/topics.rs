@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bellwether_core::{CreateTopic, Decisions};
-use bellwether_env::chance;
+use bellwether_env::random;
 use bellwether_trace::TopicId;
 use bellwether_wire::messages::create_topics_response::{CreatableTopicConfigs, CreatableTopicResult};
 use bellwether_wire::messages::delete_topics_response::DeletableTopicResult;
@@ -30,7 +30,7 @@ impl ControllerNode {
     ) -> CreateTopicsResponse {
         let topic = |t: &messages::create_topics_request::CreatableTopic| CreateTopic {
             name: t.name.to_string(),
-            id: TopicId(chance::uuid().as_u128()),
+            id: TopicId(random::uuid().as_u128()),
             num_partitions: t.num_partitions,
             replication_factor: t.replication_factor,
             assignments: t
@@ -112,7 +112,7 @@ impl ControllerNode {
         let (mut names, mut ids) = (BTreeMap::new(), BTreeMap::new());
         for (name, id) in topics {
             match name {
-                // These clients do not know the next error.
+                // Clients before version 3 do not know TOPIC_DELETION_DISABLED.
                 _ if !self.runtime.config.delete_topics && version < 3 => {
                     answer(name, id, Err((ResponseError::InvalidRequest, None)))
                 }

@@ -85,8 +85,8 @@ impl ControllerNode {
         }
     }
 
-    /// Lets the quorum append between two steps of the active controller, which must know the offsets of its own
-    /// records in advance. Returns the end of the log.
+    /// Lets the quorum append between two steps of the active controller. It must not append during a step, because the
+    /// controller computes the offsets of its own records in advance. Returns the end of the log.
     pub(super) fn reconfigure(
         &self,
         active: &Active,

@@ -37,8 +37,8 @@ impl Groups {
     pub(crate) fn ask(&self, group: &str, caller: &Caller, request: GroupRequest) -> Reply<GroupResponse> {
         match self.host.shard_for(group) {
             Some(shard) => {
-                // Offsets are read at the high watermark, and a transaction may be complete before the coordinator's
-                // task has seen its marker committed.
+                // Refresh first: offsets are read at the high watermark, and a transaction may be complete before the
+                // coordinator's task has seen its marker committed.
                 if matches!(request, GroupRequest::Fetch(_)) {
                     shard.refresh();
                 }

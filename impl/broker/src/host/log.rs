@@ -4,7 +4,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 use bellwether_core::{MetadataImage, Millis, Permit};
-use bellwether_sync::Bell;
+use bellwether_sync::Notifier;
 use bellwether_trace::TopicPartition;
 use bellwether_wire::{Batch, ResponseError};
 
@@ -23,9 +23,9 @@ pub(crate) trait MachineLog: Send + Sync + 'static {
     /// Whether this node leads the partition in this epoch.
     fn leads(&self, epoch: i32) -> bool;
 
-    /// The log's start and end and the high watermark, if this node leads in this epoch. The bell rings once, when the
-    /// high watermark advances or the epoch ends.
-    fn watch(&self, epoch: i32, bell: Option<&Arc<Bell>>) -> Option<(i64, i64, i64)>;
+    /// The log's start and end and the high watermark, if this node leads in this epoch. The notifier fires once, when
+    /// the high watermark advances or the epoch ends.
+    fn watch(&self, epoch: i32, notifier: Option<&Arc<Notifier>>) -> Option<(i64, i64, i64)>;
 
     /// Reads some whole batches from the start of `from..end`. `None`: there is no free file descriptor at the moment.
     fn read(&self, from: i64, end: i64) -> Result<Option<Vec<Batch>>, String>;
@@ -62,8 +62,8 @@ impl MachineLog for Led {
         self.replica.leading() == Some(epoch)
     }
 
-    fn watch(&self, epoch: i32, bell: Option<&Arc<Bell>>) -> Option<(i64, i64, i64)> {
-        self.replica.watch(epoch, bell)
+    fn watch(&self, epoch: i32, notifier: Option<&Arc<Notifier>>) -> Option<(i64, i64, i64)> {
+        self.replica.watch(epoch, notifier)
     }
 
     fn read(&self, from: i64, end: i64) -> Result<Option<Vec<Batch>>, String> {

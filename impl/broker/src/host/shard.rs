@@ -1,4 +1,8 @@
-//! One replicated state machine and the partition that is its log: the locked machine, its task, and its effects as IO.
+//! Runs one replicated state machine, such as a coordinator, on the partition that is its log.
+//!
+//! One lock guards the machine and its waiting requests. A step and all its effects, including the append, run under
+//! that lock, so the log and the trace have the steps in the order in which the machine took them. A background task
+//! loads the log, and then feeds the machine the high watermark and its timers.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -6,9 +10,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use bellwether_core::{HostEffect, Machine, Millis, Moment, Permit, Token};
-use bellwether_env::chance::HashMap;
+use bellwether_env::random::HashMap;
 use bellwether_env::{task, time};
-use bellwether_sync::Bell;
+use bellwether_sync::Notifier;
 use bellwether_wire::{Batch, ResponseError, batch};
 use bytes::Bytes;
 use parking_lot::Mutex;
@@ -26,7 +30,8 @@ pub(crate) enum Reply<R> {
 }
 
 impl<R> Reply<R> {
-    /// Waits for the response. A machine that ends answers its requests; one that is dropped with its broker does not.
+    /// Waits for the response. A machine that ends responds to its waiting requests. `None` if the machine is dropped
+    /// with its broker.
     pub(crate) async fn get(self) -> Option<R> {
         match self {
             Reply::Now(response) => Some(response),
@@ -45,16 +50,16 @@ pub(crate) struct Shard<M: Machine, L> {
     /// The leader epoch in which the machine runs.
     pub(crate) epoch: i32,
     state: Mutex<State<M>>,
-    /// Notified when a timer is due earlier than the task expects.
+    /// Notified when a timer becomes due earlier than the background task expects.
     sooner: Notify,
-    /// Notified when the task has fed the machine.
+    /// Notified when the background task has fed the machine the high watermark and the time.
     caught_up: Notify,
     /// The machine has read its log.
     is_loaded: AtomicBool,
 }
 
 enum State<M: Machine> {
-    /// The machine answers requests, even if only to say that it is loading.
+    /// The machine responds to requests, even if only to say that it is still loading.
     Active(Box<M>, Waiting<M>),
     /// This broker has lost the leadership, or the log cannot be read.
     Over,
@@ -77,8 +82,8 @@ where
         }
     }
 
-    /// Looks at the machine between its steps, when the trace has the events of everything in its log. `None` if it has
-    /// ended.
+    /// Inspects the machine between its steps, when the trace has the events of everything in its log. `look` gets
+    /// `None` if the machine has ended.
     pub(crate) fn look<T>(&self, look: impl FnOnce(Option<&M>) -> T) -> T {
         match &*self.state.lock() {
             State::Active(machine, _) => look(Some(machine)),
@@ -93,15 +98,16 @@ where
         asked.unwrap_or_else(|request| Reply::Now(M::refuse(&request, ResponseError::NotCoordinator)))
     }
 
-    /// Has `handle` pass a request to the machine, or returns the request if the machine has ended. With a permit, the
-    /// records of this step belong to a transaction.
+    /// Calls `handle` to pass a request to the machine. Returns the request if the machine has ended. With a permit,
+    /// the records of this step belong to a transaction.
     pub(super) fn ask_with<R>(
         &self,
         permit: Option<&Permit>,
         request: R,
         handle: impl FnOnce(&mut M, &Moment<'_>, Token, R, &mut Effects<M>),
     ) -> Result<Reply<M::Response>, R> {
-        // A replaced leader that does not know it yet must not answer. It could not commit anything either.
+        // The log may have lost its leadership before the machine has noticed. The machine must not respond then, and
+        // could not commit anything either.
         if !self.log.leads(self.epoch) {
             return Err(request);
         }
@@ -148,7 +154,7 @@ where
                             let _ = sender.send(response);
                         }
                     }
-                    // Under the lock, so that it precedes events of the next machine here.
+                    // Record it under the lock, so that it precedes the events of this partition's next machine.
                     HostEffect::Trace(event) => self.runtime.record([event]),
                     HostEffect::Append { .. } => {}
                 }
@@ -158,8 +164,8 @@ where
 
     /// Loads the machine and runs it until it ends.
     pub(super) async fn run(self: Arc<Self>) {
-        // A damaged log has another leader by then. An intact but unreadable record is in every replica's log, and its
-        // groups wait for a broker that can read it (CoordinatorRuntime, FAILED).
+        // If the log is damaged, the partition has another leader by now. An intact but unreadable record is in every
+        // replica's log, so its groups wait for a broker that can read it (CoordinatorRuntime, FAILED).
         let loaded = self.load_while_leading().await.inspect_err(|error| {
             tracing::error!(tp = %self.log.tp(), error, "cannot load the state that is kept in this partition");
         });
@@ -171,8 +177,8 @@ where
         self.follow().await;
     }
 
-    /// False if the leadership ends first. That is no error: it moves whenever a broker stops, and a log that fails
-    /// reports that itself.
+    /// Returns false if the leadership ends first. That is no error: leadership moves whenever a broker stops, and a
+    /// log that fails reports the failure itself.
     pub(super) async fn load_while_leading(&self) -> Result<bool, String> {
         match self.load().await {
             Ok(()) => Ok(true),
@@ -183,9 +189,9 @@ where
 
     /// Feeds the machine the high watermark and the time until it ends.
     pub(crate) async fn follow(&self) {
-        let bell = Arc::new(Bell::new());
-        // Read after registering the bell, since an earlier append may have moved it.
-        while let Some((_, _, high_watermark)) = self.log.watch(self.epoch, Some(&bell)) {
+        let notifier = Arc::new(Notifier::new());
+        // `watch` registers the notifier and reads the high watermark together, so no advance is missed.
+        while let Some((_, _, high_watermark)) = self.log.watch(self.epoch, Some(&notifier)) {
             let Some(next) = self.catch_up(high_watermark) else { break };
             self.caught_up.notify_waiters();
             let timer = async {
@@ -196,7 +202,7 @@ where
             };
             tokio::select! {
                 biased;
-                () = bell.heard() => {}
+                () = notifier.notified() => {}
                 () = self.sooner.notified() => {}
                 () = timer => {}
             }
@@ -204,7 +210,7 @@ where
         self.resign();
     }
 
-    /// Runs the timers that a jump in time has made due.
+    /// Runs the timers that have become due because the clock has jumped ahead.
     pub(super) fn expire(&self) {
         self.refresh();
         self.sooner.notify_one();
@@ -235,11 +241,11 @@ where
         let State::Active(machine, waiting) = state else { return None };
         let mut stepped =
             self.step(machine, waiting, None, |machine, at, fx| machine.high_watermark(at, high_watermark, fx));
-        // Timers that become due meanwhile wait for the next call, since requests are waiting for the lock.
+        // Timers that become due during this loop wait for the next call, so that requests get the lock in between.
         let now = self.now();
         while stepped != Err(ResponseError::KafkaStorageError) && machine.next_timer().is_some_and(|due| due <= now) {
             stepped = self.step(machine, waiting, None, |machine, at, fx| machine.tick(at, fx));
-            // The controller's log reports its errors itself, once.
+            // The controller's log reports NOT_CONTROLLER itself, once.
             if let Err(error) = stepped
                 && error != ResponseError::NotController
             {
@@ -272,7 +278,7 @@ where
         Ok(())
     }
 
-    /// Lets a machine that has the state of the whole log answer requests.
+    /// Lets the machine serve requests, once it has the state of the whole log.
     pub(crate) fn activate(&self) -> Result<(), String> {
         let gone = || "leadership lost".to_string();
         let (_, end, high_watermark) = self.log.watch(self.epoch, None).ok_or_else(gone)?;
@@ -360,8 +366,8 @@ where
         done
     }
 
-    /// Gives the machine access to the clocks and the metadata. The metadata is locked for that time only, not while
-    /// the log is written.
+    /// Gives the machine access to the clocks and the metadata image. The image is locked only during `look`, never
+    /// while the log is written.
     fn at_this_moment(&self, look: impl FnOnce(&Moment<'_>)) {
         let now = self.now();
         look(&Moment { now, wall: wall_ms(), topics: &*self.log.image() });

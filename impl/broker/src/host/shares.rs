@@ -34,9 +34,9 @@ pub(crate) struct Shares {
     host: Host<ShareCoordinator>,
     /// To other brokers.
     links: BrokerLinks,
-    /// A permit for each report of dead letters that may be under way.
+    /// Limits how many reports to dead-letter topics are in progress at once.
     reporting: Semaphore,
-    /// The groups that have a share session here, by their ids. It is locked before any of them.
+    /// The groups that have a share session here, by id. To avoid a deadlock, lock this map before any queue in it.
     queues: Mutex<BTreeMap<String, Arc<Queue>>>,
     /// The number of their sessions.
     sessions: AtomicUsize,

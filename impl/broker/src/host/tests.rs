@@ -1,7 +1,7 @@
 //! Tests of group coordinators, on a broker without sockets.
 
 use bellwether_core::{Caller, GroupRequest, GroupResponse};
-use bellwether_env::chance;
+use bellwether_env::random;
 use bellwether_wire::messages::HeartbeatRequest;
 use bellwether_wire::{Batch, ResponseError, StrBytes, batch};
 use bytes::Bytes;
@@ -13,7 +13,7 @@ use crate::testing::TestBroker;
 
 async fn heartbeat(groups: &Groups) -> i16 {
     let request = HeartbeatRequest::default().with_group_id(StrBytes::from_static_str("g").into());
-    let caller = Caller { client_id: "c".into(), client_host: "/h".into(), version: 4, fresh: chance::uuid() };
+    let caller = Caller { client_id: "c".into(), client_host: "/h".into(), version: 4, fresh: random::uuid() };
     let response = match groups.ask("g", &caller, GroupRequest::Heartbeat(request)) {
         Reply::Now(response) => response,
         Reply::Later(response) => response.await.unwrap(),

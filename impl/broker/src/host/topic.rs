@@ -52,7 +52,7 @@ impl CoordinatorTopic {
         partition_for(key, there.unwrap_or_else(|| self.partitions(&metadata.runtime.config)))
     }
 
-    /// The coordinator for such a key.
+    /// The broker that coordinates a group, a transactional id or a share partition.
     pub(crate) fn leader_for(self, image: &MetadataImage, key: &str) -> Option<NodeId> {
         let partitions = &image.topic_named(self.name())?.partitions;
         partitions.get(&partition_for(key, partitions.len() as i32))?.leader
@@ -140,10 +140,11 @@ impl CoordinatorTopic {
     }
 }
 
-/// Adds replicas to the topics as brokers join, up to the default replication factor. If that is set, a topic has had
-/// all its replicas from the start. The leader of the first partition that lacks replicas requests all of them.
+/// Adds replicas to the topics as brokers join, up to the default replication factor. If the factor is configured, a
+/// topic has all its replicas from the start. The leader of the first partition that lacks replicas sends the
+/// reassignment for all partitions.
 pub(super) async fn grow(metadata: Arc<Metadata>) {
-    // From then on the image is current, and not that of an earlier run.
+    // Once the broker is running, the image is current, not left over from an earlier run.
     if metadata.registration.running.subscribe().wait_for(|running| *running).await.is_err() {
         return;
     }

@@ -32,7 +32,8 @@ pub(crate) struct Transactions {
     config: TransactionConfig,
     pub(super) host: Host<TransactionCoordinator>,
     to_coordinators: BrokerLinks,
-    /// Markers have their own connections, because the requests to coordinators may wait for them.
+    /// Markers have their own connections, because requests to coordinators may wait for markers, and would otherwise
+    /// block them.
     to_leaders: BrokerLinks,
 }
 
@@ -63,8 +64,8 @@ impl Transactions {
         }
     }
 
-    /// [`Transactions::ask`] for partitions to add. While the transactional id is busy, mostly with the markers of its
-    /// last transaction, the request waits here for one back-off, and continues as soon as it can.
+    /// [`Transactions::ask`] for adding partitions. The transactional id may be busy, mostly with the markers of its
+    /// last transaction. The request then waits here for at most one back-off, and continues as soon as it can.
     /// deviation[broker.txn-add-waits]
     pub(crate) async fn ask_patiently(&self, request: &TxnRequest) -> TxnResponse {
         let coordinator = self.coordinator_for(request)?;
@@ -110,7 +111,7 @@ impl Transactions {
     }
 }
 
-/// Sends the request before it returns.
+/// Passes the request to the coordinator before it returns.
 fn ask(
     coordinator: &Coordinator,
     unused_id: Option<i64>,

@@ -3,7 +3,8 @@
 use bellwether_core::Topics;
 use bellwether_wire::Uuid;
 
-/// All topics, and which of them a client may describe. The others do not match its regular expressions.
+/// All topics, and a test for those that a client may describe. The other topics never match the client's regular
+/// expressions.
 pub(super) struct Visible<'a>(pub(super) &'a dyn Topics, pub(super) &'a dyn Fn(&str) -> bool);
 
 impl Topics for Visible<'_> {

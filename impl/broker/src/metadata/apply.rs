@@ -24,7 +24,7 @@ pub(super) fn batches(metadata: &Metadata, batches: &[Batch]) -> Result<Option<V
         Ok::<_, String>(())
     };
     if metadata.image.read().cluster_id().is_empty() {
-        // On a copy, since the log may be another cluster's.
+        // Apply to a copy, since the log may belong to another cluster.
         let mut image = metadata.image.read().clone();
         apply(&mut image)?;
         adopt(metadata, image)?;
@@ -70,7 +70,8 @@ fn notify(metadata: &Metadata, Touched { partitions, mut topics, resources, .. }
         let image = metadata.image.read();
         (image.offset(), image.brokers().values().filter_map(|broker| broker.shutting_down).max())
     };
-    // After the partitions, so that they are ready for tasks that wait for the image.
+    // Publish the offset only after the partitions have applied it, so that they are ready for tasks that wait for the
+    // image.
     let before = metadata.image_offset.send_replace(offset);
     metadata.registration.signal(LifecycleInput::MetadataOffset(offset));
     if last_shutdown > Some(before) {

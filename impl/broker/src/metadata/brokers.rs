@@ -26,7 +26,7 @@ pub(crate) struct BrokerLinks(Mutex<BTreeMap<NodeId, Arc<Link>>>);
 
 struct Link {
     turns: Semaphore,
-    /// Each with the epoch of the broker that it leads to.
+    /// The idle connections, each with the epoch of the broker that it leads to.
     idle: Mutex<Vec<(i64, Peer)>>,
 }
 

@@ -31,7 +31,8 @@ pub(crate) struct ControllerLink {
     pub(super) voters: Vec<Voter>,
     /// The leader, or since when there has been none.
     leader: watch::Sender<Result<Leader, Instant>>,
-    /// For registration and heartbeats. Behind other requests they could wait until the broker is fenced.
+    /// A separate connection for registration and heartbeats. Behind other requests, they could wait until the broker
+    /// is fenced.
     lifecycle: Connection,
     others: Connection,
 }

@@ -14,20 +14,20 @@ use crate::net::{Peer, PeerError};
 use crate::quorum::wire::Sender;
 use crate::quorum::{Outage, ask};
 
-/// The first pause after all controllers have been asked in vain. It doubles up to the second value.
+/// The first pause after no controller was found to be the leader. It doubles up to the second value.
 const PAUSES: (Duration, Duration) = (Duration::from_millis(5), Duration::from_millis(50));
 
 /// How far this process has read the metadata log. The content is in the image.
 struct Follower {
     metadata: Arc<Metadata>,
     log: LogEnd,
-    /// The latest epoch that it knows to have had a leader. It never goes back to an earlier leader.
+    /// The latest epoch that is known to have had a leader. The broker never goes back to an earlier leader.
     epoch: i32,
     /// The voters according to the log.
     voters: Voters,
     /// The latest leader that another controller has named, until it has been tried.
     named: Option<HostPort>,
-    /// Controllers asked since the last answer of a leader.
+    /// How many controllers were asked since the last response from a leader.
     misses: usize,
     outage: Outage,
 }
@@ -61,7 +61,7 @@ pub(crate) async fn follow_metadata(metadata: Arc<Metadata>) {
 }
 
 impl Follower {
-    /// The addresses of all controllers that it knows.
+    /// The addresses of all known controllers.
     fn controllers(&self) -> Vec<HostPort> {
         let (config, link) = (&self.metadata.runtime.config, &self.metadata.controller);
         let listener = config.controller_listener().unwrap_or_default();
@@ -127,7 +127,8 @@ impl Follower {
     }
 
     async fn ask(&self, peer: &Peer, request: &QuorumRequest) -> Result<QuorumResponse, PeerError> {
-        // Not the directory's cluster: a broker must see the id in the log to explain a mismatch.
+        // Send the image's cluster id, not the data directory's: to explain a mismatch, a broker must first read the id
+        // from the log.
         let cluster = Some(self.metadata.image.read().cluster_id().to_owned()).filter(|id| !id.is_empty());
         let sender = Sender::of_broker(&self.metadata.runtime.config, cluster);
         // A controller that is stopped, not killed, keeps its connections, so do not wait forever.

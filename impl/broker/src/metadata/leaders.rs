@@ -14,8 +14,8 @@ use super::Metadata;
 pub(crate) struct Leaders(BTreeSet<NodeId>);
 
 impl Leaders {
-    /// The leader of a partition (-1 for none) and its epoch, if the error means that the client has outdated ones.
-    /// Finds the topic by id, or by name if there is no id (`KafkaApis.getCurrentLeader`).
+    /// The leader of a partition (-1 for none) and its epoch, if the error means that the client's are outdated. Finds
+    /// the topic by id, or by name if there is no id (`KafkaApis.getCurrentLeader`).
     pub(crate) fn of(
         &mut self,
         metadata: &Metadata,

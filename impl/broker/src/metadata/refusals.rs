@@ -1,4 +1,4 @@
-//! The responses to requests for the active controller that do not reach it.
+//! The responses to requests that could not be delivered to the active controller.
 
 use bellwether_wire::messages::{
     self, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse,

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
 use bellwether_core::{Endpoint, Endpoints, Lifecycle, LifecycleInput, LifecycleOutput, LifecycleState};
-use bellwether_env::{chance, task, time};
+use bellwether_env::{random, task, time};
 use bellwether_wire::messages::broker_registration_request::Listener;
 use bellwether_wire::messages::{BrokerHeartbeatRequest, BrokerRegistrationRequest};
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes, Uuid};
@@ -76,7 +76,7 @@ impl Registration {
 /// Runs until the broker stops.
 pub(super) async fn run(metadata: Arc<Metadata>, mut signals: Signals) {
     let (runtime, registration) = (&metadata.runtime, &metadata.registration);
-    let incarnation = chance::uuid();
+    let incarnation = random::uuid();
     let mut machine = Lifecycle::new(runtime.config.rules, runtime.config.heartbeat_ms);
     let mut input = LifecycleInput::Tick;
     loop {
@@ -98,7 +98,7 @@ pub(super) async fn run(metadata: Arc<Metadata>, mut signals: Signals) {
                     registration.serving.send_replace(true);
                     // Before the heartbeats that unfence the broker, so that its partitions exist by then.
                     let apply = || metadata.replicas.apply(&metadata.image, None);
-                    // Blocking starts a thread, which a new cluster can do without.
+                    // `block_in_place` starts a thread, which a cluster without topics does not need.
                     let has_topics = metadata.image.read().topics().next().is_some();
                     if has_topics { task::block_in_place(apply) } else { apply() }
                 }

@@ -14,7 +14,8 @@ use crate::access::Proof;
 use crate::net::RequestContext;
 use crate::security::Logins;
 
-/// The tagged field in which a broker tells the controller who has asked. Kafka uses an Envelope request for that.
+/// The tagged field in which a broker tells the controller who sent the request. Kafka uses an Envelope request for
+/// that.
 const REQUESTER_TAG: i32 = 0x4c50;
 /// No timestamp (`DelegationTokenManager.ERROR_TIMESTAMP`).
 const NO_TIME: i64 = -1;
@@ -47,7 +48,7 @@ pub(crate) fn objection(context: &RequestContext, body: &RequestKind) -> Option<
     })
 }
 
-/// The response that refuses such a request.
+/// The response that refuses a request to create, renew or expire a token.
 pub(crate) fn refusal(body: &RequestKind, requester: &str, error: ResponseError) -> Option<ResponseKind> {
     let code = error.code();
     Some(match body {
@@ -84,7 +85,7 @@ pub(crate) fn in_version(version: i16, mut response: ResponseKind) -> ResponseKi
     response
 }
 
-/// Makes a request ready for the controller. Returns the version to send it in.
+/// Adds the requester to a request for the controller. Returns the version to send it in.
 pub(crate) fn name_requester(body: &mut RequestKind, requester: &str) -> Option<i16> {
     let (tags, version) = match body {
         RequestKind::CreateDelegationToken(request) => (&mut request.unknown_tagged_fields, 3),
@@ -96,7 +97,7 @@ pub(crate) fn name_requester(body: &mut RequestKind, requester: &str) -> Option<
     Some(version)
 }
 
-/// Whom a broker has named with [`name_requester`].
+/// The requester that a broker has added with [`name_requester`].
 pub(crate) fn named_requester(body: &RequestKind) -> Option<&str> {
     let tags = match body {
         RequestKind::CreateDelegationToken(request) => &request.unknown_tagged_fields,

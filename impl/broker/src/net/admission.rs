@@ -19,9 +19,10 @@ pub(super) struct ListenerQuota {
     rates: BTreeMap<String, u32>,
     /// The rate of all listeners together.
     rate: Option<u32>,
-    /// Kafka measures a rate over all quota windows but one at least, so the connections of that time may come at once.
+    /// Kafka measures a rate over at least all quota windows but one. So the connections allowed in that time may all
+    /// come at once.
     burst: Duration,
-    /// It holds a connection back for at most one window.
+    /// Kafka delays a connection for at most one window.
     window: Duration,
 }
 

@@ -18,7 +18,8 @@ pub(crate) struct FetchResponse {
     pub(crate) reply: FetchReply,
     /// The memory charged for its records.
     pub(crate) held: Option<Charge>,
-    /// For each partition with records, those that are still in their file. Only [`Self::answer`] can send them.
+    /// For each partition with records, the part that is still in its file. Only [`Self::into_response`] can send
+    /// these.
     pub(crate) regions: Vec<Option<Region>>,
 }
 

@@ -19,11 +19,12 @@ use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 
 /// Size of a read, and the part of a frame that is not charged to the node's budget.
 const CHUNK: usize = 64 << 10;
-/// A larger frame gets its own mapping, once [`CHUNK`] of it has arrived. The system backs it page by page as bytes
-/// arrive, and gets the memory back as soon as the frame is dropped; an allocator would keep it for a while.
+/// A frame above this size gets its own memory mapping, once [`CHUNK`] of it has arrived. The system backs the mapping
+/// page by page as bytes arrive, and gets the memory back as soon as the frame is dropped. An allocator would keep it
+/// for a while.
 const LARGE: usize = 2 << 20;
-/// Peers tend to send frames of similar size. A frame in this range gets a buffer of its own, and so does the next one.
-/// That way neither it nor the bytes behind it must be moved to a larger buffer.
+/// A frame with a size in this range gets its own buffer, and so does the next frame, because peers tend to send frames
+/// of similar size. Then neither the frame nor the bytes behind it have to be moved to a larger buffer.
 const ALONE: RangeInclusive<usize> = CHUNK / 8..=4 * CHUNK;
 /// Number of pieces in one vectored write. Linux allows up to 1024.
 const PIECES: usize = 64;
@@ -69,8 +70,8 @@ impl Active {
     }
 }
 
-/// The records for a log in memory, from a frame with `of` bytes of records. A slice keeps the whole frame alive, or
-/// even everything that was read with it, so a small slice is copied.
+/// The records to keep in a log in memory, from a frame with `of` bytes of records. A slice keeps its whole frame
+/// alive, or even everything that was read with it, so a small slice is copied.
 pub(crate) fn kept(records: Bytes, of: usize) -> Bytes {
     if records.len() < of.max(CHUNK) / 8 { Bytes::copy_from_slice(&records) } else { records }
 }
@@ -80,8 +81,8 @@ pub(crate) struct FrameReader<R> {
     from: R,
     buffer: BytesMut,
     large: Option<Large>,
-    /// Length of the last frame, with its prefix, or a little less than an earlier longer one: frames that differ by a
-    /// few bytes tend to alternate.
+    /// The length of the last frame, with its prefix. After a longer frame it shrinks only a little, because frames
+    /// that differ by a few bytes tend to alternate.
     last: usize,
     max: usize,
     pace: Option<(Pace, Arc<Active>)>,
@@ -109,9 +110,9 @@ impl<R: AsyncRead + Unpin> FrameReader<R> {
         self.max = max;
     }
 
-    /// The next frame without its length prefix, or `None` at a clean end of the stream. An invalid length or an end
-    /// within a frame is an error, and the connection cannot continue. Only the former is
-    /// [`io::ErrorKind::InvalidData`].
+    /// The next frame without its length prefix, or `None` at a clean end of the stream. After an error the connection
+    /// cannot continue. An invalid length is [`io::ErrorKind::InvalidData`], and an end within a frame is another kind
+    /// of error.
     pub(crate) async fn next(&mut self) -> io::Result<Option<Bytes>> {
         self.next_charged(None).await
     }
@@ -190,14 +191,14 @@ impl<R: AsyncRead + Unpin> FrameReader<R> {
             }
             None => {
                 if self.buffer.is_empty() {
-                    // The beginning of the buffer is likely to be in the processor's cache.
+                    // Reuse the beginning of the buffer, which is likely to be in the processor's cache.
                     let _ = self.buffer.try_reclaim(self.buffer.capacity() + 1);
                 }
                 let (length, spare) = (self.buffer.len(), self.buffer.capacity() - self.buffer.len());
                 let missing = match length {
                     // The length is unknown: assume that of the last frame.
                     0..4 if ALONE.contains(&self.last) => self.last - length,
-                    // A length alone must not cost memory: reserve no more than this until part of a large frame has
+                    // A claimed length must not cost memory, so reserve only one chunk until part of a large frame has
                     // arrived.
                     _ if wanted > LARGE => CHUNK.saturating_sub(length),
                     _ => wanted.saturating_sub(length),
@@ -268,7 +269,7 @@ async fn write_pieces<W: AsyncWrite + Unpin>(to: &mut W, pieces: &[Bytes], activ
             (rest, done) = (others, done - first.len());
         }
         let [first, others @ ..] = rest else { return to.flush().await };
-        // The slices are made for each attempt, so that they take no room in the future.
+        // Build the slices for each attempt, so that they take no space in the future's state.
         let write = poll_fn(|context| {
             let mut slices = [IoSlice::new(first.get(done..).unwrap_or_default()); PIECES];
             slices.iter_mut().skip(1).zip(others).for_each(|(slot, piece)| *slot = IoSlice::new(piece));

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use bellwether_env::chance::HashMap;
 use bellwether_env::net;
+use bellwether_env::random::HashMap;
 use bellwether_env::time::{self, Instant};
 use bellwether_sync::Budget;
 use parking_lot::Mutex;
@@ -31,7 +31,8 @@ pub(crate) struct Limits {
     pub(crate) idle: Option<Duration>,
     /// bellwether.connection.stall.ms.
     pub(crate) pace: Pace,
-    /// queued.max.request.bytes: the total size of requests that are arriving or unanswered, over all connections.
+    /// queued.max.request.bytes: the total size of the requests that are arriving or wait for their response, over all
+    /// connections.
     pub(crate) requests: Arc<Budget>,
 }
 

@@ -35,7 +35,7 @@ impl OpenListeners {
         if let Some(listener) = config.missing_voter_listener() {
             match OpenListener::open(&listener, Some(listener.address.clone())).await {
                 Ok(of_voter) => open.controller.insert(0, of_voter),
-                // Something else may forward that address to this node.
+                // Only warn, because a proxy or a port mapping may forward that address to this node.
                 Err(error) => {
                     tracing::warn!("other nodes look for this controller at its address among the voters: {error}")
                 }
@@ -55,7 +55,7 @@ impl OpenListeners {
             open.broker.push(OpenListener::open(listener, advertised.as_ref().map(advertised_address)).await?);
         }
         for listener in &listeners.controller {
-            // For the nodes in this process.
+            // The address for the other nodes in this process.
             let told = match listener.address.is_wildcard() {
                 true => HostPort { host: "localhost".to_owned(), port: listener.address.port },
                 false => listener.address.clone(),

@@ -24,7 +24,7 @@ use crate::security::ListenerSecurity;
 pub(super) const TIMEOUT: Duration = Duration::from_secs(30);
 /// A connection may begin a new login this often.
 const RENEW_EVERY: Millis = 1_000;
-/// A larger request in the middle of a login gets no error response, whose size would depend on it.
+/// A larger request in the middle of a login gets no error response, because the response would grow with the request.
 const MAX_REFUSED: usize = 16 << 10;
 
 pub(super) struct Login {
@@ -33,7 +33,7 @@ pub(super) struct Login {
     clock: Clock,
     /// When the current login began.
     began: Millis,
-    /// The mechanism and the user of the last one.
+    /// The mechanism and the user of the last login.
     last: Option<(usize, User)>,
     /// When the session expires.
     ends: Option<Millis>,
@@ -44,7 +44,7 @@ enum State {
     Begun {
         has_versions: bool,
     },
-    /// After version 0 of the handshake, tokens come without a request around them.
+    /// After version 0 of the handshake, tokens come as bare frames, not in requests.
     Exchanging {
         mechanism: usize,
         exchange: Exchange,
@@ -176,7 +176,7 @@ impl Login {
             tracing::info!(peer = %context.session.peer, "a client asks for a SASL mechanism that is not enabled");
             return self.fail(context.encode(response.with_error_code(ResponseError::UnsupportedSaslMechanism.code())));
         };
-        // As in Kafka, a change of mechanism is answered, and the next request closes the connection.
+        // As in Kafka, a change of mechanism gets a response, and the next request closes the connection.
         if self.last.as_ref().is_none_or(|(last, _)| *last == mechanism) {
             self.state = State::Exchanging { mechanism, exchange: Exchange::default(), is_bare: context.version == 0 };
         }
@@ -245,7 +245,8 @@ impl Login {
         lifetime.unwrap_or(0)
     }
 
-    /// Closes the connection after a delay, which slows down guessing, and after the response if there is one.
+    /// Fails a login: sends the response, if any, and closes the connection. Both come after a delay, which slows down
+    /// password guessing.
     fn fail(&self, response: Option<Vec<Bytes>>) -> Handled {
         let due = time::now() + self.listener.failure_delay;
         let answer = Answer::later(async move {
@@ -273,7 +274,8 @@ fn decode(frame: Bytes, session: &Arc<Session>) -> Result<(RequestContext, Reque
     decode_request(frame).map(|request| of_stranger(request, session))
 }
 
-/// A stranger's Lamport time must not reach the trace.
+/// The context for a request of an unauthenticated client. Its Lamport time is dropped, so that it cannot affect the
+/// trace.
 fn of_stranger(request: Request, session: &Arc<Session>) -> (RequestContext, RequestKind) {
     RequestContext::new(Request { lamport: None, ..request }, None, session.clone())
 }

@@ -1,5 +1,8 @@
-//! Connections. Each is one task with two halves: one reads requests, the other writes responses. Requests run in
-//! order.
+//! Serves connections. Each is one task with two halves: one reads and handles requests, and the other writes
+//! responses.
+//!
+//! The reading half handles requests in the order of their arrival, and queues a response or a future for each. The
+//! writing half takes them in the same order, so responses are never reordered, as Kafka's protocol requires.
 
 mod queue;
 #[cfg(test)]
@@ -49,10 +52,10 @@ pub(crate) type Later = Pin<Box<dyn Future<Output = Option<Vec<Bytes>>> + Send>>
 pub(crate) enum Answer {
     /// The response frame, in pieces.
     Now(Vec<Bytes>),
-    /// The same, with the next region of a file in place of each empty piece.
+    /// Like `Now`, with the next region of a file in place of each empty piece.
     FromFiles(Vec<Bytes>, Vec<Region>),
-    /// The response frame when it is ready, polled once all earlier responses are written. The number is the memory
-    /// that it holds until then, beyond its request's.
+    /// A future for the response frame, which is polled once all earlier responses are written. The number is the
+    /// memory that it holds until then, in addition to its request's.
     Later(Later, usize),
     /// No response (acks=0).
     Nothing,
@@ -88,7 +91,7 @@ pub(crate) trait Service: Send + Sync + 'static {
         None
     }
 
-    /// The metadata for logins, once it is there.
+    /// The metadata for logins, once it is available.
     fn metadata(&self) -> impl Future<Output = Option<&RwLock<MetadataImage>>> + Send {
         std::future::ready(None)
     }
@@ -99,8 +102,9 @@ pub(crate) trait Service: Send + Sync + 'static {
     }
 }
 
-/// After this many bytes of requests, their responses are written even if more requests are there. A client that has only
-/// a few in flight can then send the next ones while we work. A write costs about as much as receiving 50 KiB.
+/// After this many bytes of requests, their responses are written even if more requests have arrived. A client with
+/// only a few requests in flight can then send the next ones while we work. A write costs about as much as receiving 50
+/// KiB.
 const BURST: usize = 256 << 10;
 /// A client's next request waits while this many bytes of responses are unread.
 const UNTAKEN: usize = 1 << 20;
@@ -111,7 +115,8 @@ const LINGER: Duration = Duration::from_secs(1);
 pub(crate) struct BoundListener {
     pub(crate) name: Arc<str>,
     pub(crate) socket: TcpListener,
-    /// The other brokers use this listener, and clients have another one: max.connections does not apply (KIP-402).
+    /// Whether the other brokers use this listener, and clients have another one. Then max.connections does not apply
+    /// (KIP-402).
     pub(crate) protected: bool,
     /// `None` for PLAINTEXT.
     pub(crate) security: Option<Arc<ListenerSecurity>>,
@@ -136,7 +141,7 @@ pub(crate) async fn serve<S: Service>(
             (!full || bound.protected) && admission.has_room(&bound.name, &limits.quota.borrow().listeners)
         };
         tokio::select! {
-            // Ended connections come first, so that a flood of new ones cannot block their places.
+            // Handle closed connections first, so that a flood of new ones cannot keep their slots occupied.
             biased;
             Ok(()) = quota.changed() => {}
             Some(_) = connections.join_next(), if !connections.is_empty() => {}
@@ -161,7 +166,8 @@ pub(crate) async fn serve<S: Service>(
                 },
                 Err(error) if spare::is_exhausted(&error) => {
                     counted.warn_of_descriptors();
-                    // If the spare descriptor is gone too, the connection still waits, and this would be a busy loop.
+                    // If the spare descriptor is gone too, the connection stays in the backlog. Pause to avoid a busy
+                    // loop.
                     time::sleep(Duration::from_millis(1)).await;
                 }
                 Err(error) => {
@@ -282,7 +288,7 @@ async fn read_requests<S: Service>(
         let stranger = login.as_ref().and_then(|login| login.limits());
         frames.set_max(stranger.map_or(limits.max_frame, |(_, max)| max.min(limits.max_frame)));
         let frame = match stranger {
-            // Strangers must not use up the memory of clients that have logged in.
+            // Unauthenticated clients must not use up the memory budget of clients that have logged in.
             Some((deadline, _)) => Box::pin(time::timeout_at(deadline, frames.next())).await?,
             None => frames.next_charged(Some(&mut request_held)).await,
         };
@@ -305,7 +311,8 @@ async fn read_requests<S: Service>(
             }
             continue;
         }
-        // A connection's first request always proceeds, so that other clients' requests cannot lock this client out.
+        // A request with no earlier response pending always proceeds, so that other clients' requests cannot lock this
+        // client out.
         if !answers.is_empty() {
             request_held.room().await;
         }

@@ -87,11 +87,11 @@ pub(crate) struct RequestContext {
     pub(crate) client_id: String,
     /// The sender's Lamport clock, if it is a node of this cluster.
     pub(crate) lamport: Option<u64>,
-    /// What it may do. [`RequestContext::authorize`] sets it.
+    /// What the sender may do. [`RequestContext::authorize`] sets it.
     pub(crate) access: Access,
-    /// Whether it may get [`Answer::FromFiles`]: nothing has to encrypt or watch the response.
+    /// Whether the response may be [`Response::FromFiles`], because neither TLS nor a tap has to see its bytes.
     pub(crate) takes_regions: bool,
-    /// The request as it came, until it has been screened.
+    /// The request's frame, until it has been screened.
     frame: Option<Bytes>,
     refusals: Refusals,
     throttle_ms: i32,
@@ -107,7 +107,7 @@ impl RequestContext {
         (RequestContext { correlation_id, client_id: client_id.unwrap_or_default(), lamport, frame, ..context }, body)
     }
 
-    /// Whether the request came over a connection, and not from a node. Ask before it is screened.
+    /// Whether the request came over a connection, and not from a node. Call it before the request is screened.
     pub(crate) fn is_from_client(&self) -> bool {
         self.frame.is_some() && self.lamport.is_none()
     }
@@ -170,8 +170,8 @@ impl RequestContext {
         self.lamport.is_some() && self.access.is_node()
     }
 
-    /// Takes the parts that are denied, or that `limit` refuses, out of the body. The response will have their errors.
-    /// Returns the answer if nothing is left to do.
+    /// Removes the parts that are denied, or that `limit` refuses, from the body. The response will have their errors.
+    /// Returns the response if the handler has nothing left to do.
     pub(crate) fn screen(
         &mut self,
         body: &mut RequestKind,
@@ -234,7 +234,7 @@ impl RequestContext {
         response.write()
     }
 
-    /// Encodes the response as an answer.
+    /// Encodes a body as an immediate response.
     pub(crate) fn answer(&self, body: impl Into<ResponseKind>) -> Answer {
         self.encode(body).into()
     }

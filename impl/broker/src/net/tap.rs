@@ -17,7 +17,7 @@ pub trait Tap: Send + Sync + 'static {
     /// Called for each new connection.
     fn connect(&self) -> Box<dyn ConnectionTap>;
 
-    /// Who sees the permissions that these requests need.
+    /// The observer of the permissions that these requests need.
     #[doc(hidden)]
     fn watcher(&self) -> Option<Arc<dyn Watcher>> {
         None
@@ -49,7 +49,7 @@ pub struct Tapped {
 /// What the broker gets of a request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Forward {
-    /// The request as it is.
+    /// The unchanged request.
     Unchanged,
     /// This frame instead, without a length prefix.
     Changed(Bytes),
@@ -62,7 +62,7 @@ pub enum Forward {
 pub enum Next {
     /// As without a tap.
     AsUsual,
-    /// Once the reply to this one is finished.
+    /// Once the reply to this request is finished.
     AfterReply,
     /// Never: further requests are discarded.
     Never,

@@ -19,7 +19,7 @@ pub(crate) fn api_versions(served: impl Iterator<Item = VersionRange>) -> Vec<Ap
     served.map(row).collect()
 }
 
-/// Decodes a request. An ApiVersions that is too new for the release fails like one that is too new for us.
+/// Decodes a request. An ApiVersions that is too new for the emulated release fails like one that is too new for us.
 pub(super) fn decode(frame: Bytes, release: Release) -> Result<Request, WireError> {
     match decode_request(frame)? {
         Request { api_key: api_key @ ApiKey::ApiVersions, version, correlation_id, .. }
@@ -31,8 +31,8 @@ pub(super) fn decode(frame: Bytes, release: Release) -> Result<Request, WireErro
     }
 }
 
-/// Answers a client newer than this broker: UNSUPPORTED_VERSION in version 0, with the versions of ApiVersions, so that
-/// it can retry (KIP-511).
+/// Responds to a client that is newer than this broker: UNSUPPORTED_VERSION in version 0, with the versions of
+/// ApiVersions, so that the client can retry (KIP-511).
 pub(super) fn unsupported(correlation_id: i32, release: Release) -> Answer {
     let mut body = ApiVersionsResponse::default();
     body.error_code = ResponseError::UnsupportedVersion.code();

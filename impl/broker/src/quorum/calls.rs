@@ -20,7 +20,7 @@ use crate::security::Callee;
 #[derive(Default)]
 pub(super) struct Connections {
     idle: Mutex<Vec<(HostPort, Peer)>>,
-    /// An unusable response has been reported. It would repeat many times a second.
+    /// Whether an unusable response has been logged. The warning would otherwise repeat many times a second.
     warned: AtomicBool,
     outage: Mutex<Outage>,
 }
@@ -56,14 +56,14 @@ impl QuorumNode {
         match &response {
             // A follower still names its leader for a moment after it has lost it.
             Ok(_) if knows_leader == Some(true) => self.connections.outage.lock().end(),
-            // The broker of a node with both roles says so itself.
+            // On a node with both roles, the broker logs the outage itself.
             Err(error) if knows_leader == Some(false) && !self.runtime.config.broker => {
                 self.connections.outage.lock().missed(node, &to, Some(error));
             }
             _ => {}
         }
         if response.is_err() {
-            // They are probably dead too.
+            // The other idle connections to this controller are probably dead too.
             self.connections.idle.lock().retain(|(other, _)| *other != to);
         }
         self.step(|machine, now, fx| machine.answered(now, &call, response.ok().as_ref(), fx));

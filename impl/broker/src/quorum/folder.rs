@@ -1,5 +1,5 @@
-//! The folder `__cluster_metadata-0`: the log, the latest snapshot and the election state. Without a data directory, the
-//! log is in memory, and the machine's own copies of the other two are all there is.
+//! The folder `__cluster_metadata-0`: the log, the latest snapshot and the election state. Without a data directory,
+//! the log is in memory, and only the state machine has the snapshot and the election state.
 
 use std::fmt::Display;
 use std::io;
@@ -64,7 +64,7 @@ impl Folder {
         Folder { dir, log, failing: false }
     }
 
-    /// Appends batches up to the first that the disk refuses. Returns whether it took all of them.
+    /// Appends batches until the disk refuses one. Returns whether all were appended.
     pub(super) fn append(&mut self, batches: &[Batch]) -> bool {
         let appended = batches.iter().try_for_each(|b| self.log.append(b, b.header.base_offset, b.header.leader_epoch));
         self.log.reserve(RESERVE);
@@ -97,15 +97,16 @@ impl Folder {
         })
     }
 
-    /// Starts a new segment before a snapshot. Returns the job that flushes the earlier ones, whose indexes a start
-    /// trusts once the snapshot exists.
+    /// Starts a new segment before a snapshot. Returns the job that flushes the earlier segments. It must run first,
+    /// because a start trusts their indexes once the snapshot exists.
     pub(super) fn roll(&mut self) -> Result<Option<FlushJob>, LogError> {
         self.log.roll()?;
         self.log.reserve(RESERVE);
         Ok(self.log.flush_job(false))
     }
 
-    /// Deletes segments below an offset while the log has more than `bytes`, or they have no record from `oldest` on.
+    /// Deletes segments below an offset while the log has more than `bytes`, or while their records are all older than
+    /// `oldest`.
     pub(super) fn retain(&mut self, below: i64, bytes: u64, oldest: i64) -> Result<Leftovers, LogError> {
         for segment in self.log.segments() {
             if segment.end_offset > below || self.log.size() <= bytes && segment.max_timestamp >= oldest {

@@ -1,10 +1,10 @@
-//! Opens the metadata folder at a start: recovers it, converts that of format 1, and finds the first voters.
+//! Opens the metadata folder at a start: recovers it, converts a folder of format 1, and finds the first voters.
 
 use std::io;
 use std::path::{Path, PathBuf};
 
 use bellwether_core::{Endpoints, MetadataImage, QuorumConfig, QuorumLog, Snapshot, Voters, check_bootstrap};
-use bellwether_env::{chance, fs};
+use bellwether_env::{fs, random};
 use bellwether_log::{Checkpoints, Log, LogConfig};
 use bellwether_trace::{Election, IntoMap as _, LogEnd, ReplicaKey};
 use bellwether_wire::batch::{self, Batch, SnapshotFile};
@@ -17,7 +17,8 @@ use crate::config::{Config, Voter};
 use crate::error::StartError;
 use crate::replica::{METADATA_NAME, Store};
 
-/// An empty file beside the folder: the node belonged to a cluster before it had the folder, so it never founds one.
+/// An empty marker file beside the folder. It shows that the node belonged to a cluster before it had the folder, so it
+/// must never found a cluster.
 const NO_FOUNDER: &str = ".no-founder";
 
 /// What a controller has found on disk.
@@ -72,7 +73,7 @@ impl Recovered {
         Ok(recovered)
     }
 
-    /// Decides whether this node may start a cluster. One that has been a broker belongs to a cluster already.
+    /// Decides whether this node may found a cluster. A node that has been a broker belongs to a cluster already.
     pub(crate) fn take_part(&mut self, config: &Config, store: &Store, was_broker: bool) -> Result<(), StartError> {
         let is_empty = self.log.end().offset == 0;
         self.config.may_found &= !was_broker;
@@ -81,7 +82,7 @@ impl Recovered {
         let is_unformatted = is_empty && self.bootstrap.is_none() && self.log.voters().keys().next().is_none();
         let initial = config.initial_controllers();
         if is_unformatted && !initial.is_empty() {
-            // As after `kafka-storage.sh format --initial-controllers`. Any other controller joins those.
+            // As after `kafka-storage.sh format --initial-controllers`. Any other controller joins the listed ones.
             let listener = &self.config.listener;
             let voter = |(Voter { id, address }, directory)| {
                 (ReplicaKey { id, directory }, [(listener.clone(), address.into())].into_map())
@@ -129,7 +130,8 @@ impl Recovered {
         }
         if log.start_offset() < snapshot.offset {
             let last = if log.end_offset() < snapshot.offset { None } else { header_at(log, snapshot.offset - 1)? };
-            // A crash has come between the leader's snapshot and the deletion of the log that it replaces.
+            // The node crashed after it stored its leader's snapshot, but before it deleted the log that the snapshot
+            // replaces.
             if last.is_none_or(|last| LogEnd { epoch: last.leader_epoch, offset: last.next_offset() } != snapshot) {
                 log.reset(snapshot.offset).map_err(StartError::Metadata)?;
             }
@@ -198,7 +200,7 @@ fn quorum_config(config: &Config, me: ReplicaKey, endpoints: Endpoints) -> Quoru
     quorum.election_backoff = ms("controller.quorum.election.backoff.max.ms");
     quorum.retry_backoff = ms("controller.quorum.retry.backoff.ms");
     quorum.joins = !config.voters.is_empty() || config.text("controller.quorum.auto.join.enable") == "true";
-    (quorum.started, quorum.seed) = (wall_ms(), chance::uuid().as_u64_pair().0);
+    (quorum.started, quorum.seed) = (wall_ms(), random::uuid().as_u64_pair().0);
     quorum
 }
 

@@ -16,14 +16,15 @@ const NEXT_WARNING: Duration = Duration::from_secs(60);
 /// The time since a node last knew the active controller.
 #[derive(Default)]
 pub(crate) struct Outage {
-    /// When it began, and when the next warning is due.
+    /// When the outage began, and when the next warning is due.
     times: Option<(Instant, Instant)>,
     /// The latest outcome for each address.
     attempts: BTreeMap<String, String>,
 }
 
 impl Outage {
-    /// An attempt has not found the active controller. Without an error, another controller has answered.
+    /// Records an attempt that has not found the active controller. Without an `error`, an inactive controller has
+    /// responded.
     pub(crate) fn missed(&mut self, node: NodeId, address: &HostPort, error: Option<&PeerError>) {
         let outcome = match error {
             Some(PeerError::Unreachable(_, error)) => error.to_string(),

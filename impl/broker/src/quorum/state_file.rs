@@ -11,8 +11,8 @@ use crate::error::StartError;
 use crate::replica::replace;
 
 const NAME: &str = "quorum-state";
-/// The file is padded to this size, which is within one sector. So it can be overwritten atomically, with one sync, and
-/// on a full disk, where only a leader can delete topics to make room.
+/// The file is padded to this size, which is within one sector. So it can be overwritten atomically with one sync, even
+/// on a full disk. That matters because only an elected leader can delete topics to make room.
 const SIZE: usize = 160;
 
 #[derive(Serialize, Deserialize)]

@@ -21,7 +21,7 @@ const MAX_WAIT: Duration = Duration::from_millis(500);
 
 /// What a node adds to its requests.
 pub(crate) struct Sender {
-    /// Its cluster, once it knows that.
+    /// The sender's cluster id, once it is known.
     pub(crate) cluster: Option<StrBytes>,
     /// The name of the controllers' listener.
     listener: StrBytes,
@@ -42,7 +42,7 @@ impl Sender {
         }
     }
 
-    /// A broker's. Its fetches may wait longer than a controller's, since no election depends on them.
+    /// The sender for a broker. Its fetches may wait longer than a controller's, since no election depends on them.
     pub(crate) fn of_broker(config: &Config, cluster: Option<String>) -> Sender {
         let sender = Sender::new(config, cluster);
         Sender { wait: MAX_WAIT.min(sender.patience * 3 / 4), ..sender }

@@ -33,7 +33,7 @@ pub(crate) struct Placed {
 pub(crate) type Outcome = Result<Placed, Refused>;
 
 /// The reason why a batch is not acknowledged. The response still has offsets: a batch that timed out waiting for
-/// replicas has a place in the log, and many rejected batches are answered with the log start offset.
+/// replicas has a place in the log, and many rejections include the log start offset.
 pub(crate) struct Refused {
     pub(crate) why: NotAdmitted,
     pub(crate) placed: Placed,

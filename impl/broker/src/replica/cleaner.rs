@@ -151,7 +151,7 @@ impl Cleaner {
 }
 
 impl Pace {
-    /// When these bytes are due at this rate.
+    /// The time by which these bytes may have been read at this rate.
     fn due(&self, bytes_per_second: f64) -> Instant {
         let seconds = self.bytes as f64 / bytes_per_second.max(1.0);
         self.since + Duration::try_from_secs_f64(seconds).unwrap_or_default().min(Duration::from_secs(3600))
@@ -174,7 +174,7 @@ async fn run(replicas: Arc<Replicas>) {
         if replicas.cleaner.end_if_surplus() {
             return;
         }
-        // A new broker has no logs, and starts sooner without a thread for them.
+        // A new broker has no logs, and starts faster without a cleaner thread.
         let cleaned = !replicas.all().is_empty() && {
             let replicas = replicas.clone();
             task::spawn_blocking(move || replicas.cleaner.clean(&replicas, clients_ms())).await.unwrap_or(false)

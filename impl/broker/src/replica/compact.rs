@@ -1,4 +1,8 @@
-//! Compacts a replica's log. Only the choice of segments and their replacement need the lock, not reading and writing.
+//! Compacts a replica's log.
+//!
+//! Only choosing the segments and swapping in the result take the replica's lock. Reading and writing without it is
+//! safe because the segments are inactive, and the log discards the result if they were truncated or deleted in the
+//! meantime.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -34,8 +38,8 @@ impl Replica {
         if inner.closed.is_some() || inner.uncleanable || !inner.compaction.compact {
             return None;
         }
-        // Only stable and flushed records: otherwise an abort or a power failure could take away the record that
-        // replaced an older one.
+        // Clean only stable and flushed records. Otherwise an abort or a power failure could take away a record after
+        // it has superseded an older one.
         let stable = inner.partition.last_stable_offset().min(inner.log.recovery_point());
         let start = inner.partition.log_start();
         let firsts = |from| inner.log.first_timestamps(from);
@@ -52,7 +56,7 @@ impl Replica {
     /// does not need cleaning.
     pub(super) fn compact(self: &Arc<Self>, run: CompactionPass<'_>) -> bool {
         if self.cleaning.swap(true, Ordering::AcqRel) {
-            // Another thread was faster. Another log may be next.
+            // Another thread is cleaning this log. Return true, so that the caller looks for another log.
             return true;
         }
         let begun = self.begin(&run);
@@ -119,7 +123,7 @@ impl Replica {
 
     fn not_cleaned(self: &Arc<Self>, cleaning: &CompactionRun, error: &CleanError) {
         let inner = &mut *self.lock();
-        // Files that were deleted or truncated during the read are not damaged.
+        // A read error is expected if the files were deleted or truncated during the run.
         let there = inner.closed.is_none() && inner.log.has(cleaning);
         match error {
             _ if !there => {}
@@ -148,8 +152,8 @@ impl Replica {
 }
 
 impl Inner {
-    /// Whether Kafka's cleaner keeps this empty batch too: it is the last of its producer or of the latest run. Consumers
-    /// are not sent the others, because some cannot get past them.
+    /// Whether Kafka's cleaner would also keep this empty batch: it is the last batch of its producer or of the latest
+    /// cleaner run. Other empty batches are hidden from consumers, because some consumers cannot get past them.
     pub(super) fn kafka_keeps(&self, header: &BatchHeader) -> bool {
         let producer = self.partition.producers().producer(header.producer_id);
         let is_last_of_producer = producer.is_some_and(|producer| {

@@ -99,7 +99,8 @@ impl Shell for Step<'_> {
                 appended?;
             }
             Action::AdvanceStart { to } => {
-                // A follower's waiting fetch has the old log start, by which its leader sends consumers here.
+                // Send a new fetch. The waiting one has the old log start, which the leader uses to redirect consumers
+                // here.
                 if let Some(leader) = inner.partition.leader().filter(|_| !inner.partition.is_leader()) {
                     replica.outbox.replication(Outgoing::Follow(replica.clone(), Some(leader)));
                 }
@@ -110,10 +111,10 @@ impl Shell for Step<'_> {
             }
             Action::LogGrew => inner.followers.ring(&mut inner.partition),
             Action::HighWatermarkMoved => {
-                inner.consumers.ring();
+                inner.consumers.notify();
                 inner.followers.flag();
             }
-            Action::LowWatermarkMoved => inner.deletions.ring(),
+            Action::LowWatermarkMoved => inner.deletions.notify(),
             Action::Produced { token, result } => {
                 if let Some((call, slot)) = inner.waiting.remove(&token) {
                     acks::done(&call, slot, result);
@@ -133,7 +134,8 @@ impl Shell for Step<'_> {
 }
 
 impl Replica {
-    /// Carries out the step's effects. `input` holds the step's input batches.
+    /// Carries out the step's effects, and takes the partition offline if one fails. `input` holds the step's input
+    /// batches.
     pub(super) fn carry_out(self: &Arc<Self>, inner: &mut Inner, input: &[Batch]) -> Result<(), Offline> {
         if !inner.ticking && inner.partition.needs_tick() {
             inner.ticking = true;
@@ -170,7 +172,7 @@ impl Replica {
         tracing::error!(tp = %self.tp, %error, "read failed");
         match error {
             LogError::Corrupt { .. } => ResponseError::CorruptMessage,
-            // No other replica could take over, and DeleteRecords can still remove the damage.
+            // With no other replica to take over, stay online: DeleteRecords can still remove the damaged part.
             error if error.is_damage() && inner.partition.isr() == [self.runtime.node()] => {
                 ResponseError::CorruptMessage
             }
@@ -191,8 +193,8 @@ impl Replica {
             acks::done(&call, slot, Err(ResponseError::KafkaStorageError));
         }
         inner.followers.ring(&mut inner.partition);
-        inner.consumers.ring();
-        inner.deletions.ring();
+        inner.consumers.notify();
+        inner.deletions.notify();
         self.outbox.replication(Outgoing::Follow(self.clone(), None));
         self.outbox.replication(Outgoing::Failed(self.tp));
         self.announce();

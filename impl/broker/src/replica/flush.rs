@@ -11,8 +11,8 @@ use super::outbox::{Outbox, Upkeep};
 use super::store::Checkpoint;
 use super::{Inner, Replica};
 
-/// When to flush a log, apart from the end of each segment: after a number of records (flush.messages), immediately and
-/// before any response, and after a time (flush.ms), in the background.
+/// When to flush a log, besides at the end of each segment. After `messages` records (flush.messages) the log is
+/// flushed before any response is sent. After `ms` (flush.ms) it is flushed in the background.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Flush {
     pub(crate) messages: u64,
@@ -20,7 +20,8 @@ pub(crate) struct Flush {
 }
 
 impl Flush {
-    /// Has the background task look for due flushes from now on, unless flush.ms has its default: never.
+    /// Tells the background task to check for due flushes from now on, unless flush.ms has its default, which means
+    /// never.
     pub(super) fn announce(self, outbox: &Outbox) {
         if self.ms < i64::MAX.unsigned_abs() {
             outbox.flushes_by_time.store(true, Ordering::Relaxed);
@@ -42,7 +43,8 @@ impl Replica {
         due
     }
 
-    /// Flushes the inactive segments, or the whole log. Blocks, but delays no request.
+    /// Flushes the inactive segments, or the whole log. Blocks the caller, but runs without the replica's lock. That is
+    /// safe because the log ignores the result if it was truncated in the meantime.
     pub(crate) fn flush(self: &Arc<Self>, all: bool) {
         let job = {
             let inner = &mut *self.lock();
@@ -57,7 +59,7 @@ impl Replica {
         match (outcome, job) {
             (Ok(()), Some(job)) => {
                 inner.log.flushed(&job);
-                // More segments may have rolled meanwhile, and the next append may be a long time off.
+                // More segments may have rolled in the meantime. Do not wait for the next append to flush them.
                 if inner.closed.is_none() && inner.log.has_unflushed_segments() {
                     inner.flushing = true;
                     self.outbox.upkeep(Upkeep::Flush(self.clone()));

@@ -1,12 +1,12 @@
-//! A replica as a leader: serves its log to followers, and lets their fetches wait.
+//! A replica as a leader: serves its log to followers, and parks their fetches.
 //!
-//! A fetch may wait for many requests of its follower's session. The replica tells the session when something changes,
-//! so that nobody has to look at idle partitions.
+//! A fetch may stay parked across many requests of its follower's fetch session. The replica tells the session when
+//! something changes, so idle partitions cost no work.
 
 use std::sync::Arc;
 
 use bellwether_core::{FetchIn, Millis, Partition, Responded};
-use bellwether_sync::Bell;
+use bellwether_sync::Notifier;
 use bellwether_trace::{ErrorCode, FetchAnswer, NodeId, TopicPartition};
 use bellwether_wire::ResponseError;
 use bytes::Bytes;
@@ -24,12 +24,13 @@ pub(crate) struct FollowerFetch {
     pub(crate) max_bytes: usize,
 }
 
-/// When a waiting fetch must be answered.
+/// When a parked fetch needs its response.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Due {
     /// Not until the partition changes.
     NotYet,
-    /// With the next response. Sending one for this alone would double the round trips of a write.
+    /// With the session's next response. Sending a response for this change alone would double the round trips of a
+    /// write.
     NextResponse,
     Now,
 }
@@ -42,11 +43,11 @@ pub(crate) struct Received {
     pub(crate) due: Due,
 }
 
-/// The part of a follower's session that its partitions share with it.
+/// The part of a follower's fetch session through which its partitions report changes.
 #[derive(Default)]
 pub(crate) struct Watch {
-    /// Rung when a fetch may be due now.
-    pub(crate) bell: Bell,
+    /// Notified when a fetch may have become due.
+    pub(crate) notifier: Notifier,
     changed: Mutex<Vec<TopicPartition>>,
     /// When the session's last request was received, and until when it may wait.
     last_request: Mutex<(Millis, Millis)>,
@@ -99,18 +100,18 @@ impl WaitingFetches {
         WaitingFetches { tp, fetches: Vec::new() }
     }
 
-    /// Has the sessions review their fetches before their next response.
+    /// Makes the sessions review their fetches before their next response.
     pub(super) fn flag(&mut self) {
         self.fetches.iter_mut().for_each(|waiting| waiting.flag(self.tp));
     }
 
-    /// Has the sessions review their fetches now.
+    /// Wakes the sessions to review their fetches now.
     pub(super) fn ring(&mut self, partition: &mut Partition) {
         for waiting in &mut self.fetches {
             waiting.credit(partition);
             waiting.at_end &= partition.log_end() == waiting.fetch.fetch_offset;
             waiting.flag(self.tp);
-            waiting.watch.bell.ring();
+            waiting.watch.notifier.notify();
         }
     }
 
@@ -122,8 +123,8 @@ impl WaitingFetches {
 }
 
 impl Replica {
-    /// Processes a follower's fetch. `Err`: the partition is offline. A valid fetch waits until it is answered or
-    /// forgotten, and `watch` learns of changes meanwhile.
+    /// Processes a follower's fetch. Fails if the partition is offline. A valid fetch is parked until it gets its
+    /// response or is forgotten, and `watch` learns of changes in the meantime.
     pub(crate) fn receive(
         self: &Arc<Self>,
         now: Millis,
@@ -137,7 +138,7 @@ impl Replica {
         }
         if let Some(mut superseded) = inner.followers.remove(&mut inner.partition, |f| f.follower == fetch.follower) {
             superseded.flag(self.tp);
-            superseded.watch.bell.ring();
+            superseded.watch.notifier.notify();
         }
         let answer = inner.partition.on_replica_fetch(now, &fetch, &mut inner.fx);
         self.carry_out(inner, &[]).map_err(|Offline| ResponseError::KafkaStorageError)?;
@@ -150,7 +151,7 @@ impl Replica {
         Ok(Received { answer, log_start: inner.partition.log_start(), due })
     }
 
-    /// Looks at a waiting fetch after a change.
+    /// Checks whether a parked fetch has become due after a change.
     pub(crate) fn review(&self, now: Millis, asked: &FollowerFetch, throttle: &Throttle) -> Due {
         let inner = &mut *self.lock();
         if let Some(waiting) = inner.followers.fetches.iter_mut().find(|waiting| waiting.fetch == asked.fetch) {
@@ -159,14 +160,14 @@ impl Replica {
         inner.due(now, asked, throttle)
     }
 
-    /// Ends the wait of a fetch that gets no answer.
+    /// Drops a parked fetch without a response.
     pub(crate) fn forget_follower(&self, fetch: &FetchIn) {
         let inner = &mut *self.lock();
         inner.followers.remove(&mut inner.partition, |f| f == fetch);
     }
 
-    /// Answers a waiting fetch: records, their size, and the bounds of the log. `Err(None)`: a newer fetch has arrived,
-    /// so this response will be ignored.
+    /// Responds to a parked fetch: returns the records, their size, and the bounds of the log. `Err(None)` means that
+    /// there is nothing to send, because a newer fetch has arrived or the partition is offline.
     pub(crate) fn respond(
         self: &Arc<Self>,
         now: Millis,
@@ -213,7 +214,7 @@ impl Inner {
         if over || partition.log_start() > fetch.log_start || grown && !self.holds_back(now, fetch.follower, throttle) {
             Due::Now
         } else if grown || partition.has_update_for(fetch, asked.high_watermark) {
-            // Nothing signals the end of a throttle: the follower must ask again.
+            // Nothing signals the end of a throttle, so the follower must fetch again.
             Due::NextResponse
         } else {
             Due::NotYet

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use bellwether_core::Expired;
 use bellwether_log::{ActiveProducer, Log, LogError};
-use bellwether_sync::Bell;
+use bellwether_sync::Notifier;
 use bellwether_wire::ResponseError;
 
 use super::outbox::Upkeep;
@@ -25,7 +25,8 @@ impl Replica {
         inner.log.set_config(settings.log_of(random()));
     }
 
-    /// Producers with a lower id, as the controller counts them, may have written to an earlier topic of this name.
+    /// Sets the first producer id that is newer than this topic. Producers with a lower id may have written to an
+    /// earlier topic of the same name.
     pub(super) fn set_first_producer_id(&self, first: i64) {
         self.lock_to_look().partition.set_first_producer_id(first.saturating_add(self.runtime.first_producer_id()));
     }
@@ -65,8 +66,8 @@ impl Replica {
         let _ = self.carry_out(inner, &[]);
     }
 
-    /// Moves the start of the log forward. In memory, records that are deleted from the active segment must not stay
-    /// until it is full.
+    /// Moves the start of the log forward. A log in memory may roll first, so that deleted records do not stay until
+    /// the active segment is full.
     pub(super) fn advance_start(&self, log: &mut Log, to: i64) -> Result<bool, LogError> {
         if self.settings().memory.is_some_and(|limit| limit.ends_segment(&self.claims, log, to))
             && let Err(error) = log.roll()
@@ -90,21 +91,21 @@ impl Replica {
         wanted
     }
 
-    /// The low watermark. If it is below `wanted`, registers the bell.
-    pub(crate) fn low_watermark(&self, wanted: i64, bell: &Arc<Bell>) -> Result<i64, ResponseError> {
+    /// The low watermark. If it is below `wanted`, registers the notifier.
+    pub(crate) fn low_watermark(&self, wanted: i64, notifier: &Arc<Notifier>) -> Result<i64, ResponseError> {
         let inner = &mut *self.lock();
         if let Some(error) = inner.closed {
             return Err(error);
         }
         let low = inner.partition.low_watermark()?;
         if low < wanted {
-            inner.deletions.add(CONSUMER, bell);
+            inner.deletions.add(CONSUMER, notifier);
         }
         Ok(low)
     }
 
-    pub(crate) fn forget_deletion(&self, bell: &Arc<Bell>) {
-        self.lock().deletions.remove(bell);
+    pub(crate) fn forget_deletion(&self, notifier: &Arc<Notifier>) {
+        self.lock().deletions.remove(notifier);
     }
 
     /// Size of the log in bytes, and how far it lags behind the high watermark (DescribeLogDirs).

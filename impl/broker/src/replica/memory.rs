@@ -1,5 +1,5 @@
-//! The limit on records in memory. Only producers are refused: followers, coordinators and the controller always write,
-//! so that replication, commits and deletions go on.
+//! The limit on records in memory. Only producers are refused. Followers, coordinators and the controller can always
+//! write, so that replication, commits and deletions continue.
 //!
 //! Followers copy a record after it was admitted, perhaps much later. So a leader claims memory for all replicas of its
 //! partition, and the limit applies both to these claims and to what the logs really hold.
@@ -32,16 +32,17 @@ const STEP: u64 = 64 << 10;
 
 /// How long a producer waits for a node to free memory. A paused node never does.
 const FREE_WITHIN: Duration = Duration::from_secs(5);
-/// How often it looks whether the other nodes have freed enough.
+/// How often a waiting producer checks whether the other nodes have freed enough.
 const RECHECK: Duration = Duration::from_millis(10);
 
-/// The claims of all nodes that share a memory.
+/// The claims of all nodes in one process or simulation.
 #[derive(Default)]
 pub(super) struct Claims {
-    /// Each with the node that made it. A deposed leader that has not noticed yet must not count twice.
+    /// Each partition's claim, with the node that made it. There is only one, so a deposed leader that has not noticed
+    /// yet does not count twice.
     by_partition: Mutex<BTreeMap<TopicPartition, (NodeId, u64)>>,
     sum: AtomicU64,
-    /// The log has said that the limit is reached.
+    /// Whether the warning that the limit is reached has been logged.
     warned: AtomicBool,
     /// Where to ask each node to free memory.
     nodes: Mutex<Vec<mpsc::UnboundedSender<Freed>>>,
@@ -78,8 +79,8 @@ impl MemoryLimit {
         config.text(CONFIG).parse().ok().map(MemoryLimit).or_else(|| memory::capacity().map(MemoryLimit::within))
     }
 
-    /// Leaves room for requests, answers and the cleaner. Threads and the allocator reserve much more address space than
-    /// they use.
+    /// The default limit. It leaves room for requests, responses and the cleaner. Threads and the allocator reserve
+    /// much more address space than they use.
     fn within(capacity: Capacity) -> MemoryLimit {
         let resident = capacity.resident.map_or(FALLBACK, |bytes| bytes / 2);
         MemoryLimit(capacity.address_space.map_or(resident, |bytes| resident.min(bytes / 4)))
@@ -93,14 +94,15 @@ impl MemoryLimit {
 
     /// Whether to end the active segment before the log start moves to `start`, so that deleted records can be freed.
     pub(super) fn ends_segment(self, claims: &Claims, log: &Log, start: i64) -> bool {
-        // What is in use says little to the last replica of a partition: the others have just freed their copies.
+        // Do not go by the memory in use alone: for a partition's last replica it is low, because the other replicas
+        // have just freed their copies.
         let is_worth_it = |size| size >= LARGE_SEGMENT.min(self.0 / 64) || claims.used() >= self.0 / 2;
         log.segments().last().is_some_and(|active| active.base_offset < start && is_worth_it(active.size))
     }
 
     fn is_reached(self, claims: &Claims) -> bool {
         let used = claims.used();
-        // Memory that hovers at the limit must not fill the log.
+        // Warn again only after usage has halved, so that memory that hovers at the limit does not flood the log.
         if used < self.0 / 2 && claims.warned.load(Ordering::Relaxed) {
             claims.warned.store(false, Ordering::Relaxed);
         }
@@ -114,7 +116,8 @@ impl Replica {
         limit.is_some_and(|limit| limit.is_reached(&self.claims))
     }
 
-    /// Has all nodes apply retention and compact their logs now. Kafka has a disk, and can wait for its next check.
+    /// Makes all nodes apply retention and compact their logs now. Unlike Kafka with its disk, they cannot wait for the
+    /// next periodic check.
     pub(crate) async fn free_memory(&self, limit: Option<MemoryLimit>) {
         let (freed, mut all_done) = mpsc::channel(1);
         self.claims.nodes.lock().retain(|node| node.send(freed.clone()).is_ok());
@@ -151,7 +154,7 @@ pub(super) struct Claim {
     claims: Arc<Claims>,
     tp: TopicPartition,
     node: NodeId,
-    /// The number of replicas if this one leads, or else 0.
+    /// The number of replicas if this replica leads, or else 0.
     copies: u64,
     /// The log's offsets and its size in bytes, as last seen.
     start: i64,
@@ -180,14 +183,14 @@ impl Claim {
         }
     }
 
-    /// Whether it has followed all changes of this replica.
+    /// Whether the claim has followed all changes of this replica.
     pub(super) fn keeps_invariant(&self, partition: &Partition, log: &Log) -> bool {
         let bytes = if partition.is_leader() { log.size() * partition.replicas().len() as u64 } else { 0 };
         (self.start, self.end) == (log.start_offset(), log.end_offset())
             && (self.published..self.published + STEP).contains(&bytes)
     }
 
-    /// Measures the log anew, after another change than an append.
+    /// Measures the log again, after any change other than an append.
     pub(super) fn recount(&mut self, log: &Log) {
         (self.start, self.end, self.size) = (log.start_offset(), log.end_offset(), log.size());
         self.publish(self.size * self.copies);

@@ -34,11 +34,11 @@ pub(crate) struct IsrRequest {
 pub(crate) enum Upkeep {
     /// Flush the inactive segments.
     Flush(Arc<Replica>),
-    /// Write the checkpoints, since they are wrong about a log.
+    /// Write the checkpoints, because their entries for a log are wrong.
     Checkpoint,
     /// Remove deleted files after this many ms (file.delete.delay.ms).
     Remove(Leftovers, Millis),
-    /// End these requests to free memory, now that what they have deleted is removed.
+    /// Complete these requests to free memory, because the deleted data has been removed.
     Freed(Vec<Freed>),
 }
 
@@ -47,7 +47,7 @@ pub(crate) struct Outbox {
     replication: UnboundedSender<Outgoing>,
     upkeep: UnboundedSender<Upkeep>,
     leadership: UnboundedSender<Arc<Replica>>,
-    /// The leaders that need the next tick. Idle ones do not.
+    /// The leaders that need the next tick. Idle leaders do not.
     ticking: Mutex<Vec<Weak<Replica>>>,
     /// A replica may have changed since the checkpoints were written.
     pub(super) touched: AtomicBool,

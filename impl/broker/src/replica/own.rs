@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use bellwether_core::{Millis, Permit};
 use bellwether_log::LogError;
-use bellwether_sync::Bell;
+use bellwether_sync::Notifier;
 use bellwether_wire::{Batch, ResponseError, batch};
 use bytes::{Bytes, BytesMut};
 
@@ -17,13 +17,13 @@ impl Replica {
         (inner.closed.is_none() && inner.partition.is_leader()).then(|| inner.partition.leader_epoch())
     }
 
-    /// The log's start and end and the high watermark, if this replica leads in this epoch. The bell rings once, when
-    /// the high watermark advances.
-    pub(crate) fn watch(&self, epoch: i32, bell: Option<&Arc<Bell>>) -> Option<(i64, i64, i64)> {
+    /// The log's start and end and the high watermark, if this replica leads in this epoch. The notifier fires once,
+    /// when the high watermark advances.
+    pub(crate) fn watch(&self, epoch: i32, notifier: Option<&Arc<Notifier>>) -> Option<(i64, i64, i64)> {
         let inner = &mut *self.lock();
         inner.check_leader(epoch).ok()?;
-        if let Some(bell) = bell {
-            inner.consumers.add(CONSUMER, bell);
+        if let Some(notifier) = notifier {
+            inner.consumers.add(CONSUMER, notifier);
         }
         let partition = &inner.partition;
         Some((partition.log_start(), partition.log_end(), partition.high_watermark()))

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use bellwether_core::{ConsumerAnswer, ConsumerFetch, ReadCommitted};
 use bellwether_env::fs::Region;
-use bellwether_sync::Bell;
+use bellwether_sync::Notifier;
 use bellwether_trace::NodeId;
 use bellwether_wire::{AbortedTransaction, BatchHeader, FetchPartition, ResponseError, batch};
 use bytes::Bytes;
@@ -28,7 +28,8 @@ pub(crate) struct Consumed {
 pub(crate) enum Shared {
     /// Its offset is below this start of the log.
     Deleted(i64),
-    /// Whole batches in their pieces, the aborted transactions among them, and the offset that it may not pass.
+    /// Whole batches in their pieces, the aborted transactions among them, and the offset below which the group may
+    /// read.
     Batches(Vec<(BatchHeader, Vec<Bytes>)>, Vec<AbortedTransaction>, i64),
 }
 
@@ -51,10 +52,11 @@ impl Bounds {
 }
 
 impl Replica {
-    /// Number of bytes available to a consumer. `None`: answer immediately, because of an error, a position above the
-    /// high watermark or in an older segment, or a negative limit. Otherwise registers the bell. The result is at most
-    /// `max`, as in Kafka (`DelayedFetch.tryComplete`), unless the first batch is to be sent `whole`. Without
-    /// `measure`, available data counts as 1.
+    /// The number of bytes available to a consumer. `None` means to respond immediately, because of an error, a
+    /// position above the high watermark or in an older segment, or a negative limit. Otherwise registers the notifier.
+    ///
+    /// The result is at most `max`, as in Kafka (`DelayedFetch.tryComplete`), unless the first batch is to be sent
+    /// `whole`. Without `measure`, any available data counts as 1.
     pub(crate) fn consumable(
         &self,
         fetch: &ConsumerFetch,
@@ -62,7 +64,7 @@ impl Replica {
         max: Option<usize>,
         whole: bool,
         measure: bool,
-        bell: &Arc<Bell>,
+        notifier: &Arc<Notifier>,
     ) -> Option<usize> {
         let inner = &mut *self.lock();
         let offset = fetch.offset;
@@ -70,7 +72,7 @@ impl Replica {
         if offset > inner.partition.read_bound() || inner.check_consumer(fetch) != Ok(ConsumerAnswer::Records) {
             return None;
         }
-        inner.consumers.add(CONSUMER, bell);
+        inner.consumers.add(CONSUMER, notifier);
         if offset >= bound {
             return Some(0);
         }
@@ -160,7 +162,8 @@ impl Replica {
         let slice = last
             .map(|last| last.map_or(bound, |last| last.next_offset().min(bound)))
             .and_then(|below| {
-                // From files, a read takes as many bytes as it may, and only then looks at their offsets.
+                // Limit the bytes first: a read from files fetches as many bytes as it may, and only then checks their
+                // offsets.
                 let wanted = usize::try_from(inner.log.bytes_between(fetch.offset, below)?).unwrap_or(max);
                 inner.log.read_bytes(fetch.offset, below, max.min(wanted), at_least_one)
             })
@@ -198,8 +201,8 @@ impl Replica {
         self.lock().partition.look()
     }
 
-    pub(crate) fn forget_consumer(&self, bell: &Arc<Bell>) {
-        self.lock().consumers.remove(bell);
+    pub(crate) fn forget_consumer(&self, notifier: &Arc<Notifier>) {
+        self.lock().consumers.remove(notifier);
     }
 
     /// The follower in the consumer's rack that it should read from, given the brokers in that rack. The follower

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use bellwether_core::{MetadataImage, Partition, Topic};
-use bellwether_env::chance::HashMap;
+use bellwether_env::random::HashMap;
 use bellwether_env::task::{self, JoinSet};
 use bellwether_log::LogError;
 use bellwether_trace::{IntoMap as _, RecoveredLog, TopicId, TopicPartition};
@@ -18,7 +18,8 @@ use super::{Outbox, Replica, Throttles, TopicSettings};
 use crate::error::StartError;
 use crate::runtime::Runtime;
 
-/// Number of logs closed in parallel: each waits for the disk several times, and a disk serves many as fast as one.
+/// The number of logs that are closed in parallel. Each waits for several syncs, and a disk serves many syncs about as
+/// fast as one.
 const CLOSERS: usize = 16;
 
 pub(crate) struct Replicas {
@@ -32,8 +33,8 @@ pub(crate) struct Replicas {
     /// Held while replicas follow a metadata change. Applying an older change after a newer one would recreate a
     /// removed replica.
     applying: Mutex<()>,
-    /// The logs deleted since the checkpoints were written, whose entries must not apply to new logs with these names.
-    /// Held while the checkpoints are collected and written.
+    /// The logs deleted since the checkpoints were written. Their entries must not apply to new logs with the same
+    /// names. The lock is held while the checkpoints are collected and written.
     checkpointing: Mutex<BTreeSet<(Arc<str>, i32)>>,
     /// Notified when the checkpoints should be written early.
     pub(super) checkpoint_due: Notify,
@@ -53,7 +54,7 @@ impl Replicas {
         outbox: Arc<Outbox>,
     ) -> Result<(Arc<Replicas>, i64), StartError> {
         let config = &runtime.config;
-        // Before recovery: a crash in between is not a clean stop.
+        // Remove the marker before recovery, so that a crash during recovery does not count as a clean stop.
         let marked = store.take_clean_epoch()?;
         let found = store.recover()?;
         // The marker proves nothing about a log that was not closed, or has changed since (KIP-966).
@@ -112,7 +113,7 @@ impl Replicas {
             }
         };
         self.missing.lock().retain(|tp| !among.contains(tp));
-        // First, since a new topic may have the name of a deleted one, and needs its folders.
+        // Delete first, since a new topic may have the name of a deleted one, and needs its folders.
         self.delete(image, among);
         let deltas: BTreeMap<TopicPartition, _> = {
             let image = image.read();
@@ -152,8 +153,8 @@ impl Replicas {
         self.missing.lock().clone()
     }
 
-    /// Removes the replicas in `among` whose topic was deleted. Logs that the metadata log never mentions stay: it
-    /// would record a deletion.
+    /// Removes the replicas in `among` whose topic was deleted. A log that the metadata log never mentions stays,
+    /// because a deletion would have left a record.
     fn delete(&self, image: &RwLock<MetadataImage>, among: &BTreeSet<TopicPartition>) {
         let deleted: Vec<_> = {
             let (image, here) = (image.read(), self.by_partition.read());
@@ -169,8 +170,8 @@ impl Replicas {
         }
     }
 
-    /// Forgets a replica whose log was deleted. Writing the checkpoints here would cost each deletion the time for all
-    /// other logs.
+    /// Forgets a replica whose log was deleted. The checkpoints are written later, because writing them takes time for
+    /// every other log.
     fn remove(&self, replica: &Replica) {
         self.by_partition.write().remove(&replica.tp);
         self.checkpointing.lock().insert((replica.topic.clone(), replica.tp.partition));
@@ -211,8 +212,8 @@ impl Replicas {
         settings
     }
 
-    /// Frees the folder of a new partition if it has a log that the metadata log never mentions, as after the controller
-    /// has lost its data. Otherwise the partition would stay offline.
+    /// Moves a stray log out of a new partition's folder. A log is stray if the metadata log never mentions it, as
+    /// after the controller has lost its data. Otherwise the partition would stay offline.
     fn set_stray_aside(&self, image: &RwLock<MetadataImage>, topic: &str, tp: TopicPartition) {
         let Some(other) = self.get(tp).is_none().then(|| self.store.occupant(topic, tp.partition)).flatten() else {
             return;
@@ -265,7 +266,7 @@ impl Replicas {
     }
 
     fn try_checkpoint(&self) -> Result<(), LogError> {
-        // An older state must not be written after a newer one.
+        // Collect and write under one lock, so that an older state is never written after a newer one.
         let mut deleted = self.checkpointing.lock();
         let replicas = self.all();
         let checkpoints: Vec<Checkpoint<'_>> = replicas.iter().map(|r| r.checkpoint()).collect();
@@ -282,7 +283,7 @@ impl Replicas {
     /// Closes the logs for a clean stop, after all tasks have ended. Writes the checkpoints, and leaves a marker for
     /// the next start.
     pub(crate) async fn close(&self, broker_epoch: i64) {
-        // A cleaning can outlive its task, on a thread that holds the directory's lock.
+        // A cleaner run can outlive its task, on a thread that keeps the directory locked.
         task::block_in_place(|| self.cleaner.wait_until_idle());
         let replicas = self.all();
         let mut closing = JoinSet::new();
@@ -295,7 +296,8 @@ impl Replicas {
             closed += count.unwrap_or(0);
         }
         self.write_checkpoint();
-        // The marker comes last, and only if nothing can be missing.
+        // The marker tells the controller that nothing was lost. So write it last, and only if every log was flushed
+        // and closed.
         if closed == replicas.len()
             && broker_epoch >= 0
             && let Err(error) = self.store.write_clean_epoch(broker_epoch)

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use bellwether_core::Recovered;
-use bellwether_env::{chance, fs, spare};
+use bellwether_env::{fs, random, spare};
 use bellwether_log::{Checkpoints, DELETED, EpochCache, Log, LogConfig, LogError, Recovery};
 use bellwether_trace::{NodeId, TopicPartition};
 use parking_lot::Mutex;
@@ -42,7 +42,7 @@ pub(crate) struct Store {
     metadata: Option<Directory>,
     /// bellwether.cluster.id.
     configured_cluster: Option<String>,
-    /// The variable or line that sets it, until the node has joined a cluster.
+    /// The variable or line that sets the cluster id, for messages. It is kept until the node has joined a cluster.
     cluster_origin: Mutex<Option<String>>,
     log_config: LogConfig,
     /// The checkpoints as last written, to skip writes that change nothing.
@@ -83,7 +83,7 @@ pub(crate) fn owner(dir: &Path) -> Option<NodeId> {
 
 /// A random id for a new cluster. Like Kafka's, it never starts like a command line option.
 pub(crate) fn new_cluster_id() -> String {
-    std::iter::repeat_with(|| text::base64(chance::uuid())).find(|id| !id.starts_with('-')).unwrap_or_default()
+    std::iter::repeat_with(|| text::base64(random::uuid())).find(|id| !id.starts_with('-')).unwrap_or_default()
 }
 
 impl Store {
@@ -113,7 +113,7 @@ impl Store {
         self.metadata.as_ref().unwrap_or(&self.data).path.as_deref()
     }
 
-    /// The id of that directory. It is on disk once the node has joined a cluster.
+    /// The id of the metadata log's directory. It is on disk once the node has joined a cluster.
     pub(crate) fn directory(&self) -> u128 {
         self.metadata.as_ref().unwrap_or(&self.data).id()
     }
@@ -133,7 +133,7 @@ impl Store {
         self.metadata.iter().chain([&self.data]).find_map(Directory::cluster)
     }
 
-    /// The same, or the id for a new cluster.
+    /// The id of the cluster that this node has joined, or else the id for a new cluster.
     pub(crate) fn cluster_or_new(&self) -> String {
         self.cluster().or_else(|| self.configured_cluster.clone()).unwrap_or_else(new_cluster_id)
     }
@@ -153,8 +153,8 @@ impl Store {
         let Some(dir) = &self.data.path else { return Ok(Vec::new()) };
         let [high_watermarks, recovery_points, log_starts, cleaned] = CHECKPOINTS.map(|name| dir.join(name));
         let high_watermarks = text::read_offsets(&high_watermarks)?;
-        // Like Kafka's LogManager: without these, more is read and cleaned, and records that retention or DeleteRecords
-        // removed from a segment reappear.
+        // Like Kafka's LogManager, continue without an unreadable checkpoint. More is then scanned and cleaned, and
+        // records that retention or DeleteRecords removed from a segment reappear.
         let or_none = |path: PathBuf| {
             text::read_offsets(&path).unwrap_or_else(|error| {
                 tracing::warn!(%error, "ignoring an unreadable checkpoint");
@@ -233,12 +233,12 @@ impl Store {
         let path = dir.join(format!("{topic}-{}", tp.partition));
         let io = |source| LogError::Io { path: path.clone(), source };
         if fs::exists(&path).map_err(io)? {
-            // Recovery has not assigned it to this topic id, so it belongs to another one.
+            // Recovery has not assigned the folder to this topic id, so it belongs to another topic.
             return Err(io(io::Error::other("the folder belongs to another topic")));
         }
         spare::check_room().map_err(|error| io(io::Error::new(error.kind(), descriptor_advice())))?;
-        // The topic id comes first: a crash in between leaves a folder without a meaning, or an empty log of this
-        // topic.
+        // Write the topic id first. A crash in between then leaves either a folder that the next start ignores, or an
+        // empty log of this topic.
         let made = fs::create_dir_all(&path)
             .and_then(|()| text::write_topic_id(&path.join(PARTITION), tp.topic))
             .map_err(io)
@@ -259,8 +259,8 @@ impl Store {
         }
     }
 
-    /// The broker epoch of the previous run, if that ended cleanly. Removes the marker, so that a later crash counts as
-    /// one (KAFKA-10471).
+    /// The broker epoch of the previous run, if that ended cleanly. Removes the marker, so that a later crash is not
+    /// mistaken for a clean stop (KAFKA-10471).
     pub(crate) fn take_clean_epoch(&self) -> Result<Option<i64>, StartError> {
         let Some(dir) = &self.data.path else { return Ok(None) };
         let path = dir.join(CLEAN);
@@ -277,7 +277,7 @@ impl Store {
         Ok(marker.and_then(|m| m.get("brokerEpoch")?.as_i64()).filter(|epoch| *epoch >= 0))
     }
 
-    /// Writes the marker that everything is on disk.
+    /// Writes the clean-shutdown marker, which states that everything is on disk.
     pub(crate) fn write_clean_epoch(&self, broker_epoch: i64) -> io::Result<()> {
         let Some(dir) = &self.data.path else { return Ok(()) };
         let text = format!("{{\"version\":0,\"brokerEpoch\":{broker_epoch}}}");

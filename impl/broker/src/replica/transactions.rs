@@ -11,7 +11,7 @@ use super::{NOWHERE, Offline, Open, ProduceCall, Replica, token};
 use crate::clock::wall_ms;
 
 impl Replica {
-    /// A permit to append a batch with this first sequence number to a producer's transaction.
+    /// Asks the partition for a permit to append a batch with this first sequence number to a producer's transaction.
     pub(crate) fn permit(
         self: &Arc<Self>,
         producer: Producer,
@@ -42,7 +42,7 @@ impl Replica {
         let token = token();
         let produced = inner.partition.on_marker(self.runtime.clock.now(), token, marker, &header, &mut inner.fx);
         if produced.is_ok() {
-            // Before the effects, which may include the answer.
+            // Register the request before carrying out the effects, which may already acknowledge it.
             call.expect(slot, Open { token, replica: self.clone(), placed: NOWHERE });
             inner.waiting.insert(token, (call.clone(), slot));
         }

@@ -99,7 +99,7 @@ async fn apply_retention(replicas: Arc<Replicas>) {
     }
 }
 
-/// Applies retention and compacts logs whenever a producer meets the limit on memory.
+/// Applies retention and compacts logs whenever a producer reaches the memory limit.
 async fn free_memory(replicas: Arc<Replicas>, mut requests: UnboundedReceiver<Freed>) {
     let mut waiting = Vec::new();
     while requests.recv_many(&mut waiting, usize::MAX).await > 0 {

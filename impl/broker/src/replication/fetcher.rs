@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_core::{FetchOut, FetchedIn};
-use bellwether_env::chance::{HashMap, HashSet};
+use bellwether_env::random::{HashMap, HashSet};
 use bellwether_env::time::{self, Instant};
 use bellwether_trace::{FetchEffect, NodeId, TopicId, TopicPartition};
 use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic, ForgottenTopic};
@@ -44,11 +44,11 @@ struct Fetcher {
     changed: Notify,
 }
 
-/// A connection to the leader, and the fetch session that lasts as long.
+/// A connection to the leader, and the fetch session that lasts as long as the connection.
 struct Connection {
     address: HostPort,
     peer: Peer,
-    /// 0 if the leader has no sessions for followers: then it answers every partition of a request.
+    /// 0 if the leader has no sessions for followers. It then responds for every partition of a request.
     session_id: i32,
     session_epoch: i32,
     /// This broker's epoch in the session's fetches.
@@ -141,8 +141,8 @@ fn patience(metadata: &Metadata) -> Duration {
 
 /// Processes the response for one partition. Returns true if the next fetch should be delayed.
 fn take(leader: NodeId, replica: &Arc<Replica>, sent: &FetchOut, answer: &PartitionData, records: &Bytes) -> bool {
-    // The leader's partition took no step for this response (it does not know the topic yet, or its disk failed). So
-    // ours takes none either, and the fetch counts as lost.
+    // The leader's partition took no step for this response, because the leader does not know the topic yet or its disk
+    // has failed. So our partition takes no step either, and the fetch counts as lost.
     if matches!(
         ResponseError::try_from_code(answer.error_code),
         Some(ResponseError::UnknownTopicId | ResponseError::UnknownTopicOrPartition | ResponseError::KafkaStorageError)
@@ -239,7 +239,7 @@ impl Fetcher {
             biased;
             response = &mut response => response,
             () = self.wait_until(wake) => {
-                // An empty fetch makes the leader answer the request that it is holding for this follower.
+                // An empty fetch makes the leader respond to the request that it has parked for this follower.
                 connection.peer.send(SESSION_VERSION, &empty_request(metadata, connection.broker_epoch).into())?;
                 response.await
             }
@@ -284,11 +284,11 @@ impl Fetcher {
         request
     }
 
-    /// Passes the answers to their replicas, and schedules the next fetches of these.
+    /// Passes each partition's response to its replica, and schedules the partition's next fetch.
     fn process(&self, metadata: &Metadata, connection: &mut Connection, response: &FetchResponse) {
         let answers = || response.responses.iter().flat_map(|t| t.partitions.iter().map(|p| (t.topic_id, p)));
         let all: usize = answers().filter_map(|(_, p)| p.records.as_ref()).map(Bytes::len).sum();
-        // One time for all, so that partitions that failed together are retried together.
+        // Use the same time for all partitions, so that those that failed together are retried together.
         let now = time::now();
         for (topic, answer) in answers() {
             let tp = TopicPartition { topic: TopicId(topic.as_u128()), partition: answer.partition_index };

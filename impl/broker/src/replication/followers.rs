@@ -24,7 +24,7 @@ pub(super) const SESSION_VERSION: i16 = 18;
 #[derive(Default)]
 pub(super) struct Followers(Mutex<BTreeMap<NodeId, Arc<Mutex<Follower>>>>);
 
-/// Locked while one of this follower's requests is processed or answered.
+/// The state of one follower. It is locked while one of the follower's requests is processed or its response is built.
 #[derive(Default)]
 struct Follower {
     /// Requests with an earlier Lamport time came over a connection that the follower has abandoned.
@@ -36,7 +36,7 @@ struct Follower {
 }
 
 impl Followers {
-    /// `None` beyond the maximum: the client claims to be brokers that do not exist.
+    /// The state of a follower. `None` beyond the maximum, when a client claims to be brokers that do not exist.
     fn get(&self, follower: NodeId) -> Option<Arc<Mutex<Follower>>> {
         let mut followers = self.0.lock();
         if followers.len() >= MAX_FOLLOWERS && !followers.contains_key(&follower) {
@@ -47,8 +47,9 @@ impl Followers {
 }
 
 impl Follower {
-    /// Handles the first request of a connection. It voids everything that the follower sent over earlier ones, and its
-    /// response guarantees that none of that will be processed later. Returns the id of the new session, 0 for none.
+    /// Handles the first request of a connection. That request voids everything that the follower sent over earlier
+    /// connections, and its response guarantees that none of it will be processed later. Returns the id of the new
+    /// session, or 0 for none.
     fn begin(&mut self, context: &RequestContext) -> i32 {
         self.began = context.lamport.unwrap_or(self.began);
         self.release(Released::Void);
@@ -89,13 +90,13 @@ pub(crate) fn follow(
     if request.topics.is_empty() && !incremental {
         match request.session_epoch {
             0 => answer.reply.session_id = state.begin(&answer.context),
-            // The follower has more partitions to fetch, keeps to one request at a time, and wants the pending one
-            // answered.
+            // The follower has more partitions to fetch. It sends one request at a time, so it needs the response to
+            // the parked one now.
             _ => state.release(Released::Go),
         }
         return answer.answer();
     }
-    // A request without a session has one of its own, which ends with it or with its connection.
+    // A request without a session gets a temporary one, which ends with the request or with its connection.
     let mut own = (!incremental).then(Session::default);
     let session = match own.as_mut().map_or_else(|| state.session(version, &request), Ok) {
         Ok(session) => session,
@@ -117,15 +118,16 @@ pub(crate) fn follow(
     let replication = replication.clone();
     Answer::later(async move {
         loop {
-            let rung = async {
+            let notified = async {
                 tokio::select! {
                     biased;
-                    () = watch.bell.heard() => {}
-                    () = parked.bell().heard() => {}
+                    () = watch.notifier.notified() => {}
+                    () = parked.notifier().notified() => {}
                 }
             };
-            let expired = time::timeout_at(deadline, rung).await.is_err();
-            // Either voided or answered, with nothing in between.
+            let expired = time::timeout_at(deadline, notified).await.is_err();
+            // Hold the lock from the check until the response is built, so that a new connection cannot void the
+            // request in between.
             let mut state = follower_lock.lock();
             let released = parked.released();
             let session = own.as_mut().or(state.session.as_mut().filter(|session| session.id == id));

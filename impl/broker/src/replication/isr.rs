@@ -15,7 +15,8 @@ use tokio::sync::mpsc::UnboundedReceiver;
 use crate::metadata::{LOST_DIRECTORY, Metadata};
 use crate::replica::{IsrRequest, Replica};
 
-/// The most partitions in one request. The controller decides them in one step, during which heartbeats wait.
+/// The maximum number of partitions in one request. The controller decides them in one step, during which heartbeats
+/// wait.
 const MAX_BATCH: usize = 250;
 
 /// A proposed ISR on its way to the controller.
@@ -26,8 +27,8 @@ pub(super) struct Proposal {
     pub(super) broker_epoch: i64,
 }
 
-/// Sends proposals, with one request in flight. Those made in the meantime go together in the next one, as in Kafka
-/// (`DefaultAlterPartitionManager`).
+/// Sends proposals, with one request in flight. Proposals made in the meantime go together in the next request, as in
+/// Kafka (`DefaultAlterPartitionManager`).
 pub(super) async fn propose(metadata: Arc<Metadata>, mut queue: UnboundedReceiver<Proposal>) {
     let mut proposals = Vec::new();
     while queue.recv_many(&mut proposals, MAX_BATCH).await > 0 {
@@ -69,8 +70,8 @@ fn request(node: NodeId, batch: &[Proposal]) -> AlterPartitionRequest {
         .with_topics(batch.chunk_by(|a, b| a.replica.tp.topic == b.replica.tp.topic).filter_map(topic).collect())
 }
 
-/// Sends AlterPartition until the controller answers. Like Kafka, repeats requests that may have been lost: the
-/// partition epoch ensures that a change is accepted only once.
+/// Sends AlterPartition until the controller responds. Like Kafka, retries requests that may have been lost. That is
+/// safe because the partition epoch ensures that a change is accepted only once.
 async fn alter_partitions(metadata: &Metadata, body: AlterPartitionRequest) -> AlterPartitionResponse {
     let mut pause = Duration::from_millis(10);
     loop {
@@ -131,7 +132,8 @@ fn outcomes(response: &AlterPartitionResponse) -> BTreeMap<TopicPartition, Resul
     outcomes
 }
 
-/// Error codes of AlterPartition that have names in the trace. Any other means that this controller cannot help.
+/// The trace's name for an error code of AlterPartition. Any code without one means that this controller cannot decide
+/// the request.
 fn error_code(code: i16) -> ErrorCode {
     if code == ResponseError::UnknownTopicId.code() {
         return ErrorCode::UnknownTopicOrPartition;

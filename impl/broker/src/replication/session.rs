@@ -1,12 +1,13 @@
-//! A follower's fetch session on its leader (KIP-227): the fetches that wait, and the content of the next response.
+//! A follower's fetch session on its leader (KIP-227): the parked fetches, and the content of the next response.
 //!
-//! A request lists only partitions whose last fetch was answered, and a response only those with news. The others wait
-//! on across requests, without work, bytes or events. deviation[broker.follower-sessions]
+//! A request lists only the partitions whose last fetch got a response, and a response lists only the partitions with a
+//! change. The other fetches stay parked across requests, and cost no work, bytes or events.
+//! deviation[broker.follower-sessions]
 
 use std::sync::Arc;
 
 use bellwether_core::{FetchIn, SessionTopic};
-use bellwether_env::chance::HashMap;
+use bellwether_env::random::HashMap;
 use bellwether_trace::{ErrorCode, FetchAnswer, NodeId, TopicId, TopicPartition};
 use bellwether_wire::messages::FetchRequest;
 use bellwether_wire::{FetchPartition, FetchTopic, ResponseError, Uuid};
@@ -35,7 +36,7 @@ pub(super) struct Session {
 struct Waiting {
     replica: Arc<Replica>,
     asked: FollowerFetch,
-    /// It has a place in the next response.
+    /// Whether the partition has a place in the next response.
     placed: bool,
 }
 
@@ -154,7 +155,7 @@ impl Session {
         self.ready
     }
 
-    /// Fills in the response. The fetches that it answers leave the session.
+    /// Fills in the response. The fetches that it covers leave the session.
     pub(super) fn respond(&mut self, replication: &Replication, answer: &mut FetchResponse, max_bytes: usize) {
         let metadata = &replication.metadata;
         self.review(metadata);

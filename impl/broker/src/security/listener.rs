@@ -18,7 +18,7 @@ const MECHANISMS: &str = "sasl.enabled.mechanisms";
 pub(crate) struct ListenerSecurity {
     pub(crate) protocol: Protocol,
     tls: RwLock<Option<Arc<ServerTls>>>,
-    /// Each with its connections.max.reauth.ms, if that is set.
+    /// The mechanisms, each with its connections.max.reauth.ms, if that is set.
     pub(crate) mechanisms: Vec<(Server, Option<u64>)>,
     pub(crate) logins: Arc<Logins>,
     /// connection.failed.authentication.delay.ms.
@@ -91,7 +91,7 @@ impl ListenerSecurity {
         self.tls.read().clone()
     }
 
-    /// Its TLS with the stores that are configured now.
+    /// The listener's TLS with the stores that are configured now, ready to replace the current one.
     pub(super) fn next_tls(&self, sources: &Sources<'_>, name: &str) -> Result<Option<ServerTls>, SecurityError> {
         let Some(current) = self.tls() else { return Ok(None) };
         let settings = sources.settings(name, None);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bellwether_broker::{Cluster, Config, Listener, Node, StartError, TraceSink};
-use bellwether_env::sim::Chance;
+use bellwether_env::sim::Rng;
 use bellwether_trace::{Event, TopicPartition};
 use bellwether_wire::ResponseError;
 
@@ -89,13 +89,13 @@ async fn invalid_input_does_not_affect_other_connections() {
     let good = Client::connect(&address).await;
     assert_eq!(good.create("t", 1, 1).await, 0);
     // Frames of random bytes, frames that start like requests, lengths without bytes, and partial frames.
-    let mut chance = Chance::new(0);
+    let mut rng = Rng::new(0);
     for round in 0..300u64 {
         let mut stream = connect_raw(&address, TIMEOUT);
-        let mut body: Vec<u8> = (0..chance.below(200)).map(|_| chance.next() as u8).collect();
+        let mut body: Vec<u8> = (0..rng.below(200)).map(|_| rng.next() as u8).collect();
         if round % 3 == 0 {
             // A supported API and version, followed by nonsense.
-            let head = [0, chance.below(64) as u8, 0, chance.below(14) as u8, 0, 0, 0, 1, 0xff, 0xff];
+            let head = [0, rng.below(64) as u8, 0, rng.below(14) as u8, 0, 0, 0, 1, 0xff, 0xff];
             body.splice(0..0, head);
         }
         let length = match round % 5 {

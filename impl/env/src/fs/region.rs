@@ -7,12 +7,12 @@ use std::sync::atomic::Ordering;
 
 use super::{File, Handle};
 
-/// Bytes of a file that have yet to be sent, by [`crate::net::OwnedWriteHalf::send`].
+/// Bytes of a file that [`crate::net::OwnedWriteHalf::send`] has yet to send.
 #[derive(Debug)]
 pub struct Region {
     file: Arc<File>,
     range: Range<u64>,
-    /// How often the file's length had been set when the region was chosen.
+    /// How often the file had been resized when the region was chosen. A later resize invalidates the region.
     resizes: u32,
 }
 
@@ -32,7 +32,8 @@ impl Region {
         (self.range.end - self.range.start) as usize
     }
 
-    /// Sends what the socket takes. Fails if the file was truncated, since other bytes may be there by now.
+    /// Sends as much as the socket accepts. Fails if the file was truncated, because the range may hold other bytes by
+    /// now.
     pub(crate) fn send_to(&mut self, socket: &tokio::net::TcpStream) -> io::Result<()> {
         let (cut, left) = (|| io::Error::other("the file was truncated"), self.left());
         if self.file.2.load(Ordering::SeqCst) != self.resizes {

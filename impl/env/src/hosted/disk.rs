@@ -59,7 +59,7 @@ impl Disk {
         self.full.store(true, Ordering::Release);
     }
 
-    /// Makes room again. Returns whether a write has failed meanwhile.
+    /// Ends the effect of [`Disk::fill`]. Returns whether a write has failed in the meantime.
     pub fn free(&self) -> bool {
         self.full.store(false, Ordering::Release);
         self.has_refused.swap(false, Ordering::AcqRel)
@@ -70,7 +70,7 @@ impl Disk {
         self.delay_us.store(u64::try_from(delay.as_micros()).unwrap_or(u64::MAX), Ordering::Release);
     }
 
-    /// Suspends that delay until the result is dropped.
+    /// Suspends the delay of [`Disk::set_delay`] until the result is dropped.
     pub fn without_delay(&self) -> impl Send + '_ {
         struct Restore<'a>(&'a AtomicU64, u64);
         impl Drop for Restore<'_> {
@@ -81,7 +81,7 @@ impl Disk {
         Restore(&self.delay_us, self.delay_us.swap(0, Ordering::AcqRel))
     }
 
-    /// Whether its operations take less time than handing them to another thread.
+    /// Whether the disk's operations take less time than handing them to another thread.
     pub(crate) fn is_instant(&self) -> bool {
         self.is_in_memory() && self.delay().is_zero()
     }

@@ -1,7 +1,7 @@
-//! Cuts between hosts and their clients, and ports that stay the same from one process to the next.
+//! Network cuts between hosts and their clients, and ports that stay the same when a host's process restarts.
 //!
-//! A cut holds back reads and writes of real sockets. Between two hosts, the one that opened the connection does that
-//! for both directions, because it knows who is at the other end.
+//! A cut holds back reads and writes of real sockets. Between two hosts, the host that opened the connection holds back
+//! both directions, because only that host knows who is at the other end.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -21,7 +21,7 @@ use crate::sim::HostId;
 pub enum End {
     /// A host.
     Host(HostId),
-    /// Everything that connects to a host from elsewhere.
+    /// All clients that are not on one of the hosts.
     Outside,
 }
 
@@ -47,7 +47,7 @@ pub(super) struct Network {
 
 #[derive(Default, Debug)]
 struct State {
-    /// From and to.
+    /// The cut links, each as (from, to).
     cuts: BTreeSet<(End, End)>,
     listeners: BTreeMap<u16, HostId>,
     /// The connections that hosts have opened.
@@ -56,7 +56,7 @@ struct State {
 }
 
 impl Network {
-    /// Lets everything that is held back try again.
+    /// Wakes all reads and writes that a cut holds back, so that they check again.
     pub(super) fn wake(&self) {
         let held = std::mem::take(&mut self.state.lock().held);
         held.into_values().for_each(Waker::wake);
@@ -96,19 +96,19 @@ pub(crate) struct Link {
 }
 
 impl Link {
-    /// For a connection that this thread has accepted. `None` unless it belongs to a host.
+    /// The link of a connection that this thread has accepted. `None` unless the thread belongs to a host.
     pub(crate) fn accepted(stream: &TcpStream, peer: SocketAddr) -> io::Result<Option<Arc<Link>>> {
         let Some(life) = with_life(Arc::clone) else { return Ok(None) };
         Ok(Some(Arc::new(Link { life, addresses: addresses(stream, peer)?, is_accepted: true })))
     }
 
-    /// The same for a connection that it has opened.
+    /// The link of a connection that this thread has opened. `None` unless the thread belongs to a host.
     pub(crate) fn opened(stream: &TcpStream) -> io::Result<Option<Arc<Link>>> {
         let Some(life) = with_life(Arc::clone) else { return Ok(None) };
         let addresses @ [local, remote] = addresses(stream, stream.peer_addr()?)?;
         let mut state = life.host.hosts.network.state.lock();
         state.opened.insert(addresses);
-        // The other end may have taken it for a client's connection so far.
+        // Until now, the other end may have mistaken this for a client's connection, and held it back.
         state.held.remove(&([remote, local], Direction::In)).into_iter().for_each(Waker::wake);
         drop(state);
         Ok(Some(Arc::new(Link { life, addresses, is_accepted: false })))
@@ -145,11 +145,11 @@ impl Drop for Link {
 }
 
 /// The free ports that a host was given, in the order in which its processes ask for them. On Linux, a socket that is
-/// bound but does not listen keeps the system from giving its port to another program while the host is down.
+/// bound but does not listen reserves each port, so that no other program gets it while the host is down.
 #[derive(Default, Debug)]
 pub(super) struct Ports(Mutex<Vec<(u16, Option<TcpSocket>)>>);
 
-/// The port to listen on. On a host, port 0 means the one that its previous process got.
+/// The port to listen on. On a host, port 0 means the port that its previous process got.
 pub(crate) fn port_for(wanted: u16) -> io::Result<u16> {
     let Some(life) = with_life(Arc::clone) else { return Ok(wanted) };
     let port = if wanted == 0 { life.host.ports.nth(life.ports.fetch_add(1, Ordering::Relaxed))? } else { wanted };

@@ -39,10 +39,10 @@ pub(crate) struct Life {
     pub(super) ports: AtomicUsize,
     paused: AtomicBool,
     killed: AtomicBool,
-    /// Notified when one of the two is changed.
+    /// Notified when `paused` or `killed` changes.
     changed: (Mutex<()>, Condvar),
-    /// Locked for reading while a task is polled. One that has blocked goes on outside the worker thread, where a runtime
-    /// that shuts down would not wait for it.
+    /// Locked for reading while a task is polled, so that a kill can wait for all polls. A task that has blocked
+    /// continues outside the worker thread, where the runtime's shutdown would not wait for it.
     polling: RwLock<()>,
 }
 
@@ -67,7 +67,8 @@ impl Process {
         JoinHandle::real(self.handle.spawn(self.life.clone().until_killed(Box::pin(future))))
     }
 
-    /// Pauses the process (SIGSTOP). Its sockets are silent from now on. Disk operations that have begun still finish.
+    /// Pauses the process (SIGSTOP). Its sockets stop sending and receiving. Disk operations that have begun still
+    /// finish.
     pub fn pause(&self) {
         self.life.set(&self.life.paused, true);
         let life = self.life.clone();
@@ -88,8 +89,8 @@ impl Process {
         self.life.paused.load(Ordering::Acquire)
     }
 
-    /// Kills the process (SIGKILL). Its sockets are silent from now on. The result is ready when its threads have ended,
-    /// and its sockets and files are closed.
+    /// Kills the process (SIGKILL). Its sockets stop sending and receiving at once. The result is ready when its
+    /// threads have ended, and its sockets and files are closed.
     pub fn kill(&self) -> JoinHandle<()> {
         self.life.set(&self.life.killed, true);
         let (life, runtime) = (self.life.clone(), self.runtime.lock().take());

@@ -30,7 +30,7 @@ fn folders(mount: &str, groups: &str) -> Option<(PathBuf, PathBuf)> {
     })?;
     let mut fields = place.split(' ').skip(3).map(Path::new);
     let (root, top) = (fields.next()?, fields.next()?);
-    // A container may have only its own group mounted, under another name than the one that it is told.
+    // A container may have only its own group mounted, at a path that differs from the one in `/proc/self/cgroup`.
     Some((top.to_owned(), top.join(group.strip_prefix(root).unwrap_or(Path::new("")))))
 }
 

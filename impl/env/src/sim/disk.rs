@@ -32,7 +32,7 @@ use std::time::UNIX_EPOCH;
 use parking_lot::{Mutex, MutexGuard};
 use rustix::io::Errno;
 
-use super::{Chance, HostId, Process, World, process};
+use super::{HostId, Process, Rng, World, process};
 use crate::fs::{Metadata, OpenOptions, Volume};
 use content::Content;
 use faults::Faults;
@@ -53,7 +53,7 @@ pub(super) struct Disk(Mutex<State>);
 struct State {
     root: Node,
     journal: Journal,
-    /// Processes up to this one have ended.
+    /// The processes up to this number have ended.
     ended: u32,
     /// How many more bytes fit, if the disk is about to be full.
     left: Option<u64>,
@@ -67,7 +67,7 @@ impl Default for Disk {
     }
 }
 
-/// The lock of a file or a directory: alive as long as it is held, with the process that holds it.
+/// The lock of a file or a directory: a token that is alive while the lock is held, and the process that holds it.
 type Lock = (Weak<()>, u32);
 
 /// A disk as a process sees it.
@@ -104,11 +104,11 @@ impl World {
 
     /// Loses some or all of what was not synced.
     pub(super) fn lose_unsynced(&self, host: HostId) {
-        let mut chance = Chance::new(self.chance.lock().next());
+        let mut rng = Rng::new(self.rng.lock().next());
         let disk = self.disk(host);
         let mut state = disk.0.lock();
-        let reached = state.journal.lose_power(&mut chance);
-        state.root.lose_power(&mut chance, reached);
+        let reached = state.journal.lose_power(&mut rng);
+        state.root.lose_power(&mut rng, reached);
     }
 }
 
@@ -151,7 +151,7 @@ impl Mounted {
     /// Begins an operation on this path.
     fn begin(&self, path: &Path) -> io::Result<MutexGuard<'_, State>> {
         let mut state = self.disk.0.lock();
-        // Life 0 belongs to no process, so it never ends.
+        // The number 0 belongs to no process, so it never ends.
         if self.life != 0 && self.life <= state.ended {
             return Err(io::Error::other("the process has ended"));
         }

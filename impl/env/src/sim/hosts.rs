@@ -33,9 +33,9 @@ struct Host {
     /// The current process, or the last one.
     life: u32,
     runs: bool,
-    /// Tasks that could run while the process is paused.
+    /// While the process is paused: the tasks that are ready to run.
     paused: Option<Vec<Task>>,
-    /// Its only thread waits for the disk until then.
+    /// The process's only thread is blocked on the disk until this time.
     busy: Option<Instant>,
     /// How far its wall clock is off, in µs.
     skew: i64,
@@ -100,7 +100,7 @@ impl World {
         crate::task::JoinHandle::simulated(self.tasks.spawn(process, main))
     }
 
-    /// Runs `act` as the process on a host, between two of its tasks. If no process runs, `act` runs all the same, for
+    /// Runs `act` in the process on a host, between two of its tasks. If no process is running, `act` still runs, for
     /// example to use the host's disk.
     pub fn inside<T>(&self, host: HostId, act: impl FnOnce() -> T) -> T {
         let life = self.hosts.lock().0.get(&host).filter(|host| host.runs).map_or(0, |host| host.life);

@@ -24,9 +24,9 @@ const FIRST_FREE_PORT: u16 = 32_768;
 /// How long bytes are in transit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Latency {
-    /// In this many of a thousand cases they arrive immediately.
+    /// In this many of a thousand cases, bytes arrive immediately.
     pub at_once: u64,
-    /// Otherwise they take up to this many ms, mostly much less.
+    /// Otherwise bytes take up to this many ms, and mostly much less.
     pub most_ms: u64,
 }
 
@@ -78,13 +78,13 @@ impl Network {
     }
 
     /// When bytes that are sent now arrive.
-    fn arrival(&self, from: HostId, to: HostId, chance: &mut super::Chance) -> Instant {
+    fn arrival(&self, from: HostId, to: HostId, rng: &mut super::Rng) -> Instant {
         let now = Instant::now();
-        let usual = if chance.below(1000) < self.latency.at_once {
+        let usual = if rng.below(1000) < self.latency.at_once {
             0
         } else {
-            let most = 1 + chance.below(self.latency.most_ms);
-            1 + chance.below(most)
+            let most = 1 + rng.below(self.latency.most_ms);
+            1 + rng.below(most)
         };
         let (leaves, extra) = match self.links.get(&(from, to)) {
             Some(link) => (link.cut.max(now), if link.slow.1 > now { link.slow.0 } else { Duration::ZERO }),
@@ -144,7 +144,7 @@ impl World {
     }
 
     fn arrival(&self, from: HostId, to: HostId) -> Instant {
-        self.network.lock().arrival(from, to, &mut self.chance.lock())
+        self.network.lock().arrival(from, to, &mut self.rng.lock())
     }
 
     fn each_pipe(&self, mut act: impl FnMut(&mut Pipe)) {
@@ -299,7 +299,7 @@ struct Pipe {
     /// Data in transit, and when it arrives.
     in_transit: VecDeque<(Instant, Bytes)>,
     size: usize,
-    /// When the last of it arrives: bytes do not overtake each other.
+    /// When the last data in transit arrives. Bytes never overtake each other.
     last: Option<Instant>,
     /// When the end of the stream arrives.
     ends: Option<Instant>,
@@ -377,7 +377,7 @@ impl Reader {
         };
         let now = Instant::now();
         if due > now {
-            // A reset must wake the reader before that.
+            // A reset must be able to wake the reader before the timer does.
             pipe.reader = Some(context.waker().clone());
             let timer = self.timer.get_or_insert_with(|| Box::pin(tokio::time::sleep_until(due)));
             if timer.deadline() != due {
@@ -410,7 +410,7 @@ impl Reader {
 impl Drop for Reader {
     fn drop(&mut self) {
         let mut pipe = self.pipe.lock();
-        // If the process is gone, the way it ended has decided about its sockets.
+        // If the process is gone, the kill or the power cut has already dealt with its sockets.
         if World::with(|world| world.hosts.lock().runs(pipe.to)).unwrap_or(false) {
             pipe.unread();
         }

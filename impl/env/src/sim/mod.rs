@@ -30,6 +30,9 @@ pub(crate) use link::{Listener, Reader, Writer, look_up};
 pub(crate) use tasks::Joined;
 use tasks::Tasks;
 
+#[doc(hidden)]
+pub use crate::released::sim::*;
+
 /// The wall-clock time when a world begins: 2023-11-14.
 const EPOCH: Duration = Duration::from_secs(1_700_000_000);
 /// How many tasks may run while no time passes. More than that is an endless loop.
@@ -44,12 +47,12 @@ thread_local! {
 #[derive(Debug)]
 pub struct World {
     start: Instant,
-    chance: Mutex<Chance>,
+    rng: Mutex<Rng>,
     hosts: Mutex<Hosts>,
     network: Mutex<Network>,
     disks: Mutex<BTreeMap<HostId, Arc<disk::Disk>>>,
     tasks: Tasks,
-    /// How often tasks may run in all.
+    /// The limit on the total number of task polls.
     most_polls: AtomicU64,
     pub(crate) held: Arc<AtomicU64>,
     pub(crate) shared: crate::memory::Shared,
@@ -74,11 +77,11 @@ impl World {
         // Removes the world from this thread, however the run ends.
         let _leave = Leave;
         runtime.block_on(tokio::task::unconstrained(async {
-            let mut chance = Chance(seed);
-            let tasks = Tasks::new(chance.next());
+            let mut rng = Rng(seed);
+            let tasks = Tasks::new(rng.next());
             let world = Arc::new(World {
                 start: Instant::now(),
-                chance: Mutex::new(chance),
+                rng: Mutex::new(rng),
                 hosts: Mutex::default(),
                 network: Mutex::new(Network::new(latency)),
                 disks: Mutex::default(),
@@ -163,7 +166,7 @@ impl World {
         Counts { polls: self.tasks.polls(), messages: self.network.lock().messages() }
     }
 
-    /// How often tasks have run. Another thread may ask this while one of them is stuck.
+    /// The number of task polls so far. Another thread may call this while a task is stuck.
     #[doc(hidden)]
     pub fn polls(&self) -> u64 {
         self.tasks.polls()
@@ -177,12 +180,12 @@ impl World {
 
     /// A random number below `n`.
     pub fn below(&self, n: u64) -> u64 {
-        self.chance.lock().below(n)
+        self.rng.lock().below(n)
     }
 
     pub(crate) fn random(&self) -> u128 {
-        let mut chance = self.chance.lock();
-        (u128::from(chance.next()) << 64) | u128::from(chance.next())
+        let mut rng = self.rng.lock();
+        (u128::from(rng.next()) << 64) | u128::from(rng.next())
     }
 
     pub(crate) fn true_wall(&self) -> Duration {
@@ -231,14 +234,14 @@ impl Drop for Leave {
     }
 }
 
-/// A random number generator (splitmix64): each seed gives a different sequence, the same each time.
+/// A pseudo-random number generator (splitmix64). The same seed always gives the same sequence.
 #[derive(Clone, Debug)]
-pub struct Chance(u64);
+pub struct Rng(u64);
 
-impl Chance {
+impl Rng {
     /// A generator with this seed.
-    pub fn new(seed: u64) -> Chance {
-        Chance(seed)
+    pub fn new(seed: u64) -> Rng {
+        Rng(seed)
     }
 
     /// The next number.
@@ -265,13 +268,13 @@ impl Chance {
         self.next() % n.max(1)
     }
 
-    /// [`Chance::below`] for indexes and lengths.
+    /// [`Rng::below`] for indexes and lengths.
     #[doc(hidden)]
     pub fn index(&mut self, len: usize) -> usize {
         self.below(len as u64) as usize
     }
 
-    /// How much of something is lost or kept: often nothing, and often all of it.
+    /// A random part of `whole`, for how much data is lost or kept. It is often 0, and often all of it.
     fn part(&mut self, whole: usize) -> usize {
         match self.below(4) {
             0 => 0,

@@ -37,7 +37,7 @@ pub(super) struct Tasks {
 struct Ready {
     seed: u64,
     queue: Mutex<BinaryHeap<Reverse<(u64, u64)>>>,
-    /// Wakes the runtime that runs all of them.
+    /// Wakes the tokio runtime that drives the world.
     runtime: Mutex<Option<Waker>>,
 }
 
@@ -45,7 +45,7 @@ impl Ready {
     fn pop(&self) -> Option<u64> {
         let mut queue = self.queue.lock();
         let first @ Reverse((_, id)) = queue.pop()?;
-        // A task that was resumed can be there twice.
+        // A task that was resumed can be in the queue twice.
         while queue.peek() == Some(&first) {
             queue.pop();
         }
@@ -175,7 +175,8 @@ impl Tasks {
     pub(super) fn resume(&self, task: Task) {
         let wakes = task.wakes.clone();
         self.put_back(task);
-        // If it was woken in the meantime, it was taken for a task that has ended.
+        // A wake-up during the pause found no task, and left this flag set. Clear it, or the next wake-up would be
+        // ignored.
         wakes.queued.store(false, Ordering::Relaxed);
         wakes.wake();
     }
@@ -265,7 +266,7 @@ impl<T> Joined<T> {
     pub(crate) fn abort(&self) {
         if let Some(task) = self.task.upgrade() {
             task.aborted.store(true, Ordering::Relaxed);
-            // It ends when its turn comes: the caller may hold a lock that it needs.
+            // Drop the task only when its turn comes: the caller may hold a lock that the task's destructors need.
             task.wake();
         }
     }

@@ -1,10 +1,13 @@
-//! Replaces segment files with those of a cleaned segment, safely at whatever point the process may crash.
+//! Replaces segment files with those of a cleaned segment, so that a crash at any point is safe.
 //!
-//! A new segment is written beside the old ones, with `.cleaned` at the end of its file names, and flushed to disk. It
-//! is ignored until its log file is renamed to `.log.swap`. From then on it counts, and the next start completes the
-//! replacement if necessary ([`finish`]). Old files are renamed to `.deleted` before they are removed.
-//! (`LocalLog.replaceSegments`, `LogLoader`; Kafka renames the indexes together with the log file, while here a start
-//! that finds the replacement incomplete rebuilds them.)
+//! 1. The new segment is written beside the old ones, with `.cleaned` at the end of its file names, and flushed. A
+//!    start ignores these files, so a crash up to here leaves the old segments.
+//! 2. Its log file is renamed to `.log.swap`. This rename is the commit point: after a crash from here on, the next
+//!    start completes the replacement ([`finish`]).
+//! 3. The old files are renamed to `.deleted`, and the new files get their final names.
+//!
+//! This follows Kafka's `LocalLog.replaceSegments` and `LogLoader`. Kafka renames the indexes together with the log
+//! file, while here a start that finds the replacement incomplete rebuilds them.
 
 use std::io::{self, BufWriter, Write};
 use std::path::{Path, PathBuf};
@@ -22,8 +25,8 @@ use crate::segment::{self, Segment};
 use crate::snapshot;
 use crate::walk::{self, Walk};
 
-/// Suffix of files that are ignored. The run's number comes before it, so that the cleaner of a deleted log does not
-/// collide with that of a new log of the same name.
+/// Suffix of the files of a segment that is being cleaned. The run's number comes before it, so that the cleaner of a
+/// deleted log does not collide with the cleaner of a new log of the same name.
 const CLEANED: &str = "cleaned";
 const SWAP: &str = "swap";
 const DELETED: &str = "deleted";
@@ -117,12 +120,13 @@ pub(crate) fn discard(dir: &Path, base: i64, run: u64) {
     }
 }
 
-/// Replaces the segments that begin at `bases` with the cleaned one, which begins at the first of them. After an error,
-/// only reopening the log can tell which files count.
+/// Replaces the segments that begin at `bases` with the cleaned segment, which begins at the first of them. After an
+/// error, only reopening the log can tell which files are valid.
 pub(crate) fn swap(dir: &Path, bases: &[i64], run: u64, removes_markers: bool) -> io::Result<(Segment, Leftovers)> {
     let Some(&base) = bases.first() else { return Err(io::ErrorKind::InvalidInput.into()) };
     if removes_markers {
-        // Without its marker, a transaction that is open in an earlier snapshot would never end.
+        // Delete earlier snapshots first. A transaction that is open in one of them would never end once its marker is
+        // gone.
         snapshot::invalidate(dir, ..=base)?;
     }
     let swap = name(dir, base, segment::SUFFIX, SWAP);
@@ -141,7 +145,8 @@ pub(crate) fn swap(dir: &Path, bases: &[i64], run: u64, removes_markers: bool) -
     let aborted = cleaned(dir, base, AbortedTransaction::SUFFIX, run);
     if fs::exists(&aborted)? {
         rename(&aborted, &name(dir, base, AbortedTransaction::SUFFIX, ""))?;
-        // A start would not notice that this index is missing.
+        // Flush the transaction index's new name before the log file's. A start would not notice that this index is
+        // missing.
         sync(dir)?;
     }
     rename(&swap, &name(dir, base, segment::SUFFIX, ""))?;
@@ -156,7 +161,7 @@ pub(crate) fn swap(dir: &Path, bases: &[i64], run: u64, removes_markers: bool) -
 pub struct Leftovers(pub(crate) Vec<PathBuf>);
 
 impl Leftovers {
-    /// Removes them, which may block on the disk. The next start removes those that cannot be removed.
+    /// Removes the files, which may block on the disk. The next start removes any that cannot be removed now.
     pub fn remove(self) {
         for path in self.0 {
             let _ = if fs::is_dir(&path) { fs::remove_dir_all(&path) } else { remove(&path) };
@@ -169,7 +174,8 @@ impl Leftovers {
     }
 }
 
-/// Renames a segment's files to `.deleted`, the one with the batches first: indexes without it are ignored.
+/// Renames a segment's files to `.deleted`. The `.log` file goes first, which is safe because a start ignores indexes
+/// without one.
 pub(crate) fn mark_deleted(dir: &Path, base: i64, leftovers: &mut Leftovers) -> io::Result<()> {
     let aborted = aborted::exists(dir, base)?.then_some(AbortedTransaction::SUFFIX);
     for suffix in [segment::SUFFIX, OffsetEntry::SUFFIX, TimeEntry::SUFFIX].into_iter().chain(aborted) {
@@ -194,14 +200,14 @@ pub(crate) fn finish(dir: &Path) -> io::Result<()> {
     for base in &swaps {
         let swap = name(dir, *base, segment::SUFFIX, SWAP);
         let end = end_of(&swap, *base)?;
-        // It replaces the segments between its first offset and its last.
+        // The swap file replaces the segments between its first offset and its last.
         for old in segment::list(dir, segment::SUFFIX)?.into_iter().filter(|old| (base + 1..end).contains(old)) {
             for suffix in [segment::SUFFIX, OffsetEntry::SUFFIX, TimeEntry::SUFFIX] {
                 remove(&name(dir, old, suffix, ""))?;
             }
             remove(&snapshot::path(dir, old))?;
         }
-        // Without these two, all of its indexes are rebuilt later.
+        // With these two indexes missing, recovery rebuilds all indexes of the segment.
         for suffix in [OffsetEntry::SUFFIX, TimeEntry::SUFFIX] {
             remove(&name(dir, *base, suffix, ""))?;
         }

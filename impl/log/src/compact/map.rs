@@ -4,7 +4,7 @@
 use std::collections::HashMap;
 use std::hash::{BuildHasher, RandomState};
 
-/// Bytes per entry, counted twice: while the table grows, there are two of them.
+/// Bytes per entry, counted twice because the old and the new table coexist while the map grows.
 const ENTRY: u64 = 48;
 
 /// Keys are identified by a 128-bit hash. It is seeded randomly for each process, so that nobody can construct a

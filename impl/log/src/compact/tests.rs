@@ -328,7 +328,7 @@ fn a_crash_at_any_step_loses_no_records_and_leaves_no_files() {
         let done = !fault::has_crashed();
         assert!(outcome.is_ok() || !done, "{points}");
         drop(log);
-        // The next start ends as early, or succeeds.
+        // The next start crashes too, or succeeds.
         fault::crash_after(Some(points % 9));
         let opened = Log::open_at(dir.path(), SMALL, Checkpoints { recovery_point: point, log_start: 0 });
         starts[usize::from(opened.is_ok())] += 1;

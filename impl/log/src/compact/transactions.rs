@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use bellwether_state::AbortedTransaction;
 use bellwether_wire::{Batch, BatchHeader, batch};
 
-/// The part that a batch plays in its transaction.
+/// The role of a batch in its transaction.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Role {
     /// Its records are committed, or belong to no transaction.
@@ -24,7 +24,7 @@ pub(super) struct Transactions {
     /// By producer id and the offset of the marker.
     aborted: BTreeMap<(i64, i64), AbortedTransaction>,
     /// The producers with a transactional batch since their last marker. Batches that this run removes count too,
-    /// because the log may never take the segment that is without them.
+    /// because the cleaned segment may never replace the old one.
     pub awaiting_marker: BTreeSet<i64>,
 }
 
@@ -41,8 +41,8 @@ impl Transactions {
             && self.aborted.range(later).next().is_some_and(|(_, a)| a.first_offset <= header.base_offset)
     }
 
-    /// Must see every batch from the start of the log, in order, across all groups of segments (KAFKA-8351) and to the
-    /// end of the last one (KAFKA-13727).
+    /// Classifies the next batch. It must be called for every batch from the start of the log, in order, across all
+    /// groups of segments (KAFKA-8351) and to the end of the last group (KAFKA-13727).
     pub fn observe(&mut self, batch: &Batch) -> Role {
         let header = &batch.header;
         if !header.is_control() {

@@ -32,8 +32,9 @@ impl Files {
         Ok(())
     }
 
-    /// Prepares the deletion of the first `gone` segments. If an open transaction began in them, only the snapshot after
-    /// them will know. It is written again, because it was never flushed and a power failure may have destroyed it.
+    /// Prepares the deletion of the first `gone` segments. If an open transaction began in them, the snapshot after
+    /// them becomes its only record. That snapshot is written again, because it was never flushed and a power failure
+    /// may have destroyed it.
     pub(super) fn save_open_transactions(&self, gone: usize) -> Result<(), LogError> {
         let Some((deleted @ [_, ..], [kept, ..])) = self.segments.split_at_checked(gone) else { return Ok(()) };
         if self.producers.first_open_offset().is_none_or(|open| open >= kept.base_offset) {

@@ -1,4 +1,4 @@
-//! A large read that looks only at the headers of its batches, and leaves the rest in the file.
+//! Prepares a large read for `sendfile`: reads only the batch headers, and leaves the rest in the file.
 
 use bellwether_env::fs::Region;
 use bellwether_wire::batch::{HEADER_LEN, parse_header};
@@ -13,7 +13,8 @@ const LEAST: u64 = 64 << 10;
 const HEADER_COST: u64 = 4 << 10;
 
 impl Files {
-    /// See [`crate::Log::read_lazily`]. Anything unusual is left to an ordinary read, errors too.
+    /// See [`crate::Log::read_lazily`]. Returns `None` for anything unusual, including errors, so that an ordinary read
+    /// handles it.
     pub fn read_lazily(&self, from: i64, below: i64, max_bytes: usize) -> Option<(Slice, Region)> {
         let segment = self.segments.get(self.segment_of(from).checked_sub(1)?)?;
         let file = Some(segment.file()).filter(|file| Region::is_possible(file) && segment.size >= LEAST)?;
@@ -27,7 +28,7 @@ impl Files {
             let header = parse_header(&bytes).ok()?;
             let after = at + header.size() as u64;
             cost += HEADER_COST;
-            // Consumers do not get every empty batch.
+            // Consumers must not get every empty batch, so those need an ordinary read.
             if header.size() == HEADER_LEN || after > segment.size || cost > at - start + LEAST {
                 return None;
             }

@@ -8,8 +8,8 @@ use super::{Extent, Log, Storage};
 const PRODUCERS: usize = 16;
 
 impl Log {
-    /// An invariant that does not hold, if there is one. It looks only at the newest segments. `producers` is what the
-    /// replica knows of them.
+    /// A violated invariant, if there is one. Only the newest segments are checked. `producers` is the replica's own
+    /// producer state.
     #[doc(hidden)]
     pub fn broken_invariant(&self, producers: Option<&ProducerStates>) -> Option<&'static str> {
         let (newest, own, stored): (Vec<Extent>, _, _) = match &self.storage {

@@ -3,7 +3,7 @@
 use std::io;
 use std::time::Duration;
 
-use bellwether_env::chance;
+use bellwether_env::random;
 use bellwether_wire::messages::{SaslAuthenticateRequest, SaslHandshakeRequest};
 use bellwether_wire::{RequestKind, ResponseKind, StrBytes, decode_response, encode_request, frame_len};
 use bytes::Bytes;
@@ -48,7 +48,7 @@ impl Login {
 
     /// A login as a user who does not exist, so that no real account counts a failed attempt.
     pub(super) fn spoiled(&self) -> Login {
-        let random = || format!("bellwether-{}", chance::uuid().simple());
+        let random = || format!("bellwether-{}", random::uuid().simple());
         let credential = match self.credential {
             Credential::Password { .. } => {
                 Credential::Password { name: random(), password: Secret::new(random()), by_token: false }
@@ -58,7 +58,7 @@ impl Login {
         Login { mechanism: self.mechanism, credential }
     }
 
-    /// Logs in. Returns how long the session lasts, if it ends.
+    /// Logs in. Returns the lifetime of the session, or `None` if it is unlimited.
     pub(super) async fn run(&self, halves: &mut (Reader, Writer), client_id: &str) -> io::Result<Option<Duration>> {
         let mut link = Link { halves, client_id, lifetime_ms: 0 };
         link.handshake(self.mechanism).await?;

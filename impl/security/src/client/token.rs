@@ -1,4 +1,4 @@
-//! Where a client gets its bearer token: it makes an unsigned one, reads a file, or asks a provider (KIP-768).
+//! Where a client gets its bearer token: it creates an unsigned token, reads a file, or asks a provider (KIP-768).
 
 use std::time::Duration;
 
@@ -98,7 +98,7 @@ impl TokenSource {
     }
 }
 
-/// A value of a form.
+/// Percent-encodes the value of a form field.
 fn escaped(text: &str) -> String {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
     text.bytes()

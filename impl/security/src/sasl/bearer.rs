@@ -12,7 +12,7 @@ const KEYS: &str = "sasl.oauthbearer.jwks.endpoint.url";
 const AUDIENCE: &str = "sasl.oauthbearer.expected.audience";
 const ISSUER: &str = "sasl.oauthbearer.expected.issuer";
 
-/// What a listener demands of a token.
+/// What a listener requires of a token.
 pub(super) struct Validator {
     /// `None` accepts only tokens without a signature, as Kafka does by default.
     keys: Option<KeySet>,
@@ -92,7 +92,7 @@ impl Validator {
         Reply::Challenge(refusal.into_bytes())
     }
 
-    /// The claims of a token whose signature is as demanded.
+    /// Checks a token's signature as configured, and returns its claims.
     async fn claims(&self, token: &str) -> Result<Value, &'static str> {
         let malformed = "it is no JSON Web Token";
         let (signed, signature) = token.rsplit_once('.').unwrap_or_default();

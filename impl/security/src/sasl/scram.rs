@@ -4,15 +4,15 @@ use std::num::NonZeroU32;
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
-use bellwether_env::chance;
+use bellwether_env::random;
 use ring::{digest, hmac, pbkdf2};
 
 use super::{Directory, Exchange, OTHER_ID, Reply, User};
 use crate::Secret;
 
-/// The fewest iterations that Kafka allows, and those of the credentials that we make.
+/// The minimum number of iterations that Kafka allows. The credentials that we create use it too.
 const ITERATIONS: u32 = 4096;
-/// A server must not keep a client busy for longer.
+/// The maximum that a client accepts, so that a server cannot keep it busy.
 const MAX_ITERATIONS: u32 = 1 << 20;
 
 /// A hash function. The number is its mechanism's code in Kafka's requests.
@@ -25,7 +25,7 @@ pub enum Hash {
 }
 
 impl Hash {
-    /// The one with this code.
+    /// The hash function with this code.
     pub fn of(code: i8) -> Option<Hash> {
         [Hash::Sha256, Hash::Sha512].into_iter().find(|hash| *hash as i8 == code)
     }
@@ -69,7 +69,8 @@ impl Credential {
         Credential::of_salted(hash, &hash.salted(password.expose(), &salt, ITERATIONS), salt, ITERATIONS)
     }
 
-    /// The credential for the options of `kafka-storage.sh format --add-scram`, where the first two are in base64.
+    /// The credential for the options of `kafka-storage.sh format --add-scram`. The salt and the salted password are in
+    /// base64.
     pub fn of_options(
         hash: Hash,
         iterations: u32,
@@ -97,7 +98,7 @@ impl Credential {
 }
 
 fn nonce() -> String {
-    chance::uuid().simple().to_string()
+    random::uuid().simple().to_string()
 }
 
 fn xor(one: &[u8], other: &[u8]) -> Vec<u8> {
@@ -148,12 +149,12 @@ impl Challenge {
         Some(Reply::Challenge(answer.into_bytes()))
     }
 
-    /// Answers the client's last message. `None` unless it proves that it knows the password.
+    /// Responds to the client's last message. `None` unless the client proves that it knows the password.
     pub(super) fn finish(self, message: &str) -> Option<Reply> {
         let Challenge { hash, user, credential, nonce, transcript } = self;
         let (signed, proof) = message.rsplit_once(",p=")?;
         let repeated = signed.strip_prefix("c=")?.split(',').nth(1)?.strip_prefix("r=")?;
-        // Without this, a recorded login could be played again (CVE-2024-56128).
+        // Without this check, a recorded login could be replayed (CVE-2024-56128).
         if repeated != nonce {
             return None;
         }

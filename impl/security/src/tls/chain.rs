@@ -1,5 +1,6 @@
-//! Checks the chain of a certificate that webpki will not look at, and that OpenSSL's usual commands make: one of version
-//! 1, or one that is marked as an authority. This follows RFC 5280, but refuses name constraints instead of applying them.
+//! Checks the chains of certificates that webpki rejects outright, but that OpenSSL's usual commands create: version 1
+//! certificates, and leaf certificates that are marked as an authority. The check follows RFC 5280, but refuses name
+//! constraints instead of applying them.
 
 use rustls::CertificateError;
 use webpki::KeyUsage;

@@ -4,7 +4,7 @@ use regex_automata::meta::Regex;
 use regex_automata::util::captures::Captures;
 use regex_automata::util::syntax;
 
-/// Rules in order. The first that fits decides.
+/// The rules in order. The first rule that matches decides.
 pub struct MappingRules(Vec<Rule>);
 
 enum Rule {
@@ -48,7 +48,7 @@ impl MappingRules {
         }
     }
 
-    /// The name for a subject, unless no rule fits.
+    /// The user name for a subject, or `None` if no rule matches.
     pub fn apply(&self, subject: &str) -> Option<String> {
         self.0.iter().find_map(|rule| match rule {
             Rule::Default => Some(subject.to_owned()),

@@ -1,4 +1,4 @@
-//! Says in words why a client's certificate was refused.
+//! Explains why a client's certificate was refused.
 
 use rustls::CertificateError;
 use rustls::pki_types::CertificateDer;

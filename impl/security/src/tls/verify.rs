@@ -1,5 +1,5 @@
-//! Verifies a peer's certificate. webpki does that, except for what Java accepts and it does not: a certificate that
-//! is itself in the trust store, a host name in the common name, and the certificates of [`chain`].
+//! Verifies a peer's certificate. webpki does most of the work. This module adds what Java accepts and webpki does not:
+//! a certificate that is itself in the trust store, a host name in the common name, and the certificates of [`chain`].
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use super::refusal::{Refusal, has_unsupported_key};
 /// A larger list of issuers does not fit into the message that asks for a certificate.
 const MAX_HINTS: usize = 64;
 
-/// What a verifier demands.
+/// What a verifier checks.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Checks {
     pub(super) chain: bool,
@@ -100,7 +100,7 @@ impl Verifier {
             .flat_map(|all| &all.value.general_names)
             .any(|name| matches!(name, GeneralName::DNSName(_)));
         let fits = match host {
-            // Name constraints do not reach the common name.
+            // Name constraints are not applied to the common name, so accept it only if no authority has any.
             ServerName::DnsName(host)
                 if !has_names && self.anchors.iter().all(|one| one.name_constraints.is_none()) =>
             {
@@ -198,7 +198,7 @@ impl ClientCertVerifier for Verifier {
         issuers: &[CertificateDer<'_>],
         now: UnixTime,
     ) -> Result<ClientCertVerified, Error> {
-        // Whatever is wrong with it, Java sends the alert certificate_unknown, and clients show that word.
+        // Java sends the alert certificate_unknown for every problem with a certificate, and clients show that name.
         let unknown = |why| CertificateError::Other(OtherError(Arc::new(Refusal::new(own, issuers, &why))));
         self.check_chain(own, issuers, now, Purpose::Client).map_err(unknown)?;
         // The handshake would fail in its next step, with a bad signature.

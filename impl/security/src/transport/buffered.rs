@@ -14,7 +14,7 @@ const MOST: usize = 128 << 10;
 pub(crate) struct Buffered<R> {
     from: R,
     unread: BytesMut,
-    /// The size of the next read. It falls slowly, because the end of each large request is a short read.
+    /// The size of the next read. It shrinks slowly, because each large request ends with a short read.
     size: usize,
 }
 

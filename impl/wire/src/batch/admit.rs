@@ -1,8 +1,8 @@
 //! Checks a producer's batch before the leader appends it, like Kafka's `LogValidator`, and copies it only if something
 //! must change.
 //!
-//! Every record is checked, because the header is only the sender's claim, but none is copied or kept. Only if the
-//! topic requires another codec are they all in memory at once.
+//! Every record is checked, because the header is only the sender's claim, but no record is copied or kept. All records
+//! are in memory at once only if the topic requires another codec.
 
 mod rebuild;
 
@@ -106,7 +106,7 @@ pub fn sent(records: Option<Bytes>, max_bytes: usize) -> Result<Batch, NotAdmitt
     if bytes.first_chunk() != Some(&0i64.to_be_bytes()) {
         return refuse(ResponseError::InvalidRecord, "the base offset of a producer's batch must be 0");
     }
-    // Before the CRC, which is not worth computing for a batch that is too large.
+    // Check the size first, to avoid computing the CRC of a batch that is too large.
     check_size(bytes.len(), max_bytes)?;
     let header = super::fields(bytes.first_chunk().ok_or(BatchError::Length)?);
     if bytes.get(CRC_START..).is_none_or(|covered| super::crc(covered) != header.crc) {
@@ -146,7 +146,7 @@ pub fn admit(batch: Batch, topic: &Admission, now: i64) -> Result<Batch, NotAdmi
     let target = topic.codec.unwrap_or(source);
     let payload = batch.bytes.get(HEADER_LEN..).ok_or(BatchError::Length)?;
     if source == Codec::Lz4 && has_linked_blocks(payload) {
-        // No Java client could read them (KIP-57).
+        // Kafka's Java clients cannot read linked blocks (KIP-57).
         return refuse(ResponseError::UnknownServerError, "LZ4 frames with linked blocks are not supported");
     }
     if target == source {
@@ -168,7 +168,8 @@ pub fn admit(batch: Batch, topic: &Admission, now: i64) -> Result<Batch, NotAdmi
     Ok(rebuilt)
 }
 
-/// Kafka lets the difference overflow, so the largest timestamps are accepted where any time is allowed.
+/// Kafka lets the difference overflow, so we do too: a topic that allows any time also accepts the most extreme
+/// timestamps.
 fn is_out_of_range(topic: &Admission, timestamp: i64, now: i64) -> bool {
     let age = now.wrapping_sub(timestamp);
     age > topic.before_max_ms || age.wrapping_neg() > topic.after_max_ms
@@ -177,7 +178,7 @@ fn is_out_of_range(topic: &Admission, timestamp: i64, now: i64) -> bool {
 /// How many invalid records are listed for a rejected batch: a response must not be many times as large as the request.
 const MAX_LISTED_RECORDS: usize = 100;
 
-/// What a walk over the records of a batch has found.
+/// The result of scanning the records of a batch.
 struct Walked {
     /// The largest timestamp.
     latest: i64,

@@ -36,7 +36,7 @@ pub enum Control<'a> {
         leader: i32,
         /// All voters.
         voters: &'a [i32],
-        /// Those that elected it.
+        /// The voters that elected the leader.
         granting: &'a [i32],
     },
     /// The first record of a snapshot, with the timestamp of the last record that it holds.
@@ -98,7 +98,7 @@ fn put_voter(out: &mut Vec<u8>, voter: &VoterRecord) {
         }
         out.put_u16(*port);
     });
-    // It supports `kraft.version` 0 to 1.
+    // The voter supports `kraft.version` 0 to 1.
     out.put_slice(&[0, 0, 0, 1, 0]);
 }
 

@@ -27,7 +27,7 @@ pub struct Opened<'a> {
 /// What is left of a batch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Filtered {
-    /// All of it: nothing needs to be rewritten.
+    /// All records stay, so the batch need not be rewritten.
     Whole,
     /// These records, in a batch of the same offsets, sequence numbers and codec.
     Rewritten(Batch),

@@ -1,4 +1,5 @@
-//! Reads records one by one, compressed or not, without keeping any: a decompression bomb costs time, not memory.
+//! Scans records one by one, compressed or not, without keeping any. So a decompression bomb costs time, but not
+//! memory.
 
 use super::BatchError;
 use super::records::RecordView;
@@ -52,8 +53,8 @@ impl<'a> RecordScanner<'a> {
     }
 }
 
-/// The error for uncompressed records that begin with a malformed one. Kafka does not expect a length of more than five
-/// bytes, and fails there as it does for an unreadable codec.
+/// The error for uncompressed records whose first record is malformed. If its length has more than five bytes, Kafka
+/// fails as it does for an unreadable codec.
 fn malformed(records: &[u8]) -> BatchError {
     match records.first_chunk::<5>() {
         Some(length) if length.iter().all(|byte| *byte >= 0x80) => BatchError::Codec(Codec::None.id()),
@@ -100,7 +101,7 @@ fn number<T>(from: &mut Decompressor<'_>, take: fn(&mut &[u8]) -> Option<T>) -> 
     take(&mut &bytes[..]).ok_or(BatchError::Record)
 }
 
-/// Skips bytes with a length prefix. False if they are null, which any negative length means.
+/// Skips bytes with a length prefix. Returns false if they are null. Any negative length means null.
 fn skip_bytes(from: &mut Decompressor<'_>) -> Result<bool, BatchError> {
     match usize::try_from(number(from, take_i32)?) {
         Ok(size) => skip(from, size).map(|()| true),

@@ -10,7 +10,7 @@ pub fn in_pieces(pieces: Vec<Bytes>) -> Vec<(BatchHeader, Vec<Bytes>)> {
     std::iter::from_fn(|| next(&mut rest)).collect()
 }
 
-/// Takes a batch from the end of the list, where the first piece is.
+/// Takes the next batch off `rest`, which has the pieces in reverse order.
 fn next(rest: &mut Vec<Bytes>) -> Option<(BatchHeader, Vec<Bytes>)> {
     let mut head = [0; HEADER_LEN];
     let mut filled = 0;

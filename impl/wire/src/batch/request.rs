@@ -1,7 +1,7 @@
 //! Checks that a produce request has one batch for each partition, before any partition is involved.
 //!
-//! Kafka reads the batches of a request lazily, and its responses show how far it got: some errors affect one
-//! partition, others fail the whole request.
+//! Kafka parses the batches of a request lazily, so some errors affect one partition and others fail the whole request.
+//! This module reproduces which are which.
 
 use bytes::Bytes;
 

@@ -57,7 +57,7 @@ fn a_batch_with_a_wrong_number_of_records_is_refused() {
 
 #[test]
 fn a_batch_without_records_is_stored_but_not_produced() {
-    // Compaction leaves this of a batch whose sequence must not be forgotten: offsets, and no record.
+    // Compaction leaves such a batch to preserve a producer's sequence number: it has offsets, but no record.
     let mut header = BatchHeader { batch_length: 49, last_offset_delta: -1, ..Default::default() };
     let mut bytes = build(&[], 7, 0, 0).to_vec();
     assert_eq!(parse_header(&bytes), Err(BatchError::Count));
@@ -171,7 +171,7 @@ proptest! {
         let _ = split(&bytes, false);
         let _ = split_fetched(&bytes);
         if let Ok(header) = parse_header(&bytes) {
-            // The CRC is not the only line of defence: an attacker computes it.
+            // A valid CRC does not make a batch safe: an attacker can compute it.
             let _ = records(&Batch { header, bytes });
         }
     }

@@ -24,7 +24,7 @@ macro_rules! numbers {
 
 numbers!(i8, i16, u16, i32, i64, u128);
 
-/// Types that are written as another one.
+/// Types that are encoded as another type.
 macro_rules! converted {
     ($($ours:ty: $plain:ty = $to:expr, $from:expr;)*) => {$(
         impl Value for $ours {

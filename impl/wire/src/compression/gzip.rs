@@ -44,7 +44,8 @@ impl<'a> Members<'a> {
     pub(super) fn next(&mut self, limit: usize, out: &mut Vec<u8>) -> Result<bool, BatchError> {
         while self.state != State::Over {
             if self.state == State::BeforeTrailer {
-                // Not in the same step as the last bytes: if these are invalid, their error comes first.
+                // Check the trailer in a later call than the last bytes, so that an error in those bytes is reported
+                // first.
                 self.end_member()?;
                 continue;
             }

@@ -11,7 +11,7 @@ const BAD: BatchError = BatchError::Codec(4);
 pub(super) struct Frames<'a> {
     rest: &'a [u8],
     decoder: Decoder<'static>,
-    /// Whether a frame was complete. If so, an incomplete next one is ignored.
+    /// Whether a frame has been completed. If so, an incomplete frame after it is ignored.
     complete: bool,
 }
 

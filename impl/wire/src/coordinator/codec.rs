@@ -23,7 +23,7 @@ impl GroupRecord {
         })
     }
 
-    /// Encodes the value in this version, or in the newest one if that is older.
+    /// Encodes the value in this version, but at most in the newest version that exists.
     pub(super) fn encode_in(&self, version: i16) -> Result<(Bytes, Option<Bytes>)> {
         let (mut key, mut value) = (Writer::new(0), Writer::new(version));
         records::write(self, &mut key, &mut value);

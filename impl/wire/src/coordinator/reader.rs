@@ -113,7 +113,7 @@ impl<'a> Reader<'a> {
         Ok(self.bytes.slice_ref(slice))
     }
 
-    /// Nullable bytes in a version that is not flexible. Null is the same as none.
+    /// Nullable bytes in a version that is not flexible. Null is read as empty.
     pub(crate) fn nullable_bytes(&mut self) -> Result<Bytes> {
         match self.rest.starts_with(&[0xff; 4]) {
             true => self.i32().map(|_| Bytes::new()),
@@ -138,17 +138,17 @@ impl<'a> Reader<'a> {
         self.nullable()?.ok_or(GroupRecordError::Malformed("null"))
     }
 
-    /// Ends a struct without tagged fields that we know.
+    /// Ends a struct that has no known tagged fields.
     pub(crate) fn end(&mut self) -> Result<()> {
         self.find(None).map(|_| ())
     }
 
-    /// Ends a struct with one tagged field that we know. `None` if it is left out.
+    /// Ends a struct that has one known tagged field. `None` if the field is left out.
     pub(crate) fn tagged<T>(&mut self, tag: usize, read: impl Fn(&mut Reader<'a>) -> Result<T>) -> Result<Option<T>> {
         self.find(Some(tag))?.map(|mut field| read(&mut field)).transpose()
     }
 
-    /// The same for a nullable struct, which begins with 0 for null.
+    /// Like [`Reader::tagged`] for a nullable struct, which begins with 0 for null.
     pub(crate) fn tagged_struct<T>(
         &mut self,
         tag: usize,

@@ -32,7 +32,7 @@ impl Writer {
         Writer { flexible: true, ..Writer::new(0) }
     }
 
-    /// Begins with the version: the one that was asked for, but none that is newer than Kafka's definition.
+    /// Writes the version: the requested one, but at most the newest in Kafka's definition.
     pub(crate) fn begin(&mut self, newest: i16, first_flexible: i16) {
         self.version = self.version.min(newest);
         self.flexible = self.version >= first_flexible;
@@ -100,7 +100,7 @@ impl Writer {
         }
     }
 
-    /// The same for an array that may be null.
+    /// Writes the count of an array that may be null.
     pub(crate) fn nullable_count(&mut self, count: Option<usize>) {
         match count {
             Some(count) => self.count(count),
@@ -181,7 +181,7 @@ impl Writer {
         self.field(tag, write);
     }
 
-    /// The same for a nullable struct that is not null.
+    /// Like [`Writer::tagged`] for a nullable struct that is not null.
     pub(crate) fn tagged_struct(&mut self, tag: u32, write: impl FnOnce(&mut Writer)) {
         self.tagged(tag, |w| {
             put_u32(&mut w.out, 1);

@@ -11,7 +11,7 @@ use super::{Exchange, Part, RequestTree, ResponseTree, Role, Struct, Value, vers
 use crate::schema::{Field, Kind, Schema};
 
 impl Exchange {
-    /// That of a request with this header, unless the API is unknown.
+    /// The exchange of a request with this header. `None` if the API is unknown.
     #[doc(hidden)]
     pub fn new(api: ApiKey, version: i16, correlation_id: i32) -> Option<Exchange> {
         Some(Exchange { api, version, correlation_id, response: crate::schema::of_response(api)? })
@@ -104,7 +104,7 @@ impl ResponseTree {
         fail_within(self.exchange, &mut self.body, failures.iter().collect());
     }
 
-    /// Gives each error without a message the one that `message` has for its code.
+    /// Adds the text from `message` to each error that has no message yet.
     #[doc(hidden)]
     pub fn explain(&mut self, message: fn(i16) -> Option<&'static str>) {
         fn within(fields: &mut Struct, message: fn(i16) -> Option<&'static str>) {
@@ -153,7 +153,8 @@ fn is_error(field: &Field) -> bool {
     matches!(field.name, "error_code" | "partition_error_code" | "acknowledge_error_code")
 }
 
-/// Passes each failure down to the result that it names. Returns one that names nothing below this struct, if any.
+/// Passes each failure down to the result that it names. Returns a failure that names nothing below this struct, if
+/// any.
 fn fail_within<'a>(exchange: Exchange, fields: &mut Struct, failures: Vec<&'a (Part, i16)>) -> Option<&'a (Part, i16)> {
     let below = fields.0.iter_mut().find_map(|slot| Some((exchange.results(slot.field)?, &mut slot.value)));
     let Some(((schema, roles), Value::Array(results))) = below else { return failures.first().copied() };
@@ -194,7 +195,8 @@ fn fail_within<'a>(exchange: Exchange, fields: &mut Struct, failures: Vec<&'a (P
     own
 }
 
-/// What tells a part's result from the others in its list. A topic's name is enough where the list has names.
+/// The names that distinguish a part's result from the others in its list. A topic's name is enough if the list has
+/// names.
 fn identity(part: &Part, roles: &[Role]) -> Option<Vec<Name>> {
     let by_name = roles.contains(&Role::Topic) && part.text(Role::Topic).is_some_and(|name| !name.is_empty());
     // An id of zeros names nothing, unless the list has only ids.

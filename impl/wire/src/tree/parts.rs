@@ -113,7 +113,7 @@ impl Part {
 }
 
 impl RequestTree {
-    /// Its parts in order. A request that lists nothing is one part.
+    /// The request's parts in order. A request that lists nothing is one part.
     pub fn parts(&self) -> Vec<Part> {
         parts(self.exchange, &self.body)
     }

@@ -1,4 +1,4 @@
-//! Writes a tree in pieces, of which record batches keep their own.
+//! Writes a tree as a list of pieces. Record batches are separate pieces, so they are not copied.
 
 use bytes::{BufMut, Bytes};
 

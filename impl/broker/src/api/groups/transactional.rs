@@ -19,7 +19,7 @@ use crate::net::RequestContext;
 /// From this version on, topics are named by their ids (KIP-1319).
 const BY_ID: i16 = 6;
 
-/// TxnOffsetCommit. The group checks its member only after the transaction coordinator has answered, in the step that
+/// TxnOffsetCommit. The group checks its member only after the transaction coordinator has responded, in the step that
 /// appends the offsets (KAFKA-15784). `None` if the broker stops.
 pub(in crate::api) async fn commit_in_transaction(
     api: &Api,

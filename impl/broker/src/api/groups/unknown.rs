@@ -2,7 +2,7 @@
 //! only the others to the coordinator (`KafkaApis.handleOffsetCommitRequest`, `handleOffsetDeleteRequest`).
 
 use bellwether_core::MetadataImage;
-use bellwether_env::chance::HashMap;
+use bellwether_env::random::HashMap;
 use bellwether_trace::TopicId;
 use bellwether_wire::messages::offset_commit_response::{OffsetCommitResponsePartition, OffsetCommitResponseTopic};
 use bellwether_wire::messages::offset_delete_response::{OffsetDeleteResponsePartition, OffsetDeleteResponseTopic};
@@ -15,8 +15,8 @@ fn is_known(image: &MetadataImage, topic: &TopicName, partition: i32) -> bool {
     image.topic_named(topic).is_some_and(|topic| topic.partitions.contains_key(&partition))
 }
 
-/// Removes unknown partitions, and topics without any others, from the request. Returns the response for them.
-/// If the request gives its topics `by_id`, they get their names.
+/// Removes the unknown partitions from the request, and topics that have none left. Returns the response for what it
+/// removed. If the request gives its topics `by_id`, they get their names.
 pub(super) fn of_commit(image: &MetadataImage, by_id: bool, request: &mut OffsetCommitRequest) -> OffsetCommitResponse {
     let mut response = OffsetCommitResponse::default();
     for asked in &mut request.topics {

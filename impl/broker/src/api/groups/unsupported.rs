@@ -1,4 +1,5 @@
-//! The consumer protocol (KIP-848) where it is off: by `group.version` 0, or by group.coordinator.rebalance.protocols.
+//! Responses for the consumer protocol (KIP-848) when it is disabled, by `group.version` 0 or by
+//! group.coordinator.rebalance.protocols.
 
 use bellwether_wire::ResponseError;
 use bellwether_wire::messages::consumer_group_describe_response::DescribedGroup;

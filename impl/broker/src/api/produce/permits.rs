@@ -65,7 +65,8 @@ pub(super) async fn permits(
     Ok(permits)
 }
 
-/// Producers do not expect a coordinator's errors here. NOT_ENOUGH_REPLICAS makes all of them try again.
+/// Translates a coordinator's errors, which producers do not expect here. NOT_ENOUGH_REPLICAS makes every producer
+/// retry.
 fn refused(dialect: Dialect, error: ResponseError) -> Refused {
     use ResponseError::*;
     let (error, message) = match error {

@@ -28,11 +28,11 @@ pub(super) type Batch<'a> = (i64, i64, &'a [i8]);
 /// The acknowledgements of a request, which have been applied.
 pub(super) struct Acknowledged(Vec<(TopicPartition, Applied)>);
 
-/// The leader's answer, or the error for which it was not asked.
+/// The leader's reply, or the error that kept the acknowledgements from reaching it.
 type Applied = Result<Reply<Result<(), ResponseError>>, ResponseError>;
 
 impl Acknowledged {
-    /// Of a partition that is named twice, the last entry counts.
+    /// Applies a request's acknowledgements. If a partition is named twice, the last entry counts.
     pub(super) fn apply<'a>(
         api: &Api,
         context: &RequestContext,
@@ -103,7 +103,7 @@ fn ranges(batches: &[Batch<'_>], renews: bool) -> Option<Vec<(Range<i64>, Acknow
     Some(ranges)
 }
 
-/// The group and the member of a request to a partition's leader, if they may ask.
+/// The group and the member of a request to a partition's leader, if they are valid and authorized.
 pub(super) fn sender<'a>(
     api: &Api,
     context: &RequestContext,

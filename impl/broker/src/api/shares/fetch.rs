@@ -37,7 +37,7 @@ pub(super) fn fetch(api: &Arc<Api>, mut context: RequestContext, request: &Share
     let acknowledges = entries().any(|(_, asked)| !asked.acknowledgement_batches.is_empty());
     let (queue, member) = match admit(api, &context, request, acknowledges) {
         Ok(admitted) => admitted,
-        // The member would ask again at once.
+        // Delay the error, or the member would retry at once.
         Err(error @ ResponseError::ShareSessionLimitReached) => {
             return Answer::later(async move {
                 time::sleep_until(deadline).await;
@@ -77,7 +77,7 @@ pub(super) fn fetch(api: &Arc<Api>, mut context: RequestContext, request: &Share
             return context.encode(refusal(ResponseError::ShareSessionNotFound));
         };
         if let Some((quota, charge)) = quota.zip(charge.as_ref()) {
-            // The records are locked, so the member gets them, and waits afterwards.
+            // The records are already locked, so send them, and throttle the member afterwards.
             context.throttle(api.charge(&quota, charge.bytes() as f64));
         }
         let (response, records) = respond(&api, &context, response, found, outcomes);
@@ -114,9 +114,10 @@ fn wanted(api: &Api, request: &ShareFetchRequest, burst: i32) -> Wanted {
     Wanted { limit, min_bytes: usize::try_from(request.min_bytes).unwrap_or(0).min(max_bytes), max_bytes }
 }
 
-/// Tries until there is something to tell, or the time is over. Returns that, and the memory for its records.
+/// Retries until there is something to return or the deadline has passed. Returns the result, and the memory charge for
+/// its records.
 async fn wait(api: &Api, mut fetch: ShareFetch, wanted: Wanted, deadline: Instant) -> (Option<Found>, Option<Charge>) {
-    let mut bell = None;
+    let mut notifier = None;
     loop {
         let is_last = fetch.partitions() == 0 || time::now() >= deadline;
         let mut held = api.answers.grant(wanted.max_bytes);
@@ -128,9 +129,9 @@ async fn wait(api: &Api, mut fetch: ShareFetch, wanted: Wanted, deadline: Instan
             return (found, Some(held));
         }
         drop(held);
-        // A fetch that finds records at once needs no bell.
-        if let Some(bell) = bell.replace(fetch.bell()) {
-            let _ = time::timeout_at(deadline, bell.heard()).await;
+        // Create the notifier only now: a fetch that finds records at once needs none.
+        if let Some(notifier) = notifier.replace(fetch.notifier()) {
+            let _ = time::timeout_at(deadline, notifier.notified()).await;
         }
     }
 }

@@ -17,7 +17,7 @@ use crate::api::groups::{GROUP_OPERATIONS, caller_of};
 use crate::host::Reply;
 use crate::net::RequestContext;
 
-/// Sends the request to the coordinator before it returns.
+/// ShareGroupHeartbeat. The request reaches the coordinator before this function returns.
 pub(super) fn heartbeat(
     api: &Api,
     context: &RequestContext,
@@ -49,7 +49,7 @@ pub(super) fn describe(api: &Api, request: &ShareGroupDescribeRequest) -> ShareG
     ShareGroupDescribeResponse::default().with_groups(request.group_ids.iter().map(describe).collect())
 }
 
-/// Deletes a group of any kind. A share group goes only after its states.
+/// Deletes a group of any kind. A share group is deleted only after its states are.
 pub(in crate::api) fn delete_group(api: &Api, context: &RequestContext, id: &GroupId) -> Reply<GroupResponse> {
     let caller = caller_of(context);
     if !api.shares.has_group(id) {

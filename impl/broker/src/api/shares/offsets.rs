@@ -79,7 +79,7 @@ async fn describe_group(
     let known = named.iter().zip(&topics).filter_map(|((_, partitions), id)| Some((id.ok()?, partitions)));
     let known = BTreeSet::from_iter(known.flat_map(|(id, all)| all.iter().map(move |index| partition(id, *index))));
     let mut states = BTreeMap::new();
-    // Like Kafka, it shows a partition whose coordinator fails as one without a start offset.
+    // Like Kafka, show a partition whose coordinator fails as having no start offset.
     let summaries = api.shares.summaries(&asked.group_id, known.into_iter()).await;
     states.extend(summaries.into_iter().filter_map(|(tp, summary)| Some((tp, summary.ok()??))));
     let counted = states.iter().filter(|(_, state)| state.start.is_some() && state.finished >= 0);

@@ -1,6 +1,7 @@
-//! Reports the records that a share group has given up on in its dead-letter topic (KIP-1191).
+//! Writes the records that a share group has given up on to its dead-letter topic (KIP-1191).
 //!
-//! A record is archived first, and reported as well as possible afterwards. deviation[broker.share-dead-letters]
+//! A record is archived first, and written to the topic afterwards on a best-effort basis.
+//! deviation[broker.share-dead-letters]
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -23,15 +24,16 @@ use crate::replica::Shared;
 const ENABLE: &str = "errors.deadletterqueue.group.enable";
 /// The version of Produce.
 const VERSION: i16 = 11;
-/// How often a batch is sent, and the pause after the first failure, which then doubles.
+/// How often a batch is sent at most, and the pause after the first failure, which doubles each time.
 const ATTEMPTS: u32 = 6;
 const PAUSE: Duration = Duration::from_millis(100);
 /// A batch ends before it exceeds this many bytes, or the topic's max.message.bytes.
 const BATCH_BYTES: usize = 512 << 10;
-/// The most that a letter takes without its copy and the names of the topic and the group, and with a batch's header.
+/// An upper bound on the size of a dead letter and a batch header, without the copied record and the names of the topic
+/// and the group.
 const HEADER_BYTES: usize = 384;
 
-/// Records to report.
+/// Archived records to report in the dead-letter topic.
 pub(super) struct Dead {
     pub(super) group: String,
     pub(super) tp: TopicPartition,
@@ -39,11 +41,11 @@ pub(super) struct Dead {
     pub(super) is_rejected: bool,
     /// The dead-letter topic.
     pub(super) to: String,
-    /// Whether the letters have the records' keys and values.
+    /// Whether the dead letters include the records' keys and values.
     pub(super) copies: bool,
 }
 
-/// An offset, and the key and value for its letter.
+/// A record's offset, and the key and value for its dead letter.
 type Letter = (i64, Option<Bytes>, Option<Bytes>);
 
 impl Shares {
@@ -65,7 +67,7 @@ impl Shares {
             let first = next;
             next = letters.last().map_or(dead.records.offsets.end, |(offset, ..)| offset + 1);
             let mut bytes = batch_of(dead, &source, letters);
-            // Only a batch of one letter can be too large.
+            // Only a batch with a single dead letter can be too large.
             if bytes.len() > max_bytes {
                 let (group, tp) = (&dead.group, dead.tp);
                 tracing::warn!(?group, %tp, offset = first, "a dead letter has no copy: {:?} takes only {max_bytes} bytes", dead.to);
@@ -105,7 +107,8 @@ impl Shares {
         }
     }
 
-    /// The letters of one batch, from this offset on. A record that cannot be read any more is reported without a copy.
+    /// The dead letters of one batch, from this offset on. A record that cannot be read any more is reported without a
+    /// copy.
     fn letters(&self, dead: &Dead, from: i64, overhead: usize, room: usize) -> Vec<Letter> {
         let copies = dead.copies.then(|| self.read(dead, from)).flatten();
         let end = copies.as_ref().map_or(i64::MAX, |(_, end)| *end).min(dead.records.offsets.end);

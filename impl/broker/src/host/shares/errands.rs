@@ -21,7 +21,8 @@ use crate::host::{Led, Shard};
 /// The outcome for each partition, or the error of the whole request.
 type Outcome = Result<Answers, ShareRefusal>;
 
-/// A share group at its coordinator. An errand reports to the coordinator that has begun it, and to no later one.
+/// A share group at its coordinator. A pending operation reports back to the coordinator that began it, never to a
+/// successor.
 #[derive(Clone)]
 struct Group {
     coordinator: Arc<Shard<GroupCoordinator, Led>>,
@@ -34,7 +35,7 @@ fn bare(error: ResponseError) -> ShareRefusal {
 }
 
 impl Group {
-    /// Sends the request before it returns. The future says whether the answer counts.
+    /// Passes the request to the coordinator immediately. The response is valid only once the returned future succeeds.
     fn ask(
         &self,
         request: ShareGroupRequest,
@@ -143,7 +144,7 @@ impl Shares {
         self.to_its_end(async move { shares.initialize(&group, committed.await, &errand, &starts).await }).await
     }
 
-    /// DeleteShareGroupOffsets for these topics, or else DeleteGroups.
+    /// DeleteShareGroupOffsets for these topics, or DeleteGroups if `topics` is `None`.
     pub(crate) async fn delete(self: &Arc<Self>, id: &str, caller: &Caller, topics: Option<BTreeSet<Uuid>>) -> Outcome {
         let (shares, group, is_whole) = (self.clone(), self.group(id, caller)?, topics.is_none());
         let (answer, committed) = group.ask(ShareGroupRequest::Forget(topics))?;
@@ -164,7 +165,8 @@ impl Shares {
         self.to_its_end(work).await
     }
 
-    /// Initialises the errand's partitions if its records are `committed`, and reports its end.
+    /// Initialises the operation's partitions at the share coordinators if its records are `committed`, and reports the
+    /// result to the group coordinator.
     async fn initialize(
         &self,
         group: &Group,
@@ -179,14 +181,15 @@ impl Shares {
         let call = |tp| (tp, ShareRequest::Initialize { state_epoch: errand.state_epoch, start: start(tp) });
         let answers =
             self.call_all(&group.id, partitions_of(errand).filter(|_| committed.is_ok()).map(call).collect()).await;
-        // Members need only some state. A later one is left from a deleted group of the same name.
+        // Members only need some state to exist. A state with a later epoch is left over from a deleted group of the
+        // same name.
         let done = answers.iter().filter(|(_, answer)| matches!(answer, Ok(_) | Err(ResponseError::FencedStateEpoch)));
         let report = ShareGroupRequest::Initialized(errand.token, assignment_of(done.map(|(tp, _)| *tp)));
         let reported = group.report(report).await;
         committed.and(reported).map(|()| answers)
     }
 
-    /// Runs an errand even if its client leaves.
+    /// Runs an operation to completion, even if its client disconnects.
     async fn to_its_end(&self, errand: impl Future<Output = Outcome> + Send + 'static) -> Outcome {
         let (tell, told) = oneshot::channel();
         self.metadata.runtime.spawn(async move { drop(tell.send(errand.await)) });

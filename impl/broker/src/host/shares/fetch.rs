@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use bellwether_core::ConsumerFetch;
 use bellwether_core::share::{Acquired, FetchLimit, LogBatch, LogRead, ShareEffect};
-use bellwether_sync::Bell;
+use bellwether_sync::Notifier;
 use bellwether_trace::TopicPartition;
 use bellwether_wire::{AbortedTransaction, BatchHeader, ResponseError};
 use bytes::Bytes;
@@ -15,7 +15,8 @@ use super::queue::State;
 use super::{Queue, Shares};
 use crate::replica::{Replica, Shared};
 
-/// How often one attempt reads a partition in which it finds only what is aborted or deleted. It holds the group's lock.
+/// How often one attempt reads a partition in which it finds only aborted or deleted records. The limit matters because
+/// the attempt holds the group's lock.
 const READS: usize = 16;
 
 /// What a member asks for.
@@ -26,7 +27,7 @@ pub(crate) struct Wanted {
     pub(crate) max_bytes: usize,
 }
 
-/// What it gets from one partition.
+/// What a fetch gets from one partition.
 #[derive(Default)]
 pub(crate) struct Taken {
     pub(crate) acquired: Vec<Acquired>,
@@ -34,10 +35,10 @@ pub(crate) struct Taken {
     pub(crate) records: Vec<Bytes>,
 }
 
-/// The part of a waiting fetch that its group's steps reach.
+/// The part of a waiting fetch through which its group's steps wake it.
 pub(super) struct Waiter {
-    bell: Arc<Bell>,
-    /// Its partitions, each with the error that loading has ended with.
+    notifier: Arc<Notifier>,
+    /// The fetch's partitions, each with the error from loading its state, if any.
     partitions: Mutex<BTreeMap<TopicPartition, Option<ResponseError>>>,
 }
 
@@ -46,7 +47,7 @@ impl Waiter {
         if let Some(failure) = self.partitions.lock().get_mut(&tp) {
             // Java's consumer throws an exception for this error, so the fetch tries again instead.
             *failure = error.filter(|error| *error != ResponseError::CoordinatorNotAvailable).or(*failure);
-            self.bell.ring();
+            self.notifier.notify();
         }
     }
 }
@@ -56,19 +57,20 @@ pub(crate) struct ShareFetch {
     shares: Arc<Shares>,
     queue: Arc<Queue>,
     member: String,
-    /// The partitions that it may read, in the order in which it tries them.
+    /// The partitions that the fetch may read, in the order in which it tries them.
     partitions: Vec<TopicPartition>,
     waiter: Option<Arc<Waiter>>,
-    /// The replicas that have its bell.
+    /// The replicas with which the fetch's notifier is registered.
     watched: BTreeMap<TopicPartition, Arc<Replica>>,
-    /// What it has found so far. Partitions without records or an error are not among these.
+    /// The results so far. Partitions with neither records nor an error are left out.
     found: BTreeMap<TopicPartition, Result<Taken, ResponseError>>,
-    /// The partitions that it may not read, that do not exist, or whose state cannot be loaded.
+    /// The partitions that the member may not read, that do not exist, or whose state cannot be loaded.
     refused: BTreeMap<TopicPartition, ResponseError>,
 }
 
 impl ShareFetch {
-    /// Changes the partitions of the member's session. `refusal` has the error of those that it may not read.
+    /// Updates the partitions of the member's session. `refusal` returns the error for a partition that the member may
+    /// not read.
     pub(crate) fn new(
         shares: &Arc<Shares>,
         (queue, member): (Arc<Queue>, &str),
@@ -82,24 +84,25 @@ impl ShareFetch {
         ShareFetch { shares, queue, member, partitions, waiter, watched, found, refused }
     }
 
-    /// The number of its partitions that it may read.
+    /// The number of partitions that the fetch may read.
     pub(crate) fn partitions(&self) -> usize {
         self.partitions.len()
     }
 
-    /// From now on, each attempt makes sure that the bell rings when another one is worth it.
-    pub(crate) fn bell(&mut self) -> Arc<Bell> {
+    /// The notifier to wait on. From now on, each attempt registers it, so that it fires when another attempt may
+    /// succeed.
+    pub(crate) fn notifier(&mut self) -> Arc<Notifier> {
         let waiter = self.waiter.get_or_insert_with(|| {
             let mut partitions = BTreeMap::new();
             partitions.extend(self.partitions.iter().map(|tp| (*tp, None)));
-            let waiter = Arc::new(Waiter { bell: Arc::new(Bell::new()), partitions: Mutex::new(partitions) });
+            let waiter = Arc::new(Waiter { notifier: Arc::new(Notifier::new()), partitions: Mutex::new(partitions) });
             self.queue.state.lock().fetching.push(waiter.clone());
             waiter
         });
-        waiter.bell.clone()
+        waiter.notifier.clone()
     }
 
-    /// Tries each partition once. Returns whether there is something to tell the member.
+    /// Tries each partition once. Returns whether there is something to return to the member.
     pub(crate) fn attempt(&mut self, mut wanted: Wanted) -> bool {
         let (shares, queue) = (self.shares.clone(), self.queue.clone());
         shares.step(&queue, |state, fx| {
@@ -158,11 +161,12 @@ impl ShareFetch {
         let (replica, leader_epoch) = self.shares.lead(state, tp, fx)?;
         if let Some(waiter) = &self.waiter {
             if let Some(error) = waiter.partitions.lock().get(&tp).copied().flatten() {
-                // As in Kafka, only a change of leader ends the wait: the member would ask again at once.
+                // As in Kafka, only a change of leader ends the wait. After any other error, the member would only
+                // retry at once.
                 self.refused.insert(tp, error);
                 return if error == ResponseError::NotLeaderOrFollower { Err(error) } else { Ok(None) };
             }
-            replica.watch(leader_epoch, Some(&waiter.bell)).ok_or(ResponseError::NotLeaderOrFollower)?;
+            replica.watch(leader_epoch, Some(&waiter.notifier)).ok_or(ResponseError::NotLeaderOrFollower)?;
             self.watched.insert(tp, replica.clone());
         }
         let fetch = |offset| ConsumerFetch { leader_epoch, offset, last_fetched_epoch: -1, any_replica: false };
@@ -180,7 +184,7 @@ impl ShareFetch {
         let available = ready.iter().map(|(_, (replica, fetch))| {
             let committed = state.settings.machine.read_committed.then(|| replica.look());
             let bytes =
-                replica.consumable(fetch, committed.as_ref(), Some(wanted.max_bytes), false, true, &waiter.bell);
+                replica.consumable(fetch, committed.as_ref(), Some(wanted.max_bytes), false, true, &waiter.notifier);
             bytes.unwrap_or(wanted.min_bytes)
         });
         available.sum::<usize>() >= wanted.min_bytes
@@ -221,7 +225,7 @@ impl Drop for ShareFetch {
     fn drop(&mut self) {
         if let Some(waiter) = &self.waiter {
             self.queue.state.lock().fetching.retain(|other| !Arc::ptr_eq(other, waiter));
-            self.watched.values().for_each(|replica| replica.forget_consumer(&waiter.bell));
+            self.watched.values().for_each(|replica| replica.forget_consumer(&waiter.notifier));
         }
     }
 }

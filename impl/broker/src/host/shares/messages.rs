@@ -109,7 +109,8 @@ pub(super) fn request_for(group: &str, calls: &Calls) -> Option<(i16, RequestKin
 /// Requests, or the errors of those that are invalid.
 type Checked = Vec<(TopicPartition, Result<ShareRequest, ResponseError>)>;
 
-/// The group and the calls of such a request. As in Kafka, it has none without a group, or if a topic has no partitions.
+/// The group and the calls in a request to a share coordinator. As in Kafka, there are none if the group is missing, or
+/// if a topic has no partitions.
 pub(super) fn calls_in(body: &RequestKind) -> Option<(String, Checked)> {
     macro_rules! calls {
         ($request:ident, |$row:ident| $call:expr) => {{
@@ -172,7 +173,7 @@ pub(super) fn response_for(api: ApiKey, answers: &Answers) -> ResponseKind {
     }
 }
 
-/// The answers in such a response.
+/// The result for each partition in a share coordinator's response.
 pub(super) fn answers_in(response: ResponseKind) -> Answers {
     let outcome = |code, state: ShareResponse| ResponseError::try_from_code(code).map_or(state, Err);
     match response {

@@ -1,5 +1,5 @@
-//! Removes the records of `__share_group_state` that no share coordinator needs. The topic is neither compacted nor
-//! limited, because only the coordinator knows which updates a snapshot has replaced.
+//! Removes the records of `__share_group_state` that no share coordinator needs. The topic has neither compaction nor
+//! retention, because only the coordinator knows which updates a snapshot has replaced.
 
 use std::sync::{Arc, Weak};
 

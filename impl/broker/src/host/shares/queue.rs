@@ -21,7 +21,7 @@ use crate::config::share::{GroupSettings, Reset};
 use crate::host::Reply;
 use crate::replica::{Replica, token};
 
-/// It lives while the group has a share session here, or a write in flight.
+/// One share group's state on this broker. It exists while the group has a share session here, or a write in flight.
 pub(crate) struct Queue {
     pub(super) group: String,
     pub(super) state: Mutex<State>,
@@ -36,7 +36,7 @@ pub(super) struct State {
     configured: i64,
     acknowledging: BTreeMap<Token, oneshot::Sender<Result<(), ResponseError>>>,
     pub(super) fetching: Vec<Arc<Waiter>>,
-    /// By member: dropping it ends the task that waits for the end of the session's connection.
+    /// For each member, a sender whose drop ends the task that waits for the session's connection to close.
     connections: BTreeMap<String, oneshot::Sender<()>>,
     /// When the task will look next.
     planned: Millis,
@@ -79,7 +79,8 @@ impl Shares {
                 biased;
                 _ = &mut replaced => {}
                 () = closed => shares.step(&own, |state, fx| {
-                    // Under the lock, since the member may just be opening a session on its next connection.
+                    // Check under the lock, because the member may be opening a new session on another connection right
+                    // now.
                     if replaced.try_recv() == Err(oneshot::error::TryRecvError::Empty) {
                         shares.end_session(state, &member, fx);
                     }
@@ -142,7 +143,7 @@ impl Shares {
         led
     }
 
-    /// The time for locks. Like that of coordinators, it follows a test's jumps.
+    /// The time for record locks. Like the coordinators' time, it follows a test's jumps.
     pub(super) fn now(&self) -> Millis {
         self.metadata.runtime.clock.now() + skipped()
     }
@@ -178,7 +179,7 @@ impl Shares {
         queue
     }
 
-    /// Feeds the machine the time until it is idle.
+    /// Runs the machine's timers until the queue is idle.
     async fn run(self: Arc<Self>, queue: Arc<Queue>) {
         while !self.retire(&queue) {
             let next = self.step(&queue, |state, fx| {
@@ -242,7 +243,7 @@ impl Shares {
         }
     }
 
-    /// Makes one of the machine's calls, and gives it the outcome.
+    /// Makes a call to the share coordinator for the machine, and passes the outcome back to it.
     #[expect(clippy::manual_async_fn, reason = "it spawns itself, so the compiler cannot infer that it is Send")]
     fn make(self: Arc<Self>, queue: Arc<Queue>, call: ShareEffect) -> impl Future<Output = ()> + Send {
         async move {

@@ -43,8 +43,8 @@ impl Shares {
         answer.map_or(Err(ResponseError::CoordinatorNotAvailable), |(_, response)| response)
     }
 
-    /// Repeats each call while its coordinator is moving, for at most two write timeouts. One that fails may still
-    /// arrive.
+    /// Retries each call while its coordinator is moving, for at most two write timeouts. A call that fails may still
+    /// take effect.
     pub(super) async fn call_all(&self, group: &str, mut calls: Calls) -> Answers {
         let deadline = time::now() + 2 * self.metadata.runtime.config.duration("share.coordinator.write.timeout.ms");
         let (mut answers, mut pause) = (BTreeMap::new(), PAUSES.0);
@@ -76,7 +76,7 @@ impl Shares {
         }
     }
 
-    /// Sends each call once. Those without a coordinator, or without its response, have no answer.
+    /// Sends each call once. The result leaves out the calls that have no coordinator or get no response.
     async fn attempt(&self, group: &str, calls: &Calls) -> Answers {
         let topic = CoordinatorTopic::Shares;
         if !calls.is_empty() && self.metadata.topic_id(topic.name()).is_none() {

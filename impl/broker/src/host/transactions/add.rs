@@ -16,7 +16,7 @@ use super::Transactions;
 use crate::access::Access;
 use crate::replica::INTERNAL_TOPICS;
 
-/// The error as a client gets it that `knows` PRODUCER_FENCED, or does not (KIP-588).
+/// Translates PRODUCER_FENCED for a client that does not know that error (KIP-588).
 pub(crate) fn fenced_as(knows: bool, error: ResponseError) -> ResponseError {
     if error == ResponseError::ProducerFenced && !knows { ResponseError::InvalidProducerEpoch } else { error }
 }

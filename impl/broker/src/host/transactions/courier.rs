@@ -1,4 +1,4 @@
-//! Delivers a coordinator's markers to the leaders of their partitions, again and again until each is committed.
+//! Delivers a coordinator's markers to the leaders of their partitions, and retries until each is committed.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -91,7 +91,8 @@ async fn send(transactions: &Transactions, node: NodeId, markers: &Markers) -> O
     if node == metadata.runtime.node() {
         return Some(transactions.write_markers(&request).await);
     }
-    // A request that is given up may still arrive. That is harmless only where the broker does not lead any more.
+    // An abandoned request may still arrive. So abandon it only if the broker leads none of the partitions any more,
+    // which makes it harmless.
     let replaced = |image: &MetadataImage| markers.partitions.iter().all(|p| route_of(image, p) != Route::Leader(node));
     match transactions.to_leaders.call(metadata, node, VERSION, request.into(), replaced).await? {
         ResponseKind::WriteTxnMarkers(response) => Some(response),

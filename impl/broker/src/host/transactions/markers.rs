@@ -18,8 +18,8 @@ use super::Transactions;
 use crate::replica::{OFFSETS_TOPIC, ProduceCall, WaitingProduce};
 
 /// The tagged field in which our coordinators send the protocol of a marker's transaction: one byte, 0 or 2 as in
-/// transaction.version. They send version 1, which our released brokers read, and which has no field for it.
-/// deviation[broker.txn-marker-version]
+/// transaction.version. They use version 1 of the request, because our released brokers read it, and that version has
+/// no field for the protocol. deviation[broker.txn-marker-version]
 const PROTOCOL_TAG: i32 = 0x5456;
 
 /// A coordinator's request for these markers.
@@ -121,7 +121,7 @@ impl Transactions {
         call: &Arc<ProduceCall>,
         slot: usize,
     ) -> Result<(), ResponseError> {
-        // Like Kafka, does not tell a partition on other brokers from one that does not exist.
+        // Like Kafka, return the same error for a partition on other brokers as for one that does not exist.
         let replica =
             self.metadata.replica_by_name(topic, index).map_err(|_| ResponseError::UnknownTopicOrPartition)?;
         if topic != OFFSETS_TOPIC {

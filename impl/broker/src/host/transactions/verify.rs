@@ -1,4 +1,4 @@
-//! A leader's question to the coordinator before the first record of a transaction (KIP-890,
+//! A leader's verification request to the coordinator before the first record of a transaction (KIP-890,
 //! `AddPartitionsToTxnManager`).
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,7 +28,7 @@ pub(crate) enum Dialect {
     Older,
     /// The older protocol, with the error TRANSACTION_ABORTABLE.
     Abortable,
-    /// It leaves it to leaders to add partitions.
+    /// The producer leaves it to leaders to add partitions.
     Kip890,
 }
 
@@ -36,8 +36,8 @@ pub(crate) enum Dialect {
 type Codes = BTreeMap<TxnPartition, i16>;
 
 impl Transactions {
-    /// Gets a permit to append to each of these replicas, in a single request to the coordinator. Each comes with the
-    /// first sequence number of its batch, if that has any.
+    /// Gets a permit to append to each of these replicas, with a single request to the coordinator. Each replica comes
+    /// with the first sequence number of its batch, if the batch has one.
     pub(crate) async fn permits(
         &self,
         id: &TransactionalId,

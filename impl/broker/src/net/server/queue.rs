@@ -47,8 +47,8 @@ pub(super) struct Queued {
     pub(super) held: (Charge, Charge),
 }
 
-/// The queue between the two halves of a connection. Both run in one task, and only they wake each other. A channel
-/// would wake the running task again, and with it another runtime thread that finds nothing to do.
+/// The queue between the two halves of a connection. Both run in one task, which polls them in turn. A channel would
+/// wake that running task again, and with it another runtime thread that finds nothing to do.
 #[derive(Default)]
 pub(super) struct Answers(Mutex<Line>);
 
@@ -58,7 +58,7 @@ struct Line {
     /// Number of responses that are not ready, and what may run concurrently with their requests.
     open: usize,
     overlap: Overlap,
-    /// Number of times that a response was queued, became ready or was taken.
+    /// How often a response was queued, became ready or was taken. A change means that one half has made progress.
     moves: usize,
     /// There are no more requests.
     ended: bool,
@@ -103,7 +103,7 @@ impl Answers {
         line.moves += 1;
     }
 
-    /// Gives the other half one turn.
+    /// Lets the writing half run once.
     pub(super) async fn let_writer_run(&self) {
         self.0.lock().moves += 1;
         let mut is_first = true;

@@ -11,7 +11,7 @@ use tokio::sync::Notify;
 use super::*;
 use crate::config::Config;
 
-/// When notified, answers a heartbeat with the length of the client id. Any other request closes the connection.
+/// When notified, responds to a heartbeat with the length of the client id. Any other request closes the connection.
 #[derive(Default)]
 struct Slow(Notify);
 
@@ -26,7 +26,7 @@ impl Service for Slow {
     }
 }
 
-/// Answers at once, and notes for each request whether the client has got more responses since the last one.
+/// Responds at once, and notes for each request whether the client has received more responses since the previous one.
 struct Watching {
     client: Mutex<DuplexStream>,
     got_more: Mutex<Vec<bool>>,

@@ -18,7 +18,7 @@ const GATHER: usize = 256 << 10;
 
 /// Where responses go.
 pub(super) trait Outlet: AsyncWrite + Unpin {
-    /// The socket, if bytes go there as they are.
+    /// The socket, if bytes are written to it without encryption.
     fn socket(&mut self) -> Option<&mut OwnedWriteHalf> {
         None
     }

@@ -139,8 +139,8 @@ fn change(sender: &Sender, change: &VoterChange, epoch: i32) -> RequestKind {
     }
 }
 
-/// The cluster that a request names, and the request unless it is about another partition. `None` for other APIs. The
-/// request has reached node `me` on this listener.
+/// The cluster id in a request, and the decoded request unless it is about another partition. `None` for other APIs.
+/// The request has reached node `me` on this listener.
 pub(crate) fn decode_request<'a>(
     body: &'a RequestKind,
     me: NodeId,
@@ -203,7 +203,7 @@ fn decode_fetch(request: &FetchRequest) -> Option<LogFetch> {
     let topic = only(&request.topics).filter(|topic| topic.topic_id == TOPIC_ID)?;
     let partition = only(&topic.partitions).filter(|partition| partition.partition == 0)?;
     Some(LogFetch {
-        // Each version has one of the two, and the other is -1.
+        // Each version has only one of the two replica id fields, and the other is -1.
         replica: key(request.replica_id.max(request.replica_state.replica_id), partition.replica_directory_id),
         epoch: partition.current_leader_epoch,
         log: LogEnd { epoch: partition.last_fetched_epoch, offset: partition.fetch_offset },

@@ -134,7 +134,7 @@ pub(crate) fn encode_refusal(body: &RequestKind, error: ResponseError) -> Option
     })
 }
 
-/// Reads a response's only partition `$p`, with the struct that names the leader, and the answer if there is no error.
+/// Reads a response's only partition `$p`: the struct that names the leader, and the result if there is no error.
 macro_rules! decoded {
     ($body:expr, $topics:ident, |$p:ident| $leader:expr, $answer:expr) => {{
         let $p =

@@ -19,9 +19,10 @@ pub(super) struct Directory {
     /// None for a node in memory.
     pub(super) path: Option<PathBuf>,
     meta: Mutex<text::Meta>,
-    /// Held while the file is written. Every request of the quorum reads `meta`, and must not wait for that.
+    /// Held while the file is written. It is a separate lock because every request of the quorum reads `meta`, and must
+    /// not wait for the disk.
     joining: Mutex<()>,
-    /// A process has run on it before.
+    /// Whether a process has run on the directory before.
     pub(super) was_used: bool,
     lock: Mutex<Option<File>>,
 }
@@ -42,7 +43,7 @@ impl Directory {
         fs::create_dir_all(dir).map_err(io)?;
         let was_used = fs::exists(dir.join(LOCK)).map_err(io)?;
         if !was_used {
-            // A start with the wrong node id must not make it look used.
+            // Check the node id first: a start with the wrong id must not make the directory look used.
             text::read_meta(&dir.join(META), node)?;
         }
         let lock = File::create(dir.join(LOCK)).map_err(io)?;
@@ -106,7 +107,7 @@ impl Directory {
         }
         if !meta.is_written {
             if let Some(dir) = &self.path {
-                // With the directory, since a voter that loses its id loses its vote.
+                // Sync the directory too, since a voter that loses its directory id loses its vote.
                 let write = || text::write_meta(&path, &meta, cluster).and_then(|()| File::open(dir)?.sync_all());
                 task::block_in_place(write).map_err(|e| StartError::DataDir(path.clone(), e))?;
             }

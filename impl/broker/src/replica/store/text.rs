@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use bellwether_env::chance;
 use bellwether_env::fs::{self, File};
+use bellwether_env::random;
 use bellwether_env::spare::with_spare_fd;
 use bellwether_trace::{NodeId, TopicId};
 use bellwether_wire::Uuid;
@@ -41,14 +41,14 @@ pub(super) struct Meta {
     pub(super) cluster: Option<String>,
     /// The id of the directory (KIP-858).
     pub(super) directory: Uuid,
-    /// The file has all of this.
+    /// Whether the file on disk has all of these values.
     pub(super) is_written: bool,
 }
 
 impl Meta {
     /// For a new node.
     pub(super) fn new(node: NodeId) -> Meta {
-        Meta { node, cluster: None, directory: chance::uuid(), is_written: false }
+        Meta { node, cluster: None, directory: random::uuid(), is_written: false }
     }
 }
 
@@ -204,7 +204,7 @@ mod tests {
         assert!(why(read_topic_id(&path)).contains("line 2"));
         fs::write(&path, "version: 9\ntopic_id: short\n").unwrap();
         assert!(why(read_topic_id(&path)).contains("line 1"));
-        let id = base64(chance::uuid());
+        let id = base64(random::uuid());
         for (text, part) in [
             ("version=1\nnonsense\n".into(), "line 2"),
             ("version=1\n".into(), "no node.id"),

@@ -1,4 +1,5 @@
-//! Which of a fetcher's partitions go into its next request. One whose fetch waits at the leader is never looked at.
+//! Decides which of a fetcher's partitions go into its next request. A partition whose fetch is parked at the leader
+//! costs no work.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -16,14 +17,14 @@ pub(super) enum Outcome {
     /// Without records, perhaps because the response was full.
     Empty,
     Failed,
-    /// It was not sent, because of the follower's throttle.
+    /// The fetch was not sent, because of the follower's throttle.
     Throttled,
 }
 
 /// The partitions that a fetcher follows, each with its replica `R`.
 pub(super) struct Schedule<R> {
     partitions: BTreeMap<TopicPartition, Entry<R>>,
-    /// The partitions that are not sent, by their state.
+    /// The partitions without a fetch in flight, ordered by their state.
     queue: BTreeSet<(State, TopicPartition)>,
     /// Partitions removed since the last request.
     removed: BTreeSet<TopicPartition>,
@@ -42,7 +43,8 @@ struct Entry<R> {
 /// Ordered like the partitions in a request.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum State {
-    /// Those that just got records come last, so that full responses starve none (replica.fetch.response.max.bytes).
+    /// Partitions that just got records come last, so that full responses starve no partition
+    /// (replica.fetch.response.max.bytes).
     Due {
         served: bool,
         turn: u64,

@@ -8,7 +8,7 @@ use std::time::Duration;
 use super::Lock;
 use super::journal::{self, Journal, Reached};
 use super::pages::Pages;
-use crate::sim::Chance;
+use crate::sim::Rng;
 
 /// The disk writes a block atomically: after a power cut it is old or new, never a mix.
 const BLOCK: usize = 512;
@@ -161,28 +161,28 @@ impl Content {
         }
     }
 
-    /// The last operation that a sync saves.
+    /// The number of the last operation that a sync would save.
     pub(super) fn last_change(&self) -> u64 {
         self.unsynced.last().map_or(0, |span| span.last)
     }
 
     /// Applies a power cut, by the rules in [`super`].
-    pub(super) fn lose_power(&mut self, chance: &mut Chance, reached: Reached) {
+    pub(super) fn lose_power(&mut self, rng: &mut Rng, reached: Reached) {
         let missing = self.unsynced.iter().position(|span| span.last > reached.data);
         if let Some(missing) = missing
             && let Some(span) = self.unsynced.get(missing)
         {
             let from = span.from;
             let to = self.unsynced.get(missing + 1).map_or(self.bytes.len(), |next| next.from);
-            // It was being written when the power failed.
+            // The span was being written when the power failed.
             let begun = span.first <= reached.journal.min(reached.data + 1);
-            let kept = if begun { chance.part(to - from) } else { 0 };
+            let kept = if begun { rng.part(to - from) } else { 0 };
             self.bytes.resize((from + kept).min(self.bytes.len()));
-            if chance.below(2) == 0 {
-                self.lose_blocks(from, chance);
+            if rng.below(2) == 0 {
+                self.lose_blocks(from, rng);
             }
             let nothing = missing == 0 && !begun;
-            self.restore(|| nothing || chance.below(2) == 0);
+            self.restore(|| nothing || rng.below(2) == 0);
         }
         self.reserved = 0;
         self.sync();
@@ -203,11 +203,11 @@ impl Content {
     }
 
     /// The new length is on disk, but some of the new blocks are not.
-    fn lose_blocks(&mut self, from: usize, chance: &mut Chance) {
+    fn lose_blocks(&mut self, from: usize, rng: &mut Rng) {
         let mut at = from;
         while at < self.bytes.len() {
             let end = ((at / BLOCK + 1) * BLOCK).min(self.bytes.len());
-            if chance.below(2) == 0 {
+            if rng.below(2) == 0 {
                 self.bytes.overwrite(at, &[0; BLOCK][..end - at]);
             }
             at = end;

@@ -11,7 +11,7 @@ use tokio::time::Instant;
 use crate::sim::{HostId, World};
 
 thread_local! {
-    /// How long the disk has taken for blocking work that has its own thread, while such work runs.
+    /// While blocking work runs as if on its own thread: the disk delay that it has accrued.
     static ACCRUED_DELAY: Cell<Option<Duration>> = const { Cell::new(None) };
 }
 
@@ -49,7 +49,7 @@ impl Until {
 }
 
 impl Faults {
-    /// Fails if an operation on this path is to fail.
+    /// Applies the injected failures to an operation on this path.
     pub(super) fn meet(&mut self, path: &Path) -> io::Result<()> {
         if self.failing.is_empty() {
             return Ok(());
@@ -104,8 +104,8 @@ impl World {
         self.fail(host, Failing { paths: paths.to_owned(), after: 0, count, until: Until(None) });
     }
 
-    /// After this many more operations of a host, all later ones fail with EIO, until [`World::heal_disk`]. Killing the
-    /// process or cutting the power then ends it in the middle of its disk operations.
+    /// Lets this many more disk operations of a host succeed. All later ones fail with EIO, until [`World::heal_disk`].
+    /// Killing the process or cutting the power afterwards simulates a crash between two of its disk operations.
     pub fn fail_after(&self, host: HostId, operations: u64) {
         let (paths, count, until) = (String::new(), u64::MAX, Until(None));
         self.fail(host, Failing { paths, after: operations, count, until });
@@ -115,8 +115,8 @@ impl World {
         self.disk(host).0.lock().faults.failing.push(failing);
     }
 
-    /// The disk of a host has only this many bytes left, plus those of files that are removed. Then writes fail with
-    /// ENOSPC; the write that fills the disk is partial.
+    /// Leaves only this many free bytes on a host's disk, plus the space of files that are removed later. After that,
+    /// writes fail with ENOSPC. The write that fills the disk is partial.
     pub fn fill_disk(&self, host: HostId, left: u64) {
         self.disk(host).0.lock().left = Some(left);
     }
@@ -126,8 +126,8 @@ impl World {
         self.disk(host).0.lock().left = None;
     }
 
-    /// Each write and each sync of a host takes this long, for a while. That holds up the process, or only the task
-    /// that waits for [`spawn_blocking`](crate::task::spawn_blocking).
+    /// Makes each write and each sync of a host take this long, for a while. The delay blocks the whole process, except
+    /// within [`spawn_blocking`](crate::task::spawn_blocking), where it blocks only the waiting task.
     pub fn slow_disk(&self, host: HostId, each: Duration, lasts: Duration) {
         self.disk(host).0.lock().faults.slow = Some((each, Until::after(lasts)));
     }

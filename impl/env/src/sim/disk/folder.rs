@@ -13,12 +13,12 @@ use rustix::io::Errno;
 use super::Lock;
 use super::content::Content;
 use super::journal::Reached;
-use crate::sim::Chance;
+use crate::sim::Rng;
 
 /// Maximum length of a file name, in bytes.
 const LONGEST_NAME: usize = 255;
 
-/// What a name refers to. It lives on while it is open, or while a power cut could bring its name back.
+/// A file or a directory. It outlives its name while it is open, or while a power cut could bring the name back.
 #[derive(Clone, Debug)]
 pub(super) enum Node {
     File(Arc<Mutex<Content>>),
@@ -83,10 +83,10 @@ impl Node {
     }
 
     /// Loses part of what was written to the files since they were synced.
-    pub(super) fn lose_power(&self, chance: &mut Chance, reached: Reached) {
+    pub(super) fn lose_power(&self, rng: &mut Rng, reached: Reached) {
         match self {
-            Node::File(file) => file.lock().lose_power(chance, reached),
-            Node::Folder(folder) => folder.lock().names.values().for_each(|node| node.lose_power(chance, reached)),
+            Node::File(file) => file.lock().lose_power(rng, reached),
+            Node::Folder(folder) => folder.lock().names.values().for_each(|node| node.lose_power(rng, reached)),
         }
     }
 }

@@ -8,9 +8,10 @@ use parking_lot::Mutex;
 
 use super::content::{Content, Cut};
 use super::folder::{Folder, Node};
-use crate::sim::Chance;
+use crate::sim::Rng;
 
-/// How many changes may be lost. Earlier ones have reached the disk, and so has the data that was written before them.
+/// How many changes a power cut can lose. Earlier changes have reached the disk, and so has the data written before
+/// them.
 pub(super) const MOST: usize = 256;
 
 /// The changes that may not have reached the disk, oldest first.
@@ -126,14 +127,14 @@ impl Journal {
     }
 
     /// Undoes the changes that have not reached the disk.
-    pub(super) fn lose_power(&mut self, chance: &mut Chance) -> Reached {
-        let kept = self.changes.len() - chance.part(self.changes.len());
+    pub(super) fn lose_power(&mut self, rng: &mut Rng) -> Reached {
+        let kept = self.changes.len() - rng.part(self.changes.len());
         let journal = self.changes.get(kept).map_or(self.operations, |(operation, _)| operation - 1);
         self.changes.drain(kept..).rev().for_each(|(_, change)| change.undo());
         self.changes.clear();
         // Usually only a little is lost, however long the disk has been used.
-        let magnitude = chance.below(u64::from(journal.checked_ilog2().unwrap_or(0)) + 2);
+        let magnitude = rng.below(u64::from(journal.checked_ilog2().unwrap_or(0)) + 2);
         let most = (journal - self.saved).min(1 << magnitude);
-        Reached { journal, data: journal - chance.part(most as usize) as u64 }
+        Reached { journal, data: journal - rng.part(most as usize) as u64 }
     }
 }

@@ -4,7 +4,7 @@ use std::ops::{Deref, DerefMut};
 
 use memmap2::MmapMut;
 
-/// The system provides this many bytes of a mapped page at once, which costs less than a fault for every 4 KiB.
+/// How many bytes of a mapped page are populated at once. That costs less than a page fault for every 4 KiB.
 pub(super) const STEP: usize = 256 << 10;
 
 #[derive(Debug)]
@@ -13,13 +13,13 @@ pub(super) enum Page {
     Mapped {
         map: MmapMut,
         len: usize,
-        /// The rest of the mapping is only address space.
+        /// How many bytes are populated. The rest of the mapping is only address space.
         provided: usize,
     },
 }
 
 impl Page {
-    /// An empty one for up to this many bytes, a multiple of [`STEP`].
+    /// An empty page for up to `size` bytes, which must be a multiple of [`STEP`].
     pub(super) fn mapped(size: usize) -> Page {
         MmapMut::map_anon(size).map_or(Page::Allocated(Vec::new()), |map| Page::Mapped { map, len: 0, provided: 0 })
     }
@@ -58,7 +58,7 @@ impl Page {
     }
 }
 
-/// Where the system cannot do this, the write faults instead.
+/// Populates a part of the mapping. If the system cannot do that, the write causes page faults instead.
 #[cfg_attr(not(target_os = "linux"), expect(unused_variables))]
 fn provide(map: &MmapMut, from: usize, len: usize) {
     #[cfg(target_os = "linux")]

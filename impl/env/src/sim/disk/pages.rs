@@ -5,8 +5,8 @@ use std::ops::Range;
 use super::page::{Page, STEP};
 use crate::memory::Held;
 
-/// Each page is as large as all before it, up to this size. Mapping one waits for every other thread that is getting
-/// memory, so it should be rare.
+/// Each page is as large as all earlier pages together, up to this size. Mapping a page waits for every other thread
+/// that is allocating memory, so it should be rare.
 const LARGEST: usize = 16 * STEP;
 /// Number of the smaller pages.
 const SMALLER: usize = 1 + (LARGEST / STEP).ilog2() as usize;
@@ -132,13 +132,13 @@ impl Pages {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::sim::Chance;
+    use crate::sim::Rng;
 
     #[test]
     fn pages_behave_like_one_vector() {
-        let mut chance = Chance::new(1);
+        let mut rng = Rng::new(1);
         // Mostly at the edges of pages.
-        let mut place = || (chance.below(5) as usize * STEP / 2 + chance.below(3) as usize).saturating_sub(1);
+        let mut place = || (rng.below(5) as usize * STEP / 2 + rng.below(3) as usize).saturating_sub(1);
         let (mut pages, mut plain) = (Pages::default(), Vec::new());
         let pattern: Vec<u8> = (0..3 * STEP).map(|i| (i % 251) as u8).collect();
         for step in 0..500 {

@@ -3,7 +3,7 @@
 
 use std::sync::{Arc, Mutex};
 
-use bellwether_env::sim::{Chance, HostId, Latency, World};
+use bellwether_env::sim::{HostId, Latency, Rng, World};
 use bellwether_wire::batch::Marker;
 
 use super::reader::{History, Stop, Written};
@@ -24,7 +24,7 @@ enum Bug {
 }
 
 struct Life {
-    chance: Chance,
+    rng: Rng,
     bug: Option<Bug>,
     /// Whether compaction and retention run. Without them, the index and the producer state must be exact.
     removes: bool,
@@ -40,12 +40,12 @@ struct Life {
 
 impl Life {
     fn new(seed: u64, bug: Option<Bug>) -> Life {
-        let (chance, removes, history) = (Chance::new(seed), !seed.is_multiple_of(3), History::default());
-        Life { chance, bug, removes, history, flushed: 0, high_watermark: 0, dirty: 0, cleaned: 0, now: 0 }
+        let (rng, removes, history) = (Rng::new(seed), !seed.is_multiple_of(3), History::default());
+        Life { rng, bug, removes, history, flushed: 0, high_watermark: 0, dirty: 0, cleaned: 0, now: 0 }
     }
 
     fn below(&mut self, bound: i64) -> i64 {
-        self.chance.below(bound as u64) as i64
+        self.rng.below(bound as u64) as i64
     }
 
     fn in_memory(mut self) -> Result<(), Stop> {
@@ -121,7 +121,7 @@ impl Life {
 
     fn clean(&mut self, log: &mut Log) -> Result<(), Stop> {
         self.now += self.below(2 * RETENTION);
-        let how = Compaction { key_bytes: 48 * (2 + self.chance.below(6)), ..at(self.now) };
+        let how = Compaction { key_bytes: 48 * (2 + self.rng.below(6)), ..at(self.now) };
         let producers = log.producers()?;
         let Some(mut run) = log.cleaning(self.dirty, i64::MAX, how, &producers) else { return Ok(()) };
         run.read_keys(&mut |_| true)?;
@@ -145,9 +145,9 @@ impl Life {
     }
 
     fn check(&mut self, log: &mut Log) -> Result<(), Stop> {
-        self.history.check(log, self.chance.below(1000) as usize, self.cleaned)?;
+        self.history.check(log, self.rng.below(1000) as usize, self.cleaned)?;
         if self.bug.is_some() {
-            // The reader alone must catch it.
+            // With a seeded bug, the reader's check alone must catch it.
             return Ok(());
         }
         let ((open, mut aborted), producers) = (self.history.transactions(), log.producers()?);

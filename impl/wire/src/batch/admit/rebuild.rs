@@ -10,11 +10,11 @@ use crate::batch::records::RecordView;
 use crate::batch::{Batch, BatchError, BatchHeader, COMPRESSION_MASK, DELETE_HORIZON, NO_PRODUCER_ID, assemble};
 use crate::compression::{Codec, Levels, compress};
 
-/// The batch with the header `fresh`, compressed with `codec`. `sent` is the header that the producer sent, `plain` the
-/// uncompressed records.
+/// The batch with the header `fresh`, compressed with `codec`. `sent` is the header that the producer sent, and `plain`
+/// the uncompressed records.
 ///
-/// Errors: UNKNOWN_SERVER_ERROR for batches that Kafka stores unchanged but cannot write itself: from a producer
-/// without an epoch, of a transaction without a producer, or with timestamps before 1970.
+/// Errors: UNKNOWN_SERVER_ERROR for batches that Kafka stores unchanged but cannot rebuild: those from a producer
+/// without an epoch, from a transaction without a producer, or with timestamps before 1970.
 pub(super) fn recompress(
     fresh: &BatchHeader,
     sent: &BatchHeader,

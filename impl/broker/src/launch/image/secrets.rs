@@ -1,18 +1,17 @@
 //! The variables of Apache's and Confluent's images that name stores and password files in their secrets folder.
 
-use std::fs;
-
 use anyhow::{Context as _, bail};
-use bellwether_broker::Config;
+use bellwether_env::fs;
 
 use super::files::locate;
 use super::listeners;
 use super::security::configured;
 use super::variables::Settings;
+use crate::config::Config;
 
 const FOLDER: &str = "/etc/kafka/secrets";
 
-/// The names that the variables spell, each with the configuration that its file provides.
+/// The key of each variable, and the configuration that its file provides.
 const FILES: [(&str, &str); 5] = [
     ("ssl.key.credentials", "ssl.key.password"),
     ("ssl.keystore.credentials", "ssl.keystore.password"),
@@ -21,13 +20,13 @@ const FILES: [(&str, &str); 5] = [
     ("ssl.truststore.filename", "ssl.truststore.location"),
 ];
 
-/// Whether this is one of these variables, and so no configuration.
+/// Whether this key belongs to one of these variables, which are not Kafka configurations.
 pub(super) fn claims(key: &str) -> bool {
     FILES.iter().any(|(name, _)| *name == key)
 }
 
-/// Where Kafka's images read a variable, it overrides the configuration and its file must exist. Elsewhere it is only a
-/// default.
+/// Applies the variables. In the cases where Kafka's images read a variable, it overrides the configuration and its
+/// file must exist. Otherwise it is only a default.
 pub(super) fn apply(config: &mut Config, settings: &Settings) -> anyhow::Result<()> {
     let has_tls = listeners::in_use(config).iter().any(|name| config.protocol_of(name).tls);
     let reads_keys = config.advertised.iter().any(|listener| listener.name.ends_with("SSL"));
@@ -60,8 +59,8 @@ pub(super) fn apply(config: &mut Config, settings: &Settings) -> anyhow::Result<
     Ok(())
 }
 
-/// The path of a store, or the content of a password file. An error does not name the latter: the variable may hold
-/// the password itself by mistake.
+/// The path of a store, or the content of a password file. An error does not name a password file, because the variable
+/// may hold the password itself by mistake.
 fn provided(key: &str, file: &str) -> anyhow::Result<String> {
     let path = format!("{FOLDER}/{file}");
     if key.ends_with(".location") {

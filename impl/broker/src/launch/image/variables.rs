@@ -2,8 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use bellwether_env::{fs, process};
+
+use super::INITIAL_CONTROLLERS;
 use super::security::{JVM_OPTIONS, jaas_file_in};
-use super::{CLUSTER_ID, INITIAL_CONTROLLERS};
+use crate::config::CLUSTER_ID;
 
 /// Configurations by name, each with its variable and its value.
 pub(super) type Settings = BTreeMap<String, (String, String)>;
@@ -11,7 +14,7 @@ pub(super) type Settings = BTreeMap<String, (String, String)>;
 /// The folder of Bitnami's image for a user's own files.
 pub(super) const MOUNTED_DIR: &str = "KAFKA_MOUNTED_CONF_DIR";
 
-/// Variables whose names do not spell their configurations. Of two for the same one, the later wins.
+/// Variables whose names do not match their configurations. If two set the same configuration, the later entry wins.
 const ALIASES: &[(&str, &str)] = &[
     ("CLUSTER_ID", CLUSTER_ID),
     ("KAFKA_KRAFT_CLUSTER_ID", CLUSTER_ID),
@@ -43,15 +46,16 @@ const FROM_FILES: &[&str] = &[
     MOUNTED_DIR,
 ];
 
-/// The end of the only variables for which an empty value counts: it turns off the check of host names.
+/// The suffix of the only variables for which an empty value counts: it turns off host name verification.
 const MAY_BE_EMPTY: &str = "_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM";
 
-/// The value of a variable of this process. Compose turns one that is not set into an empty one.
+/// The value of an environment variable. An empty value counts as unset, because Compose passes unset variables as
+/// empty.
 pub(super) fn value(name: &str) -> Option<String> {
-    let read = |name: &str| std::env::var_os(name).map(|value| value.to_string_lossy().trim().to_owned());
+    let read = |name: &str| process::variable(name).map(|value| value.trim().to_owned());
     let file = read(&format!("{name}_FILE")).filter(|file| !file.is_empty() && FROM_FILES.contains(&name));
     let content = file.and_then(|file| {
-        let content = std::fs::read_to_string(&file);
+        let content = fs::read_to_string(&file);
         // The variable may hold the password itself by mistake.
         let file = if name.contains("PASSWORD") { "its file" } else { &file };
         content.inspect_err(|error| tracing::warn!("{name}_FILE is ignored: cannot read {file}: {error}")).ok()
@@ -62,7 +66,7 @@ pub(super) fn value(name: &str) -> Option<String> {
 
 /// The variables of this process.
 pub(super) fn all() -> impl Iterator<Item = (String, String)> {
-    let names = std::env::vars_os().map(|(name, _)| name.to_string_lossy().into_owned());
+    let names = process::variable_names().into_iter();
     let is_listed = |name: &str| FROM_FILES.contains(&name.strip_suffix("_FILE").unwrap_or(name));
     let listed = FROM_FILES.iter().copied().filter(|name| *name != MOUNTED_DIR).map(String::from);
     names.filter(move |name| !is_listed(name)).chain(listed).map(|name| {
@@ -105,7 +109,7 @@ pub(super) fn insert(settings: &mut Settings, key: String, variable: &str, value
     }
 }
 
-/// What is ignored of a variable for another program: all but the JAAS file.
+/// The part of another program's variable that is ignored, which is everything but the JAAS file.
 fn ignored_part(variable: String, value: &str) -> Option<String> {
     let (jaas, others): (Vec<_>, Vec<_>) = value.split_whitespace().partition(|word| jaas_file_in(word).is_some());
     if variable != JVM_OPTIONS || jaas.is_empty() {
@@ -118,7 +122,7 @@ fn without_prefix(variable: &str) -> Option<&str> {
     variable.strip_prefix("KAFKA_CFG_").or_else(|| variable.strip_prefix("KAFKA_"))
 }
 
-/// What is missing, if the variable is for the JVM or for Confluent's additions.
+/// Why a variable is ignored, if it is meant for the JVM or for Confluent's additions.
 fn for_another_program(variable: &str) -> Option<&'static str> {
     let name = without_prefix(variable)?;
     let begins = |starts: &[&str]| starts.iter().any(|start| name.starts_with(start));

@@ -1,32 +1,36 @@
-//! Makes one cluster of controllers that know each other only from controller.quorum.bootstrap.servers.
+//! Forms one quorum out of controllers that know each other only from `controller.quorum.bootstrap.servers`.
 //!
-//! In Kafka, `kafka-storage.sh format` says which of them founds the cluster. Here each decides before it listens: it
-//! joins as soon as another one listens, and founds the cluster if none has done so by its turn. A controller that
-//! listens has decided, so there is always a cluster to join.
+//! In Kafka, `kafka-storage.sh format` determines which controller founds the cluster. We have no such step, so each
+//! new controller decides before it opens its listener. It joins as soon as another controller listens, and it founds
+//! the cluster if none has done so by its turn. Turns follow the sorted addresses, so all controllers agree on them.
+//!
+//! A controller that listens has already founded or joined a cluster, so there is always a cluster to join.
 
-use std::net::{SocketAddr, ToSocketAddrs as _, UdpSocket};
+use std::net::IpAddr;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use bellwether_broker::{Config, HostPort, Listener};
-use tokio::net::TcpStream;
-use tokio::task::JoinSet;
-use tokio::time::{sleep, timeout};
+use bellwether_env::fs;
+use bellwether_env::net::{self, TcpStream};
+use bellwether_env::task::JoinSet;
+use bellwether_env::time::{sleep, timeout};
+use tokio::io::AsyncReadExt as _;
 
-use crate::environment::INITIAL_CONTROLLERS;
-use crate::serve::Stop;
+use super::image::INITIAL_CONTROLLERS;
+use crate::config::{Config, HostPort, Listener};
 
 const AUTO_JOIN: &str = "controller.quorum.auto.join.enable";
-/// How long a controller waits for each one whose turn comes earlier.
+/// How long a controller waits for each controller whose turn comes earlier.
 const TURN: Duration = Duration::from_secs(5);
-/// The time for a connection, with the lookup of the name.
+/// The timeout for a connection, including the name lookup.
 const CONNECT: Duration = Duration::from_secs(1);
 /// The pause between attempts.
 const PAUSE: Duration = Duration::from_millis(100);
 
-/// For `--nodes`, which chooses the voters itself: drops a quorum that is only this node, as Testcontainers sets it.
+/// Drops a quorum that consists only of this node, which is what Testcontainers configures. `--nodes` chooses the
+/// voters itself.
 pub(super) fn forget_sole_voter(config: &mut Config) {
-    if matches!(&config.voters[..], [voter] if voter.id == config.node_id) {
+    if matches!(config.voters.as_slice(), [voter] if voter.id == config.node_id) {
         config.voters.clear();
         config.given.remove("controller.quorum.voters");
     }
@@ -42,31 +46,28 @@ pub(super) fn names_other_controllers(config: &Config, from_env: bool) -> bool {
     Peers::of(config, from_env).is_some()
 }
 
-/// Decides whether a new controller founds a cluster or joins one. False if it was asked to stop in the meantime.
-pub(super) async fn decide(config: &mut Config, from_env: bool, stop: &mut Stop) -> bool {
+/// Decides whether a new controller founds a cluster or joins one.
+pub(super) async fn decide(config: &mut Config, from_env: bool) {
     let dirs = [config.log_dir.clone(), config.given.get("metadata.log.dir").map(PathBuf::from)];
-    let is_formatted = dirs.into_iter().flatten().any(|dir| dir.join("meta.properties").exists());
+    let is_formatted = dirs.into_iter().flatten().any(|dir| fs::metadata(dir.join("meta.properties")).is_ok());
     let only_joins = config.given.get(AUTO_JOIN).is_some_and(|joins| joins == "true");
-    // An image has no step that formats the founder, so there all may be told to join.
+    // A container image has no step that formats the founder, so in a container all controllers may be configured to
+    // join.
     if is_formatted || config.given.contains_key(INITIAL_CONTROLLERS) || (only_joins && !from_env) {
-        return true;
+        return;
     }
     let Some(peers) = Peers::of(config, from_env).filter(|peers| !only_joins || peers.wait.is_zero()) else {
-        if !only_joins && matches!(&config.bootstrap_servers[..], [one] if is_peer(config, one)) {
+        if !only_joins && matches!(config.bootstrap_servers.as_slice(), [one] if is_peer(config, one)) {
             tracing::warn!("this controller is not formatted, so it is a cluster of its own: set {AUTO_JOIN} to join");
         }
-        return true;
+        return;
     };
-    let joins = tokio::select! {
-        found = peers.wait_for_one() => found,
-        () = stop.requested() => return false,
-    };
+    let joins = peers.wait_for_one().await;
     if !joins && !peers.wait.is_zero() {
         let others = peers.others.iter().map(HostPort::to_string).collect::<Vec<_>>().join(", ");
         tracing::warn!("no controller listens at {others}, so this one founds a cluster; only nodes that name it join");
     }
     config.given.insert(AUTO_JOIN, joins.to_string());
-    true
 }
 
 /// The other controllers among the bootstrap servers.
@@ -77,8 +78,8 @@ struct Peers {
 }
 
 impl Peers {
-    /// Outside an image, only for a node that is listed itself. Kafka's sample file names a port of localhost, and a
-    /// test that moves its listeners must not join whatever runs there.
+    /// Finds the peers and this node's turn. Outside a container, a node has peers only if it is listed itself: Kafka's
+    /// sample file names a port of localhost, and a test that moves its listeners must not join whatever runs there.
     fn of(config: &Config, from_env: bool) -> Option<Peers> {
         let mut all = config.bootstrap_servers.clone();
         // The same order on every node.
@@ -87,7 +88,8 @@ impl Peers {
         let are_peers: Vec<_> = all.iter().map(|address| is_peer(config, address)).collect();
         let wait = match are_peers.iter().position(|is_peer| !is_peer) {
             Some(place) => TURN * u32::try_from(place).ok()?,
-            // After all that are listed. The id keeps apart nodes that list only each other.
+            // An unlisted node comes after all listed ones. The id separates the turns of nodes that list only each
+            // other.
             None if from_env => TURN * u32::try_from(all.len()).ok()? + CONNECT * (config.node_id.unsigned_abs() % 10),
             None => return None,
         };
@@ -95,7 +97,7 @@ impl Peers {
         (!others.is_empty()).then_some(Peers { others, wait })
     }
 
-    /// Whether one of them listens before this node's turn.
+    /// Whether a peer listens before this node's turn.
     async fn wait_for_one(&self) -> bool {
         let again = async {
             while !self.any_listens().await {
@@ -106,7 +108,8 @@ impl Peers {
     }
 
     async fn any_listens(&self) -> bool {
-        let mut attempts: JoinSet<_> = self.others.iter().cloned().map(listens).collect();
+        let mut attempts = JoinSet::new();
+        self.others.iter().for_each(|address| attempts.spawn(listens(address.clone())));
         while let Some(outcome) = attempts.join_next().await {
             if outcome.unwrap_or(false) {
                 return true;
@@ -117,9 +120,10 @@ impl Peers {
 }
 
 async fn listens(HostPort { host, port }: HostPort) -> bool {
-    let Ok(Ok(stream)) = timeout(CONNECT, TcpStream::connect((host, port))).await else { return false };
+    let Ok(Ok(stream)) = timeout(CONNECT, TcpStream::connect((host.as_str(), port))).await else { return false };
+    let (mut read, _write) = stream.into_split();
     // A container engine accepts connections to a published port, and closes them if nothing listens behind it.
-    timeout(PAUSE, stream.peek(&mut [0])).await.is_err()
+    timeout(PAUSE, read.read(&mut [0])).await.is_err()
 }
 
 /// Whether this node is a controller of a dynamic quorum, and the address is not its own.
@@ -140,11 +144,10 @@ fn is_peer(config: &Config, address: &HostPort) -> bool {
 
 /// Whether a connection to the address arrives at this listener of this machine.
 fn leads_to(address: &HostPort, listener: &HostPort) -> bool {
-    let resolve = |at: &HostPort| (at.host.as_str(), 0).to_socket_addrs().into_iter().flatten();
+    let resolve = |at: &HostPort| net::lookup_host_blocking(&at.host).into_iter().flatten();
     let is_wildcard = ["", "0.0.0.0", "::"].contains(&listener.host.as_str());
-    let arrives = |found: SocketAddr| match is_wildcard {
-        // Only an address of this machine can be bound.
-        true => UdpSocket::bind(found).is_ok(),
+    let arrives = |found: IpAddr| match is_wildcard {
+        true => net::is_local(found),
         false => resolve(listener).any(|own| own == found),
     };
     resolve(address).any(arrives)

@@ -1,16 +1,17 @@
 //! What Kafka's scripts and container images do for TLS and SASL before they start a broker.
 
-use bellwether_broker::Config;
+use bellwether_env::process;
 
 use super::files::locate;
+use crate::config::Config;
 
 pub(super) const JAAS_FILE: &str = "bellwether.jaas.file";
 pub(super) const JVM_OPTIONS: &str = "KAFKA_OPTS";
 const JAAS_OPTION: &str = "-Djava.security.auth.login.config=";
 
 /// Takes the JAAS file from `KAFKA_OPTS`, as `kafka-server-start.sh` does, unless one is configured.
-pub(crate) fn name_jaas_file(config: &mut Config) -> anyhow::Result<()> {
-    let options = std::env::var(JVM_OPTIONS).unwrap_or_default();
+pub(in crate::launch) fn name_jaas_file(config: &mut Config) -> anyhow::Result<()> {
+    let options = process::variable(JVM_OPTIONS).unwrap_or_default();
     let named = options.split_whitespace().rev().find_map(jaas_file_in);
     if let Some(path) = named.filter(|_| !config.given.contains_key(JAAS_FILE)) {
         config.set(JAAS_FILE, path)?;

@@ -1,9 +1,7 @@
 //! The users, certificates and defaults of Bitnami's image (`libkafka.sh`). Any configuration overrides them.
 
-use std::fs;
-
 use anyhow::{Context as _, bail, ensure};
-use bellwether_broker::Config;
+use bellwether_env::fs;
 use bellwether_security::jaas::quoted;
 use bellwether_security::sasl::Mechanism;
 
@@ -11,13 +9,14 @@ use super::files::{BITNAMI_CONFIG, locate};
 use super::listeners::{self, PREFIX};
 use super::security::{JAAS_FILE, configured};
 use super::variables::Settings;
+use crate::config::Config;
 
 const MECHANISMS: &str = "sasl.enabled.mechanisms";
 const INITIAL_SCRAM: &str = "bellwether.initial.scram";
 /// The password of every user, as in Bitnami's images up to 4.0.
 const DEFAULT_PASSWORD: &str = "bitnami";
 
-/// The names that the variables for SASL spell.
+/// The keys of the variables for SASL.
 const FOR_SASL: [&str; 6] = [
     "client.passwords",
     "client.users",
@@ -32,7 +31,7 @@ const FOR_CLIENTS: [&str; 3] = ["client.listener", "client.listener.name", "clie
 /// A name and a password.
 type User<'a> = (&'a str, &'a str);
 
-/// Whether this is one of Bitnami's own variables, and so no configuration.
+/// Whether this key belongs to one of Bitnami's own variables, which are not Kafka configurations.
 pub(super) fn claims(key: &str) -> bool {
     FOR_SASL.contains(&key) || FOR_CLIENTS.contains(&key) || is_for_tls(key)
 }
@@ -112,7 +111,8 @@ impl<'a> Variables<'a> {
         Ok(names.into_iter().zip(passwords).collect())
     }
 
-    /// Gives a listener its users: clients, unless it is the controllers', and the one as whom nodes log in there.
+    /// Gives a listener its users: the clients, except on the controllers' listener, and the user as whom nodes log in
+    /// there.
     fn add_users(self, config: &mut Config, listener: &str, writes_jaas: bool) -> anyhow::Result<()> {
         let own_mechanisms = format!("{PREFIX}{listener}.{MECHANISMS}");
         let is_for_controllers = listeners::of_controllers(config).any(|name| name == listener);

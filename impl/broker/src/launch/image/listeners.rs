@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use bellwether_broker::Config;
+use crate::config::Config;
 
 pub(super) const PREFIX: &str = "listener.name.";
 
 const MECHANISMS: [&str; 5] = ["plain.", "scram-sha-256.", "scram-sha-512.", "oauthbearer.", "gssapi."];
-/// How the configurations that a listener can have begin.
+/// The prefixes of the configurations that a listener can have.
 const FAMILIES: [&str; 6] = ["ssl.", "sasl.", "connection", "max.", "num.", "principal."];
 
 /// The names of the controllers' listeners, in lower case.
@@ -21,8 +21,8 @@ pub(super) fn in_use(config: &Config) -> BTreeSet<String> {
     config.listeners.iter().map(|listener| listener.name.to_ascii_lowercase()).chain(of_controllers(config)).collect()
 }
 
-/// Restores the underscores and hyphens in the names of a listener and a mechanism, where a variable has made dots of
-/// them.
+/// Restores the underscores and hyphens in the names of a listener and a mechanism. The conversion from a variable's
+/// name has turned them into dots.
 pub(super) fn respell(key: &str, config: &Config) -> String {
     let Some(tail) = key.strip_prefix(PREFIX) else { return key.to_owned() };
     let tail = tail.replace("scram.sha.", "scram-sha-");

@@ -1,35 +1,32 @@
-//! The options that give a test TLS and SASL without any other settings.
+//! The settings behind `--test-certificates`, `--sasl` and `--user`, which give a test TLS and SASL.
 
 use std::path::PathBuf;
 
 use anyhow::{Context as _, bail, ensure};
-use bellwether_broker::Config;
+use bellwether_env::{process, random};
 use bellwether_security::authority::{Authority, NODE};
 use bellwether_security::sasl::Mechanism;
 use bellwether_security::{Protocol, jaas};
+
+use crate::config::Config;
 
 const PLAINTEXT: &str = "PLAINTEXT";
 const PROTOCOLS: &str = "listener.security.protocol.map";
 const INTER_BROKER: &str = "inter.broker.listener.name";
 const USERS: &str = "bellwether.users";
 
-#[derive(clap::Args)]
-#[group(id = "secured")]
-#[command(next_help_heading = "Security")]
-pub(super) struct Options {
-    /// Serve TLS, with certificates from the authority in this directory, which is created if necessary. Clients trust
-    /// ca.pem, and may present client.pem with client-key.pem.
-    #[arg(long, value_name = "DIR")]
-    test_certificates: Option<PathBuf>,
-    /// Demand a login with one of these mechanisms: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER.
-    #[arg(long, value_name = "MECHANISM,…", value_delimiter = ',')]
-    sasl: Vec<Mechanism>,
-    /// A user of PLAIN and SCRAM. May be repeated.
-    #[arg(long = "user", value_name = "NAME:PASSWORD", allow_hyphen_values = true)]
-    users: Vec<String>,
+/// The options for TLS and SASL.
+#[derive(Clone, Default)]
+pub struct SecurityOptions {
+    /// `--test-certificates`: the directory of the certificate authority.
+    pub test_certificates: Option<PathBuf>,
+    /// `--sasl`: the enabled mechanisms. Nodes log in to each other with the first.
+    pub sasl: Vec<Mechanism>,
+    /// `--user`: each as `NAME:PASSWORD`.
+    pub users: Vec<String>,
 }
 
-impl Options {
+impl SecurityOptions {
     /// Secures the listener PLAINTEXT, unless the configuration has its own listeners with TLS or SASL. `is_whole`
     /// says that all nodes are in this process.
     pub(super) fn apply(&self, config: &mut Config, is_whole: bool) -> anyhow::Result<()> {
@@ -64,7 +61,7 @@ impl Options {
         match self.sasl.first() {
             None => set_default(config, "ssl.client.auth", "requested"),
             Some(mechanism) if is_whole => {
-                let password = bellwether_broker::random_id();
+                let password = random::uuid().to_string();
                 if users.is_empty() && !config.given.contains_key(USERS) && self.sasl == [Mechanism::Plain] {
                     bail!("--sasl PLAIN needs a --user");
                 }
@@ -72,7 +69,7 @@ impl Options {
                 add_super_user(config, NODE)?;
                 log_in_as(config, protocol, *mechanism, (NODE, &password))
             }
-            // Other processes could not know a password that this one makes up.
+            // Other processes could not know a random password, so the nodes log in as the first user.
             Some(mechanism) => {
                 let first = users.first().context("--sasl needs a --user, as whom the nodes log in to each other")?;
                 log_in_as(config, protocol, *mechanism, *first)
@@ -118,7 +115,7 @@ fn use_authority(config: &mut Config, authority: &Authority) -> anyhow::Result<(
     }
     let hosts = config.listeners.iter().chain(&config.advertised).map(|listener| listener.address.host.clone());
     let voter = config.voters.iter().filter(|voter| voter.id == config.node_id).map(|voter| voter.address.host.clone());
-    let own = String::from_utf8_lossy(rustix::system::uname().nodename().to_bytes()).into_owned();
+    let own = process::host_name();
     let (chain, key) = authority.for_nodes(hosts.chain(voter).chain(own.is_ascii().then_some(own)))?;
     config.set("ssl.keystore.type", "PEM")?;
     config.set("ssl.keystore.certificate.chain", &chain)?;

@@ -1,0 +1,105 @@
+//! What `bellwether broker` does between parsing its arguments and serving clients.
+//!
+//! 1. [`Options::resolve`] merges presets, Kafka's files, the variables of container images and the flags.
+//! 2. [`Setup::found_or_join`] decides whether a new controller founds a quorum or joins one.
+//! 3. [`Setup::start`] starts one node, or a whole cluster.
+
+mod founding;
+mod image;
+mod options;
+mod security;
+
+use std::path::Path;
+use std::sync::Arc;
+
+use bellwether_env::random;
+use bellwether_trace::{FORMAT, Header, NodeId, Rule};
+
+use crate::cluster::Cluster;
+use crate::config::Config;
+use crate::error::StartError;
+use crate::node::Node;
+use crate::sink::TraceSink;
+
+pub use options::{Options, as_test_cluster, quicken_coordinators};
+pub use security::SecurityOptions;
+
+/// What this process runs.
+pub struct Setup {
+    /// The checked configuration.
+    pub config: Config,
+    /// The number of nodes, if the whole cluster runs in this process. `None` for one node of a multi-process cluster.
+    pub nodes: Option<usize>,
+    from_env: bool,
+}
+
+/// The nodes that this process has started.
+pub enum Running {
+    /// One node of a multi-process cluster.
+    Node(Node),
+    /// A whole cluster.
+    Cluster(Cluster),
+}
+
+impl Setup {
+    /// The ids of the nodes in this process.
+    pub fn node_ids(&self) -> anyhow::Result<Vec<NodeId>> {
+        Ok(match self.nodes {
+            Some(nodes) => self.config.node_ids(nodes)?.collect(),
+            None => vec![self.config.node_id],
+        })
+    }
+
+    /// Creates a trace file for these nodes.
+    pub fn trace_file(&self, path: &Path, rules_off: Vec<Rule>) -> anyhow::Result<TraceSink> {
+        let run = self.config.run_id.clone().unwrap_or_else(|| random::uuid().to_string());
+        let header = Header { format: FORMAT, run, nodes: self.node_ids()?, rules_off };
+        Ok(TraceSink::file(path, &header).map_err(|error| StartError::Trace(path.to_owned(), error))?)
+    }
+
+    /// Decides whether a new controller of a dynamic quorum founds the cluster or joins it, which can take several
+    /// seconds. Returns immediately for any other node. If the future is dropped, the configuration is unchanged.
+    pub async fn found_or_join(&mut self) {
+        if self.nodes.is_none() {
+            founding::decide(&mut self.config, self.from_env).await;
+        }
+    }
+
+    /// Starts the nodes.
+    pub async fn start(self, sink: Arc<TraceSink>) -> Result<Running, StartError> {
+        Ok(match self.nodes {
+            Some(nodes) => Running::Cluster(Cluster::start(nodes, &self.config, sink).await?),
+            None => Running::Node(Node::start(self.config, sink).await?),
+        })
+    }
+}
+
+impl Running {
+    /// Waits until all nodes serve clients.
+    pub async fn ready(&self) {
+        match self {
+            Running::Node(node) => node.ready(1).await,
+            Running::Cluster(cluster) => cluster.ready().await,
+        }
+    }
+
+    /// The addresses for clients, separated by commas.
+    pub fn bootstrap(&self) -> String {
+        match self {
+            Running::Node(node) => node.address().to_string(),
+            Running::Cluster(cluster) => cluster.bootstrap(),
+        }
+    }
+
+    /// Stops all nodes cleanly, and ends the trace.
+    pub async fn shutdown(self, sink: &TraceSink) {
+        match self {
+            Running::Node(node) => {
+                let id = node.id();
+                node.shutdown().await;
+                sink.end(id);
+            }
+            Running::Cluster(cluster) => cluster.shutdown().await,
+        }
+    }
+}

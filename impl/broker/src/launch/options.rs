@@ -1,0 +1,163 @@
+//! Merges presets, files, environment variables and command-line options into one configuration.
+
+use std::path::PathBuf;
+
+use anyhow::bail;
+use bellwether_trace::NodeId;
+
+use super::image::{self, Mounted};
+use super::{SecurityOptions, Setup, founding};
+use crate::cluster::Cluster;
+use crate::config::{Config, HostPort, Listener};
+
+/// The options of `bellwether broker` that affect the configuration. Each field has the name of its flag.
+#[derive(Clone, Default)]
+pub struct Options {
+    pub nodes: Option<u16>,
+    pub listen: Option<HostPort>,
+    pub advertise: Option<HostPort>,
+    pub data_dir: Option<PathBuf>,
+    pub config: Option<PathBuf>,
+    pub from_env: bool,
+    /// `-c KEY=VALUE`.
+    pub set: Vec<String>,
+    pub test_timeouts: bool,
+    pub test_cluster: bool,
+    pub quick_coordinators: bool,
+    pub kafka_version: Option<String>,
+    pub node_id: Option<NodeId>,
+    pub roles: Option<String>,
+    pub voters: Option<String>,
+    pub embedded: bool,
+    pub security: SecurityOptions,
+}
+
+impl Options {
+    /// Reads and checks the configuration. A mounted server.properties that makes it invalid is ignored with a warning.
+    pub fn resolve(&self) -> anyhow::Result<Setup> {
+        let Some(mounted) = self.from_env.then(Mounted::find).flatten() else { return self.resolve_with(None) };
+        self.resolve_with(Some(&mounted)).or_else(|error| {
+            let Ok(without) = self.resolve_with(None) else { return Err(error) };
+            tracing::warn!("{} is ignored, so nothing that it sets applies: {error:#}", mounted.path.display());
+            Ok(without)
+        })
+    }
+
+    fn resolve_with(&self, mounted: Option<&Mounted>) -> anyhow::Result<Setup> {
+        let mut config = self.merge(mounted)?;
+        let both = config.broker && config.controller;
+        if self.nodes.is_some() && both {
+            founding::forget_sole_voter(&mut config);
+        }
+        let one_of_several = self.node_id.is_some() || self.roles.is_some() || !config.voters.is_empty() || !both;
+        if one_of_several && self.nodes.is_some() {
+            bail!("--nodes runs a whole cluster, but the configuration is for a single node");
+        }
+        let is_whole = !one_of_several && (self.nodes.is_some() || config.bootstrap_servers.is_empty());
+        self.security.apply(&mut config, is_whole)?;
+        config.check()?;
+        let nodes = (!one_of_several).then(|| self.nodes.unwrap_or(1).into());
+        let has_peers = self.nodes.is_none() && founding::names_other_controllers(&config, self.from_env);
+        if self.from_env {
+            image::choose_directory(&mut config, self.nodes.is_some(), has_peers);
+        }
+        if let Some(nodes) = nodes {
+            config.node_id = Cluster::first_id(&config, nodes);
+        }
+        Ok(Setup { config, nodes: nodes.filter(|_| !has_peers), from_env: self.from_env })
+    }
+
+    /// Applies each source over the previous ones: presets, the mounted file, `--config`, variables, `-c`, other flags.
+    fn merge(&self, mounted: Option<&Mounted>) -> anyhow::Result<Config> {
+        let mut config = Config::default();
+        if self.test_timeouts {
+            config.test_timeouts();
+        }
+        if let Some(nodes) = self.nodes.filter(|_| self.test_cluster) {
+            as_test_cluster(&mut config, nodes)?;
+        }
+        if self.quick_coordinators {
+            quicken_coordinators(&mut config)?;
+        }
+        // A value in a file may refer to a config provider that a variable or an option declares.
+        if self.from_env {
+            image::declare_providers(&mut config, mounted)?;
+        }
+        let declares =
+            |pair: &&String| pair.split_once('=').is_some_and(|(key, _)| Config::declares_providers(key.trim()));
+        self.set.iter().filter(declares).try_for_each(|pair| config.set_pair(pair))?;
+        if let Some(mounted) = mounted {
+            config.read_file_leniently(&mounted.path)?;
+        }
+        match &self.config {
+            Some(file) => config.read_file(file)?,
+            None if mounted.is_some() => {}
+            None => config.without_file(),
+        }
+        image::name_jaas_file(&mut config)?;
+        if self.from_env {
+            image::configure(&mut config, mounted)?;
+        }
+        for pair in &self.set {
+            config.set_pair(pair)?;
+        }
+        if let Some(version) = &self.kafka_version {
+            config.set("bellwether.kafka.version", version)?;
+        }
+        if let Some(id) = self.node_id {
+            config.set("node.id", &id.to_string())?;
+        }
+        if let Some(roles) = &self.roles {
+            config.set("process.roles", roles)?;
+        }
+        if let Some(voters) = &self.voters {
+            config.set("controller.quorum.voters", voters)?;
+        }
+        self.set_addresses(&mut config);
+        config.log_dir = self.data_dir.clone().or(config.log_dir);
+        Ok(config)
+    }
+
+    /// Applies --advertise and --listen, or the default of --embedded.
+    fn set_addresses(&self, config: &mut Config) {
+        if let Some(advertise) = &self.advertise {
+            let before = std::mem::replace(&mut config.advertised, vec![Listener::plaintext(advertise.clone())]);
+            warn_of_dropped("--advertise", "advertised.listeners", &before, &config.advertised);
+        }
+        let is_configured = config.given.contains_key("listeners");
+        if let Some(listen) = &self.listen {
+            let before = if is_configured { config.listeners.clone() } else { Vec::new() };
+            config.listen_on(listen.clone());
+            warn_of_dropped("--listen", "listeners", &before, &config.listeners);
+        } else if self.embedded && !is_configured {
+            // If a port is advertised, listen on that port: clients could not find a randomly chosen one.
+            let advertised = config.advertised.iter().find(|told| told.name == "PLAINTEXT");
+            let port = advertised.map_or(0, |told| told.address.port);
+            config.listen_on(HostPort { host: "127.0.0.1".to_owned(), port });
+        }
+    }
+}
+
+/// Applies the defaults of --test-cluster.
+pub fn as_test_cluster(config: &mut Config, nodes: u16) -> anyhow::Result<()> {
+    config.test_timeouts();
+    config.set("default.replication.factor", &nodes.min(3).to_string())?;
+    if nodes >= 3 {
+        config.set("min.insync.replicas", "2")?;
+    }
+    Ok(())
+}
+
+/// Applies the defaults of --quick-coordinators. Each run of a sweep waits for new coordinators, and for rebalances.
+pub fn quicken_coordinators(config: &mut Config) -> anyhow::Result<()> {
+    config.set("offsets.topic.num.partitions", "1")?;
+    config.set("share.coordinator.state.topic.num.partitions", "1")?;
+    config.set("transaction.state.log.num.partitions", "1")?;
+    Ok(config.set("group.consumer.heartbeat.interval.ms", "100")?)
+}
+
+fn warn_of_dropped(option: &str, name: &str, before: &[Listener], after: &[Listener]) {
+    for dropped in before.iter().filter(|listener| !after.contains(listener)) {
+        tracing::warn!("{option} overrides the configuration {name}: {dropped} is not used");
+    }
+}
