@@ -20,7 +20,7 @@ use bellwether_workload::launcher::Process;
 
 use crate::support::{BELLWETHER, PROCESS_TIMEOUT, launch_broker, spawn};
 
-/// A process that is ready, and the questions that these tests ask it.
+/// A broker process that is ready, with the queries that these tests need.
 struct Broker(Process);
 
 /// The standard error of a broker that must exit with these arguments, and print nothing else.

@@ -36,7 +36,7 @@ use crate::support::{BELLWETHER, launch};
 /// The most memory that the process may use, in KiB.
 const MAX_RSS: u64 = 200 << 10;
 /// Time limit for each request of the good client.
-const PATIENCE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 
 fn seconds() -> u64 {
     std::env::var("BELLWETHER_HOSTILE_SECONDS").map_or(6, |n| n.parse().expect("BELLWETHER_HOSTILE_SECONDS"))
@@ -259,9 +259,9 @@ fn fetch_all() -> Bytes {
     framed(&request)
 }
 
-/// A producer that waits as long as the test does. One that gives up a slow request would write its batch twice.
+/// A producer that waits as long as the test does. If it gave up on a slow request, it would write its batch twice.
 fn patient() -> ProducerConfig {
-    ProducerConfig { request_timeout: PATIENCE, ..ProducerConfig::plain(Acks::All) }
+    ProducerConfig { request_timeout: TIMEOUT, ..ProducerConfig::plain(Acks::All) }
 }
 
 /// Results of the good client.
@@ -325,8 +325,8 @@ async fn random_hostile_input_does_no_harm_on_a_listener_with_tls_and_sasl() {
 async fn withstands(broker: Broker, security: ClientSecurity) {
     let securities = vec![ClientSecurity::default(), security.without_login(), security.clone()];
     let config = ClientConfig {
-        request_timeout: PATIENCE,
-        connect_timeout: PATIENCE,
+        request_timeout: TIMEOUT,
+        connect_timeout: TIMEOUT,
         patience: Duration::ZERO,
         security,
         ..ClientConfig::default()
@@ -381,7 +381,7 @@ async fn withstands(broker: Broker, security: ClientSecurity) {
 
 /// Sends a request on a new connection. Returns None if the broker closes it without a response.
 fn ask(address: &str, version: i16, body: impl Into<RequestKind>) -> Option<ResponseKind> {
-    let mut connection = RawConnection::connect(address, 6 * PATIENCE).expect("the broker listens");
+    let mut connection = RawConnection::connect(address, 6 * TIMEOUT).expect("the broker listens");
     connection.call(version, body).expect("an answer or a close")
 }
 
@@ -419,8 +419,8 @@ fn send_bombs(address: &str) {
         let topic = TopicProduceData::default().with_name(StrBytes::from_static_str("bombs").into());
         let topic = topic.with_partition_data(vec![data]);
         let request = ProduceRequest::default().with_acks(1).with_timeout_ms(1_000).with_topic_data(vec![topic]);
-        let Some(ResponseKind::Produce(answer)) = ask(address, 9, request) else { panic!("no answer") };
-        answer.responses[0].partition_responses[0].error_code
+        let Some(ResponseKind::Produce(response)) = ask(address, 9, request) else { panic!("no answer") };
+        response.responses[0].partition_responses[0].error_code
     };
     let (offsets, count) = ((i32::MAX - 1).to_be_bytes(), i32::MAX.to_be_bytes());
     let two_billion = bomb(Codec::Gzip, 0, &[(23, &offsets), (57, &count)]);
@@ -440,8 +440,8 @@ fn send_bombs(address: &str) {
         let topic = ListOffsetsTopic::default().with_name(StrBytes::from_static_str("bombs").into());
         let topic = topic.with_partitions(vec![partition]);
         let request = ListOffsetsRequest::default().with_replica_id((-1).into()).with_topics(vec![topic]);
-        let Some(ResponseKind::ListOffsets(answer)) = ask(address, 7, request) else { panic!("no answer") };
-        assert_eq!(answer.topics[0].partitions[0].offset, -1, "no record has such a late timestamp");
+        let Some(ResponseKind::ListOffsets(response)) = ask(address, 7, request) else { panic!("no answer") };
+        assert_eq!(response.topics[0].partitions[0].offset, -1, "no record has such a late timestamp");
     };
     for _ in 0..5 {
         std::thread::scope(|scope| {
@@ -461,8 +461,8 @@ fn create_many_topics(address: &str) {
         };
         let request = CreateTopicsRequest::default().with_topics((0..5_000).map(topic).collect());
         let request = request.with_timeout_ms(10_000).with_validate_only(validate_only);
-        let Some(ResponseKind::CreateTopics(answer)) = ask(address, 7, request) else { panic!("no answer") };
-        assert!(answer.topics.iter().all(|t| t.error_code == 0));
+        let Some(ResponseKind::CreateTopics(response)) = ask(address, 7, request) else { panic!("no answer") };
+        assert!(response.topics.iter().all(|t| t.error_code == 0));
     }
 }
 
@@ -470,7 +470,7 @@ fn create_many_topics(address: &str) {
 async fn attacks_that_once_stopped_a_broker_do_no_harm() {
     // In memory, because there will be more topics than the process can have open files.
     let broker = Broker::launch("-n 1024", &[]);
-    let config = ClientConfig { request_timeout: PATIENCE, patience: Duration::ZERO, ..ClientConfig::default() };
+    let config = ClientConfig { request_timeout: TIMEOUT, patience: Duration::ZERO, ..ClientConfig::default() };
     let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     for topic in ["good", "bombs"] {
         client.create_topic(topic, 1, 1, &[]).await.unwrap();
@@ -497,13 +497,13 @@ async fn attacks_that_once_stopped_a_broker_do_no_harm() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_broker_out_of_file_descriptors_serves_existing_connections() {
     let broker = Broker::start(512, &["log.segment.bytes=10000"]);
-    let config = ClientConfig { request_timeout: PATIENCE, ..ClientConfig::default() };
+    let config = ClientConfig { request_timeout: TIMEOUT, ..ClientConfig::default() };
     let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     client.create_topic("t", 1, 1, &[]).await.unwrap();
     let mut crowd = Vec::new();
     // More connections than there are file descriptors.
     for _ in 0..600 {
-        crowd.extend(RawConnection::connect(broker.process.bootstrap(), PATIENCE));
+        crowd.extend(RawConnection::connect(broker.process.bootstrap(), TIMEOUT));
     }
     let mut producer = Producer::new(&client, patient());
     for n in 0..10 {
@@ -523,7 +523,7 @@ async fn a_broker_out_of_file_descriptors_serves_existing_connections() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn logs_that_use_up_all_file_descriptors_keep_working() {
     let broker = Broker::start(100, &["log.segment.bytes=10000"]);
-    let config = ClientConfig { request_timeout: PATIENCE, ..ClientConfig::default() };
+    let config = ClientConfig { request_timeout: TIMEOUT, ..ClientConfig::default() };
     let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     for topic in ["old", "new"] {
         client.create_topic(topic, 1, 1, &[("flush.messages", "1")]).await.unwrap();
@@ -537,7 +537,7 @@ async fn logs_that_use_up_all_file_descriptors_keep_working() {
             assert_eq!(sent.outcome().await.unwrap().base_offset, Some(n), "{topic}");
         }
     }
-    // Logs leave a few descriptors to connections. Further ones are closed, and do not wait for an answer.
+    // Logs leave a few descriptors to connections. Further ones are closed, and do not wait for a response.
     let mut crowd = Vec::new();
     for _ in 0..30 {
         crowd.extend(served(broker.process.bootstrap()));
@@ -558,7 +558,7 @@ async fn logs_that_use_up_all_file_descriptors_keep_working() {
 
 /// A new connection on which a request was answered. `None` if the broker closes it.
 fn served(address: &str) -> Option<RawConnection> {
-    let mut stream = RawConnection::connect(address, PATIENCE).ok()?;
+    let mut stream = RawConnection::connect(address, TIMEOUT).ok()?;
     stream.call(0, ApiVersionsRequest::default()).expect("the connection hangs")?;
     Some(stream)
 }
@@ -566,10 +566,10 @@ fn served(address: &str) -> Option<RawConnection> {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_topic_with_more_partitions_than_file_descriptors_can_be_deleted() {
     let broker = Broker::start(100, &[]);
-    let config = ClientConfig { request_timeout: PATIENCE, ..ClientConfig::default() };
+    let config = ClientConfig { request_timeout: TIMEOUT, ..ClientConfig::default() };
     let client = Client::connect(&broker.process.addresses(), config).await.unwrap();
     client.create_topic("large", 100, 1, &[]).await.unwrap();
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     while !broker.log().contains("out of file descriptors (the limit is 100): raise") {
         assert!(Instant::now() < deadline, "{}", broker.log());
         tokio::time::sleep(Duration::from_millis(10)).await;

@@ -12,7 +12,8 @@ use tokio::time::timeout;
 
 use super::{Args, found_or_join, shut_down};
 
-/// With the shutdown after it, this stays below the ten seconds that container engines allow.
+/// The time for the verdict. Together with the shutdown after it, this stays below the ten seconds that container
+/// engines allow.
 const VERDICT_WITHIN: Duration = Duration::from_secs(8);
 
 pub(super) async fn run(args: &Args, mut setup: Setup, began: Instant) -> anyhow::Result<ExitCode> {
@@ -32,7 +33,8 @@ pub(super) async fn run(args: &Args, mut setup: Setup, began: Instant) -> anyhow
     let serve = async {
         let mut calls = JoinSet::new();
         local.ready().await?;
-        // Brokers may be waiting for a controller to be ready, so it cannot wait for them.
+        // A controller must report that it is ready before it creates topics, because the brokers may be waiting for
+        // that.
         if config.broker {
             door.prepare().await?;
         }

@@ -58,7 +58,7 @@ pub(super) fn until(what: &str, condition: impl Fn() -> bool) {
 }
 
 impl Broker {
-    /// Asks for a topic, which creates it, or for all.
+    /// Requests the metadata of a topic, which creates it, or of all topics.
     fn metadata(&self, topic: Option<&'static str>) -> MetadataResponse {
         let named = |name| vec![MetadataRequestTopic::default().with_name(Some(StrBytes::from(name).into()))];
         let request = MetadataRequest::default().with_topics(topic.map(named)).with_allow_auto_topic_creation(true);
@@ -219,7 +219,7 @@ fn without_a_controlled_shutdown_a_broker_stays_listed() {
         let own =
             format!("KAFKA_NODE_ID=2 KAFKA_PROCESS_ROLES=broker KAFKA_CONTROLLED_SHUTDOWN_ENABLE={is_controlled}");
         start(&roots[1], &format!("{common} {own}")).terminate();
-        // Once it knows of this topic, it knows of all that came before.
+        // Once the broker knows of this topic, it knows of all earlier ones.
         until("the topic exists", || voter.metadata(Some("later")).topics[0].error_code == 0);
         until("the brokers are listed", || voter.ids() == listed);
     }

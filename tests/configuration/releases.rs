@@ -1,4 +1,4 @@
-//! `--kafka-version`, compared with what those releases of Apache Kafka answered.
+//! `--kafka-version`, compared with the responses of those releases of Apache Kafka.
 
 use std::collections::BTreeMap;
 
@@ -43,17 +43,17 @@ impl Broker {
     pub(super) fn offer(&self) -> Offer {
         let mut request = ApiVersionsRequest::default();
         (request.client_software_name, request.client_software_version) = ("test".into(), "1".into());
-        let ResponseKind::ApiVersions(answer) = self.ask(4, request) else { panic!() };
-        let apis = answer.api_keys.iter().map(|a| (format!("api {}", a.api_key), (a.min_version, a.max_version)));
-        let supported = answer.supported_features.iter();
+        let ResponseKind::ApiVersions(response) = self.ask(4, request) else { panic!() };
+        let apis = response.api_keys.iter().map(|a| (format!("api {}", a.api_key), (a.min_version, a.max_version)));
+        let supported = response.supported_features.iter();
         let supported = supported.map(|f| (format!("supported {}", f.name), (f.min_version, f.max_version)));
-        let finalized = answer.finalized_features.iter();
+        let finalized = response.finalized_features.iter();
         let finalized =
             finalized.map(|f| (format!("finalized {}", f.name), (f.min_version_level, f.max_version_level)));
         apis.chain(supported).chain(finalized).collect()
     }
 
-    fn answers(&self, version: i16, request: impl Into<RequestKind>) -> bool {
+    fn serves(&self, version: i16, request: impl Into<RequestKind>) -> bool {
         let mut connection = RawConnection::connect(self.address(), PROCESS_TIMEOUT).unwrap();
         connection.call(version, request).unwrap().is_some()
     }
@@ -62,8 +62,8 @@ impl Broker {
     fn upgrade(&self, feature: &'static str, level: i16) -> String {
         let update = FeatureUpdateKey::default().with_feature(feature.into()).with_max_version_level(level);
         let request = UpdateFeaturesRequest::default().with_feature_updates(vec![update.with_upgrade_type(1)]);
-        let ResponseKind::UpdateFeatures(answer) = self.ask(1, request) else { panic!() };
-        answer.error_message.unwrap_or_default().to_string()
+        let ResponseKind::UpdateFeatures(response) = self.ask(1, request) else { panic!() };
+        response.error_message.unwrap_or_default().to_string()
     }
 }
 
@@ -85,9 +85,9 @@ fn a_release_offers_what_both_we_and_that_kafka_have() {
 fn a_version_that_is_too_new_closes_the_connection() {
     for (release, metadata, fetch) in [("3.9", false, false), ("4.0", true, false), ("4.1", true, true)] {
         let broker = start(&["--kafka-version", release]);
-        assert!(broker.answers(12, MetadataRequest::default()) && broker.answers(17, FetchRequest::default()));
-        assert_eq!(broker.answers(13, MetadataRequest::default()), metadata, "{release}");
-        assert_eq!(broker.answers(18, FetchRequest::default()), fetch, "{release}");
+        assert!(broker.serves(12, MetadataRequest::default()) && broker.serves(17, FetchRequest::default()));
+        assert_eq!(broker.serves(13, MetadataRequest::default()), metadata, "{release}");
+        assert_eq!(broker.serves(18, FetchRequest::default()), fetch, "{release}");
     }
 }
 
@@ -111,8 +111,8 @@ fn a_groups_first_member_gets_the_epoch_that_it_would_in_the_release() {
         join.subscribed_topic_names = Some(vec![StrBytes::from("t").into()]);
         let joined = || {
             broker.ask(0, FindCoordinatorRequest::default().with_key("g".into()));
-            let ResponseKind::ConsumerGroupHeartbeat(answer) = broker.ask(0, join.clone()) else { panic!() };
-            answer
+            let ResponseKind::ConsumerGroupHeartbeat(response) = broker.ask(0, join.clone()) else { panic!() };
+            response
         };
         until("the member joins", || joined().error_code == 0);
         assert_eq!(joined().member_epoch, epoch, "{release}");
@@ -134,8 +134,8 @@ fn a_feature_that_is_too_new_cannot_be_switched_on() {
 #[test]
 fn other_releases_are_refused() {
     for release in ["3.8", "4.10", "4", "3.9.", "3.9.x", "latest"] {
-        let said = refusal(&["--kafka-version", release]);
-        assert!(said.contains(&format!("'{release}' is not one of 3.9, 4.0, 4.1, 4.2, 4.3, 4.4")), "{said}");
+        let output = refusal(&["--kafka-version", release]);
+        assert!(output.contains(&format!("'{release}' is not one of 3.9, 4.0, 4.1, 4.2, 4.3, 4.4")), "{output}");
     }
 }
 
@@ -143,9 +143,9 @@ fn other_releases_are_refused() {
 fn a_cluster_keeps_its_feature_levels_when_the_release_changes() {
     let heartbeat = || ConsumerGroupHeartbeatRequest::default().with_group_id(StrBytes::from("g").into());
     let is_off = |broker: &Broker| {
-        let ResponseKind::ConsumerGroupHeartbeat(answer) = broker.ask(0, heartbeat()) else { panic!() };
+        let ResponseKind::ConsumerGroupHeartbeat(response) = broker.ask(0, heartbeat()) else { panic!() };
         let is_hidden = !broker.offer().contains_key("finalized transaction.version");
-        assert_eq!(answer.error_code == ResponseError::UnsupportedVersion.code(), is_hidden);
+        assert_eq!(response.error_code == ResponseError::UnsupportedVersion.code(), is_hidden);
         is_hidden
     };
     for (releases, off) in [(["3.9", "4.1", "3.9"], [true, true, true]), (["4.1", "3.9", "4.1"], [false, true, false])]
@@ -179,9 +179,9 @@ fn nodes_of_an_old_release_replicate_and_serve_the_control_address() {
 fn share_groups_have_a_switch_in_kafka_4_1() {
     for (enable, error) in [("false", ResponseError::UnsupportedVersion), ("true", ResponseError::InvalidRequest)] {
         let broker = start(&["--kafka-version", "4.1", "-c", &format!("group.share.enable={enable}")]);
-        let ResponseKind::ShareFetch(answer) = broker.ask(1, ShareFetchRequest::default().with_group_id(None)) else {
+        let ResponseKind::ShareFetch(response) = broker.ask(1, ShareFetchRequest::default().with_group_id(None)) else {
             panic!()
         };
-        assert_eq!(answer.error_code, error.code(), "{enable}");
+        assert_eq!(response.error_code, error.code(), "{enable}");
     }
 }

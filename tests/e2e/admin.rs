@@ -123,7 +123,7 @@ fn confluent_kafkas_admin_client_works() {
     let output = Command::new(python()).arg(script).arg(broker.bootstrap()).output().unwrap();
     let text = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success(), "{text}{}", String::from_utf8_lossy(&output.stderr));
-    let said: Vec<Value> = text.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    let messages: Vec<Value> = text.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     let expected = [
         json!(["described", "1", "DYNAMIC_DEFAULT_BROKER_CONFIG"]),
         json!(["altered", "2", "DYNAMIC_TOPIC_CONFIG"]),
@@ -136,7 +136,7 @@ fn confluent_kafkas_admin_client_works() {
         json!(["read-only", "Cannot update these configs dynamically: [num.partitions]"]),
         json!(["done"]),
     ];
-    assert_eq!(said, expected);
+    assert_eq!(messages, expected);
     stop(broker);
     assert_valid(&[trace]);
 }

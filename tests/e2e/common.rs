@@ -30,7 +30,7 @@ pub fn python() -> PathBuf {
 /// A running Python client.
 pub struct Client {
     process: Process,
-    said: Vec<Value>,
+    output: Vec<Value>,
     records: usize,
     partitions: usize,
     idempotent: bool,
@@ -47,7 +47,7 @@ impl Client {
             .args(["--bootstrap", bootstrap, "--topic", "e2e", "--records", &records.to_string()])
             .args(["--partitions", &partitions.to_string(), "--seconds", &seconds.to_string()])
             .args(["--idempotence", if idempotent { "on" } else { "off" }]);
-        Client { process: spawn(command.stdin(Stdio::piped())), said: Vec::new(), records, partitions, idempotent }
+        Client { process: spawn(command.stdin(Stdio::piped())), output: Vec::new(), records, partitions, idempotent }
     }
 
     /// Waits until the client prints this.
@@ -55,9 +55,9 @@ impl Client {
         loop {
             let line = self.process.next_line(Duration::from_secs(180));
             let line = line.unwrap_or_else(|e| panic!("the client never printed '{word}': {e}"));
-            let said: Value = serde_json::from_str(line).unwrap_or_else(|e| panic!("'{line}': {e}"));
-            let found = said[0] == word;
-            self.said.push(said);
+            let message: Value = serde_json::from_str(line).unwrap_or_else(|e| panic!("'{line}': {e}"));
+            let found = message[0] == word;
+            self.output.push(message);
             if found {
                 return;
             }
@@ -77,20 +77,20 @@ impl Client {
             .map(|n| history.sent(producer, (n as usize % self.partitions) as i32, value(n)).unwrap())
             .collect();
         let mut failed = 0;
-        for said in &self.said {
-            let at = |i: usize| said[i].as_i64().unwrap();
-            match said[0].as_str() {
+        for message in &self.output {
+            let at = |i: usize| message[i].as_i64().unwrap();
+            match message[0].as_str() {
                 Some("acknowledged") => {
-                    assert_eq!(at(1) as usize % self.partitions, at(2) as usize, "{said}");
+                    assert_eq!(at(1) as usize % self.partitions, at(2) as usize, "{message}");
                     history.settled(sent[at(1) as usize], Outcome::Acknowledged(Some(at(3))));
                 }
                 Some("failed") => failed += 1,
                 Some("read") => {
-                    let found = said[3].as_u64().map_or_else(|| "none of ours".into(), value);
+                    let found = message[3].as_u64().map_or_else(|| "none of ours".into(), value);
                     history.found(at(1) as i32, at(2), found);
                 }
                 Some("versions" | "half" | "done") => {}
-                _ => panic!("unexpected output of the client: {said}"),
+                _ => panic!("unexpected output of the client: {message}"),
             }
         }
         (history.check(), failed)

@@ -87,7 +87,7 @@ fn every_acknowledged_record_of_a_plain_producer_survives_when_a_leader_is_kille
     with_a_leader_killed(false);
 }
 
-/// The leader sends it to that follower, which serves it (KIP-392).
+/// The leader redirects the consumer to the follower in its rack, which serves it (KIP-392).
 #[test]
 fn a_consumer_reads_from_the_follower_in_its_rack() {
     let records = 500;
@@ -110,8 +110,8 @@ fn a_consumer_reads_from_the_follower_in_its_rack() {
     assert!(output.status.success(), "{stdout}{}", String::from_utf8_lossy(&output.stderr));
     runtime.block_on(cluster.stop()).unwrap();
 
-    let said: Vec<Value> = stdout.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
-    let read: Vec<(u64, String)> = said
+    let messages: Vec<Value> = stdout.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    let read: Vec<(u64, String)> = messages
         .iter()
         .filter(|s| s[0] == "read")
         .map(|s| (s[1].as_u64().unwrap(), s[2].as_str().unwrap().to_string()))
@@ -121,7 +121,7 @@ fn a_consumer_reads_from_the_follower_in_its_rack() {
 
     // The library's statistics must show that it mostly fetched from broker 3, and the traces that broker 3 served it.
     let asked: BTreeMap<u64, u64> =
-        said.iter().filter(|s| s[0] == "asked").map(|s| (s[1].as_u64().unwrap(), s[2].as_u64().unwrap())).collect();
+        messages.iter().filter(|s| s[0] == "asked").map(|s| (s[1].as_u64().unwrap(), s[2].as_u64().unwrap())).collect();
     let fetches = |node| asked.get(&node).copied().unwrap_or(0);
     assert!(fetches(3) > fetches(1) && fetches(2) == 0, "{asked:?}");
     let events = assert_valid(cluster.traces());

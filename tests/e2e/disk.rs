@@ -1,4 +1,4 @@
-//! A full or slow disk only affects those who need it.
+//! A full or slow disk affects only the requests that need it.
 #![cfg(unix)]
 
 use std::io::Write;
@@ -117,7 +117,7 @@ async fn a_controller_with_a_full_disk_continues_once_there_is_space() {
     command.args(["-c", "trap '' XFSZ; exec \"$0\" \"$@\"", BELLWETHER, "broker", "--listen", "127.0.0.1:0"]);
     command.arg("--data-dir").arg(dir.path()).arg("--test-timeouts");
     let broker = launch(&mut command);
-    let patience = Duration::from_secs(2);
+    let timeout = Duration::from_secs(2);
     let config = ClientConfig { patience, ..ClientConfig::default() };
     let client = Client::connect(&broker.addresses(), config).await.unwrap();
     client.create_topic("before", 1, 1, &[]).await.unwrap();
@@ -130,7 +130,7 @@ async fn a_controller_with_a_full_disk_continues_once_there_is_space() {
     let created = client.create_topic("after", 1, 1, &[]).await;
     let error = created.err().and_then(|e| e.broker_error());
     assert!(matches!(error, None | Some(ResponseError::TopicAlreadyExists)), "{error:?}");
-    client.wait_for_topic("after", patience, |t| t.partitions.values().all(|p| p.leader.is_some())).await.unwrap();
+    client.wait_for_topic("after", timeout, |t| t.partitions.values().all(|p| p.leader.is_some())).await.unwrap();
     let mut producer = Producer::new(&client, ProducerConfig::idempotent());
     for topic in ["before", "after"] {
         let delivered = producer.send(topic, 0, vec!["here".into()]).await.outcome().await.unwrap();

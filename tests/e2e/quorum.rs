@@ -123,7 +123,7 @@ async fn five_voters_work_with_two_dead_and_wait_with_three_dead() {
     kill_active(&mut cluster, &client).await;
     spread.write(&client, &cluster, "two-dead").await;
 
-    // The brokers must answer with an error, not leave the client waiting.
+    // The brokers must respond with an error, not leave the client waiting.
     let third = kill_active(&mut cluster, &client).await;
     let once =
         ClientConfig { patience: Duration::ZERO, request_timeout: Duration::from_secs(30), ..Default::default() };

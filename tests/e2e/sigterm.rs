@@ -6,7 +6,8 @@ use bellwether_client::{Client, ClientConfig};
 
 use crate::support::{BELLWETHER, launch, stop};
 
-/// Each node that stops hands its coordinators' partitions to nodes that are about to stop too, and that begin to load them.
+/// Each node that stops hands its coordinators' partitions to other nodes, which begin to load them although they are
+/// about to stop too.
 #[tokio::test]
 async fn an_ordinary_stop_logs_no_error() {
     for on_disk in [false, false, false, true] {

@@ -23,27 +23,27 @@ fn kafkas_tool_reads_markers_indexes_snapshots_and_the_transaction_log() {
     stop(broker);
 
     let (dump, topic) = (Dump::find(), [dir.path().join("t-0")]);
-    let Some(said) = dump.print(&topic, &["log", "txnindex", "snapshot"], &["--deep-iteration"]) else { return };
-    assert!((2..ROUNDS).contains(&said.matches(".txnindex").count()), "the descriptors did not run out midway");
+    let Some(printed) = dump.print(&topic, &["log", "txnindex", "snapshot"], &["--deep-iteration"]) else { return };
+    assert!((2..ROUNDS).contains(&printed.matches(".txnindex").count()), "the descriptors did not run out midway");
     for each_round in
         ["endTxnMarker: COMMIT coordinatorEpoch: 0", "endTxnMarker: ABORT coordinatorEpoch: 0", "lastStableOffset"]
     {
-        assert_eq!(said.matches(each_round).count(), ROUNDS, "{each_round}");
+        assert_eq!(printed.matches(each_round).count(), ROUNDS, "{each_round}");
     }
     for first in (0..ROUNDS).map(|round| 4 * round + 2) {
         let entry = format!("firstOffset: {first} lastOffset: {} lastStableOffset: {}\n", first + 1, first + 2);
-        assert!(said.contains(&entry), "no entry with {entry}");
+        assert!(printed.contains(&entry), "no entry with {entry}");
     }
     let open = format!("coordinatorEpoch: 0 currentTxnFirstOffset: OptionalLong[{}]", 4 * ROUNDS);
-    assert!(said.contains(&open), "no snapshot with {open}");
+    assert!(printed.contains(&open), "no snapshot with {open}");
 
     let state = [dir.path().join("__transaction_state-0")];
-    let said = dump.print(&state, &["log"], &["--transaction-log-decoder"]).expect("the tool has run before");
+    let printed = dump.print(&state, &["log"], &["--transaction-log-decoder"]).expect("the tool has run before");
     assert!(
-        said.contains(r#""transactionalId":"tx""#) && said.contains(r#"{"topic":"t","partitionIds":[0]}"#),
-        "{said}"
+        printed.contains(r#""transactionalId":"tx""#) && printed.contains(r#"{"topic":"t","partitionIds":[0]}"#),
+        "{printed}"
     );
     // Empty, Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort.
-    let records = [0, 1, 2, 3, 4, 5].map(|status| said.matches(&format!("\"transactionStatus\":{status},")).count());
+    let records = [0, 1, 2, 3, 4, 5].map(|status| printed.matches(&format!("\"transactionStatus\":{status},")).count());
     assert_eq!(records, [1, 2 * ROUNDS + 1, ROUNDS, ROUNDS, ROUNDS, ROUNDS]);
 }

@@ -15,13 +15,14 @@ fn one_record(producer: i64, epoch: i16, sequence: i32) -> Bytes {
 }
 
 async fn connect(broker: &Broker) -> Client {
-    let config = ClientConfig { request_timeout: PATIENCE, ..ClientConfig::default() };
+    let config = ClientConfig { request_timeout: TIMEOUT, ..ClientConfig::default() };
     Client::connect(&broker.process.addresses(), config).await.unwrap()
 }
 
-/// Writes until there is room for a batch, and then until there is none. Returns how many were accepted, at most `most`.
+/// Writes until there is room for a batch, and then until there is none. Returns how many were accepted, at most
+/// `most`.
 async fn fill(client: &Client, topic: &str, most: usize) -> usize {
-    let (batch, deadline, mut accepted) = (one_record(-1, -1, -1), Instant::now() + 3 * PATIENCE, 0);
+    let (batch, deadline, mut accepted) = (one_record(-1, -1, -1), Instant::now() + 3 * TIMEOUT, 0);
     while accepted < most {
         match client.produce_batch(topic, 0, Acks::All, batch.clone()).await {
             Ok(_) => accepted += 1,
@@ -46,9 +47,9 @@ fn refusal(client: &Client, topic: &'static str) -> String {
     let topic = TopicProduceData::default().with_name(StrBytes::from_static_str(topic).into());
     let topics = vec![topic.with_partition_data(vec![data])];
     let request = ProduceRequest::default().with_acks(1).with_timeout_ms(1_000).with_topic_data(topics);
-    let answer = ask(&address, 9, request);
-    let Some(ResponseKind::Produce(answer)) = answer else { panic!("no answer") };
-    answer.responses[0].partition_responses[0].error_message.as_deref().unwrap_or_default().to_owned()
+    let response = ask(&address, 9, request);
+    let Some(ResponseKind::Produce(response)) = response else { panic!("no answer") };
+    response.responses[0].partition_responses[0].error_message.as_deref().unwrap_or_default().to_owned()
 }
 
 /// Three nodes with room for eight batches on each.
@@ -84,7 +85,7 @@ async fn producers_are_refused_at_the_limit_until_records_are_deleted() {
         write(&client, "second", 8).await;
         client.delete_topic("second").await.unwrap();
         write(&client, "first", 8).await;
-        client.wait_for_topic("first", PATIENCE, |t| t.partitions[&0].isr.len() == 3).await.unwrap();
+        client.wait_for_topic("first", TIMEOUT, |t| t.partitions[&0].isr.len() == 3).await.unwrap();
         assert!(!broker.log().contains("offline"), "{}", broker.log());
     }
 }
@@ -105,10 +106,10 @@ async fn room_is_left_for_a_follower_that_is_down() {
     let fault = |arguments: &[&str]| run(Command::new(BELLWETHER).arg("fault").args(arguments).args(control));
     fault(&["stop", "--node", &(leader % 3 + 1).to_string()]);
     let in_sync = |count| move |topic: &Topic| topic.partitions[&0].isr.len() == count;
-    client.wait_for_topic("t", 3 * PATIENCE, in_sync(2)).await.unwrap();
+    client.wait_for_topic("t", 3 * TIMEOUT, in_sync(2)).await.unwrap();
     assert_eq!(fill(&client, "t", 30).await, 8);
     fault(&["clear"]);
-    client.wait_for_topic("t", 3 * PATIENCE, in_sync(3)).await.unwrap();
+    client.wait_for_topic("t", 3 * TIMEOUT, in_sync(3)).await.unwrap();
     fault(&["reset"]);
     let client = connect(&broker).await;
     client.create_topic("t", 1, 3, &[]).await.unwrap();

@@ -20,7 +20,7 @@ use crate::transaction::{
     TxnAdd, TxnAppend, TxnAsk, TxnChange, TxnEnd, TxnForget, TxnInit, TxnLoad, TxnMarker, TxnName, TxnOffsetCommit,
     TxnRead, TxnVerify,
 };
-use crate::{FetchAnswer, FetchEffect, FetchRequest, NodeId, ProducerBatch, TopicId, TopicPartition};
+use crate::{FetchEffect, FetchRequest, FetchResult, NodeId, ProducerBatch, TopicId, TopicPartition};
 
 /// An outcome, with its Kafka name (`org.apache.kafka.common.protocol.Errors`).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
@@ -387,7 +387,7 @@ pub enum Event {
         /// Their ids, ascending.
         producers: Vec<i64>,
     },
-    /// A leader answers a produce request that was waiting for acks=all.
+    /// A leader responds to a produce request that was waiting for acks=all.
     Ack {
         /// The partition.
         tp: TopicPartition,
@@ -411,7 +411,7 @@ pub enum Event {
         /// The new log start, higher than the previous one and at most the replica's high watermark.
         log_start: i64,
     },
-    /// A replica answers a consumer's fetch with records.
+    /// A replica responds to a consumer's fetch with records.
     Read {
         /// The partition.
         tp: TopicPartition,
@@ -460,10 +460,10 @@ pub enum Event {
         /// As sent.
         broker_epoch: i64,
         /// The result of the validation. Anything but `Ok` is sent as the response immediately.
-        answer: FetchAnswer,
+        answer: FetchResult,
     },
-    /// A leader answers a valid fetch, immediately or after waiting. It checks its leadership again, and reads its log
-    /// at this point.
+    /// A leader responds to a valid fetch, immediately or after waiting. It checks its leadership again, and reads its
+    /// log at this point.
     Respond {
         /// The partition.
         tp: TopicPartition,
@@ -484,7 +484,7 @@ pub enum Event {
         tp: TopicPartition,
         /// The sender.
         leader: NodeId,
-        /// The request that it answers, if the follower would now send a different one.
+        /// The request that it responds to, if the follower would now send a different one.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         request: Option<FetchRequest>,
         /// What the follower did.
@@ -519,9 +519,9 @@ pub enum Event {
         partition_epoch: i32,
     },
 
-    /// A group coordinator has loaded its partition, and answers requests from now on.
+    /// A group coordinator has loaded its partition, and serves requests from now on.
     GroupLoad(GroupLoad),
-    /// A group coordinator has unloaded its partition, and no longer answers requests.
+    /// A group coordinator has unloaded its partition, and stops serving requests.
     GroupUnload {
         /// The partition of the offsets topic.
         tp: TopicPartition,
@@ -660,7 +660,7 @@ pub enum Event {
     },
     /// A leader changes a share group's state.
     ShareStep(ShareStep),
-    /// A share coordinator has read its log, and answers requests from now on.
+    /// A share coordinator has read its log, and serves requests from now on.
     ShareCoordinate {
         /// Its partition of `__share_group_state`.
         tp: TopicPartition,

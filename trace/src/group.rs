@@ -101,7 +101,7 @@ pub struct LoadedGroup {
     pub offsets: Vec<GroupOffset>,
 }
 
-/// A leader of a partition of the offsets topic has loaded it, and answers requests from now on.
+/// A leader of a partition of the offsets topic has loaded it, and serves requests from now on.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct GroupLoad {
     /// The partition of the offsets topic.

@@ -1,7 +1,30 @@
 //! Trace events, rule ids and invariant ids: the names shared by the model, the broker and the oracle.
 //!
-//! This crate is the leaf of the workspace. It has names and a codec, but no protocol logic. The model and the broker
-//! both depend on it, and neither depends on the other.
+//! This crate is the leaf of the workspace. The model and the broker both depend on it, and neither depends on the
+//! other. It has no protocol logic and does no IO: the caller writes the lines to a file, and `bellwether-oracle`
+//! decides whether they are valid.
+//!
+//! - An [`Event`] is one atomic step of the protocol, and a [`Line`] is an event with its node and its Lamport time.
+//! - A trace file is a [`Header`] and then one line for each event, in NDJSON. [`write_header`] and [`write_line`]
+//!   produce it, and [`parse_header`] and [`parse_line`] read it.
+//! - [`Rule`] and [`Invariant`] list the protocol's guards and properties, each with a permanent id.
+//!
+//! ```
+//! use bellwether_trace::{Event, TopicId, TopicPartition, parse_line, write_line};
+//!
+//! let tp = TopicPartition { topic: TopicId(7), partition: 0 };
+//! let event = Event::HighWatermark { tp, high_watermark: 42 };
+//!
+//! // Node 1 writes the first event of its file, at Lamport time 1000.
+//! let mut out = Vec::new();
+//! write_line(&mut out, 1, 0, 1000, &event);
+//! let text = String::from_utf8(out)?;
+//! assert!(text.starts_with(r#"{"n":1,"s":0,"l":1000,"e":"high-watermark""#));
+//!
+//! let line = parse_line(&text)?;
+//! assert_eq!((line.n, line.event), (1, event));
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
 
 mod codec;
 mod event;
@@ -10,6 +33,7 @@ mod ids;
 mod into_map;
 mod quorum;
 mod registry;
+mod released;
 mod request;
 mod share;
 mod transaction;
@@ -29,7 +53,9 @@ pub use quorum::{
     QuorumStart, QuorumVote, QuorumVoters, QuorumWin, ReplicaKey,
 };
 pub use registry::{Invariant, Judge, Kind, Rule};
-pub use request::{FetchAnswer, FetchEffect, FetchRequest, ProducerBatch};
+#[doc(hidden)]
+pub use released::*;
+pub use request::{FetchEffect, FetchRequest, FetchResult, ProducerBatch};
 pub use share::{
     Acknowledgement, RecordState, ShareAction, ShareCall, ShareGroup, ShareGroupChange, ShareLoad, ShareSession,
     ShareStep, ShareStore, ShareView, StateRange,

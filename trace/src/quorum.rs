@@ -181,7 +181,7 @@ pub struct QuorumFetch {
     pub log: LogEnd,
 }
 
-/// A follower acts on its leader's answer.
+/// A follower acts on its leader's response.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub struct QuorumFetched {
     /// The epoch of the leader that answered.

@@ -31,7 +31,7 @@ pub struct FetchRequest {
 /// The result of a leader's validation of a follower's fetch.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum FetchAnswer {
+pub enum FetchResult {
     /// Valid. The leader now knows that the follower's log ends at the fetch offset.
     Ok,
     /// The logs diverge. `epoch` is the largest epoch in the leader's log that is not above the follower's last one,
@@ -56,6 +56,6 @@ pub enum FetchEffect {
     Truncated,
     /// Reset the log to the leader's log start, which is above the end of this log.
     BegunAnew,
-    /// Dropped the response, because it is an error or answers an outdated request.
+    /// Dropped the response, because it is an error or responds to an outdated request.
     Ignored,
 }

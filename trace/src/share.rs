@@ -1,4 +1,5 @@
-//! The events of share groups (KIP-932): steps of a partition's leader, of share coordinators, and of group coordinators.
+//! The events of share groups (KIP-932): steps of a partition's leader, of share coordinators, and of group
+//! coordinators.
 //!
 //! A request that is refused, and a fetch that finds nothing, have no event.
 

@@ -38,11 +38,11 @@ struct Known {
 
 /// The result of checking a batch's epoch and sequence numbers against a log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Standing {
+pub enum SequenceCheck {
     /// The producer's next batch, or its first batch in the log.
     New,
     /// A duplicate of one of the producer's last five batches, which is at this place.
-    There(Place),
+    Duplicate(Place),
     /// Earlier batches are missing, or the batch is older than the producer's last five.
     OutOfOrder,
     /// A producer instance with a later epoch has written since.
@@ -76,20 +76,20 @@ impl Batches {
 
     /// Checks a batch's sequence numbers against a broker's log. The flag is true if the broker may have forgotten the
     /// producer: it has reported so, or all of the producer's batches are below the log start.
-    pub fn standing(&self, broker: BrokerId, log_start: Offset, batch: &ProducerBatch) -> (Standing, bool) {
+    pub fn sequence_check(&self, broker: BrokerId, log_start: Offset, batch: &ProducerBatch) -> (SequenceCheck, bool) {
         let known = self.logs.get(usize::from(broker));
         let Some((place, last)) = known.and_then(|k| k.last.get(&batch.id)).and_then(|p| Some((*p, self.written(*p)?)))
         else {
-            return (Standing::New, true);
+            return (SequenceCheck::New, true);
         };
         let forgotten = place.1 <= log_start || known.is_some_and(|k| k.forgotten.contains(&batch.id));
-        let standing = match self.last_five(place).find(|(_, written)| written.batch == *batch) {
-            _ if batch.epoch < last.batch.epoch => Standing::Fenced,
-            Some((place, _)) => Standing::There(place),
-            None if guards::is_next(last_sequence(&last.batch, batch), batch.base_sequence) => Standing::New,
-            None => Standing::OutOfOrder,
+        let sequence_check = match self.last_five(place).find(|(_, written)| written.batch == *batch) {
+            _ if batch.epoch < last.batch.epoch => SequenceCheck::Fenced,
+            Some((place, _)) => SequenceCheck::Duplicate(place),
+            None if guards::is_next(last_sequence(&last.batch, batch), batch.base_sequence) => SequenceCheck::New,
+            None => SequenceCheck::OutOfOrder,
         };
-        (standing, forgotten)
+        (sequence_check, forgotten)
     }
 
     /// Whether a broker has reported a producer as forgotten since its last batch.
@@ -106,7 +106,8 @@ impl Batches {
         std::iter::successors(at(last), move |(_, written)| at(written.before?)).take(WINDOW)
     }
 
-    /// The last batches of a producer in a broker's log, newest first, each with the leader epoch that it was appended in.
+    /// The last batches of a producer in a broker's log, newest first, each with the leader epoch that it was appended
+    /// in.
     pub(super) fn recent(&self, broker: BrokerId, producer: i64) -> impl Iterator<Item = (Epoch, ProducerBatch)> {
         let last = self.logs.get(usize::from(broker)).and_then(|known| known.last.get(&producer));
         last.into_iter().flat_map(|last| self.last_five(*last)).map(|((epoch, _), written)| (epoch, written.batch))

@@ -6,9 +6,9 @@ use bellwether_model::replication::{BrokerId, Log, Offset, Rules, State};
 use bellwether_model::rules::Verdict;
 use bellwether_trace::{Event, Invariant, ProducerBatch};
 
-use super::batches::{Batches, Standing, last_sequence};
+use super::batches::{Batches, SequenceCheck, last_sequence};
 use super::ledger::{Content, History, View};
-use super::partition::Why;
+use super::partition::Reason;
 
 /// Checks that the broker may treat its client as the event says. `state` is the state before the event, and
 /// `log_start` is the broker's log start offset.
@@ -20,10 +20,10 @@ pub fn check<L: Log>(
     transactions: &View,
     log_start: Offset,
     rules: Rules,
-) -> Result<(), Why> {
+) -> Result<(), Reason> {
     let (Some(b), Some(view)) = (state.broker(broker), state.view(broker)) else { return Ok(()) };
-    let guard = |verdict: Verdict, why: &str| verdict.map_err(|rule| Why::breaks(rule, why));
-    let standing = |batch| batches.standing(broker, log_start, batch);
+    let guard = |verdict: Verdict, why: &str| verdict.map_err(|rule| Reason::breaks(rule, why));
+    let sequence_check = |batch| batches.sequence_check(broker, log_start, batch);
     let marked = |history: Option<History>| history.is_some_and(|h| matches!(h.last.1, Content::Marker { .. }));
     let begins = |batch: &ProducerBatch| guards::may_begin(rules, b.log.end(), batch.base_sequence.into());
     let known = |producer| {
@@ -38,7 +38,7 @@ pub fn check<L: Log>(
     match event {
         Event::Produce { producer: Some(batch), base_offset, log_end, .. } => {
             if batch.base_sequence >= 0 && Some(records(batch)) != log_end.checked_sub(*base_offset) {
-                return Err(Why::new(format!("the batch has {} records", records(batch))));
+                return Err(Reason::new(format!("the batch has {} records", records(batch))));
             }
             let first = batch.base_sequence;
             if let Err(rule) = begins(batch)
@@ -47,16 +47,16 @@ pub fn check<L: Log>(
                 let invariant = Invariant::ProducerKeepsFirst;
                 let why =
                     format!("the log begins at sequence number {first}: the records before it are lost ({invariant})");
-                return Err(Why::breaks(rule, why));
+                return Err(Reason::breaks(rule, why));
             }
             let new_epoch = batches.last(broker, batch.id).is_some_and(|last| last.epoch < batch.epoch);
             if new_epoch && marked(transactions.at_least(batch.id)) {
                 let why = "the first batch of an epoch must begin at sequence number 0";
                 guard(guards::may_continue(rules, None, first), why)?;
             }
-            match standing(batch) {
+            match sequence_check(batch) {
                 (_, true) => return Ok(()),
-                (Standing::Fenced, _) => return Err(Why::new("the producer has written with a later epoch")),
+                (SequenceCheck::Fenced, _) => return Err(Reason::new("the producer has written with a later epoch")),
                 _ => {}
             }
             let recognised = recognised(batch);
@@ -75,24 +75,27 @@ pub fn check<L: Log>(
             let why = "the leader's log does not have this batch at that offset";
             guard(guards::may_confirm(rules, *producer, found), why)
         }
-        Event::OutOfOrder { producer, .. } => match standing(producer).0 {
+        Event::OutOfOrder { producer, .. } => match sequence_check(producer).0 {
             // A producer that is known only from its marker must begin at 0.
-            _ if standing(producer).1 && producer.base_sequence != 0 && marked(transactions.at_most(producer.id)) => {
+            _ if sequence_check(producer).1
+                && producer.base_sequence != 0
+                && marked(transactions.at_most(producer.id)) =>
+            {
                 Ok(())
             }
             // After a restart, and in a compacted log, only the last batch is certain to be known.
-            Standing::There(_) => {
+            SequenceCheck::Duplicate(_) => {
                 let is_certain = recognised(producer) == Some(view.leader_epoch);
                 guard(guards::may_refuse(rules, is_certain), "the batch is among the last five of its producer")
             }
-            Standing::New if begins(producer).is_ok() => {
-                Err(Why::new("the batch follows the last one of its producer"))
+            SequenceCheck::New if begins(producer).is_ok() => {
+                Err(Reason::new("the batch follows the last one of its producer"))
             }
             _ => Ok(()),
         },
         Event::Read { fetch_offset, leader_epoch, last_fetched_epoch, end, .. } => {
             if !(0..=*end).contains(fetch_offset) || *leader_epoch < -1 || *last_fetched_epoch < -1 {
-                return Err(Why::new("no valid fetch has these fields for the records sent"));
+                return Err(Reason::new("no valid fetch has these fields for the records sent"));
             }
             if let Ok(named) = u32::try_from(*leader_epoch) {
                 let why = "the consumer's leader epoch differs from the broker's";

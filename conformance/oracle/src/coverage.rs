@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use bellwether_model::replication::Action;
 use bellwether_trace::{
-    ErrorCode, Event, FetchAnswer, FetchEffect, MarkerOutcome, NodeId, ShareAction, ShareCall, ShareGroupChange,
+    ErrorCode, Event, FetchEffect, FetchResult, MarkerOutcome, NodeId, ShareAction, ShareCall, ShareGroupChange,
     TxnOutcome,
 };
 
@@ -88,7 +88,7 @@ pub const OUTCOMES: &[&str] = &[
 /// Outcomes outside the model, which no model-based test produces (the deviations `trace.log-starts`,
 /// `trace.deleted-topics`, `trace.clients` and `model.elr-switch`). A fetch is out of range only if the leader has
 /// deleted records, because a leader's own epoch is always the latest in its log.
-pub const BESIDE: &[&str] = &[
+pub const OUTSIDE_MODEL: &[&str] = &[
     "delete-topic",
     "log-start",
     "receive OFFSET_OUT_OF_RANGE",
@@ -260,7 +260,8 @@ const NO_ACTIONS: &[&str] = &["create", "switch-elr", "delete-topic", "log-start
 pub struct Coverage {
     /// By the model's action names. A `start` of a node that ran before counts as a `crash` and a `restart`.
     pub actions: BTreeMap<&'static str, u64>,
-    /// By the names in [`OUTCOMES`], [`BESIDE`], [`OF_GROUPS`], [`OF_TRANSACTIONS`], [`OF_QUORUM`] and [`OF_SHARES`].
+    /// By the names in [`OUTCOMES`], [`OUTSIDE_MODEL`], [`OF_GROUPS`], [`OF_TRANSACTIONS`], [`OF_QUORUM`] and
+    /// [`OF_SHARES`].
     pub outcomes: BTreeMap<&'static str, u64>,
 }
 
@@ -318,7 +319,7 @@ impl Coverage {
     /// Counts an accepted event.
     pub(super) fn count(&mut self, node: NodeId, event: &Event, seen: Seen) {
         let mut outcome = |prefix: &str, rest: &str| {
-            let known = listed(&[OUTCOMES, BESIDE], prefix, rest);
+            let known = listed(&[OUTCOMES, OUTSIDE_MODEL], prefix, rest);
             debug_assert!(known.is_some() || seen.mutant, "the outcome {prefix} {rest} is not listed");
             if let Some(name) = known {
                 *self.outcomes.entry(name).or_default() += 1;
@@ -392,9 +393,9 @@ impl Coverage {
             ),
             Event::Ack { error, .. } => outcome("ack", &code(*error)),
             Event::Receive { answer, .. } => match answer {
-                FetchAnswer::Ok => outcome("receive", "ok"),
-                FetchAnswer::Diverging { .. } => outcome("receive", "diverging"),
-                FetchAnswer::Error(error) => outcome("receive", &code(*error)),
+                FetchResult::Ok => outcome("receive", "ok"),
+                FetchResult::Diverging { .. } => outcome("receive", "diverging"),
+                FetchResult::Error(error) => outcome("receive", &code(*error)),
             },
             Event::Respond { error: ErrorCode::None, end, fetch_offset, .. } => {
                 outcome("respond", if end > fetch_offset { "records" } else { "empty" });

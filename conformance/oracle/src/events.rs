@@ -6,7 +6,7 @@ use bellwether_model::replication::{
     fetch_verdict, fetched_outcome, parked_answer,
 };
 use bellwether_trace::{
-    Change, EpochStart, ErrorCode, Event, FetchAnswer, FetchRequest, IsrMember, NodeId, PartitionState, ProducerBatch,
+    Change, EpochStart, ErrorCode, Event, FetchRequest, FetchResult, IsrMember, NodeId, PartitionState, ProducerBatch,
     RecoveredLog, TopicPartition,
 };
 use serde_json::Value;
@@ -255,11 +255,11 @@ pub fn event_of<L: Log>(
         Action::Receive { follower, leader, nth } => {
             let flight = before.broker(follower)?.flight(leader, nth)?;
             let answer = match after.broker(follower)?.flight(leader, nth).map(|f| &f.phase) {
-                Some(Phase::Answered(Answer::Error(error))) => FetchAnswer::Error(*error),
+                Some(Phase::Answered(Answer::Error(error))) => FetchResult::Error(*error),
                 Some(Phase::Answered(Answer::Diverging { epoch, end })) => {
-                    FetchAnswer::Diverging { epoch: signed(*epoch), end: (*end).into() }
+                    FetchResult::Diverging { epoch: signed(*epoch), end: (*end).into() }
                 }
-                Some(_) => FetchAnswer::Ok,
+                Some(_) => FetchResult::Ok,
                 // The sender has restarted, so the response has no receiver.
                 None => fetch_verdict(before, follower, leader, nth, config)?.0,
             };

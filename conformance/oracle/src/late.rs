@@ -6,13 +6,13 @@ use bellwether_trace::{ErrorCode, Event, NodeId};
 
 use super::events::members;
 use super::names::Nodes;
-use super::partition::{PartitionOracle, Why};
+use super::partition::{PartitionOracle, Reason};
 
 /// Maximum number of abandoned fetches to keep, for each sender and receiver.
-const GIVEN_UP: usize = 4;
+const MAX_ABANDONED: usize = 4;
 /// Maximum number of forgotten AlterPartition requests to keep for each sender. The limit is high because requests to
 /// other controllers may overtake one for a long time.
-const ASKED: usize = 64;
+const MAX_FORGOTTEN: usize = 64;
 
 impl PartitionOracle {
     /// Handles the controller's decision on an AlterPartition request that is a retry, or that its sender has
@@ -24,7 +24,7 @@ impl PartitionOracle {
         node: NodeId,
         sender: BrokerId,
         event: &Event,
-    ) -> Option<Result<(), Why>> {
+    ) -> Option<Result<(), Reason>> {
         let Event::AlterPartition { broker_epoch, leader_epoch, partition_epoch, isr, .. } = event else { return None };
         let is_it = |a: &Alter| {
             let epochs = (i64::from(a.leader_epoch), i64::from(a.partition_epoch));
@@ -33,12 +33,12 @@ impl PartitionOracle {
                 && members(&self.names, nodes, a) == *isr
         };
         let present = self.state.broker(sender)?.alter;
-        let forgotten = self.asked.iter().find(|(b, a)| *b == sender && is_it(a)).map(|(_, a)| *a);
+        let forgotten = self.forgotten_alters.iter().find(|(b, a)| *b == sender && is_it(a)).map(|(_, a)| *a);
         let forgotten = forgotten.filter(|_| !present.as_ref().is_some_and(is_it));
         let place = &mut self.state.brokers.get_mut(usize::from(sender))?.alter;
         *place = Some(Alter { status: AlterStatus::Sent, ..forgotten.or(present)? });
         if let Some(answered) = present.filter(|a| forgotten.is_none() && a.status != AlterStatus::Sent) {
-            remember(&mut self.asked, ASKED, (sender, answered), |(b, _)| *b == sender);
+            remember(&mut self.forgotten_alters, MAX_FORGOTTEN, (sender, answered), |(b, _)| *b == sender);
         }
         forgotten?;
         let result = self.follow(nodes, node, event);
@@ -51,13 +51,17 @@ impl PartitionOracle {
         let Some(alter) = self.state.brokers.get_mut(usize::from(sender)).and_then(|b| b.alter.as_mut()) else {
             return;
         };
-        let says = |a: &Alter| matches!(a.status, AlterStatus::Decided { error, .. } if error == heard);
-        let answers = |a: &Alter| Alter { status: alter.status, ..*a } == *alter;
-        let other = self.asked.iter().find(|(b, a)| *b == sender && says(a) && answers(a)).map(|(_, a)| *a);
-        if let Some(other) = other.filter(|_| alter.status != AlterStatus::Sent && !says(alter)) {
+        let has_error = |a: &Alter| matches!(a.status, AlterStatus::Decided { error, .. } if error == heard);
+        let is_same_request = |a: &Alter| Alter { status: alter.status, ..*a } == *alter;
+        let other = self
+            .forgotten_alters
+            .iter()
+            .find(|(b, a)| *b == sender && has_error(a) && is_same_request(a))
+            .map(|(_, a)| *a);
+        if let Some(other) = other.filter(|_| alter.status != AlterStatus::Sent && !has_error(alter)) {
             *alter = other;
         }
-        self.asked.retain(|(b, a)| *b != sender || a.status == AlterStatus::Sent);
+        self.forgotten_alters.retain(|(b, a)| *b != sender || a.status == AlterStatus::Sent);
     }
 
     /// Keeps an AlterPartition request that its sender has forgotten.
@@ -69,41 +73,42 @@ impl PartitionOracle {
         }
         let sent = |a: Alter| Alter { status: AlterStatus::Sent, ..a };
         let kept = (sender, sent(alter));
-        if b.alter.map(sent) == Some(kept.1) || self.asked.contains(&kept) {
+        if b.alter.map(sent) == Some(kept.1) || self.forgotten_alters.contains(&kept) {
             return;
         }
-        remember(&mut self.asked, ASKED, kept, |(b, _)| *b == sender);
+        remember(&mut self.forgotten_alters, MAX_FORGOTTEN, kept, |(b, _)| *b == sender);
     }
 
     /// Takes a step with an abandoned fetch, if the event matches that fetch and not the current one.
-    pub(super) fn given_up_step(
+    pub(super) fn abandoned_step(
         &mut self,
         nodes: &Nodes,
         node: NodeId,
         event: &Event,
         follower: BrokerId,
         leader: BrokerId,
-        asked: impl Fn(&Flight<EpochRuns>) -> bool,
-    ) -> Option<Result<(), Why>> {
+        matches_event: impl Fn(&Flight<EpochRuns>) -> bool,
+    ) -> Option<Result<(), Reason>> {
         let slot = self.state.broker(follower)?.fetch_to(leader).cloned();
-        if slot.as_ref().is_some_and(&asked) {
+        if slot.as_ref().is_some_and(&matches_event) {
             return None;
         }
-        let place = self.given_up.iter().position(|(f, flight)| *f == follower && asked(flight))?;
-        let told = self.starts.clone();
-        let (_, old) = self.given_up.remove(place);
+        let place = self.abandoned.iter().position(|(f, flight)| *f == follower && matches_event(flight))?;
+        let starts_before = self.starts.clone();
+        let (_, old) = self.abandoned.remove(place);
         let asks = |f: &Flight<EpochRuns>| (f.leader_epoch, f.fetch_offset, f.last_fetched_epoch, f.incarnation);
         let same = slot.as_ref().is_some_and(|slot| asks(slot) == asks(&old));
         self.put_back(follower, old);
         if let Err(why) = self.follow(nodes, node, event) {
             return Some(Err(why));
         }
-        self.starts.answered_nobody(&told, same);
+        self.starts.response_ignored(&starts_before, same);
         let old = self.state.broker(follower).and_then(|b| b.fetch_to(leader)).cloned();
         let fetches = &mut self.state.brokers.get_mut(usize::from(follower))?.fetches;
         fetches.retain(|f| f.leader != leader);
-        let life = self.state.broker(follower).map(|b| b.incarnation);
-        let parked = old.filter(|f| f.phase == Phase::Received || (is_answered(f) && Some(f.incarnation) == life));
+        let incarnation = self.state.broker(follower).map(|b| b.incarnation);
+        let parked =
+            old.filter(|f| f.phase == Phase::Received || (is_answered(f) && Some(f.incarnation) == incarnation));
         // A fetch received later supersedes a parked one, even if it was sent earlier.
         let superseded =
             slot.as_ref().is_some_and(|f| f.phase == Phase::Received) && matches!(event, Event::Receive { .. });
@@ -111,7 +116,7 @@ impl PartitionOracle {
             self.put_back(follower, slot);
         }
         if let Some(parked) = parked {
-            self.keep_given_up(follower, parked);
+            self.keep_abandoned(follower, parked);
         }
         Some(Ok(()))
     }
@@ -133,13 +138,13 @@ impl PartitionOracle {
     pub(super) fn give_up(&mut self, follower: BrokerId, leader: BrokerId) {
         let old = self.state.broker(follower).and_then(|b| b.fetch_to(leader)).cloned();
         if let Some(old) = old {
-            self.keep_given_up(follower, old);
+            self.keep_abandoned(follower, old);
         }
     }
 
-    pub(super) fn keep_given_up(&mut self, follower: BrokerId, flight: Flight<EpochRuns>) {
+    pub(super) fn keep_abandoned(&mut self, follower: BrokerId, flight: Flight<EpochRuns>) {
         let leader = flight.leader;
-        remember(&mut self.given_up, GIVEN_UP, (follower, flight), |(f, o)| *f == follower && o.leader == leader);
+        remember(&mut self.abandoned, MAX_ABANDONED, (follower, flight), |(f, o)| *f == follower && o.leader == leader);
     }
 }
 

@@ -1,8 +1,52 @@
-//! Decides whether a trace is a behaviour of the model, with one oracle per partition and one for the quorum.
+//! Validates traces: decides whether what a cluster did is a behaviour of the models.
 //!
-//! Each event is one action of the model. The model must allow it, every field of the event must match the model's
-//! step, and afterwards the invariants that Kafka promises for this configuration must hold. The only exceptions are
-//! listed in `specs/deviations.md`.
+//! The caller supplies trace files or events, and presents the result. The crate starts no broker and prints nothing.
+//!
+//! # How a trace is validated
+//!
+//! 1. [`reader`] parses the files of a run, one for each process, and merges their events by Lamport time. In that
+//!    order, every cause comes before its effects.
+//! 2. A first pass finds the controller's decisions that were never committed. No broker can know of them, so the
+//!    second pass leaves them out.
+//! 3. The second pass hands each event to the oracle of its protocol: one for each partition's replication, one for
+//!    the groups of each partition of `__consumer_offsets`, and one each for transactions, share groups and the quorum.
+//! 4. Each event is one action of the model. The model must allow the action, and every field of the event must match
+//!    the model's step. Afterwards, the invariants that Kafka guarantees for this configuration must hold.
+//! 5. The first event that fails rejects the run. Unless a guard of the model names the violated rule, the oracle finds
+//!    it by repeating the step with each rule switched off in turn.
+//!
+//! There is no search. Every choice that a model leaves open, such as the next leader, is a field of the event, so the
+//! oracle follows a single state. For replication, that is a state of the model itself. The other models are bounded
+//! far below a real cluster's size, so their oracles keep their own state, and call the model's guards for each
+//! decision. The oracle never decides a rule itself. `specs/deviations.md` lists where a trace may differ from the
+//! model.
+//!
+//! # Main types
+//!
+//! - [`validate_files`] and [`judge`] validate whole runs, and return a [`Verdict`] for each. [`RejectedAt`] explains a
+//!   rejection, and [`Coverage`] counts the actions that occurred.
+//! - [`LiveOracle`] validates a cluster while it is running.
+//! - [`Oracle`] takes one event at a time.
+//!
+//! # Example
+//!
+//! ```
+//! use bellwether_oracle::{judge, reader::runs_of};
+//!
+//! let trace = r#"{"format":1,"run":"example","nodes":[1]}
+//! {"n":1,"s":0,"l":1,"e":"start","logs":[],"clean":false}
+//! {"n":1,"s":1,"l":2,"e":"register","broker":1,"broker_epoch":0,"clean":false,"metadata_offset":0,"changes":[]}
+//! {"n":1,"s":2,"l":3,"e":"unfence","broker":1,"metadata_offset":1,"changes":[]}
+//! {"n":1,"s":3,"l":4,"e":"end","events":3}
+//! "#;
+//! let validate = |text: &str| judge(&runs_of(&[("example.ndjson".into(), text.into())])[0]);
+//! assert!(validate(trace).accepted);
+//!
+//! // The controller must not accept a clean stop that the broker cannot prove.
+//! let wrong = trace.replace(r#""clean":false,"metadata"#, r#""clean":true,"metadata"#);
+//! let rejection = validate(&wrong).rejected_at.expect("a rejection");
+//! assert_eq!((rejection.line, rejection.id.as_deref()), (3, Some("registration.clean-proof")));
+//! ```
 
 mod batches;
 mod clients;
@@ -21,11 +65,12 @@ mod projection;
 mod quorum;
 pub mod reader;
 mod registration;
+mod released;
 mod shares;
-mod spare;
+mod snapshot;
 mod starts;
 mod transactions;
-mod untold;
+mod undetectable;
 mod usage;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -40,7 +85,7 @@ use crate::reader::{BadRun, ReadError, Run, read_runs};
 pub use batches::Batches;
 #[doc(hidden)]
 pub use clients::records;
-pub use coverage::{BESIDE, Coverage, OF_GROUPS, OF_QUORUM, OF_SHARES, OF_TRANSACTIONS, OUTCOMES};
+pub use coverage::{Coverage, OF_GROUPS, OF_QUORUM, OF_SHARES, OF_TRANSACTIONS, OUTCOMES, OUTSIDE_MODEL};
 #[doc(hidden)]
 pub use events::decided;
 pub use events::{action_of, event_of};
@@ -52,7 +97,9 @@ pub use names::{Names, Nodes};
 pub use partition::PartitionOracle;
 #[doc(hidden)]
 pub use partition::assignments;
-pub use untold::{UNTOLD, untold};
+#[doc(hidden)]
+pub use released::*;
+pub use undetectable::{UNDETECTABLE, undetectable};
 pub use usage::PartitionUsage;
 
 use coverage::Seen;
@@ -202,7 +249,7 @@ pub struct Rejection {
 }
 
 impl Rejection {
-    fn of_quorum(why: partition::Why) -> Self {
+    fn of_quorum(why: partition::Reason) -> Self {
         Rejection { partition: Some(TopicPartition::METADATA), id: why.id, why: why.why }
     }
 }
@@ -250,17 +297,17 @@ impl Oracle {
     /// decisions that are never committed.
     pub fn step(&mut self, file: usize, line: &Line) -> Result<(), Rejection> {
         let (node, event) = (line.n, &line.event);
-        if quorum::judges(event) {
+        if quorum::handles(event) {
             return self.step_quorum(file, line);
         }
         self.quorum.observe(self.rules, node, event).map_err(Rejection::of_quorum)?;
         if let Some(tp) = event.coordinator() {
             return self.coordinate(file, line, tp);
         }
-        if let Some(tp) = event.partition().filter(|_| transactions::judges(event)) {
+        if let Some(tp) = event.partition().filter(|_| transactions::handles(event)) {
             return self.transact(file, line, tp);
         }
-        if shares::judges(event) {
+        if shares::handles(event) {
             return self.share(file, line);
         }
         let whole = |why: String| Rejection { partition: None, id: None, why };
@@ -355,9 +402,9 @@ impl Oracle {
                     return Err(whole("the topic was deleted".into()));
                 }
                 for r in target.iter().flatten() {
-                    let told = self.replicas.entry(*r).or_default();
-                    if !told.contains(&change.tp) {
-                        told.push(change.tp);
+                    let assigned = self.replicas.entry(*r).or_default();
+                    if !assigned.contains(&change.tp) {
+                        assigned.push(change.tp);
                     }
                 }
                 seen.reassigning =
@@ -408,7 +455,7 @@ impl Oracle {
             let before = ends(partition);
             seen.follows = here.is_some_and(|b| !partition.state.leads(b));
             seen.isr = here.and_then(|b| partition.state.broker(b)).map_or(0, |b| b.isr.len() as usize);
-            let rejection = |why: partition::Why| Rejection { partition: Some(*tp), id: why.id, why: why.why };
+            let rejection = |why: partition::Reason| Rejection { partition: Some(*tp), id: why.id, why: why.why };
             partition.step(&self.nodes, node, event).map_err(rejection)?;
             let entry = self.transactions.replicated(partition, node, event).map_err(rejection)?;
             self.shares.replicated(*tp, partition, node, event);
@@ -418,7 +465,7 @@ impl Oracle {
                 // partition.
                 let names = &partition.names;
                 let lost = self.replicas.iter_mut().filter(|(node, _)| names.replica(**node).is_none());
-                lost.for_each(|(_, told)| told.retain(|other| other != tp));
+                lost.for_each(|(_, assigned)| assigned.retain(|other| other != tp));
             }
             if let Some(coordinators) = self.groups.get_mut(tp) {
                 if matches!(event, Event::LogStart { .. }) {
@@ -465,9 +512,9 @@ impl Oracle {
         if self.nodes.is_deleted(tp.topic) {
             return Ok(());
         }
-        let rejection = |why: partition::Why| Rejection { partition: Some(tp), id: why.id, why: why.why };
+        let rejection = |why: partition::Reason| Rejection { partition: Some(tp), id: why.id, why: why.why };
         let (Some(coordinators), Some(partition)) = (self.groups.get_mut(&tp), self.partitions.get(&tp)) else {
-            return Err(rejection(partition::Why::new("the offsets topic has no such partition")));
+            return Err(rejection(partition::Reason::new("the offsets topic has no such partition")));
         };
         let nodes = &self.nodes;
         let judged = coordinators.step(partition, line.n, &line.event, |topic| nodes.is_deleted(topic));
@@ -531,7 +578,7 @@ impl Oracle {
         let oracle = partition.and_then(|tp| self.partitions.get(&tp));
         let shown = Shown { file, line: line.s + 2, node: line.n, event: line.event.clone() };
         let coordinators = line.event.coordinator().and_then(|tp| self.groups.get(&tp));
-        let is_others = coordinators.is_some() || transactions::judges(&line.event) || shares::judges(&line.event);
+        let is_others = coordinators.is_some() || transactions::handles(&line.event) || shares::handles(&line.event);
         let replication = oracle.filter(|_| !is_others);
         // If the replication model accepts the event, another oracle has rejected it.
         let refused = replication.filter(|o| !o.explains(&self.nodes, line.n, &line.event));

@@ -9,14 +9,14 @@ use std::path::PathBuf;
 
 use bellwether_trace::{Line, LogEnd, TopicPartition};
 
-use super::lost::Fates;
+use super::lost::DecisionTracker;
 use super::usage::{PartitionUsage, Usage};
 use super::{Oracle, RejectedAt};
 
 /// An oracle for the events of a cluster that started empty, in an order in which causes precede their effects.
 #[derive(Debug, Default)]
 pub struct LiveOracle {
-    fates: Fates,
+    tracker: DecisionTracker,
     /// The events from the oldest open decision on.
     held: VecDeque<Line>,
     judged: Judged,
@@ -46,12 +46,12 @@ impl LiveOracle {
         if self.judged.rejected_at.is_some() {
             return;
         }
-        self.fates.follow(self.judged.oracle.rules, self.judged.events + self.held.len(), &line);
+        self.tracker.follow(self.judged.oracle.rules, self.judged.events + self.held.len(), &line);
         self.held.push_back(line);
-        while !self.fates.is_open(self.judged.events)
+        while !self.tracker.is_open(self.judged.events)
             && let Some(line) = self.held.pop_front()
         {
-            self.judged.step(&line, &self.fates);
+            self.judged.step(&line, &self.tracker);
         }
     }
 
@@ -67,14 +67,14 @@ impl LiveOracle {
             return self.judged.interim(unwritten);
         }
         let mut judged = self.judged.clone();
-        self.held.iter().for_each(|line| judged.step(line, &self.fates));
+        self.held.iter().for_each(|line| judged.step(line, &self.tracker));
         judged.interim(unwritten)
     }
 }
 
 impl Judged {
-    fn step(&mut self, line: &Line, fates: &Fates) {
-        let lost = fates.uncommitted.contains(&self.events);
+    fn step(&mut self, line: &Line, tracker: &DecisionTracker) {
+        let lost = tracker.uncommitted.contains(&self.events);
         self.events += 1;
         if self.rejected_at.is_some() {
             return;

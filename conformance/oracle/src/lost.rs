@@ -17,14 +17,14 @@ pub(super) fn decisions(run: &Run, rules: Rules) -> BTreeSet<usize> {
 
 /// The decisions whose batch is not committed by the end of the run, or by the quorum's first invalid step.
 fn uncommitted(run: &Run, rules: Rules) -> BTreeSet<usize> {
-    let mut fates = Fates::default();
-    run.lines().enumerate().for_each(|(nth, (_, line))| fates.follow(rules, nth, line));
-    fates.uncommitted
+    let mut tracker = DecisionTracker::default();
+    run.lines().enumerate().for_each(|(nth, (_, line))| tracker.follow(rules, nth, line));
+    tracker.uncommitted
 }
 
 /// Tracks which of a quorum's decisions are committed so far. A decision is identified by its position in the run.
 #[derive(Debug, Default)]
-pub(super) struct Fates {
+pub(super) struct DecisionTracker {
     quorum: Quorum,
     /// Whether the quorum has taken an invalid step.
     broken: bool,
@@ -35,12 +35,12 @@ pub(super) struct Fates {
     pub uncommitted: BTreeSet<usize>,
 }
 
-impl Fates {
+impl DecisionTracker {
     /// Takes the event at this position.
     pub fn follow(&mut self, rules: Rules, nth: usize, &Line { n: node, ref event, .. }: &Line) {
-        let Fates { quorum, broken, waiting, batches, uncommitted } = self;
+        let DecisionTracker { quorum, broken, waiting, batches, uncommitted } = self;
         *broken = *broken
-            || if quorum::judges(event) {
+            || if quorum::handles(event) {
                 quorum.step(rules, node, event).is_err()
             } else {
                 quorum.observe(rules, node, event).is_err()

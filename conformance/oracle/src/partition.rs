@@ -21,33 +21,33 @@ use super::late::is_answered;
 use super::ledger::Ledger;
 use super::names::{Names, Nodes};
 use super::projection::project;
-use super::spare::Earlier;
-use super::starts::Starts;
+use super::snapshot::StateSnapshot;
+use super::starts::LogStarts;
 
 /// Number of events shown with a rejection.
 const RECENT: usize = 10;
 
 /// Why an event is not a step of the model.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Why {
+pub(crate) struct Reason {
     /// The broken rule or invariant, if known.
     pub id: Option<&'static str>,
     /// The reason.
     pub why: String,
 }
 
-impl Why {
+impl Reason {
     pub(super) fn new(why: impl Into<String>) -> Self {
-        Why { id: None, why: why.into() }
+        Reason { id: None, why: why.into() }
     }
 
     pub(super) fn named(id: &'static str, why: impl Into<String>) -> Self {
-        Why { id: Some(id), why: why.into() }
+        Reason { id: Some(id), why: why.into() }
     }
 
     /// A guard of the model has reported that this rule is violated.
     pub(super) fn breaks(rule: Rule, why: impl Into<String>) -> Self {
-        Why::named(rule.id(), why)
+        Reason::named(rule.id(), why)
     }
 }
 
@@ -62,11 +62,11 @@ pub struct PartitionOracle {
     pub(super) state: State<EpochRuns>,
     /// Fetches that their followers (the first field) have abandoned. A leader may still receive them or respond to
     /// them, and the response may arrive late.
-    pub(super) given_up: Vec<(BrokerId, Flight<EpochRuns>)>,
+    pub(super) abandoned: Vec<(BrokerId, Flight<EpochRuns>)>,
     /// AlterPartition requests that their senders (the first field) have forgotten. The controller may still decide
     /// them, even more than once. An entry that is already decided is an earlier response to the request that the
     /// sender still waits for.
-    pub(super) asked: Vec<(BrokerId, Alter)>,
+    pub(super) forgotten_alters: Vec<(BrokerId, Alter)>,
     /// Fetches (follower, leader) that may have reached the leader before it knew of the partition. The leader rejects
     /// such a fetch without an event.
     unaware: BTreeSet<(BrokerId, BrokerId)>,
@@ -82,20 +82,20 @@ pub struct PartitionOracle {
     /// Transactions and their markers.
     pub(super) ledger: Ledger,
     /// The log starts, which the model does not know.
-    pub(super) starts: Starts,
+    pub(super) starts: LogStarts,
     pub(super) recent: VecDeque<Shown>,
 }
 
 /// The parts to restore if a step fails.
 struct Known {
-    state: Earlier,
-    given_up: Vec<(BrokerId, Flight<EpochRuns>)>,
-    asked: Vec<(BrokerId, Alter)>,
+    state: StateSnapshot,
+    abandoned: Vec<(BrokerId, Flight<EpochRuns>)>,
+    forgotten_alters: Vec<(BrokerId, Alter)>,
     unaware: BTreeSet<(BrokerId, BrokerId)>,
     highest: Vec<Offset>,
     applied: Vec<i64>,
     joined: Vec<u16>,
-    starts: Starts,
+    starts: LogStarts,
     replicas: Vec<NodeId>,
 }
 
@@ -103,8 +103,8 @@ struct Known {
 impl PartialEq for PartitionOracle {
     fn eq(&self, other: &Self) -> bool {
         self.state == other.state
-            && self.given_up == other.given_up
-            && self.asked == other.asked
+            && self.abandoned == other.abandoned
+            && self.forgotten_alters == other.forgotten_alters
             && self.unaware == other.unaware
             && self.highest == other.highest
             && self.applied == other.applied
@@ -120,13 +120,13 @@ impl PartialEq for PartitionOracle {
 
 impl PartitionOracle {
     /// Creates the oracle from a `create` event.
-    pub(super) fn created(nodes: &Nodes, event: &Event, rules: Rules) -> Result<Self, Why> {
+    pub(super) fn created(nodes: &Nodes, event: &Event, rules: Rules) -> Result<Self, Reason> {
         let Event::Create { tp, min_isr, unclean, elr, state, .. } = event else {
-            return Err(Why::new("the partition was never created"));
+            return Err(Reason::new("the partition was never created"));
         };
         let min_isr = u32::try_from(*min_isr).ok().filter(|n| *n >= 1);
-        let min_isr = min_isr.ok_or(Why::new("min.insync.replicas must be at least 1"))?;
-        let (names, entry, starts) = nodes.create(state, min_isr, *unclean).map_err(Why::new)?;
+        let min_isr = min_isr.ok_or(Reason::new("min.insync.replicas must be at least 1"))?;
+        let (names, entry, starts) = nodes.create(state, min_isr, *unclean).map_err(Reason::new)?;
         let mut state = State::created(entry, &starts);
         for (b, node) in state.brokers.iter_mut().zip(&names.replicas) {
             b.beats_on = nodes.beats_on(*node);
@@ -137,28 +137,28 @@ impl PartitionOracle {
             config: Config { rules, ..Config::oracle().with_elr(*elr) },
             cluster_elr: *elr,
             state,
-            given_up: Vec::new(),
-            asked: Vec::new(),
+            abandoned: Vec::new(),
+            forgotten_alters: Vec::new(),
             unaware: BTreeSet::new(),
             highest: vec![0; starts.len()],
             applied: vec![-1; starts.len()],
             joined: starts.iter().map(|s| s.incarnation).collect(),
             batches: Batches::new(starts.len()),
             ledger: Ledger::default(),
-            starts: Starts::new(starts.len()),
+            starts: LogStarts::new(starts.len()),
             recent: VecDeque::new(),
         })
     }
 
     /// Checks one event. If the model cannot explain it, returns the reason and leaves the state unchanged.
-    pub(super) fn step(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Why> {
+    pub(super) fn step(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Reason> {
         let local = &*project(event, self.tp);
         let before = self.known();
-        let told = self.check_clients(node, local);
+        let client_check = self.check_clients(node, local);
         let mut result = self.take(nodes, node, local);
         // A violation of one of the model's rules takes precedence.
         if result.as_ref().err().is_none_or(|why| why.id.is_none()) {
-            result = told.and(result);
+            result = client_check.and(result);
         }
         if result.is_err() {
             self.restore(before);
@@ -192,7 +192,7 @@ impl PartitionOracle {
     }
 
     /// Checks what an event says about clients, which the model does not include.
-    fn check_clients(&self, node: NodeId, event: &Event) -> Result<(), Why> {
+    fn check_clients(&self, node: NodeId, event: &Event) -> Result<(), Reason> {
         let Some(here) = self.names.replica(node) else { return Ok(()) };
         clients::check(
             event,
@@ -206,15 +206,15 @@ impl PartitionOracle {
     }
 
     /// Takes a step of the model, or a step that the oracle handles outside the model.
-    fn take(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Why> {
+    fn take(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Reason> {
         self.outside_model(nodes, node, event).unwrap_or_else(|| self.follow(nodes, node, event))
     }
 
     fn known(&self) -> Known {
         Known {
-            state: Earlier::of(&self.state),
-            given_up: self.given_up.clone(),
-            asked: self.asked.clone(),
+            state: StateSnapshot::of(&self.state),
+            abandoned: self.abandoned.clone(),
+            forgotten_alters: self.forgotten_alters.clone(),
             unaware: self.unaware.clone(),
             highest: self.highest.clone(),
             applied: self.applied.clone(),
@@ -225,18 +225,18 @@ impl PartitionOracle {
     }
 
     fn restore(&mut self, before: Known) {
-        let Known { state, given_up, asked, unaware, highest, applied, joined, starts, replicas } = before;
+        let Known { state, abandoned, forgotten_alters, unaware, highest, applied, joined, starts, replicas } = before;
         // Entries written by the step are gone.
         self.names.offsets.truncate(state.metadata.last_index() as usize + 1);
         self.names.replicas = replicas;
         self.state.copy_from(&state);
-        (self.given_up, self.asked, self.unaware) = (given_up, asked, unaware);
+        (self.abandoned, self.forgotten_alters, self.unaware) = (abandoned, forgotten_alters, unaware);
         (self.highest, self.applied, self.joined, self.starts) = (highest, applied, joined, starts);
     }
 
     /// Gives slots in the model's state to brokers that have none in this partition.
-    fn assign_places(&mut self, nodes: &Nodes, target: &[NodeId]) -> Result<(), Why> {
-        for place in nodes.assign(&mut self.names, &mut self.state, target).map_err(Why::new)? {
+    fn assign_places(&mut self, nodes: &Nodes, target: &[NodeId]) -> Result<(), Reason> {
+        for place in nodes.assign(&mut self.names, &mut self.state, target).map_err(Reason::new)? {
             let (at, n) = (usize::from(place), self.state.brokers.len());
             self.highest.resize(n, 0);
             self.applied.resize(n, -1);
@@ -246,8 +246,8 @@ impl PartitionOracle {
             self.state.brokers[at].beats_on = nodes.beats_on(self.names.node(place));
             self.starts.assign(place);
             // Drop messages to and from the slot's previous broker.
-            self.given_up.retain(|(f, o)| *f != place && o.leader != place);
-            self.asked.retain(|(b, _)| *b != place);
+            self.abandoned.retain(|(f, o)| *f != place && o.leader != place);
+            self.forgotten_alters.retain(|(b, _)| *b != place);
             self.unaware.retain(|(f, l)| *f != place && *l != place);
         }
         Ok(())
@@ -262,12 +262,12 @@ impl PartitionOracle {
     }
 
     /// Takes a step of the model, and checks that it matches the event.
-    pub(super) fn follow(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Why> {
-        let shown = self.steps(nodes, node, event)?.ok_or_else(|| Why::new("the model has no such event here"))?;
+    pub(super) fn follow(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<(), Reason> {
+        let shown = self.steps(nodes, node, event)?.ok_or_else(|| Reason::new("the model has no such event here"))?;
         if shown != *event
             && let Some(difference) = difference(&shown, &as_compared(&self.names, &shown, event))
         {
-            return Err(Why::new(difference));
+            return Err(Reason::new(difference));
         }
         if self.config.rules != Rules::ALL {
             // With a rule disabled, invariants are expected to break.
@@ -275,16 +275,16 @@ impl PartitionOracle {
         }
         match violations(&self.state, &self.config).first() {
             None => Ok(()),
-            Some(i) => Err(Why { id: Some(i.id()), why: format!("it breaks an invariant: {}", i.statement()) }),
+            Some(i) => Err(Reason { id: Some(i.id()), why: format!("it breaks an invariant: {}", i.statement()) }),
         }
     }
 
     /// Takes the steps that an event stands for, and returns the event of the last one.
-    fn steps(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<Option<Event>, Why> {
+    fn steps(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Result<Option<Event>, Reason> {
         if let Event::Reassign { target: Some(target), .. } = event {
             self.assign_places(nodes, target)?;
         }
-        let actions = action_of(&self.names, &self.state, node, event).map_err(Why::new)?;
+        let actions = action_of(&self.names, &self.state, node, event).map_err(Reason::new)?;
         let mut shown = None;
         for action in &actions {
             if let (Event::Start { logs, .. }, Action::Crash { broker, keep, .. }) = (event, action)
@@ -293,10 +293,10 @@ impl PartitionOracle {
             {
                 *highest = *keep;
             }
-            let before = Earlier::of(&self.state);
+            let before = StateSnapshot::of(&self.state);
             self.advance(action)?;
             if let (Event::Start { logs, .. }, Action::Restart { broker }) = (event, action) {
-                self.starts.recovered(&mut self.state, *broker, logs.first()).map_err(Why::new)?;
+                self.starts.recovered(&mut self.state, *broker, logs.first()).map_err(Reason::new)?;
             }
             if let Action::Fetched { follower, .. } = action {
                 self.starts.fetched(&mut self.state, *follower);
@@ -311,22 +311,22 @@ impl PartitionOracle {
         Ok(shown)
     }
 
-    fn advance(&mut self, action: &Action) -> Result<(), Why> {
-        let refused = |Refusal { rule, why }| Why { id: rule.map(Rule::id), why: why.into() };
+    fn advance(&mut self, action: &Action) -> Result<(), Reason> {
+        let refused = |Refusal { rule, why }| Reason { id: rule.map(Rule::id), why: why.into() };
         self.check_batches(action)?;
         let requests = match *action {
             Action::Crash { broker, high_watermark, .. } | Action::Stop { broker, high_watermark } => {
                 // A log that a crash has cut back to where it was last reset recovers that offset as its high
                 // watermark.
-                let anew = matches!(*action, Action::Crash { keep, .. } if keep == high_watermark)
-                    && self.starts.began_anew_at(high_watermark);
-                if self.highest.get(usize::from(broker)).is_some_and(|h| high_watermark > *h) && !anew {
-                    return Err(Why::new("the recovered high watermark is one that this replica never had"));
+                let resets = matches!(*action, Action::Crash { keep, .. } if keep == high_watermark)
+                    && self.starts.was_reset_at(high_watermark);
+                if self.highest.get(usize::from(broker)).is_some_and(|h| high_watermark > *h) && !resets {
+                    return Err(Reason::new("the recovered high watermark is one that this replica never had"));
                 }
-                // A leader may answer a parked fetch long after its follower has restarted.
+                // A leader may respond to a parked fetch long after its follower has restarted.
                 let fetches = self.state.broker(broker).map(|b| b.fetches.clone()).unwrap_or_default();
                 for flight in fetches.into_iter().filter(|f| f.phase == Phase::Received) {
-                    self.keep_given_up(broker, flight);
+                    self.keep_abandoned(broker, flight);
                 }
                 self.requests_to(broker)
             }
@@ -380,7 +380,7 @@ impl PartitionOracle {
                 if let Some(applied) = self.applied.get_mut(usize::from(broker)) {
                     *applied = -1;
                 }
-                self.given_up.retain(|(f, o)| o.leader != broker && (*f != broker || !is_answered(o)));
+                self.abandoned.retain(|(f, o)| o.leader != broker && (*f != broker || !is_answered(o)));
                 // A request sent to a broker before its restart may arrive before the broker knows of the partition.
                 for (follower, flight) in requests {
                     self.unaware.insert((follower, broker));
@@ -397,7 +397,7 @@ impl PartitionOracle {
             // The newest fetch of a follower supersedes its older ones.
             Action::Receive { follower, leader, .. } => {
                 self.unaware.remove(&(follower, leader));
-                self.given_up.retain(|(f, o)| *f != follower || o.leader != leader || o.phase != Phase::Received);
+                self.abandoned.retain(|(f, o)| *f != follower || o.leader != leader || o.phase != Phase::Received);
             }
             _ => {}
         }
@@ -405,7 +405,7 @@ impl PartitionOracle {
     }
 
     /// Checks that offsets are batch boundaries: the model counts records, but brokers handle batches.
-    fn check_batches(&self, action: &Action) -> Result<(), Why> {
+    fn check_batches(&self, action: &Action) -> Result<(), Reason> {
         let (broker, offset) = match *action {
             Action::Crash { broker, keep, .. } => (broker, keep),
             Action::Duplicate { broker, end, .. } | Action::Read { broker, end } => (broker, end),
@@ -415,12 +415,12 @@ impl PartitionOracle {
         };
         let whole = self.starts.is_one(offset)
             || self.state.broker(broker).is_none_or(|b| offset > b.log.end() || self.batches.end_at(&b.log, offset));
-        if whole { Ok(()) } else { Err(Why::new(format!("no batch ends at {offset}"))) }
+        if whole { Ok(()) } else { Err(Reason::new(format!("no batch ends at {offset}"))) }
     }
 
     /// Handles events that need more than an action of the model; None for ordinary events. If the event is rejected,
     /// [`Self::step`] restores the state.
-    fn outside_model(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Option<Result<(), Why>> {
+    fn outside_model(&mut self, nodes: &Nodes, node: NodeId, event: &Event) -> Option<Result<(), Reason>> {
         // The controller need not be a replica.
         self.learn_registration(nodes, node, event);
         if let Event::Unfence { broker, .. } = *event {
@@ -451,7 +451,7 @@ impl PartitionOracle {
             Event::Apply { metadata_offset, .. } => self.apply(nodes, node, here, metadata_offset, event),
             Event::Receive { follower, leader_epoch, fetch_offset, last_fetched_epoch, broker_epoch, .. } => {
                 let (asks, follower) = (follower, self.names.replica(follower)?);
-                let asked = |f: &Flight<EpochRuns>| {
+                let matches_event = |f: &Flight<EpochRuns>| {
                     f.leader == here
                         && f.phase == Phase::Requested
                         && i64::from(f.leader_epoch) == i64::from(leader_epoch)
@@ -459,17 +459,17 @@ impl PartitionOracle {
                         && f.last_fetched_epoch.map_or(-1, i64::from) == i64::from(last_fetched_epoch)
                         && nodes.broker_epoch(asks, f.incarnation) == broker_epoch
                 };
-                self.given_up_step(nodes, node, event, follower, here, asked)
+                self.abandoned_step(nodes, node, event, follower, here, matches_event)
             }
             Event::Respond { follower, fetch_offset, .. } => {
                 let follower = self.names.replica(follower)?;
-                let asked = |f: &Flight<EpochRuns>| {
+                let matches_event = |f: &Flight<EpochRuns>| {
                     f.leader == here && f.phase == Phase::Received && i64::from(f.fetch_offset) == fetch_offset
                 };
-                self.given_up_step(nodes, node, event, follower, here, asked)
+                self.abandoned_step(nodes, node, event, follower, here, matches_event)
             }
             Event::OutOfOrder { .. } if self.state.leads(here) => Some(Ok(())),
-            Event::OutOfOrder { .. } => Some(Err(Why::new("the broker does not consider itself the leader"))),
+            Event::OutOfOrder { .. } => Some(Err(Reason::new("the broker does not consider itself the leader"))),
             Event::ForgetProducers { .. } => Some(Ok(())),
             Event::LearnIsr { error, .. } => {
                 self.hear(here, error);
@@ -482,15 +482,15 @@ impl PartitionOracle {
                 leader, request: None, effect: FetchEffect::BegunAnew, log_end, high_watermark, ..
             } => {
                 let leader = self.names.replica(leader)?;
-                Some(self.starts.begun_anew(&mut self.state, &self.config, here, leader, log_end, high_watermark))
+                Some(self.starts.reset(&mut self.state, &self.config, here, leader, log_end, high_watermark))
             }
             Event::Fetched { leader, request, effect, log_end, high_watermark, .. } => {
                 let leader = self.names.replica(leader)?;
                 let request = request.or_else(|| request_now(&self.state, here))?;
                 let b = self.state.broker(here)?;
-                let life = b.incarnation;
-                let answers = |f: &Flight<EpochRuns>| {
-                    f.leader == leader && is_answered(f) && f.incarnation == life && request_of(f) == request
+                let incarnation = b.incarnation;
+                let is_its_response = |f: &Flight<EpochRuns>| {
+                    f.leader == leader && is_answered(f) && f.incarnation == incarnation && request_of(f) == request
                 };
                 let same = (i64::from(b.log.end()), i64::from(b.high_watermark)) == (log_end, high_watermark);
                 let unheard = b.fetch_to(leader).filter(|f| !is_answered(f) && request_of(f) == request);
@@ -498,18 +498,18 @@ impl PartitionOracle {
                 if effect == FetchEffect::Ignored
                     && same
                     && self.unaware.contains(&(here, leader))
-                    && !self.given_up.iter().any(|(f, flight)| *f == here && answers(flight))
+                    && !self.abandoned.iter().any(|(f, flight)| *f == here && is_its_response(flight))
                     && let Some(flight) = unheard.cloned()
                 {
                     self.unaware.remove(&(here, leader));
                     // If the follower has abandoned an identical earlier fetch, the rejection belongs to that fetch.
-                    if !self.given_up.contains(&(here, flight.clone())) {
+                    if !self.abandoned.contains(&(here, flight.clone())) {
                         self.state.brokers.get_mut(usize::from(here))?.fetches.retain(|f| f.leader != leader);
-                        self.keep_given_up(here, flight);
+                        self.keep_abandoned(here, flight);
                     }
                     return Some(Ok(()));
                 }
-                self.given_up_step(nodes, node, event, here, leader, answers)
+                self.abandoned_step(nodes, node, event, here, leader, is_its_response)
             }
             _ => None,
         }
@@ -549,7 +549,7 @@ impl PartitionOracle {
         other.unaware.clear();
         let ghosts = [&mut other.state.seen, &mut other.state.acked_all, &mut other.state.acked_one];
         ghosts.into_iter().chain(other.starts.logs()).for_each(|known| *known = log(known));
-        let flights = other.given_up.iter_mut().map(|(_, flight)| flight);
+        let flights = other.abandoned.iter_mut().map(|(_, flight)| flight);
         let mut flights: Vec<&mut Flight<EpochRuns>> = flights.collect();
         for b in &mut other.state.brokers {
             b.log = log(&b.log);
@@ -562,10 +562,10 @@ impl PartitionOracle {
         }
         // Two identical fetches cannot be told apart by age, and an error response changes nothing.
         for (follower, b) in (0..).zip(&mut other.state.brokers) {
-            other.given_up.extend(b.fetches.drain(..).map(|flight| (follower, flight)));
+            other.abandoned.extend(b.fetches.drain(..).map(|flight| (follower, flight)));
         }
-        other.given_up.retain(|(_, flight)| !matches!(flight.phase, Phase::Answered(Answer::Error(_))));
-        other.given_up.sort_by_key(|kept| format!("{kept:?}"));
+        other.abandoned.retain(|(_, flight)| !matches!(flight.phase, Phase::Answered(Answer::Error(_))));
+        other.abandoned.sort_by_key(|kept| format!("{kept:?}"));
         other
     }
 
@@ -647,8 +647,8 @@ fn same_order(names: &Names, is: &mut PartitionState, due: &PartitionState) {
         nodes.sort_unstable();
         nodes
     };
-    let said = if is.replicas.is_empty() { names.created() } else { &is.replicas };
-    if ascending(said) == due.replicas {
+    let stated = if is.replicas.is_empty() { names.created() } else { &is.replicas };
+    if ascending(stated) == due.replicas {
         is.replicas.clone_from(&due.replicas);
     }
 }

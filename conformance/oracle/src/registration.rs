@@ -1,13 +1,13 @@
 //! Registrations that arrive late or twice. In the model, a process registers once and knows its broker epoch. In a
-//! trace, the registration of an earlier process may replace that of the current one, which continues with its old epoch
-//! until the controller rejects a heartbeat.
+//! trace, the registration of an earlier process may replace that of the current one, which continues with its old
+//! epoch until the controller rejects a heartbeat.
 
 use bellwether_model::replication::{Action, Broker, BrokerId, EpochRuns};
 use bellwether_trace::{Event, NodeId};
 
 use super::events::{difference, event_of};
 use super::names::Nodes;
-use super::partition::{PartitionOracle, Why, as_compared};
+use super::partition::{PartitionOracle, Reason, as_compared};
 
 impl PartitionOracle {
     /// Advances a broker to a repeated registration once the broker or the controller uses its broker epoch, which
@@ -43,16 +43,16 @@ impl PartitionOracle {
         b: BrokerId,
         clean: bool,
         event: &Event,
-    ) -> Option<Result<(), Why>> {
+    ) -> Option<Result<(), Reason>> {
         let (broker, b) = (self.names.node(b), usize::from(b));
         let registers = self.state.brokers.get_mut(b)?;
-        let life = std::mem::replace(&mut registers.incarnation, nodes.incarnation(broker));
+        let incarnation_before = std::mem::replace(&mut registers.incarnation, nodes.incarnation(broker));
         // An earlier process's proof of a clean stop still holds, because a process writes nothing before it is
         // registered.
         registers.clean |= clean && nodes.was_clean(broker);
         registers.clean &= clean || !nodes.may_prove_nothing(broker);
         let result = self.follow(nodes, node, event);
-        self.state.brokers.get_mut(b)?.incarnation = life;
+        self.state.brokers.get_mut(b)?.incarnation = incarnation_before;
         Some(result)
     }
 
@@ -64,13 +64,13 @@ impl PartitionOracle {
         here: BrokerId,
         metadata_offset: i64,
         event: &Event,
-    ) -> Option<Result<(), Why>> {
+    ) -> Option<Result<(), Reason>> {
         let applied = self.applied.get_mut(usize::from(here))?;
         if metadata_offset <= *applied {
-            return Some(Err(Why::new(format!("the replica has already applied metadata offset {applied}"))));
+            return Some(Err(Reason::new(format!("the replica has already applied metadata offset {applied}"))));
         }
         if let Err(why) = nodes.check_applied(metadata_offset) {
-            return Some(Err(Why::new(why)));
+            return Some(Err(Reason::new(why)));
         }
         *applied = metadata_offset;
         // The metadata log may have grown without changing this partition.
@@ -80,17 +80,17 @@ impl PartitionOracle {
         if b.applied != Some(index) {
             // The process has caught up with its first registration. It applies the log whether or not it knows of a
             // later registration.
-            let life = b.incarnation;
-            b.incarnation = life.max(registered.filter(|r| *r == nodes.incarnation(node)).unwrap_or(0));
+            let incarnation_before = b.incarnation;
+            b.incarnation = incarnation_before.max(registered.filter(|r| *r == nodes.incarnation(node)).unwrap_or(0));
             let result = self.follow(nodes, node, event);
-            self.state.brokers.get_mut(usize::from(here))?.incarnation = life;
+            self.state.brokers.get_mut(usize::from(here))?.incarnation = incarnation_before;
             return Some(result);
         }
         debug_assert!(b.alive);
         let apply = Action::Apply { broker: here, index };
         let due = event_of(self.tp, &self.names, nodes, &self.config, &self.state, &apply, &self.state)?;
         let is = as_compared(&self.names, &due, event);
-        Some(difference(&due, &is).map_or(Ok(()), |why| Err(Why::new(why))))
+        Some(difference(&due, &is).map_or(Ok(()), |why| Err(Reason::new(why))))
     }
 
     /// Whether a broker may have caught up with its registration without knowing of the partition.
@@ -107,7 +107,7 @@ impl PartitionOracle {
         node: NodeId,
         b: BrokerId,
         event: &Event,
-    ) -> Option<Result<(), Why>> {
+    ) -> Option<Result<(), Reason>> {
         if !self.is_unaware(b) {
             return None;
         }

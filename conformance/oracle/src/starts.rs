@@ -1,5 +1,5 @@
 //! Tracks log starts, which the model does not have: its logs start at 0. A replica that has deleted records has an
-//! epoch cache without the older entries, answers fetches below its log start with OFFSET_OUT_OF_RANGE, and may be
+//! epoch cache without the older entries, responds to fetches below its log start with OFFSET_OUT_OF_RANGE, and may be
 //! reset (the deviation `trace.log-starts`).
 
 use std::collections::BTreeSet;
@@ -11,38 +11,38 @@ use bellwether_model::replication::{
 };
 use bellwether_trace::{ErrorCode, Event, FetchEffect, RecoveredLog};
 
-use super::partition::Why;
+use super::partition::Reason;
 
 /// The log starts of a partition's replicas. It is copied before each event, so the sets that only grow are shared.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct Starts {
+pub(super) struct LogStarts {
     /// The log start of each broker.
     at: Vec<Offset>,
     /// Followers (the first field) whose leader (the second) has responded that the fetch offset is deleted, each with
     /// the part of the leader's log that was below its log start at that time.
-    told: Vec<(BrokerId, BrokerId, EpochRuns)>,
+    out_of_range: Vec<(BrokerId, BrokerId, EpochRuns)>,
     /// The offsets to which followers have reset their logs. A log that loses everything copied since the reset ends
     /// there.
-    anew: Arc<BTreeSet<Offset>>,
+    resets: Arc<BTreeSet<Offset>>,
     /// Earlier log starts. A log that loses all its records in a power failure may start and end there again.
     earlier: Arc<BTreeSet<Offset>>,
 }
 
-impl Starts {
+impl LogStarts {
     pub fn new(brokers: usize) -> Self {
-        Starts { at: vec![0; brokers], ..Starts::default() }
+        LogStarts { at: vec![0; brokers], ..LogStarts::default() }
     }
 
     /// Clears a slot for another broker.
     pub fn assign(&mut self, broker: BrokerId) {
         self.at.resize(self.at.len().max(usize::from(broker) + 1), 0);
         self.set(broker, 0);
-        self.told.retain(|(f, l, _)| *f != broker && *l != broker);
+        self.out_of_range.retain(|(f, l, _)| *f != broker && *l != broker);
     }
 
     /// The logs in `out_of_range`.
     pub fn logs(&mut self) -> impl Iterator<Item = &mut EpochRuns> {
-        self.told.iter_mut().map(|(.., below)| below)
+        self.out_of_range.iter_mut().map(|(.., below)| below)
     }
 
     /// The log start of a broker.
@@ -58,12 +58,12 @@ impl Starts {
 
     /// Whether a log starts or once started at this offset, which may be inside a batch.
     pub fn is_one(&self, offset: Offset) -> bool {
-        offset > 0 && (self.at.contains(&offset) || self.anew.contains(&offset) || self.earlier.contains(&offset))
+        offset > 0 && (self.at.contains(&offset) || self.resets.contains(&offset) || self.earlier.contains(&offset))
     }
 
     /// Whether a follower has reset its log to this offset.
-    pub fn began_anew_at(&self, offset: Offset) -> bool {
-        self.anew.contains(&offset)
+    pub fn was_reset_at(&self, offset: Offset) -> bool {
+        self.resets.contains(&offset)
     }
 
     /// Handles a `log-start` event.
@@ -73,18 +73,18 @@ impl Starts {
         config: &Config,
         broker: BrokerId,
         start: i64,
-    ) -> Result<(), Why> {
-        let unknown = || Why::new("the replica is not running");
+    ) -> Result<(), Reason> {
+        let unknown = || Reason::new("the replica is not running");
         let b = state.brokers.get_mut(usize::from(broker)).filter(|b| b.alive).ok_or_else(unknown)?;
-        let new = Offset::try_from(start).map_err(|_| Why::new(format!("no log can start at {start}")))?;
+        let new = Offset::try_from(start).map_err(|_| Reason::new(format!("no log can start at {start}")))?;
         if new <= self.of(broker) {
-            return Err(Why::new(format!("the log already starts at {}", self.of(broker))));
+            return Err(Reason::new(format!("the log already starts at {}", self.of(broker))));
         }
         guards::may_delete(config.rules, new, b.high_watermark).map_err(|rule| {
-            Why::breaks(rule, format!("records above the high watermark, {}, must not be deleted", b.high_watermark))
+            Reason::breaks(rule, format!("records above the high watermark, {}, must not be deleted", b.high_watermark))
         })?;
         if new > b.log.end() {
-            return Err(Why::new(format!("the log ends at {}", b.log.end())));
+            return Err(Reason::new(format!("the log ends at {}", b.log.end())));
         }
         b.log = std::mem::take(&mut b.log).started_at(new);
         let before = self.of(broker);
@@ -102,7 +102,7 @@ impl Starts {
         nth: u8,
         remote: Option<Remote>,
     ) {
-        self.told.retain(|(f, l, _)| (*f, *l) != (follower, leader));
+        self.out_of_range.retain(|(f, l, _)| (*f, *l) != (follower, leader));
         let start = self.of(leader);
         let flight = state.broker(follower).and_then(|b| b.flight(leader, nth));
         let is_below = flight.is_some_and(|f| f.phase == Phase::Received && f.fetch_offset < start);
@@ -111,7 +111,7 @@ impl Starts {
             return;
         }
         if let Some(l) = state.brokers.get_mut(usize::from(leader)) {
-            self.told.push((follower, leader, l.log.slice(0, start)));
+            self.out_of_range.push((follower, leader, l.log.slice(0, start)));
             if is_below && let Some(known) = l.remote.get_mut(usize::from(follower)) {
                 *known = remote;
             }
@@ -128,21 +128,22 @@ impl Starts {
         let flight = state.broker(follower).and_then(|b| b.flight(leader, nth));
         let is_there = flight.is_some_and(|f| f.fetch_offset == start && matches!(f.phase, Phase::Answered(_)));
         if let Some(l) = state.broker(leader).filter(|_| is_there && start > 0) {
-            self.told.retain(|(f, l, _)| (*f, *l) != (follower, leader));
-            self.told.push((follower, leader, l.log.slice(0, start)));
+            self.out_of_range.retain(|(f, l, _)| (*f, *l) != (follower, leader));
+            self.out_of_range.push((follower, leader, l.log.slice(0, start)));
         }
     }
 
     /// The leader has received a fetch that its follower had abandoned, so the follower ignores the response. If the
     /// abandoned fetch is the `same` as the current one, the response can belong to either.
-    pub fn answered_nobody(&mut self, before: &Starts, same: bool) {
-        let now = std::mem::replace(&mut self.told, before.told.clone());
-        self.told.extend(now.into_iter().filter(|told| same && !before.told.contains(told)));
+    pub fn response_ignored(&mut self, before: &LogStarts, same: bool) {
+        let now = std::mem::replace(&mut self.out_of_range, before.out_of_range.clone());
+        self.out_of_range
+            .extend(now.into_iter().filter(|out_of_range| same && !before.out_of_range.contains(out_of_range)));
     }
 
     /// Handles a `fetched` event of a follower that resets its log to the leader's log start. The records below that
     /// offset were committed, and the leader had them. So by log matching, the reset is equivalent to copying them.
-    pub fn begun_anew(
+    pub fn reset(
         &mut self,
         state: &mut State<EpochRuns>,
         config: &Config,
@@ -150,15 +151,16 @@ impl Starts {
         leader: BrokerId,
         log_end: i64,
         high_watermark: i64,
-    ) -> Result<(), Why> {
-        let told = self.told.iter().filter(|(f, l, _)| (*f, *l) == (follower, leader));
-        let starts: Vec<i64> = told.clone().map(|(.., below)| below.end().into()).collect();
+    ) -> Result<(), Reason> {
+        let out_of_range = self.out_of_range.iter().filter(|(f, l, _)| (*f, *l) == (follower, leader));
+        let starts: Vec<i64> = out_of_range.clone().map(|(.., below)| below.end().into()).collect();
         let last = starts
             .last()
-            .ok_or_else(|| Why::new("the leader has not reported that the requested offset is deleted"))?;
-        let found =
-            told.clone().find(|(.., below)| (log_end, high_watermark) == (below.end().into(), below.end().into()));
-        let (.., below) = found.cloned().ok_or_else(|| Why::new(format!("the leader's log started at {last}")))?;
+            .ok_or_else(|| Reason::new("the leader has not reported that the requested offset is deleted"))?;
+        let found = out_of_range
+            .clone()
+            .find(|(.., below)| (log_end, high_watermark) == (below.end().into(), below.end().into()));
+        let (.., below) = found.cloned().ok_or_else(|| Reason::new(format!("the leader's log started at {last}")))?;
         // Check whether the follower would accept the response, treating it as one without records.
         let mut heard = state.clone();
         let place = |state: &mut State<EpochRuns>| -> Option<bool> {
@@ -170,31 +172,31 @@ impl Starts {
             (refused || records).then(|| flight.phase = Phase::Answered(none))?;
             Some(records)
         };
-        let records = place(&mut heard).ok_or_else(|| Why::new("no such response is in flight"))?;
+        let records = place(&mut heard).ok_or_else(|| Reason::new("no such response is in flight"))?;
         match fetched_outcome(&heard, follower, leader, 0, config) {
             Some((FetchEffect::Appended, ..)) => {}
             Some((.., Some(rule))) => {
-                return Err(Why { id: Some(rule.id()), why: "the response must be dropped".into() });
+                return Err(Reason { id: Some(rule.id()), why: "the response must be dropped".into() });
             }
-            _ => return Err(Why::new("the response must be dropped")),
+            _ => return Err(Reason::new("the response must be dropped")),
         }
         let start = self.of(follower);
-        let b = state.brokers.get_mut(usize::from(follower)).ok_or_else(|| Why::new("no such replica"))?;
+        let b = state.brokers.get_mut(usize::from(follower)).ok_or_else(|| Reason::new("no such replica"))?;
         // A response with records only proves that the leader has none of the follower's records.
         let outlived = records && below.end() == b.log.end() && start < b.log.end();
         if below.end() <= b.log.end() && !outlived {
-            return Err(Why::new("the log reaches the leader's log start"));
+            return Err(Reason::new("the log reaches the leader's log start"));
         }
         (b.high_watermark, b.log) = (below.end(), below.with_epochs([]));
         b.fetches.retain(|f| f.leader != leader);
         let end = b.log.end();
-        self.told.retain(|(f, l, _)| (*f, *l) != (follower, leader));
+        self.out_of_range.retain(|(f, l, _)| (*f, *l) != (follower, leader));
         self.set(follower, end);
-        Arc::make_mut(&mut self.anew).insert(end);
+        Arc::make_mut(&mut self.resets).insert(end);
         let broken = if config.rules == Rules::ALL { violations(state, config) } else { Vec::new() };
         match broken.first() {
             None => Ok(()),
-            Some(i) => Err(Why { id: Some(i.id()), why: format!("it breaks an invariant: {}", i.statement()) }),
+            Some(i) => Err(Reason { id: Some(i.id()), why: format!("it breaks an invariant: {}", i.statement()) }),
         }
     }
 
@@ -227,18 +229,18 @@ impl Starts {
         let before = self.of(broker);
         let start = log.map_or(0, |log| log.log_start);
         let start = Offset::try_from(start).map_err(|_| format!("no log can start at {start}"))?;
-        if start > before && !self.anew.contains(&start) {
+        if start > before && !self.resets.contains(&start) {
             return Err(format!("the log started at {before}, and recovery cannot advance that"));
         }
         let before = before.max(start);
-        self.told.retain(|(f, ..)| *f != broker);
+        self.out_of_range.retain(|(f, ..)| *f != broker);
         if before == 0 {
             return Ok(());
         }
         let first = log.and_then(|log| log.epochs.first()).and_then(|e| Offset::try_from(e.start).ok());
         // A replica that was reset into a gap of a compacted log has never seen the epoch of that gap, and its log
         // start may still be in the gap.
-        let latest_from = if self.anew.first().is_some_and(|began| *began <= start) { Offset::MAX } else { before };
+        let latest_from = if self.resets.first().is_some_and(|began| *began <= start) { Offset::MAX } else { before };
         let from = first.unwrap_or(start).clamp(start, latest_from);
         let latest = state.controller().leader_epoch;
         if let Some(b) = state.brokers.get_mut(usize::from(broker)) {
@@ -258,7 +260,7 @@ impl Starts {
     pub fn fetched(&mut self, state: &mut State<EpochRuns>, follower: BrokerId) {
         let Some(b) = state.brokers.get_mut(usize::from(follower)) else { return };
         if b.log.end() < self.of(follower) {
-            Arc::make_mut(&mut self.anew).insert(b.log.end());
+            Arc::make_mut(&mut self.resets).insert(b.log.end());
             self.set(follower, b.log.end());
         }
         b.high_watermark = b.high_watermark.max(self.of(follower));
@@ -313,10 +315,10 @@ mod tests {
         state.brokers[1].fetches.iter_mut().for_each(|flight| {
             flight.phase = Phase::Answered(Answer::Error(ErrorCode::OffsetOutOfRange));
         });
-        let mut starts = Starts::new(2);
-        starts.told.push((1, 0, EpochRuns::default()));
+        let mut starts = LogStarts::new(2);
+        starts.out_of_range.push((1, 0, EpochRuns::default()));
         let before = state.clone();
-        let refused = starts.begun_anew(&mut state, &Config::oracle(), 1, 0, 0, 0).unwrap_err();
+        let refused = starts.reset(&mut state, &Config::oracle(), 1, 0, 0, 0).unwrap_err();
         assert_eq!(refused.why, "the log reaches the leader's log start");
         assert_eq!(state, before);
     }
@@ -327,9 +329,9 @@ mod tests {
             let mut state = Walk::scripted("starts", plan()).state().clone();
             state.brokers[1].log.append(1, 0, 8);
             state.brokers[1].log.append(2, 8, 2);
-            let mut starts = Starts::new(2);
+            let mut starts = LogStarts::new(2);
             starts.set(1, 6);
-            Arc::make_mut(&mut starts.anew).extend(began);
+            Arc::make_mut(&mut starts.resets).extend(began);
             let (tp, epochs) = (bellwether_trace::TopicPartition::METADATA, vec![EpochStart { epoch: 2, start: 8 }]);
             let log = RecoveredLog { tp, log_start: 6, log_end: 10, high_watermark: 10, epochs };
             starts.recovered(&mut state, 1, Some(&log)).unwrap();
@@ -342,7 +344,7 @@ mod tests {
         let mut state = Walk::scripted("starts", plan()).state().clone();
         state.seen.append(0, 0, 20);
         state.brokers[1].log = state.seen.slice(0, 16);
-        let mut starts = Starts::new(2);
+        let mut starts = LogStarts::new(2);
         Arc::make_mut(&mut starts.earlier).insert(17);
         let tp = bellwether_trace::TopicPartition::METADATA;
         let log = |at| RecoveredLog { tp, log_start: at, log_end: at, high_watermark: at, epochs: Vec::new() };

@@ -2,7 +2,7 @@
 //! of a request before its handler runs, and [`redact`] removes from the response what the client may not see.
 
 pub(crate) mod acls;
-mod censor;
+mod redact;
 mod screen;
 mod table;
 
@@ -87,10 +87,10 @@ pub trait Watcher: Send + Sync {
 
 /// What one request may do. The default allows everything, and costs nothing.
 #[derive(Clone, Default)]
-pub(crate) struct Access(Option<Judge>);
+pub(crate) struct Access(Option<Checker>);
 
 #[derive(Clone)]
-struct Judge {
+struct Checker {
     principal: Arc<Principal>,
     api: ApiKey,
     /// `None` denies everything.
@@ -109,7 +109,7 @@ impl Access {
     ) -> Access {
         let is_judged = principal.proof != Proof::OwnProcess && (authorizer.is_some() || watcher.is_some());
         let row = || table::row(api, version, on_controller);
-        Access(is_judged.then(|| Judge { principal: principal.clone(), api, row: row(), authorizer, watcher }))
+        Access(is_judged.then(|| Checker { principal: principal.clone(), api, row: row(), authorizer, watcher }))
     }
 
     /// Whether anything can be denied.
@@ -119,29 +119,29 @@ impl Access {
 
     /// Whether the request may use a resource. The operation comes from the API's row in the table.
     pub(crate) fn permits(&self, kind: ResourceKind, name: &str) -> bool {
-        let Some(judge) = &self.0 else { return true };
-        let mut checks = judge.row.into_iter().flatten();
+        let Some(checker) = &self.0 else { return true };
+        let mut checks = checker.row.into_iter().flatten();
         let operation = checks.find_map(|check| {
             if let Check::Within(operation, of) = check { (*of == kind).then_some(*operation) } else { None }
         });
-        operation.is_some_and(|operation| judge.decide(operation, kind, name, true))
+        operation.is_some_and(|operation| checker.decide(operation, kind, name, true))
     }
 
     /// Checks a permission without which the request fails.
     pub(crate) fn requires(&self, operation: Operation, kind: ResourceKind, name: &str) -> bool {
-        self.0.as_ref().is_none_or(|judge| judge.decide(operation, kind, name, true))
+        self.0.as_ref().is_none_or(|checker| checker.decide(operation, kind, name, true))
     }
 
     /// Checks an optional permission.
     pub(crate) fn has(&self, operation: Operation, kind: ResourceKind, name: &str) -> bool {
-        self.0.as_ref().is_none_or(|judge| judge.decide(operation, kind, name, false))
+        self.0.as_ref().is_none_or(|checker| checker.decide(operation, kind, name, false))
     }
 
     /// Whether an ACL on the cluster makes ACLs on single resources unnecessary. Without an authorizer there is no such
     /// ACL, so a watcher sees the permissions for the single resources.
     pub(crate) fn has_for_all(&self, operation: Operation) -> bool {
-        self.0.as_ref().is_none_or(|judge| {
-            judge.authorizer.is_some() && judge.decide(operation, ResourceKind::Cluster, CLUSTER, false)
+        self.0.as_ref().is_none_or(|checker| {
+            checker.authorizer.is_some() && checker.decide(operation, ResourceKind::Cluster, CLUSTER, false)
         })
     }
 
@@ -151,7 +151,7 @@ impl Access {
     }
 }
 
-impl Judge {
+impl Checker {
     fn decide(&self, operation: Operation, kind: ResourceKind, name: &str, is_required: bool) -> bool {
         let allows = |(authorizer, acls): &(Arc<Authorizer>, Arc<Acls>)| {
             authorizer.allows(acls, self.asker(), operation, kind, name)

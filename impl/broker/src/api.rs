@@ -40,7 +40,7 @@ use crate::access::acls;
 use crate::config::release::Release;
 use crate::host::{Groups, Shares, Transactions};
 use crate::metadata::{BrokerLinks, Metadata, api_versions_response, changes_security, misrouted, tokens};
-use crate::net::{Answer, RequestContext, Service, no_login};
+use crate::net::{RequestContext, Response, Service, no_login};
 use crate::replica::Replicas;
 use crate::replication::Replication;
 use crate::runtime::Runtime;
@@ -61,7 +61,7 @@ pub(crate) struct Api {
     fetch_sessions: Mutex<FetchSessions>,
     /// Memory for records in responses that consumers have not read yet: bellwether.answers.max.bytes without the
     /// followers' share.
-    answers: Arc<Budget>,
+    response_budget: Arc<Budget>,
     telemetry: Mutex<TelemetryClients>,
     /// Topics whose auto-creation is in progress.
     creating: Mutex<BTreeSet<TopicName>>,
@@ -72,14 +72,14 @@ pub(crate) struct Api {
 /// The outcome of a request that needs no waiting.
 #[allow(clippy::large_enum_variant, reason = "each lives for one request")]
 enum Outcome {
-    Answered(ResponseKind),
+    Responded(ResponseKind),
     /// Kafka cannot parse the request, and closes the connection.
     Malformed,
 }
 
 impl<T: Into<ResponseKind>> From<T> for Outcome {
     fn from(response: T) -> Outcome {
-        Outcome::Answered(response.into())
+        Outcome::Responded(response.into())
     }
 }
 
@@ -87,7 +87,7 @@ impl<T: Into<ResponseKind>> From<T> for Outcome {
 macro_rules! later {
     ($api:ident, $context:ident, $body:expr) => {{
         let $api = $api.clone();
-        Answer::later(async move {
+        Response::later(async move {
             let body = $body;
             $context.encode(body)
         })
@@ -103,10 +103,10 @@ impl Api {
         shares: Arc<Shares>,
     ) -> Arc<Api> {
         let (runtime, replicas) = (metadata.runtime.clone(), metadata.replicas.clone());
-        let answers = runtime.config.answers_max_bytes;
+        let response_budget = runtime.config.answers_max_bytes;
         Arc::new(Api {
             fetch_sessions: Mutex::new(FetchSessions::new(runtime.config.fetch_sessions)),
-            answers: Budget::new(answers - answers / 4, false),
+            response_budget: Budget::new(response_budget - response_budget / 4, false),
             telemetry: Mutex::default(),
             creating: Mutex::default(),
             usage: throttle::Usage::new(&runtime.config),
@@ -141,20 +141,20 @@ impl Service for Api {
         Api::refuse_connection(self, address)
     }
 
-    async fn call(self: &Arc<Self>, mut context: RequestContext, mut body: RequestKind) -> Answer {
+    async fn call(self: &Arc<Self>, mut context: RequestContext, mut body: RequestKind) -> Response {
         let (api, version) = (self, context.version);
         if let RequestKind::ApiVersions(request) = &body {
             let applied = *api.metadata.image_offset.borrow();
             let image = api.metadata.image.read();
             if let Some(refusal) = misrouted(version, request, image.cluster_id(), api.runtime.node()) {
-                return context.answer(refusal);
+                return context.respond(refusal);
             }
             let body = api_versions_response(version, request, SUPPORTED.iter(), api.release, &image, applied);
-            return context.answer(body);
+            return context.respond(body);
         }
         if context.is_from_client() && api.release.lacks_version(context.api_key, version) {
             tracing::debug!(api = ?context.api_key, version, "too new for bellwether.kafka.version");
-            return Answer::Close;
+            return Response::Close;
         }
         if !api.metadata.registration.is_serving() {
             api.metadata.registration.serving().await;
@@ -169,20 +169,20 @@ impl Service for Api {
         {
             context.throttle(api.charge(&allowance, context.size() as f64));
         }
-        let answer = match api.screen(&mut context, &mut body) {
-            Some(answer) => answer,
+        let response = match api.screen(&mut context, &mut body) {
+            Some(response) => response,
             None => api.handle(context, body).await,
         };
         if let Some((allowance, began)) = timed {
             api.charge(&allowance, began.elapsed().as_secs_f64() * 100.0);
         }
-        answer
+        response
     }
 }
 
 impl Api {
     /// Passes an authorized request to its handler.
-    async fn handle(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Answer {
+    async fn handle(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Response {
         let (api, version) = (self, context.version);
         match body {
             RequestKind::Produce(request) => produce::produce(api, context, request).await,
@@ -190,7 +190,7 @@ impl Api {
             // May decompress many large batches.
             RequestKind::ListOffsets(request) if offsets::searches_by_time(&request) => {
                 let api = api.clone();
-                Answer::later(async move {
+                Response::later(async move {
                     let here = api.clone();
                     let list = move || offsets::list_offsets(&here.metadata, version, &request);
                     context.encode(api.runtime.run_blocking(list).await?)
@@ -228,17 +228,17 @@ impl Api {
             RequestKind::TxnOffsetCommit(request) => {
                 later!(api, context, groups::commit_in_transaction(&api, &context, &request).await?)
             }
-            body if shares::has(context.api_key) => shares::answer(api, context, body),
-            body => match self.answer_now(&context, &body) {
-                Some(Outcome::Answered(body)) => context.answer(body),
-                Some(Outcome::Malformed) => Answer::Close,
+            body if shares::has(context.api_key) => shares::handle(api, context, body),
+            body => match self.respond_now(&context, &body) {
+                Some(Outcome::Responded(body)) => context.respond(body),
+                Some(Outcome::Malformed) => Response::Close,
                 None => self.forward(context, body),
             },
         }
     }
 
     /// Responds to requests that need no waiting. `None` if the request is for a coordinator or the controller.
-    fn answer_now(self: &Arc<Self>, context: &RequestContext, body: &RequestKind) -> Option<Outcome> {
+    fn respond_now(self: &Arc<Self>, context: &RequestContext, body: &RequestKind) -> Option<Outcome> {
         let (version, known) = (context.version, &self.metadata);
         Some(match body {
             RequestKind::ListOffsets(request) => offsets::list_offsets(known, version, request).into(),
@@ -286,9 +286,9 @@ impl Api {
     }
 
     /// Forwards a request to a group's coordinator or to the controller.
-    fn forward(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Answer {
-        match groups::answer(self, &context, body) {
-            Ok(body) => Answer::later(async move { context.encode(body.await) }),
+    fn forward(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Response {
+        match groups::handle(self, &context, body) {
+            Ok(body) => Response::later(async move { context.encode(body.await) }),
             Err(body) if changes_security(&body) => {
                 let api = self;
                 later!(api, context, api.metadata.change_security(&context, *body).await?)
@@ -298,10 +298,10 @@ impl Api {
                 // For example, requests that only the controller's listener accepts
                 // (`SocketServer.parseRequestHeader`).
                 let Some(version) = crate::metadata::for_controller(context.version, &body) else {
-                    return Answer::Close;
+                    return Response::Close;
                 };
                 let metadata = self.metadata.clone();
-                Answer::later(async move { context.encode(alter_configs::forward(&metadata, version, body).await?) })
+                Response::later(async move { context.encode(alter_configs::forward(&metadata, version, body).await?) })
             }
         }
     }

@@ -59,8 +59,8 @@ pub struct ControlledCluster {
 }
 
 impl ControlledCluster {
-    /// Starts this many nodes, as [`cluster::Cluster::start`] does, or with `None` the one node that `config` describes.
-    /// Without a data directory, each has a disk in memory.
+    /// Starts this many nodes, as [`cluster::Cluster::start`] does, or with `None` the one node that `config`
+    /// describes. Without a data directory, each has a disk in memory.
     pub async fn start(
         nodes: Option<usize>,
         config: &Config,

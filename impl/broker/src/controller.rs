@@ -89,9 +89,9 @@ impl ControllerNode {
 
     /// Tells the operator if a new controller finds no leader for several fetch timeouts.
     async fn warn_without_log(self: Arc<Self>) {
-        let patience = 5 * self.runtime.config.duration("controller.quorum.fetch.timeout.ms");
+        let timeout = 5 * self.runtime.config.duration("controller.quorum.fetch.timeout.ms");
         let has_log = self.quorum.until(|quorum| (quorum.log().end().offset > 0).then_some(()));
-        if time::timeout(patience, has_log).await.is_ok() {
+        if time::timeout(timeout, has_log).await.is_ok() {
             return;
         }
         let reason = self.quorum.look(|quorum| match quorum.log().voters().key(self.node) {
@@ -125,7 +125,7 @@ impl ControllerNode {
         }
     }
 
-    /// Ends the active controller, and answers its waiting requests.
+    /// Ends the active controller, and responds to its waiting requests.
     fn deactivate(&self) {
         if let Some(active) = self.active.send_replace(None) {
             active.resign();

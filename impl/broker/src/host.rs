@@ -29,7 +29,7 @@ pub(crate) use log::MachineLog;
 pub(crate) use shard::{Reply, Shard};
 pub(crate) use shares::{Queue, ShareFetch, Shares, Taken, Wanted};
 pub(crate) use topic::CoordinatorTopic;
-pub(crate) use transactions::{Dialect, Transactions, fenced_as};
+pub(crate) use transactions::{Transactions, TxnProtocol, fenced_as};
 
 /// Runs the coordinators and adds replicas to their topics, until the broker stops.
 pub(crate) fn run(

@@ -1,20 +1,56 @@
-//! The broker's shell: sockets, disk, clock, threads. It carries out the core's effects in order, and makes no protocol
-//! decisions.
+//! A Kafka broker and controller that runs in your process.
+//!
+//! This crate is the shell around the state machines of `bellwether-core`. It turns requests and timers into their
+//! inputs, and carries out their effects in order on sockets and logs. It makes no protocol decisions. The caller
+//! provides a multi-threaded tokio runtime, and handles signals and log output.
+//!
+//! - [`Config`] has a node's configuration, under Kafka's names.
+//! - [`Node`] is one broker, one controller or both, and [`Cluster`] runs several nodes in one process.
+//! - [`ControlledCluster`] runs nodes that a test can kill, pause and cut off.
+//! - [`TraceSink`] receives the nodes' trace events, which `bellwether-oracle` validates.
+//!
+//! ```
+//! use std::sync::Arc;
+//!
+//! use bellwether_broker::{Config, HostPort, Node, TraceSink};
+//!
+//! #[tokio::main]
+//! async fn main() -> Result<(), Box<dyn std::error::Error>> {
+//!     // Port 0 picks a free port. Without `log.dirs`, the node keeps everything in memory.
+//!     let mut config = Config::default();
+//!     config.listen_on(HostPort { host: "127.0.0.1".into(), port: 0 });
+//!     config.set("num.partitions", "3")?;
+//!
+//!     let node = Node::start(config, Arc::new(TraceSink::off())).await?;
+//!     node.ready(1).await;
+//!
+//!     // Any Kafka client can use this address as `bootstrap.servers`.
+//!     let bootstrap = node.address().to_string();
+//!     assert!(std::net::TcpStream::connect(&bootstrap).is_ok());
+//!
+//!     node.shutdown().await;
+//!     Ok(())
+//! }
+//! ```
+//!
+//! # Layers
 //!
 //! Each layer imports only from those below it (checked by `tests/tidy.rs`):
 //!
 //! ```text
-//! control         nodes that fail on request
-//! node, cluster   put the others together
-//! api             a handler for each client request            controller   the active controller, and its listener
-//! host            group coordinators, on the partitions that this broker leads
-//! replication     fetching from leaders, answering followers, the ISR
+//! launch          from files, variables and flags to running nodes; founding a quorum
+//! control         nodes into which tests inject faults
+//! node, cluster   assemble, start and stop the other layers
+//! api             a handler for each client request
+//! controller      the active controller, and its listener
+//! host            coordinators of groups, transactions and share state, on the partitions that this broker leads
+//! replication     fetching from leaders, serving followers, the ISR
 //! metadata        registration, the metadata log as a broker follows it, requests to the controller
 //! quorum          a controller's copy of the metadata log: elections, replication, snapshots
 //! replica         a partition's state machine, log and waiting requests under one lock; the data directory
 //! net             listeners, connections, frames, limits; connections to other nodes
 //! runtime         configuration, clock, trace, tasks
-//! access          what each request needs, and what its client may see
+//! access          the permissions that each request needs, and what its client may see
 //! security        TLS and SASL of the listeners, and how this node logs in to others
 //! ```
 #![cfg_attr(test, allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world"))]

@@ -1,4 +1,5 @@
-//! A broker's view of the cluster: registers with the active controller, follows the metadata log, and requests changes.
+//! A broker's view of the cluster: registers with the active controller, follows the metadata log, and requests
+//! changes.
 
 mod apply;
 mod brokers;

@@ -20,6 +20,6 @@ pub(crate) use limits::{Limits, descriptor_advice, follow as follow_limits};
 pub(crate) use listeners::{OpenListener, OpenListeners};
 pub(crate) use login::no_login;
 pub use peer::{Peer, PeerError};
-pub(crate) use server::{Answer, BoundListener, Service, serve};
+pub(crate) use server::{BoundListener, Response, Service, serve};
 pub(crate) use session::RequestContext;
 pub(crate) use versions::api_versions;

@@ -22,7 +22,7 @@ use crate::host::{self, Groups, Shares, Transactions};
 use crate::metadata::{ControllerLink, Metadata, Registration, Signals};
 use crate::net::tap::{Step, Tap};
 use crate::net::{
-    Answer, BoundListener, Limits, OpenListener, OpenListeners, RequestContext, Service, follow_limits, serve,
+    BoundListener, Limits, OpenListener, OpenListeners, RequestContext, Response, Service, follow_limits, serve,
 };
 use crate::quorum::Recovered;
 use crate::replica::{Inboxes, Outbox, Replicas, Store};
@@ -32,7 +32,7 @@ use crate::security::{Callee, Security};
 use crate::sink::TraceSink;
 
 /// Timeout for the controller to complete a broker's controlled shutdown.
-const SHUTDOWN_PATIENCE: Duration = Duration::from_millis(1500);
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(1500);
 
 /// The hooks of a node that a test controls.
 #[derive(Default)]
@@ -212,16 +212,16 @@ impl Node {
 
     /// Passes a request to the broker without a connection. Boxed for the same reason as [`Node::start_on`].
     pub(crate) fn ask(&self, version: i16, request: RequestKind) -> Step<'_, Option<ResponseKind>> {
-        Box::pin(self.answer(version, request))
+        Box::pin(self.handle(version, request))
     }
 
-    async fn answer(&self, version: i16, request: RequestKind) -> Option<ResponseKind> {
+    async fn handle(&self, version: i16, request: RequestKind) -> Option<ResponseKind> {
         let key = request.api_key();
         let context = RequestContext::local(self.listener.clone(), "bellwether-control", key, version);
         let pieces = match self.broker.as_ref()?.call(context, request).await {
-            Answer::Now(pieces) => pieces,
-            Answer::Later(pieces, _) => pieces.await?,
-            Answer::Nothing | Answer::Close | Answer::FromFiles(..) => return None,
+            Response::Now(pieces) => pieces,
+            Response::Later(pieces, _) => pieces.await?,
+            Response::Nothing | Response::Close | Response::FromFiles(..) => return None,
         };
         let after_length = Bytes::from(pieces.concat()).slice(size_of::<i32>()..);
         decode_response(key, version, after_length).ok().map(|(.., response)| response)
@@ -242,7 +242,7 @@ impl Node {
             let registration = &api.metadata.registration;
             registration.signal(LifecycleInput::Shutdown);
             let mut stopped: watch::Receiver<bool> = registration.stopped.subscribe();
-            let _ = time::timeout(SHUTDOWN_PATIENCE, stopped.wait_for(|s| *s)).await;
+            let _ = time::timeout(SHUTDOWN_TIMEOUT, stopped.wait_for(|s| *s)).await;
         }
     }
 
@@ -317,7 +317,7 @@ impl Broker {
         api.metadata.run(signals);
         replication.run(inboxes.replication);
         host::run(groups, transactions, api.shares.clone(), inboxes.leadership);
-        api.replicas.run(inboxes.upkeep);
+        api.replicas.run(inboxes.maintenance);
         api
     }
 }

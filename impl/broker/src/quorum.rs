@@ -237,7 +237,7 @@ impl QuorumNode {
     }
 
     /// The response to a fetch, and the committed part of the log.
-    pub(crate) fn answer_fetch(&self, fetch: &LogFetch) -> Option<(QuorumResponse, Range<i64>)> {
+    pub(crate) fn serve_fetch(&self, fetch: &LogFetch) -> Option<(QuorumResponse, Range<i64>)> {
         self.with(|State { machine, folder, .. }| {
             let unreadable = |error| {
                 tracing::error!(%error, "the metadata log cannot be read");

@@ -17,6 +17,7 @@ mod followers;
 mod following;
 mod invariants;
 mod logs;
+mod maintenance;
 mod memory;
 mod outbox;
 mod own;
@@ -28,7 +29,6 @@ mod store;
 mod tests;
 mod throttle;
 mod transactions;
-mod upkeep;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -254,7 +254,7 @@ impl Replica {
         let produced = inner.partition.on_produce_with(now, token, acks, &batch.header, permit, &mut inner.fx);
         let log_start = inner.partition.log_start();
         let placed = |p: &Produced| {
-            // Like Kafka, answers a duplicate with its timestamp whatever the timestamp type (UnifiedLog.append).
+            // Like Kafka, responds to a duplicate with its timestamp whatever the timestamp type (UnifiedLog.append).
             let stamped = p.duplicate || batch.header.is_log_append_time();
             Placed { base_offset: p.base_offset, log_start, append_time: if stamped { p.timestamp } else { -1 } }
         };
@@ -291,7 +291,7 @@ impl Replica {
         }
     }
 
-    /// Handles the controller's answer to a proposed ISR.
+    /// Handles the controller's response to a proposed ISR.
     pub(crate) fn learn_isr(self: &Arc<Self>, now: Millis, outcome: Result<AcceptedIsr, ErrorCode>) {
         let inner = &mut *self.lock();
         if inner.closed.is_none() {

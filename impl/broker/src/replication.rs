@@ -21,13 +21,13 @@ pub(crate) struct Replication {
     followers: Followers,
     /// Memory for records in responses that followers have not read yet: a quarter of bellwether.answers.max.bytes, so
     /// that slow consumers do not delay replication.
-    answers: Arc<Budget>,
+    response_budget: Arc<Budget>,
 }
 
 impl Replication {
     pub(crate) fn new(metadata: Arc<Metadata>) -> Replication {
-        let answers = Budget::new(metadata.runtime.config.answers_max_bytes / 4, false);
-        Replication { metadata, followers: Followers::default(), answers }
+        let response_budget = Budget::new(metadata.runtime.config.answers_max_bytes / 4, false);
+        Replication { metadata, followers: Followers::default(), response_budget }
     }
 
     /// Sends the replicas' requests to other nodes, until the broker stops.

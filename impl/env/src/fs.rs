@@ -16,7 +16,7 @@ pub use std::fs::TryLockError;
 #[doc(hidden)]
 pub use region::Region;
 
-use crate::hosted::{Watched, with_life};
+use crate::hosted::{Watched, with_process};
 use crate::sim;
 use crate::spare::opening;
 
@@ -516,7 +516,7 @@ pub fn remove_dir_all(path: impl AsRef<Path>) -> io::Result<()> {
 }
 
 fn moved(from: &Path, to: Option<&Path>) {
-    with_life(|life| life.host.disk().moved(from, to));
+    with_process(|process| process.host.disk().moved(from, to));
 }
 
 /// The entries of a directory. In a simulation they are sorted by name.

@@ -17,7 +17,7 @@ pub use network::End;
 pub(crate) use network::{Direction, Link, port_for};
 use network::{Network, Ports};
 pub use process::Process;
-pub(crate) use process::{Life, with_life};
+pub(crate) use process::{ProcessState, with_process};
 
 use crate::sim::HostId;
 

@@ -12,7 +12,7 @@ use std::sync::{Arc, OnceLock};
 use parking_lot::Mutex;
 use rustix::process::{Resource, getrlimit};
 
-use crate::hosted::with_life;
+use crate::hosted::with_process;
 use crate::sim::World;
 use crate::spare::with_spare_fd;
 
@@ -59,7 +59,7 @@ fn bytes_of(name: &str, text: &str) -> Option<u64> {
 
 /// Whether this thread's files are on a [disk in memory](crate::hosted::Disk::in_memory).
 pub fn holds_files() -> bool {
-    with_life(|life| life.host.disk().is_in_memory()).unwrap_or(false)
+    with_process(|process| process.host.disk().is_in_memory()).unwrap_or(false)
 }
 
 /// The bytes that all logs and disks in this process's memory hold.

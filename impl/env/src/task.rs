@@ -6,7 +6,7 @@ use std::pin::Pin;
 use std::sync::{Arc, LazyLock};
 use std::task::{Context, Poll};
 
-use crate::hosted::with_life;
+use crate::hosted::with_process;
 use crate::sim::{self, World};
 
 // Futures and closures are boxed before they reach a runtime. Otherwise each place that starts a task would compile its
@@ -87,8 +87,8 @@ pub fn spawn<F: Future<Output: Send + 'static> + Send + 'static>(future: F) -> J
     let future: Task<F::Output> = Box::pin(future);
     JoinHandle(match World::here() {
         Some(world) => Handle::Sim(world.spawn(future)),
-        None => Handle::Real(match with_life(Arc::clone) {
-            Some(life) => tokio::spawn(life.until_killed(future)),
+        None => Handle::Real(match with_process(Arc::clone) {
+            Some(process) => tokio::spawn(process.until_killed(future)),
             None => tokio::spawn(future),
         }),
     })
@@ -105,13 +105,17 @@ pub fn spawn_blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'stat
 
 /// [`spawn_blocking`] for work that only waits for the disk. A disk in memory without a delay needs no thread.
 pub async fn wait_for_disk<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, Ended> {
-    if with_life(|life| life.host.disk().is_instant()) == Some(true) { Ok(work()) } else { spawn_blocking(work).await }
+    if with_process(|process| process.host.disk().is_instant()) == Some(true) {
+        Ok(work())
+    } else {
+        spawn_blocking(work).await
+    }
 }
 
 /// Runs blocking work on this thread, while its other tasks continue elsewhere.
 pub fn block_in_place<T>(work: impl FnOnce() -> T) -> T {
-    match with_life(Arc::clone) {
-        Some(life) => life.block_in_place(work),
+    match with_process(Arc::clone) {
+        Some(process) => process.block_in_place(work),
         None if World::is_here() => work(),
         None => tokio::task::block_in_place(work),
     }
@@ -188,8 +192,8 @@ impl<T: Send + 'static> JoinSet<T> {
         let future: Task<T> = Box::pin(future);
         match &mut self.0 {
             Set::Real(tasks) => {
-                match with_life(Arc::clone) {
-                    Some(life) => tasks.spawn(life.until_killed(future)),
+                match with_process(Arc::clone) {
+                    Some(process) => tasks.spawn(process.until_killed(future)),
                     None => tasks.spawn(future),
                 };
             }

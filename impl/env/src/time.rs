@@ -5,7 +5,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 pub use tokio::time::{Instant, Interval, MissedTickBehavior, Sleep, Timeout, error::Elapsed};
 
-use crate::hosted::with_life;
+use crate::hosted::with_process;
 use crate::sim::World;
 
 /// The monotonic clock.
@@ -25,7 +25,7 @@ pub fn stamp() -> Duration {
 
 /// How far a test has [jumped ahead](crate::hosted::Hosts::skip). [`wall`] includes it, and [`now`] does not.
 pub fn skipped() -> Duration {
-    with_life(|life| life.host.hosts().skipped()).unwrap_or_default()
+    with_process(|process| process.host.hosts().skipped()).unwrap_or_default()
 }
 
 /// Waits for this long.

@@ -18,7 +18,7 @@ struct Steps {
     rng: Rng,
     open: Vec<File>,
     /// What each operation returned.
-    said: String,
+    output: String,
 }
 
 fn options(rng: &mut Rng) -> OpenOptions {
@@ -31,9 +31,9 @@ fn options(rng: &mut Rng) -> OpenOptions {
 }
 
 impl Steps {
-    fn say(&mut self, what: &str, result: std::io::Result<impl Debug>) {
+    fn record(&mut self, what: &str, result: std::io::Result<impl Debug>) {
         let result = result.map_err(|error| (error.kind(), error.raw_os_error()));
-        writeln!(self.said, "{what}: {result:?}").expect("a string");
+        writeln!(self.output, "{what}: {result:?}").expect("a string");
     }
 
     fn path(&mut self) -> PathBuf {
@@ -51,25 +51,25 @@ impl Steps {
         match self.rng.below(16) {
             0 => {
                 let other = self.path();
-                self.say(&format!("rename {short} to {other:?}").replace(&*self.root.to_string_lossy(), ""), {
+                self.record(&format!("rename {short} to {other:?}").replace(&*self.root.to_string_lossy(), ""), {
                     fs::rename(&path, other)
                 });
             }
-            1 => self.say(&format!("remove_file {short}"), fs::remove_file(path)),
-            2 if self.rng.below(3) == 0 => self.say(&format!("remove_dir_all {short}"), fs::remove_dir_all(path)),
-            3 => self.say(&format!("create_dir {short}"), fs::create_dir(path)),
-            4 => self.say(&format!("create_dir_all {short}"), fs::create_dir_all(path)),
+            1 => self.record(&format!("remove_file {short}"), fs::remove_file(path)),
+            2 if self.rng.below(3) == 0 => self.record(&format!("remove_dir_all {short}"), fs::remove_dir_all(path)),
+            3 => self.record(&format!("create_dir {short}"), fs::create_dir(path)),
+            4 => self.record(&format!("create_dir_all {short}"), fs::create_dir_all(path)),
             5 => {
                 let bytes = self.bytes();
-                self.say(&format!("write {short}"), fs::write(path, bytes));
+                self.record(&format!("write {short}"), fs::write(path, bytes));
             }
-            6 => self.say(&format!("read {short}"), fs::read(path)),
+            6 => self.record(&format!("read {short}"), fs::read(path)),
             7 => {
                 let known =
                     fs::metadata(&path).map(|m| (m.is_dir(), m.is_file(), if m.is_file() { m.len() } else { 0 }));
-                self.say(&format!("metadata {short}"), known);
-                self.say(&format!("exists {short}"), fs::exists(&path));
-                self.say(&format!("read_to_string {short}"), fs::read_to_string(path));
+                self.record(&format!("metadata {short}"), known);
+                self.record(&format!("exists {short}"), fs::exists(&path));
+                self.record(&format!("read_to_string {short}"), fs::read_to_string(path));
             }
             8 => {
                 let names = fs::read_dir(path).map(|entries| {
@@ -79,12 +79,12 @@ impl Steps {
                     names.sort();
                     names
                 });
-                self.say(&format!("read_dir {short}"), names);
+                self.record(&format!("read_dir {short}"), names);
             }
             9 | 10 => {
                 let options = options(&mut self.rng);
                 let opened = options.open(path);
-                self.say(&format!("open {short} {options:?}"), opened.as_ref().map(|_| ()).map_err(copy));
+                self.record(&format!("open {short} {options:?}"), opened.as_ref().map(|_| ()).map_err(copy));
                 self.open.extend(opened);
                 if self.open.len() > 5 {
                     self.open.remove(0);
@@ -101,9 +101,9 @@ impl Steps {
         let bytes = self.bytes();
         let mut out = vec![0; self.rng.below(2000) as usize];
         match self.rng.below(14) {
-            0 => self.say("sync_all", file.sync_all()),
-            1 => self.say("sync_data", file.sync_data()),
-            2 => self.say(&format!("set_len {at}"), file.set_len(at)),
+            0 => self.record("sync_all", file.sync_all()),
+            1 => self.record("sync_data", file.sync_data()),
+            2 => self.record(&format!("set_len {at}"), file.set_len(at)),
             3 => {
                 let to = match self.rng.below(3) {
                     0 => SeekFrom::Start(at),
@@ -112,25 +112,25 @@ impl Steps {
                 };
                 // The length of a real directory is arbitrary.
                 if file.metadata().expect("known").is_file() {
-                    self.say(&format!("seek {to:?}"), file.seek(to));
+                    self.record(&format!("seek {to:?}"), file.seek(to));
                 }
             }
-            4 => self.say("read", file.read(&mut out)),
-            5 => self.say("read_at", file.read_at(&mut out, at)),
-            6 => self.say("read_exact_at", file.read_exact_at(&mut out, at)),
-            7 => self.say("write", file.write(&bytes)),
-            8 => self.say("write_at", file.write_at(&bytes, at)),
-            9 => self.say("write_all_at", file.write_all_at(&bytes, at)),
-            10 => self.say("write_vectored", file.write_vectored(&[IoSlice::new(&bytes), IoSlice::new(b"end")])),
-            11 => self.say("reserve", file.reserve(at, bytes.len() as u64)),
-            12 => self.say("try_lock", file.try_lock().map_err(std::io::Error::from)),
+            4 => self.record("read", file.read(&mut out)),
+            5 => self.record("read_at", file.read_at(&mut out, at)),
+            6 => self.record("read_exact_at", file.read_exact_at(&mut out, at)),
+            7 => self.record("write", file.write(&bytes)),
+            8 => self.record("write_at", file.write_at(&bytes, at)),
+            9 => self.record("write_all_at", file.write_all_at(&bytes, at)),
+            10 => self.record("write_vectored", file.write_vectored(&[IoSlice::new(&bytes), IoSlice::new(b"end")])),
+            11 => self.record("reserve", file.reserve(at, bytes.len() as u64)),
+            12 => self.record("try_lock", file.try_lock().map_err(std::io::Error::from)),
             _ => {
                 let mut rest = Vec::new();
-                self.say("read_to_end", file.read_to_end(&mut rest));
-                self.say("rest", Ok(rest));
+                self.record("read_to_end", file.read_to_end(&mut rest));
+                self.record("rest", Ok(rest));
             }
         }
-        self.say("out", Ok(out));
+        self.record("out", Ok(out));
         self.open.push(file);
     }
 }
@@ -139,20 +139,20 @@ fn copy(error: &std::io::Error) -> std::io::Error {
     error.raw_os_error().map_or_else(|| error.kind().into(), std::io::Error::from_raw_os_error)
 }
 
-fn said(seed: u64, root: &Path) -> String {
-    let mut steps = Steps { root: root.to_owned(), rng: Rng::new(seed), open: Vec::new(), said: String::new() };
+fn output(seed: u64, root: &Path) -> String {
+    let mut steps = Steps { root: root.to_owned(), rng: Rng::new(seed), open: Vec::new(), output: String::new() };
     (0..STEPS).for_each(|_| steps.step());
-    steps.said
+    steps.output
 }
 
 #[test]
 fn random_operations_give_the_same_results_on_both_disks() {
     for seed in 0..SEEDS {
         let folder = tempfile::tempdir().expect("a folder");
-        let real = said(seed, folder.path());
+        let real = output(seed, folder.path());
         let simulated = World::run(seed, Latency { at_once: 1000, most_ms: 0 }, |_| async {
             fs::create_dir_all("/data/x").expect("made");
-            said(seed, Path::new("/data/x"))
+            output(seed, Path::new("/data/x"))
         });
         for (number, (real, simulated)) in real.lines().zip(simulated.lines()).enumerate() {
             assert!(real == simulated, "seed {seed}, line {number}:\n{real:.300}\n{simulated:.300}");

@@ -46,25 +46,25 @@ fn the_same_seed_repeats_a_run_and_another_seed_does_not() {
     let run = |seed| {
         World::run(seed, LATE, async |world| {
             world.start(SERVER, echo());
-            let (said, mut heard) = mpsc::unbounded_channel();
+            let (sender, mut receiver) = mpsc::unbounded_channel();
             let go = watch::Sender::new(false);
             for n in 0..20 {
-                let (said, mut gone) = (said.clone(), go.subscribe());
+                let (sender, mut gone) = (sender.clone(), go.subscribe());
                 world.start(HostId(10 + n), async move {
                     // A channel wakes all of them together, in a random order.
                     gone.wait_for(|go| *go).await.unwrap();
                     let mut connection = connect().await.unwrap();
                     for byte in 0..5 {
-                        let answer = ask(&mut connection, byte).await.unwrap();
-                        said.send((n, answer, random::uuid(), time::wall())).unwrap();
+                        let response = ask(&mut connection, byte).await.unwrap();
+                        sender.send((n, response, random::uuid(), time::wall())).unwrap();
                     }
                 });
             }
-            drop(said);
+            drop(sender);
             time::sleep(ms(5)).await;
             go.send_replace(true);
             let mut all = Vec::new();
-            while let Some(one) = heard.recv().await {
+            while let Some(one) = receiver.recv().await {
                 all.push(one);
             }
             (all, world.elapsed(), world.counts())

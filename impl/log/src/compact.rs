@@ -1,14 +1,15 @@
 //! Log compaction: keeps only the last record of each key, and leaves everything else in place (Kafka's `Cleaner`).
 //!
-//! A [`CompactionRun`] reads whole inactive segments without access to the log. First it looks up the last offset of each
-//! key in the part that was never cleaned. Then it filters the records, one group of segments after another. Each group
-//! becomes one [`Cleaned`] segment, which replaces it in [`crate::Log::swap`].
+//! A [`CompactionRun`] reads whole inactive segments without access to the log. First it looks up the last offset of
+//! each key in the part that was never cleaned. Then it filters the records, one group of segments after another. Each
+//! group becomes one [`Cleaned`] segment, which replaces it in [`crate::Log::swap`].
 //!
 //! A batch that loses records keeps its offsets, and its producer and sequence numbers. A batch that loses all of them
 //! is removed, except for these, which stay without records: the last batch of a producer, so that its sequence numbers
-//! are known after a restart; the last batch of the run, so that its end is known; and, unlike in Kafka, the first batch
-//! of a leader epoch, so that every replica that copies the log still knows exactly where epochs begin and where logs
-//! diverge. A group that loses all its batches becomes one with the next, because an empty segment counts as damaged.
+//! are known after a restart; the last batch of the run, so that its end is known; and, unlike in Kafka, the first
+//! batch of a leader epoch, so that every replica that copies the log still knows exactly where epochs begin and where
+//! logs diverge. A group that loses all its batches becomes one with the next, because an empty segment counts as
+//! damaged.
 //!
 //! Aborted records are removed, and supersede nothing. A marker stays as long as any batch of its transaction does, and
 //! then expires like a tombstone.
@@ -125,7 +126,7 @@ impl Drop for Cleaned {
 }
 
 /// What becomes of a batch.
-enum Fate {
+enum Disposition {
     Stays,
     Becomes(Batch),
     Goes,
@@ -288,14 +289,14 @@ impl CompactionRun {
                 if let Role::Control(aborted) = role {
                     cleaned.aborted.extend(aborted);
                 }
-                let fate = self.fate(&batch, role, needed)?;
-                cleaned.removes_markers |= header.is_control() && matches!(fate, Fate::Goes);
-                changed |= !matches!(fate, Fate::Stays);
-                is_empty &= matches!(fate, Fate::Goes);
-                match fate {
-                    Fate::Stays => sink.put((batch, place), base)?,
-                    Fate::Becomes(fresh) => sink.put((fresh, None), base)?,
-                    Fate::Goes => {}
+                let disposition = self.disposition(&batch, role, needed)?;
+                cleaned.removes_markers |= header.is_control() && matches!(disposition, Disposition::Goes);
+                changed |= !matches!(disposition, Disposition::Stays);
+                is_empty &= matches!(disposition, Disposition::Goes);
+                match disposition {
+                    Disposition::Stays => sink.put((batch, place), base)?,
+                    Disposition::Becomes(fresh) => sink.put((fresh, None), base)?,
+                    Disposition::Goes => {}
                 }
             }
             if group.is_empty() && is_empty && can_join {
@@ -322,11 +323,11 @@ impl CompactionRun {
     }
 
     /// Decides what happens to a batch. With `needed`, the batch stays even if it loses all its records.
-    fn fate(&self, batch: &Batch, role: Role, needed: bool) -> Result<Fate, CleanError> {
+    fn disposition(&self, batch: &Batch, role: Role, needed: bool) -> Result<Disposition, CleanError> {
         let header = &batch.header;
         // The key map covers whole batches. A batch beyond it stays as it is.
         if header.base_offset > self.keys.latest {
-            return Ok(Fate::Stays);
+            return Ok(Disposition::Stays);
         }
         let expired = header.delete_horizon().is_some_and(|horizon| horizon <= self.how.now);
         let horizon = self.how.now.saturating_add(self.how.delete_retention_ms);
@@ -342,11 +343,11 @@ impl CompactionRun {
             Role::Visible => open(batch).map(|opened| opened.filter(is_live, horizon)),
         };
         Ok(match filtered.unwrap_or(Ok(Filtered::Whole)).map_err(corrupt)? {
-            Filtered::Whole => Fate::Stays,
-            Filtered::Rewritten(fresh) => Fate::Becomes(fresh),
-            Filtered::Nothing if !needed => Fate::Goes,
-            Filtered::Nothing if header.record_count == 0 => Fate::Stays,
-            Filtered::Nothing => Fate::Becomes(emptied(header).map_err(corrupt)?),
+            Filtered::Whole => Disposition::Stays,
+            Filtered::Rewritten(fresh) => Disposition::Becomes(fresh),
+            Filtered::Nothing if !needed => Disposition::Goes,
+            Filtered::Nothing if header.record_count == 0 => Disposition::Stays,
+            Filtered::Nothing => Disposition::Becomes(emptied(header).map_err(corrupt)?),
         })
     }
 }

@@ -66,12 +66,6 @@ impl LogError {
         }
     }
 
-    /// The old name of [`LogError::is_out_of_descriptors`].
-    #[deprecated = "use is_out_of_descriptors"]
-    pub fn is_shortage(&self) -> bool {
-        self.is_out_of_descriptors()
-    }
-
     pub(crate) fn io(path: &Path) -> impl FnOnce(io::Error) -> LogError {
         let path = path.to_owned();
         move |source| LogError::Io { path, source }

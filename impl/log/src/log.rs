@@ -328,12 +328,6 @@ impl Log {
         Ok(())
     }
 
-    /// The old name of [`Log::extend_to`].
-    #[deprecated = "use extend_to"]
-    pub fn fill_to(&mut self, to: i64, leader_epoch: i32) -> Result<(), LogError> {
-        self.extend_to(to, leader_epoch)
-    }
-
     /// Deletes everything and restarts the log at `offset`, as a follower does when its log ends below its leader's
     /// start. An error midway leaves a shorter, possibly empty log with its old start.
     pub fn reset(&mut self, offset: i64) -> Result<(), LogError> {

@@ -80,15 +80,15 @@ pub(crate) fn open(dir: &Path, config: &LogConfig, checkpoints: Checkpoints) -> 
     let marker = checkpoint::take_clean(dir).map_err(io())?;
     let bases = segment::list(dir, segment::SUFFIX).map_err(io())?;
     delete_orphans(dir, &bases).map_err(io())?;
-    let said = EpochCache::from_entries(checkpoint::read_epochs(dir).map_err(io())?);
+    let checkpointed = EpochCache::from_entries(checkpoint::read_epochs(dir).map_err(io())?);
     let trusted_below = if marker.is_some() { i64::MAX } else { checkpoints.recovery_point };
-    let mut scan = read(dir, &bases, config, &said, checkpoints.log_start, trusted_below)?;
+    let mut scan = read(dir, &bases, config, &checkpointed, checkpoints.log_start, trusted_below)?;
     let mut clean = false;
     if let Some(marker) = marker {
         clean = scan.reason.is_none() && scan.looks() == marker;
         if !clean {
             // The files have changed since the clean shutdown, so scan everything.
-            scan = read(dir, &bases, config, &said, checkpoints.log_start, i64::MIN)?;
+            scan = read(dir, &bases, config, &checkpointed, checkpoints.log_start, i64::MIN)?;
         }
     }
     let truncated_bytes = cut_tail(dir, &bases, &mut scan)?;
@@ -119,8 +119,8 @@ pub(crate) fn open(dir: &Path, config: &LogConfig, checkpoints: Checkpoints) -> 
     let end = end.max(start);
     snapshot::delete_strays(dir, &bases).map_err(io())?;
     files.load_producers(end)?;
-    let before = said.entries().to_vec();
-    let epochs = epochs(&files, &scan, said, start, end)?;
+    let before = checkpointed.entries().to_vec();
+    let epochs = epochs(&files, &scan, checkpointed, start, end)?;
     if epochs != before {
         // The next start may read fewer batches, and would then trust the wrong checkpoint.
         files.write_epochs(&epochs, start)?;
@@ -148,7 +148,7 @@ fn read(
     dir: &Path,
     bases: &[i64],
     config: &LogConfig,
-    said: &EpochCache,
+    checkpointed: &EpochCache,
     log_start: i64,
     trusted_below: i64,
 ) -> Result<Scan, LogError> {
@@ -177,7 +177,7 @@ fn read(
                 scan.transactions = None;
                 known
             }
-            None => scan.full(dir, *base, config, said)?,
+            None => scan.full(dir, *base, config, checkpointed)?,
         };
         // Only the last segment can be empty: nothing is appended after an empty one, and a cleaned one has at least
         // one batch. So this segment's contents were lost, and continuing after it would leave a hole.
@@ -202,7 +202,7 @@ impl Scan {
         dir: &Path,
         base: i64,
         config: &LogConfig,
-        said: &EpochCache,
+        checkpointed: &EpochCache,
     ) -> Result<(Segment, i64), LogError> {
         let io = || LogError::io(dir);
         self.scanned += 1;
@@ -227,7 +227,7 @@ impl Scan {
             end = walk.expected;
             let has_epoch = header.leader_epoch >= 0 && header.last_offset() >= self.log_start;
             self.epochs_differ |=
-                has_epoch && said.epoch_at(header.base_offset.max(self.log_start)) != Some(header.leader_epoch);
+                has_epoch && checkpointed.epoch_at(header.base_offset.max(self.log_start)) != Some(header.leader_epoch);
             entries.note(position, &header);
             if aborted::affects_transactions(&header) {
                 let producers = match &mut self.transactions {
@@ -291,8 +291,14 @@ fn cut_tail(dir: &Path, bases: &[i64], scan: &mut Scan) -> Result<u64, LogError>
 }
 
 /// The epoch cache: the checkpoint, unless a batch that was read contradicts it.
-fn epochs(files: &Files, scan: &Scan, said: EpochCache, start: i64, end: i64) -> Result<Vec<(i32, i64)>, LogError> {
-    let mut cache = said;
+fn epochs(
+    files: &Files,
+    scan: &Scan,
+    checkpointed: EpochCache,
+    start: i64,
+    end: i64,
+) -> Result<Vec<(i32, i64)>, LogError> {
+    let mut cache = checkpointed;
     cache.truncate_end(end);
     if scan.epochs_differ || last_epoch(files, end)?.is_some_and(|epoch| cache.latest() != Some(epoch)) {
         // If the checkpoint is wrong in one place, trust none of it.

@@ -269,7 +269,7 @@ impl Segment {
         Ok(())
     }
 
-    /// Prepares the active segment for appends, by loading the timestamps that they need.
+    /// Prepares the active segment for appends, by loading the timestamp of its first batch.
     pub fn activate(&mut self) -> io::Result<()> {
         if self.first_timestamp.is_none()
             && let Some(Ok((_, header))) = Walk::new(self, 0, walk::HEADERS).next(false)?

@@ -110,7 +110,7 @@ impl ClientSecurity {
 
     /// A copy with a credential that no server knows. `None` without SASL.
     pub fn with_wrong_credential(&self) -> Option<ClientSecurity> {
-        Some(ClientSecurity { tls: self.tls.clone(), login: Some(Arc::new(self.login.as_ref()?.spoiled())) })
+        Some(ClientSecurity { tls: self.tls.clone(), login: Some(Arc::new(self.login.as_ref()?.with_unknown_user())) })
     }
 
     /// Connects and logs in. [`io::ErrorKind::PermissionDenied`] means that a certificate or a credential was refused.

@@ -13,7 +13,7 @@ use crate::tls::ClientTls;
 use crate::transport;
 
 const TIMEOUT: Duration = Duration::from_secs(10);
-const MAX_ANSWER: u64 = 1 << 20;
+const MAX_RESPONSE: u64 = 1 << 20;
 
 /// A `file:`, `http:` or `https:` URL.
 pub(crate) struct Url {
@@ -56,7 +56,7 @@ impl Url {
         if let Place::File(path) = &self.place { Some(read_file(self.setting, path)) } else { None }
     }
 
-    /// The body of the answer. With a value for `Authorization` and a form, the request is a POST.
+    /// The body of the response. With a value for `Authorization` and a form, the request is a POST.
     pub(crate) async fn fetch(&self, post: Option<(&str, &str)>) -> Result<Vec<u8>> {
         let Place::Server { tls, authority, host, port, path } = &self.place else {
             return self.read_file().unwrap_or(Ok(Vec::new()));
@@ -78,33 +78,33 @@ impl Url {
             write.write_all(request.as_bytes()).await?;
             write.flush().await?;
             // Some servers keep the connection open.
-            let (mut read, mut answer) = (read.take(MAX_ANSWER), Vec::new());
+            let (mut read, mut response) = (read.take(MAX_RESPONSE), Vec::new());
             let mut length = None;
-            while length.is_none_or(|length| answer.len() < length) && read.read_buf(&mut answer).await? > 0 {
-                length = length.or_else(|| stated_length(&answer));
+            while length.is_none_or(|length| response.len() < length) && read.read_buf(&mut response).await? > 0 {
+                length = length.or_else(|| stated_length(&response));
             }
-            std::io::Result::Ok(answer)
+            std::io::Result::Ok(response)
         };
         let failed = |why: &dyn std::fmt::Display| wrong(self.setting, format_args!("{authority}: {why}"));
-        let answer = time::timeout(TIMEOUT, exchange).await.map_err(|_| failed(&"no answer within 10 s"))?;
-        let answer = answer.map_err(|error| failed(&error))?;
+        let response = time::timeout(TIMEOUT, exchange).await.map_err(|_| failed(&"no response within 10 s"))?;
+        let response = response.map_err(|error| failed(&error))?;
         let mut headers = [httparse::EMPTY_HEADER; 128];
         let mut head = httparse::Response::new(&mut headers);
-        match (head.parse(&answer), head.code) {
-            (Ok(httparse::Status::Complete(size)), Some(200)) => Ok(answer.get(size..).unwrap_or_default().to_vec()),
+        match (head.parse(&response), head.code) {
+            (Ok(httparse::Status::Complete(size)), Some(200)) => Ok(response.get(size..).unwrap_or_default().to_vec()),
             (Ok(httparse::Status::Complete(_)), Some(code)) => {
-                Err(failed(&format_args!("it answers with status {code}")))
+                Err(failed(&format_args!("it responds with status {code}")))
             }
-            _ => Err(failed(&"its answer is not HTTP")),
+            _ => Err(failed(&"its response is not HTTP")),
         }
     }
 }
 
 /// The length of the whole response, if its head is complete and has a Content-Length.
-fn stated_length(answer: &[u8]) -> Option<usize> {
+fn stated_length(response: &[u8]) -> Option<usize> {
     let mut headers = [httparse::EMPTY_HEADER; 128];
     let mut head = httparse::Response::new(&mut headers);
-    let httparse::Status::Complete(size) = head.parse(answer).ok()? else { return None };
+    let httparse::Status::Complete(size) = head.parse(response).ok()? else { return None };
     let stated = head.headers.iter().find(|header| header.name.eq_ignore_ascii_case("content-length"))?;
     size.checked_add(std::str::from_utf8(stated.value).ok()?.trim().parse().ok()?)
 }

@@ -1,8 +1,12 @@
 //! TLS and SASL under Kafka's settings, for brokers and for clients.
 //!
-//! Users need only [`ClientSecurity`] and [`Settings`]. The hidden items are the broker's side, and may change.
+//! The crate secures a connection and establishes who is at the other end. It leaves authorization to the caller.
 //!
-//! **Architecture Invariant:** no error, log line or `Debug` output of this crate contains a password, a key or a token.
+//! Users need only [`Settings`], which holds Kafka's `ssl.*` and `sasl.*` settings, and [`ClientSecurity`], which is
+//! built from them. The hidden items are the broker's side, and may change.
+//!
+//! **Architecture Invariant:** no error, log line or `Debug` output of this crate contains a password, a key or a
+//! token.
 #![cfg_attr(test, allow(clippy::disallowed_methods, clippy::disallowed_types, reason = "tests run in the real world"))]
 // Input from sockets and files must never cause a panic.
 #![cfg_attr(

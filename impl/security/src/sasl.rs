@@ -178,7 +178,7 @@ impl Server {
         self.mechanism
     }
 
-    /// Answers a client's token. `now` is in ms since 1970.
+    /// Responds to a client's token. `now` is in ms since 1970.
     pub fn step<'a>(
         &'a self,
         exchange: &'a mut Exchange,
@@ -191,7 +191,7 @@ impl Server {
             match (std::mem::take(exchange), self.mechanism, &self.validator) {
                 (Exchange::Told(why), ..) if text == "\u{1}" => Reply::Refused(Some(why)),
                 (Exchange::Challenged(challenge), ..) => challenge.finish(text).unwrap_or(Reply::Refused(None)),
-                (_, _, Some(validator)) => validator.answer(text, now, exchange).await,
+                (_, _, Some(validator)) => validator.respond(text, now, exchange).await,
                 (_, Mechanism::Scram(hash), _) => {
                     let credential =
                         |name: &str| directory.credential(hash, name).or_else(|| self.credentials.get(name).cloned());

@@ -113,7 +113,7 @@ impl ServerTls {
         }
     }
 
-    /// Answers a client's handshake.
+    /// Responds to a client's handshake.
     pub fn accept(&self, stream: TcpStream) -> Pending<'_, Accepted> {
         Box::pin(async move {
             let stream = match self.acceptor.accept(transport::socket(stream)).into_fallible().await {

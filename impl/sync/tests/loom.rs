@@ -29,8 +29,8 @@ fn explore(name: &str, symptom: &str, model: impl Fn() + Send + Sync + 'static) 
 }
 
 #[test]
-fn a_ring_is_never_lost() {
-    explore("a_ring_is_never_lost", "deadlock", || {
+fn a_notification_is_never_lost() {
+    explore("a_notification_is_never_lost", "deadlock", || {
         let notifier = Arc::new(Notifier::new());
         let other = notifier.clone();
         let ringer = thread::spawn(move || other.notify());

@@ -7,11 +7,11 @@
 mod admit;
 mod control;
 mod filter;
-mod glance;
 mod marker;
 mod pieces;
 mod records;
 mod request;
+mod scan;
 
 pub use admit::{Admission, NotAdmitted, admit, sent};
 pub use control::{Control, SnapshotFile, VoterRecord, build_control, voters};

@@ -1,6 +1,7 @@
 //! The records that a group coordinator writes to `__consumer_offsets`: Kafka's own keys and values
-//! (`group-coordinator/src/main/resources/common/message`), each as a [`GroupRecord`]. Likewise, a [`TransactionRecord`]
-//! is what a transaction coordinator writes to `__transaction_state`, and `share` has those of `__share_group_state`.
+//! (`group-coordinator/src/main/resources/common/message`), each as a [`GroupRecord`]. Likewise, a
+//! [`TransactionRecord`] is what a transaction coordinator writes to `__transaction_state`, and `share` has those of
+//! `__share_group_state`.
 //!
 //! A key begins with the record's type, a value with its version. Like Kafka, we skip unknown types
 //! ([`GroupRecord::Other`]); the records of streams groups are among them.

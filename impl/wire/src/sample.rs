@@ -5,13 +5,12 @@ use kafka_protocol::messages::ApiKey;
 use crate::schema::{self, Kind, Message, Schema};
 use crate::varint::put_u32;
 
+#[doc(hidden)]
+pub use crate::released::sample::*;
+
 /// Random numbers from a seed (xorshift64*), the same on every machine.
 #[derive(Clone, Debug)]
 pub struct SampleRng(u64);
-
-/// The old name of [`SampleRng`].
-#[deprecated = "use SampleRng"]
-pub type Dice = SampleRng;
 
 impl SampleRng {
     /// A generator with this seed.

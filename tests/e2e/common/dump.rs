@@ -17,12 +17,12 @@ impl Dump {
         Dump { class_path: CLASS_PATH.clone() }
     }
 
-    /// Has the tool read every segment, index and snapshot in these directories.
+    /// Makes the tool read every segment, index and snapshot in these directories.
     pub fn read(&self, folders: &[PathBuf]) {
         self.read_all(folders, false);
     }
 
-    /// The same for compacted logs, which have gaps.
+    /// Does the same check for compacted logs, which have gaps.
     pub fn read_compacted(&self, folders: &[PathBuf]) {
         self.read_all(folders, true);
     }
@@ -39,13 +39,13 @@ impl Dump {
             files.chunks(500).map(|some| run_tool(class_path, some, options, gaps)).collect()
         };
         let all = files(folders, &["log", "index", "timeindex", "txnindex", "snapshot"]);
-        let said = run(&all, &["--deep-iteration", "--print-data-log"]);
-        assert!(said.contains("baseOffset: ") && said.contains("timestamp: ") && said.contains("producerId: "));
+        let output = run(&all, &["--deep-iteration", "--print-data-log"]);
+        assert!(output.contains("baseOffset: ") && output.contains("timestamp: ") && output.contains("producerId: "));
         let indexes = files(folders, &["index", "timeindex"]);
         run(&indexes, &["--verify-index-only"]);
-        let said = run(&indexes, &["--index-sanity-check"]);
-        // For an empty offset index it prints that it is empty, for an empty time index that it has passed.
-        let good = said.matches("passed sanity check.").count() + said.matches(" is empty.").count();
+        let output = run(&indexes, &["--index-sanity-check"]);
+        // The tool reports an empty offset index as empty, and an empty time index as passed.
+        let good = output.matches("passed sanity check.").count() + output.matches(" is empty.").count();
         assert_eq!(good, indexes.len(), "not every index has passed");
         println!("Kafka's tool has read {} files, {} of them indexes", all.len(), indexes.len());
     }
@@ -86,18 +86,18 @@ fn run_tool(class_path: &str, files: &[String], options: &[&str], gaps: bool) ->
     let mut tool = Command::new("java");
     // Options for a fast start; the heap size does not matter.
     tool.args(["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", class_path, "kafka.tools.DumpLogSegments"]);
-    let output = tool.args(options).args(["--files", &files.join(",")]).output().expect("java");
-    let (said, complained) =
-        (String::from_utf8_lossy(&output.stdout).into_owned(), String::from_utf8_lossy(&output.stderr));
-    // It has no logger here, and complains about that.
+    let run = tool.args(options).args(["--files", &files.join(",")]).output().expect("java");
+    let (output, complained) =
+        (String::from_utf8_lossy(&run.stdout).into_owned(), String::from_utf8_lossy(&run.stderr));
+    // The tool has no logger here, and complains about that.
     let mut complaints: Vec<_> = complained.lines().filter(|line| !line.starts_with("SLF4J:")).collect();
     complaints
         .retain(|line| !gaps || !line.starts_with("Non-consecutive offsets in ") && !line.contains(" is followed by "));
-    assert!(output.status.success() && complaints.is_empty(), "{options:?}: {}", complaints.join("\n"));
+    assert!(run.status.success() && complaints.is_empty(), "{options:?}: {}", complaints.join("\n"));
     for bad in ["invalid bytes at the end", "isvalid: false"] {
-        let line = said.lines().find(|line| line.contains(bad));
+        let line = output.lines().find(|line| line.contains(bad));
         assert_eq!(line, None, "{options:?}");
     }
-    assert_eq!(said.matches("Dumping ").count(), files.len(), "{options:?} read other files");
-    said
+    assert_eq!(output.matches("Dumping ").count(), files.len(), "{options:?} read other files");
+    output
 }

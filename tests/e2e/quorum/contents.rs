@@ -1,4 +1,5 @@
-//! One of everything that a cluster must keep: a topic, a deleted topic, records, transactions, a group and its offset.
+//! One example of everything that a cluster must keep: a topic, a deleted topic, records, transactions, a group and its
+//! offset.
 
 use std::time::{Duration, Instant};
 

@@ -120,7 +120,7 @@ async fn the_old_controller_is_the_only_voter_until_the_other_processes_join() {
     outlives_the_old_controller(cluster).await;
 }
 
-/// They are a majority of the configured voters, and have no metadata.
+/// The new nodes are a majority of the configured voters, but have no metadata.
 #[tokio::test]
 async fn former_brokers_that_start_first_wait_for_the_old_controller() {
     let dir = unpack(3).await;

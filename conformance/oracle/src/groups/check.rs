@@ -13,15 +13,15 @@ use bellwether_trace::{
     Joining, LoadedMember, OffsetCommit, TopicPartition,
 };
 
-use super::super::partition::Why;
+use super::super::partition::Reason;
 use super::state::{Group, Member};
 
-type Checked = Result<(), Why>;
+type Checked = Result<(), Reason>;
 
 type Partitions = BTreeSet<TopicPartition>;
 
 fn no(why: impl Into<String>) -> Checked {
-    Err(Why::new(why))
+    Err(Reason::new(why))
 }
 
 fn need(condition: bool, why: impl FnOnce() -> String) -> Checked {
@@ -30,7 +30,7 @@ fn need(condition: bool, why: impl FnOnce() -> String) -> Checked {
 
 fn same_error(due: Result<(), ErrorCode>, error: ErrorCode) -> Checked {
     let due = due.err().unwrap_or(ErrorCode::None);
-    need(due == error, || format!("the coordinator must answer {due:?}"))
+    need(due == error, || format!("the coordinator must respond with {due:?}"))
 }
 
 fn ascending<T: Ord>(items: &[T]) -> bool {
@@ -113,7 +113,7 @@ fn upgrade(group: Option<&Group>, e: &GroupUpgrade) -> Checked {
         let assigned = m.state.as_ref().map(|s| s.assigned.clone()).unwrap_or_default();
         if let Some(twice) = assigned.iter().find(|p| !given.insert(**p)) {
             let why = format!("{twice} is assigned to two members");
-            return Err(Why { id: Some(Invariant::AssignedOnce.id()), why });
+            return Err(Reason { id: Some(Invariant::AssignedOnce.id()), why });
         }
         let due = GroupMember { epoch: e.epoch, previous: e.epoch, assigned, classic: true, ..GroupMember::default() };
         need(m.state.as_ref() == Some(&due), || format!("the new state of {} must be {due:?}", m.member))?;
@@ -199,7 +199,7 @@ fn consumer_heartbeat(group: Option<&Group>, e: &GroupHeartbeat, rules: Rules) -
                 "partitions must be sorted and unique, and not empty".into()
             })?;
             if let Some(twice) = t.partitions.iter().find(|p| !given.insert(**p)) {
-                return Err(Why {
+                return Err(Reason {
                     id: Some(Invariant::AssignedOnce.id()),
                     why: format!("the target assignment gives {twice} to two members"),
                 });
@@ -310,7 +310,7 @@ fn commit(group: Option<&Group>, e: &OffsetCommit, due: Result<(), ErrorCode>) -
             (before.by == e.member && before.epoch == e.epoch) || group.owners.get(&o.partition) == Some(&e.member);
         if o.offset < before.offset && !own {
             let why = format!("{} goes back from {}, but {} does not own it", o.partition, before.offset, e.member);
-            return Err(Why { id: Some(Invariant::OffsetsForward.id()), why });
+            return Err(Reason { id: Some(Invariant::OffsetsForward.id()), why });
         }
     }
     Ok(())
@@ -338,7 +338,7 @@ fn accepts(group: Option<&Group>, e: &OffsetCommit, rules: Rules) -> Result<(), 
         }
         return match guards::check_consumer_commit(rules, known.map(|m| m.state.epoch), e.epoch) {
             Err(_) if known.is_some_and(|m| m.state.classic) => Err(ErrorCode::IllegalGeneration),
-            answer => answer,
+            response => response,
         };
     }
     let named = e.epoch >= 0 || !e.member.is_empty() || e.instance.is_some();

@@ -22,7 +22,7 @@ use bellwether_trace::{
 };
 
 use super::ledger::{Content, Entry, Position};
-use super::partition::{PartitionOracle, Why};
+use super::partition::{PartitionOracle, Reason};
 use check::check;
 use state::{Change, Group, Groups, apply};
 
@@ -107,9 +107,9 @@ fn has(partition: &PartitionOracle, node: NodeId, end: i64, leader_epoch: i32) -
 }
 
 /// The coordinator that takes a step on this node.
-fn serving(nodes: &mut BTreeMap<NodeId, Coordinator>, node: NodeId, rules: Rules) -> Result<&mut Coordinator, Why> {
+fn serving(nodes: &mut BTreeMap<NodeId, Coordinator>, node: NodeId, rules: Rules) -> Result<&mut Coordinator, Reason> {
     guards::may_serve(rules, nodes.contains_key(&node))
-        .map_err(|rule| Why::named(rule.id(), "no coordinator has loaded this partition here"))?;
+        .map_err(|rule| Reason::named(rule.id(), "no coordinator has loaded this partition here"))?;
     let early = || Coordinator { early: true, ends: VecDeque::from([(0, None)]), ..Coordinator::default() };
     Ok(nodes.entry(node).or_insert_with(early))
 }
@@ -141,7 +141,7 @@ impl Coordinators {
         node: NodeId,
         event: &Event,
         entry: Option<Entry>,
-    ) -> Result<(), Why> {
+    ) -> Result<(), Reason> {
         if self.lost {
             return Ok(());
         }
@@ -180,7 +180,7 @@ impl Coordinators {
         end: i64,
         leader_epoch: i32,
         entry: Option<Entry>,
-    ) -> Result<(), Why> {
+    ) -> Result<(), Reason> {
         let coordinator = serving(&mut self.nodes, node, self.rules)?;
         let changes = coordinator.changes_in(end - base, entry)?;
         coordinator.before = None;
@@ -202,7 +202,7 @@ impl Coordinators {
         node: NodeId,
         event: &Event,
         deleted: impl Fn(TopicId) -> bool,
-    ) -> Result<bool, Why> {
+    ) -> Result<bool, Reason> {
         if self.lost {
             return Ok(false);
         }
@@ -221,7 +221,7 @@ impl Coordinators {
             return Ok(false);
         }
         if !coordinator.goes_on(event) {
-            return Err(Why::new("the changes of the previous step are not in the log yet"));
+            return Err(Reason::new("the changes of the previous step are not in the log yet"));
         }
         let log = CommittedLog { groups: &self.committed, end: self.last.map_or(0, |(end, _)| end) };
         let judge = |rules| coordinator.judge(event, log, &deleted, rules);
@@ -230,7 +230,7 @@ impl Coordinators {
             // Search from the end, because later rules are more specific: they say what an epoch permits, not only that
             // the epoch is wrong.
             let id = why.id.or_else(|| Rule::ALL.iter().rev().find(explains).map(|rule| rule.id()));
-            return Err(Why { id, ..why });
+            return Err(Reason { id, ..why });
         }
         coordinator.follow(event);
         Ok(true)
@@ -242,9 +242,9 @@ impl Coordinators {
         node: NodeId,
         load: &GroupLoad,
         deleted: impl Fn(TopicId) -> bool,
-    ) -> Result<(), Why> {
+    ) -> Result<(), Reason> {
         if self.nodes.get(&node).is_some_and(|coordinator| !coordinator.early) {
-            return Err(Why::new("the previous coordinator has not unloaded the partition"));
+            return Err(Reason::new("the previous coordinator has not unloaded the partition"));
         }
         let broker = partition.names.replica(node).filter(|b| partition.state.leads(*b));
         let view = broker.and_then(|b| Some((partition.state.broker(b)?, partition.state.view(b)?)));
@@ -255,11 +255,11 @@ impl Coordinators {
                 self.nodes.insert(node, Coordinator { late: true, ..Coordinator::default() });
                 return Ok(());
             }
-            return Err(Why::new(format!("the node is not the leader in epoch {}", load.leader_epoch)));
+            return Err(Reason::new(format!("the node is not the leader in epoch {}", load.leader_epoch)));
         };
         let log_end = i64::from(broker.log.end());
         if load.log_end != log_end {
-            return Err(Why::new(format!("the log ends at {log_end}")));
+            return Err(Reason::new(format!("the log ends at {log_end}")));
         }
         if self.last.is_some_and(|(end, leader_epoch)| !has(partition, node, end, leader_epoch)) {
             self.lost = true;
@@ -303,17 +303,17 @@ fn broken_by(group: Option<&Group>, wrong: Option<&GroupOffset>, rules: Rules) -
 }
 
 /// Checks that a new coordinator has loaded what is in its log.
-fn compare(groups: &Groups, load: &GroupLoad, deleted: impl Fn(TopicId) -> bool, rules: Rules) -> Result<(), Why> {
+fn compare(groups: &Groups, load: &GroupLoad, deleted: impl Fn(TopicId) -> bool, rules: Rules) -> Result<(), Reason> {
     let names: Vec<&String> = load.groups.iter().map(|g| &g.group).collect();
     if let Some(lost) = groups.keys().find(|name| names.binary_search(name).is_err()) {
         let id = Some(Invariant::EpochCommitted.id());
-        return Err(Why { id, why: format!("the log has the group {lost}") });
+        return Err(Reason { id, why: format!("the log has the group {lost}") });
     }
     if names.len() != groups.len() {
-        return Err(Why::new("not all of these groups are in the log"));
+        return Err(Reason::new("not all of these groups are in the log"));
     }
     for found in &load.groups {
-        let Some(group) = groups.get(&found.group) else { return Err(Why::new("the group is not in the log")) };
+        let Some(group) = groups.get(&found.group) else { return Err(Reason::new("the group is not in the log")) };
         let mut due = group.loaded(&found.group);
         let mut found = found.clone();
         for offsets in [&mut due.offsets, &mut found.offsets] {
@@ -322,11 +322,11 @@ fn compare(groups: &Groups, load: &GroupLoad, deleted: impl Fn(TopicId) -> bool,
         if due.offsets != found.offsets {
             let why = format!("the offsets of {} in the log are {:?}", found.group, due.offsets);
             let wrong = found.offsets.iter().find(|offset| !due.offsets.contains(offset));
-            return Err(Why::named(broken_by(Some(group), wrong, rules), why));
+            return Err(Reason::named(broken_by(Some(group), wrong, rules), why));
         }
         if due != found {
             let why = format!("the log has {}", group.describe(&found.group).replace('\n', "; "));
-            return Err(Why { id: Some(Invariant::EpochCommitted.id()), why });
+            return Err(Reason { id: Some(Invariant::EpochCommitted.id()), why });
         }
     }
     Ok(())
@@ -334,23 +334,23 @@ fn compare(groups: &Groups, load: &GroupLoad, deleted: impl Fn(TopicId) -> bool,
 
 impl Coordinator {
     /// The changes that an appended batch of this many records makes.
-    fn changes_in(&mut self, count: i64, entry: Option<Entry>) -> Result<Vec<(String, Change)>, Why> {
+    fn changes_in(&mut self, count: i64, entry: Option<Entry>) -> Result<Vec<(String, Change)>, Reason> {
         let changes = std::mem::take(&mut self.due);
         let (group, producer) = match (changes.last(), entry) {
             (None, Some(Entry { producer, content: Content::Marker { commit, .. } })) => {
                 let groups = self.open.remove(&producer.id).into_iter().flatten();
                 return Ok(groups.map(|group| (group, Change::Ended { producer: producer.id, commit })).collect());
             }
-            (None, _) => return Err(Why::new("no step of the coordinator explains these records")),
+            (None, _) => return Err(Reason::new("no step of the coordinator explains these records")),
             (Some((group, Change::Offsets { producer, .. })), _) => (group, *producer),
             (Some((group, _)), _) => (group, None),
         };
         if entry.map(|entry| (entry.producer.id, entry.content)) != producer.map(|id| (id, Content::Transactional)) {
-            return Err(Why::new("the batch and the step of the coordinator differ in their transaction"));
+            return Err(Reason::new("the batch and the step of the coordinator differ in their transaction"));
         }
         let records = changes.iter().try_fold(0i64, |sum, (_, change)| Some(sum.saturating_add(change.records()?)));
         if records.is_some_and(|records| records != count) {
-            return Err(Why::new("the steps of the coordinator explain a different number of records"));
+            return Err(Reason::new("the steps of the coordinator explain a different number of records"));
         }
         if let Some(producer) = producer {
             self.open.entry(producer).or_default().insert(group.clone());
@@ -387,21 +387,22 @@ impl Coordinator {
         log: CommittedLog<'_>,
         deleted: impl Fn(TopicId) -> bool,
         rules: Rules,
-    ) -> Result<(), Why> {
+    ) -> Result<(), Reason> {
         let committed = |guard: fn(Rules, i64, i64) -> Verdict, end: i64| {
-            let refused = |rule: Rule| Why::named(rule.id(), format!("the high watermark is {}", self.high_watermark));
+            let refused =
+                |rule: Rule| Reason::named(rule.id(), format!("the high watermark is {}", self.high_watermark));
             guard(rules, end, self.high_watermark).map_err(refused)
         };
         let group = event.group().and_then(|name| self.groups.get(name));
         match event {
-            Event::GroupRefused { .. } if self.due.is_empty() => Err(Why::new("no append was pending")),
+            Event::GroupRefused { .. } if self.due.is_empty() => Err(Reason::new("no append was pending")),
             Event::GroupRefused { .. } => Ok(()),
-            Event::ShareGroup(_) if group.is_some() => Err(Why::new("a group of another kind has this name")),
+            Event::ShareGroup(_) if group.is_some() => Err(Reason::new("a group of another kind has this name")),
             Event::ShareGroup(_) => Ok(()),
             Event::GroupReply(e) => {
                 let due = self.ends.iter().skip(1).any(|(end, sync)| *end == e.end && sync.is_none());
                 if !due {
-                    return Err(Why::new("no request is waiting for this offset"));
+                    return Err(Reason::new("no request is waiting for this offset"));
                 }
                 committed(guards::may_reply, e.end)
             }
@@ -415,7 +416,7 @@ impl Coordinator {
                     *end == e.end && sync.as_ref().is_some_and(|s| s.0 == e.group && s.1 == e.generation)
                 };
                 if self.ends.iter().skip(1).find(due).is_none() {
-                    return Err(Why::new("no assignment of this generation is waiting for this offset"));
+                    return Err(Reason::new("no assignment of this generation is waiting for this offset"));
                 }
                 committed(guards::may_reply, e.end)?;
                 check(group, event, rules)
@@ -426,7 +427,7 @@ impl Coordinator {
                 let known =
                     |p: &TopicPartition| group.is_some_and(|g| g.offsets.contains_key(p) || g.pending.contains(*p));
                 match rest.partitions.iter().find(|p| !known(p)) {
-                    Some(none) => Err(Why::new(format!("{none} has no committed offset"))),
+                    Some(none) => Err(Reason::new(format!("{none} has no committed offset"))),
                     None => check(group, &Event::OffsetDelete(rest), rules),
                 }
             }
@@ -441,12 +442,12 @@ impl Coordinator {
         log: CommittedLog<'_>,
         deleted: impl Fn(TopicId) -> bool,
         rules: Rules,
-    ) -> Result<(), Why> {
+    ) -> Result<(), Reason> {
         // A new leader's high watermark may lag. So within the loaded log, only the end of the committed part is
         // acceptable.
         let early = e.end < self.loaded_end && e.end == log.end;
         if !early && !self.ends.iter().any(|(end, _)| *end == e.end) {
-            return Err(Why::new("no append ends at that offset"));
+            return Err(Reason::new("no append ends at that offset"));
         }
         let offsets = if early { log.groups } else { &self.groups }.get(&e.group).map(|g| &g.offsets);
         for shown @ GroupOffset { partition, offset } in e.offsets.iter().filter(|o| !deleted(o.partition.topic)) {
@@ -455,7 +456,7 @@ impl Coordinator {
             let then = were.into_iter().flatten().find(|(end, _)| *end > e.end).map_or(now, |(_, offset)| *offset);
             if then != *offset {
                 let why = format!("the committed offset of {partition} is {then} at that point");
-                return Err(Why::named(broken_by(self.groups.get(&e.group), Some(shown), rules), why));
+                return Err(Reason::named(broken_by(self.groups.get(&e.group), Some(shown), rules), why));
             }
         }
         Ok(())
@@ -597,7 +598,7 @@ impl Coordinator {
 
     /// Notes that a response has returned the offsets as of `end`. Later responses must not return older ones.
     fn shown(&mut self, end: i64) {
-        // Requests waiting for an answer at the same end offset remain.
+        // Requests waiting for a response at the same end offset remain.
         while self.ends.get(1).is_some_and(|(next, _)| *next < end) {
             self.ends.pop_front();
         }

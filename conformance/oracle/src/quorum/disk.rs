@@ -7,7 +7,8 @@ use bellwether_model::quorum::standing::Standing;
 use bellwether_trace::{Election, Invariant, LogEnd, QuorumRole, QuorumStart};
 
 use super::{
-    Checked, History, Logs, Member, Message, Outcome, Rules, Step, Why, distinct, guard, invariant, need, rule_to_blame,
+    Checked, History, Logs, Member, Message, Outcome, Reason, Rules, Step, distinct, guard, invariant, need,
+    rule_to_blame,
 };
 
 /// A node's disk. An event is traced before its write, so several disk states are possible after a crash.
@@ -29,7 +30,7 @@ pub(super) struct Disk {
 
 impl Step<'_> {
     pub(super) fn store(&mut self, election: Election) -> Outcome {
-        let due = self.me.standing.election();
+        let due = self.me.election_state.election();
         guard(guards::may_send_vote(self.rules, election.voted == due.voted), "the stored vote is not the node's")?;
         need(election == due, "that is not the node's election state")?;
         need(!self.me.disk.unstored.is_empty(), "that is stored already")?;
@@ -43,20 +44,20 @@ impl Step<'_> {
         need(log.offset > self.me.disk.flushed.offset, "this much is flushed already")?;
         self.me.disk.flushed = log;
         self.me.disk.undone.clear();
-        if self.me.standing.role == QuorumRole::Leader {
+        if self.me.election_state.role == QuorumRole::Leader {
             self.term().flushed = log.offset;
         }
         Ok("")
     }
 
     pub(super) fn refused(&mut self, log: LogEnd) -> Outcome {
-        let before = self.me.disk.before_write.ok_or_else(|| Why::new("the node has written nothing"))?;
+        let before = self.me.disk.before_write.ok_or_else(|| Reason::new("the node has written nothing"))?;
         self.has(log)?;
         let unwritten = before.offset.max(self.me.disk.flushed.offset)..self.me.log.offset;
         need(unwritten.contains(&log.offset), "only unflushed batches of the last write can be refused")?;
         guard(guards::may_truncate(self.rules, log.offset, self.me.high_watermark), "committed records are refused")?;
-        if self.me.standing.leader == Some(self.me.key.id) {
-            self.all.logs.retract(self.me.standing.epoch, log.offset);
+        if self.me.election_state.leader == Some(self.me.key.id) {
+            self.all.logs.retract(self.me.election_state.epoch, log.offset);
         }
         self.cut(log);
         Ok("")
@@ -113,7 +114,7 @@ pub(super) fn recover(
     before: Option<&Member>,
     start: &QuorumStart,
     all: &mut History,
-) -> Result<(Member, &'static str), Why> {
+) -> Result<(Member, &'static str), Reason> {
     let &QuorumStart { replica, election, role, log, high_watermark, ref voters, .. } = start;
     need(before.is_none_or(|before| !before.running), "the node is in the quorum already")?;
     need(all.logs.contains(log, log), "no log ends there")?;
@@ -135,8 +136,11 @@ pub(super) fn recover(
             outcome
         }
     };
-    let standing = Standing::new(election, role);
-    need(standing.restart(rules, replica.id, log) == standing, "the role does not fit the election state and the log")?;
+    let election_state = Standing::new(election, role);
+    need(
+        election_state.restart(rules, replica.id, log) == election_state,
+        "the role does not fit the election state and the log",
+    )?;
     distinct(voters)?;
     let ends = [high_watermark].into_iter().chain(start.changes.iter().map(|change| change.end));
     let in_order = ends.is_sorted_by(|a, b| a < b) && start.changes.iter().all(|change| change.end <= log.offset);
@@ -153,7 +157,7 @@ pub(super) fn recover(
     let mut member = Member {
         key: replica,
         running: true,
-        standing,
+        election_state,
         log,
         high_watermark,
         configured: voters.clone(),

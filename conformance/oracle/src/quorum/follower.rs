@@ -3,11 +3,11 @@
 use bellwether_model::quorum::guards;
 use bellwether_trace::{Invariant, QuorumFetched, QuorumRole};
 
-use super::{Message, Outcome, Step, Term, Why, guard, invariant, need};
+use super::{Message, Outcome, Reason, Step, Term, guard, invariant, need};
 
 impl Step<'_> {
     pub(super) fn copy(&mut self, &QuorumFetched { epoch, log, high_watermark }: &QuorumFetched) -> Outcome {
-        let term = self.answering(epoch)?;
+        let term = self.accept_response(epoch)?;
         let (logs, before, known) = (&self.all.logs, self.me.log, self.me.high_watermark);
         need((log, high_watermark) != (before, known), "the step changes nothing")?;
         need(logs.contains(logs.tip(epoch), log), "no batch of the leader's log ends there")?;
@@ -38,7 +38,7 @@ impl Step<'_> {
 
     pub(super) fn truncate(&mut self, &QuorumFetched { epoch, log, high_watermark }: &QuorumFetched) -> Outcome {
         guard(guards::may_truncate(self.rules, log.offset, self.me.high_watermark), "committed records are cut off")?;
-        self.answering(epoch)?;
+        self.accept_response(epoch)?;
         let (logs, before) = (&self.all.logs, self.me.log);
         self.has(log)?;
         need(log.offset < before.offset, "the log must become shorter")?;
@@ -49,17 +49,17 @@ impl Step<'_> {
         // Where an epoch ends inside an inherited log is unknown.
         let is_known = diverging.epoch <= before.epoch && own.epoch <= diverging.epoch;
         let due = guards::truncation(diverging, own);
-        need(!is_known || log.offset == due, &format!("the leader's answer leads to offset {due}"))?;
+        need(!is_known || log.offset == due, &format!("the leader's response leads to offset {due}"))?;
         self.cut(log);
         Ok("")
     }
 
     pub(super) fn install(&mut self, &QuorumFetched { epoch, log, high_watermark }: &QuorumFetched) -> Outcome {
-        self.answering(epoch)?;
+        self.accept_response(epoch)?;
         guard(guards::may_truncate(self.rules, log.offset, self.me.high_watermark), "committed records are dropped")?;
         let (logs, before) = (&self.all.logs, self.me.log);
         need(logs.contains(logs.tip(epoch), log), "no batch of the leader's log ends there")?;
-        let snapshot = Message::Snapshot { node: self.me.standing.leader.unwrap_or(-1), offset: log.offset };
+        let snapshot = Message::Snapshot { node: self.me.election_state.leader.unwrap_or(-1), offset: log.offset };
         self.receive(snapshot, "the leader has no such snapshot")?;
         need(high_watermark == log.offset, "the high watermark must be the end of the snapshot")?;
         need(log != before, "the step changes nothing")?;
@@ -73,11 +73,11 @@ impl Step<'_> {
     }
 
     /// Checks that the node accepts a response of this epoch, and returns what the leader of that epoch knew.
-    fn answering(&self, epoch: i32) -> Result<&Term, Why> {
-        guard(self.me.standing.takes_answer(self.rules, epoch), "the answer is from another epoch")?;
-        need(self.me.standing.role == QuorumRole::Follower, "the node is not a follower")?;
+    fn accept_response(&self, epoch: i32) -> Result<&Term, Reason> {
+        guard(self.me.election_state.takes_answer(self.rules, epoch), "the response is from another epoch")?;
+        need(self.me.election_state.role == QuorumRole::Follower, "the node is not a follower")?;
         let fetch = Message::Fetch { replica: self.me.key, epoch, log: self.me.log };
         self.receive(fetch, "the node has not fetched with this log")?;
-        self.all.terms.get(&epoch).ok_or_else(|| Why::new("no node has led this epoch during the run"))
+        self.all.terms.get(&epoch).ok_or_else(|| Reason::new("no node has led this epoch during the run"))
     }
 }

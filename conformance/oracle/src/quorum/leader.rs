@@ -14,7 +14,7 @@ impl Step<'_> {
         let allowed = guards::may_activate(self.rules, replayed.offset, self.epoch_start(), self.me.high_watermark);
         guard(allowed, "the leader has not replayed up to a committed record of its epoch")?;
         self.has(replayed)?;
-        self.me.activated = Some(self.me.standing.epoch);
+        self.me.activated = Some(self.me.election_state.epoch);
         Ok("")
     }
 
@@ -37,7 +37,7 @@ impl Step<'_> {
 
     pub(super) fn append(&mut self, &QuorumAppend { log, ref voters }: &QuorumAppend) -> Outcome {
         self.leads()?;
-        need(log.epoch == self.me.standing.epoch, "the batch must have the leader's epoch")?;
+        need(log.epoch == self.me.election_state.epoch, "the batch must have the leader's epoch")?;
         need(log.offset > self.me.log.offset, "the batch has no records")?;
         need(self.me.decided <= Some(log.offset), "the batch ends before the records of its decisions")?;
         let outcome = match voters {
@@ -71,7 +71,7 @@ impl Step<'_> {
     }
 
     pub(super) fn fetch(&mut self, &QuorumFetch { replica, epoch, log }: &QuorumFetch) -> Outcome {
-        guard(self.me.standing.serves_fetch(self.rules, epoch), "the node must refuse this fetch")?;
+        guard(self.me.election_state.serves_fetch(self.rules, epoch), "the node must refuse this fetch")?;
         need(replica.id != self.me.key.id, "a leader does not fetch")?;
         self.receive(Message::Fetch { replica, epoch, log }, "the replica has not had this log in this epoch")?;
         if !self.all.logs.is_inherited(log) {
@@ -88,7 +88,7 @@ impl Step<'_> {
         self.leads()?;
         self.has(log)?;
         need(log.offset > self.me.high_watermark, "the high watermark must rise")?;
-        let (epoch, start, flushed) = (self.me.standing.epoch, self.epoch_start(), self.me.disk.flushed.offset);
+        let (epoch, start, flushed) = (self.me.election_state.epoch, self.epoch_start(), self.me.disk.flushed.offset);
         let allowed = |rules| guards::may_commit(rules, log.offset, start, flushed, self.support(rules, log.offset));
         // A majority may be missing because the leader has counted a replica that another rule excludes.
         let blame = |rule| rule_to_blame(self.rules, Some(rule), |rules| allowed(rules).is_ok()).unwrap_or(rule);
@@ -106,7 +106,7 @@ impl Step<'_> {
 
     /// The voters that the leader knows to have its log up to an offset.
     fn support(&self, rules: Rules, offset: i64) -> Support {
-        let progress = self.all.terms.get(&self.me.standing.epoch).into_iter().flat_map(|term| &term.progress);
+        let progress = self.all.terms.get(&self.me.election_state.epoch).into_iter().flat_map(|term| &term.progress);
         let holders = progress.filter(|(_, known)| **known >= offset);
         let holds = |voter: &&ReplicaKey| holders.clone().any(|(holder, _)| guards::is_voter(rules, **voter, *holder));
         let followers = self.voters().iter().filter(holds).count();
@@ -114,16 +114,16 @@ impl Step<'_> {
     }
 
     fn leads(&self) -> Checked {
-        need(self.me.standing.role == QuorumRole::Leader, "the node is not the leader")?;
+        need(self.me.election_state.role == QuorumRole::Leader, "the node is not the leader")?;
         guard(guards::may_send_vote(self.rules, self.is_stored()), "the leader has not stored its election")
     }
 
     /// The offset of the leader's first record.
     fn epoch_start(&self) -> i64 {
-        self.all.logs.base(self.me.standing.epoch).offset
+        self.all.logs.base(self.me.election_state.epoch).offset
     }
 
     pub(super) fn term(&mut self) -> &mut Term {
-        self.all.terms.entry(self.me.standing.epoch).or_default()
+        self.all.terms.entry(self.me.election_state.epoch).or_default()
     }
 }

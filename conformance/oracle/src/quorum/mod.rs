@@ -20,15 +20,15 @@ use bellwether_model::rules::Rules;
 use bellwether_trace::{Event, Invariant, LogEnd, NodeId, QuorumRole, ReplicaKey, Rule};
 
 use super::lost::last_record;
-use super::partition::Why;
+use super::partition::Reason;
 use super::rule_to_blame;
 use disk::Disk;
 use logs::Logs;
 use messages::{Message, Messages};
 
-type Checked = Result<(), Why>;
+type Checked = Result<(), Reason>;
 /// An accepted step's outcome for the coverage, empty if it has only one.
-type Outcome = Result<&'static str, Why>;
+type Outcome = Result<&'static str, Reason>;
 
 /// The controllers of a run. There are none in the trace of a broker with one fixed controller.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -43,7 +43,7 @@ struct Member {
     key: ReplicaKey,
     /// False between its `start` and its `quorum-start`.
     running: bool,
-    standing: Standing,
+    election_state: Standing,
     log: LogEnd,
     high_watermark: i64,
     /// The voters to use while the node's log names none.
@@ -91,12 +91,12 @@ struct Step<'a> {
 }
 
 /// Whether the event is one of the quorum's own.
-pub(super) fn judges(event: &Event) -> bool {
+pub(super) fn handles(event: &Event) -> bool {
     event.name().starts_with("quorum-")
 }
 
 impl Quorum {
-    /// Checks an event that this oracle [`judges`].
+    /// Checks an event that this oracle [`handles`].
     pub fn step(&mut self, rules: Rules, node: NodeId, event: &Event) -> Outcome {
         if let Event::QuorumStart(start) = event {
             need(start.replica.id == node, "the replica is another node")?;
@@ -106,17 +106,17 @@ impl Quorum {
             return Ok(outcome);
         }
         let mut step = self.at(rules, node)?;
-        let standing = step.me.standing;
+        let election_state = step.me.election_state;
         let outcome = match event {
             Event::QuorumStore(election) => step.store(*election),
             Event::QuorumLearn(e) => step.learn(e),
             Event::QuorumProspect(e) => step.prospect(e.epoch),
-            Event::QuorumGiveUp(e) => step.change_role(standing.give_up(), e.epoch),
+            Event::QuorumGiveUp(e) => step.change_role(election_state.give_up(), e.epoch),
             Event::QuorumVote(e) => step.vote(e),
             Event::QuorumStand(e) => step.stand(e),
             Event::QuorumLead(e) => step.lead(e),
-            Event::QuorumResign(e) => step.change_role(standing.resign(), e.epoch),
-            Event::QuorumRetire(e) => step.change_role(standing.retire(), e.epoch),
+            Event::QuorumResign(e) => step.change_role(election_state.resign(), e.epoch),
+            Event::QuorumRetire(e) => step.change_role(election_state.retire(), e.epoch),
             Event::QuorumAppend(e) => step.append(e),
             Event::QuorumRefused(e) => step.refused(e.log),
             Event::QuorumFlush(e) => step.flush(e.log),
@@ -127,7 +127,7 @@ impl Quorum {
             Event::QuorumInstall(e) => step.install(e),
             Event::QuorumSnapshot(e) => step.snapshot(e.log),
             Event::QuorumActivate(e) => step.activate(e.log),
-            _ => Err(Why::new("the quorum has no such step")),
+            _ => Err(Reason::new("the quorum has no such step")),
         }?;
         step.send();
         Ok(outcome)
@@ -143,7 +143,7 @@ impl Quorum {
                 Ok(())
             }
             (Event::Apply { metadata_offset, .. }, _) if *metadata_offset >= committed => {
-                Err(Why::new(format!("the metadata log is committed only below offset {committed}")))
+                Err(Reason::new(format!("the metadata log is committed only below offset {committed}")))
             }
             _ => Ok(()),
         }
@@ -169,16 +169,16 @@ impl Quorum {
         self.history.commits.values().next_back().copied().unwrap_or_default()
     }
 
-    fn at(&mut self, rules: Rules, node: NodeId) -> Result<Step<'_>, Why> {
+    fn at(&mut self, rules: Rules, node: NodeId) -> Result<Step<'_>, Reason> {
         let me = self.members.get_mut(&node).filter(|member| member.running);
-        let me = me.ok_or_else(|| Why::new("the node has had no `quorum-start` since it started"))?;
+        let me = me.ok_or_else(|| Reason::new("the node has had no `quorum-start` since it started"))?;
         Ok(Step { rules, me, all: &mut self.history })
     }
 }
 
 impl Member {
     fn is_active(&self) -> bool {
-        self.standing.role == QuorumRole::Leader && self.activated == Some(self.standing.epoch)
+        self.election_state.role == QuorumRole::Leader && self.activated == Some(self.election_state.epoch)
     }
 
     /// The voters according to its own log.
@@ -197,7 +197,7 @@ impl Step<'_> {
     }
 
     fn is_stored(&self) -> bool {
-        self.me.disk.election == self.me.standing.election()
+        self.me.disk.election == self.me.election_state.election()
     }
 
     fn has(&self, prefix: LogEnd) -> Checked {
@@ -206,7 +206,7 @@ impl Step<'_> {
 
     /// Notes the messages that the node can send in its present state.
     fn send(&mut self) {
-        let Member { key, log, standing: Standing { epoch, leader, voted, role }, .. } = *self.me;
+        let Member { key, log, election_state: Standing { epoch, leader, voted, role }, .. } = *self.me;
         let stored = guards::may_send_vote(self.rules, self.is_stored());
         let flushed = guards::may_fetch(self.rules, self.is_voter(), log.offset, self.me.disk.flushed.offset);
         let messages = &mut self.all.messages;
@@ -230,7 +230,7 @@ impl Step<'_> {
 
     /// Checks that a message can have arrived. `unexplained` is the reason if no node has sent it.
     fn receive(&self, message: Message, unexplained: &str) -> Checked {
-        let may_leave = self.all.messages.find(message).ok_or_else(|| Why::new(unexplained))?;
+        let may_leave = self.all.messages.find(message).ok_or_else(|| Reason::new(unexplained))?;
         guard(may_leave, "the message left its sender before the sender's disk was up to date")
     }
 }
@@ -240,21 +240,21 @@ fn is_among(rules: Rules, voters: &[ReplicaKey], replica: ReplicaKey) -> bool {
 }
 
 /// Checks a list of voters, and returns them as a set.
-fn distinct(voters: &[ReplicaKey]) -> Result<BTreeSet<ReplicaKey>, Why> {
+fn distinct(voters: &[ReplicaKey]) -> Result<BTreeSet<ReplicaKey>, Reason> {
     let ids: BTreeSet<NodeId> = voters.iter().map(|voter| voter.id).collect();
     need(ids.len() == voters.len(), "a node is among the voters twice")?;
     Ok(voters.iter().copied().collect())
 }
 
 fn need(condition: bool, why: &str) -> Checked {
-    if condition { Ok(()) } else { Err(Why::new(why)) }
+    if condition { Ok(()) } else { Err(Reason::new(why)) }
 }
 
 /// Turns the result of one of the model's guards into a rejection, with the statement of the violated rule.
-fn guard<T>(verdict: Result<T, Rule>, why: &str) -> Result<T, Why> {
-    verdict.map_err(|rule| Why::named(rule.id(), format!("{why}. {}", rule.statement())))
+fn guard<T>(verdict: Result<T, Rule>, why: &str) -> Result<T, Reason> {
+    verdict.map_err(|rule| Reason::named(rule.id(), format!("{why}. {}", rule.statement())))
 }
 
 fn invariant(invariant: Invariant, holds: bool, why: &str) -> Checked {
-    if holds { Ok(()) } else { Err(Why::named(invariant.id(), why)) }
+    if holds { Ok(()) } else { Err(Reason::named(invariant.id(), why)) }
 }

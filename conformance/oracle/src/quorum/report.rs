@@ -13,18 +13,20 @@ impl Quorum {
     }
 
     fn describe_member(&self, member: &Member) -> String {
-        let Member { key, standing, log, high_watermark, disk, .. } = member;
-        let role = if member.running { format!("{:?}", standing.role).to_lowercase() } else { "down".into() };
-        let mut parts = vec![format!("node {key}: {role} in {}", election(standing.election()))];
-        if disk.election != standing.election() {
+        let Member { key, election_state, log, high_watermark, disk, .. } = member;
+        let role = if member.running { format!("{:?}", election_state.role).to_lowercase() } else { "down".into() };
+        let mut parts = vec![format!("node {key}: {role} in {}", election(election_state.election()))];
+        if disk.election != election_state.election() {
             parts.push(format!("on disk {}", election(disk.election)));
         }
         parts.push(format!("log end {}, flushed {}, high watermark {high_watermark}", end(*log), disk.flushed.offset));
         let voters: Vec<String> = member.voters(&self.history.logs).iter().map(ToString::to_string).collect();
         parts.push(format!("voters [{}]", voters.join(" ")));
-        if let Some(term) = self.history.terms.get(&standing.epoch).filter(|_| standing.role == QuorumRole::Leader) {
+        if let Some(term) =
+            self.history.terms.get(&election_state.epoch).filter(|_| election_state.role == QuorumRole::Leader)
+        {
             let known: Vec<String> = term.progress.iter().map(|(replica, at)| format!("{replica}@{at}")).collect();
-            parts.push(format!("elected at {}", end(self.history.logs.base(standing.epoch))));
+            parts.push(format!("elected at {}", end(self.history.logs.base(election_state.epoch))));
             parts.push(format!("followers known [{}]", known.join(" ")));
             parts.push(if member.is_active() { "active" } else { "not active" }.into());
         }
@@ -33,21 +35,23 @@ impl Quorum {
 
     /// The steps that a node could take without receiving anything.
     pub fn nearest(&self, rules: Rules, node: NodeId) -> Vec<String> {
-        let Some(Member { standing, log, high_watermark, disk, .. }) = self.members.get(&node) else {
+        let Some(Member { election_state, log, high_watermark, disk, .. }) = self.members.get(&node) else {
             return Vec::new();
         };
         let up_to = |offset| QuorumPrefix { log: self.history.logs.up_to(*log, offset) };
-        let epoch = QuorumEpoch { epoch: standing.epoch };
+        let epoch = QuorumEpoch { epoch: election_state.epoch };
         let mut events = vec![
             Event::QuorumProspect(epoch.clone()),
             Event::QuorumGiveUp(epoch.clone()),
             Event::QuorumResign(epoch),
-            Event::QuorumRetire(QuorumEpoch { epoch: standing.epoch.saturating_add(1) }),
+            Event::QuorumRetire(QuorumEpoch { epoch: election_state.epoch.saturating_add(1) }),
             Event::QuorumActivate(up_to(*high_watermark)),
         ];
-        events.extend((disk.election != standing.election()).then(|| Event::QuorumStore(standing.election())));
+        events.extend(
+            (disk.election != election_state.election()).then(|| Event::QuorumStore(election_state.election())),
+        );
         events.extend((disk.flushed != *log).then(|| Event::QuorumFlush(up_to(log.offset))));
-        let known = self.history.terms.get(&standing.epoch).into_iter().flat_map(|term| term.progress.values());
+        let known = self.history.terms.get(&election_state.epoch).into_iter().flat_map(|term| term.progress.values());
         events.extend(known.chain([&disk.flushed.offset]).map(|offset| Event::QuorumCommit(up_to(*offset))));
         let allowed = events.iter().filter(|event| self.clone().step(rules, node, event).is_ok());
         let mut lines: Vec<String> = allowed.map(explain::line).collect();

@@ -9,7 +9,7 @@ use rangemap::RangeSet;
 
 use super::leader::{Leader, Record};
 use super::stored::{Entries, offsets, pieces};
-use super::{Checked, LogFacts, Why, need};
+use super::{Checked, LogFacts, Reason, need};
 
 impl Leader {
     pub(super) fn fetch(&mut self, rules: Rules, log: &LogFacts, fetch: &ShareAction, changes: &Entries) -> Checked {
@@ -17,7 +17,7 @@ impl Leader {
         let ((first, _), (last, _)) = changes
             .first_range_value()
             .zip(changes.last_range_value())
-            .ok_or_else(|| Why::new("nothing has changed"))?;
+            .ok_or_else(|| Reason::new("nothing has changed"))?;
         need(
             first.start >= guards::first_of_batch(rules, 0, self.start),
             "records below the start offset are finished",
@@ -56,7 +56,7 @@ impl Leader {
         }
         self.end = end.max(last.end);
         for (_, record) in pieces(&self.records, self.start..last.end) {
-            let record = record.ok_or_else(|| Why::new("new records were passed over"))?;
+            let record = record.ok_or_else(|| Reason::new("new records were passed over"))?;
             let is_free = guards::acquire(Rules::ALL, record.stage, record.pending());
             need(!is_free || !guards::returns_to_released(rules), "an Available record was passed over")?;
         }

@@ -7,7 +7,7 @@ use bellwether_model::rules::Rules;
 use bellwether_model::shares::guards;
 use bellwether_trace::{ShareGroup, ShareGroupChange};
 
-use super::{Why, guard, need};
+use super::{Reason, guard, need};
 
 #[derive(Clone, PartialEq, Debug)]
 pub(super) struct Group {
@@ -16,7 +16,7 @@ pub(super) struct Group {
 }
 
 /// The group after the step, or `None` if the step deletes it.
-pub(super) fn next(rules: Rules, before: Option<&Group>, e: &ShareGroup) -> Result<Option<Group>, Why> {
+pub(super) fn next(rules: Rules, before: Option<&Group>, e: &ShareGroup) -> Result<Option<Group>, Reason> {
     let mut group = before.cloned().unwrap_or(Group { epoch: 1, members: BTreeSet::new() });
     let epoch = i64::from(e.epoch);
     match &e.change {
@@ -40,7 +40,7 @@ pub(super) fn next(rules: Rules, before: Option<&Group>, e: &ShareGroup) -> Resu
 }
 
 /// Checks the start offsets of a topic's partitions. `initialized` lists the partitions that the group already reads.
-pub(super) fn initialize(rules: Rules, initialized: &[i32], starts: &[(i32, i64)]) -> Result<(), Why> {
+pub(super) fn initialize(rules: Rules, initialized: &[i32], starts: &[(i32, i64)]) -> Result<(), Reason> {
     let (read, due) = (BTreeSet::from_iter(initialized), guards::added_start(rules).map_or(-1, i64::from));
     let mut added = starts.iter().filter(|(partition, _)| !read.is_empty() && !read.contains(partition));
     need(added.all(|(_, start)| *start == due), "an added partition starts at offset 0")

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use bellwether_trace::{Event, NodeId};
 
 use super::super::ledger::Position;
-use super::super::partition::{PartitionOracle, Why};
+use super::super::partition::{PartitionOracle, Reason};
 use super::{Checked, need};
 
 /// A key's new value, and a note that [`Journal::replicated`] returns once the change is committed.
@@ -82,13 +82,13 @@ impl<K: Ord + Clone, V: Clone, N> Journal<K, V, N> {
         node: NodeId,
         key: K,
         note: N,
-        next: impl FnOnce(Option<&V>) -> Result<Option<V>, Why>,
+        next: impl FnOnce(Option<&V>) -> Result<Option<V>, Reason>,
     ) -> Checked {
         if self.lost {
             return Ok(());
         }
         let coordinator =
-            self.nodes.get_mut(&node).ok_or_else(|| Why::new("no coordinator has loaded this partition here"))?;
+            self.nodes.get_mut(&node).ok_or_else(|| Reason::new("no coordinator has loaded this partition here"))?;
         need(coordinator.due.is_none(), "the change of the previous step is not in the log yet")?;
         let value = next(coordinator.values.get(&key))?;
         coordinator.due = Some(Change(key, value, note));

@@ -12,7 +12,7 @@ use bellwether_trace::{Acknowledgement, ShareAction, ShareStep, ShareView};
 use rangemap::RangeMap;
 
 use super::stored::{Entries, Stored, entries, offsets, pieces};
-use super::{Checked, LogFacts, Why, guard, need};
+use super::{Checked, LogFacts, Reason, guard, need};
 
 const ALL: Range<i64> = 0..i64::MAX;
 
@@ -85,7 +85,7 @@ impl Leader {
     }
 
     /// The leader that a `share-load` shows.
-    pub(super) fn shown(view: &ShareView) -> Result<Leader, Why> {
+    pub(super) fn shown(view: &ShareView) -> Result<Leader, Reason> {
         need(view.start >= 0, "the start offset is negative")?;
         Ok(Leader::new(view, view.start, &entries(&view.ranges)?))
     }
@@ -108,7 +108,13 @@ impl Leader {
     }
 
     /// The leader after a step. With `knows_stored`, a confirmed write must have been seen committed.
-    pub(super) fn next(&self, rules: Rules, log: &LogFacts, knows_stored: bool, e: &ShareStep) -> Result<Leader, Why> {
+    pub(super) fn next(
+        &self,
+        rules: Rules,
+        log: &LogFacts,
+        knows_stored: bool,
+        e: &ShareStep,
+    ) -> Result<Leader, Reason> {
         let (mut next, mut changes) = (self.clone(), Entries::new());
         let mut step =
             Step { leader: &mut next, changes: &mut changes, rules, limit: e.limit.max(0) as u32, write: e.write };
@@ -121,12 +127,12 @@ impl Leader {
             ShareAction::Acknowledge { member, records, lock, confirmed, .. } => {
                 let writes = step.acknowledge(member, records, *lock)?;
                 let waits = writes && guards::answers_after_write(rules);
-                need(*confirmed != waits, "a member is answered at once exactly if nothing must be stored")?;
+                need(*confirmed != waits, "a member gets its response at once exactly if nothing must be stored")?;
                 writes
             }
             ShareAction::Close { member } => step.close(member),
             ShareAction::Expire { lock, offsets: range } => step.expire(*lock, offsets(range)?),
-            ShareAction::Answer { of, stored } => step.answer(*of, *stored, knows_stored).map(|()| false)?,
+            ShareAction::Answer { of, stored } => step.finish_write(*of, *stored, knows_stored).map(|()| false)?,
             ShareAction::Skip { log_start } => {
                 need(log.start.is_none_or(|start| *log_start <= start), "the log starts earlier")?;
                 next.start = guards::after_deletion(rules, next.start, *log_start);
@@ -137,10 +143,10 @@ impl Leader {
         };
         need(e.write.is_some() == writes, if writes { "this must be written" } else { "there is nothing to write" })?;
         if entries(&e.changes)? != changes {
-            return Err(Why::new(format!("the model changes {changes:?}")));
+            return Err(Reason::new(format!("the model changes {changes:?}")));
         }
         if e.start != next.start {
-            return Err(Why::new(format!("the model's start offset is {}", next.start)));
+            return Err(Reason::new(format!("the model's start offset is {}", next.start)));
         }
         if let Some(write) = e.write {
             let (leader_epoch, state_epoch) = (next.leader_epoch, next.state_epoch);
@@ -207,7 +213,12 @@ impl Step<'_> {
     }
 
     /// Like the next two methods, returns whether the leader must send a write to the share coordinator.
-    fn acknowledge(&mut self, member: &str, records: &[(Range<i64>, Acknowledgement)], lock: u64) -> Result<bool, Why> {
+    fn acknowledge(
+        &mut self,
+        member: &str,
+        records: &[(Range<i64>, Acknowledgement)],
+        lock: u64,
+    ) -> Result<bool, Reason> {
         let (start, mut confirms_passed) = (self.leader.start, false);
         for (range, kind) in records {
             need(offsets(range)?.end <= self.leader.end, "these records were never delivered")?;
@@ -257,9 +268,9 @@ impl Step<'_> {
         !self.changes.is_empty()
     }
 
-    fn answer(&mut self, write: u64, stored: bool, knows_stored: bool) -> Checked {
+    fn finish_write(&mut self, write: u64, stored: bool, knows_stored: bool) -> Checked {
         let (rules, sent) = (self.rules, self.leader.writes.remove(&write));
-        let sent = sent.ok_or_else(|| Why::new("no write with this number is unanswered"))?;
+        let sent = sent.ok_or_else(|| Reason::new("no write with this number is unanswered"))?;
         let is_early = stored && knows_stored && !sent.is_committed && guards::answers_after_write(rules);
         need(!is_early, "no share coordinator has committed this write")?;
         let stands = stored || sent.is_final || !guards::undoes(rules);

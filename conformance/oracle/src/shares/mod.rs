@@ -21,7 +21,7 @@ use bellwether_trace::{
 };
 
 use super::groups::OFFSETS_TOPIC;
-use super::partition::{PartitionOracle, Why};
+use super::partition::{PartitionOracle, Reason};
 use group::Group;
 use journal::Journal;
 use leader::Leader;
@@ -33,7 +33,7 @@ const STATE_TOPIC: &str = "__share_group_state";
 /// duplicates of earlier reads can reach the coordinator after that.
 const READS: usize = 16;
 
-type Checked = Result<(), Why>;
+type Checked = Result<(), Reason>;
 /// A group, and a partition that it reads.
 type Key = (String, TopicPartition);
 
@@ -83,7 +83,7 @@ pub(super) struct Shares {
 }
 
 /// Whether only this oracle checks the event. The oracle for groups also sees `share-group`, which explains an append.
-pub(super) fn judges(event: &Event) -> bool {
+pub(super) fn handles(event: &Event) -> bool {
     matches!(
         event,
         Event::ShareOpen(_)
@@ -100,18 +100,18 @@ pub(super) fn judges(event: &Event) -> bool {
 }
 
 fn need(condition: bool, why: &str) -> Checked {
-    if condition { Ok(()) } else { Err(Why::new(why)) }
+    if condition { Ok(()) } else { Err(Reason::new(why)) }
 }
 
 fn guard(verdict: Verdict, why: &str) -> Checked {
-    verdict.map_err(|rule| Why::named(rule.id(), why))
+    verdict.map_err(|rule| Reason::named(rule.id(), why))
 }
 
 /// Takes a step. If the model rejects it, looks for a rule without which the model accepts it.
-fn blamed<T>(rules: Rules, step: impl Fn(Rules) -> Result<T, Why>) -> Result<T, Why> {
+fn blamed<T>(rules: Rules, step: impl Fn(Rules) -> Result<T, Reason>) -> Result<T, Reason> {
     step(rules).map_err(|why| {
         let explains = |rule: &&Rule| rule.model() == "shares" && step(rules.without(**rule)).is_ok();
-        Why { id: Rule::ALL.iter().find(explains).map(|rule| rule.id()).or(why.id), ..why }
+        Reason { id: Rule::ALL.iter().find(explains).map(|rule| rule.id()).or(why.id), ..why }
     })
 }
 
@@ -177,7 +177,7 @@ impl Shares {
         Ok(())
     }
 
-    /// Checks an event for which [`judges`] holds. `partition` is the oracle of the event's partition, if it has one.
+    /// Checks an event for which [`handles`] holds. `partition` is the oracle of the event's partition, if it has one.
     pub(super) fn step(
         &mut self,
         rules: Rules,
@@ -207,7 +207,7 @@ impl Shares {
             }
             _ => {
                 let journal = event.partition().and_then(|tp| self.states.get_mut(&tp));
-                let (journal, partition) = journal.zip(partition).ok_or_else(|| Why::new(NO_STATE_PARTITION))?;
+                let (journal, partition) = journal.zip(partition).ok_or_else(|| Reason::new(NO_STATE_PARTITION))?;
                 match event {
                     Event::ShareCoordinate { .. } => journal.load(partition, node),
                     Event::SharePrune { below, .. } => journal.may_delete(*below),
@@ -220,7 +220,7 @@ impl Shares {
     }
 
     fn store(&mut self, rules: Rules, node: NodeId, e: &ShareStore) -> Checked {
-        let journal = self.states.get_mut(&e.tp).ok_or_else(|| Why::new(NO_STATE_PARTITION))?;
+        let journal = self.states.get_mut(&e.tp).ok_or_else(|| Reason::new(NO_STATE_PARTITION))?;
         let (key, mut after) = ((e.group.clone(), e.of), None);
         journal.step(node, key.clone(), e.request.clone(), |stored| {
             after = blamed(rules, |rules| stored::next(rules, stored, e))?;
@@ -257,11 +257,11 @@ impl Shares {
     fn lead(&mut self, rules: Rules, log: &LogFacts, node: NodeId, e: &ShareStep) -> Checked {
         let key = (e.group.clone(), e.tp);
         let leader =
-            self.leaders.get_mut(&key).and_then(|all| all.get_mut(&node)).ok_or_else(|| Why::new(NOT_LOADED))?;
+            self.leaders.get_mut(&key).and_then(|all| all.get_mut(&node)).ok_or_else(|| Reason::new(NOT_LOADED))?;
         match &e.step {
             ShareAction::Fetch { member, .. } => {
                 let session = self.sessions.get(&(node, e.group.clone(), member.clone()));
-                let opened = session.ok_or_else(|| Why::new(NO_SESSION))?.opened;
+                let opened = session.ok_or_else(|| Reason::new(NO_SESSION))?.opened;
                 let mut reads = self.reads.get(&(key.clone(), leader.leader_epoch)).into_iter().flatten();
                 let has_looked = reads.any(|(at, read)| *at > opened && read.state_epoch == leader.state_epoch);
                 let reset = self.initialized.get(&key).filter(|(at, _)| *at < opened && !has_looked && !self.lost);
@@ -271,7 +271,7 @@ impl Shares {
             }
             ShareAction::Acknowledge { member, epoch: epoch @ 0.., .. } => {
                 let session = self.sessions.get_mut(&(node, e.group.clone(), member.clone()));
-                let last = session.ok_or_else(|| Why::new(NO_SESSION))?.epochs.insert(e.tp, *epoch);
+                let last = session.ok_or_else(|| Reason::new(NO_SESSION))?.epochs.insert(e.tp, *epoch);
                 // Epochs wrap. The requests between two acknowledgements have no event.
                 let is_later =
                     last.is_none_or(|last| (1..i32::MAX / 2).contains(&(epoch.wrapping_sub(last) & i32::MAX)));

@@ -9,7 +9,7 @@ use bellwether_model::shares::state::Stage;
 use bellwether_trace::{RecordState, ShareCall, ShareStore, ShareView, StateRange};
 use rangemap::RangeMap;
 
-use super::{Why, guard, need};
+use super::{Reason, guard, need};
 
 /// The state and the delivery count of a record.
 pub(super) type Entry = (Stage, u16);
@@ -31,23 +31,23 @@ impl fmt::Display for Stored {
 }
 
 /// Checks a range of offsets in an event.
-pub(super) fn offsets(range: &Range<i64>) -> Result<Range<i64>, Why> {
+pub(super) fn offsets(range: &Range<i64>) -> Result<Range<i64>, Reason> {
     need(0 <= range.start && range.start < range.end, "a range of offsets is empty or negative").map(|()| range.clone())
 }
 
-pub(super) fn entry(range: &StateRange) -> Result<(Range<i64>, Entry), Why> {
+pub(super) fn entry(range: &StateRange) -> Result<(Range<i64>, Entry), Reason> {
     let stage = match range.state {
         RecordState::Available => Stage::Available,
         RecordState::Acquired => Stage::Acquired,
         RecordState::Acknowledged => Stage::Acknowledged,
         RecordState::Archived => Stage::Archived,
     };
-    let count = u16::try_from(range.deliveries).map_err(|_| Why::new("a delivery count is negative"))?;
+    let count = u16::try_from(range.deliveries).map_err(|_| Reason::new("a delivery count is negative"))?;
     Ok((offsets(&range.offsets)?, (stage, count)))
 }
 
 /// The ranges of an event, however they are divided.
-pub(super) fn entries(ranges: &[StateRange]) -> Result<Entries, Why> {
+pub(super) fn entries(ranges: &[StateRange]) -> Result<Entries, Reason> {
     need(ranges.is_sorted_by(|a, b| a.offsets.end <= b.offsets.start), "the ranges must ascend")?;
     ranges.iter().map(entry).collect()
 }
@@ -65,7 +65,7 @@ pub(super) fn pieces<T: Clone + Eq>(map: &RangeMap<i64, T>, range: Range<i64>) -
 }
 
 /// The state after the step, or `None` if the step deletes it.
-pub(super) fn next(rules: Rules, before: Option<&Stored>, e: &ShareStore) -> Result<Option<Stored>, Why> {
+pub(super) fn next(rules: Rules, before: Option<&Stored>, e: &ShareStore) -> Result<Option<Stored>, Reason> {
     let none = Stored { leader_epoch: -1, state_epoch: -1, start: None, records: Entries::new() };
     let (mut stored, mut named) = (before.cloned().unwrap_or(none), Entries::new());
     need(before.is_some() || matches!(e.request, ShareCall::Initialize { .. }), "the state is not initialised")?;
@@ -85,7 +85,7 @@ pub(super) fn next(rules: Rules, before: Option<&Stored>, e: &ShareStore) -> Res
         ShareCall::Write(write) => named = stored.write(rules, write)?,
         ShareCall::Delete => return need(e.state.is_none(), "the state must be gone").map(|()| None),
     }
-    let shown = e.state.as_ref().ok_or_else(|| Why::new("the state must remain"))?;
+    let shown = e.state.as_ref().ok_or_else(|| Reason::new("the state must remain"))?;
     let start = Some(shown.start).filter(|start| *start != -1);
     let shown = Stored {
         leader_epoch: shown.leader_epoch,
@@ -94,14 +94,14 @@ pub(super) fn next(rules: Rules, before: Option<&Stored>, e: &ShareStore) -> Res
         records: entries(&shown.ranges)?,
     };
     let due = Stored { records: named, ..stored };
-    if shown == due { Ok(Some(stored)) } else { Err(Why::new(format!("the model stores {due}"))) }
+    if shown == due { Ok(Some(stored)) } else { Err(Reason::new(format!("the model stores {due}"))) }
 }
 
 const OLDER_LEADER: &str = "a later leader has read the state";
 
 impl Stored {
     /// Applies a write. Returns the new state of the records that it names.
-    fn write(&mut self, rules: Rules, write: &ShareView) -> Result<Entries, Why> {
+    fn write(&mut self, rules: Rules, write: &ShareView) -> Result<Entries, Reason> {
         guard(guards::leader_epoch(rules, self.leader_epoch, write.leader_epoch), OLDER_LEADER)?;
         guard(guards::state_epoch(rules, self.state_epoch, write.state_epoch), "the group has been reset since")?;
         if write.start >= 0 {

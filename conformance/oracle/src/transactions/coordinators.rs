@@ -8,7 +8,7 @@ use bellwether_model::transactions::guards;
 use bellwether_trace::{Event, IntoMap as _, Invariant, NodeId, TxnLoad, TxnOutcome, TxnState};
 
 use super::super::ledger::Position;
-use super::super::partition::{PartitionOracle, Why};
+use super::super::partition::{PartitionOracle, Reason};
 use super::steps::{Before, decision, describe, stored};
 use super::{Checked, guard, need, transactional_id};
 
@@ -59,7 +59,7 @@ impl Coordinators {
     }
 
     /// The coordinator that takes a step on a node, in this leader epoch if the event names one.
-    fn serving(&mut self, rules: Rules, node: NodeId, leader_epoch: Option<i32>) -> Result<&mut Coordinator, Why> {
+    fn serving(&mut self, rules: Rules, node: NodeId, leader_epoch: Option<i32>) -> Result<&mut Coordinator, Reason> {
         let loaded = self.nodes.get(&node).map(|coordinator| coordinator.leader_epoch);
         // No leader has the epoch -1.
         let due = leader_epoch.or(loaded).unwrap_or(-1);
@@ -81,7 +81,7 @@ impl Coordinators {
             Event::Produce { leader_epoch, base_offset, log_end, .. } => {
                 let coordinator = self.serving(partition.config.rules, node, Some(leader_epoch))?;
                 let due = coordinator.due.take().filter(|_| log_end - base_offset == 1);
-                let (id, step) = due.ok_or_else(|| Why::new("no step of the coordinator explains these records"))?;
+                let (id, step) = due.ok_or_else(|| Reason::new("no step of the coordinator explains these records"))?;
                 let position = Position { end: log_end, leader_epoch };
                 let record = (position, stored_by(&step).cloned());
                 coordinator.pending.insert(id.clone(), (position, step));
@@ -100,7 +100,7 @@ impl Coordinators {
         node: NodeId,
         event: &Event,
         own_id: bool,
-    ) -> Result<Option<Event>, Why> {
+    ) -> Result<Option<Event>, Reason> {
         if let Event::TxnLoad(load) = event {
             return self.load(partition, node, load).map(|()| None);
         }
@@ -109,10 +109,10 @@ impl Coordinators {
         match event {
             Event::TxnUnload { .. } => _ = self.nodes.remove(&node),
             Event::TxnRefused { .. } => need(coordinator.due.take().is_some(), "no append was pending")?,
-            _ if coordinator.due.is_some() => return Err(Why::new("the previous change is not in the log yet")),
+            _ if coordinator.due.is_some() => return Err(Reason::new("the previous change is not in the log yet")),
             Event::TxnStored(e) => {
                 let pending = coordinator.pending.remove(&e.id);
-                let (position, step) = pending.ok_or_else(|| Why::new("no change of this id is pending"))?;
+                let (position, step) = pending.ok_or_else(|| Reason::new("no change of this id is pending"))?;
                 let high_watermark = self.led.get(&(node, position.leader_epoch.into())).copied().unwrap_or(0);
                 let committed = guards::may_act(rules, position.end, high_watermark);
                 guard(committed, "the change is not below the high watermark")?;
@@ -137,7 +137,7 @@ impl Coordinators {
         let (rules, leader_epoch) = (partition.config.rules, load.leader_epoch);
         need(!self.nodes.contains_key(&node), "the previous coordinator has not unloaded the partition")?;
         let Some(high_watermark) = self.led.get(&(node, leader_epoch.into())) else {
-            return Err(Why::new(format!("the node is not the leader in epoch {leader_epoch}")));
+            return Err(Reason::new(format!("the node is not the leader in epoch {leader_epoch}")));
         };
         guard(guards::may_act(rules, load.log_end, *high_watermark), "what it has read is not all committed")?;
         need(load.transactions.is_sorted_by(|a, b| a.id < b.id), "transactional ids must be sorted and unique")?;
@@ -174,7 +174,7 @@ impl Coordinators {
             {
                 let why = format!("for {id}, the log has {}", due.map_or("nothing".into(), describe));
                 let decided = due.and_then(decision).is_some();
-                return Err(Why::named(if decided { Invariant::TxnOutcomeKept.id() } else { rule.id() }, why));
+                return Err(Reason::named(if decided { Invariant::TxnOutcomeKept.id() } else { rule.id() }, why));
             }
         }
         Ok(())

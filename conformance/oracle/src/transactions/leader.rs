@@ -9,20 +9,20 @@ use bellwether_model::transactions::guards::{self, Known, Marker};
 use bellwether_trace::{Invariant, MarkerOutcome, Producer, TxnAppend, TxnAsk, TxnError, TxnMarker};
 
 use super::super::ledger::{History, View};
-use super::super::partition::Why;
+use super::super::partition::Reason;
 use super::{Checked, guard, invariant, need};
 
 /// The verifications that a leader has started in one leader epoch.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct Questions {
+pub(super) struct Verifications {
     /// The number of the last verification.
     count: u64,
     /// The verifications that are not used up yet, by producer id.
-    open: BTreeMap<i64, Question>,
+    open: BTreeMap<i64, Verification>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-struct Question {
+struct Verification {
     guard: u64,
     /// The producer epochs that the leader has asked about, and those that a coordinator has confirmed since.
     asked: BTreeSet<(Asked, i16)>,
@@ -56,7 +56,7 @@ fn check_not_open(rules: Rules, view: &View, producer: Producer) -> Checked {
     need(!ongoing, "the transaction is open here already")
 }
 
-impl Questions {
+impl Verifications {
     pub(super) fn ask(&mut self, rules: Rules, view: &View, e: &TxnAsk) -> Checked {
         let Producer { id, epoch } = e.producer;
         check_epoch(rules, view, e.producer)?;
@@ -64,26 +64,28 @@ impl Questions {
         // A verification may be replaced at any time, because it expires without an event.
         if e.guard == self.count + 1 {
             self.count = e.guard;
-            self.open.insert(id, Question { guard: e.guard, ..Question::default() });
+            self.open.insert(id, Verification { guard: e.guard, ..Verification::default() });
         }
-        let Some(question) = self.open.get_mut(&id).filter(|question| question.guard == e.guard) else {
-            return Err(Why::new(format!("the next question has the number {}", self.count + 1)));
+        let Some(verification) = self.open.get_mut(&id).filter(|verification| verification.guard == e.guard) else {
+            return Err(Reason::new(format!("the next question has the number {}", self.count + 1)));
         };
-        question.asked.insert((if e.older { Asked::Verify } else { Asked::Add }, epoch));
+        verification.asked.insert((if e.older { Asked::Verify } else { Asked::Add }, epoch));
         Ok(())
     }
 
     /// A coordinator says that this partition is in the producer's transaction.
     pub(super) fn agree(&mut self, asked: Asked, producer: Producer) {
-        if let Some(question) = self.open.get_mut(&producer.id).filter(|q| q.asked.contains(&(asked, producer.epoch))) {
-            question.agreed.insert(producer.epoch);
+        if let Some(verification) =
+            self.open.get_mut(&producer.id).filter(|q| q.asked.contains(&(asked, producer.epoch)))
+        {
+            verification.agreed.insert(producer.epoch);
         }
     }
 
     pub(super) fn append(&mut self, rules: Rules, view: &View, e: &TxnAppend) -> Checked {
         let Producer { id, epoch } = e.producer;
         check_epoch(rules, view, e.producer)?;
-        let question = self.open.remove(&id);
+        let verification = self.open.remove(&id);
         let unasked = |known| guards::may_skip_question(rules, known, epoch.into());
         if e.guard.is_none() && !e.unverified {
             let known = known(view.at_most(id));
@@ -99,13 +101,13 @@ impl Questions {
         if !(1..=self.count).contains(&number) {
             return guard(unasked(known(None)), "the leader has not asked this question");
         }
-        let (permission, why) = match &question {
-            Some(question) if question.guard == number => (Guard::Valid, ""),
+        let (permission, why) = match &verification {
+            Some(verification) if verification.guard == number => (Guard::Valid, ""),
             Some(_) => (Guard::Spent, "the question is spent, and the open one is another"),
             None => (Guard::Spent, "the question is spent"),
         };
-        guard(guards::may_open(rules, permission, question.is_some()), why)?;
-        let agreed = question.is_some_and(|question| question.agreed.contains(&epoch));
+        guard(guards::may_open(rules, permission, verification.is_some()), why)?;
+        let agreed = verification.is_some_and(|verification| verification.agreed.contains(&epoch));
         invariant(Invariant::TxnOpenIsKnown, agreed, "no coordinator has agreed since the leader asked")
     }
 
@@ -124,17 +126,17 @@ impl Questions {
                     return Ok(());
                 }
                 let id = guards::may_refuse_marker(rules, most, marker).err().map(|rule| rule.id());
-                Err(Why { id, why: format!("the partition has no reason to answer {error:?}") })
+                Err(Reason { id, why: format!("the partition has no reason to respond with {error:?}") })
             }
             MarkerOutcome::Appends { epoch, .. } => {
                 if let Some((error, broken)) = guards::objection(rules, least, marker) {
-                    return Err(Why::named(broken.id(), format!("the partition must answer {error:?}")));
+                    return Err(Reason::named(broken.id(), format!("the partition must respond with {error:?}")));
                 }
                 let forward = view.at_least(id).is_none_or(|history| history.epoch <= epoch);
                 invariant(Invariant::TxnEpochForward, forward, "the producer's epoch goes back")?;
                 let raised = guards::may_have_epoch(rules, epoch.into(), marker);
                 guard(raised, "the producer must get the marker's epoch")?;
-                let last = self.open.get(&id).and_then(|question| question.asked.last());
+                let last = self.open.get(&id).and_then(|verification| verification.asked.last());
                 if !last.is_some_and(|(how, asked)| {
                     guards::outlives_marker(*how == Asked::Add, (*asked).into(), marker.epoch)
                 }) {

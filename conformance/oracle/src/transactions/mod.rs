@@ -22,7 +22,7 @@ use bellwether_trace::{
 };
 
 use super::ledger::Entry;
-use super::partition::{PartitionOracle, Why};
+use super::partition::{PartitionOracle, Reason};
 use coordinators::{Coordinators, stored_by};
 use decisions::Decisions;
 use leader::Asked;
@@ -31,7 +31,7 @@ use replicas::Replicas;
 /// The topic that stores the states of transactional ids.
 const STATE_TOPIC: &str = "__transaction_state";
 
-type Checked = Result<(), Why>;
+type Checked = Result<(), Reason>;
 type Partitions = BTreeMap<TopicPartition, PartitionOracle>;
 
 /// The transactions of a run.
@@ -49,7 +49,7 @@ pub(super) struct Transactions {
 }
 
 /// Whether this oracle checks the event. Transactional offset commits belong to the oracle for groups.
-pub(super) fn judges(event: &Event) -> bool {
+pub(super) fn handles(event: &Event) -> bool {
     is_of_replica(event)
         || transactional_id(event).is_some()
         || matches!(event, Event::TxnLoad(_) | Event::TxnUnload { .. } | Event::TxnRefused { .. })
@@ -88,16 +88,16 @@ fn producer_of(event: &Event) -> Option<Producer> {
 }
 
 fn need(condition: bool, why: &str) -> Checked {
-    if condition { Ok(()) } else { Err(Why::new(why)) }
+    if condition { Ok(()) } else { Err(Reason::new(why)) }
 }
 
 /// Turns the result of one of the model's guards into a rejection.
 fn guard(verdict: Verdict, why: impl Into<String>) -> Checked {
-    verdict.map_err(|rule| Why::named(rule.id(), why))
+    verdict.map_err(|rule| Reason::named(rule.id(), why))
 }
 
 fn invariant(invariant: Invariant, holds: bool, why: &str) -> Checked {
-    if holds { Ok(()) } else { Err(Why::named(invariant.id(), why)) }
+    if holds { Ok(()) } else { Err(Reason::named(invariant.id(), why)) }
 }
 
 impl Transactions {
@@ -122,7 +122,7 @@ impl Transactions {
         partition: &mut PartitionOracle,
         node: NodeId,
         event: &Event,
-    ) -> Result<Option<Entry>, Why> {
+    ) -> Result<Option<Entry>, Reason> {
         // The controller may share its node with a replica.
         let of_replica = match event {
             Event::Start { .. } => true,
@@ -138,10 +138,10 @@ impl Transactions {
         Ok(Some(entry))
     }
 
-    /// Checks an event that this oracle [`judges`].
+    /// Checks an event that this oracle [`handles`].
     pub(super) fn step(&mut self, partitions: &Partitions, tp: TopicPartition, node: NodeId, event: &Event) -> Checked {
         let (Some(partition), Some(replicas)) = (partitions.get(&tp), self.replicas.get_mut(&tp)) else {
-            return Err(Why::new("the partition was never created"));
+            return Err(Reason::new("the partition was never created"));
         };
         if !is_of_replica(event) {
             return self.coordinate(partitions, partition, node, event);
@@ -164,7 +164,7 @@ impl Transactions {
         let id = transactional_id(event).unwrap_or_default();
         let own_id = producer_of(event).and_then(|p| self.owners.get(&p.id)).is_some_and(|owner| owner == id);
         let coordinators = self.coordinators.get_mut(&log.tp);
-        let coordinators = coordinators.ok_or_else(|| Why::new(format!("{STATE_TOPIC} has no such partition")))?;
+        let coordinators = coordinators.ok_or_else(|| Reason::new(format!("{STATE_TOPIC} has no such partition")))?;
         let stored = coordinators.step(log, node, event, own_id)?;
         if let Some(state) = stored_by(event) {
             let owner = self.owners.entry(state.next_id.unwrap_or(state.producer.id)).or_insert_with(|| id.to_owned());

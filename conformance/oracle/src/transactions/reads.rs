@@ -7,7 +7,7 @@ use bellwether_model::transactions::{Fate, guards};
 use bellwether_trace::{AbortedTxn, IntoMap as _, Invariant, TxnRead};
 
 use super::super::ledger::{Span, View};
-use super::super::partition::Why;
+use super::super::partition::Reason;
 use super::{Checked, guard, need};
 
 /// A `read`, with the state of its replica.
@@ -33,11 +33,11 @@ impl Read {
         // second time.
         let below = |bound: i64| guards::may_read(rules, self.end, bound.max(self.from), self.from != highest);
         below(highest).map_err(|rule| {
-            Why::named(rule.id(), format!("the transaction at offset {highest} has no committed marker"))
+            Reason::named(rule.id(), format!("the transaction at offset {highest} has no committed marker"))
         })?;
         if !(lowest..=highest).contains(&e.last_stable) {
             let id = (e.last_stable > highest).then_some(Invariant::TxnNoDirtyRead.id());
-            return Err(Why { id, why: format!("the last stable offset is {lowest}") });
+            return Err(Reason { id, why: format!("the last stable offset is {lowest}") });
         }
         guard(below(e.last_stable), "the records pass the last stable offset")?;
         self.check_aborted(rules, view, &e.aborted, compacted)
@@ -79,7 +79,10 @@ impl Read {
         let sent = |span: &Span| self.from < self.end && span.remains_at(view.deleted).is_some_and(|at| at < self.end);
         for ((_, marker), Span { producer, first, .. }) in aborted.iter().filter(|(_, span)| !compacted && sent(span)) {
             guards::may_list(rules, Fate::Aborted, markers.contains(marker)).map_err(|rule| {
-                Why::named(rule.id(), format!("the transaction of producer {producer} from offset {first} is aborted"))
+                Reason::named(
+                    rule.id(),
+                    format!("the transaction of producer {producer} from offset {first} is aborted"),
+                )
             })?;
         }
         Ok(())

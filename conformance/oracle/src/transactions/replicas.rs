@@ -9,8 +9,8 @@ use bellwether_trace::{Event, Invariant, MarkerOutcome, NodeId, Producer, Produc
 
 use super::super::groups::OFFSETS_TOPIC;
 use super::super::ledger::{Content, Entry, Position, View};
-use super::super::partition::{PartitionOracle, Why};
-use super::leader::{Asked, Questions, check_epoch};
+use super::super::partition::{PartitionOracle, Reason};
+use super::leader::{Asked, Verifications, check_epoch};
 use super::reads::Read;
 use super::{Checked, guard, invariant, need};
 
@@ -21,7 +21,7 @@ const UNFINISHED: &str = "the previous event of this replica announces another o
 pub(super) struct Replicas {
     pub name: TxnPartition,
     /// The verifications of each leader, with its leader epoch.
-    questions: BTreeMap<NodeId, (u32, Questions)>,
+    verifications: BTreeMap<NodeId, (u32, Verifications)>,
     announced: BTreeMap<NodeId, Announced>,
     /// The replicas whose last event is a `read`.
     reads: BTreeMap<NodeId, Read>,
@@ -34,8 +34,8 @@ pub(super) struct Replicas {
 /// Ignores the last reads until a transaction has written here, so that they commute with other events.
 impl PartialEq for Replicas {
     fn eq(&self, other: &Self) -> bool {
-        (&self.name, &self.questions, &self.announced, &self.committed, self.compacted)
-            == (&other.name, &other.questions, &other.announced, &other.committed, other.compacted)
+        (&self.name, &self.verifications, &self.announced, &self.committed, self.compacted)
+            == (&other.name, &other.verifications, &other.announced, &other.committed, other.compacted)
             && (self.committed.is_empty() || self.reads == other.reads)
     }
 }
@@ -49,13 +49,13 @@ enum Announced {
 
 impl Replicas {
     pub(super) fn new(name: TxnPartition) -> Replicas {
-        let (questions, announced, reads, committed) = Default::default();
-        Replicas { name, questions, announced, reads, committed, compacted: false }
+        let (verifications, announced, reads, committed) = Default::default();
+        Replicas { name, verifications, announced, reads, committed, compacted: false }
     }
 
     /// A coordinator says that this partition is in the producer's transaction.
     pub(super) fn agree(&mut self, asked: Asked, producer: Producer) {
-        self.questions.values_mut().for_each(|(_, questions)| questions.agree(asked, producer));
+        self.verifications.values_mut().for_each(|(_, verifications)| verifications.agree(asked, producer));
     }
 
     /// Whether a batch is committed, or was committed before the replicas lost it.
@@ -66,13 +66,14 @@ impl Replicas {
 
     /// Checks a replica's event of transactions.
     pub(super) fn step(&mut self, partition: &PartitionOracle, node: NodeId, event: &Event) -> Checked {
-        let here = partition.names.replica(node).ok_or_else(|| Why::new("the node has no replica of the partition"))?;
+        let here =
+            partition.names.replica(node).ok_or_else(|| Reason::new("the node has no replica of the partition"))?;
         need(!self.announced.contains_key(&node), UNFINISHED)?;
         let (rules, view, read) = (partition.config.rules, partition.ledger.view(here), self.reads.remove(&node));
         let next = match event {
             Event::TxnRead(e) => {
                 self.compacted |= e.compacted;
-                let read = read.ok_or_else(|| Why::new("the previous event of this replica is not a `read`"))?;
+                let read = read.ok_or_else(|| Reason::new("the previous event of this replica is not a `read`"))?;
                 return read.check(rules, view, e, self.compacted);
             }
             Event::TxnAsk(e) => return self.leader(partition, node)?.ask(rules, view, e),
@@ -88,19 +89,19 @@ impl Replicas {
                 Announced::Batch(Entry { producer: e.producer, content })
             }
             Event::TxnForget(e) => Announced::Forget { since: e.since },
-            _ => return Err(Why::new("it is not a step of a replica")),
+            _ => return Err(Reason::new("it is not a step of a replica")),
         };
         self.announced.insert(node, next);
         Ok(())
     }
 
-    fn leader(&mut self, partition: &PartitionOracle, node: NodeId) -> Result<&mut Questions, Why> {
+    fn leader(&mut self, partition: &PartitionOracle, node: NodeId) -> Result<&mut Verifications, Reason> {
         let epoch = partition.leads_in(node);
         guard(may_produce(partition.config.rules, epoch.is_some()), "the broker does not consider itself the leader")?;
         let epoch = epoch.unwrap_or_default();
-        let known = self.questions.entry(node).or_default();
+        let known = self.verifications.entry(node).or_default();
         if known.0 != epoch {
-            *known = (epoch, Questions::default());
+            *known = (epoch, Verifications::default());
         }
         Ok(&mut known.1)
     }
@@ -112,14 +113,14 @@ impl Replicas {
         partition: &mut PartitionOracle,
         node: NodeId,
         event: &Event,
-    ) -> Result<Option<(Position, Entry)>, Why> {
+    ) -> Result<Option<(Position, Entry)>, Reason> {
         let Some(here) = partition.names.replica(node) else { return Ok(None) };
         let (view, log_start) = (partition.ledger.view(here), partition.starts.of(here).into());
         let rules = partition.config.rules;
         self.reads.remove(&node);
         let mut appended = None;
         match (self.announced.remove(&node), event) {
-            (_, Event::Start { .. }) => _ = self.questions.remove(&node),
+            (_, Event::Start { .. }) => _ = self.verifications.remove(&node),
             (announced, &Event::Produce { leader_epoch, base_offset, log_end, producer, .. }) => {
                 if let Some(entry) = self.entry(rules, view, announced, producer, log_end - base_offset)? {
                     let position = Position { end: log_end, leader_epoch };
@@ -132,7 +133,7 @@ impl Replicas {
             (Some(Announced::Forget { since }), Event::ForgetProducers { producers, .. }) => {
                 check_forgotten(rules, view, producers, Some(since))?;
             }
-            (Some(_), _) => return Err(Why::new(UNFINISHED)),
+            (Some(_), _) => return Err(Reason::new(UNFINISHED)),
             (None, &Event::Read { fetch_offset: from, end, high_watermark, .. }) => {
                 self.reads
                     .insert(node, Read { from, end, high_watermark, log_start, leads: partition.state.leads(here) });
@@ -154,7 +155,7 @@ impl Replicas {
         announced: Option<Announced>,
         batch: Option<ProducerBatch>,
         records: i64,
-    ) -> Result<Option<Entry>, Why> {
+    ) -> Result<Option<Entry>, Reason> {
         let named = batch.map(|batch| Producer { id: batch.id, epoch: batch.epoch });
         match announced {
             Some(Announced::Batch(entry)) => {
@@ -164,7 +165,7 @@ impl Replicas {
                 };
                 need(fits, "this is not the batch that the leader has accepted").map(|()| Some(entry))
             }
-            Some(Announced::Forget { .. }) => Err(Why::new(UNFINISHED)),
+            Some(Announced::Forget { .. }) => Err(Reason::new(UNFINISHED)),
             None => {
                 let Some(producer) = named.filter(|named| view.at_most(named.id).is_some()) else { return Ok(None) };
                 check_epoch(rules, view, producer)?;

@@ -14,7 +14,7 @@ use bellwether_trace::{
     Event, Invariant, Producer, TxnAdd, TxnEnd, TxnError, TxnOutcome, TxnPartition, TxnPhase, TxnState,
 };
 
-use super::super::partition::Why;
+use super::super::partition::Reason;
 use super::{Checked, guard, invariant, need};
 
 /// No producer gets this epoch: it is for the markers that end the last transaction of a producer id.
@@ -61,12 +61,12 @@ fn includes(state: &TxnState, partitions: &[TxnPartition]) -> bool {
 
 /// Compares an outcome with the expected one. `due` is `None` if the request has to wait.
 fn compare(due: Option<TxnOutcome>, outcome: &TxnOutcome) -> Checked {
-    Err(Why::new(match due {
+    Err(Reason::new(match due {
         Some(due) if due == *outcome => return Ok(()),
         Some(Stores(state)) => format!("the coordinator must store {}", describe(&state)),
         Some(Repeats) => "the coordinator has done this already, and must report success".into(),
-        Some(Refuses(error)) => format!("the coordinator must answer {error:?}"),
-        None => "the coordinator must answer ConcurrentTransactions".into(),
+        Some(Refuses(error)) => format!("the coordinator must respond with {error:?}"),
+        None => "the coordinator must respond with ConcurrentTransactions".into(),
     }))
 }
 
@@ -90,7 +90,7 @@ impl Before<'_> {
         };
         check(self.rules).map_err(|why| {
             let broken = guards::broken_rule(self.rules, |rules| check(rules).is_ok());
-            Why { id: why.id.or(broken.map(|rule| rule.id())), ..why }
+            Reason { id: why.id.or(broken.map(|rule| rule.id())), ..why }
         })
     }
 
@@ -106,7 +106,7 @@ impl Before<'_> {
                 if let (Some(state), Some(Refuses(TxnError::InvalidTxnState)), Repeats) = (self.state, &due, &e.outcome)
                 {
                     let kept = guards::keeps_outcome(self.rules, state.phase.into(), e.commit);
-                    guard(kept, "the coordinator must answer InvalidTxnState")?;
+                    guard(kept, "the coordinator must respond with InvalidTxnState")?;
                 }
                 compare(due, &e.outcome)
             }
@@ -116,7 +116,7 @@ impl Before<'_> {
                     guards::verify(stored(state), epoch_of(state, e.producer), includes(state, &e.partitions))
                 });
                 invariant(Invariant::TxnZombieFenced, reply != Reply::Fenced, "this is not the current producer")?;
-                need(!e.partitions.is_empty(), "an answer that confirms nothing is not traced")?;
+                need(!e.partitions.is_empty(), "a response that confirms nothing is not traced")?;
                 invariant(
                     Invariant::TxnOpenIsKnown,
                     reply == Reply::Repeats,
@@ -129,12 +129,12 @@ impl Before<'_> {
 
     /// Checks a step that no request has caused: a timeout, a completion or an expiry.
     fn unasked(self, event: &Event) -> Checked {
-        let state = self.state.ok_or_else(|| Why::new("the transactional id does not exist"))?;
+        let state = self.state.ok_or_else(|| Reason::new("the transactional id does not exist"))?;
         need(!self.pending, "the previous change is not committed yet")?;
         let (due, found) = match event {
             Event::TxnTimeout(e) => {
                 let next = guards::time_out(self.rules, stored(state));
-                (changed(state, next.ok_or_else(|| Why::new("no transaction is open"))?), &e.state)
+                (changed(state, next.ok_or_else(|| Reason::new("no transaction is open"))?), &e.state)
             }
             Event::TxnComplete(e) => {
                 // A trace does not tell which decision has prompted a completion.

@@ -10,7 +10,7 @@ use bytes::Bytes;
 use parking_lot::RwLock;
 
 use super::table::Check;
-use super::{Access, Judge};
+use super::{Access, Checker};
 
 /// The APIs for which Kafka sends a message with a denial.
 const WITH_MESSAGE: &[ApiKey] = &[
@@ -62,20 +62,22 @@ pub(crate) enum Screened {
 }
 
 impl Access {
-    /// Judges the request in `frame`.
+    /// Authorizes the request in `frame`.
     pub(crate) fn screen(
         &self,
         frame: &Bytes,
         image: &RwLock<MetadataImage>,
         mut limit: Option<Limit<'_>>,
     ) -> Screened {
-        let Some(row) = self.0.as_ref().map_or(Some(&[][..]), |judge| judge.row) else { return Screened::Denied(None) };
+        let Some(row) = self.0.as_ref().map_or(Some(&[][..]), |checker| checker.row) else {
+            return Screened::Denied(None);
+        };
         if limit.is_none() && row.iter().all(|check| matches!(check, Check::Within(..) | Check::Listed(..))) {
             return Screened::Whole;
         }
         let Ok(mut request) = RequestTree::read(frame) else { return Screened::Denied(None) };
         let mut parts: Vec<_> = request.parts().into_iter().map(|part| (part, None)).collect();
-        if let Some(Err(error)) = self.0.as_ref().map(|judge| self.apply(judge, row, &request, &mut parts, image)) {
+        if let Some(Err(error)) = self.0.as_ref().map(|checker| self.apply(checker, row, &request, &mut parts, image)) {
             let mut response = request.refusal(error.code());
             // `FetchRequest.getErrorResponse`
             if request.exchange.api == ApiKey::Fetch && request.exchange.version < 13 {
@@ -101,7 +103,7 @@ impl Access {
     /// Marks the parts that are denied, or fails with the error of the whole request.
     fn apply(
         &self,
-        judge: &Judge,
+        checker: &Checker,
         row: &[Check],
         request: &RequestTree,
         parts: &mut [(Part, Option<ResponseError>)],
@@ -147,9 +149,9 @@ impl Access {
                 }
                 Check::Unless(operation) if self.has_for_all(operation) => break,
                 Check::TopicDeletion => {
-                    parts.iter_mut().for_each(|(part, error)| *error = self.deletion(judge, part, &image.read()))
+                    parts.iter_mut().for_each(|(part, error)| *error = self.deletion(checker, part, &image.read()))
                 }
-                Check::Idempotence if whole.text(Role::TransactionalId).is_none() && !judge.allows_idempotence() => {
+                Check::Idempotence if whole.text(Role::TransactionalId).is_none() && !checker.allows_idempotence() => {
                     return Err(ResponseError::ClusterAuthorizationFailed);
                 }
                 Check::Unless(_) | Check::Idempotence | Check::Listed(..) | Check::Within(..) => {}
@@ -163,12 +165,12 @@ impl Access {
 
     /// Authorizes the deletion of a topic. The controller may know a topic that this node does not, so only authorized
     /// entries may be forwarded.
-    fn deletion(&self, judge: &Judge, part: &mut Part, image: &MetadataImage) -> Option<ResponseError> {
+    fn deletion(&self, checker: &Checker, part: &mut Part, image: &MetadataImage) -> Option<ResponseError> {
         let by_id = part.topic_id().filter(|id| !id.is_nil()).map(|id| image.topic(TopicId(id.as_u128())));
         let (name, exists) = match (part.text(Role::Topic), by_id) {
             (Some(name), None) => (name.to_owned(), image.topic_named(name).is_some()),
             (None, Some(Some(topic))) => (topic.name.clone(), true),
-            (None, Some(None)) => return judge.authorizer.is_some().then_some(ResponseError::UnknownTopicId),
+            (None, Some(None)) => return checker.authorizer.is_some().then_some(ResponseError::UnknownTopicId),
             // The controller rejects an entry that has both a name and an id, or neither.
             _ => return None,
         };
@@ -187,7 +189,7 @@ impl Access {
     }
 }
 
-impl Judge {
+impl Checker {
     fn allows_idempotence(&self) -> bool {
         let (operation, kind) = (Operation::IdempotentWrite, ResourceKind::Cluster);
         let is_allowed = self.authorizer.as_ref().is_none_or(|(authorizer, acls)| {

@@ -16,7 +16,7 @@ use crate::config::dynamic::{BrokerTable, Dynamic};
 use crate::metadata::Metadata;
 
 /// This broker's own result for a resource, or `None` if the controller decides.
-type Verdict = Option<Result<(), Refused>>;
+type LocalResult = Option<Result<(), Refused>>;
 
 /// Handles this broker's resources, and forwards the rest to the controller.
 pub(crate) async fn forward(metadata: &Metadata, version: i16, body: RequestKind) -> Option<ResponseKind> {
@@ -42,10 +42,10 @@ async fn split(metadata: &Metadata, version: i16, body: RequestKind) -> Option<R
     match body {
         RequestKind::AlterConfigs(mut request) => {
             let of = |resource: &Replaced| (resource.resource_type, resource.resource_name.clone());
-            let answered = take_out(&mut request.resources, of, |resource| replace(metadata, resource));
+            let handled = take_out(&mut request.resources, of, |resource| replace(metadata, resource));
             let response = metadata.forward(version, request.into()).await;
             let Some(ResponseKind::AlterConfigs(mut response)) = response else { return None };
-            for Answered { place, kind, name, error, message } in answered {
+            for Handled { place, kind, name, error, message } in handled {
                 let result =
                     older::AlterConfigsResourceResponse::default().with_resource_type(kind).with_resource_name(name);
                 let result = result.with_error_code(error).with_error_message(message);
@@ -56,10 +56,10 @@ async fn split(metadata: &Metadata, version: i16, body: RequestKind) -> Option<R
         RequestKind::IncrementalAlterConfigs(mut request) => {
             let of = |resource: &Changed| (resource.resource_type, resource.resource_name.clone());
             let only = request.validate_only;
-            let answered = take_out(&mut request.resources, of, |resource| change(metadata, resource, only));
+            let handled = take_out(&mut request.resources, of, |resource| change(metadata, resource, only));
             let response = metadata.forward(version, request.into()).await;
             let Some(ResponseKind::IncrementalAlterConfigs(mut response)) = response else { return None };
-            for Answered { place, kind, name, error, message } in answered {
+            for Handled { place, kind, name, error, message } in handled {
                 let result =
                     newer::AlterConfigsResourceResponse::default().with_resource_type(kind).with_resource_name(name);
                 let result = result.with_error_code(error).with_error_message(message);
@@ -72,7 +72,7 @@ async fn split(metadata: &Metadata, version: i16, body: RequestKind) -> Option<R
 }
 
 /// A resource that is not forwarded to the controller.
-struct Answered {
+struct Handled {
     /// Its position in the request, and in the response.
     place: usize,
     kind: i8,
@@ -85,25 +85,25 @@ struct Answered {
 fn take_out<T>(
     resources: &mut Vec<T>,
     of: impl Fn(&T) -> (i8, StrBytes),
-    verdict: impl Fn(&T) -> Verdict,
-) -> Vec<Answered> {
+    local_result: impl Fn(&T) -> LocalResult,
+) -> Vec<Handled> {
     let all: Vec<_> = resources.iter().map(of).collect();
     let times = named(all.iter().map(|(kind, name)| (*kind, name.as_str())));
     let mut places = all.iter().enumerate();
-    let mut answered = Vec::new();
+    let mut handled = Vec::new();
     resources.retain(|resource| {
         let Some((place, (kind, name))) = places.next() else { return true };
         // The controller rejects duplicates, and must see both.
-        let verdict = if times.get(&(*kind, name.as_str())) == Some(&1) { verdict(resource) } else { None };
-        let Some(verdict) = verdict else { return true };
-        let (error, message) = verdict.map_or_else(|(error, message)| (error.code(), message), |()| (0, None));
-        answered.push(Answered { place, kind: *kind, name: name.clone(), error, message: message.map(StrBytes::from) });
+        let local_result = if times.get(&(*kind, name.as_str())) == Some(&1) { local_result(resource) } else { None };
+        let Some(local_result) = local_result else { return true };
+        let (error, message) = local_result.map_or_else(|(error, message)| (error.code(), message), |()| (0, None));
+        handled.push(Handled { place, kind: *kind, name: name.clone(), error, message: message.map(StrBytes::from) });
         false
     });
-    answered
+    handled
 }
 
-fn replace(metadata: &Metadata, resource: &Replaced) -> Verdict {
+fn replace(metadata: &Metadata, resource: &Replaced) -> LocalResult {
     if resource.resource_type != BROKER {
         return None;
     }
@@ -114,7 +114,7 @@ fn replace(metadata: &Metadata, resource: &Replaced) -> Verdict {
     check(metadata, &resource.resource_name, |_, table| table.check(configs))
 }
 
-fn change(metadata: &Metadata, resource: &Changed, validate_only: bool) -> Verdict {
+fn change(metadata: &Metadata, resource: &Changed, validate_only: bool) -> LocalResult {
     let name = resource.resource_name.as_str();
     match resource.resource_type {
         BROKER_LOGGER => Some(check_id(metadata, name).and_then(|()| loggers::alter(&resource.configs, validate_only))),
@@ -148,7 +148,7 @@ fn check(
     metadata: &Metadata,
     name: &str,
     change: impl FnOnce(&BTreeMap<String, String>, &BrokerTable<'_>) -> Result<BTreeMap<String, String>, TopicError>,
-) -> Verdict {
+) -> LocalResult {
     let ours = metadata.runtime.node();
     let one = !name.is_empty();
     if one && let Err(refused) = check_id(metadata, name) {

@@ -18,7 +18,7 @@ use bellwether_wire::{FetchPartition, FetchReply, FetchTopic, ResponseError, Uui
 
 use super::Api;
 use crate::metadata::Leaders;
-use crate::net::{Answer, FetchResponse, RequestContext, fail, topic_of};
+use crate::net::{FetchResponse, RequestContext, Response, fail, topic_of};
 use crate::replica::Replica;
 use crate::replication;
 
@@ -30,7 +30,7 @@ const HELD_WAITING: usize = 256;
 const CONSUMER: i32 = -1;
 
 /// A partition in a consumer's fetch.
-struct Asked {
+struct Requested {
     replica: Result<Arc<Replica>, ResponseError>,
     fetch: ConsumerFetch,
     /// Set if the consumer reads only committed records.
@@ -40,7 +40,7 @@ struct Asked {
     preferred: Option<NodeId>,
 }
 
-impl Asked {
+impl Requested {
     /// Whether the partition does not exist, or is denied. The response says so, but the fetch neither waits for it nor
     /// ends early because of it (`KafkaApis.handleFetchRequest`).
     fn is_missing(&self) -> bool {
@@ -58,7 +58,7 @@ struct Limit {
 }
 
 /// Fetch.
-pub(super) fn fetch(api: &Arc<Api>, context: RequestContext, request: FetchRequest) -> Answer {
+pub(super) fn fetch(api: &Arc<Api>, context: RequestContext, request: FetchRequest) -> Response {
     let replica = if context.version >= 15 { request.replica_state.replica_id.0 } else { request.replica_id.0 };
     let deadline = time::now() + Duration::from_millis(u64::try_from(request.max_wait_ms).unwrap_or(0));
     match replica {
@@ -69,14 +69,20 @@ pub(super) fn fetch(api: &Arc<Api>, context: RequestContext, request: FetchReque
     }
 }
 
-fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Instant, request: FetchRequest) -> Answer {
+fn consume(
+    api: &Arc<Api>,
+    context: RequestContext,
+    replica: i32,
+    deadline: Instant,
+    request: FetchRequest,
+) -> Response {
     let version = context.version;
-    let mut answer = FetchResponse::new(context);
+    let mut response = FetchResponse::new(context);
     if !(0..=1).contains(&request.isolation_level) && !request.topics.is_empty() {
-        return refuse(answer, &request);
+        return refuse(response, &request);
     }
     let max_bytes = request.max_bytes.min(i32::try_from(api.runtime.config.fetch_max_bytes).unwrap_or(i32::MAX));
-    let quota = api.allowance(&answer.context, QuotaKind::Fetch);
+    let quota = api.allowance(&response.context, QuotaKind::Fetch);
     let max_bytes = quota.as_ref().map_or(max_bytes, |quota| max_bytes.min(api.burst(quota)));
     let min_bytes = usize::try_from(request.min_bytes.min(max_bytes)).unwrap_or(0);
     let read_committed = replica == CONSUMER && request.isolation_level == 1;
@@ -102,12 +108,12 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
     let mut session = match opened {
         Ok(session) => session,
         Err(error) => {
-            answer.reply.error_code = error.code();
-            return answer.answer();
+            response.reply.error_code = error.code();
+            return response.into_response();
         }
     };
     let mut asked = Vec::with_capacity(session.partitions.len());
-    let (access, mut judged) = (&answer.context.access, None);
+    let (access, mut judged) = (&response.context.access, None);
     for partition in &session.partitions {
         if access.is_judged() && judged.is_none_or(|(topic, _)| topic != &partition.topic) {
             let denial = match &partition.topic {
@@ -135,9 +141,9 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
         };
         let preferred = replica.as_ref().ok().and_then(|r| r.preferred_read_replica(&fetch, &in_rack));
         let committed = replica.as_ref().ok().filter(|_| read_committed).map(|r| r.look());
-        asked.push(Asked { replica, fetch, committed, max_bytes: partition.max_bytes, preferred });
+        asked.push(Requested { replica, fetch, committed, max_bytes: partition.max_bytes, preferred });
     }
-    if asked.iter().any(Asked::is_missing) {
+    if asked.iter().any(Requested::is_missing) {
         // As in Kafka, missing partitions come last.
         let mut both: Vec<_> = std::mem::take(&mut session.partitions).into_iter().zip(asked).collect();
         both.sort_by_key(|(_, one)| one.is_missing());
@@ -147,23 +153,23 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
     for partition in &session.partitions {
         if last != Some(&partition.topic) {
             let (name, id) = topic_of(&partition.topic);
-            answer.reply.topics.push(FetchTopic { name, id, partitions: Vec::new() });
+            response.reply.topics.push(FetchTopic { name, id, partitions: Vec::new() });
             last = Some(&partition.topic);
         }
-        if let Some(topic) = answer.reply.topics.last_mut() {
+        if let Some(topic) = response.reply.topics.last_mut() {
             topic.partitions.push(FetchPartition { index: partition.index, ..FetchPartition::default() });
         }
     }
-    let mut waiting = WaitingConsumer { asked, notifier: Arc::new(Notifier::new()), hung: 0 };
+    let mut waiting = WaitingConsumer { asked, notifier: Arc::new(Notifier::new()), registered: 0 };
     if min_bytes == 0 || time::now() >= deadline || waiting.enough(min_bytes, true) {
         waiting.remove();
-        read(api, &mut answer, &session, &waiting.asked, &limit);
-        return answer.answer();
+        read(api, &mut response, &session, &waiting.asked, &limit);
+        return response.into_response();
     }
     let held = waiting.asked.len() * HELD_WAITING;
     let api = api.clone();
     // A fetch that had to wait finds few records, so `sendfile` is not worth it.
-    answer.context.takes_regions = false;
+    response.context.takes_regions = false;
     let later = async move {
         loop {
             let notified = time::timeout_at(deadline, waiting.notifier.notified()).await;
@@ -172,18 +178,18 @@ fn consume(api: &Arc<Api>, context: RequestContext, replica: i32, deadline: Inst
             }
         }
         waiting.remove();
-        read(&api, &mut answer, &session, &waiting.asked, &limit);
-        answer.encode()
+        read(&api, &mut response, &session, &waiting.asked, &limit);
+        response.encode()
     };
-    Answer::Later(Box::pin(later), held)
+    Response::Later(Box::pin(later), held)
 }
 
 /// Rejects a request with an unknown isolation level (`FetchRequest.getErrorResponse`).
-fn refuse(mut answer: FetchResponse, request: &FetchRequest) -> Answer {
+fn refuse(mut response: FetchResponse, request: &FetchRequest) -> Response {
     let error = ResponseError::UnknownServerError;
-    (answer.reply.error_code, answer.reply.session_id) = (error.code(), request.session_id);
+    (response.reply.error_code, response.reply.session_id) = (error.code(), request.session_id);
     // Later versions have a single top-level error.
-    for asked in request.topics.iter().filter(|_| answer.context.version < 13) {
+    for asked in request.topics.iter().filter(|_| response.context.version < 13) {
         let place = |partition: &FetchedPartition| {
             let mut place = FetchPartition { index: partition.partition, ..FetchPartition::default() };
             fail(&mut place, error);
@@ -191,9 +197,9 @@ fn refuse(mut answer: FetchResponse, request: &FetchRequest) -> Answer {
             place
         };
         let partitions = asked.partitions.iter().map(place).collect();
-        answer.reply.topics.push(FetchTopic { name: asked.topic.to_string(), id: 0, partitions });
+        response.reply.topics.push(FetchTopic { name: asked.topic.to_string(), id: 0, partitions });
     }
-    answer.answer()
+    response.into_response()
 }
 
 /// The error for a topic id that is not in the metadata. A session remembers the topic's name, which may belong to
@@ -244,10 +250,10 @@ fn session_request(version: i16, request: FetchRequest) -> SessionRequest {
 /// A waiting consumer fetch. It unregisters its notifier when dropped, for instance when the connection closes during
 /// the wait.
 struct WaitingConsumer {
-    asked: Vec<Asked>,
+    asked: Vec<Requested>,
     notifier: Arc<Notifier>,
     /// The notifier is registered only with the first `registered` partitions.
-    hung: usize,
+    registered: usize,
 }
 
 impl Drop for WaitingConsumer {
@@ -258,8 +264,8 @@ impl Drop for WaitingConsumer {
 
 impl WaitingConsumer {
     fn remove(&mut self) {
-        let hung = self.asked.iter().take(std::mem::take(&mut self.hung));
-        hung.flat_map(|a| &a.replica).for_each(|replica| replica.forget_consumer(&self.notifier));
+        let registered = self.asked.iter().take(std::mem::take(&mut self.registered));
+        registered.flat_map(|a| &a.replica).for_each(|replica| replica.forget_consumer(&self.notifier));
     }
 
     /// Whether there are `min_bytes`, or another reason to respond. If not, registers the notifier with every existing
@@ -272,7 +278,7 @@ impl WaitingConsumer {
             if one.preferred.is_some() {
                 return true;
             }
-            self.hung = self.hung.max(at + 1);
+            self.registered = self.registered.max(at + 1);
             let (max_bytes, whole) = (usize::try_from(one.max_bytes).ok(), at_first && sum == 0);
             match replica.consumable(
                 &one.fetch,
@@ -290,21 +296,22 @@ impl WaitingConsumer {
             }
         }
         // If the notifier is registered nowhere, there is nothing to wait for.
-        self.hung == 0
+        self.registered == 0
     }
 }
 
 /// Reads all partitions, within the node's memory for unread responses. The first batch of the first partition with
-/// data is sent whole, whatever its size; after that the limits apply (KIP-74). As in Kafka, `max_bytes` may be negative.
-fn read(api: &Api, answer: &mut FetchResponse, session: &SessionFetch, asked: &[Asked], limit: &Limit) {
+/// data is sent whole, whatever its size; after that the limits apply (KIP-74). As in Kafka, `max_bytes` may be
+/// negative.
+fn read(api: &Api, response: &mut FetchResponse, session: &SessionFetch, asked: &[Requested], limit: &Limit) {
     let max_bytes = limit.max_bytes;
-    let mut held = api.answers.grant(usize::try_from(max_bytes).unwrap_or(0));
+    let mut held = api.response_budget.grant(usize::try_from(max_bytes).unwrap_or(0));
     let mut left = max_bytes.min(i32::try_from(held.bytes()).unwrap_or(i32::MAX));
     let (mut none_yet, mut read, mut regions) = (true, 0, Vec::new());
     let mut leaders = Leaders::default();
-    let (metadata, version) = (&*api.metadata, answer.context.version);
+    let (metadata, version) = (&*api.metadata, response.context.version);
     let hints = version >= 16;
-    let places = answer.reply.topics.iter_mut().flat_map(|t| {
+    let places = response.reply.topics.iter_mut().flat_map(|t| {
         let (name, id) = (t.name.as_str(), t.id);
         t.partitions.iter_mut().map(move |place| (name, id, place))
     });
@@ -329,7 +336,7 @@ fn read(api: &Api, answer: &mut FetchResponse, session: &SessionFetch, asked: &[
             one.committed.as_ref(),
             usize::try_from(one.max_bytes.min(left)).ok(),
             none_yet,
-            answer.context.takes_regions,
+            response.context.takes_regions,
         );
         left = left.saturating_sub(i32::try_from(consumed.bytes).unwrap_or(i32::MAX)).max(0);
         read += consumed.bytes;
@@ -343,26 +350,26 @@ fn read(api: &Api, answer: &mut FetchResponse, session: &SessionFetch, asked: &[
         place.diverging = consumed.diverging;
         consumed.bounds.report(place);
         place.records = consumed.records;
-        regions.extend((consumed.bytes > 0 && answer.context.takes_regions).then_some(consumed.region));
+        regions.extend((consumed.bytes > 0 && response.context.takes_regions).then_some(consumed.region));
     }
-    answer.reply.node_endpoints = leaders.endpoints(metadata, answer.context.listener());
+    response.reply.node_endpoints = leaders.endpoints(metadata, response.context.listener());
     if let Some(quota) = &limit.quota {
         let size = read as f64;
-        answer.context.throttle(api.charge(quota, size));
-        if answer.context.is_throttled() {
+        response.context.throttle(api.charge(quota, size));
+        if response.context.is_throttled() {
             api.charge(quota, -size);
         }
     }
-    if answer.context.is_throttled() {
+    if response.context.is_throttled() {
         // The response is empty, and begins no session (`FetchContext.getThrottledResponse`).
-        answer.reply = FetchReply { session_id: if limit.is_full { 0 } else { session.id }, ..FetchReply::default() };
+        response.reply = FetchReply { session_id: if limit.is_full { 0 } else { session.id }, ..FetchReply::default() };
         return;
     }
     if session.id != 0 {
-        api.fetch_sessions.lock().answer(session, &mut answer.reply);
+        api.fetch_sessions.lock().answer(session, &mut response.reply);
     }
     held.set(read);
-    (answer.held, answer.regions) = (Some(held), regions);
+    (response.held, response.regions) = (Some(held), regions);
 }
 
 /// Converts an error for the consumer's version. Before version 6, consumers treat KAFKA_STORAGE_ERROR as fatal, and do

@@ -39,57 +39,57 @@ const FETCH_ERROR: i16 = 2;
 
 /// Passes a request to the coordinators immediately, and returns a future that combines their responses. Returns the
 /// request if no coordinator handles it.
-pub(super) fn answer(
+pub(super) fn handle(
     api: &Api,
     context: &RequestContext,
     body: RequestKind,
 ) -> Result<impl Future<Output = ResponseKind> + Send + use<>, Box<RequestKind>> {
     let version = context.version;
-    let mut asking = Asking { groups: &api.groups, context, replies: Vec::new() };
+    let mut dispatch = Dispatch { groups: &api.groups, context, replies: Vec::new() };
     let kind = match body {
-        RequestKind::JoinGroup(r) => asking.one(&r.group_id.clone(), GroupRequest::Join(r)),
-        RequestKind::SyncGroup(r) => asking.one(&r.group_id.clone(), GroupRequest::Sync(r)),
-        RequestKind::Heartbeat(r) => asking.one(&r.group_id.clone(), GroupRequest::Heartbeat(r)),
-        RequestKind::LeaveGroup(r) => asking.one(&r.group_id.clone(), GroupRequest::Leave(r)),
+        RequestKind::JoinGroup(r) => dispatch.one(&r.group_id.clone(), GroupRequest::Join(r)),
+        RequestKind::SyncGroup(r) => dispatch.one(&r.group_id.clone(), GroupRequest::Sync(r)),
+        RequestKind::Heartbeat(r) => dispatch.one(&r.group_id.clone(), GroupRequest::Heartbeat(r)),
+        RequestKind::LeaveGroup(r) => dispatch.one(&r.group_id.clone(), GroupRequest::Leave(r)),
         RequestKind::OffsetCommit(mut r) => {
             let unknown = unknown::of_commit(&api.metadata.image.read(), version >= COMMIT_BY_ID, &mut r);
             if !r.topics.is_empty() {
-                asking.ask(&r.group_id.clone(), GroupRequest::Commit(r));
+                dispatch.ask(&r.group_id.clone(), GroupRequest::Commit(r));
             }
             Kind::Commit(unknown)
         }
         RequestKind::OffsetDelete(mut r) => {
             let unknown = unknown::of_deletion(&api.metadata.image.read(), &mut r);
-            asking.ask(&r.group_id.clone(), GroupRequest::DeleteOffsets(r));
+            dispatch.ask(&r.group_id.clone(), GroupRequest::DeleteOffsets(r));
             Kind::DeleteOffsets(unknown)
         }
         RequestKind::ConsumerGroupHeartbeat(r) if context.access.is_judged() => {
             let is_visible = |topic: &str| context.access.has(Operation::Describe, ResourceKind::Topic, topic);
-            asking.replies.push(api.groups.heartbeat_seeing(&caller_of(context), r, &is_visible));
+            dispatch.replies.push(api.groups.heartbeat_seeing(&caller_of(context), r, &is_visible));
             Kind::One
         }
-        RequestKind::ConsumerGroupHeartbeat(r) => asking.one(&r.group_id.clone(), GroupRequest::ConsumerHeartbeat(r)),
+        RequestKind::ConsumerGroupHeartbeat(r) => dispatch.one(&r.group_id.clone(), GroupRequest::ConsumerHeartbeat(r)),
         RequestKind::OffsetFetch(r) => {
             let asked = if version < FETCH_ERROR { r.topics.clone().unwrap_or_default() } else { Vec::new() };
             let (stable, mut seen) = (r.require_stable, BTreeSet::new());
             for group in groups_of(version, r).into_iter().filter(|group| seen.insert(group.group_id.clone())) {
                 match stable {
-                    true => asking.replies.push(api.groups.fetch_stable(&caller_of(context), group)),
-                    false => asking.ask(&group.group_id.clone(), GroupRequest::Fetch(group)),
+                    true => dispatch.replies.push(api.groups.fetch_stable(&caller_of(context), group)),
+                    false => dispatch.ask(&group.group_id.clone(), GroupRequest::Fetch(group)),
                 }
             }
             Kind::Fetch(asked)
         }
         RequestKind::DescribeGroups(r) => {
-            asking.each(&r.groups, GroupRequest::Describe);
+            dispatch.each(&r.groups, GroupRequest::Describe);
             Kind::Describe { operations: r.include_authorized_operations }
         }
         RequestKind::ConsumerGroupDescribe(r) => {
-            asking.each(&r.group_ids, GroupRequest::ConsumerDescribe);
+            dispatch.each(&r.group_ids, GroupRequest::ConsumerDescribe);
             Kind::ConsumerDescribe { operations: r.include_authorized_operations }
         }
         RequestKind::DeleteGroups(r) => {
-            asking.replies =
+            dispatch.replies =
                 BTreeSet::from_iter(&r.groups_names).into_iter().map(|id| delete_group(api, context, id)).collect();
             Kind::Delete
         }
@@ -97,12 +97,12 @@ pub(super) fn answer(
             let strings = |filter: &[StrBytes]| filter.iter().map(|s| s.to_string()).collect::<Vec<_>>();
             let (states, types) = (strings(&r.states_filter), strings(&r.types_filter));
             let request = || GroupRequest::List { states: states.clone(), types: types.clone() };
-            asking.replies = api.groups.ask_all(|| caller_of(context), request);
+            dispatch.replies = api.groups.ask_all(|| caller_of(context), request);
             Kind::List
         }
         body => return Err(Box::new(body)),
     };
-    let replies = asking.replies;
+    let replies = dispatch.replies;
     Ok(async move {
         let mut responses = Vec::with_capacity(replies.len());
         for reply in replies {
@@ -113,13 +113,13 @@ pub(super) fn answer(
 }
 
 /// The coordinator requests for one client request.
-struct Asking<'a> {
+struct Dispatch<'a> {
     groups: &'a Groups,
     context: &'a RequestContext,
     replies: Vec<Reply<GroupResponse>>,
 }
 
-/// How to combine the coordinators' answers.
+/// How to combine the coordinators' responses.
 enum Kind {
     One,
     /// With the errors for unknown partitions.
@@ -148,7 +148,7 @@ pub(super) fn caller_of(context: &RequestContext) -> Caller {
     }
 }
 
-impl Asking<'_> {
+impl Dispatch<'_> {
     fn ask(&mut self, group: &str, request: GroupRequest) {
         let reply = self.groups.ask(group, &caller_of(self.context), request);
         self.replies.push(reply);
@@ -187,7 +187,7 @@ fn groups_of(version: i16, request: OffsetFetchRequest) -> Vec<OffsetFetchReques
     vec![group]
 }
 
-/// Combines the coordinators' answers, with the fields of this version.
+/// Combines the coordinators' responses, with the fields of this version.
 fn combine(version: i16, kind: &Kind, responses: Vec<GroupResponse>) -> ResponseKind {
     let each = responses.into_iter();
     match kind {

@@ -46,10 +46,10 @@ pub(crate) fn list_offsets(metadata: &Metadata, version: i16, request: &ListOffs
             .and_modify(|(_, twice)| *twice = true)
             .or_insert((partition, false));
     }
-    let answer = |topic: &TopicName, partition: &ListOffsetsPartition, twice| {
-        let mut answer = ListOffsetsPartitionResponse::default();
-        answer.partition_index = partition.partition_index;
-        (answer.offset, answer.timestamp, answer.leader_epoch) = (-1, -1, -1);
+    let reply = |topic: &TopicName, partition: &ListOffsetsPartition, twice| {
+        let mut reply = ListOffsetsPartitionResponse::default();
+        reply.partition_index = partition.partition_index;
+        (reply.offset, reply.timestamp, reply.leader_epoch) = (-1, -1, -1);
         let unsupported = match partition.timestamp {
             EARLIEST..0 => false,
             MAX_TIMESTAMP => version < 7,
@@ -65,25 +65,25 @@ pub(crate) fn list_offsets(metadata: &Metadata, version: i16, request: &ListOffs
             _ => find_offset(metadata, request, topic, partition),
         };
         match found {
-            Ok(Some(found)) => (answer.offset, answer.timestamp, answer.leader_epoch) = found,
+            Ok(Some(found)) => (reply.offset, reply.timestamp, reply.leader_epoch) = found,
             Ok(None) => {}
             // Clients before version 5 do not know this error (KIP-207).
             Err(ResponseError::OffsetNotAvailable) if version < 5 => {
-                answer.error_code = ResponseError::LeaderNotAvailable.code();
+                reply.error_code = ResponseError::LeaderNotAvailable.code();
             }
-            Err(error) => answer.error_code = error.code(),
+            Err(error) => reply.error_code = error.code(),
         }
         if version < 4 {
             // Older versions lack this field, and encoding fails unless it has its default.
-            answer.leader_epoch = -1;
+            reply.leader_epoch = -1;
         }
-        answer
+        reply
     };
     let mut response = ListOffsetsResponse::default();
     for (name, partitions) in asked {
         let mut topic = ListOffsetsTopicResponse::default();
         topic.name = name.clone();
-        topic.partitions = partitions.into_values().map(|(partition, twice)| answer(name, partition, twice)).collect();
+        topic.partitions = partitions.into_values().map(|(partition, twice)| reply(name, partition, twice)).collect();
         response.topics.push(topic);
     }
     response
@@ -131,9 +131,9 @@ pub(crate) fn offset_for_leader_epoch(
         let mut topic = OffsetForLeaderTopicResult::default();
         topic.topic = asked.topic.clone();
         for partition in &asked.partitions {
-            let mut answer = EpochEndOffset::default();
-            answer.partition = partition.partition;
-            (answer.leader_epoch, answer.end_offset) = (-1, -1);
+            let mut reply = EpochEndOffset::default();
+            reply.partition = partition.partition;
+            (reply.leader_epoch, reply.end_offset) = (-1, -1);
             let epoch = partition.leader_epoch;
             let end = |p: &Partition| match epoch {
                 // Like Kafka, treat epochs below -1 as earlier than the first epoch. Only -1 means none.
@@ -144,12 +144,12 @@ pub(crate) fn offset_for_leader_epoch(
                 .replica_by_name(&asked.topic, partition.partition)
                 .and_then(|r| r.ask(partition.current_leader_epoch, true, |p, _| Ok(end(p))));
             match found {
-                Ok(Some(found)) => (answer.leader_epoch, answer.end_offset) = found,
+                Ok(Some(found)) => (reply.leader_epoch, reply.end_offset) = found,
                 // Unknown epoch: UNDEFINED_EPOCH and UNDEFINED_EPOCH_OFFSET.
                 Ok(None) => {}
-                Err(error) => answer.error_code = error.code(),
+                Err(error) => reply.error_code = error.code(),
             }
-            topic.partitions.push(answer);
+            topic.partitions.push(reply);
         }
         response.topics.push(topic);
     }

@@ -24,7 +24,7 @@ use bytes::Bytes;
 use super::Api;
 use crate::clock::wall_ms;
 use crate::metadata::{Leaders, Metadata};
-use crate::net::{Answer, RequestContext, kept};
+use crate::net::{RequestContext, Response, kept};
 use crate::replica::{
     INTERNAL_TOPICS, NOWHERE, Placed, ProduceCall, Refused, Replica, TopicSettings, WaitingProduce, plain,
 };
@@ -40,7 +40,7 @@ const TURN: Duration = Duration::from_micros(200);
 /// partition indexes.
 type Outline = Vec<(bellwether_wire::messages::TopicName, Uuid, Vec<i32>)>;
 
-pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: ProduceRequest) -> Answer {
+pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: ProduceRequest) -> Response {
     let version = context.version;
     let waiting = WaitingProduce(Arc::new(ProduceCall::default()));
     let call = &waiting.0;
@@ -98,7 +98,7 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
                     };
                     outcome.map(|outcome| outcome.map_err(|why| refused(&replica, acks, why)))
                 }
-                (Err(error), _) if spoiled.is_some() => Some(Err(spoiled_request(error))),
+                (Err(error), _) if spoiled.is_some() => Some(Err(failed_request(error))),
                 (Err(error), _) => Some(Err(error.into())),
             };
             if let Some(outcome) = outcome {
@@ -119,19 +119,19 @@ pub(super) async fn produce(api: &Arc<Api>, context: RequestContext, request: Pr
         // There is no response, so the only way to report an error is to close the connection (Kafka's
         // KafkaApis.handleProduceRequest).
         let failed = (0..slot).any(|s| !matches!(call.take(s), Some(Ok(_))));
-        return if failed { Answer::Close } else { Answer::Nothing };
+        return if failed { Response::Close } else { Response::Nothing };
     }
     let metadata = api.metadata.clone();
-    let answer = move |call: &ProduceCall| context.encode(response(&metadata, &context, &outline, call));
+    let reply = move |call: &ProduceCall| context.encode(response(&metadata, &context, &outline, call));
     if call.is_complete() {
-        return answer(call).into();
+        return reply(call).into();
     }
-    Answer::later(async move {
+    Response::later(async move {
         let call = &waiting.0;
         if time::timeout_at(deadline, call.complete()).await.is_err() {
             waiting.expire();
         }
-        answer(call)
+        reply(call)
     })
 }
 
@@ -205,7 +205,7 @@ fn one_batch(
 }
 
 /// The outcome for every partition of a request that fails as a whole. Kafka sends a message for two errors only.
-fn spoiled_request(error: ResponseError) -> Refused {
+fn failed_request(error: ResponseError) -> Refused {
     let message = String::from(match error {
         ResponseError::CorruptMessage => "the request has a batch with an impossible length or format",
         ResponseError::InvalidProducerIdMapping => {

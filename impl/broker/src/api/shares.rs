@@ -13,7 +13,7 @@ use bellwether_wire::{ApiKey, RequestKind, ResponseError, StrBytes, Uuid};
 
 use super::Api;
 use crate::config::release::SHARE_VERSION;
-use crate::net::{Answer, RequestContext};
+use crate::net::{RequestContext, Response};
 pub(super) use groups::delete_group;
 
 /// Whether this module handles an API.
@@ -25,28 +25,28 @@ pub(super) fn has(api: ApiKey) -> bool {
     members.contains(&api) || tools.contains(&api) || states.contains(&api) || api == ReadShareGroupStateSummary
 }
 
-pub(super) fn answer(api: &Arc<Api>, context: RequestContext, body: RequestKind) -> Answer {
+pub(super) fn handle(api: &Arc<Api>, context: RequestContext, body: RequestKind) -> Response {
     let api = api.clone();
     match body {
         RequestKind::ShareFetch(request) => fetch::fetch(&api, context, &request),
         RequestKind::ShareAcknowledge(request) => acknowledge::acknowledge(&api, context, &request),
         RequestKind::ShareGroupHeartbeat(request) => {
             let response = groups::heartbeat(&api, &context, request);
-            Answer::later(async move { context.encode(response.await) })
+            Response::later(async move { context.encode(response.await) })
         }
-        RequestKind::ShareGroupDescribe(request) => context.answer(groups::describe(&api, &request)),
+        RequestKind::ShareGroupDescribe(request) => context.respond(groups::describe(&api, &request)),
         RequestKind::DescribeShareGroupOffsets(request) => {
-            Answer::later(async move { context.encode(offsets::describe(&api, &context, &request).await) })
+            Response::later(async move { context.encode(offsets::describe(&api, &context, &request).await) })
         }
         RequestKind::AlterShareGroupOffsets(request) => {
-            Answer::later(async move { context.encode(offsets::alter(&api, &context, &request).await) })
+            Response::later(async move { context.encode(offsets::alter(&api, &context, &request).await) })
         }
         RequestKind::DeleteShareGroupOffsets(request) => {
-            Answer::later(async move { context.encode(offsets::delete(&api, &context, &request).await) })
+            Response::later(async move { context.encode(offsets::delete(&api, &context, &request).await) })
         }
         body => match api.shares.serve(&body) {
-            Some(response) => Answer::later(async move { context.encode(response.await) }),
-            None => Answer::Close,
+            Some(response) => Response::later(async move { context.encode(response.await) }),
+            None => Response::Close,
         },
     }
 }

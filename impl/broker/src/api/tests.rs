@@ -31,13 +31,13 @@ async fn produce(broker: &TestBroker, batches: &[(&'static str, &str)]) -> Vec<(
         TopicProduceData::default().with_name(name(topic)).with_partition_data(vec![data])
     }));
     let context = RequestContext::of(ApiKey::Produce, 9);
-    let Answer::Now(pieces) = produce::produce(&broker.parts.api, context, request).await else { panic!("it waits") };
+    let Response::Now(pieces) = produce::produce(&broker.parts.api, context, request).await else { panic!("it waits") };
     let ResponseKind::Produce(response) = body(ApiKey::Produce, 9, &pieces) else { panic!("not a produce response") };
     let partitions = response.responses.iter().flat_map(|topic| &topic.partition_responses);
     partitions.map(|partition| (partition.error_code, partition.base_offset)).collect()
 }
 
-fn fetch(broker: &TestBroker, topic: &'static str, offset: i64, max_wait_ms: i32) -> Answer {
+fn fetch(broker: &TestBroker, topic: &'static str, offset: i64, max_wait_ms: i32) -> Response {
     let partition = FetchPartition::default().with_fetch_offset(offset).with_partition_max_bytes(1 << 20);
     let topic = FetchTopic::default().with_topic(name(topic)).with_partitions(vec![partition]);
     let mut request = FetchRequest::default().with_max_wait_ms(max_wait_ms).with_min_bytes(1).with_topics(vec![topic]);
@@ -67,12 +67,12 @@ async fn each_produced_partition_has_its_own_outcome() {
 async fn a_fetch_waits_for_the_first_record() {
     let mut broker = TestBroker::new(Config::default());
     broker.create("t", &[1]);
-    let Answer::Now(pieces) = fetch(&broker, "t", 0, 0) else { panic!("it waits without time") };
+    let Response::Now(pieces) = fetch(&broker, "t", 0, 0) else { panic!("it waits without time") };
     assert_eq!(fetched(&pieces), (0, 0, 0));
-    let Answer::Later(waiting, _) = fetch(&broker, "t", 0, 60_000) else { panic!("it does not wait") };
+    let Response::Later(waiting, _) = fetch(&broker, "t", 0, 60_000) else { panic!("it does not wait") };
     assert_eq!(produce(&broker, &[("t", "a")]).await, [(0, 0)]);
     let answered = tokio::time::timeout(Duration::from_secs(30), waiting).await.expect("the record wakes it");
     assert_eq!(fetched(&answered.unwrap()), (0, 1, records("a").len()));
-    let Answer::Now(pieces) = fetch(&broker, "t", 2, 60_000) else { panic!("it waits out of range") };
+    let Response::Now(pieces) = fetch(&broker, "t", 2, 60_000) else { panic!("it waits out of range") };
     assert_eq!(fetched(&pieces).0, ResponseError::OffsetOutOfRange.code());
 }

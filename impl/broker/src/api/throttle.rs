@@ -13,7 +13,7 @@ use parking_lot::Mutex;
 use super::Api;
 use crate::access::Proof;
 use crate::config::Config;
-use crate::net::{Answer, RequestContext};
+use crate::net::{RequestContext, Response};
 
 /// What this broker's clients have used.
 pub(super) struct Usage {
@@ -60,7 +60,7 @@ impl Api {
 
     /// Authorizes a request, and charges the partitions that it creates or deletes (KIP-599). Returns the response if
     /// the handler has nothing left to do.
-    pub(super) fn screen(&self, context: &mut RequestContext, body: &mut RequestKind) -> Option<Answer> {
+    pub(super) fn screen(&self, context: &mut RequestContext, body: &mut RequestKind) -> Option<Response> {
         let image = &self.metadata.image;
         // From these versions on, a client knows THROTTLING_QUOTA_EXCEEDED. An older one is only delayed.
         let strict_from = match body {
@@ -87,9 +87,9 @@ impl Api {
             delay = if is_strict { delay } else { owed };
             None
         };
-        let answer = context.screen(body, image, Some(&mut limit));
+        let response = context.screen(body, image, Some(&mut limit));
         context.throttle(delay);
-        answer
+        response
     }
 }
 

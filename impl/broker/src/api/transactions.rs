@@ -58,7 +58,7 @@ pub(super) async fn add_offsets(api: &Api, version: i16, request: &AddOffsetsToT
         partitions: [partition].into(),
         older: true,
     };
-    let error = api.transactions.ask_patiently(&add).await.err();
+    let error = api.transactions.ask_when_idle(&add).await.err();
     AddOffsetsToTxnResponse::default().with_error_code(error.map_or(0, |error| fenced_as(version >= 2, error).code()))
 }
 

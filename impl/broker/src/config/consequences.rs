@@ -107,7 +107,7 @@ const CONSEQUENCES: &[(&str, &[&str])] = &[
         &["controller.socket.timeout.ms", "replica.socket.timeout.ms", "socket.connection.setup."],
     ),
     (
-        "the broker sizes its own threads, buffers and files, which changes no answer",
+        "the broker sizes its own threads, buffers and files, which changes no response",
         &[
             "background.threads",
             "consumer.assignor.offload.enable",

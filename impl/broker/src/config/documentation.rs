@@ -61,7 +61,7 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
     ),
     (
         "controller.quorum.fetch.timeout.ms",
-        "How long a voter goes without an answer from the leader before it stands, in milliseconds.",
+        "How long a voter goes without a response from the leader before it starts an election, in milliseconds.",
     ),
     (
         "controller.quorum.request.timeout.ms",
@@ -260,7 +260,7 @@ pub(super) const DOCUMENTATION: &[(&str, &str)] = &[
     ("replica.selector.class", "How the replica that a consumer reads from is chosen (KIP-392)."),
     (
         "request.timeout.ms",
-        "How long a broker waits for other brokers' answers about transactions and share groups, in milliseconds.",
+        "How long a broker waits for other brokers' responses about transactions and share groups, in milliseconds.",
     ),
     ("socket.request.max.bytes", "The largest request that the broker accepts, in bytes."),
     (

@@ -18,22 +18,22 @@ impl Config {
             let port = if listener.address.port == 0 { 0 } else { listener.address.port.saturating_add(higher) };
             Listener { address: HostPort { port, ..listener.address.clone() }, ..listener.clone() }
         };
-        let told = |told: &Listener| match self.listeners.iter().find(|l| l.name == told.name) {
+        let published = |published: &Listener| match self.listeners.iter().find(|l| l.name == published.name) {
             // Ports that do not count up by one are not published as a range. Testcontainers publishes a single port,
             // and the next ports may belong to other containers.
-            Some(own) if step > 1 && ![0, own.address.port].contains(&told.address.port) => {
+            Some(own) if step > 1 && ![0, own.address.port].contains(&published.address.port) => {
                 let direct = direct(moved(own));
                 tracing::warn!(
                     "{} leads only to node {}: clients must be able to reach node {id} directly, at {}",
-                    told.address,
+                    published.address,
                     self.node_id,
                     direct.address
                 );
                 direct
             }
-            _ => moved(told),
+            _ => moved(published),
         };
-        let advertised = self.advertised.iter().filter(for_clients).map(told).collect();
+        let advertised = self.advertised.iter().filter(for_clients).map(published).collect();
         let mut listeners: Vec<_> = self.listeners.iter().filter(for_clients).map(moved).collect();
         for listener in self.listeners.iter().filter(|l| controller && !for_clients(l)) {
             listeners.push(Listener { address: HostPort { port: 0, ..listener.address.clone() }, ..listener.clone() });

@@ -14,7 +14,7 @@ const SETTINGS: &[(&str, bool, &str)] = &[
     (
         "connection.failed.authentication.delay.ms",
         true,
-        "How long the answer to a failed login is held back, in milliseconds.",
+        "How long the response to a failed login is held back, in milliseconds.",
     ),
     ("connections.max.reauth.ms", true, "How long a SASL session lasts at most, in milliseconds; 0 for no limit."),
     ("controller.quota.window.num", false, "The number of windows whose mutations a client may use at once."),

@@ -111,11 +111,11 @@ impl ControllerNode {
             return response.with_error_code(ResponseError::StaleBrokerEpoch.code());
         }
         for directory in &request.directories {
-            let mut answers = DirectoryData::default();
-            answers.id = directory.id;
+            let mut responses = DirectoryData::default();
+            responses.id = directory.id;
             for topic in &directory.topics {
-                let mut answer = TopicData::default();
-                answer.topic_id = topic.topic_id;
+                let mut reply = TopicData::default();
+                reply.topic_id = topic.topic_id;
                 let id = TopicId(topic.topic_id.as_u128());
                 for partition in &topic.partitions {
                     let mut outcome = PartitionData::default();
@@ -129,11 +129,11 @@ impl ControllerNode {
                         Some(error @ ResponseError::NotController) => response.error_code = error.code(),
                         error => outcome.error_code = error.map_or(0, |e| e.code()),
                     }
-                    answer.partitions.push(outcome);
+                    reply.partitions.push(outcome);
                 }
-                answers.topics.push(answer);
+                responses.topics.push(reply);
             }
-            response.directories.push(answers);
+            response.directories.push(responses);
         }
         response
     }
@@ -147,8 +147,8 @@ impl ControllerNode {
         use messages::alter_partition_response::{PartitionData, TopicData};
         let mut response = AlterPartitionResponse::default();
         for topic in &request.topics {
-            let mut answer = TopicData::default();
-            answer.topic_id = topic.topic_id;
+            let mut reply = TopicData::default();
+            reply.topic_id = topic.topic_id;
             for partition in &topic.partitions {
                 let member = |m: &messages::alter_partition_request::BrokerState| IsrMember {
                     broker: m.broker_id.0,
@@ -185,9 +185,9 @@ impl ControllerNode {
                     Ok(Err(error)) => data.error_code = error.code(),
                     Err(error) => response.error_code = error.code(),
                 }
-                answer.partitions.push(data);
+                reply.partitions.push(data);
             }
-            response.topics.push(answer);
+            response.topics.push(reply);
         }
         if response.error_code != 0 {
             response.topics.clear();

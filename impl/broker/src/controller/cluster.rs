@@ -12,8 +12,8 @@ use super::{Active, ControllerNode};
 use crate::config::release::METADATA_VERSION;
 
 impl ControllerNode {
-    /// Carries out the upgrade of `kraft.version`, if a valid UpdateFeatures asks for it. The quorum keeps that level, so
-    /// this comes before the controller's own step. Returns the response if it fails.
+    /// Carries out the upgrade of `kraft.version`, if a valid UpdateFeatures asks for it. The quorum keeps that level,
+    /// so this comes before the controller's own step. Returns the response if it fails.
     pub(super) fn upgrade_quorum(
         &self,
         active: &Active,

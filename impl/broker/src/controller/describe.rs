@@ -10,7 +10,7 @@ use crate::metadata::{EndpointType, cluster_description};
 use crate::net::RequestContext;
 
 impl ControllerNode {
-    /// Lists the voters and the leader. Any controller answers, with what it knows.
+    /// Lists the voters and the leader. Any controller responds, with what it knows.
     pub(super) fn describe_cluster(
         &self,
         context: &RequestContext,

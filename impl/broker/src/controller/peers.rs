@@ -8,18 +8,18 @@ use bellwether_env::time;
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind};
 
 use super::ControllerNode;
-use crate::net::{Answer, RequestContext};
+use crate::net::{RequestContext, Response};
 use crate::quorum::wire;
 
 impl ControllerNode {
-    /// Answers a request that names `cluster`. `request` is `None` if it is about another partition.
-    pub(super) fn answer_peer(
+    /// Responds to a request that names `cluster`. `request` is `None` if it is about another partition.
+    pub(super) fn serve_peer(
         self: &Arc<Self>,
         context: RequestContext,
         body: &RequestKind,
         cluster: Option<&str>,
         request: Option<QuorumRequest>,
-    ) -> Answer {
+    ) -> Response {
         let mismatch = cluster.zip(self.store.cluster()).filter(|(given, own)| given != own);
         let mismatch =
             mismatch.map(|(given, own)| format!("The given id \"{given}\" doesn't match the cluster id \"{own}\""));
@@ -47,10 +47,10 @@ impl ControllerNode {
         )
     }
 
-    /// Answers a fetch, at once or when there is something new.
-    pub(super) fn fetch(&self, context: RequestContext, fetch: LogFetch, max_wait_ms: i32) -> Answer {
+    /// Responds to a fetch, at once or when there is something new.
+    pub(super) fn fetch(&self, context: RequestContext, fetch: LogFetch, max_wait_ms: i32) -> Response {
         let Ok(max_wait_ms) = u64::try_from(max_wait_ms) else {
-            let refusal = self.quorum.answer_fetch(&fetch).and_then(|(mut response, committed)| {
+            let refusal = self.quorum.serve_fetch(&fetch).and_then(|(mut response, committed)| {
                 response.answer = Err(ResponseError::InvalidRequest);
                 context.encode(wire::encode_fetched(context.version, response, committed))
             });
@@ -63,9 +63,9 @@ impl ControllerNode {
             quorum.step(|machine, now, fx| machine.receive_fetch(now, &fetch, fx));
         }
         let deadline = time::now() + Duration::from_millis(max_wait_ms);
-        Answer::later(async move {
+        Response::later(async move {
             let _ = time::timeout_at(deadline, quorum.until(|machine| machine.has_news(&fetch).then_some(()))).await;
-            let (response, committed) = quorum.answer_fetch(&fetch)?;
+            let (response, committed) = quorum.serve_fetch(&fetch)?;
             context.encode(wire::encode_fetched(context.version, response, committed))
         })
     }

@@ -15,7 +15,7 @@ use super::ControllerNode;
 use crate::access::acls;
 use crate::config::release::Release;
 use crate::metadata::{api_versions_response, not_controller};
-use crate::net::{Answer, RequestContext, Service, no_login};
+use crate::net::{RequestContext, Response, Service, no_login};
 use crate::quorum::wire;
 
 /// The APIs of a controller's listener, as listed by ApiVersions.
@@ -67,7 +67,7 @@ impl Service for ControllerNode {
         Some(&self.image)
     }
 
-    async fn call(self: &Arc<Self>, mut context: RequestContext, mut body: RequestKind) -> Answer {
+    async fn call(self: &Arc<Self>, mut context: RequestContext, mut body: RequestKind) -> Response {
         let security = &self.runtime.security;
         if security.authorizer.is_some() && context.lamport.is_none() && context.api_key != ApiKey::ApiVersions {
             // A new leader may not have replayed the latest ACLs yet.
@@ -76,31 +76,38 @@ impl Service for ControllerNode {
         context.authorize(security, &self.image, true);
         if !context.is_from_node()
             && APIS.contains(&context.api_key)
-            && let Some(answer) = context.screen(&mut body, &self.image, None)
+            && let Some(response) = context.screen(&mut body, &self.image, None)
         {
-            return answer;
+            return response;
         }
         if let Some((cluster, request)) = wire::decode_request(&body, self.node, context.listener()) {
-            return self.answer_peer(context, &body, cluster, request);
+            return self.serve_peer(context, &body, cluster, request);
         }
         match &body {
             RequestKind::ApiVersions(request) => {
                 let served = SUPPORTED.iter().chain(INTERNAL).filter(|range| APIS.contains(&range.key));
                 let (release, image) = (self.runtime.config.release(), self.image.read());
-                context.answer(api_versions_response(context.version, request, served, release, &image, image.offset()))
+                context.respond(api_versions_response(
+                    context.version,
+                    request,
+                    served,
+                    release,
+                    &image,
+                    image.offset(),
+                ))
             }
-            RequestKind::DescribeCluster(request) => context.answer(self.describe_cluster(&context, request)),
-            RequestKind::DescribeQuorum(request) => context.answer(self.describe_quorum(context.version, request)),
+            RequestKind::DescribeCluster(request) => context.respond(self.describe_cluster(&context, request)),
+            RequestKind::DescribeQuorum(request) => context.respond(self.describe_quorum(context.version, request)),
             RequestKind::SaslHandshake(_) | RequestKind::SaslAuthenticate(_) => {
-                context.answer(no_login(context.api_key))
+                context.respond(no_login(context.api_key))
             }
-            RequestKind::DescribeAcls(_) if acls::is_malformed(&body) => Answer::Close,
+            RequestKind::DescribeAcls(_) if acls::is_malformed(&body) => Response::Close,
             RequestKind::DescribeAcls(_) if security.authorizer.is_none() => {
                 acls::disabled(&body).and_then(|body| context.encode(body)).into()
             }
-            RequestKind::DescribeAcls(request) => context.answer(acls::describe(self.image.read().acls(), request)),
+            RequestKind::DescribeAcls(request) => context.respond(acls::describe(self.image.read().acls(), request)),
             _ if APIS.contains(&context.api_key) => self.decide(context, body).await,
-            _ => Answer::Close,
+            _ => Response::Close,
         }
     }
 }
@@ -113,12 +120,12 @@ fn inactive(context: &RequestContext, body: &RequestKind) -> Option<Vec<Bytes>> 
 
 impl ControllerNode {
     /// Passes a request to the active controller.
-    async fn decide(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Answer {
+    async fn decide(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Response {
         let Some(active) = self.active().await else { return inactive(&context, &body).into() };
         if let RequestKind::UpdateFeatures(request) = &body
             && let Some(refusal) = self.upgrade_quorum(&active, request)
         {
-            return context.answer(refusal);
+            return context.respond(refusal);
         }
         let asked = Arc::new((context, body));
         let (this, again) = (self.clone(), asked.clone());
@@ -126,7 +133,7 @@ impl ControllerNode {
         let reply = active.ask(&(), Box::new(request));
         let this = self.clone();
         // Meanwhile the connection accepts other requests.
-        Answer::later(async move {
+        Response::later(async move {
             let (context, body) = &*asked;
             let reply = reply.get().await.flatten();
             if matches!(context.api_key, ApiKey::CreateAcls | ApiKey::DeleteAcls) && !context.is_from_node() {

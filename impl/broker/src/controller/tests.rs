@@ -12,7 +12,7 @@ use bellwether_core::{Decisions, LogFetch};
 use super::*;
 use crate::clock::Clock;
 use crate::config::Config;
-use crate::net::{Answer, RequestContext};
+use crate::net::{RequestContext, Response};
 use crate::sink::TraceSink;
 
 async fn controller() -> Arc<ControllerNode> {
@@ -75,7 +75,7 @@ async fn a_fetch_of_the_metadata_log_waits_for_a_decision() {
     let controller = controller().await;
     let log = controller.quorum.look(|quorum| quorum.log().end()).unwrap();
     let fetch = LogFetch { replica: Default::default(), epoch: -1, log, high_watermark: log.offset };
-    let Answer::Later(mut waiting, _) = controller.fetch(RequestContext::of(ApiKey::Fetch, 18), fetch, 60_000) else {
+    let Response::Later(mut waiting, _) = controller.fetch(RequestContext::of(ApiKey::Fetch, 18), fetch, 60_000) else {
         panic!("there is nothing new")
     };
     let mut poll = || waiting.as_mut().poll(&mut Context::from_waker(Waker::noop()));

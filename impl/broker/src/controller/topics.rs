@@ -98,7 +98,7 @@ impl ControllerNode {
         request: &DeleteTopicsRequest,
     ) -> DeleteTopicsResponse {
         let mut response = DeleteTopicsResponse::default();
-        let mut answer = |name: Option<&TopicName>, id: Uuid, outcome: Result<(), Refused>| {
+        let mut reply = |name: Option<&TopicName>, id: Uuid, outcome: Result<(), Refused>| {
             let mut result = DeletableTopicResult::default();
             (result.name, result.topic_id) = (name.cloned(), id);
             (result.error_code, result.error_message) = error_fields(outcome);
@@ -114,45 +114,45 @@ impl ControllerNode {
             match name {
                 // Clients before version 3 do not know TOPIC_DELETION_DISABLED.
                 _ if !self.runtime.config.delete_topics && version < 3 => {
-                    answer(name, id, Err((ResponseError::InvalidRequest, None)))
+                    reply(name, id, Err((ResponseError::InvalidRequest, None)))
                 }
                 _ if !self.runtime.config.delete_topics => {
-                    answer(name, id, Err((ResponseError::TopicDeletionDisabled, None)))
+                    reply(name, id, Err((ResponseError::TopicDeletionDisabled, None)))
                 }
-                None if id.is_nil() => answer(None, id, invalid("Neither topic name nor id were specified.")),
+                None if id.is_nil() => reply(None, id, invalid("Neither topic name nor id were specified.")),
                 None => *ids.entry(id).or_insert(0) += 1,
                 Some(name) if id.is_nil() => *names.entry(name).or_insert(0) += 1,
-                Some(_) => answer(name, id, invalid("You may not specify both topic name and topic id.")),
+                Some(_) => reply(name, id, invalid("You may not specify both topic name and topic id.")),
             }
         }
         let mut doomed: BTreeMap<Uuid, TopicName> = BTreeMap::new();
         for (id, times) in &ids {
             let name = decisions.image().topic(TopicId(id.as_u128())).map(|t| t.name.clone());
             match name {
-                _ if *times > 1 => answer(None, *id, invalid("Duplicate topic id.")),
-                None => answer(None, *id, refuse(ResponseError::UnknownTopicId, "There is no topic with this id.")),
+                _ if *times > 1 => reply(None, *id, invalid("Duplicate topic id.")),
+                None => reply(None, *id, refuse(ResponseError::UnknownTopicId, "There is no topic with this id.")),
                 Some(name) => drop(doomed.insert(*id, TopicName(StrBytes::from(name)))),
             }
         }
         for (name, times) in names {
             let id = decisions.image().topic_named(name).map(|t| Uuid::from_u128(t.id.0));
             match id {
-                _ if times > 1 => answer(Some(name), Uuid::nil(), invalid("Duplicate topic name.")),
+                _ if times > 1 => reply(Some(name), Uuid::nil(), invalid("Duplicate topic name.")),
                 None => {
                     let unknown = refuse(ResponseError::UnknownTopicOrPartition, "There is no topic with this name.");
-                    answer(Some(name), Uuid::nil(), unknown);
+                    reply(Some(name), Uuid::nil(), unknown);
                 }
                 // This result covers both entries.
                 Some(id) if ids.contains_key(&id) => {
                     doomed.remove(&id);
-                    answer(Some(name), id, invalid("The provided topic name maps to an ID that was already supplied."));
+                    reply(Some(name), id, invalid("The provided topic name maps to an ID that was already supplied."));
                 }
                 Some(id) => drop(doomed.insert(id, name.clone())),
             }
         }
         for (id, name) in &doomed {
             let deleted = decisions.decide(|c, _| c.delete_topic(TopicId(id.as_u128()))).and_then(|r| r);
-            answer(Some(name), *id, deleted.map_err(|error| (error, None)));
+            reply(Some(name), *id, deleted.map_err(|error| (error, None)));
         }
         response
     }

@@ -13,7 +13,7 @@ use bellwether_wire::{RequestKind, ResponseError, StrBytes, Uuid};
 use super::{Active, ControllerNode};
 use crate::clock::wall_ms;
 use crate::config::HostPort;
-use crate::net::{Answer, RequestContext};
+use crate::net::{RequestContext, Response};
 use crate::quorum::{Effects, wire};
 use crate::replica::METADATA_NAME;
 
@@ -33,8 +33,8 @@ impl ControllerNode {
         body: &RequestKind,
         change: &VoterChange,
         mismatch: Option<String>,
-    ) -> Answer {
-        let patience = match body {
+    ) -> Response {
+        let timeout = match body {
             RequestKind::AddRaftVoter(request) => Duration::from_millis(request.timeout_ms.try_into().unwrap_or(0)),
             _ => self.runtime.config.duration("controller.quorum.request.timeout.ms"),
         };
@@ -50,7 +50,7 @@ impl ControllerNode {
         };
         let is_impatient = matches!(body, RequestKind::AddRaftVoter(request) if !request.ack_when_committed);
         let (this, change) = (self.clone(), change.clone());
-        Answer::later(async move {
+        Response::later(async move {
             let changed = async {
                 checked?;
                 let active = this.active().await.ok_or_else(not_leader)?;
@@ -63,12 +63,12 @@ impl ControllerNode {
                 if committed == Some(true) { Ok(()) } else { Err(not_leader()) }
             };
             let late = |_| Err((ResponseError::RequestTimedOut, "The change is not committed yet.".to_owned()));
-            let outcome = time::timeout(patience, changed).await.unwrap_or_else(late);
+            let outcome = time::timeout(timeout, changed).await.unwrap_or_else(late);
             context.encode(wire::encode_change(&change, &this.quorum.look(Quorum::known)?, outcome))
         })
     }
 
-    /// Refuses to add a voter that does not answer, or that does not support the quorum's `kraft.version`.
+    /// Refuses to add a voter that does not respond, or that does not support the quorum's `kraft.version`.
     async fn probe_new_voter(&self, epoch: i32, change: &VoterChange) -> Result<(), ChangeRefused> {
         let now = self.runtime.clock.now();
         let to = self.quorum.look(|quorum| quorum.voter_to_probe(now, change)).ok_or_else(not_leader)??;
@@ -104,7 +104,8 @@ impl ControllerNode {
         changed.ok_or_else(not_leader)?
     }
 
-    /// Records that a broker fetches the metadata log. Ignores unregistered ones, so that clients cannot invent observers.
+    /// Records that a broker fetches the metadata log. Ignores unregistered ones, so that clients cannot invent
+    /// observers.
     pub(super) fn observed(&self, fetch: &LogFetch) {
         let is_registered = self.image.read().broker(fetch.replica.id).is_some();
         if let Some(end) = self.quorum.look(Quorum::high_watermark).filter(|_| is_registered) {
@@ -112,7 +113,7 @@ impl ControllerNode {
         }
     }
 
-    /// DescribeQuorum (KIP-595, KIP-836). Only the leader answers, and only for the metadata log.
+    /// DescribeQuorum (KIP-595, KIP-836). Only the leader responds, and only for the metadata log.
     pub(super) fn describe_quorum(&self, version: i16, request: &DescribeQuorumRequest) -> DescribeQuorumResponse {
         let is_ours = matches!(request.topics.as_slice(), [topic] if topic.topic_name.as_str() == METADATA_NAME
             && matches!(topic.partitions.as_slice(), [p] if p.partition_index == 0));

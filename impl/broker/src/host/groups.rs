@@ -100,7 +100,7 @@ impl Groups {
     }
 }
 
-/// The answer if the group's coordinator does not run on this broker.
+/// The response if the group's coordinator does not run on this broker.
 fn elsewhere(request: GroupRequest) -> Reply<GroupResponse> {
     Reply::Now(request.refuse(ResponseError::NotCoordinator))
 }

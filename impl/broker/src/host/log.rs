@@ -14,7 +14,8 @@ use crate::replica::Replica;
 
 /// A machine's log.
 pub(crate) trait MachineLog: Send + Sync + 'static {
-    /// Whether the machine's timers follow a test's jump in time. The controller's must not: it would fence all brokers.
+    /// Whether the machine's timers follow a test's jump in time. The controller's must not: it would fence all
+    /// brokers.
     const JUMPS: bool = false;
 
     /// The partition.

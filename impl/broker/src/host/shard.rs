@@ -136,7 +136,7 @@ where
         self.caught_up.notified()
     }
 
-    /// Ends the machine, and answers all waiting requests.
+    /// Ends the machine, and responds to all waiting requests.
     pub(crate) fn resign(&self) {
         self.end(&mut self.state.lock());
         tracing::debug!(node = self.runtime.node(), tp = %self.log.tp(), "machine ended");

@@ -1,15 +1,15 @@
 //! This broker's part in share groups: it leads some of their partitions, and runs some share coordinators.
 //!
 //! ```text
-//! errands ─┐                        ┌─▶ a share coordinator on this broker
-//!          ├──▶ states (retries) ───┤
-//! queue ───┘                        └─▶ messages ──▶ one on another broker
+//! operations ─┐                        ┌─▶ a share coordinator on this broker
+//!             ├──▶ states (retries) ───┤
+//! queue ──────┘                        └─▶ messages ──▶ one on another broker
 //! ```
 
 mod dead_letters;
-mod errands;
 mod fetch;
 mod messages;
+mod operations;
 mod prune;
 mod queue;
 mod states;

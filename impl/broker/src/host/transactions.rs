@@ -1,7 +1,7 @@
 //! Transaction coordinators, one for each partition of `__transaction_state`.
 
 mod add;
-mod courier;
+mod delivery;
 mod markers;
 mod verify;
 
@@ -21,7 +21,7 @@ use crate::config::Config;
 use crate::metadata::{BrokerLinks, Metadata};
 use crate::replica::Replica;
 pub(crate) use add::fenced_as;
-pub(crate) use verify::Dialect;
+pub(crate) use verify::TxnProtocol;
 
 type Coordinator = Arc<Shard<TransactionCoordinator, Led>>;
 
@@ -49,7 +49,7 @@ impl Transactions {
     /// Starts or stops a partition's coordinator if its leadership has changed.
     pub(super) fn update_leadership(self: &Arc<Self>, replica: &Arc<Replica>) {
         if let Some(started) = self.host.update_leadership(replica) {
-            self.metadata.runtime.spawn(courier::deliver(self.clone(), started));
+            self.metadata.runtime.spawn(delivery::deliver(self.clone(), started));
         }
     }
 
@@ -67,7 +67,7 @@ impl Transactions {
     /// [`Transactions::ask`] for adding partitions. The transactional id may be busy, mostly with the markers of its
     /// last transaction. The request then waits here for at most one back-off, and continues as soon as it can.
     /// deviation[broker.txn-add-waits]
-    pub(crate) async fn ask_patiently(&self, request: &TxnRequest) -> TxnResponse {
+    pub(crate) async fn ask_when_idle(&self, request: &TxnRequest) -> TxnResponse {
         let coordinator = self.coordinator_for(request)?;
         let (backoff, most) = self.backoff();
         let deadline = time::now() + backoff.min(most);

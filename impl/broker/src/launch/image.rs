@@ -142,7 +142,8 @@ fn default_listeners(config: &Config) -> Vec<Listener> {
         name: name.to_ascii_uppercase(),
         address: HostPort { host: "0.0.0.0".into(), port },
     };
-    let mut listeners: Vec<_> = config.advertised.iter().map(|told| open(&told.name, told.address.port)).collect();
+    let mut listeners: Vec<_> =
+        config.advertised.iter().map(|published| open(&published.name, published.address.port)).collect();
     if listeners.is_empty() && config.broker {
         listeners.push(open("PLAINTEXT", 9092));
     }

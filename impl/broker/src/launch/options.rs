@@ -131,8 +131,8 @@ impl Options {
             warn_of_dropped("--listen", "listeners", &before, &config.listeners);
         } else if self.embedded && !is_configured {
             // If a port is advertised, listen on that port: clients could not find a randomly chosen one.
-            let advertised = config.advertised.iter().find(|told| told.name == "PLAINTEXT");
-            let port = advertised.map_or(0, |told| told.address.port);
+            let advertised = config.advertised.iter().find(|published| published.name == "PLAINTEXT");
+            let port = advertised.map_or(0, |published| published.address.port);
             config.listen_on(HostPort { host: "127.0.0.1".to_owned(), port });
         }
     }

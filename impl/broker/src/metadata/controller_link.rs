@@ -13,7 +13,7 @@ use crate::runtime::Runtime;
 use crate::security::Callee;
 
 /// Default timeout for the controller's response (Kafka's controller.socket.timeout.ms).
-const PATIENCE: Duration = Duration::from_secs(30);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// How long a failed request waits for the metadata fetch to fail too. If it does, the request goes to the next leader.
 const NOTICE: Duration = Duration::from_millis(50);
@@ -77,7 +77,7 @@ impl ControllerLink {
         let hopeless = async {
             loop {
                 let known = leader.borrow_and_update().clone();
-                let until = known.map_or_else(|since| since + elections, |_| time::now() + PATIENCE);
+                let until = known.map_or_else(|since| since + elections, |_| time::now() + REQUEST_TIMEOUT);
                 if timeout_at(until, leader.changed()).await.is_err() {
                     return Err(PeerError::Lost);
                 }
@@ -85,20 +85,20 @@ impl ControllerLink {
         };
         tokio::select! {
             biased;
-            response = self.call_within(PATIENCE, version, body) => response,
+            response = self.call_within(REQUEST_TIMEOUT, version, body) => response,
             error = hopeless => error,
         }
     }
 
-    /// Sends a request, and repeats it for each new leader until one answers, as Kafka's brokers do. After the timeout
+    /// Sends a request, and repeats it for each new leader until one responds, as Kafka's brokers do. After the timeout
     /// the connection counts as dead: all requests on it are lost, and the next one uses a new connection.
     pub(crate) async fn call_within(
         &self,
-        patience: Duration,
+        limit: Duration,
         version: i16,
         body: impl Into<RequestKind>,
     ) -> Result<ResponseKind, PeerError> {
-        let (deadline, body, mut known) = (time::now() + patience, body.into(), self.leader.subscribe());
+        let (deadline, body, mut known) = (time::now() + limit, body.into(), self.leader.subscribe());
         loop {
             let found = async { known.wait_for(Result::is_ok).await.ok()?.clone().ok() };
             let leader = timeout_at(deadline, found).await.ok().flatten().ok_or(PeerError::Lost)?;

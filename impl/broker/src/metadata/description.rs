@@ -13,7 +13,8 @@ pub(crate) enum EndpointType {
     Controller = 2,
 }
 
-/// Refuses a request that is meant for another kind of listener. Otherwise `describe` fills in the cluster and its nodes.
+/// Refuses a request that is meant for another kind of listener. Otherwise `describe` fills in the cluster and its
+/// nodes.
 pub(crate) fn cluster_description(
     own: EndpointType,
     version: i16,

@@ -80,7 +80,7 @@ impl Follower {
         let metadata = self.metadata.clone();
         let peer = metadata.controller.connect(address).await?;
         let replica = ReplicaKey { id: metadata.runtime.node(), directory: 0 };
-        // A leader answers the first fetch at once, even if there are no new records.
+        // A leader responds to the first fetch at once, even if there are no new records.
         let (mut high_watermark, mut download) = (-1, None::<SnapshotDownload>);
         loop {
             let fetch = QuorumRequest::Fetch(LogFetch { replica, epoch: -1, log: self.log, high_watermark });
@@ -132,7 +132,7 @@ impl Follower {
         let cluster = Some(self.metadata.image.read().cluster_id().to_owned()).filter(|id| !id.is_empty());
         let sender = Sender::of_broker(&self.metadata.runtime.config, cluster);
         // A controller that is stopped, not killed, keeps its connections, so do not wait forever.
-        time::timeout(sender.patience, ask(peer, &sender, request)).await.unwrap_or(Err(PeerError::Lost))
+        time::timeout(sender.timeout, ask(peer, &sender, request)).await.unwrap_or(Err(PeerError::Lost))
     }
 
     fn take(&mut self, records: &bytes::Bytes) -> Result<(), String> {

@@ -24,7 +24,7 @@ pub(crate) fn for_controller(version: i16, body: &RequestKind) -> Option<i16> {
 }
 
 impl Metadata {
-    /// Forwards a request to the controller. Answers NOT_CONTROLLER if there is none, so that the client retries.
+    /// Forwards a request to the controller. Responds with NOT_CONTROLLER if there is none, so that the client retries.
     pub(crate) async fn forward(&self, version: i16, body: RequestKind) -> Option<ResponseKind> {
         match self.controller.call(version, body.clone()).await {
             Ok(response) if response.api_key() == body.api_key() => Some(response),

@@ -171,8 +171,8 @@ async fn heartbeat(metadata: Arc<Metadata>, body: BrokerHeartbeatRequest) {
 /// Sends a request with the session timeout: a controller that takes longer counts as gone.
 async fn timely(metadata: &Metadata, version: i16, body: impl Into<RequestKind>) -> Option<ResponseKind> {
     let session = Duration::from_millis(metadata.runtime.config.session_timeout_ms);
-    let answer = metadata.controller.call_within(session, version, body).await;
-    answer
+    let response = metadata.controller.call_within(session, version, body).await;
+    response
         .inspect_err(|error| tracing::debug!(node = metadata.runtime.node(), %error, "no response from the controller"))
         .ok()
 }

@@ -1,5 +1,5 @@
-//! Changes ACLs, SCRAM credentials and delegation tokens for clients: the controller decides, and this broker learns the
-//! outcome before it responds, so that the client's next request or login finds it.
+//! Changes ACLs, SCRAM credentials and delegation tokens for clients: the controller decides, and this broker learns
+//! the outcome before it responds, so that the client's next request or login finds it.
 
 use bellwether_core::MetadataImage;
 use bellwether_security::sasl::Mechanism;

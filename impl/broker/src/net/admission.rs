@@ -59,12 +59,12 @@ struct Listener {
 }
 
 /// Counts a connection until it is dropped.
-pub(super) struct Ticket {
+pub(super) struct Admitted {
     _open: Arc<()>,
     start: Option<Instant>,
 }
 
-impl Ticket {
+impl Admitted {
     /// Waits until the connection may be served.
     pub(super) async fn turn(&self) {
         if let Some(start) = self.start {
@@ -80,14 +80,14 @@ impl Admission {
     }
 
     /// Counts a new connection. The broker's rate does not apply to a protected listener.
-    pub(super) fn admit(&mut self, name: &Arc<str>, protected: bool, quota: &ListenerQuota, now: Instant) -> Ticket {
+    pub(super) fn admit(&mut self, name: &Arc<str>, protected: bool, quota: &ListenerQuota, now: Instant) -> Admitted {
         let listener = self.listeners.entry(name.clone()).or_default();
         // Kafka takes a listener's connections one by one, so their delays add up.
         let reached = listener.held.map_or(now, |held| held.max(now));
         let own = quota.rates.get(&**name).map(|rate| listener.rate.delay(reached, *rate, quota));
         let shared = quota.rate.filter(|_| !protected).map(|rate| self.all.delay(reached, rate, quota));
         listener.held = own.max(shared).map(|delay| reached + delay).filter(|start| *start > now);
-        Ticket { _open: listener.open.clone(), start: listener.held }
+        Admitted { _open: listener.open.clone(), start: listener.held }
     }
 }
 

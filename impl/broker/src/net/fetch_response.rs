@@ -9,7 +9,7 @@ use bellwether_wire::{
 };
 use bytes::Bytes;
 
-use super::server::Answer;
+use super::server::Response;
 use super::session::RequestContext;
 
 /// A fetch response under construction.
@@ -53,9 +53,9 @@ impl FetchResponse {
         )
     }
 
-    pub(crate) fn answer(mut self) -> Answer {
+    pub(crate) fn into_response(mut self) -> Response {
         match (self.pieces(), Vec::from_iter(self.regions.into_iter().flatten())) {
-            (Some(pieces), regions) if !regions.is_empty() => Answer::FromFiles(pieces, regions),
+            (Some(pieces), regions) if !regions.is_empty() => Response::FromFiles(pieces, regions),
             (pieces, _) => pieces.into(),
         }
     }

@@ -56,11 +56,11 @@ impl OpenListeners {
         }
         for listener in &listeners.controller {
             // The address for the other nodes in this process.
-            let told = match listener.address.is_wildcard() {
+            let published = match listener.address.is_wildcard() {
                 true => HostPort { host: "localhost".to_owned(), port: listener.address.port },
                 false => listener.address.clone(),
             };
-            open.controller.push(OpenListener::open(listener, Some(told)).await?);
+            open.controller.push(OpenListener::open(listener, Some(published)).await?);
         }
         Ok(open)
     }
@@ -83,9 +83,9 @@ impl OpenListeners {
             let unnamed =
                 named(&config.listeners).filter(|at| at.is_wildcard() && !config.bootstrap_servers.is_empty());
             let unnamed = unnamed.map(|at| HostPort { host: String::new(), ..at });
-            if let Some(told) = named(&config.advertised).or(listed.filter(|_| is_first).cloned()).or(unnamed) {
-                let port = if told.port == 0 { endpoint.port } else { told.port };
-                *endpoint = Endpoint { host: advertised_address(&told).host, port };
+            if let Some(published) = named(&config.advertised).or(listed.filter(|_| is_first).cloned()).or(unnamed) {
+                let port = if published.port == 0 { endpoint.port } else { published.port };
+                *endpoint = Endpoint { host: advertised_address(&published).host, port };
             }
         }
         endpoints

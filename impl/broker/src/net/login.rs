@@ -13,7 +13,7 @@ use bellwether_wire::tree::RequestTree;
 use bellwether_wire::{ApiKey, Request, RequestKind, ResponseError, ResponseKind, StrBytes, WireError, decode_request};
 use bytes::Bytes;
 
-use super::server::{Answer, Service};
+use super::server::{Response, Service};
 use super::session::{RequestContext, Session};
 use super::versions;
 use crate::access::{Principal, Proof};
@@ -56,12 +56,12 @@ enum State {
 
 /// What becomes of a frame.
 pub(super) struct Handled {
-    pub(super) answer: Answer,
-    /// The connection is closed after the answer.
+    pub(super) reply: Response,
+    /// The connection is closed after the response.
     pub(super) is_last: bool,
 }
 
-const CLOSE: Handled = Handled { answer: Answer::Close, is_last: true };
+const CLOSE: Handled = Handled { reply: Response::Close, is_last: true };
 
 fn api_of(frame: &[u8]) -> Option<ApiKey> {
     ApiKey::try_from(i16::from_be_bytes(*frame.first_chunk()?)).ok()
@@ -105,7 +105,7 @@ impl Login {
         !matches!(self.state, State::Done)
     }
 
-    /// Answers a frame. A successful login replaces the session.
+    /// Responds to a frame. A successful login replaces the session.
     pub(super) async fn handle<S: Service>(
         &mut self,
         frame: Bytes,
@@ -115,9 +115,9 @@ impl Login {
         let api = api_of(&frame);
         match std::mem::replace(&mut self.state, State::Failed) {
             State::Begun { has_versions: false } if api == Some(ApiKey::ApiVersions) => {
-                let (answer, has_versions) = match versions::decode(frame, service.release()) {
+                let (reply, has_versions) = match versions::decode(frame, service.release()) {
                     Ok(request) => {
-                        let (context, body) = of_stranger(request, session);
+                        let (context, body) = unauthenticated(request, session);
                         (service.call(context, body).await, true)
                     }
                     Err(WireError::UnsupportedVersion { correlation_id, .. }) => {
@@ -126,7 +126,7 @@ impl Login {
                     Err(_) => return CLOSE,
                 };
                 self.state = State::Begun { has_versions };
-                Handled { answer, is_last: false }
+                Handled { reply, is_last: false }
             }
             State::Begun { .. } if api == Some(ApiKey::SaslHandshake) => match decode(frame, session) {
                 Ok((context, RequestKind::SaslHandshake(request))) => self.handshake(&context, &request.mechanism),
@@ -136,7 +136,7 @@ impl Login {
                 match self.step(mechanism, exchange, true, &frame, session, service).await {
                     Ok((token, _)) => {
                         let length = Bytes::copy_from_slice(&(token.len() as u32).to_be_bytes());
-                        Handled { answer: Answer::Now(vec![length, token.into()]), is_last: false }
+                        Handled { reply: Response::Now(vec![length, token.into()]), is_last: false }
                     }
                     Err(_) => self.fail(None),
                 }
@@ -150,9 +150,9 @@ impl Login {
                     Ok((token, lifetime)) => {
                         let lifetime =
                             if context.version == 0 { 0 } else { i64::try_from(lifetime).unwrap_or(i64::MAX) };
-                        let answer =
-                            context.answer(response.with_auth_bytes(token.into()).with_session_lifetime_ms(lifetime));
-                        Handled { answer, is_last: false }
+                        let reply =
+                            context.respond(response.with_auth_bytes(token.into()).with_session_lifetime_ms(lifetime));
+                        Handled { reply, is_last: false }
                     }
                     Err(why) => {
                         let response = response.with_error_code(ResponseError::SaslAuthenticationFailed.code());
@@ -180,7 +180,7 @@ impl Login {
         if self.last.as_ref().is_none_or(|(last, _)| *last == mechanism) {
             self.state = State::Exchanging { mechanism, exchange: Exchange::default(), is_bare: context.version == 0 };
         }
-        Handled { answer: context.answer(response), is_last: false }
+        Handled { reply: context.respond(response), is_last: false }
     }
 
     /// Returns the next token and the session's lifetime in ms, or the message for a client that is refused.
@@ -249,11 +249,11 @@ impl Login {
     /// password guessing.
     fn fail(&self, response: Option<Vec<Bytes>>) -> Handled {
         let due = time::now() + self.listener.failure_delay;
-        let answer = Answer::later(async move {
+        let reply = Response::later(async move {
             time::sleep_until(due).await;
             response
         });
-        Handled { answer, is_last: true }
+        Handled { reply, is_last: true }
     }
 }
 
@@ -271,11 +271,11 @@ pub(crate) fn no_login(api: ApiKey) -> ResponseKind {
 }
 
 fn decode(frame: Bytes, session: &Arc<Session>) -> Result<(RequestContext, RequestKind), WireError> {
-    decode_request(frame).map(|request| of_stranger(request, session))
+    decode_request(frame).map(|request| unauthenticated(request, session))
 }
 
 /// The context for a request of an unauthenticated client. Its Lamport time is dropped, so that it cannot affect the
 /// trace.
-fn of_stranger(request: Request, session: &Arc<Session>) -> (RequestContext, RequestKind) {
+fn unauthenticated(request: Request, session: &Arc<Session>) -> (RequestContext, RequestKind) {
     RequestContext::new(Request { lamport: None, ..request }, None, session.clone())
 }

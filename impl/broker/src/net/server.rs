@@ -42,14 +42,14 @@ use crate::access::{Principal, Proof};
 use crate::config::release::Release;
 use crate::security::ListenerSecurity;
 use crate::sink::TraceSink;
-use queue::{Answers, Overlap, Queued};
-use writing::{Outlet, write_answers};
+use queue::{Overlap, Queued, ResponseQueue};
+use writing::{Outlet, write_responses};
 
 /// A response in preparation. `None` closes the connection.
 pub(crate) type Later = Pin<Box<dyn Future<Output = Option<Vec<Bytes>>> + Send>>;
 
 /// The outcome of a request.
-pub(crate) enum Answer {
+pub(crate) enum Response {
     /// The response frame, in pieces.
     Now(Vec<Bytes>),
     /// Like `Now`, with the next region of a file in place of each empty piece.
@@ -63,23 +63,23 @@ pub(crate) enum Answer {
     Close,
 }
 
-impl Answer {
+impl Response {
     /// A delayed response that holds no memory beyond its request's.
-    pub(crate) fn later(answer: impl Future<Output = Option<Vec<Bytes>>> + Send + 'static) -> Answer {
-        Answer::Later(Box::pin(answer), 0)
+    pub(crate) fn later(reply: impl Future<Output = Option<Vec<Bytes>>> + Send + 'static) -> Response {
+        Response::Later(Box::pin(reply), 0)
     }
 }
 
-impl From<Option<Vec<Bytes>>> for Answer {
+impl From<Option<Vec<Bytes>>> for Response {
     /// A response that cannot be encoded closes the connection.
-    fn from(frame: Option<Vec<Bytes>>) -> Answer {
-        frame.map_or(Answer::Close, Answer::Now)
+    fn from(frame: Option<Vec<Bytes>>) -> Response {
+        frame.map_or(Response::Close, Response::Now)
     }
 }
 
 /// Handles requests. Called in order of arrival on a connection, one at a time unless [`Overlap`] allows more.
 pub(crate) trait Service: Send + Sync + 'static {
-    fn call(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> impl Future<Output = Answer> + Send;
+    fn call(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> impl Future<Output = Response> + Send;
 
     /// The release of Kafka whose versions are offered.
     fn release(&self) -> Release {
@@ -151,14 +151,14 @@ pub(crate) async fn serve<S: Service>(
                 Ok((stream, peer)) => match counted.admit(peer.ip(), &limits) {
                     Some(place) => {
                         let BoundListener { name, protected, security, .. } = listener;
-                        let ticket = admission.admit(name, *protected, &limits.quota.borrow().listeners, time::now());
+                        let admitted = admission.admit(name, *protected, &limits.quota.borrow().listeners, time::now());
                         let (service, limits, security) = (service.clone(), limits.clone(), security.clone());
                         let watcher = tap.as_ref().and_then(|tap| tap.watcher());
                         let session = Session::new(name.clone(), peer.ip().to_canonical(), sink.clone(), watcher);
                         let tap = tap.as_ref().map(|tap| tap.connect());
                         connections.spawn(async move {
                             let _place = place;
-                            ticket.turn().await;
+                            admitted.turn().await;
                             connection(stream, session, security, service, &limits, tap).await;
                         });
                     }
@@ -252,16 +252,16 @@ async fn serve_connection<S: Service>(
     limits: &Limits,
     tap: Option<Box<dyn ConnectionTap>>,
 ) -> io::Result<()> {
-    let (answers, active) = (Answers::default(), Arc::new(Active::new()));
+    let (responses, active) = (ResponseQueue::default(), Arc::new(Active::new()));
     let is_plain = write.socket().is_some();
-    let reading = std::pin::pin!(read_requests((read, is_plain), client, &service, &answers, limits, &active, tap));
-    let mut writing = std::pin::pin!(write_answers(&mut write, &answers, limits, &active));
+    let reading = std::pin::pin!(read_requests((read, is_plain), client, &service, &responses, limits, &active, tap));
+    let mut writing = std::pin::pin!(write_responses(&mut write, &responses, limits, &active));
     tokio::select! {
         biased;
-        ended = answers.between(reading, writing.as_mut()) => match ended {
+        ended = responses.between(reading, writing.as_mut()) => match ended {
             // The client sends no more requests, but may still wait for responses.
             Ok(Ok(())) => {
-                answers.end();
+                responses.end();
                 time::timeout(LINGER, writing).await.unwrap_or(Ok(()))
             }
             Ok(Err(error)) => Err(error),
@@ -275,7 +275,7 @@ async fn read_requests<S: Service>(
     (read, is_plain): (impl AsyncRead + Unpin, bool),
     (mut session, mut login): (Arc<Session>, Option<Box<Login>>),
     service: &Arc<S>,
-    answers: &Answers,
+    responses: &ResponseQueue,
     limits: &Limits,
     active: &Arc<Active>,
     mut tap: Option<Box<dyn ConnectionTap>>,
@@ -285,9 +285,9 @@ async fn read_requests<S: Service>(
     let mut burst = 0;
     loop {
         let mut request_held = limits.requests.charge();
-        let stranger = login.as_ref().and_then(|login| login.limits());
-        frames.set_max(stranger.map_or(limits.max_frame, |(_, max)| max.min(limits.max_frame)));
-        let frame = match stranger {
+        let unauthenticated = login.as_ref().and_then(|login| login.limits());
+        frames.set_max(unauthenticated.map_or(limits.max_frame, |(_, max)| max.min(limits.max_frame)));
+        let frame = match unauthenticated {
             // Unauthenticated clients must not use up the memory budget of clients that have logged in.
             Some((deadline, _)) => Box::pin(time::timeout_at(deadline, frames.next())).await?,
             None => frames.next_charged(Some(&mut request_held)).await,
@@ -301,10 +301,12 @@ async fn read_requests<S: Service>(
         if let (Some(login), Ok(frame)) = (&mut login, &frame)
             && login.takes(frame, &session)
         {
-            answers.turn(Overlap::None).await;
-            let Handled { answer, is_last } = Box::pin(login.handle(frame.clone(), &mut session, service)).await;
-            for answer in [answer].into_iter().chain(is_last.then_some(Answer::Close)) {
-                answers.put(Queued { answer, held: (limits.requests.charge(), untaken.charge()) }, Overlap::None).await;
+            responses.turn(Overlap::None).await;
+            let Handled { reply, is_last } = Box::pin(login.handle(frame.clone(), &mut session, service)).await;
+            for reply in [reply].into_iter().chain(is_last.then_some(Response::Close)) {
+                responses
+                    .put(Queued { reply, held: (limits.requests.charge(), untaken.charge()) }, Overlap::None)
+                    .await;
             }
             if is_last {
                 return std::future::pending().await;
@@ -313,20 +315,20 @@ async fn read_requests<S: Service>(
         }
         // A request with no earlier response pending always proceeds, so that other clients' requests cannot lock this
         // client out.
-        if !answers.is_empty() {
+        if !responses.is_empty() {
             request_held.room().await;
         }
         let mut taken = frame.as_ref().map_or(0, Bytes::len);
-        let mut answer_held = untaken.charge();
+        let mut response_held = untaken.charge();
         let mut overlap = Overlap::None;
         let mut next = Next::AsUsual;
-        let answer = match frame.map(|frame| Ok((versions::decode(frame.clone(), release)?, frame))) {
+        let reply = match frame.map(|frame| Ok((versions::decode(frame.clone(), release)?, frame))) {
             Ok(Ok((request, frame))) => {
                 taken += request.memory;
                 request_held.set(taken);
-                answer_held.room().await;
+                response_held.room().await;
                 overlap = Overlap::of(&request);
-                answers.turn(overlap).await;
+                responses.turn(overlap).await;
                 if let Some(until) = session.muted_until() {
                     Box::pin(time::sleep_until(until)).await;
                 }
@@ -337,13 +339,13 @@ async fn read_requests<S: Service>(
                         service.call(context, body).await
                     }
                     Some(tap) => {
-                        let answer;
+                        let reply;
                         // Boxed, so that connections without a tap need no memory for it.
-                        (answer, next) = Box::pin(tap::call(tap, frame, request, &session, service)).await;
+                        (reply, next) = Box::pin(tap::call(tap, frame, request, &session, service)).await;
                         if next != Next::AsUsual {
                             overlap = Overlap::None;
                         }
-                        answer
+                        reply
                     }
                 }
             }
@@ -353,20 +355,20 @@ async fn read_requests<S: Service>(
             Ok(Err(error)) => refuse(session.peer, &error),
             Err(error) => refuse(session.peer, &error),
         };
-        match &answer {
-            Answer::Nothing if next != Next::Never => continue,
-            Answer::Nothing | Answer::Close => {}
-            Answer::Now(pieces) => answer_held.set(pieces.iter().map(Bytes::len).sum()),
-            Answer::FromFiles(pieces, regions) => {
-                answer_held.set(pieces.iter().map(Bytes::len).chain(regions.iter().map(Region::left)).sum())
+        match &reply {
+            Response::Nothing if next != Next::Never => continue,
+            Response::Nothing | Response::Close => {}
+            Response::Now(pieces) => response_held.set(pieces.iter().map(Bytes::len).sum()),
+            Response::FromFiles(pieces, regions) => {
+                response_held.set(pieces.iter().map(Bytes::len).chain(regions.iter().map(Region::left)).sum())
             }
-            Answer::Later(_, held) => request_held.set(taken + held),
+            Response::Later(_, held) => request_held.set(taken + held),
         }
-        burst = if answers.is_empty() { taken } else { burst + taken };
-        let closes = matches!(answer, Answer::Close);
-        answers.put(Queued { answer, held: (request_held, answer_held) }, overlap).await;
+        burst = if responses.is_empty() { taken } else { burst + taken };
+        let closes = matches!(reply, Response::Close);
+        responses.put(Queued { reply, held: (request_held, response_held) }, overlap).await;
         if burst >= BURST {
-            answers.let_writer_run().await;
+            responses.let_writer_run().await;
         }
         if closes {
             // The writing half first sends the pending responses, and then ends the connection.
@@ -381,7 +383,7 @@ async fn read_requests<S: Service>(
 }
 
 /// An invalid request closes the connection.
-fn refuse(peer: IpAddr, error: &dyn std::error::Error) -> Answer {
+fn refuse(peer: IpAddr, error: &dyn std::error::Error) -> Response {
     tracing::debug!(%peer, %error, "invalid request");
-    Answer::Close
+    Response::Close
 }

@@ -13,7 +13,7 @@ use bytes::Bytes;
 use parking_lot::{Mutex, RwLock};
 use tokio::sync::watch;
 
-use super::server::Answer;
+use super::server::Response;
 use crate::access::{Access, Limit, Principal, Proof, Refusals, Screened, Watcher};
 use crate::security::Security;
 use crate::sink::TraceSink;
@@ -177,7 +177,7 @@ impl RequestContext {
         body: &mut RequestKind,
         image: &RwLock<MetadataImage>,
         limit: Option<Limit<'_>>,
-    ) -> Option<Answer> {
+    ) -> Option<Response> {
         let frame = self.frame.take().filter(|_| self.access.is_judged() || limit.is_some())?;
         match self.access.screen(&frame, image, limit) {
             Screened::Whole => {}
@@ -218,7 +218,7 @@ impl RequestContext {
     }
 
     fn encode_kind(&self, mut body: ResponseKind) -> Option<Vec<Bytes>> {
-        self.access.censor(&mut body);
+        self.access.redact(&mut body);
         let (correlation_id, lamport) = self.stamp();
         let frame = encode_response(self.api_key, self.version, correlation_id, lamport, &body);
         let frame = vec![frame.inspect_err(|error| tracing::error!(%error, "a response cannot be encoded")).ok()?];
@@ -235,7 +235,7 @@ impl RequestContext {
     }
 
     /// Encodes a body as an immediate response.
-    pub(crate) fn answer(&self, body: impl Into<ResponseKind>) -> Answer {
+    pub(crate) fn respond(&self, body: impl Into<ResponseKind>) -> Response {
         self.encode(body).into()
     }
 }

@@ -7,7 +7,7 @@ use std::task::{Context, Poll, Waker};
 use bellwether_wire::{Request, Uuid, decode_request};
 use bytes::Bytes;
 
-use super::server::{Answer, Service};
+use super::server::{Response, Service};
 use super::session::{RequestContext, Session};
 use crate::access::Watcher;
 
@@ -86,38 +86,38 @@ pub(super) async fn call<S: Service>(
     request: Request,
     session: &Arc<Session>,
     service: &Arc<S>,
-) -> (Answer, Next) {
+) -> (Response, Next) {
     let Tapped { forward, finish, next } = tap.request(frame.clone(), &|id| service.topic_name(id)).await;
     let request = match forward {
         Forward::Unchanged => Ok((request, frame)),
         Forward::Changed(frame) => {
-            decode_request(frame.clone()).map(|request| (request, frame)).map_err(|_| Answer::Close)
+            decode_request(frame.clone()).map(|request| (request, frame)).map_err(|_| Response::Close)
         }
-        Forward::Nothing => Err(Answer::Nothing),
+        Forward::Nothing => Err(Response::Nothing),
     };
-    let answer = match request {
+    let response = match request {
         Ok((request, frame)) => {
             let (context, body) = RequestContext::new(request, Some(frame), session.clone());
             service.call(context, body).await
         }
-        Err(answer) => answer,
+        Err(response) => response,
     };
-    let mut finishing = match answer {
-        Answer::Now(pieces) => finish(Reply::Frame(pieces)),
-        Answer::Nothing => finish(Reply::Nothing),
-        Answer::Close | Answer::FromFiles(..) => finish(Reply::Close),
-        Answer::Later(later, held) => {
+    let mut finishing = match response {
+        Response::Now(pieces) => finish(Reply::Frame(pieces)),
+        Response::Nothing => finish(Reply::Nothing),
+        Response::Close | Response::FromFiles(..) => finish(Reply::Close),
+        Response::Later(later, held) => {
             let finishing = async move { pieces_of(finish(later.await.map_or(Reply::Close, Reply::Frame)).await) };
-            return (Answer::Later(Box::pin(finishing), held), next);
+            return (Response::Later(Box::pin(finishing), held), next);
         }
     };
     // A response that the tap does not hold back stays ready, so that it can be written together with others.
-    let answer = match finishing.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
-        Poll::Ready(Reply::Nothing) => Answer::Nothing,
+    let response = match finishing.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+        Poll::Ready(Reply::Nothing) => Response::Nothing,
         Poll::Ready(reply) => pieces_of(reply).into(),
-        Poll::Pending => Answer::later(async move { pieces_of(finishing.await) }),
+        Poll::Pending => Response::later(async move { pieces_of(finishing.await) }),
     };
-    (answer, next)
+    (response, next)
 }
 
 fn pieces_of(reply: Reply) -> Option<Vec<Bytes>> {

@@ -5,7 +5,7 @@ use bellwether_wire::messages::{ApiKey, ApiVersionsResponse};
 use bellwether_wire::{Request, ResponseError, SUPPORTED, VersionRange, WireError, decode_request, encode_response};
 use bytes::Bytes;
 
-use super::server::Answer;
+use super::server::Response;
 use crate::config::release::Release;
 
 /// Formats version ranges for ApiVersions.
@@ -33,14 +33,14 @@ pub(super) fn decode(frame: Bytes, release: Release) -> Result<Request, WireErro
 
 /// Responds to a client that is newer than this broker: UNSUPPORTED_VERSION in version 0, with the versions of
 /// ApiVersions, so that the client can retry (KIP-511).
-pub(super) fn unsupported(correlation_id: i32, release: Release) -> Answer {
+pub(super) fn unsupported(correlation_id: i32, release: Release) -> Response {
     let mut body = ApiVersionsResponse::default();
     body.error_code = ResponseError::UnsupportedVersion.code();
     body.api_keys = api_versions(
         SUPPORTED.iter().filter(|range| range.key == ApiKey::ApiVersions).filter_map(|ours| release.versions(ours)),
     );
     match encode_response(ApiKey::ApiVersions, 0, correlation_id, None, &body.into()) {
-        Ok(frame) => Answer::Now(vec![frame]),
-        Err(_) => Answer::Close,
+        Ok(frame) => Response::Now(vec![frame]),
+        Err(_) => Response::Close,
     }
 }

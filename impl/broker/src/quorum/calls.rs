@@ -45,7 +45,7 @@ impl QuorumNode {
     pub(super) async fn send(self: Arc<Self>, call: QuorumCall) {
         let (node, to) = (self.runtime.node(), HostPort::from(call.to.clone()));
         let sender = Sender::new(&self.runtime.config, self.store.cluster());
-        let response = timeout(sender.patience, self.exchange(&to, &sender, &call.request)).await;
+        let response = timeout(sender.timeout, self.exchange(&to, &sender, &call.request)).await;
         let response = response.unwrap_or(Err(PeerError::Lost)).inspect_err(|error| match error {
             PeerError::Malformed(why) if !self.connections.warned.swap(true, Ordering::Relaxed) => {
                 tracing::warn!(node, %to, why, "a controller has refused a request of the quorum");
@@ -76,8 +76,8 @@ impl QuorumNode {
             .with_client_software_version(StrBytes::from_static_str(env!("CARGO_PKG_VERSION")));
         // Earlier versions omit features whose lowest level is 0.
         let asked = async { self.connect(to).await?.call(4, &request.into()).await };
-        let patience = self.runtime.config.duration("controller.quorum.request.timeout.ms");
-        match timeout(patience, asked).await.unwrap_or(Err(PeerError::Lost))? {
+        let limit = self.runtime.config.duration("controller.quorum.request.timeout.ms");
+        match timeout(limit, asked).await.unwrap_or(Err(PeerError::Lost))? {
             ResponseKind::ApiVersions(response) if response.error_code == 0 => {
                 let kraft = response.supported_features.iter().find(|feature| &*feature.name == "kraft.version");
                 Ok(kraft.map_or(0..=0, |kraft| kraft.min_version..=kraft.max_version))

@@ -28,24 +28,24 @@ pub(crate) struct Sender {
     /// How long a fetch may wait for records. deviation[broker.metadata-fetch-wait]
     wait: Duration,
     /// How long the sender waits for a response.
-    pub(crate) patience: Duration,
+    pub(crate) timeout: Duration,
 }
 
 impl Sender {
     pub(crate) fn new(config: &Config, cluster: Option<String>) -> Sender {
-        let patience = config.duration("controller.quorum.request.timeout.ms");
+        let timeout = config.duration("controller.quorum.request.timeout.ms");
         Sender {
             cluster: cluster.map(StrBytes::from),
             listener: config.controller_listener().map_or(StrBytes::from_static_str("CONTROLLER"), StrBytes::from),
-            wait: MAX_WAIT.min(patience.min(config.duration("controller.quorum.fetch.timeout.ms")) / 3),
-            patience,
+            wait: MAX_WAIT.min(timeout.min(config.duration("controller.quorum.fetch.timeout.ms")) / 3),
+            timeout,
         }
     }
 
     /// The sender for a broker. Its fetches may wait longer than a controller's, since no election depends on them.
     pub(crate) fn of_broker(config: &Config, cluster: Option<String>) -> Sender {
         let sender = Sender::new(config, cluster);
-        Sender { wait: MAX_WAIT.min(sender.patience * 3 / 4), ..sender }
+        Sender { wait: MAX_WAIT.min(sender.timeout * 3 / 4), ..sender }
     }
 }
 

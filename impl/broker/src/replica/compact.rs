@@ -11,7 +11,7 @@ use bellwether_core::Dirty;
 use bellwether_log::{CleanError, Compaction, CompactionRun, LogError};
 use bellwether_wire::BatchHeader;
 
-use super::outbox::Upkeep;
+use super::outbox::Maintenance;
 use super::{Inner, Replica};
 
 /// Parameters of one cleaner pass.
@@ -115,7 +115,7 @@ impl Replica {
         let inner = &mut *self.lock();
         if inner.closed.is_none() && uncut() {
             inner.cleaned = Some(cleaning.end());
-            self.outbox.upkeep(Upkeep::Checkpoint);
+            self.outbox.maintenance(Maintenance::Checkpoint);
             tracing::debug!(tp = %self.tp, end = cleaning.end(), bytes = inner.log.size(), "the log was cleaned");
         }
         Ok(())

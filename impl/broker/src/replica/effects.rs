@@ -1,4 +1,9 @@
 //! Turns the effects of a state machine step into IO.
+//!
+//! The core's [`Shell`] fixes the order: first truncations and deletions, then the trace events, then everything else,
+//! such as appends and responses. So a process that is killed in between leaves a log that is shorter than its trace,
+//! like any crash that loses unflushed data, and never a longer one. If an effect fails, the later ones are dropped and
+//! the partition goes offline, because the machine's state does not match the log.
 
 use std::sync::Arc;
 
@@ -8,7 +13,7 @@ use bellwether_log::LogError;
 use bellwether_trace::{Event, LogEnd};
 use bellwether_wire::{Batch, ResponseError};
 
-use super::outbox::{IsrRequest, Outgoing, Upkeep};
+use super::outbox::{IsrRequest, Maintenance, Outgoing};
 use super::{Inner, Replica, acks};
 
 /// The log failed to carry out a decision of the state machine.
@@ -42,7 +47,7 @@ impl Step<'_> {
             self.inner.unflushed = 0;
         } else if !inner.flushing && inner.log.has_unflushed_segments() {
             inner.flushing = true;
-            self.replica.outbox.upkeep(Upkeep::Flush(self.replica.clone()));
+            self.replica.outbox.maintenance(Maintenance::Flush(self.replica.clone()));
         }
         Ok(())
     }
@@ -65,7 +70,7 @@ impl Shell for Step<'_> {
                 let producers = done.and_then(|()| inner.log.producers()).map_err(|e| self.failed(e))?;
                 self.inner.partition.restore_producers(producers);
                 // The recovery point may have moved back. The checkpoint must record that before the log grows again.
-                replica.outbox.upkeep(Upkeep::Checkpoint);
+                replica.outbox.maintenance(Maintenance::Checkpoint);
                 Ok(())
             }
             Cut::Reset { to } => {
@@ -109,7 +114,7 @@ impl Shell for Step<'_> {
             Action::WriteEpochs => {
                 inner.log.set_epochs(inner.partition.epochs().entries()).map_err(|e| self.failed(e))?;
             }
-            Action::LogGrew => inner.followers.ring(&mut inner.partition),
+            Action::LogGrew => inner.followers.notify(&mut inner.partition),
             Action::HighWatermarkMoved => {
                 inner.consumers.notify();
                 inner.followers.flag();
@@ -152,7 +157,7 @@ impl Replica {
         }
         let leftovers = inner.log.take_leftovers();
         if !leftovers.is_empty() {
-            self.outbox.upkeep(Upkeep::Remove(leftovers, self.settings().delete_delay_ms));
+            self.outbox.maintenance(Maintenance::Remove(leftovers, self.settings().delete_delay_ms));
         }
         if outcome.is_err() {
             self.go_offline(inner);
@@ -192,7 +197,7 @@ impl Replica {
         for (_, (call, slot)) in std::mem::take(&mut inner.waiting) {
             acks::done(&call, slot, Err(ResponseError::KafkaStorageError));
         }
-        inner.followers.ring(&mut inner.partition);
+        inner.followers.notify(&mut inner.partition);
         inner.consumers.notify();
         inner.deletions.notify();
         self.outbox.replication(Outgoing::Follow(self.clone(), None));

@@ -7,7 +7,7 @@ use bellwether_core::Millis;
 use bellwether_log::{Log, LogConfig};
 use bellwether_wire::ResponseError;
 
-use super::outbox::{Outbox, Upkeep};
+use super::outbox::{Maintenance, Outbox};
 use super::store::Checkpoint;
 use super::{Inner, Replica};
 
@@ -62,7 +62,7 @@ impl Replica {
                 // More segments may have rolled in the meantime. Do not wait for the next append to flush them.
                 if inner.closed.is_none() && inner.log.has_unflushed_segments() {
                     inner.flushing = true;
-                    self.outbox.upkeep(Upkeep::Flush(self.clone()));
+                    self.outbox.maintenance(Maintenance::Flush(self.clone()));
                 }
             }
             (Ok(()), None) => {}

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use bellwether_core::{FetchIn, Millis, Partition, Responded};
 use bellwether_sync::Notifier;
-use bellwether_trace::{ErrorCode, FetchAnswer, NodeId, TopicPartition};
+use bellwether_trace::{ErrorCode, FetchResult, NodeId, TopicPartition};
 use bellwether_wire::ResponseError;
 use bytes::Bytes;
 use parking_lot::Mutex;
@@ -37,7 +37,7 @@ pub(crate) enum Due {
 
 /// The result of processing a follower's fetch.
 pub(crate) struct Received {
-    pub(crate) answer: FetchAnswer,
+    pub(crate) result: FetchResult,
     /// Start of this log, for a follower that asks for an offset below it.
     pub(crate) log_start: i64,
     pub(crate) due: Due,
@@ -54,7 +54,7 @@ pub(crate) struct Watch {
 }
 
 impl Watch {
-    pub(crate) fn heard_at(&self, now: Millis, max_wait: Millis) {
+    pub(crate) fn requested_at(&self, now: Millis, max_wait: Millis) {
         *self.last_request.lock() = (now, now.saturating_add(max_wait));
     }
 
@@ -106,7 +106,7 @@ impl WaitingFetches {
     }
 
     /// Wakes the sessions to review their fetches now.
-    pub(super) fn ring(&mut self, partition: &mut Partition) {
+    pub(super) fn notify(&mut self, partition: &mut Partition) {
         for waiting in &mut self.fetches {
             waiting.credit(partition);
             waiting.at_end &= partition.log_end() == waiting.fetch.fetch_offset;
@@ -140,15 +140,15 @@ impl Replica {
             superseded.flag(self.tp);
             superseded.watch.notifier.notify();
         }
-        let answer = inner.partition.on_replica_fetch(now, &fetch, &mut inner.fx);
+        let result = inner.partition.on_replica_fetch(now, &fetch, &mut inner.fx);
         self.carry_out(inner, &[]).map_err(|Offline| ResponseError::KafkaStorageError)?;
         let mut due = Due::Now;
-        if answer == FetchAnswer::Ok {
+        if result == FetchResult::Ok {
             let at_end = inner.partition.log_end() == fetch.fetch_offset;
             inner.followers.fetches.push(WaitingFetch { fetch, watch: watch.clone(), flagged: false, at_end });
             due = inner.due(now, asked, throttle);
         }
-        Ok(Received { answer, log_start: inner.partition.log_start(), due })
+        Ok(Received { result, log_start: inner.partition.log_start(), due })
     }
 
     /// Checks whether a parked fetch has become due after a change.

@@ -15,7 +15,7 @@ impl Inner {
                 (partition.log_start(), partition.log_end()) == (log.start_offset(), log.end_offset()),
                 "a replica and its log start and end at the same offsets",
             ),
-            (self.waiting.len() <= partition.waiting(), "each producer that waits will be answered"),
+            (self.waiting.len() <= partition.waiting(), "each producer that waits will get a response"),
             (
                 self.claim.as_ref().is_none_or(|claim| claim.keeps_invariant(partition, log)),
                 "a leader claims its log's memory",

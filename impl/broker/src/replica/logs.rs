@@ -8,7 +8,7 @@ use bellwether_log::{ActiveProducer, Log, LogError};
 use bellwether_sync::Notifier;
 use bellwether_wire::ResponseError;
 
-use super::outbox::Upkeep;
+use super::outbox::Maintenance;
 use super::{CONSUMER, Offline, Replica, TopicSettings, random};
 
 impl Replica {
@@ -86,7 +86,7 @@ impl Replica {
         let wanted = inner.partition.delete_records(offset, inner.retention.delete, &mut inner.fx);
         self.carry_out(inner, &[]).map_err(|Offline| ResponseError::KafkaStorageError)?;
         if wanted.is_ok() {
-            self.outbox.upkeep(Upkeep::Checkpoint);
+            self.outbox.maintenance(Maintenance::Checkpoint);
         }
         wanted
     }

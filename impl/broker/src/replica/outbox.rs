@@ -31,7 +31,7 @@ pub(crate) struct IsrRequest {
 }
 
 /// Disk work.
-pub(crate) enum Upkeep {
+pub(crate) enum Maintenance {
     /// Flush the inactive segments.
     Flush(Arc<Replica>),
     /// Write the checkpoints, because their entries for a log are wrong.
@@ -45,7 +45,7 @@ pub(crate) enum Upkeep {
 /// The sending ends of the queues, for replicas.
 pub(crate) struct Outbox {
     replication: UnboundedSender<Outgoing>,
-    upkeep: UnboundedSender<Upkeep>,
+    maintenance: UnboundedSender<Maintenance>,
     leadership: UnboundedSender<Arc<Replica>>,
     /// The leaders that need the next tick. Idle leaders do not.
     ticking: Mutex<Vec<Weak<Replica>>>,
@@ -58,7 +58,7 @@ pub(crate) struct Outbox {
 /// The receiving ends, one for each task.
 pub(crate) struct Inboxes {
     pub(crate) replication: UnboundedReceiver<Outgoing>,
-    pub(crate) upkeep: UnboundedReceiver<Upkeep>,
+    pub(crate) maintenance: UnboundedReceiver<Maintenance>,
     /// Partitions of internal topics whose leadership may have changed.
     pub(crate) leadership: UnboundedReceiver<Arc<Replica>>,
 }
@@ -66,11 +66,11 @@ pub(crate) struct Inboxes {
 impl Outbox {
     pub(crate) fn new() -> (Arc<Outbox>, Inboxes) {
         let (replication, replication_in) = unbounded_channel();
-        let (upkeep, upkeep_in) = unbounded_channel();
+        let (maintenance, maintenance_in) = unbounded_channel();
         let (leadership, leadership_in) = unbounded_channel();
-        let inboxes = Inboxes { replication: replication_in, upkeep: upkeep_in, leadership: leadership_in };
+        let inboxes = Inboxes { replication: replication_in, maintenance: maintenance_in, leadership: leadership_in };
         let (ticking, touched, flushes_by_time) = (Mutex::default(), AtomicBool::new(true), AtomicBool::new(false));
-        (Arc::new(Outbox { replication, upkeep, leadership, ticking, touched, flushes_by_time }), inboxes)
+        (Arc::new(Outbox { replication, maintenance, leadership, ticking, touched, flushes_by_time }), inboxes)
     }
 
     pub(super) fn ask_for_tick(&self, replica: &Arc<Replica>) {
@@ -88,8 +88,8 @@ impl Outbox {
         let _ = self.replication.send(outgoing);
     }
 
-    pub(super) fn upkeep(&self, upkeep: Upkeep) {
-        let _ = self.upkeep.send(upkeep);
+    pub(super) fn maintenance(&self, maintenance: Maintenance) {
+        let _ = self.maintenance.send(maintenance);
     }
 
     /// Only coordinators follow leadership, and only of internal topics.

@@ -108,7 +108,7 @@ impl Replica {
             bytes: 0,
         };
         let bound = inner.read_bound(committed);
-        let answer = match inner.check_consumer(fetch) {
+        let response = match inner.check_consumer(fetch) {
             Ok(ConsumerAnswer::Records) if offset < bound => max.map(Some).ok_or(ResponseError::UnknownServerError),
             Ok(ConsumerAnswer::Records) => Ok(None),
             Ok(ConsumerAnswer::Diverging { epoch, end }) => {
@@ -117,7 +117,7 @@ impl Replica {
             }
             Err(error) => Err(error),
         };
-        match answer {
+        match response {
             Err(error) => {
                 consumed.error = Some(error);
                 consumed.bounds = Bounds::UNKNOWN;

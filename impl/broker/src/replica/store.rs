@@ -237,7 +237,7 @@ impl Store {
             return Err(io(io::Error::other("the folder belongs to another topic")));
         }
         spare::check_room().map_err(|error| io(io::Error::new(error.kind(), descriptor_advice())))?;
-        // Write the topic id first. A crash in between then leaves either a folder that the next start ignores, or an
+        // Write the topic id first. A crash in between then leaves either a folder that the next start removes, or an
         // empty log of this topic.
         let made = fs::create_dir_all(&path)
             .and_then(|()| text::write_topic_id(&path.join(PARTITION), tp.topic))

@@ -44,12 +44,12 @@ async fn a_waiting_follower_is_caught_up_while_the_last_request_of_its_session_w
         replica.tick(now, 1_000);
         replica.ask(-1, true, |partition, _| Ok(partition.alter_in_flight())).unwrap()
     };
-    watch.heard_at(60_000, 500);
+    watch.requested_at(60_000, 500);
     write(60_100);
     assert_eq!(watch.take_changed(), [tp]);
     assert!(!shrinks(61_100));
     // Requests that leave it behind do not count.
-    watch.heard_at(61_100, 500);
+    watch.requested_at(61_100, 500);
     write(61_100);
     assert!(shrinks(61_101));
 }

@@ -135,16 +135,16 @@ fn idle_wait_ms(metadata: &Metadata) -> u64 {
 }
 
 /// Timeout for a leader's response. A leader that is stopped, not killed, keeps its connections.
-fn patience(metadata: &Metadata) -> Duration {
+fn response_timeout(metadata: &Metadata) -> Duration {
     Duration::from_millis(idle_wait_ms(metadata) + metadata.runtime.config.replica_lag_ms)
 }
 
 /// Processes the response for one partition. Returns true if the next fetch should be delayed.
-fn take(leader: NodeId, replica: &Arc<Replica>, sent: &FetchOut, answer: &PartitionData, records: &Bytes) -> bool {
+fn take(leader: NodeId, replica: &Arc<Replica>, sent: &FetchOut, reply: &PartitionData, records: &Bytes) -> bool {
     // The leader's partition took no step for this response, because the leader does not know the topic yet or its disk
     // has failed. So our partition takes no step either, and the fetch counts as lost.
     if matches!(
-        ResponseError::try_from_code(answer.error_code),
+        ResponseError::try_from_code(reply.error_code),
         Some(ResponseError::UnknownTopicId | ResponseError::UnknownTopicOrPartition | ResponseError::KafkaStorageError)
     ) {
         return true;
@@ -157,12 +157,12 @@ fn take(leader: NodeId, replica: &Arc<Replica>, sent: &FetchOut, answer: &Partit
         }
     };
     let headers: Vec<BatchHeader> = batches.iter().map(|b| b.header).collect();
-    let diverging = &answer.diverging_epoch;
+    let diverging = &reply.diverging_epoch;
     let response = FetchedIn {
-        error: answer.error_code,
+        error: reply.error_code,
         diverging: (diverging.end_offset >= 0).then_some((diverging.epoch, diverging.end_offset)),
-        high_watermark: answer.high_watermark,
-        log_start: answer.log_start_offset,
+        high_watermark: reply.high_watermark,
+        log_start: reply.log_start_offset,
         batches: &headers,
     };
     match replica.fetched(sent, leader, &response, &batches) {
@@ -213,7 +213,8 @@ impl Fetcher {
             let request = empty_request(metadata, broker_epoch).with_session_epoch(0);
             Ok((accepted(peer.call(SESSION_VERSION, &request.into()).await?)?.session_id, peer))
         };
-        let (session_id, peer) = time::timeout(patience(metadata), begin).await.unwrap_or(Err(PeerError::Lost))?;
+        let (session_id, peer) =
+            time::timeout(response_timeout(metadata), begin).await.unwrap_or(Err(PeerError::Lost))?;
         self.schedule.lock().restart();
         Ok(Connection { address, peer, session_id, session_epoch: 0, broker_epoch, unanswered: BTreeMap::new() })
     }
@@ -234,7 +235,7 @@ impl Fetcher {
             return Ok(());
         }
         let response = connection.peer.send(SESSION_VERSION, &request.into())?;
-        let mut response = std::pin::pin!(time::timeout(patience(metadata), response));
+        let mut response = std::pin::pin!(time::timeout(response_timeout(metadata), response));
         let response = tokio::select! {
             biased;
             response = &mut response => response,
@@ -286,21 +287,21 @@ impl Fetcher {
 
     /// Passes each partition's response to its replica, and schedules the partition's next fetch.
     fn process(&self, metadata: &Metadata, connection: &mut Connection, response: &FetchResponse) {
-        let answers = || response.responses.iter().flat_map(|t| t.partitions.iter().map(|p| (t.topic_id, p)));
-        let all: usize = answers().filter_map(|(_, p)| p.records.as_ref()).map(Bytes::len).sum();
+        let responses = || response.responses.iter().flat_map(|t| t.partitions.iter().map(|p| (t.topic_id, p)));
+        let all: usize = responses().filter_map(|(_, p)| p.records.as_ref()).map(Bytes::len).sum();
         // Use the same time for all partitions, so that those that failed together are retried together.
         let now = time::now();
-        for (topic, answer) in answers() {
-            let tp = TopicPartition { topic: TopicId(topic.as_u128()), partition: answer.partition_index };
+        for (topic, reply) in responses() {
+            let tp = TopicPartition { topic: TopicId(topic.as_u128()), partition: reply.partition_index };
             let Some((replica, sent)) = connection.unanswered.remove(&tp) else { continue };
-            let mut records = answer.records.clone().unwrap_or_default();
+            let mut records = reply.records.clone().unwrap_or_default();
             if metadata.runtime.config.log_dir.is_none() {
                 records = kept(records, all);
             }
             if replica.is_throttled_follower() {
                 metadata.replicas.throttles.follower.record(metadata.runtime.clock.now(), records.len());
             }
-            let outcome = match take(self.leader, &replica, &sent, answer, &records) {
+            let outcome = match take(self.leader, &replica, &sent, reply, &records) {
                 true => Outcome::Failed,
                 false if records.is_empty() => Outcome::Empty,
                 false => Outcome::Records,
@@ -343,11 +344,11 @@ mod tests {
         // The batch as stored in the leader's log.
         let sent = one_batch("a");
         let records = Bytes::from([&batch::stamp(&sent.header, 0, 0), &sent.bytes[16..]].concat());
-        let answer = PartitionData::default().with_high_watermark(0).with_log_start_offset(0);
+        let response = PartitionData::default().with_high_watermark(0).with_log_start_offset(0);
         let damaged = Bytes::from([&records[..records.len() - 1], &[0xff]].concat());
         for (records, end) in [(damaged, 0), (records, 1)] {
             let (sent, _) = replica.fetch(2, 0).unwrap();
-            assert_eq!(take(2, &replica, &sent, &answer, &records), end == 0);
+            assert_eq!(take(2, &replica, &sent, &response, &records), end == 0);
             assert_eq!(replica.ask(-1, false, |partition, _| Ok(partition.log_end())), Ok(end));
         }
     }

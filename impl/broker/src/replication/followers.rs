@@ -12,7 +12,7 @@ use parking_lot::Mutex;
 
 use super::Replication;
 use super::session::Session;
-use crate::net::{Answer, FetchResponse, RequestContext};
+use crate::net::{FetchResponse, RequestContext, Response};
 
 /// Maximum number of tracked followers: more than any cluster has brokers.
 const MAX_FOLLOWERS: usize = 10_000;
@@ -72,51 +72,51 @@ impl Follower {
     }
 }
 
-/// Answers a follower's fetch.
+/// Responds to a follower's fetch.
 pub(crate) fn follow(
     replication: &Arc<Replication>,
     context: RequestContext,
     follower: NodeId,
     deadline: Instant,
     request: FetchRequest,
-) -> Answer {
-    let Some(follower_lock) = replication.followers.get(follower) else { return Answer::Close };
+) -> Response {
+    let Some(follower_lock) = replication.followers.get(follower) else { return Response::Close };
     let mut state = follower_lock.lock();
     if context.lamport.is_some_and(|sent| sent < state.began) {
-        return Answer::Close;
+        return Response::Close;
     }
-    let mut answer = FetchResponse::new(context);
-    let (version, id, incremental) = (answer.context.version, request.session_id, request.session_epoch > 0);
+    let mut response = FetchResponse::new(context);
+    let (version, id, incremental) = (response.context.version, request.session_id, request.session_epoch > 0);
     if request.topics.is_empty() && !incremental {
         match request.session_epoch {
-            0 => answer.reply.session_id = state.begin(&answer.context),
+            0 => response.reply.session_id = state.begin(&response.context),
             // The follower has more partitions to fetch. It sends one request at a time, so it needs the response to
             // the parked one now.
             _ => state.release(Released::Go),
         }
-        return answer.answer();
+        return response.into_response();
     }
     // A request without a session gets a temporary one, which ends with the request or with its connection.
     let mut own = (!incremental).then(Session::default);
     let session = match own.as_mut().map_or_else(|| state.session(version, &request), Ok) {
         Ok(session) => session,
         Err(error) => {
-            answer.reply.error_code = error.code();
-            return answer.answer();
+            response.reply.error_code = error.code();
+            return response.into_response();
         }
     };
     let max_bytes = usize::try_from(request.max_bytes).unwrap_or(0);
     session.receive(&replication.metadata, version, follower, request);
     if session.review(&replication.metadata) || time::now() >= deadline {
-        session.respond(replication, &mut answer, max_bytes);
+        session.respond(replication, &mut response, max_bytes);
         drop(state);
-        return answer.answer();
+        return response.into_response();
     }
     let (watch, parked) = (session.watch.clone(), Arc::new(Parked::default()));
     state.parked = Some(parked.clone());
     drop(state);
     let replication = replication.clone();
-    Answer::later(async move {
+    Response::later(async move {
         loop {
             let notified = async {
                 tokio::select! {
@@ -133,9 +133,9 @@ pub(crate) fn follow(
             let session = own.as_mut().or(state.session.as_mut().filter(|session| session.id == id));
             let session = session.filter(|_| released != Some(Released::Void))?;
             if expired || released.is_some() || session.review(&replication.metadata) {
-                session.respond(&replication, &mut answer, max_bytes);
+                session.respond(&replication, &mut response, max_bytes);
                 drop(state);
-                return answer.encode();
+                return response.encode();
             }
         }
     })

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use bellwether_core::{FetchIn, SessionTopic};
 use bellwether_env::random::HashMap;
-use bellwether_trace::{ErrorCode, FetchAnswer, NodeId, TopicId, TopicPartition};
+use bellwether_trace::{ErrorCode, FetchResult, NodeId, TopicId, TopicPartition};
 use bellwether_wire::messages::FetchRequest;
 use bellwether_wire::{FetchPartition, FetchTopic, ResponseError, Uuid};
 
@@ -57,7 +57,7 @@ impl Session {
     /// Processes the partitions of a request.
     pub(super) fn receive(&mut self, metadata: &Metadata, version: i16, follower: NodeId, request: FetchRequest) {
         let (now, token) = (metadata.runtime.clock.now(), token());
-        self.watch.heard_at(now, u64::try_from(request.max_wait_ms).unwrap_or(0));
+        self.watch.requested_at(now, u64::try_from(request.max_wait_ms).unwrap_or(0));
         self.epoch = self.epoch.checked_add(1).unwrap_or(1);
         for topic in &request.forgotten_topics_data {
             let id = TopicId(topic.topic_id.as_u128());
@@ -94,13 +94,13 @@ impl Session {
                 });
                 let mut place = FetchPartition { index, ..FetchPartition::default() };
                 match received {
-                    Ok((received, replica)) => match received.answer {
-                        FetchAnswer::Ok => {
+                    Ok((received, replica)) => match received.result {
+                        FetchResult::Ok => {
                             self.wait(&named, replica, asked, received.due);
                             continue;
                         }
-                        FetchAnswer::Diverging { epoch, end } => place.diverging = Some((epoch, end)),
-                        FetchAnswer::Error(error) => {
+                        FetchResult::Diverging { epoch, end } => place.diverging = Some((epoch, end)),
+                        FetchResult::Error(error) => {
                             fail(&mut place, ResponseError::UnknownServerError);
                             place.error_code = error.code();
                             if error == ErrorCode::OffsetOutOfRange {
@@ -156,11 +156,11 @@ impl Session {
     }
 
     /// Fills in the response. The fetches that it covers leave the session.
-    pub(super) fn respond(&mut self, replication: &Replication, answer: &mut FetchResponse, max_bytes: usize) {
+    pub(super) fn respond(&mut self, replication: &Replication, response: &mut FetchResponse, max_bytes: usize) {
         let metadata = &replication.metadata;
         self.review(metadata);
         let (now, throttle) = (metadata.runtime.clock.now(), &metadata.replicas.throttles.leader);
-        let mut held = replication.answers.grant(max_bytes);
+        let mut held = replication.response_budget.grant(max_bytes);
         let (mut read, mut last_topic) = (0, None);
         for (topic, place) in self.next.drain(..) {
             let place = match place {
@@ -183,18 +183,18 @@ impl Session {
                     place
                 }
             };
-            match answer.reply.topics.last_mut() {
+            match response.reply.topics.last_mut() {
                 Some(same) if last_topic.as_ref() == Some(&topic) => same.partitions.push(place),
                 _ => {
                     let (name, id) = topic_of(&topic);
-                    answer.reply.topics.push(FetchTopic { name, id, partitions: vec![place] });
+                    response.reply.topics.push(FetchTopic { name, id, partitions: vec![place] });
                     last_topic = Some(topic);
                 }
             }
         }
         self.ready = false;
         held.set(read);
-        (answer.reply.session_id, answer.held) = (self.id, Some(held));
+        (response.reply.session_id, response.held) = (self.id, Some(held));
     }
 }
 

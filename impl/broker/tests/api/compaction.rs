@@ -158,7 +158,7 @@ async fn logs_in_memory_are_cleaned_too() {
     }
 }
 
-/// kafka-go fetches the same offset for ever if an answer has only empty batches.
+/// kafka-go fetches the same offset forever if a response has only empty batches.
 #[tokio::test(flavor = "multi_thread")]
 async fn consumers_get_only_the_empty_batches_that_kafka_keeps() {
     let (_cluster, client) = one_node(&quick(None)).await;
@@ -231,6 +231,8 @@ async fn let_it_be_dirty(client: &Client, topic: &str) {
     let change = AlterableConfig::default().with_name(text("min.cleanable.dirty.ratio")).with_value(Some(text("0.01")));
     let topic = AlterConfigsResource::default().with_resource_type(2).with_resource_name(text(topic));
     let request = IncrementalAlterConfigsRequest::default().with_resources(vec![topic.with_configs(vec![change])]);
-    let ResponseKind::IncrementalAlterConfigs(answer) = client.call(1, request).await else { panic!("wrong response") };
-    assert_eq!(answer.responses[0].error_code, 0);
+    let ResponseKind::IncrementalAlterConfigs(response) = client.call(1, request).await else {
+        panic!("wrong response")
+    };
+    assert_eq!(response.responses[0].error_code, 0);
 }

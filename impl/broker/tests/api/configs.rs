@@ -71,7 +71,7 @@ async fn configurations_are_changed_described_and_applied() {
         Some(describe(&client, 2, "t", Some(&["min.insync.replicas"])).await.ok()?["min.insync.replicas"].clone())
     };
     let described = until("it shows", async || min_isr().await.filter(|c| c.0.as_deref() == Some("3"))).await;
-    // With eligible leader replicas, it is always set for all brokers.
+    // With eligible leader replicas, min.insync.replicas is always set for all brokers.
     let synonyms = [1, 3, 5].map(|source| ("min.insync.replicas".to_owned(), source));
     assert_eq!(described, (Some("3".into()), 1, synonyms.to_vec()));
     assert_eq!(alter(&client, TOPIC, 1, ("min.insync.replicas", None)).await, (0, String::new()));

@@ -82,8 +82,10 @@ async fn records_are_acknowledged_only_if_they_can_be_flushed() {
     let flush = AlterableConfig::default().with_name(text("flush.messages")).with_value(Some(text("1")));
     let topic = AlterConfigsResource::default().with_resource_type(2).with_resource_name(text("bad"));
     let request = IncrementalAlterConfigsRequest::default().with_resources(vec![topic.with_configs(vec![flush])]);
-    let ResponseKind::IncrementalAlterConfigs(answer) = client.call(1, request).await else { panic!("wrong response") };
-    assert_eq!(answer.responses[0].error_code, 0);
+    let ResponseKind::IncrementalAlterConfigs(response) = client.call(1, request).await else {
+        panic!("wrong response")
+    };
+    assert_eq!(response.responses[0].error_code, 0);
     // Metadata is applied in order. Without the setting, the next records would begin a segment with files of its own.
     assert_eq!(client.create("later", 1, 1).await, 0);
     assert_eq!(Client::to_leader(&cluster, "later", 0).await.produce("later", 0, -1, values(&["a"])).await.0, 0);

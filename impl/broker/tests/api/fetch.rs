@@ -229,7 +229,7 @@ async fn large_and_small_reads_from_files_equal_those_from_memory() {
     let topics = [("small", 10, 2), ("large", 20_000, 30), ("none", 0, 0), ("little", 10, 1), ("larger", 900_000, 5)];
     let batches = topics
         .map(|(_, size, count)| Vec::from_iter((0..count).map(|nth| values(&[&format!("{nth}{}", "x".repeat(size))]))));
-    let mut answers = Vec::new();
+    let mut responses = Vec::new();
     for log_dir in [None, Some(dir.path().to_owned())] {
         let cluster = start(1, &Config { log_dir, ..config() }).await;
         let client = Client::connect(cluster.nodes()[0].address()).await;
@@ -242,10 +242,10 @@ async fn large_and_small_reads_from_files_equal_those_from_memory() {
         }
         for (version, max_bytes) in [(4, 8 << 20), (12, 8 << 20), (12, 100_001)] {
             let asked = topics.map(|(name, ..)| topic(name, 0, max_bytes)).into();
-            answers.push(fetch(&client, version, request(asked, AT_ONCE)).await);
+            responses.push(fetch(&client, version, request(asked, AT_ONCE)).await);
         }
         cluster.shutdown().await;
     }
-    assert_eq!(told(&answers[3]), batches.map(|batches| (0, batches.concat().len())));
-    assert!(answers[..3] == answers[3..], "{:?}", Vec::from_iter(answers.iter().map(told)));
+    assert_eq!(told(&responses[3]), batches.map(|batches| (0, batches.concat().len())));
+    assert!(responses[..3] == responses[3..], "{:?}", Vec::from_iter(responses.iter().map(told)));
 }

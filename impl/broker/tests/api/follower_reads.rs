@@ -101,8 +101,8 @@ async fn a_followers_high_watermark_wakes_waiting_consumers() {
     cluster.shutdown().await;
 }
 
-/// All nodes of a cluster in one process share a configuration: the leader is in the consumer's rack too, so it is the
-/// one to read from. Other racks are empty.
+/// All nodes of a cluster in one process share a configuration. So the leader is in the consumer's rack too, and the
+/// consumer should read from it. Other racks are empty.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn leaders_serve_consumers_in_their_own_rack() {
     let mut config = config();

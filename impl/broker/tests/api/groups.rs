@@ -40,11 +40,11 @@ fn versions_of(key: ApiKey) -> std::ops::RangeInclusive<i16> {
 }
 
 /// Retries while the coordinator is unavailable or loading.
-async fn patiently<T>(mut ask: impl AsyncFnMut() -> Result<T, ResponseError>) -> T {
+async fn with_retries<T>(mut ask: impl AsyncFnMut() -> Result<T, ResponseError>) -> T {
     let began = Instant::now();
     loop {
         match ask().await {
-            Ok(answer) => return answer,
+            Ok(response) => return response,
             Err(
                 ResponseError::CoordinatorNotAvailable
                 | ResponseError::NotCoordinator
@@ -55,13 +55,13 @@ async fn patiently<T>(mut ask: impl AsyncFnMut() -> Result<T, ResponseError>) ->
     }
 }
 
-fn result<T>(code: i16, answer: T) -> Result<T, ResponseError> {
-    ResponseError::try_from_code(code).map_or(Ok(answer), Err)
+fn result<T>(code: i16, response: T) -> Result<T, ResponseError> {
+    ResponseError::try_from_code(code).map_or(Ok(response), Err)
 }
 
 /// A connection to a group's coordinator, and its node.
 async fn to_coordinator(from: &Client, group: &str) -> (Client, i32) {
-    let found = patiently(async || {
+    let found = with_retries(async || {
         let request = FindCoordinatorRequest::default().with_coordinator_keys(vec![text(group)]);
         let ResponseKind::FindCoordinator(response) = from.call(6, request).await else { panic!("wrong response") };
         let found = response.coordinators.into_iter().next().expect("one key, one answer");
@@ -95,7 +95,7 @@ async fn join(client: &Client, version: i16, group: &str, member: &str) -> JoinG
     if version == 0 {
         request.rebalance_timeout_ms = -1;
     }
-    patiently(async || {
+    with_retries(async || {
         let ResponseKind::JoinGroup(response) = client.call(version, request.clone()).await else {
             panic!("wrong response")
         };
@@ -163,7 +163,7 @@ async fn fetch(client: &Client, version: i16, group: &str, all: bool) -> Result<
         let group = &response.groups[0];
         return result(group.error_code, ()).map(|()| group.topics[0].partitions[0].committed_offset);
     }
-    // Versions without a top-level error have it in each partition.
+    // Versions without a top-level error report the error in each partition.
     let error = if version < 2 { response.topics[0].partitions[0].error_code } else { response.error_code };
     result(error, ()).map(|()| response.topics[0].partitions[0].committed_offset)
 }
@@ -178,7 +178,7 @@ async fn every_request_works_in_every_version() {
         assert_eq!(refused, Err(ResponseError::NotCoordinator), "version {version}, before any group");
     }
     for version in versions_of(ApiKey::FindCoordinator) {
-        let found = patiently(async || {
+        let found = with_retries(async || {
             let mut request = FindCoordinatorRequest::default();
             match version {
                 ..4 => request.key = text("g0"),
@@ -304,7 +304,7 @@ async fn a_rebalance_of_two_members_takes_milliseconds() {
     let (a, _) = to_coordinator(&node(&cluster).await, "fast").await;
     let (b, _) = to_coordinator(&node(&cluster).await, "fast").await;
     let id = |joined: JoinGroupResponse| joined.member_id.to_string();
-    let first = patiently(async || {
+    let first = with_retries(async || {
         let joined = join(&a, 9, "fast", "").await;
         match ResponseError::try_from_code(joined.error_code) {
             Some(ResponseError::MemberIdRequired) => Ok(id(joined)),
@@ -324,7 +324,9 @@ async fn a_rebalance_of_two_members_takes_milliseconds() {
             // A member that rejoins before the rebalance has begun is only told its generation again.
             let mut beat = HeartbeatRequest::default();
             (beat.group_id, beat.member_id, beat.generation_id) = (text("fast").into(), text(&second), generation);
-            while matches!(b.call(4, beat.clone()).await, ResponseKind::Heartbeat(answer) if answer.error_code == 0) {}
+            while matches!(b.call(4, beat.clone()).await, ResponseKind::Heartbeat(response) if response.error_code == 0)
+            {
+            }
             let began = Instant::now();
             (join(&b, 9, "fast", &second).await, began)
         };
@@ -366,10 +368,10 @@ async fn groups_fail_over_when_their_node_stops() {
     }
     let (coordinator, group) = found.expect("both lead partitions");
     for offset in [41, 42] {
-        patiently(async || result(commit(&coordinator, 9, &group, "", -1, offset).await, ())).await;
+        with_retries(async || result(commit(&coordinator, 9, &group, "", -1, offset).await, ())).await;
     }
     second.shutdown().await;
-    let offset = patiently(async || {
+    let offset = with_retries(async || {
         let (next, node) = to_coordinator(&client, &group).await;
         if node == 2 { Err(ResponseError::NotCoordinator) } else { fetch(&next, 9, &group, false).await }
     })
@@ -393,11 +395,11 @@ async fn groups_fail_over_from_a_coordinator_with_a_damaged_log() {
     .await;
 }
 
-/// The next leader cannot load its log. The one after it must take over, so that the partition does not stay without a
+/// The next leader cannot load its log. A third replica must take over, so that the partition does not stay without a
 /// coordinator.
 async fn the_next_leader_cannot_load(damage: impl FnOnce(&std::path::Path) -> std::io::Result<()>) {
     let dir = tempfile::tempdir().unwrap();
-    // The new coordinator answers once it has dropped the damaged replica from its ISR.
+    // The new coordinator responds once it has dropped the damaged replica from its ISR.
     let on_disk =
         |id: i32| Config { log_dir: Some(dir.path().join(format!("node-{id}"))), replica_lag_ms: 6_000, ..config() };
     let sink = Arc::new(TraceSink::off());
@@ -421,7 +423,7 @@ async fn the_next_leader_cannot_load(damage: impl FnOnce(&std::path::Path) -> st
             break (coordinator, group);
         }
     };
-    patiently(async || result(commit(&coordinator, 9, &group, "", -1, 42).await, ())).await;
+    with_retries(async || result(commit(&coordinator, 9, &group, "", -1, 42).await, ())).await;
     let topics = client.metadata("__consumer_offsets", false).await.topics;
     let partition = bellwether_core::partition_for(&group, topics[0].partitions.len() as i32);
     let row = topics[0].partitions.iter().find(|p| p.partition_index == partition).expect("the group's partition");
@@ -431,7 +433,7 @@ async fn the_next_leader_cannot_load(damage: impl FnOnce(&std::path::Path) -> st
     assert!(log.metadata().unwrap().len() > 70);
     damage(&log).unwrap();
     nodes.remove(1).shutdown().await;
-    let (offset, node) = patiently(async || {
+    let (offset, node) = with_retries(async || {
         let (coordinator, node) = to_coordinator(&client, &group).await;
         Ok((fetch(&coordinator, 9, &group, false).await?, node))
     })
@@ -476,15 +478,15 @@ async fn groups_survive_a_restart() {
     let client = node(&cluster).await;
     assert_eq!(client.create("t", 1, 1).await, 0);
     let (coordinator, _) = to_coordinator(&client, "g").await;
-    patiently(async || result(commit(&coordinator, 9, "g", "", -1, 42).await, ())).await;
+    with_retries(async || result(commit(&coordinator, 9, "g", "", -1, 42).await, ())).await;
     let mut request = ConsumerGroupHeartbeatRequest::default();
     (request.group_id, request.member_id) = (text("c").into(), text("m"));
     (request.rebalance_timeout_ms, request.subscribed_topic_names) = (10_000, Some(vec![name("t")]));
     request.topic_partitions = Some(vec![]);
     let (consumers, _) = to_coordinator(&client, "c").await;
-    let assigned = patiently(async || {
-        let answer = consumers.call(1, request.clone()).await;
-        let ResponseKind::ConsumerGroupHeartbeat(response) = answer else { panic!("wrong response") };
+    let assigned = with_retries(async || {
+        let reply = consumers.call(1, request.clone()).await;
+        let ResponseKind::ConsumerGroupHeartbeat(response) = reply else { panic!("wrong response") };
         result(response.error_code, response)
     })
     .await;
@@ -492,16 +494,16 @@ async fn groups_survive_a_restart() {
 
     let cluster = start(1, &settings).await;
     let client = node(&cluster).await;
-    assert_eq!(patiently(async || fetch(&client, 9, "g", false).await).await, 42);
+    assert_eq!(with_retries(async || fetch(&client, 9, "g", false).await).await, 42);
     // The member continues with its epoch and its partitions.
     let topic = assigned.assignment.expect("an assignment").topic_partitions[0].topic_id;
     let owned = TopicPartitions::default().with_topic_id(topic).with_partitions(vec![0]);
     let mut request = ConsumerGroupHeartbeatRequest::default();
     (request.group_id, request.member_id, request.member_epoch) = (text("c").into(), text("m"), assigned.member_epoch);
     (request.rebalance_timeout_ms, request.topic_partitions) = (-1, Some(vec![owned]));
-    let epoch = patiently(async || {
-        let answer = client.call(1, request.clone()).await;
-        let ResponseKind::ConsumerGroupHeartbeat(response) = answer else { panic!("wrong response") };
+    let epoch = with_retries(async || {
+        let reply = client.call(1, request.clone()).await;
+        let ResponseKind::ConsumerGroupHeartbeat(response) = reply else { panic!("wrong response") };
         result(response.error_code, response.member_epoch)
     })
     .await;

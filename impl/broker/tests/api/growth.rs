@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use bellwether_broker::{Cluster, Config, TraceSink};
-use bellwether_trace::{Event, FetchAnswer, FetchEffect, Line, TopicPartition};
+use bellwether_trace::{Event, FetchEffect, FetchResult, Line, TopicPartition};
 use bellwether_wire::messages::fetch_request::{FetchPartition, FetchTopic};
 use bellwether_wire::messages::{FetchRequest, FetchResponse};
 use bellwether_wire::{ResponseError, ResponseKind};
@@ -27,7 +27,7 @@ async fn settle(sink: &TraceSink, partitions: i32, high_watermark: i64) -> Vec<L
                 Event::Fetched { tp, effect: FetchEffect::Appended, high_watermark, .. } => {
                     knows.insert((tp, line.n), high_watermark);
                 }
-                Event::Receive { tp, follower, answer: FetchAnswer::Ok, .. }
+                Event::Receive { tp, follower, answer: FetchResult::Ok, .. }
                     if knows.get(&(tp, follower)) == Some(&high_watermark) =>
                 {
                     waiting.insert((tp, follower));

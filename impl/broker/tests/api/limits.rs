@@ -159,7 +159,7 @@ async fn clients_that_do_not_read_are_disconnected_and_delay_no_others() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_request_memory_limit_delays_requests_but_rejects_none() {
-    // Less than a single request: each proceeds alone, whoever sends it.
+    // The budget is less than a single request, so requests proceed one at a time, whoever sends them.
     let cluster = start(1, &Config { queued_max_request_bytes: 1000, ..config() }).await;
     let address = cluster.nodes()[0].address();
     let first = Client::connect(address).await;

@@ -31,9 +31,9 @@ async fn clients_cannot_send_requests_to_the_controller() {
     assert_eq!(client.create("t", 1, 1).await, 0);
     let mut stranger = connect_raw(address, Duration::from_secs(10));
     stranger.write_all(&WANTS_TO_STOP).unwrap();
-    let mut answer = Vec::new();
-    stranger.read_to_end(&mut answer).unwrap();
-    assert!(answer.is_empty(), "the connection ends, as for an unknown API");
+    let mut response = Vec::new();
+    stranger.read_to_end(&mut response).unwrap();
+    assert!(response.is_empty(), "the connection ends, as for an unknown API");
     // Longer than a broker session.
     tokio::time::sleep(Duration::from_millis(700)).await;
     assert_eq!(client.produce("t", 0, -1, values(&["a"])).await, (0, 0));
@@ -46,10 +46,10 @@ async fn clients_cannot_send_requests_to_the_controller() {
     let ResponseKind::ApiVersions(versions) = controller.call(3, request).await else { panic!() };
     let keys: Vec<i16> = versions.api_keys.iter().map(|v| v.api_key).collect();
     assert!(keys.contains(&(ApiKey::BrokerHeartbeat as i16)) && !keys.contains(&(ApiKey::Produce as i16)));
-    let ResponseKind::BrokerHeartbeat(answer) = controller.call(0, BrokerHeartbeatRequest::default()).await else {
+    let ResponseKind::BrokerHeartbeat(response) = controller.call(0, BrokerHeartbeatRequest::default()).await else {
         panic!()
     };
-    assert_eq!(answer.error_code, ResponseError::StaleBrokerEpoch.code());
+    assert_eq!(response.error_code, ResponseError::StaleBrokerEpoch.code());
     let _ = controller.0.call(12, &RequestKind::from(MetadataRequest::default())).await;
     assert!(controller.is_closed().await, "the controller's listener rejects clients");
     cluster.shutdown().await;

@@ -22,7 +22,7 @@ use bytes::Bytes;
 
 use crate::common::{Client, config, name, produce_request, start, until, values};
 
-const PATIENCE: Duration = Duration::from_millis(100);
+const TIMEOUT: Duration = Duration::from_millis(100);
 
 /// Checks retention as often as possible.
 fn tidy() -> Config {
@@ -124,7 +124,7 @@ async fn new_retention_limits_apply_immediately() {
         assert_eq!(client.list("t", 0, -2).await, (0, 0), "two batches per segment, none deleted");
         alter(&client, "t", "retention.bytes", &(6 * size).to_string()).await;
         until("the log is short enough", async || (client.list("t", 0, -2).await == (0, 14)).then_some(())).await;
-        assert_eq!(client.fetch("t", 0, 13, PATIENCE).await.error, ResponseError::OffsetOutOfRange.code());
+        assert_eq!(client.fetch("t", 0, 13, TIMEOUT).await.error, ResponseError::OffsetOutOfRange.code());
         assert_eq!(stored(&client, "t").await.len(), 6);
         alter(&client, "t", "retention.ms", "3600000").await;
         until("everything is too old", async || (client.list("t", 0, -2).await == (0, 20)).then_some(())).await;
@@ -133,7 +133,7 @@ async fn new_retention_limits_apply_immediately() {
             client.produce("t", 0, 1, batch::build(&[record(None, "new", now_ms())], -1, -1, -1)).await,
             (0, 20)
         );
-        assert_eq!(client.fetch("t", 0, 20, PATIENCE).await.values, ["new"]);
+        assert_eq!(client.fetch("t", 0, 20, TIMEOUT).await.values, ["new"]);
         if on_disk {
             cluster.shutdown().await;
             let cluster = start(1, &config).await;
@@ -201,7 +201,7 @@ async fn delete_records_waits_for_every_replica() {
     let outcome = delete(&leader, "t", 0, &[(0, 5)]).await;
     assert!([[(4, timed_out)], [(5, 0)]].iter().any(|expected| outcome == expected), "{outcome:?}");
     assert_eq!(delete(&leader, "t", 10_000, &[(0, 5)]).await, [(5, 0)]);
-    assert_eq!(leader.fetch("t", 0, 5, PATIENCE).await.values.len(), 7);
+    assert_eq!(leader.fetch("t", 0, 5, TIMEOUT).await.values.len(), 7);
     assert_eq!(delete(&leader, "t", 1000, &[(0, 13)]).await, [(-1, ResponseError::OffsetOutOfRange.code())]);
     assert_eq!(delete(&leader, "t", 1000, &[(0, -2)]).await, [(-1, ResponseError::OffsetOutOfRange.code())]);
     assert_eq!(delete(&leader, "t", 1000, &[(0, 2)]).await, [(5, 0)], "already deleted");

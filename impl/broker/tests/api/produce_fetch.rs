@@ -251,7 +251,7 @@ async fn leaders_return_the_end_of_an_epoch() {
     let client = Client::connect(cluster.nodes()[0].address()).await;
     assert_eq!(client.create("t", 1, 1).await, 0);
     assert_eq!(client.produce("t", 0, 1, values(&["a", "b"])).await, (0, 0));
-    let mut answers = Vec::new();
+    let mut responses = Vec::new();
     for (current, asked) in [(-1, 0), (0, 0), (0, 5), (1, 0)] {
         let mut partition = OffsetForLeaderPartition::default();
         (partition.partition, partition.current_leader_epoch, partition.leader_epoch) = (0, current, asked);
@@ -259,10 +259,10 @@ async fn leaders_return_the_end_of_an_epoch() {
         let request = OffsetForLeaderEpochRequest::default().with_topics(vec![topic]);
         let ResponseKind::OffsetForLeaderEpoch(response) = client.call(2, request).await else { panic!() };
         let partition = &response.topics[0].partitions[0];
-        answers.push((partition.error_code, partition.leader_epoch, partition.end_offset));
+        responses.push((partition.error_code, partition.leader_epoch, partition.end_offset));
     }
     let unknown = ResponseError::UnknownLeaderEpoch.code();
-    assert_eq!(answers, [(0, 0, 2), (0, 0, 2), (0, -1, -1), (unknown, -1, -1)]);
+    assert_eq!(responses, [(0, 0, 2), (0, 0, 2), (0, -1, -1), (unknown, -1, -1)]);
     cluster.shutdown().await;
 }
 
@@ -280,8 +280,8 @@ async fn every_version_of_list_offsets_works() {
     cluster.shutdown().await;
 }
 
-/// A new leader does not know yet which offset is committed: it is between its high watermark and the end of its log
-/// (KIP-207).
+/// A new leader does not know yet which offset is committed, only that it lies between the leader's high watermark and
+/// its log end (KIP-207).
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn new_leaders_report_offsets_that_are_not_available_yet() {
     let dir = tempfile::tempdir().unwrap();
@@ -317,8 +317,8 @@ async fn new_leaders_report_offsets_that_are_not_available_yet() {
     assert_eq!(client.list("t", partition, 1_000).await, (0, 0));
     assert_eq!(client.list("t", partition, 1_001).await, (unknown, -1), "there may be one");
     for version in 1..5 {
-        let answer = client.list_version(version, "t", partition, -1).await;
-        assert_eq!(answer, (ResponseError::LeaderNotAvailable.code(), -1), "{version}");
+        let response = client.list_version(version, "t", partition, -1).await;
+        assert_eq!(response, (ResponseError::LeaderNotAvailable.code(), -1), "{version}");
     }
     first.shutdown().await;
 }

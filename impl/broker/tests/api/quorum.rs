@@ -145,7 +145,7 @@ async fn an_upgrade_survives_a_crash_before_and_after_its_snapshot() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_former_broker_never_votes_for_an_empty_log() {
-    // The only controller that it knows never answers.
+    // The only controller that it knows never responds.
     let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let address = silent.local_addr().unwrap().to_string();
     let settings = [
@@ -161,7 +161,7 @@ async fn a_former_broker_never_votes_for_an_empty_log() {
         let dir = tempfile::tempdir().unwrap();
         write_meta(dir.path(), CLUSTER, 101);
         if was_broker {
-            // All that a broker without partitions leaves when it is killed.
+            // This is all that a broker without partitions leaves on disk when it is killed.
             fs::write(dir.path().join(".lock"), "").unwrap();
         }
         for start in 1..=2 {

@@ -169,8 +169,8 @@ async fn unconfigured_features_return_empty_lists_or_kafkas_error() {
         let key = question.api_key();
         let range = SUPPORTED.iter().find(|range| range.key == key).expect("it is advertised");
         for version in range.min..=range.max {
-            let answer = client.call(version, question.clone()).await;
-            let errors: Vec<_> = errors(&answer).into_iter().filter_map(ResponseError::try_from_code).collect();
+            let response = client.call(version, question.clone()).await;
+            let errors: Vec<_> = errors(&response).into_iter().filter_map(ResponseError::try_from_code).collect();
             assert_eq!(errors, expected, "{key:?} {version}");
         }
     }
@@ -183,10 +183,10 @@ async fn every_resource_type_is_listed() {
     let client = Client::connect(cluster.nodes()[0].address()).await;
     assert_eq!(client.create("t", 1, 1).await, 0);
     for (version, expected) in [(0, vec![]), (1, vec![(2, "t"), (4, "1"), (8, "1")])] {
-        let answer = client.call(version, ListConfigResourcesRequest::default()).await;
-        let ResponseKind::ListConfigResources(answer) = answer else { panic!() };
+        let response = client.call(version, ListConfigResourcesRequest::default()).await;
+        let ResponseKind::ListConfigResources(response) = response else { panic!() };
         let listed: BTreeMap<_, _> =
-            answer.config_resources.iter().map(|r| (r.resource_type, r.resource_name.as_str())).collect();
+            response.config_resources.iter().map(|r| (r.resource_type, r.resource_name.as_str())).collect();
         assert_eq!(listed, expected.into_iter().collect(), "version {version}");
     }
     cluster.shutdown().await;
@@ -201,27 +201,27 @@ async fn quotas_and_credentials_survive_a_restart() {
     let entity = quota::EntityData::default().with_entity_type(text("user")).with_entity_name(Some(text("a")));
     let op = quota::OpData::default().with_key(text("producer_byte_rate")).with_value(1000.0);
     let entry = quota::EntryData::default().with_entity(vec![entity]).with_ops(vec![op]);
-    let answer = client.call(1, AlterClientQuotasRequest::default().with_entries(vec![entry])).await;
-    let ResponseKind::AlterClientQuotas(answer) = answer else { panic!() };
-    assert_eq!(answer.entries[0].error_code, 0);
+    let response = client.call(1, AlterClientQuotasRequest::default().with_entries(vec![entry])).await;
+    let ResponseKind::AlterClientQuotas(response) = response else { panic!() };
+    assert_eq!(response.entries[0].error_code, 0);
     let credential = ScramCredentialUpsertion::default().with_name(text("a")).with_mechanism(1).with_iterations(4096);
     let credential = credential.with_salted_password(vec![1; 32].into());
-    let answer = client.call(0, AlterUserScramCredentialsRequest::default().with_upsertions(vec![credential])).await;
-    let ResponseKind::AlterUserScramCredentials(answer) = answer else { panic!() };
-    assert_eq!(answer.results[0].error_code, 0);
+    let response = client.call(0, AlterUserScramCredentialsRequest::default().with_upsertions(vec![credential])).await;
+    let ResponseKind::AlterUserScramCredentials(response) = response else { panic!() };
+    assert_eq!(response.results[0].error_code, 0);
     cluster.shutdown().await;
 
     let cluster = start(1, &config).await;
     let client = Client::connect(cluster.nodes()[0].address()).await;
     let value = until("the quota is there", async || {
-        let answer = client.call(1, DescribeClientQuotasRequest::default()).await;
-        let ResponseKind::DescribeClientQuotas(answer) = answer else { panic!() };
-        answer.entries?.first().map(|entry| entry.values[0].value)
+        let response = client.call(1, DescribeClientQuotasRequest::default()).await;
+        let ResponseKind::DescribeClientQuotas(response) = response else { panic!() };
+        response.entries?.first().map(|entry| entry.values[0].value)
     });
     assert_eq!(value.await, 1000.0);
-    let answer = client.call(0, DescribeUserScramCredentialsRequest::default().with_users(None)).await;
-    let ResponseKind::DescribeUserScramCredentials(answer) = answer else { panic!() };
-    assert_eq!((answer.results.len(), answer.results[0].credential_infos[0].iterations), (1, 4096));
+    let response = client.call(0, DescribeUserScramCredentialsRequest::default().with_users(None)).await;
+    let ResponseKind::DescribeUserScramCredentials(response) = response else { panic!() };
+    assert_eq!((response.results.len(), response.results[0].credential_infos[0].iterations), (1, 4096));
     cluster.shutdown().await;
 }
 
@@ -236,9 +236,9 @@ async fn clients_must_send_a_valid_software_name() {
             request.clone().with_client_software_version(text("1")),
             request.with_client_software_name(text("a")).with_client_software_version(text(software)),
         ] {
-            let ResponseKind::ApiVersions(answer) = client.call(3, request).await else { panic!() };
-            let refused = answer.error_code == ResponseError::InvalidRequest.code();
-            assert_eq!((refused, answer.api_keys.is_empty()), (!is_one, !is_one), "'{software}'");
+            let ResponseKind::ApiVersions(response) = client.call(3, request).await else { panic!() };
+            let refused = response.error_code == ResponseError::InvalidRequest.code();
+            assert_eq!((refused, response.api_keys.is_empty()), (!is_one, !is_one), "'{software}'");
         }
     }
     cluster.shutdown().await;

@@ -172,7 +172,7 @@ async fn a_returning_broker_deletes_only_topics_deleted_meanwhile() {
     second.ready(2).await;
     until("2 has deleted it", async || (!folder(dir.path(), 2, "gone", 0).exists()).then_some(())).await;
     assert!(folder(dir.path(), 2, "kept", 0).exists() && stray.exists());
-    // It makes way for a new topic of that name.
+    // The old log makes way for a new topic of that name.
     assert_eq!(client.create("stray", 1, 2).await, 0);
     let aside = dir.path().join(format!("node-2/stray-0.{:032x}-stray", 99));
     until("2 has both", async || (aside.join("partition.metadata").exists() && stray.exists()).then_some(())).await;

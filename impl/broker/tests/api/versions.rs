@@ -173,7 +173,7 @@ fn errors(response: &ResponseKind) -> Vec<i16> {
     }
 }
 
-/// APIs with tests of their own (`groups.rs`, `logs.rs`, `tools.rs`, and the recorded answers for transactions and
+/// APIs with tests of their own (`groups.rs`, `logs.rs`, `tools.rs`, and the recorded responses for transactions and
 /// share groups).
 const ELSEWHERE: &[ApiKey] = &[
     ApiKey::FindCoordinator,

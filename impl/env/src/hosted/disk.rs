@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use parking_lot::Mutex;
 use rustix::io::Errno;
 
-use super::{Life, with_life};
+use super::{ProcessState, with_process};
 use crate::fs::{File, OpenOptions};
 use crate::sim::Mounted;
 
@@ -127,7 +127,7 @@ impl Disk {
 /// Applies the disk's faults to an open file.
 #[derive(Debug)]
 pub(crate) struct Watched {
-    life: Arc<Life>,
+    process: Arc<ProcessState>,
     flushed: Arc<AtomicU64>,
     has_reserved: AtomicBool,
 }
@@ -135,8 +135,8 @@ pub(crate) struct Watched {
 impl Watched {
     /// `None` unless this thread belongs to a host.
     pub(crate) fn new(file: &File, path: &Path, how: &OpenOptions) -> io::Result<Option<Box<Watched>>> {
-        let Some(life) = with_life(Arc::clone) else { return Ok(None) };
-        let mut files = life.host.disk.flushed.lock();
+        let Some(process) = with_process(Arc::clone) else { return Ok(None) };
+        let mut files = process.host.disk.flushed.lock();
         let flushed = match files.get(path.as_os_str()) {
             Some(flushed) => flushed.clone(),
             None if how.changes() => {
@@ -148,12 +148,12 @@ impl Watched {
         if how.truncate {
             flushed.store(0, Ordering::Release);
         }
-        Ok(Some(Box::new(Watched { life, flushed, has_reserved: AtomicBool::new(false) })))
+        Ok(Some(Box::new(Watched { process, flushed, has_reserved: AtomicBool::new(false) })))
     }
 
     pub(crate) fn before_write(&self) -> io::Result<()> {
         self.wait();
-        let disk = &self.life.host.disk;
+        let disk = &self.process.host.disk;
         if disk.full.load(Ordering::Acquire) && !self.has_reserved.load(Ordering::Relaxed) {
             disk.has_refused.store(true, Ordering::Release);
             return Err(Errno::NOSPC.into());
@@ -178,13 +178,13 @@ impl Watched {
     }
 
     fn wait(&self) {
-        let disk = &self.life.host.disk;
+        let disk = &self.process.host.disk;
         if disk.delay().is_zero() {
             return;
         }
         let began = Instant::now();
-        self.life.block_in_place(|| {
-            while let Some(left) = disk.delay().checked_sub(began.elapsed()).filter(|_| !self.life.is_killed()) {
+        self.process.block_in_place(|| {
+            while let Some(left) = disk.delay().checked_sub(began.elapsed()).filter(|_| !self.process.is_killed()) {
                 std::thread::sleep(left.min(RECHECK));
             }
         });

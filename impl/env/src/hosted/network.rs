@@ -13,7 +13,7 @@ use std::task::{Context, Poll, Waker};
 use parking_lot::Mutex;
 use tokio::net::{TcpSocket, TcpStream};
 
-use super::{Hosts, Life, with_life};
+use super::{Hosts, ProcessState, with_process};
 use crate::sim::HostId;
 
 /// One end of a cut.
@@ -90,7 +90,7 @@ impl Hosts {
 /// A process's end of a connection.
 #[derive(Debug)]
 pub(crate) struct Link {
-    life: Arc<Life>,
+    process: Arc<ProcessState>,
     addresses: Addresses,
     is_accepted: bool,
 }
@@ -98,36 +98,36 @@ pub(crate) struct Link {
 impl Link {
     /// The link of a connection that this thread has accepted. `None` unless the thread belongs to a host.
     pub(crate) fn accepted(stream: &TcpStream, peer: SocketAddr) -> io::Result<Option<Arc<Link>>> {
-        let Some(life) = with_life(Arc::clone) else { return Ok(None) };
-        Ok(Some(Arc::new(Link { life, addresses: addresses(stream, peer)?, is_accepted: true })))
+        let Some(process) = with_process(Arc::clone) else { return Ok(None) };
+        Ok(Some(Arc::new(Link { process, addresses: addresses(stream, peer)?, is_accepted: true })))
     }
 
     /// The link of a connection that this thread has opened. `None` unless the thread belongs to a host.
     pub(crate) fn opened(stream: &TcpStream) -> io::Result<Option<Arc<Link>>> {
-        let Some(life) = with_life(Arc::clone) else { return Ok(None) };
+        let Some(process) = with_process(Arc::clone) else { return Ok(None) };
         let addresses @ [local, remote] = addresses(stream, stream.peer_addr()?)?;
-        let mut state = life.host.hosts.network.state.lock();
+        let mut state = process.host.hosts.network.state.lock();
         state.opened.insert(addresses);
         // Until now, the other end may have mistaken this for a client's connection, and held it back.
         state.held.remove(&([remote, local], Direction::In)).into_iter().for_each(Waker::wake);
         drop(state);
-        Ok(Some(Arc::new(Link { life, addresses, is_accepted: false })))
+        Ok(Some(Arc::new(Link { process, addresses, is_accepted: false })))
     }
 
     /// Ready when data may pass in this direction.
     pub(crate) fn poll_open(&self, direction: Direction, context: &Context<'_>) -> Poll<()> {
-        let network = &self.life.host.hosts.network;
-        if !network.has_cuts.load(Ordering::Acquire) && !self.life.is_silent() {
+        let network = &self.process.host.hosts.network;
+        if !network.has_cuts.load(Ordering::Acquire) && !self.process.is_silent() {
             return Poll::Ready(());
         }
         let mut state = network.state.lock();
-        let ([local, remote], here) = (self.addresses, End::Host(self.life.host.id));
+        let ([local, remote], here) = (self.addresses, End::Host(self.process.host.id));
         let there = match self.is_accepted {
             true => (!state.opened.contains(&[remote, local])).then_some(End::Outside),
             false => state.listeners.get(&remote.1).copied().map(End::Host),
         };
         let way = there.map(|there| if direction == Direction::In { (there, here) } else { (here, there) });
-        if !self.life.is_silent() && !way.is_some_and(|way| state.cuts.contains(&way)) {
+        if !self.process.is_silent() && !way.is_some_and(|way| state.cuts.contains(&way)) {
             return Poll::Ready(());
         }
         state.held.insert((self.addresses, direction), context.waker().clone());
@@ -137,7 +137,7 @@ impl Link {
 
 impl Drop for Link {
     fn drop(&mut self) {
-        let mut state = self.life.host.hosts.network.state.lock();
+        let mut state = self.process.host.hosts.network.state.lock();
         state.opened.remove(&self.addresses);
         state.held.remove(&(self.addresses, Direction::In));
         state.held.remove(&(self.addresses, Direction::Out));
@@ -151,9 +151,10 @@ pub(super) struct Ports(Mutex<Vec<(u16, Option<TcpSocket>)>>);
 
 /// The port to listen on. On a host, port 0 means the port that its previous process got.
 pub(crate) fn port_for(wanted: u16) -> io::Result<u16> {
-    let Some(life) = with_life(Arc::clone) else { return Ok(wanted) };
-    let port = if wanted == 0 { life.host.ports.nth(life.ports.fetch_add(1, Ordering::Relaxed))? } else { wanted };
-    life.host.hosts.network.state.lock().listeners.insert(port, life.host.id);
+    let Some(process) = with_process(Arc::clone) else { return Ok(wanted) };
+    let port =
+        if wanted == 0 { process.host.ports.nth(process.ports.fetch_add(1, Ordering::Relaxed))? } else { wanted };
+    process.host.hosts.network.state.lock().listeners.insert(port, process.host.id);
     Ok(port)
 }
 

@@ -15,25 +15,25 @@ use super::Host;
 use crate::task::{self, JoinHandle};
 
 thread_local! {
-    static LIFE: OnceCell<Arc<Life>> = const { OnceCell::new() };
+    static PROCESS_STATE: OnceCell<Arc<ProcessState>> = const { OnceCell::new() };
 }
 
 /// Calls `ask` with the process of this thread, if it belongs to one.
-pub(crate) fn with_life<T>(ask: impl FnOnce(&Arc<Life>) -> T) -> Option<T> {
-    LIFE.with(|life| life.get().map(ask))
+pub(crate) fn with_process<T>(ask: impl FnOnce(&Arc<ProcessState>) -> T) -> Option<T> {
+    PROCESS_STATE.with(|process| process.get().map(ask))
 }
 
 /// A running process. Dropping it kills it without waiting.
 #[derive(Debug)]
 pub struct Process {
-    life: Arc<Life>,
+    process: Arc<ProcessState>,
     handle: Handle,
     runtime: Mutex<Option<Runtime>>,
 }
 
 /// What the threads of a process share.
 #[derive(Debug)]
-pub(crate) struct Life {
+pub(crate) struct ProcessState {
     pub(crate) host: Arc<Host>,
     /// How many free ports the process has asked for.
     pub(super) ports: AtomicUsize,
@@ -50,52 +50,52 @@ impl Process {
     /// Starts a process without tasks. The host's previous process must have been killed.
     pub fn start(host: &Arc<Host>) -> io::Result<Process> {
         let (ports, paused, killed, changed, polling) = Default::default();
-        let life = Arc::new(Life { host: host.clone(), ports, paused, killed, changed, polling });
-        let shared = life.clone();
+        let process = Arc::new(ProcessState { host: host.clone(), ports, paused, killed, changed, polling });
+        let shared = process.clone();
         // With one worker, a task that blocks it pauses all tasks and timers.
         let runtime = Builder::new_multi_thread()
             .worker_threads(1)
             .thread_name(host.id.name())
-            .on_thread_start(move || LIFE.with(|life| drop(life.set(shared.clone()))))
+            .on_thread_start(move || PROCESS_STATE.with(|process| drop(process.set(shared.clone()))))
             .enable_all()
             .build()?;
-        Ok(Process { life, handle: runtime.handle().clone(), runtime: Mutex::new(Some(runtime)) })
+        Ok(Process { process, handle: runtime.handle().clone(), runtime: Mutex::new(Some(runtime)) })
     }
 
     /// Starts a task in this process.
     pub fn spawn<F: Future<Output: Send + 'static> + Send + 'static>(&self, future: F) -> JoinHandle<F::Output> {
-        JoinHandle::real(self.handle.spawn(self.life.clone().until_killed(Box::pin(future))))
+        JoinHandle::real(self.handle.spawn(self.process.clone().until_killed(Box::pin(future))))
     }
 
     /// Pauses the process (SIGSTOP). Its sockets stop sending and receiving. Disk operations that have begun still
     /// finish.
     pub fn pause(&self) {
-        self.life.set(&self.life.paused, true);
-        let life = self.life.clone();
+        self.process.set(&self.process.paused, true);
+        let process = self.process.clone();
         self.handle.spawn(async move {
-            let (lock, changed) = &life.changed;
-            changed.wait_while(&mut lock.lock(), |()| life.is_silent() && !life.is_killed());
+            let (lock, changed) = &process.changed;
+            changed.wait_while(&mut lock.lock(), |()| process.is_silent() && !process.is_killed());
         });
     }
 
     /// Resumes a paused process (SIGCONT).
     pub fn resume(&self) {
-        self.life.set(&self.life.paused, false);
-        self.life.host.hosts.network.wake();
+        self.process.set(&self.process.paused, false);
+        self.process.host.hosts.network.wake();
     }
 
     /// Whether the process is paused.
     pub fn is_paused(&self) -> bool {
-        self.life.paused.load(Ordering::Acquire)
+        self.process.paused.load(Ordering::Acquire)
     }
 
     /// Kills the process (SIGKILL). Its sockets stop sending and receiving at once. The result is ready when its
     /// threads have ended, and its sockets and files are closed.
     pub fn kill(&self) -> JoinHandle<()> {
-        self.life.set(&self.life.killed, true);
-        let (life, runtime) = (self.life.clone(), self.runtime.lock().take());
+        self.process.set(&self.process.killed, true);
+        let (process, runtime) = (self.process.clone(), self.runtime.lock().take());
         task::spawn_blocking(move || {
-            drop(life.polling.write());
+            drop(process.polling.write());
             drop(runtime);
         })
     }
@@ -104,13 +104,13 @@ impl Process {
 impl Drop for Process {
     fn drop(&mut self) {
         if let Some(runtime) = self.runtime.get_mut().take() {
-            self.life.set(&self.life.killed, true);
+            self.process.set(&self.process.killed, true);
             runtime.shutdown_background();
         }
     }
 }
 
-impl Life {
+impl ProcessState {
     fn set(&self, flag: &AtomicBool, on: bool) {
         let _lock = self.changed.0.lock();
         flag.store(on, Ordering::Release);

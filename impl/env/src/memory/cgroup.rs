@@ -15,7 +15,8 @@ pub(super) fn limit(read: Read<'_>) -> Option<u64> {
     mounts.lines().filter_map(|mount| folders(mount, &groups)).filter_map(limits).min()
 }
 
-/// The mount point and the folder of this process's group, if this line of `mountinfo` is a hierarchy that limits memory.
+/// The mount point and the folder of this process's group, if this line of `mountinfo` is a hierarchy that limits
+/// memory.
 fn folders(mount: &str, groups: &str) -> Option<(PathBuf, PathBuf)> {
     let has_memory = |list: &str| list.split(',').any(|name| name == "memory");
     let (place, system) = mount.split_once(" - ")?;

@@ -74,16 +74,16 @@ type Lock = (Weak<()>, u32);
 #[derive(Clone, Default, Debug)]
 pub(crate) struct Mounted {
     disk: Arc<Disk>,
-    life: u32,
+    incarnation: u32,
 }
 
 /// The disk of the current process, if it is in memory.
 pub(crate) fn disk() -> Option<Mounted> {
     World::with(|world| {
-        let Process { host, life } = process();
-        Mounted { disk: world.disk(host), life }
+        let Process { host, incarnation } = process();
+        Mounted { disk: world.disk(host), incarnation }
     })
-    .or_else(|| crate::hosted::with_life(|life| life.host.disk().mounted())?)
+    .or_else(|| crate::hosted::with_process(|incarnation| incarnation.host.disk().mounted())?)
 }
 
 impl World {
@@ -99,7 +99,7 @@ impl World {
 
     /// Closes the open files of a process that has ended.
     pub(super) fn close_files(&self, process: Process) {
-        self.disk(process.host).0.lock().ended = process.life;
+        self.disk(process.host).0.lock().ended = process.incarnation;
     }
 
     /// Loses some or all of what was not synced.
@@ -152,7 +152,7 @@ impl Mounted {
     fn begin(&self, path: &Path) -> io::Result<MutexGuard<'_, State>> {
         let mut state = self.disk.0.lock();
         // The number 0 belongs to no process, so it never ends.
-        if self.life != 0 && self.life <= state.ended {
+        if self.incarnation != 0 && self.incarnation <= state.ended {
             return Err(io::Error::other("the process has ended"));
         }
         state.faults.meet(path)?;

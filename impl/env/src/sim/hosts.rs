@@ -17,12 +17,12 @@ pub struct HostId(pub u32);
 pub struct Process {
     /// The host that it runs on.
     pub host: HostId,
-    pub(super) life: u32,
+    pub(super) incarnation: u32,
 }
 
 impl Process {
     /// Everything outside of the simulated processes: the simulation itself and its clients. It is never killed.
-    pub const OUTSIDE: Process = Process { host: HostId(0), life: 0 };
+    pub const OUTSIDE: Process = Process { host: HostId(0), incarnation: 0 };
 }
 
 #[derive(Default, Debug)]
@@ -31,7 +31,7 @@ pub(super) struct Hosts(BTreeMap<HostId, Host>);
 #[derive(Default, Debug)]
 struct Host {
     /// The current process, or the last one.
-    life: u32,
+    incarnation: u32,
     runs: bool,
     /// While the process is paused: the tasks that are ready to run.
     paused: Option<Vec<Task>>,
@@ -55,7 +55,7 @@ impl Hosts {
             return Gate::Open;
         }
         match self.0.get(&process.host) {
-            Some(host) if !host.runs || host.life != process.life => Gate::Gone,
+            Some(host) if !host.runs || host.incarnation != process.incarnation => Gate::Gone,
             Some(Host { paused: Some(_), .. }) => Gate::Paused,
             Some(Host { busy: Some(until), .. }) if *until > now => Gate::Until(*until),
             Some(_) => Gate::Open,
@@ -71,7 +71,7 @@ impl Hosts {
 
     pub(super) fn runs(&self, process: Process) -> bool {
         let host = self.0.get(&process.host);
-        process == Process::OUTSIDE || host.is_some_and(|host| host.runs && host.life == process.life)
+        process == Process::OUTSIDE || host.is_some_and(|host| host.runs && host.incarnation == process.incarnation)
     }
 
     pub(super) fn skew(&self, host: HostId) -> i64 {
@@ -92,9 +92,9 @@ impl World {
         let process = {
             let mut hosts = self.hosts.lock();
             let started = hosts.0.entry(host).or_default();
-            started.life += 1;
+            started.incarnation += 1;
             started.runs = true;
-            Process { host, life: started.life }
+            Process { host, incarnation: started.incarnation }
         };
         self.reset_old(process);
         crate::task::JoinHandle::simulated(self.tasks.spawn(process, main))
@@ -103,8 +103,8 @@ impl World {
     /// Runs `act` in the process on a host, between two of its tasks. If no process is running, `act` still runs, for
     /// example to use the host's disk.
     pub fn inside<T>(&self, host: HostId, act: impl FnOnce() -> T) -> T {
-        let life = self.hosts.lock().0.get(&host).filter(|host| host.runs).map_or(0, |host| host.life);
-        let before = super::PROCESS.replace(Process { host, life });
+        let incarnation = self.hosts.lock().0.get(&host).filter(|host| host.runs).map_or(0, |host| host.incarnation);
+        let before = super::PROCESS.replace(Process { host, incarnation });
         let done = act();
         super::PROCESS.set(before);
         done
@@ -132,7 +132,7 @@ impl World {
             let stopped = hosts.0.get_mut(&host).filter(|host| host.runs)?;
             stopped.runs = false;
             stopped.busy = None;
-            (Process { host, life: stopped.life }, stopped.paused.take())
+            (Process { host, incarnation: stopped.incarnation }, stopped.paused.take())
         };
         self.close_files(process);
         self.end(process, parked.unwrap_or_default());

@@ -17,7 +17,7 @@ use crate::transport::{Reader, Writer};
 
 /// Every Kafka since 2.2 has this version of both requests.
 const VERSION: i16 = 1;
-const MAX_ANSWER: usize = 64 << 10;
+const MAX_RESPONSE: usize = 64 << 10;
 
 pub(super) struct Login {
     mechanism: Mechanism,
@@ -47,7 +47,7 @@ impl Login {
     }
 
     /// A login as a user who does not exist, so that no real account counts a failed attempt.
-    pub(super) fn spoiled(&self) -> Login {
+    pub(super) fn with_unknown_user(&self) -> Login {
         let random = || format!("bellwether-{}", random::uuid().simple());
         let credential = match self.credential {
             Credential::Password { .. } => {
@@ -65,7 +65,7 @@ impl Login {
         match (&self.credential, self.mechanism) {
             (Credential::Password { name, password, by_token }, Mechanism::Scram(hash)) => {
                 let (request, first) = scram::Request::new(hash, name, *by_token);
-                let answered = request.answer(&link.token(first.into_bytes()).await?, password);
+                let answered = request.respond(&link.token(first.into_bytes()).await?, password);
                 let (last, expected) = answered.ok_or_else(|| refused("the server's SCRAM challenge is invalid"))?;
                 if !expected.matches(&link.token(last.into_bytes()).await?) {
                     return Err(refused("the server does not know the password"));
@@ -100,9 +100,9 @@ impl Link<'_> {
     async fn handshake(&mut self, mechanism: Mechanism) -> io::Result<()> {
         let request = SaslHandshakeRequest::default().with_mechanism(StrBytes::from_static_str(mechanism.name()));
         match self.call(request.into()).await? {
-            ResponseKind::SaslHandshake(answer) if answer.error_code == 0 => Ok(()),
-            ResponseKind::SaslHandshake(answer) if !answer.mechanisms.is_empty() => {
-                let offered: Vec<_> = answer.mechanisms.iter().map(|name| name.escape_debug().to_string()).collect();
+            ResponseKind::SaslHandshake(response) if response.error_code == 0 => Ok(()),
+            ResponseKind::SaslHandshake(response) if !response.mechanisms.is_empty() => {
+                let offered: Vec<_> = response.mechanisms.iter().map(|name| name.escape_debug().to_string()).collect();
                 Err(refused(format_args!("the listener offers {}, not {mechanism}", offered.join(", "))))
             }
             _ => Err(refused("the listener does not use it")),
@@ -111,13 +111,13 @@ impl Link<'_> {
 
     async fn token(&mut self, token: Vec<u8>) -> io::Result<Bytes> {
         let request = SaslAuthenticateRequest::default().with_auth_bytes(token.into());
-        let ResponseKind::SaslAuthenticate(answer) = self.call(request.into()).await? else {
+        let ResponseKind::SaslAuthenticate(response) = self.call(request.into()).await? else {
             return Err(io::ErrorKind::InvalidData.into());
         };
-        self.lifetime_ms = answer.session_lifetime_ms;
-        match answer.error_code {
-            0 => Ok(answer.auth_bytes),
-            _ => Err(refused(answer.error_message.unwrap_or_default().replace(char::is_control, " "))),
+        self.lifetime_ms = response.session_lifetime_ms;
+        match response.error_code {
+            0 => Ok(response.auth_bytes),
+            _ => Err(refused(response.error_message.unwrap_or_default().replace(char::is_control, " "))),
         }
     }
 
@@ -128,8 +128,8 @@ impl Link<'_> {
         write.flush().await?;
         let mut prefix = [0; 4];
         read.read_exact(&mut prefix).await?;
-        let garbled = |_| io::Error::other("the answer is not Kafka's protocol: does the listener use TLS?");
-        let mut frame = vec![0; frame_len(prefix, MAX_ANSWER).map_err(garbled)?];
+        let garbled = |_| io::Error::other("the response is not Kafka's protocol: does the listener use TLS?");
+        let mut frame = vec![0; frame_len(prefix, MAX_RESPONSE).map_err(garbled)?];
         read.read_exact(&mut frame).await?;
         Ok(decode_response(api, VERSION, frame.into()).map_err(io::Error::other)?.2)
     }

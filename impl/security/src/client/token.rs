@@ -86,11 +86,11 @@ impl TokenSource {
                 if let Some((token, _)) = kept.lock().as_ref().filter(|(_, until)| time::now() < *until) {
                     return Ok(token.clone());
                 }
-                let answer = url.fetch(Some((&text_of(authorization.expose()), form))).await?;
-                let answer: Value = serde_json::from_slice(&answer).unwrap_or_default();
-                let token = answer.get("access_token").and_then(Value::as_str);
-                let token = token.ok_or_else(|| wrong(ENDPOINT, "its answer has no access_token"))?.to_owned();
-                let seconds = answer.get("expires_in").and_then(Value::as_u64).unwrap_or(0).min(86_400);
+                let response = url.fetch(Some((&text_of(authorization.expose()), form))).await?;
+                let response: Value = serde_json::from_slice(&response).unwrap_or_default();
+                let token = response.get("access_token").and_then(Value::as_str);
+                let token = token.ok_or_else(|| wrong(ENDPOINT, "its response has no access_token"))?.to_owned();
+                let seconds = response.get("expires_in").and_then(Value::as_u64).unwrap_or(0).min(86_400);
                 *kept.lock() = Some((token.clone(), time::now() + Duration::from_secs(seconds) / 2));
                 Ok(token)
             }

@@ -74,8 +74,8 @@ impl Validator {
         Ok(())
     }
 
-    /// Answers a client's first message. A refusal is a challenge in JSON.
-    pub(super) async fn answer(&self, message: &str, now: i64, exchange: &mut Exchange) -> Reply {
+    /// Responds to a client's first message. A refusal is a challenge in JSON.
+    pub(super) async fn respond(&self, message: &str, now: i64, exchange: &mut Exchange) -> Reply {
         let Some((acts_as, token)) = initial_response(message) else { return Reply::Refused(None) };
         let refusal = match self.claims(token).await.and_then(|claims| Ok((self.user(&claims, now as f64)?, claims))) {
             Err(why) => {

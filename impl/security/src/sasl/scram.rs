@@ -123,7 +123,7 @@ pub struct Challenge {
 }
 
 impl Challenge {
-    /// Answers the client's first message. `None` if that is malformed, or its user is unknown.
+    /// Responds to the client's first message. `None` if that is malformed, or its user is unknown.
     pub(super) fn begin(
         hash: Hash,
         message: &str,
@@ -143,10 +143,10 @@ impl Challenge {
             return Some(Reply::Refused(Some(OTHER_ID.to_owned())));
         }
         let nonce = format!("{theirs}{}", nonce());
-        let answer = format!("r={nonce},s={},i={}", BASE64_STANDARD.encode(&credential.salt), credential.iterations);
-        let transcript = format!("{bare},{answer}");
+        let response = format!("r={nonce},s={},i={}", BASE64_STANDARD.encode(&credential.salt), credential.iterations);
+        let transcript = format!("{bare},{response}");
         *exchange = Exchange::Challenged(Box::new(Challenge { hash, user, credential, nonce, transcript }));
-        Some(Reply::Challenge(answer.into_bytes()))
+        Some(Reply::Challenge(response.into_bytes()))
     }
 
     /// Responds to the client's last message. `None` unless the client proves that it knows the password.
@@ -184,9 +184,9 @@ impl Request {
         (Request { hash, nonce, bare }, message)
     }
 
-    /// The answer to the challenge, and the message with which the server must prove itself. `None` if the challenge
+    /// The response to the challenge, and the message with which the server must prove itself. `None` if the challenge
     /// is malformed.
-    pub fn answer(self, challenge: &[u8], password: &Secret) -> Option<(String, Secret)> {
+    pub fn respond(self, challenge: &[u8], password: &Secret) -> Option<(String, Secret)> {
         let Request { hash, nonce, bare } = self;
         let challenge = std::str::from_utf8(challenge).ok()?;
         let mut fields = challenge.split(',');

@@ -10,7 +10,7 @@ use std::borrow::Cow;
 
 use bytes::{Bytes, BytesMut};
 
-use super::glance::RecordScanner;
+use super::scan::RecordScanner;
 use super::{Batch, BatchError, BatchHeader, CRC_START, HEADER_LEN, KNOWN, LOG_APPEND_TIME};
 use crate::ResponseError;
 use crate::compression::{Codec, Levels, MAX_DECOMPRESSED, decompress, has_linked_blocks};

@@ -52,25 +52,25 @@ impl<'a> Opened<'a> {
         if rest.is_empty() { Ok(opened) } else { Err(BatchError::Record) }
     }
 
-    fn sketches(&self) -> impl Iterator<Item = (Keyed<'_>, RecordView<'_>)> {
+    fn views(&self) -> impl Iterator<Item = (Keyed<'_>, RecordView<'_>)> {
         let header = &self.batch.header;
         let mut rest = &self.plain[..];
-        std::iter::from_fn(move || RecordView::take(&mut rest)).map(|sketch| {
-            let offset = header.base_offset.saturating_add(i64::from(sketch.offset_delta));
-            (Keyed { offset, key: sketch.key, is_tombstone: !sketch.has_value }, sketch)
+        std::iter::from_fn(move || RecordView::take(&mut rest)).map(|view| {
+            let offset = header.base_offset.saturating_add(i64::from(view.offset_delta));
+            (Keyed { offset, key: view.key, is_tombstone: !view.has_value }, view)
         })
     }
 
     /// Its records, in order.
     pub fn records(&self) -> impl Iterator<Item = Keyed<'_>> {
-        self.sketches().map(|(record, _)| record)
+        self.views().map(|(record, _)| record)
     }
 
     /// Keeps the records that `keep` accepts. If there are tombstones or control records among them and the batch has
     /// no delete horizon, it gets `horizon`.
     pub fn filter(&self, mut keep: impl FnMut(&Keyed<'_>) -> bool, horizon: i64) -> Result<Filtered, BatchError> {
         let header = &self.batch.header;
-        let kept: Vec<_> = self.sketches().filter(|(record, _)| keep(record)).collect();
+        let kept: Vec<_> = self.views().filter(|(record, _)| keep(record)).collect();
         let expires = header.is_control() || kept.iter().any(|(record, _)| record.is_tombstone);
         let marks = expires && header.delete_horizon().is_none();
         if kept.is_empty() {
@@ -91,9 +91,9 @@ impl<'a> Opened<'a> {
             fresh.max_timestamp = times.max().unwrap_or(header.max_timestamp);
         }
         let (mut payload, mut record) = (Vec::with_capacity(self.plain.len()), Vec::new());
-        for (_, sketch) in &kept {
-            let timestamp_delta = sketch.timestamp_delta.wrapping_add(moved);
-            sketch.write(&mut payload, &mut record, sketch.attributes, timestamp_delta, sketch.offset_delta);
+        for (_, view) in &kept {
+            let timestamp_delta = view.timestamp_delta.wrapping_add(moved);
+            view.write(&mut payload, &mut record, view.attributes, timestamp_delta, view.offset_delta);
         }
         let codec = Codec::of(header.compression()).ok_or(BatchError::Codec(header.compression()))?;
         let packed = compress(codec, Levels::default(), &payload)?;

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 
 use bytes::Bytes;
 
-use super::glance::RecordScanner;
+use super::scan::RecordScanner;
 use super::{Batch, BatchError, HEADER_LEN, LOG_OVERHEAD, MAGIC, TRANSACTIONAL};
 use crate::compression::{MAX_DECOMPRESSED, decompress};
 use crate::varint::{put_i64, take_i32, take_i64};

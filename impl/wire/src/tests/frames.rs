@@ -99,8 +99,8 @@ fn the_error_for_an_unserved_version_allows_a_response() {
     let old = Bytes::from_static(b"\0\0\0\x02\0\0\0\x07\0\0");
     let error = decode_request(old).expect_err("advertised, but not served");
     assert_eq!(error, WireError::UnsupportedVersion { api_key: ApiKey::Produce, version: 2, correlation_id: 7 });
-    let answer = ResponseKind::from(ApiVersionsResponse::default().with_error_code(35));
-    let bytes = encode_response(ApiKey::ApiVersions, 0, 7, None, &answer).expect("encodes");
+    let response = ResponseKind::from(ApiVersionsResponse::default().with_error_code(35));
+    let bytes = encode_response(ApiKey::ApiVersions, 0, 7, None, &response).expect("encodes");
     assert_eq!(&bytes[..], b"\0\0\0\x0a\0\0\0\x07\0\x23\0\0\0\0");
 }
 

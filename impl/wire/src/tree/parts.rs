@@ -158,7 +158,7 @@ fn key_types(api: ApiKey) -> &'static [(i64, Role)] {
 /// Whether a field is an array whose elements are parts, or contain them.
 fn lists_parts(api: ApiKey, field: &Field) -> bool {
     match field.kind {
-        // Partitions that leave a fetch session, and the replicas of a new topic, get no answer of their own.
+        // Partitions that leave a fetch session, and the replicas of a new topic, get no response of their own.
         Kind::Array(_) if matches!(field.name, "forgotten_topics_data" | "assignments") => false,
         Kind::Array(Kind::Struct(inner)) => {
             inner.fields.iter().any(|field| role(api, field).is_some() || lists_parts(api, field))

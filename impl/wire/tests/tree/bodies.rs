@@ -78,7 +78,7 @@ fn bodies_are_written_as_they_were_read_and_have_the_values_of_kafka_protocol() 
 }
 
 #[test]
-fn the_answer_to_a_share_fetch_has_the_same_bytes_without_copying_its_records() {
+fn a_share_fetch_response_has_the_same_bytes_without_copying_its_records() {
     let mut shared = 0;
     for (version, seed) in (1..=2).flat_map(|version| (0..20).map(move |seed| (version, seed))) {
         let mut response =

@@ -13,7 +13,7 @@ use bellwether_wire::messages::{
 
 use super::{caller_of, unknown};
 use crate::api::Api;
-use crate::host::Dialect;
+use crate::host::TxnProtocol;
 use crate::net::RequestContext;
 
 /// From this version on, topics are named by their ids (KIP-1319).
@@ -29,11 +29,11 @@ pub(in crate::api) async fn commit_in_transaction(
     let mut commit = as_commit(request);
     let mut response = unknown::of_commit(&api.metadata.image.read(), context.version >= BY_ID, &mut commit);
     if !commit.topics.is_empty() {
-        let answer = match permit(api, context.version, request).await {
+        let reply = match permit(api, context.version, request).await {
             Ok(permit) => api.groups.commit_in_transaction(&caller_of(context), &permit, commit).get().await?,
             Err(error) => GroupRequest::Commit(commit).refuse(error),
         };
-        let GroupResponse::Commit(known) = answer else { return None };
+        let GroupResponse::Commit(known) = reply else { return None };
         response = unknown::with_commit(response, known);
     }
     Some(from_commit(context.version, response))
@@ -46,12 +46,13 @@ async fn permit(api: &Api, version: i16, request: &TxnOffsetCommitRequest) -> Re
     }
     let replica = api.groups.replica_for(&request.group_id).ok_or(NotCoordinator)?;
     let producer = Producer { id: request.producer_id.0, epoch: request.producer_epoch };
-    let dialect = match version {
-        ..=3 => Dialect::Older,
-        4 => Dialect::Abortable,
-        5.. => Dialect::Kip890,
+    let txn_protocol = match version {
+        ..=3 => TxnProtocol::Older,
+        4 => TxnProtocol::Abortable,
+        5.. => TxnProtocol::Kip890,
     };
-    let permit = api.transactions.permits(&request.transactional_id, producer, dialect, &[(replica, None)]).await.pop();
+    let permit =
+        api.transactions.permits(&request.transactional_id, producer, txn_protocol, &[(replica, None)]).await.pop();
     // Errors that clients retry (`CoordinatorOperationExceptionHelper`).
     permit.unwrap_or(Err(UnknownServerError)).map_err(|error| match error {
         NetworkException => CoordinatorLoadInProgress,

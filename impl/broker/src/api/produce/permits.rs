@@ -10,7 +10,7 @@ use bellwether_wire::messages::TransactionalId;
 use bellwether_wire::messages::produce_request::TopicProduceData;
 
 use crate::api::Api;
-use crate::host::Dialect;
+use crate::host::TxnProtocol;
 use crate::replica::{NOWHERE, Refused, plain};
 
 /// For each batch of a transaction, by its place in the request: its permit, or why it has none.
@@ -51,15 +51,15 @@ pub(super) async fn permits(
             Err(error) => drop(permits.insert(slot, Err(error.into()))),
         }
     }
-    let dialect = match version {
-        ..=10 => Dialect::Older,
-        11 => Dialect::Abortable,
-        12.. => Dialect::Kip890,
+    let txn_protocol = match version {
+        ..=10 => TxnProtocol::Older,
+        11 => TxnProtocol::Abortable,
+        12.. => TxnProtocol::Kip890,
     };
     if let Some(producer) = producer {
-        let given = api.transactions.permits(id, producer, dialect, &batches).await;
+        let given = api.transactions.permits(id, producer, txn_protocol, &batches).await;
         permits.extend(
-            slots.into_iter().zip(given.into_iter().map(|permit| permit.map_err(|error| refused(dialect, error)))),
+            slots.into_iter().zip(given.into_iter().map(|permit| permit.map_err(|error| refused(txn_protocol, error)))),
         );
     }
     Ok(permits)
@@ -67,10 +67,10 @@ pub(super) async fn permits(
 
 /// Translates a coordinator's errors, which producers do not expect here. NOT_ENOUGH_REPLICAS makes every producer
 /// retry.
-fn refused(dialect: Dialect, error: ResponseError) -> Refused {
+fn refused(txn_protocol: TxnProtocol, error: ResponseError) -> Refused {
     use ResponseError::*;
     let (error, message) = match error {
-        ConcurrentTransactions if dialect == Dialect::Kip890 => return error.into(),
+        ConcurrentTransactions if txn_protocol == TxnProtocol::Kip890 => return error.into(),
         ConcurrentTransactions
         | NetworkException
         | CoordinatorLoadInProgress

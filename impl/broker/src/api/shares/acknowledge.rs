@@ -16,7 +16,7 @@ use bellwether_wire::{ResponseError, StrBytes, Uuid};
 use super::{Api, bare, check_member_id, partition, told};
 use crate::host::{Queue, Reply};
 use crate::metadata::Leaders;
-use crate::net::{Answer, RequestContext};
+use crate::net::{RequestContext, Response};
 
 /// The share session epochs of the first and of the last request.
 pub(super) const OPENS: i32 = 0;
@@ -120,7 +120,7 @@ pub(super) fn sender<'a>(
 }
 
 /// ShareAcknowledge.
-pub(super) fn acknowledge(api: &Arc<Api>, context: RequestContext, request: &ShareAcknowledgeRequest) -> Answer {
+pub(super) fn acknowledge(api: &Arc<Api>, context: RequestContext, request: &ShareAcknowledgeRequest) -> Response {
     let admitted =
         sender(api, &context, &request.group_id, &request.member_id).and_then(|(group, member)| {
             match request.share_session_epoch {
@@ -130,7 +130,7 @@ pub(super) fn acknowledge(api: &Arc<Api>, context: RequestContext, request: &Sha
         });
     let (queue, member) = match admitted {
         Ok(admitted) => admitted,
-        Err(error) => return context.answer(ShareAcknowledgeResponse::default().with_error_code(error.code())),
+        Err(error) => return context.respond(ShareAcknowledgeResponse::default().with_error_code(error.code())),
     };
     let entries = request.topics.iter().flat_map(|topic| {
         topic.partitions.iter().map(|asked| {
@@ -145,7 +145,7 @@ pub(super) fn acknowledge(api: &Arc<Api>, context: RequestContext, request: &Sha
     }
     let mut response = ShareAcknowledgeResponse::default().with_acquisition_lock_timeout_ms(queue.lock_duration_ms());
     let api = api.clone();
-    Answer::later(async move {
+    Response::later(async move {
         let mut leaders = Leaders::default();
         for (tp, refusal) in acknowledged.outcomes().await {
             let (id, mut row) =

@@ -20,7 +20,7 @@ use super::acknowledge::{Acknowledged, CLOSES, OPENS, sender};
 use super::{Api, partition, told};
 use crate::host::{Queue, ShareFetch, Taken, Wanted};
 use crate::metadata::Leaders;
-use crate::net::{Answer, RequestContext};
+use crate::net::{RequestContext, Response};
 
 /// Approximate memory for each partition of a waiting fetch.
 const HELD_WAITING: usize = 256;
@@ -29,7 +29,7 @@ const RECORD_LIMIT: i8 = 1;
 
 type Found = BTreeMap<TopicPartition, Result<Taken, ResponseError>>;
 
-pub(super) fn fetch(api: &Arc<Api>, mut context: RequestContext, request: &ShareFetchRequest) -> Answer {
+pub(super) fn fetch(api: &Arc<Api>, mut context: RequestContext, request: &ShareFetchRequest) -> Response {
     let deadline = time::now() + Duration::from_millis(u64::try_from(request.max_wait_ms).unwrap_or(0));
     let entries = || {
         request.topics.iter().flat_map(|t| t.partitions.iter().map(|p| (partition(t.topic_id, p.partition_index), p)))
@@ -39,12 +39,12 @@ pub(super) fn fetch(api: &Arc<Api>, mut context: RequestContext, request: &Share
         Ok(admitted) => admitted,
         // Delay the error, or the member would retry at once.
         Err(error @ ResponseError::ShareSessionLimitReached) => {
-            return Answer::later(async move {
+            return Response::later(async move {
                 time::sleep_until(deadline).await;
                 context.encode(refusal(error))
             });
         }
-        Err(error) => return context.answer(refusal(error)),
+        Err(error) => return context.respond(refusal(error)),
     };
     let batches = entries().filter(|_| acknowledges).map(|(tp, asked)| {
         let batches = asked.acknowledgement_batches.iter();
@@ -83,7 +83,7 @@ pub(super) fn fetch(api: &Arc<Api>, mut context: RequestContext, request: &Share
         let (response, records) = respond(&api, &context, response, found, outcomes);
         context.encode_share_fetch(response, &records, charge)
     };
-    Answer::Later(Box::pin(later), held)
+    Response::Later(Box::pin(later), held)
 }
 
 fn refusal(error: ResponseError) -> ShareFetchResponse {
@@ -120,7 +120,7 @@ async fn wait(api: &Api, mut fetch: ShareFetch, wanted: Wanted, deadline: Instan
     let mut notifier = None;
     loop {
         let is_last = fetch.partitions() == 0 || time::now() >= deadline;
-        let mut held = api.answers.grant(wanted.max_bytes);
+        let mut held = api.response_budget.grant(wanted.max_bytes);
         let min_bytes = if is_last { 0 } else { wanted.min_bytes };
         if fetch.attempt(Wanted { min_bytes, max_bytes: held.bytes(), ..wanted }) || is_last {
             let found = fetch.finish();

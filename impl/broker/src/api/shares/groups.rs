@@ -58,7 +58,7 @@ pub(in crate::api) fn delete_group(api: &Api, context: &RequestContext, id: &Gro
     let (shares, id, (tell, told)) = (Arc::clone(&api.shares), id.clone(), oneshot::channel());
     api.runtime.spawn(async move {
         let error = match shares.delete(&id, &caller, None).await {
-            Ok(answers) => answers.into_iter().find_map(|(_, answer)| answer.err()),
+            Ok(responses) => responses.into_iter().find_map(|(_, response)| response.err()),
             Err((error, _)) => Some(error),
         };
         let result = DeletableGroupResult::default().with_group_id(id).with_error_code(error.map_or(0, |e| e.code()));

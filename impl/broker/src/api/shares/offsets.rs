@@ -175,7 +175,7 @@ pub(super) async fn alter(
     };
     let mut failed = BTreeMap::new();
     match reset.await {
-        Ok(answers) => failed.extend(answers.into_iter().filter_map(|(tp, answer)| Some((tp, answer.err()?)))),
+        Ok(responses) => failed.extend(responses.into_iter().filter_map(|(tp, reply)| Some((tp, reply.err()?)))),
         Err(refusal) => {
             ((response.error_code, response.error_message), response.responses) = (explained(refusal), Vec::new())
         }
@@ -204,9 +204,9 @@ pub(super) async fn delete(
     };
     let mut outcomes = BTreeMap::new();
     match deleted.await {
-        Ok(answers) => answers.into_iter().for_each(|(tp, answer)| {
+        Ok(responses) => responses.into_iter().for_each(|(tp, reply)| {
             let outcome = outcomes.entry(Uuid::from_u128(tp.topic.0)).or_insert(Ok(()));
-            *outcome = outcome.and(answer.map(drop));
+            *outcome = outcome.and(reply.map(drop));
         }),
         Err(refusal) => {
             (response.error_code, response.error_message) = explained(refusal);

@@ -34,7 +34,7 @@ const BATCH_BYTES: usize = 512 << 10;
 const HEADER_BYTES: usize = 384;
 
 /// Archived records to report in the dead-letter topic.
-pub(super) struct Dead {
+pub(super) struct Archived {
     pub(super) group: String,
     pub(super) tp: TopicPartition,
     pub(super) records: StateRange,
@@ -46,35 +46,35 @@ pub(super) struct Dead {
 }
 
 /// A record's offset, and the key and value for its dead letter.
-type Letter = (i64, Option<Bytes>, Option<Bytes>);
+type DeadLetter = (i64, Option<Bytes>, Option<Bytes>);
 
 impl Shares {
-    pub(super) async fn report(self: Arc<Self>, dead: Dead) {
+    pub(super) async fn report(self: Arc<Self>, archived: Archived) {
         let _turn = self.reporting.acquire().await;
-        if let Err(why) = self.send_letters(&dead).await {
-            let Dead { group, tp, records, to, .. } = dead;
+        if let Err(why) = self.send_dead_letters(&archived).await {
+            let Archived { group, tp, records, to, .. } = archived;
             tracing::warn!(?group, %tp, offsets = ?records.offsets, "cannot report in the dead-letter topic {to:?}: {why}");
         }
     }
 
-    async fn send_letters(&self, dead: &Dead) -> Result<(), String> {
-        let max_bytes = self.prepare_topic(&dead.to).await?;
-        let source = self.metadata.image.read().topic(dead.tp.topic).map(|topic| topic.name.clone());
-        let (source, mut next) = (source.ok_or("the records' topic is deleted")?, dead.records.offsets.start);
-        while next < dead.records.offsets.end {
-            let overhead = HEADER_BYTES + source.len() + dead.group.len();
-            let letters = self.letters(dead, next, overhead, max_bytes.min(BATCH_BYTES));
+    async fn send_dead_letters(&self, archived: &Archived) -> Result<(), String> {
+        let max_bytes = self.prepare_topic(&archived.to).await?;
+        let source = self.metadata.image.read().topic(archived.tp.topic).map(|topic| topic.name.clone());
+        let (source, mut next) = (source.ok_or("the records' topic is deleted")?, archived.records.offsets.start);
+        while next < archived.records.offsets.end {
+            let overhead = HEADER_BYTES + source.len() + archived.group.len();
+            let letters = self.letters(archived, next, overhead, max_bytes.min(BATCH_BYTES));
             let first = next;
-            next = letters.last().map_or(dead.records.offsets.end, |(offset, ..)| offset + 1);
-            let mut bytes = batch_of(dead, &source, letters);
+            next = letters.last().map_or(archived.records.offsets.end, |(offset, ..)| offset + 1);
+            let mut bytes = batch_of(archived, &source, letters);
             // Only a batch with a single dead letter can be too large.
             if bytes.len() > max_bytes {
-                let (group, tp) = (&dead.group, dead.tp);
-                tracing::warn!(?group, %tp, offset = first, "a dead letter has no copy: {:?} takes only {max_bytes} bytes", dead.to);
-                bytes = batch_of(dead, &source, vec![(first, None, None)]);
+                let (group, tp) = (&archived.group, archived.tp);
+                tracing::warn!(?group, %tp, offset = first, "a dead letter has no copy: {:?} takes only {max_bytes} bytes", archived.to);
+                bytes = batch_of(archived, &source, vec![(first, None, None)]);
             }
             let mut pauses = (0..ATTEMPTS - 1).map(|failures| PAUSE * (1 << failures));
-            while let Err(error) = self.produce(&dead.to, dead.tp.partition, bytes.clone()).await {
+            while let Err(error) = self.produce(&archived.to, archived.tp.partition, bytes.clone()).await {
                 time::sleep(pauses.next().filter(|_| error.is_retriable()).ok_or_else(|| error.to_string())?).await;
             }
         }
@@ -109,9 +109,9 @@ impl Shares {
 
     /// The dead letters of one batch, from this offset on. A record that cannot be read any more is reported without a
     /// copy.
-    fn letters(&self, dead: &Dead, from: i64, overhead: usize, room: usize) -> Vec<Letter> {
-        let copies = dead.copies.then(|| self.read(dead, from)).flatten();
-        let end = copies.as_ref().map_or(i64::MAX, |(_, end)| *end).min(dead.records.offsets.end);
+    fn letters(&self, archived: &Archived, from: i64, overhead: usize, room: usize) -> Vec<DeadLetter> {
+        let copies = archived.copies.then(|| self.read(archived, from)).flatten();
+        let end = copies.as_ref().map_or(i64::MAX, |(_, end)| *end).min(archived.records.offsets.end);
         let mut copies = copies.into_iter().flat_map(|(records, _)| records).filter(|r| r.offset >= from).peekable();
         let (mut letters, mut bytes) = (Vec::new(), 0);
         for offset in from..end {
@@ -127,8 +127,8 @@ impl Shares {
     }
 
     /// The records of the batch that has this offset, and its end.
-    fn read(&self, dead: &Dead, offset: i64) -> Option<(Vec<batch::Record>, i64)> {
-        let replica = self.metadata.replica_by_id(dead.tp).ok()?;
+    fn read(&self, archived: &Archived, offset: i64) -> Option<(Vec<batch::Record>, i64)> {
+        let replica = self.metadata.replica_by_id(archived.tp).ok()?;
         let fetch = ConsumerFetch { leader_epoch: -1, offset, last_fetched_epoch: -1, any_replica: false };
         let Shared::Batches(batches, ..) = replica.consume_until(&fetch, false, offset + 1, (0, true)).ok()? else {
             return None;
@@ -165,17 +165,20 @@ impl Shares {
     }
 }
 
-fn batch_of(dead: &Dead, source: &str, letters: Vec<Letter>) -> Bytes {
+fn batch_of(archived: &Archived, source: &str, letters: Vec<DeadLetter>) -> Bytes {
     // Readers of the topic tell the two causes apart by these texts, so they are Kafka's.
-    let cause =
-        if dead.is_rejected { "Offset rejected by client." } else { "Offset delivery count exceeded the threshold." };
-    let headers = |(offset, ..): &Letter| {
+    let cause = if archived.is_rejected {
+        "Offset rejected by client."
+    } else {
+        "Offset delivery count exceeded the threshold."
+    };
+    let headers = |(offset, ..): &DeadLetter| {
         vec![
             ("__dlq.errors.topic", source.to_owned()),
-            ("__dlq.errors.partition", dead.tp.partition.to_string()),
+            ("__dlq.errors.partition", archived.tp.partition.to_string()),
             ("__dlq.errors.offset", offset.to_string()),
-            ("__dlq.errors.group", dead.group.clone()),
-            ("__dlq.errors.delivery.count", dead.records.deliveries.to_string()),
+            ("__dlq.errors.group", archived.group.clone()),
+            ("__dlq.errors.delivery.count", archived.records.deliveries.to_string()),
             ("__dlq.errors.message", cause.to_owned()),
         ]
     };

@@ -1,4 +1,5 @@
-//! A share fetch: reads the logs of its session's partitions, locks records for its member, and waits if there are none.
+//! A share fetch: reads the logs of its session's partitions, locks records for its member, and waits if there are
+//! none.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -1,4 +1,5 @@
-//! The five APIs of share coordinators on the wire. They have the same shape: a group, its topics, and their partitions.
+//! The five APIs of share coordinators on the wire. They have the same shape: a group, its topics, and their
+//! partitions.
 
 use bellwether_core::share::{ShareRequest, ShareResponse, ShareState, ShareWrite, StateRange, batch_of, range_of};
 use bellwether_trace::{TopicId, TopicPartition};
@@ -6,7 +7,7 @@ use bellwether_wire::coordinator::StateBatch;
 use bellwether_wire::messages::*;
 use bellwether_wire::{RequestKind, ResponseError, ResponseKind, StrBytes, Uuid};
 
-use super::states::{Answers, Calls};
+use super::states::{CallResults, Calls};
 
 /// The start offset, an epoch or a count that is not known.
 const UNKNOWN: i32 = -1;
@@ -140,11 +141,11 @@ pub(super) fn calls_in(body: &RequestKind) -> Option<(String, Checked)> {
 }
 
 /// The response of one of the five APIs.
-pub(super) fn response_for(api: ApiKey, answers: &Answers) -> ResponseKind {
+pub(super) fn response_for(api: ApiKey, results: &CallResults) -> ResponseKind {
     macro_rules! response {
         ($kind:ident, |$row:ident, $state:pat_param| $fill:expr) => {{
             let mut response = $kind::default();
-            nest!(response.results, answers, |$row, answer| match answer {
+            nest!(response.results, results, |$row, reply| match reply {
                 Ok($state) => $fill,
                 Err(error) => ($row.error_code, $row.error_message) = (error.code(), Some(error.to_string().into())),
             });
@@ -174,7 +175,7 @@ pub(super) fn response_for(api: ApiKey, answers: &Answers) -> ResponseKind {
 }
 
 /// The result for each partition in a share coordinator's response.
-pub(super) fn answers_in(response: ResponseKind) -> Answers {
+pub(super) fn results_in(response: ResponseKind) -> CallResults {
     let outcome = |code, state: ShareResponse| ResponseError::try_from_code(code).map_or(state, Err);
     match response {
         ResponseKind::InitializeShareGroupState(r) => flat!(r.results, |row| outcome(row.error_code, Ok(None))),

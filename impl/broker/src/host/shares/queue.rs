@@ -14,7 +14,7 @@ use parking_lot::Mutex;
 use tokio::sync::{Notify, oneshot};
 
 use super::Shares;
-use super::dead_letters::Dead;
+use super::dead_letters::Archived;
 use super::fetch::Waiter;
 use crate::clock::clients_ms;
 use crate::config::share::{GroupSettings, Reset};
@@ -225,7 +225,7 @@ impl Shares {
                 ShareEffect::Dead { tp, records, is_rejected } => {
                     let Some(to) = state.settings.dead_letters.clone() else { continue };
                     let (group, copies) = (queue.group.clone(), state.settings.copies);
-                    self.metadata.runtime.spawn(self.clone().report(Dead {
+                    self.metadata.runtime.spawn(self.clone().report(Archived {
                         group,
                         tp,
                         records,

@@ -18,7 +18,7 @@ const PAUSES: (Duration, Duration) = (Duration::from_millis(5), Duration::from_m
 
 /// Requests of one kind, about partitions of one group.
 pub(super) type Calls = Vec<(TopicPartition, ShareRequest)>;
-pub(super) type Answers = Vec<(TopicPartition, ShareResponse)>;
+pub(super) type CallResults = Vec<(TopicPartition, ShareResponse)>;
 
 /// The key by which a share partition's coordinator is found (`SharePartitionKey.asCoordinatorKey`).
 fn key_of(group: &str, tp: TopicPartition) -> String {
@@ -26,7 +26,7 @@ fn key_of(group: &str, tp: TopicPartition) -> String {
 }
 
 impl Shares {
-    /// Answers the request of another broker, if it is for a share coordinator.
+    /// Responds to the request of another broker, if it is for a share coordinator.
     pub(crate) fn serve(&self, body: &RequestKind) -> Option<impl Future<Output = ResponseKind> + Send + use<>> {
         let (api, (group, calls)) = (body.api_key(), messages::calls_in(body)?);
         let replies = self.ask_here(&group, calls);
@@ -34,24 +34,24 @@ impl Shares {
     }
 
     /// The stored states of these partitions, without their records.
-    pub(crate) async fn summaries(&self, group: &str, partitions: impl Iterator<Item = TopicPartition>) -> Answers {
+    pub(crate) async fn summaries(&self, group: &str, partitions: impl Iterator<Item = TopicPartition>) -> CallResults {
         self.call_all(group, partitions.map(|tp| (tp, ShareRequest::Summary)).collect()).await
     }
 
     pub(super) async fn call(&self, group: &str, tp: TopicPartition, request: ShareRequest) -> ShareResponse {
-        let answer = self.call_all(group, vec![(tp, request)]).await.pop();
-        answer.map_or(Err(ResponseError::CoordinatorNotAvailable), |(_, response)| response)
+        let reply = self.call_all(group, vec![(tp, request)]).await.pop();
+        reply.map_or(Err(ResponseError::CoordinatorNotAvailable), |(_, response)| response)
     }
 
     /// Retries each call while its coordinator is moving, for at most two write timeouts. A call that fails may still
     /// take effect.
-    pub(super) async fn call_all(&self, group: &str, mut calls: Calls) -> Answers {
+    pub(super) async fn call_all(&self, group: &str, mut calls: Calls) -> CallResults {
         let deadline = time::now() + 2 * self.metadata.runtime.config.duration("share.coordinator.write.timeout.ms");
-        let (mut answers, mut pause) = (BTreeMap::new(), PAUSES.0);
+        let (mut results, mut pause) = (BTreeMap::new(), PAUSES.0);
         let attempts = async {
             loop {
-                answers.extend(self.attempt(group, &calls).await);
-                calls.retain(|(tp, _)| answers.get(tp).is_none_or(|answer| self.is_worth_repeating(*tp, answer)));
+                results.extend(self.attempt(group, &calls).await);
+                calls.retain(|(tp, _)| results.get(tp).is_none_or(|response| self.is_worth_repeating(*tp, response)));
                 if calls.is_empty() {
                     break;
                 }
@@ -60,13 +60,13 @@ impl Shares {
             }
         };
         let _ = time::timeout_at(deadline, attempts).await;
-        answers.extend(calls.into_iter().map(|(tp, _)| (tp, Err(ResponseError::CoordinatorNotAvailable))));
-        answers.into_iter().collect()
+        results.extend(calls.into_iter().map(|(tp, _)| (tp, Err(ResponseError::CoordinatorNotAvailable))));
+        results.into_iter().collect()
     }
 
-    fn is_worth_repeating(&self, tp: TopicPartition, answer: &ShareResponse) -> bool {
+    fn is_worth_repeating(&self, tp: TopicPartition, response: &ShareResponse) -> bool {
         use ResponseError::*;
-        match answer {
+        match response {
             Err(NotCoordinator | CoordinatorLoadInProgress | CoordinatorNotAvailable) => true,
             // The coordinator's metadata is behind ours.
             Err(UnknownTopicOrPartition) => {
@@ -77,7 +77,7 @@ impl Shares {
     }
 
     /// Sends each call once. The result leaves out the calls that have no coordinator or get no response.
-    async fn attempt(&self, group: &str, calls: &Calls) -> Answers {
+    async fn attempt(&self, group: &str, calls: &Calls) -> CallResults {
         let topic = CoordinatorTopic::Shares;
         if !calls.is_empty() && self.metadata.topic_id(topic.name()).is_none() {
             topic.create(&self.metadata).await;
@@ -90,17 +90,17 @@ impl Shares {
         }
         let here = routes.remove(&self.metadata.runtime.node()).into_iter().flatten();
         let replies = self.ask_here(group, here.map(|(tp, request)| (tp, Ok(request))));
-        let mut answers = Vec::new();
+        let mut results = Vec::new();
         for (node, calls) in routes {
             let Some((version, request)) = messages::request_for(group, &calls) else { continue };
             let replaced = |image: &MetadataImage| {
                 calls.iter().all(|(tp, _)| topic.leader_for(image, &key_of(group, *tp)) != Some(node))
             };
             let response = self.links.call(&self.metadata, node, version, request, replaced).await;
-            answers.extend(response.into_iter().flat_map(messages::answers_in));
+            results.extend(response.into_iter().flat_map(messages::results_in));
         }
-        answers.extend(collect(replies).await);
-        answers
+        results.extend(collect(replies).await);
+        results
     }
 
     fn ask_here(
@@ -118,10 +118,10 @@ impl Shares {
     }
 }
 
-async fn collect(replies: Vec<(TopicPartition, Reply<ShareResponse>)>) -> Answers {
-    let mut answers = Vec::with_capacity(replies.len());
+async fn collect(replies: Vec<(TopicPartition, Reply<ShareResponse>)>) -> CallResults {
+    let mut results = Vec::with_capacity(replies.len());
     for (tp, reply) in replies {
-        answers.push((tp, reply.get().await.unwrap_or(Err(ResponseError::NotCoordinator))));
+        results.push((tp, reply.get().await.unwrap_or(Err(ResponseError::NotCoordinator))));
     }
-    answers
+    results
 }

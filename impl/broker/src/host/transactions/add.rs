@@ -58,7 +58,7 @@ impl Transactions {
             let producer = Producer { id: asked.producer_id.0, epoch: asked.producer_epoch };
             match asked.verify_only {
                 true => self.ask(&TxnRequest::Verify { id, producer, partitions }).await,
-                false => self.ask_patiently(&TxnRequest::Add { id, producer, partitions, older }).await,
+                false => self.ask_when_idle(&TxnRequest::Add { id, producer, partitions, older }).await,
             }
         };
         let result = |topic: &TopicName, index: i32, error: Option<ResponseError>| {

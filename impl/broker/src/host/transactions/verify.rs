@@ -24,7 +24,7 @@ const VERSION: i16 = 5;
 
 /// How much of KIP-890 a producer knows, judging by the version of its request.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Dialect {
+pub(crate) enum TxnProtocol {
     Older,
     /// The older protocol, with the error TRANSACTION_ABORTABLE.
     Abortable,
@@ -42,11 +42,11 @@ impl Transactions {
         &self,
         id: &TransactionalId,
         producer: Producer,
-        dialect: Dialect,
+        txn_protocol: TxnProtocol,
         batches: &[(Arc<Replica>, Option<i32>)],
     ) -> Vec<Result<Permit, ResponseError>> {
-        let verification = match dialect {
-            Dialect::Kip890 => Verification::Add,
+        let verification = match txn_protocol {
+            TxnProtocol::Kip890 => Verification::Add,
             _ if self.metadata.runtime.live().text("transaction.partition.verification.enable") == "true" => {
                 Verification::Confirm
             }
@@ -68,13 +68,13 @@ impl Transactions {
         let topic = |(name, indexes): (String, _)| {
             AddPartitionsToTxnTopic::default().with_name(StrBytes::from(name).into()).with_partitions(indexes)
         };
-        let question = AddPartitionsToTxnTransaction::default()
+        let transaction = AddPartitionsToTxnTransaction::default()
             .with_transactional_id(id.clone())
             .with_producer_id(producer.id.into())
             .with_producer_epoch(producer.epoch)
             .with_verify_only(verification == Verification::Confirm)
             .with_topics(by_topic(partitions).into_iter().map(topic).collect());
-        let codes = self.answer_to(&question).await;
+        let codes = self.ask_coordinator(&transaction).await;
         for (partition, permit) in waiting {
             let error = match &codes {
                 Ok(codes) => codes
@@ -83,7 +83,7 @@ impl Transactions {
                 Err(error) => Some(*error),
             };
             match error {
-                Some(ResponseError::TransactionAbortable) if dialect == Dialect::Older => {
+                Some(ResponseError::TransactionAbortable) if txn_protocol == TxnProtocol::Older => {
                     *permit = Err(ResponseError::InvalidTxnState)
                 }
                 Some(error) => *permit = Err(fenced_as(false, error)),
@@ -94,20 +94,20 @@ impl Transactions {
     }
 
     /// Asks the coordinator. A request to add partitions is repeated for a while if the transactional id is busy.
-    async fn answer_to(&self, question: &AddPartitionsToTxnTransaction) -> Result<Codes, ResponseError> {
+    async fn ask_coordinator(&self, transaction: &AddPartitionsToTxnTransaction) -> Result<Codes, ResponseError> {
         let (backoff, most) = self.backoff();
         let deadline = time::now() + most.min(self.metadata.request_timeout());
         loop {
             let again = time::now() + backoff;
             let mut codes = Codes::new();
-            for topic in self.send(question).await? {
+            for topic in self.send(transaction).await? {
                 for result in topic.results_by_partition {
                     let partition = TxnPartition { topic: topic.name.to_string(), partition: result.partition_index };
                     codes.insert(partition, result.partition_error_code);
                 }
             }
             let busy = codes.values().any(|code| *code == ResponseError::ConcurrentTransactions.code());
-            if !busy || question.verify_only || time::now() >= deadline {
+            if !busy || transaction.verify_only || time::now() >= deadline {
                 return Ok(codes);
             }
             time::sleep_until(again).await;
@@ -116,15 +116,15 @@ impl Transactions {
 
     async fn send(
         &self,
-        question: &AddPartitionsToTxnTransaction,
+        transaction: &AddPartitionsToTxnTransaction,
     ) -> Result<Vec<AddPartitionsToTxnTopicResult>, ResponseError> {
         let coordinator =
-            |image: &MetadataImage| CoordinatorTopic::Transactions.leader_for(image, &question.transactional_id);
+            |image: &MetadataImage| CoordinatorTopic::Transactions.leader_for(image, &transaction.transactional_id);
         let node = coordinator(&self.metadata.image.read()).ok_or(ResponseError::CoordinatorNotAvailable)?;
         if node == self.metadata.runtime.node() {
-            return Ok(self.add_partitions(VERSION, question, &Access::default()).await);
+            return Ok(self.add_partitions(VERSION, transaction, &Access::default()).await);
         }
-        let request = AddPartitionsToTxnRequest::default().with_transactions(vec![question.clone()]);
+        let request = AddPartitionsToTxnRequest::default().with_transactions(vec![transaction.clone()]);
         let replaced = |image: &MetadataImage| coordinator(image) != Some(node);
         match self.to_coordinators.call(&self.metadata, node, VERSION, request.into(), replaced).await {
             Some(ResponseKind::AddPartitionsToTxn(response)) => {

@@ -11,7 +11,7 @@ use bellwether_wire::Request;
 use bellwether_wire::messages::ApiKey;
 use parking_lot::Mutex;
 
-use super::Answer;
+use super::Response;
 
 /// Maximum number of unwritten responses of a connection. Further requests wait.
 const PIPELINE: usize = 256;
@@ -43,17 +43,17 @@ impl Overlap {
 
 /// A response on its way to the writer, with the memory charged for its request and for itself.
 pub(super) struct Queued {
-    pub(super) answer: Answer,
+    pub(super) reply: Response,
     pub(super) held: (Charge, Charge),
 }
 
 /// The queue between the two halves of a connection. Both run in one task, which polls them in turn. A channel would
 /// wake that running task again, and with it another runtime thread that finds nothing to do.
 #[derive(Default)]
-pub(super) struct Answers(Mutex<Line>);
+pub(super) struct ResponseQueue(Mutex<State>);
 
 #[derive(Default)]
-struct Line {
+struct State {
     waiting: VecDeque<Queued>,
     /// Number of responses that are not ready, and what may run concurrently with their requests.
     open: usize,
@@ -64,7 +64,7 @@ struct Line {
     ended: bool,
 }
 
-impl Answers {
+impl ResponseQueue {
     pub(super) fn is_empty(&self) -> bool {
         self.0.lock().waiting.is_empty()
     }
@@ -90,16 +90,16 @@ impl Answers {
         line.moves += 1;
     }
 
-    pub(super) async fn put(&self, answer: Queued, overlap: Overlap) {
+    pub(super) async fn put(&self, queued: Queued, overlap: Overlap) {
         // A client may send any number of small requests at once: let other connections run.
         tokio::task::coop::consume_budget().await;
         poll_fn(|_| if self.0.lock().waiting.len() < PIPELINE { Poll::Ready(()) } else { Poll::Pending }).await;
         let mut line = self.0.lock();
-        if let Answer::Later(..) = answer.answer {
+        if let Response::Later(..) = queued.reply {
             line.open += 1;
             line.overlap = overlap;
         }
-        line.waiting.push_back(answer);
+        line.waiting.push_back(queued);
         line.moves += 1;
     }
 

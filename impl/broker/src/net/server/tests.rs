@@ -16,10 +16,10 @@ use crate::config::Config;
 struct Slow(Notify);
 
 impl Service for Slow {
-    async fn call(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Answer {
-        let RequestKind::Heartbeat(_) = body else { return Answer::Close };
+    async fn call(self: &Arc<Self>, context: RequestContext, body: RequestKind) -> Response {
+        let RequestKind::Heartbeat(_) = body else { return Response::Close };
         let this = self.clone();
-        Answer::later(async move {
+        Response::later(async move {
             this.0.notified().await;
             context.encode(HeartbeatResponse::default().with_throttle_time_ms(context.client_id.len() as i32))
         })
@@ -33,7 +33,7 @@ struct Watching {
 }
 
 impl Service for Watching {
-    async fn call(self: &Arc<Self>, context: RequestContext, _: RequestKind) -> Answer {
+    async fn call(self: &Arc<Self>, context: RequestContext, _: RequestKind) -> Response {
         let mut room = [0; 1024];
         let read = Pin::new(&mut *self.client.lock())
             .poll_read(&mut Context::from_waker(Waker::noop()), &mut ReadBuf::new(&mut room));
@@ -63,7 +63,7 @@ async fn connect(service: &Arc<Slow>) -> (DuplexStream, bellwether_env::task::Jo
 
 impl Outlet for tokio::io::WriteHalf<DuplexStream> {}
 
-async fn answer(frames: &mut FrameReader<&mut DuplexStream>) -> Option<(i32, i32)> {
+async fn next_response(frames: &mut FrameReader<&mut DuplexStream>) -> Option<(i32, i32)> {
     let frame = frames.next().await.unwrap()?;
     let (id, _, body) = decode_response(ApiKey::Heartbeat, 4, frame).unwrap();
     let ResponseKind::Heartbeat(body) = body else { panic!("{body:?}") };
@@ -80,7 +80,7 @@ async fn requests_are_answered_in_order() {
     let mut frames = FrameReader::new(&mut client, 1 << 20);
     for expected in [(7, 1), (8, 2), (9, 3)] {
         service.0.notify_one();
-        assert_eq!(answer(&mut frames).await, Some(expected));
+        assert_eq!(next_response(&mut frames).await, Some(expected));
     }
     drop(frames);
     client.shutdown().await.unwrap();
@@ -95,9 +95,9 @@ async fn pending_responses_are_written_before_the_connection_closes() {
     client.write_all(&frame(2, "a", LeaveGroupRequest::default())).await.unwrap();
     service.0.notify_one();
     let mut frames = FrameReader::new(&mut client, 1 << 20);
-    assert_eq!(answer(&mut frames).await, Some((1, 1)));
+    assert_eq!(next_response(&mut frames).await, Some((1, 1)));
     assert!(served.await.unwrap().is_err());
-    assert_eq!(answer(&mut frames).await, None);
+    assert_eq!(next_response(&mut frames).await, None);
 }
 
 #[tokio::test]

@@ -8,8 +8,8 @@ use bellwether_sync::Charge;
 use bytes::Bytes;
 use tokio::io::AsyncWrite;
 
-use super::Answer;
-use super::queue::{Answers, Queued};
+use super::Response;
+use super::queue::{Queued, ResponseQueue};
 use crate::net::frames::{Active, Pace, write_all, write_with_regions};
 use crate::net::limits::Limits;
 
@@ -30,40 +30,40 @@ impl Outlet for transport::Writer {
     }
 }
 
-pub(super) async fn write_answers<W: Outlet>(
+pub(super) async fn write_responses<W: Outlet>(
     write: &mut W,
-    answers: &Answers,
+    responses: &ResponseQueue,
     limits: &Limits,
     active: &Active,
 ) -> io::Result<()> {
     let mut ready = Ready { write, pieces: Vec::new(), held: Vec::new(), size: 0, pace: limits.pace, active };
-    while let Some(mut next) = answers.take().await {
+    while let Some(mut next) = responses.take().await {
         loop {
-            let Queued { answer, held } = next;
-            let pieces = match answer {
-                Answer::Now(pieces) => Some(pieces),
-                Answer::Later(later, _) => {
+            let Queued { reply, held } = next;
+            let pieces = match reply {
+                Response::Now(pieces) => Some(pieces),
+                Response::Later(later, _) => {
                     // Responses that are ready must not wait for one that is not.
                     ready.write().await?;
                     let pieces = later.await;
-                    answers.ready();
+                    responses.ready();
                     pieces
                 }
-                Answer::FromFiles(pieces, regions) => {
+                Response::FromFiles(pieces, regions) => {
                     ready.write().await?;
                     let socket = ready.write.socket().ok_or(io::ErrorKind::Unsupported)?;
                     Box::pin(write_with_regions(socket, &pieces, regions, (limits.pace, active))).await?;
                     Some(Vec::new())
                 }
-                Answer::Nothing => Some(Vec::new()),
-                Answer::Close => {
+                Response::Nothing => Some(Vec::new()),
+                Response::Close => {
                     ready.write().await?;
                     None
                 }
             };
             let Some(pieces) = pieces else { return Err(io::Error::other("closed on purpose")) };
             ready.push(pieces, held);
-            let Some(more) = answers.take_now() else { break };
+            let Some(more) = responses.take_now() else { break };
             if ready.size >= GATHER {
                 ready.write().await?;
             }

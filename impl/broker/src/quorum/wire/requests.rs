@@ -122,7 +122,7 @@ fn change(sender: &Sender, change: &VoterChange, epoch: i32) -> RequestKind {
             let mut request = AddRaftVoterRequest::default().with_cluster_id(cluster);
             (BrokerId(request.voter_id), request.voter_directory_id) = parts(*voter);
             request.listeners = listeners!(add_raft_voter_request::Listener, endpoints.iter().map(named));
-            request.with_timeout_ms(sender.patience.as_millis() as i32).into()
+            request.with_timeout_ms(sender.timeout.as_millis() as i32).into()
         }
         VoterChange::Remove(voter) => {
             let mut request = RemoveRaftVoterRequest::default().with_cluster_id(cluster);

@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn a_late_answer_does_not_delay_a_partition_that_was_followed_again() {
+    fn a_late_response_does_not_delay_a_partition_that_was_followed_again() {
         let now = time::now();
         let mut schedule = sent(now);
         schedule.remove(tp(0));

@@ -162,12 +162,12 @@ impl Opened {
     }
 
     fn take(&self, lock: &mut Lock, ended: u32) -> bool {
-        let (holder, life) = lock;
-        let is_held = holder.strong_count() > 0 && (*life == 0 || *life > ended);
+        let (holder, incarnation) = lock;
+        let is_held = holder.strong_count() > 0 && (*incarnation == 0 || *incarnation > ended);
         let mine = self.lock.get_or_init(Arc::default);
         let is_free = !is_held || std::ptr::eq(holder.as_ptr(), Arc::as_ptr(mine));
         if is_free {
-            *lock = (Arc::downgrade(mine), self.mounted.life);
+            *lock = (Arc::downgrade(mine), self.mounted.incarnation);
         }
         is_free
     }

@@ -23,7 +23,7 @@ enum Bug {
     GroupsForgetTransactions,
 }
 
-struct Life {
+struct Simulation {
     rng: Rng,
     bug: Option<Bug>,
     /// Whether compaction and retention run. Without them, the index and the producer state must be exact.
@@ -38,10 +38,10 @@ struct Life {
     now: i64,
 }
 
-impl Life {
-    fn new(seed: u64, bug: Option<Bug>) -> Life {
+impl Simulation {
+    fn new(seed: u64, bug: Option<Bug>) -> Simulation {
         let (rng, removes, history) = (Rng::new(seed), !seed.is_multiple_of(3), History::default());
-        Life { rng, bug, removes, history, flushed: 0, high_watermark: 0, dirty: 0, cleaned: 0, now: 0 }
+        Simulation { rng, bug, removes, history, flushed: 0, high_watermark: 0, dirty: 0, cleaned: 0, now: 0 }
     }
 
     fn below(&mut self, bound: i64) -> i64 {
@@ -170,7 +170,7 @@ impl Life {
 #[test]
 fn only_committed_records_are_read_from_memory() {
     for seed in 0..SEEDS {
-        Life::new(seed, None).in_memory().unwrap_or_else(|stop| panic!("seed {seed}: {stop}"));
+        Simulation::new(seed, None).in_memory().unwrap_or_else(|stop| panic!("seed {seed}: {stop}"));
     }
 }
 
@@ -178,7 +178,7 @@ fn only_committed_records_are_read_from_memory() {
 fn only_committed_records_are_read_after_kills_and_power_cuts() {
     for seed in 0..SEEDS {
         println!("seed {seed}");
-        let life = Arc::new(Mutex::new(Life::new(seed, None)));
+        let life = Arc::new(Mutex::new(Simulation::new(seed, None)));
         World::run(seed, Latency { at_once: 1000, most_ms: 0 }, |world| async move {
             for _ in 0..10 {
                 world.fail_after(HOST, world.below(1200));
@@ -206,7 +206,7 @@ fn only_committed_records_are_read_after_kills_and_power_cuts() {
 
 /// What the reader finds wrong with a cleaner that has this bug.
 fn findings(bug: Bug) -> impl Iterator<Item = Stop> {
-    (0..SEEDS).filter_map(move |seed| Life::new(seed, Some(bug)).in_memory().err())
+    (0..SEEDS).filter_map(move |seed| Simulation::new(seed, Some(bug)).in_memory().err())
 }
 
 #[test]

@@ -31,7 +31,7 @@ pub(super) fn recompress(
     }
     let mut first = None;
     let mut as_written = true;
-    for (index, record) in sketches(sent, plain) {
+    for (index, record) in views(sent, plain) {
         let record = record?;
         let timestamp = sent.timestamp_of(record.timestamp_delta);
         if timestamp < NO_TIMESTAMP {
@@ -48,7 +48,7 @@ pub(super) fn recompress(
 }
 
 /// The records of `plain`, with their index in the batch.
-fn sketches<'a>(
+fn views<'a>(
     header: &BatchHeader,
     mut plain: &'a [u8],
 ) -> impl Iterator<Item = (i32, Result<RecordView<'a>, BatchError>)> + use<'a> {
@@ -59,7 +59,7 @@ fn sketches<'a>(
 /// `base_timestamp`.
 fn written(header: &BatchHeader, plain: &[u8], base_timestamp: i64) -> Result<Vec<u8>, BatchError> {
     let (mut out, mut buffer) = (Vec::with_capacity(plain.len()), Vec::new());
-    for (index, record) in sketches(header, plain) {
+    for (index, record) in views(header, plain) {
         let record = record?;
         let delta = header.timestamp_of(record.timestamp_delta).wrapping_sub(base_timestamp);
         record.write(&mut out, &mut buffer, 0, delta, index);

@@ -40,7 +40,7 @@ impl<'a> RecordScanner<'a> {
                 let RecordView { size, timestamp_delta, offset_delta, key, .. } = taken;
                 Ok(RecordSummary { size, timestamp_delta, offset_delta, has_key: key.is_some() })
             }
-            RecordScanner::Packed(unpacked) => glance(unpacked),
+            RecordScanner::Packed(unpacked) => summarize(unpacked),
         }
     }
 
@@ -64,7 +64,7 @@ fn malformed(records: &[u8]) -> BatchError {
 
 /// Skips a whole record, part by part. Does not compare its length with the parts: neither does Kafka when it admits a
 /// compressed batch (`DefaultRecord.readPartiallyFrom`).
-fn glance(from: &mut Decompressor<'_>) -> Result<RecordSummary, BatchError> {
+fn summarize(from: &mut Decompressor<'_>) -> Result<RecordSummary, BatchError> {
     let size = usize::try_from(number(from, take_i32)?).map_err(|_| BatchError::Record)?;
     skip(from, 1)?;
     let timestamp_delta = number(from, take_i64)?;
@@ -156,10 +156,10 @@ mod tests {
     }
 
     /// The fields of the records, up to the first error.
-    fn seen(mut glances: RecordScanner<'_>, count: usize) -> (Vec<(i64, i32, bool)>, bool) {
-        let next = |_| glances.next().ok().map(|g| (g.timestamp_delta, g.offset_delta, g.has_key));
+    fn seen(mut scanner: RecordScanner<'_>, count: usize) -> (Vec<(i64, i32, bool)>, bool) {
+        let next = |_| scanner.next().ok().map(|g| (g.timestamp_delta, g.offset_delta, g.has_key));
         let seen: Vec<_> = (0..count).map_while(next).collect();
-        (seen, glances.is_over().unwrap_or(false))
+        (seen, scanner.is_over().unwrap_or(false))
     }
 
     proptest! {

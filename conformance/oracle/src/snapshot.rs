@@ -12,17 +12,17 @@ thread_local! {
 }
 
 /// A pooled snapshot of a state. `None` only during `drop`.
-pub(crate) struct Earlier(Option<Boxed>);
+pub(crate) struct StateSnapshot(Option<Boxed>);
 
-impl Earlier {
-    pub(crate) fn of(state: &State<EpochRuns>) -> Earlier {
+impl StateSnapshot {
+    pub(crate) fn of(state: &State<EpochRuns>) -> StateSnapshot {
         let mut spare = SPARE.with_borrow_mut(|spare| spare.iter_mut().find_map(Option::take));
         spare.iter_mut().for_each(|spare| spare.copy_from(state));
-        Earlier(spare.or_else(|| Some(Box::new(state.clone()))))
+        StateSnapshot(spare.or_else(|| Some(Box::new(state.clone()))))
     }
 }
 
-impl Deref for Earlier {
+impl Deref for StateSnapshot {
     type Target = State<EpochRuns>;
 
     fn deref(&self) -> &State<EpochRuns> {
@@ -30,7 +30,7 @@ impl Deref for Earlier {
     }
 }
 
-impl Drop for Earlier {
+impl Drop for StateSnapshot {
     fn drop(&mut self) {
         SPARE.with_borrow_mut(|[first, second]| *if first.is_none() { first } else { second } = self.0.take());
     }

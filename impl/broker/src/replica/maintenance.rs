@@ -9,13 +9,13 @@ use bellwether_env::{memory, task, time};
 use tokio::sync::mpsc::UnboundedReceiver;
 
 use super::memory::{Claims, Freed, MemoryLimit};
-use super::outbox::Upkeep;
+use super::outbox::Maintenance;
 use super::{Replicas, TopicSettings, cleaner};
 use crate::clock::{clients_ms, wall_ms};
 
 impl Replicas {
     /// Starts the background tasks, which run until the broker stops.
-    pub(crate) fn run(self: &Arc<Self>, queue: UnboundedReceiver<Upkeep>) {
+    pub(crate) fn run(self: &Arc<Self>, queue: UnboundedReceiver<Maintenance>) {
         let runtime = &self.runtime;
         runtime.spawn(carry_out(self.clone(), queue));
         runtime.spawn(shrink_isrs(self.clone()));
@@ -50,17 +50,19 @@ impl Replicas {
     }
 }
 
-async fn carry_out(replicas: Arc<Replicas>, mut queue: UnboundedReceiver<Upkeep>) {
+async fn carry_out(replicas: Arc<Replicas>, mut queue: UnboundedReceiver<Maintenance>) {
     let is_limited = MemoryLimit::of(&replicas.runtime.config).is_some();
-    while let Some(upkeep) = queue.recv().await {
-        match upkeep {
-            Upkeep::Flush(replica) => {
+    while let Some(maintenance) = queue.recv().await {
+        match maintenance {
+            Maintenance::Flush(replica) => {
                 task::spawn_blocking(move || replica.flush(false));
             }
-            Upkeep::Checkpoint => replicas.checkpoint_due.notify_one(),
-            Upkeep::Remove(leftovers, 0) if is_limited => _ = task::spawn_blocking(move || leftovers.remove()).await,
-            Upkeep::Freed(requests) => drop(requests),
-            Upkeep::Remove(leftovers, after) => replicas.runtime.spawn(async move {
+            Maintenance::Checkpoint => replicas.checkpoint_due.notify_one(),
+            Maintenance::Remove(leftovers, 0) if is_limited => {
+                _ = task::spawn_blocking(move || leftovers.remove()).await
+            }
+            Maintenance::Freed(requests) => drop(requests),
+            Maintenance::Remove(leftovers, after) => replicas.runtime.spawn(async move {
                 time::sleep(Duration::from_millis(after)).await;
                 let _ = task::spawn_blocking(move || leftovers.remove()).await;
             }),
@@ -110,7 +112,7 @@ async fn free_memory(replicas: Arc<Replicas>, mut requests: UnboundedReceiver<Fr
             own.cleaner.catch_up(&own, now);
         };
         let _ = task::spawn_blocking(free).await;
-        replicas.outbox.upkeep(Upkeep::Freed(std::mem::take(&mut waiting)));
+        replicas.outbox.maintenance(Maintenance::Freed(std::mem::take(&mut waiting)));
     }
 }
 

@@ -4,26 +4,26 @@ use bellwether_trace::Rule;
 
 /// The rules whose violation a trace cannot show, or cannot attribute to the rule, each with the reason. They have no
 /// bad trace and no model-based test. The broker's own tests check them.
-pub const UNTOLD: &[(Rule, &str)] = &[
+pub const UNDETECTABLE: &[(Rule, &str)] = &[
     (Rule::TruncateSameLeader, NOT_BY_NAME),
     (Rule::FetchRecordsEpoch, LATE_READS),
     (Rule::AlterPartitionRefusedEpoch, KAFKA_TOO),
     (Rule::MemberReconciledOwned, CLIENTS),
-    (Rule::MemberRemovedFrees, NO_BOOKS),
-    (Rule::AssignmentPartitionEpoch, NO_BOOKS),
+    (Rule::MemberRemovedFrees, NO_PARTITION_EPOCHS),
+    (Rule::AssignmentPartitionEpoch, NO_PARTITION_EPOCHS),
     (Rule::QuorumResignWithoutMajority, STUCK),
     (Rule::QuorumRemovedStands, STUCK),
 ];
 
 /// Liveness rules. For each, a scenario test shows that the quorum is stuck without it.
-const STUCK: &str = "A node without this rule takes no wrong step: it omits one, and the oracle does not judge time.";
+const STUCK: &str = "A node without this rule takes no wrong step: it omits one, and the oracle does not check timing.";
 
 /// The deviation `trace.groups`.
 const CLIENTS: &str =
     "This is a rule for clients: a coordinator cannot know which partitions a member has but does not report.";
 
 /// Also the deviation `trace.groups`.
-const NO_BOOKS: &str = "This coordinator keeps no partition epochs: members report which partitions they have, so \
+const NO_PARTITION_EPOCHS: &str = "This coordinator keeps no partition epochs: members report which partitions they have, so \
      there is no guard to disable.";
 
 /// The trace is still rejected, at the first fetch without an epoch.
@@ -39,6 +39,6 @@ const LATE_READS: &str =
     "This happens only if a deposed leader reads the records of a response late, which no trace shows.";
 
 /// Why no trace can show a violation of this rule; None if one can.
-pub fn untold(rule: Rule) -> Option<&'static str> {
-    UNTOLD.iter().find(|(r, _)| *r == rule).map(|(_, why)| *why)
+pub fn undetectable(rule: Rule) -> Option<&'static str> {
+    UNDETECTABLE.iter().find(|(r, _)| *r == rule).map(|(_, why)| *why)
 }

@@ -15,11 +15,11 @@ use bellwether_wire::{ResponseError, Uuid};
 use tokio::sync::oneshot;
 
 use super::Shares;
-use super::states::Answers;
+use super::states::CallResults;
 use crate::host::{Led, Shard};
 
 /// The outcome for each partition, or the error of the whole request.
-type Outcome = Result<Answers, ShareRefusal>;
+type Outcome = Result<CallResults, ShareRefusal>;
 
 /// A share group at its coordinator. A pending operation reports back to the coordinator that began it, never to a
 /// successor.
@@ -40,12 +40,12 @@ impl Group {
         &self,
         request: ShareGroupRequest,
     ) -> Result<(ShareGroupAnswer, impl Future<Output = Result<(), ShareRefusal>> + use<>), ShareRefusal> {
-        let mut answer = Err(bare(ResponseError::NotCoordinator));
+        let mut response = Err(bare(ResponseError::NotCoordinator));
         let reply = self.coordinator.ask_with(None, request, |machine, at, token, request, fx| {
-            answer = machine.share_request(at, token, &self.caller, (&self.id, request), fx);
+            response = machine.share_request(at, token, &self.caller, (&self.id, request), fx);
         });
-        let (answer, reply) = (answer?, reply.map_err(|_| bare(ResponseError::NotCoordinator))?);
-        Ok((answer, async {
+        let (response, reply) = (response?, reply.map_err(|_| bare(ResponseError::NotCoordinator))?);
+        Ok((response, async {
             match reply.get().await {
                 Some(GroupResponse::Heartbeat(r)) => {
                     ResponseError::try_from_code(r.error_code).map_or(Ok(()), |e| Err(bare(e)))
@@ -60,8 +60,8 @@ impl Group {
     }
 }
 
-fn partitions_of(errand: &Errand) -> impl Iterator<Item = TopicPartition> {
-    errand.partitions.iter().flat_map(|(topic, partitions)| {
+fn partitions_of(operation: &Errand) -> impl Iterator<Item = TopicPartition> {
+    operation.partitions.iter().flat_map(|(topic, partitions)| {
         partitions.iter().map(|partition| TopicPartition { topic: TopicId(topic.as_u128()), partition: *partition })
     })
 }
@@ -109,23 +109,23 @@ impl Shares {
         request: ShareGroupHeartbeatRequest,
     ) -> impl Future<Output = Result<ShareGroupHeartbeatResponse, ShareRefusal>> + use<> {
         let asked = self.group(&request.group_id, caller).and_then(|group| {
-            let (ShareGroupAnswer { heartbeat, errand }, committed) =
+            let (ShareGroupAnswer { heartbeat, errand: operation }, committed) =
                 group.ask(ShareGroupRequest::Heartbeat(request))?;
-            let (tell, told) = oneshot::channel();
-            let Some(errand) = errand else { return Ok((heartbeat, Some(committed), told)) };
+            let (sender, receiver) = oneshot::channel();
+            let Some(operation) = operation else { return Ok((heartbeat, Some(committed), receiver)) };
             let shares = self.clone();
             self.metadata.runtime.spawn(async move {
                 let committed = committed.await;
-                let _ = tell.send(committed.clone());
-                let _ = shares.initialize(&group, committed, &errand, &BTreeMap::new()).await;
+                let _ = sender.send(committed.clone());
+                let _ = shares.initialize(&group, committed, &operation, &BTreeMap::new()).await;
             });
-            Ok((heartbeat, None, told))
+            Ok((heartbeat, None, receiver))
         });
         async move {
             match asked? {
                 (heartbeat, Some(committed), _) => committed.await.map(|()| heartbeat),
-                (heartbeat, None, told) => {
-                    told.await.unwrap_or(Err(bare(ResponseError::NotCoordinator))).map(|()| heartbeat)
+                (heartbeat, None, receiver) => {
+                    receiver.await.unwrap_or(Err(bare(ResponseError::NotCoordinator))).map(|()| heartbeat)
                 }
             }
         }
@@ -139,30 +139,32 @@ impl Shares {
         starts: BTreeMap<TopicPartition, i64>,
     ) -> Outcome {
         let (shares, group) = (self.clone(), self.group(id, caller)?);
-        let (answer, committed) = group.ask(ShareGroupRequest::Reset(assignment_of(starts.keys().copied())))?;
-        let Some(errand) = answer.errand else { return Ok(Vec::new()) };
-        self.to_its_end(async move { shares.initialize(&group, committed.await, &errand, &starts).await }).await
+        let (response, committed) = group.ask(ShareGroupRequest::Reset(assignment_of(starts.keys().copied())))?;
+        let Some(operation) = response.errand else { return Ok(Vec::new()) };
+        self.run_to_completion(async move { shares.initialize(&group, committed.await, &operation, &starts).await })
+            .await
     }
 
     /// DeleteShareGroupOffsets for these topics, or DeleteGroups if `topics` is `None`.
     pub(crate) async fn delete(self: &Arc<Self>, id: &str, caller: &Caller, topics: Option<BTreeSet<Uuid>>) -> Outcome {
         let (shares, group, is_whole) = (self.clone(), self.group(id, caller)?, topics.is_none());
-        let (answer, committed) = group.ask(ShareGroupRequest::Forget(topics))?;
-        let Some(errand) = answer.errand else { return Ok(Vec::new()) };
+        let (response, committed) = group.ask(ShareGroupRequest::Forget(topics))?;
+        let Some(operation) = response.errand else { return Ok(Vec::new()) };
         let work = async move {
             let committed = committed.await;
-            let calls = partitions_of(&errand).filter(|_| committed.is_ok()).map(|tp| (tp, ShareRequest::Delete));
-            let answers = shares.call_all(&group.id, calls.collect()).await;
-            let failed = assignment_of(answers.iter().filter(|(_, answer)| answer.is_err()).map(|(tp, _)| *tp));
-            let done = errand.partitions.into_keys().filter(|topic| committed.is_ok() && !failed.contains_key(topic));
+            let calls = partitions_of(&operation).filter(|_| committed.is_ok()).map(|tp| (tp, ShareRequest::Delete));
+            let results = shares.call_all(&group.id, calls.collect()).await;
+            let failed = assignment_of(results.iter().filter(|(_, response)| response.is_err()).map(|(tp, _)| *tp));
+            let done =
+                operation.partitions.into_keys().filter(|topic| committed.is_ok() && !failed.contains_key(topic));
             let report = match is_whole && committed.is_ok() && failed.is_empty() {
-                true => ShareGroupRequest::Delete(errand.token),
-                false => ShareGroupRequest::Forgotten(errand.token, done.collect()),
+                true => ShareGroupRequest::Delete(operation.token),
+                false => ShareGroupRequest::Forgotten(operation.token, done.collect()),
             };
             let reported = group.report(report).await;
-            committed.and(reported).map(|()| answers)
+            committed.and(reported).map(|()| results)
         };
-        self.to_its_end(work).await
+        self.run_to_completion(work).await
     }
 
     /// Initialises the operation's partitions at the share coordinators if its records are `committed`, and reports the
@@ -171,28 +173,29 @@ impl Shares {
         &self,
         group: &Group,
         committed: Result<(), ShareRefusal>,
-        errand: &Errand,
+        operation: &Errand,
         starts: &BTreeMap<TopicPartition, i64>,
     ) -> Outcome {
-        let start = |tp: TopicPartition| match errand.added.contains(&(Uuid::from_u128(tp.topic.0), tp.partition)) {
+        let start = |tp: TopicPartition| match operation.added.contains(&(Uuid::from_u128(tp.topic.0), tp.partition)) {
             true => Some(0),
             false => starts.get(&tp).copied().filter(|start| *start >= 0),
         };
-        let call = |tp| (tp, ShareRequest::Initialize { state_epoch: errand.state_epoch, start: start(tp) });
-        let answers =
-            self.call_all(&group.id, partitions_of(errand).filter(|_| committed.is_ok()).map(call).collect()).await;
+        let call = |tp| (tp, ShareRequest::Initialize { state_epoch: operation.state_epoch, start: start(tp) });
+        let results =
+            self.call_all(&group.id, partitions_of(operation).filter(|_| committed.is_ok()).map(call).collect()).await;
         // Members only need some state to exist. A state with a later epoch is left over from a deleted group of the
         // same name.
-        let done = answers.iter().filter(|(_, answer)| matches!(answer, Ok(_) | Err(ResponseError::FencedStateEpoch)));
-        let report = ShareGroupRequest::Initialized(errand.token, assignment_of(done.map(|(tp, _)| *tp)));
+        let done =
+            results.iter().filter(|(_, response)| matches!(response, Ok(_) | Err(ResponseError::FencedStateEpoch)));
+        let report = ShareGroupRequest::Initialized(operation.token, assignment_of(done.map(|(tp, _)| *tp)));
         let reported = group.report(report).await;
-        committed.and(reported).map(|()| answers)
+        committed.and(reported).map(|()| results)
     }
 
     /// Runs an operation to completion, even if its client disconnects.
-    async fn to_its_end(&self, errand: impl Future<Output = Outcome> + Send + 'static) -> Outcome {
-        let (tell, told) = oneshot::channel();
-        self.metadata.runtime.spawn(async move { drop(tell.send(errand.await)) });
-        told.await.unwrap_or(Err(bare(ResponseError::NotCoordinator)))
+    async fn run_to_completion(&self, operation: impl Future<Output = Outcome> + Send + 'static) -> Outcome {
+        let (sender, receiver) = oneshot::channel();
+        self.metadata.runtime.spawn(async move { drop(sender.send(operation.await)) });
+        receiver.await.unwrap_or(Err(bare(ResponseError::NotCoordinator)))
     }
 }

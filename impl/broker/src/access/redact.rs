@@ -13,7 +13,7 @@ const NOT_REQUESTED: i32 = i32::MIN;
 const HIDDEN_TOPIC: &str = "The group has a topic that the client may not describe.";
 
 impl Access {
-    pub(crate) fn censor(&self, response: &mut ResponseKind) {
+    pub(crate) fn redact(&self, response: &mut ResponseKind) {
         use ResourceKind::{Cluster, Group, Topic, TransactionalId};
         if !self.is_judged() {
             return;
@@ -75,7 +75,7 @@ impl Access {
 
     /// Whether the API's row lets the response list a resource.
     fn lists(&self, kind: ResourceKind, name: &str) -> bool {
-        self.0.iter().flat_map(|judge| judge.row).flatten().any(|check| match *check {
+        self.0.iter().flat_map(|checker| checker.row).flatten().any(|check| match *check {
             Check::Unless(operation) => self.has_for_all(operation),
             Check::Listed(operation, of) => of == kind && self.has(operation, kind, name),
             _ => false,

@@ -1,0 +1,8 @@
+//! Names from earlier releases, which keep working.
+
+#[cfg(any(test, feature = "sample"))]
+pub(crate) mod sample {
+    #[doc(hidden)]
+    #[deprecated = "renamed to `SampleRng`"]
+    pub use crate::sample::SampleRng as Dice;
+}
